@@ -18,7 +18,7 @@ export const withoutExamples = {
     onLoad({ filter: /src\/rules\/\w+\/.*\.ts$/ }, ({ path }) => {
       const text = readFileSync(path, "utf8");
       const examples = /(?<=\n {2}examples: )\{\n.*?\n {2}\}(?=,\n)/s;
-      return { contents: text.replace(examples, '{ valid: [""], invalid: [""] }'), loader: "ts" };
+      return { contents: text.replace(examples, '{ wrong: "", right: "" }'), loader: "ts" };
     });
   },
 };

@@ -6,6 +6,7 @@ import type { CodeTable } from "./diagnostics/define.ts";
 import type { Severity } from "./diagnostics/diagnostic.ts";
 import { sharedCodes } from "./emit/kubernetes/support.ts";
 import { ruleCodes } from "./rules/diagnostics.ts";
+import { programOf } from "./rules/examples.ts";
 import { type ListedRule, rules } from "./rules/index.ts";
 import type { Environment } from "./rules/rule.ts";
 import { syntaxCodes } from "./syntax/diagnostics.ts";
@@ -77,7 +78,7 @@ function fromGroup([group, table]: Group): Code[] {
 
 function fromRule({ category: group, severity, examples, ...rule }: ListedRule): Code {
   const { code, summary, why, help, source } = rule;
-  const [[wrong], [right]] = [examples.invalid, examples.valid];
+  const [wrong, right] = [programOf(examples.wrong), programOf(examples.right)];
   const shared = { code, group, summary, why, help, source, wrong, right };
   if (typeof severity === "string") return { ...shared, severity };
   const all = Object.values(severity);

@@ -2,9 +2,11 @@
 import { existsSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { phaseOf } from "../src/codes.ts";
+import { groupBy } from "../src/diagnostics/diagnostic.ts";
 import { applyFixes } from "../src/diagnostics/fix.ts";
 import { rules } from "../src/rules/index.ts";
 import type { Rule } from "../src/rules/rule.ts";
+import { casesOf, sectionsOf } from "./rules/cases.ts";
 import { compileSources, compileText, described } from "./support/compile.ts";
 
 /** Lower case except names, and no full stop. */
@@ -19,24 +21,31 @@ describe("the list of rules", () => {
       expect(existsSync(`src/rules/${category}/${code}.ts`), `${category}/${code}`).toBe(true);
   });
 
+  it("has no cases for unknown rules", () => {
+    for (const [category, own] of groupBy(rules, (rule) => rule.category))
+      expect(own.map(({ code }) => code)).toEqual(
+        expect.arrayContaining([...sectionsOf(category).keys()]),
+      );
+  });
+
   it("has no invalid example twice", () => {
-    const invalid = rules.flatMap(({ examples }) => examples.invalid);
+    const invalid = rules.flatMap((rule) => casesOf(rule).wrong);
     expect(invalid).toEqual([...new Set(invalid)]);
   });
 
   it("has a fix for at least half of the errors", () => {
     const errors = rules.filter(isError);
     const corrected = errors.filter((rule) =>
-      rule.examples.invalid.some((text) => hasFix(rule, text)),
+      casesOf(rule).wrong.some((text) => hasFix(rule, text)),
     );
     expect(corrected.length * 2).toBeGreaterThanOrEqual(errors.length);
   });
 });
 
 describe.each(rules.map((rule) => [rule.code, rule] as const))("%s", (code, rule) => {
-  const { examples } = rule;
+  const cases = casesOf(rule);
 
-  it.each(examples.valid)("has no findings in %s", (text) => {
+  it.each(cases.right)("has no findings in %s", (text) => {
     const { diagnostics } = compiled(text);
     expect(
       described({ diagnostics: diagnostics.filter(({ severity }) => severity === "error") }),
@@ -44,7 +53,7 @@ describe.each(rules.map((rule) => [rule.code, rule] as const))("%s", (code, rule
     expect(diagnostics.map((one) => one.code)).not.toContain(code);
   });
 
-  it.each(examples.invalid)("has findings in %s", (text) => {
+  it.each(cases.wrong)("has findings in %s", (text) => {
     if (code !== "unpinned-version") expect(text).toMatch(/milvus \d+\.\d+\.\d+/);
     const checked = compiled(text);
     expect(onlyCodes(checked.diagnostics), described(checked)).toEqual([code]);
@@ -55,7 +64,7 @@ describe.each(rules.map((rule) => [rule.code, rule] as const))("%s", (code, rule
     }
   });
 
-  it.each(examples.invalid)("has safe fixes that solve the problem in %s", (text) => {
+  it.each(cases.wrong)("has safe fixes that solve the problem in %s", (text) => {
     const sources = [{ name: "test.mvs", text }];
     const check = (texts: typeof sources) => compileSources(texts).diagnostics;
     if (!compiled(text).diagnostics.some(({ fixes }) => fixes.some(({ safe }) => safe))) return;
@@ -68,7 +77,7 @@ describe.each(rules.map((rule) => [rule.code, rule] as const))("%s", (code, rule
     expect(applyFixes(fixed.sources, plan).sources).toEqual(fixed.sources);
   });
 
-  it.each(examples.invalid)("has fixes that each solve the problem in %s", (text) => {
+  it.each(cases.wrong)("has fixes that each solve the problem in %s", (text) => {
     const { diagnostics } = compiled(text);
     for (const { fixes } of diagnostics.filter((one) => one.code === code))
       for (const { title, edits } of fixes) {

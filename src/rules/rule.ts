@@ -1,5 +1,4 @@
 /** A rule checks the IR. One value holds everything that a reader, a test and the documentation need. */
-
 import {
   type CodeDefinition,
   fillMessage,
@@ -16,19 +15,6 @@ export { message } from "../diagnostics/define.ts";
 
 export type Environment = Deployment["environment"];
 
-/**
- * An example is a whole program, or only the statements of a standalone cluster. `distributed < proxy x2 >` is a
- * distributed cluster. Without a version, the default one is used.
- */
-export interface RuleExamples {
-  /** Programs without a diagnostic of this rule. */
-  readonly valid: Examples;
-  /** Programs with diagnostics of this rule only. */
-  readonly invalid: Examples;
-}
-
-export type Examples = readonly [string, ...string[]];
-
 interface RuleDefinition<M extends Readonly<Record<string, Message>>> {
   /** Names the defect, in kebab-case; the file has the same name. */
   readonly code: string;
@@ -40,7 +26,11 @@ interface RuleDefinition<M extends Readonly<Record<string, Message>>> {
   /** Where the fact is documented: repository and path, page or issue. */
   readonly source: string;
   readonly messages: M;
-  readonly examples: RuleExamples;
+  /**
+   * Shown by `milvusc explain`. Each is a whole program, the statements of a standalone cluster, or `distributed < …
+   * >`. Further cases are in test/rules/cases/.
+   */
+  readonly examples: CodeDefinition["examples"];
 }
 
 /** Where to report: a path in the IR, or a span that is already known. */

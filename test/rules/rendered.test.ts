@@ -7,9 +7,10 @@ import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { check } from "../../src/compile.ts";
 import { renderPretty } from "../../src/diagnostics/render/pretty.ts";
-import { rules } from "../../src/rules/index.ts";
+import { type ListedRule, rules } from "../../src/rules/index.ts";
 import type { Rule } from "../../src/rules/rule.ts";
 import { resolveSources } from "../support/compile.ts";
+import { casesOf } from "./cases.ts";
 
 const folder = join(import.meta.dirname, "rendered");
 const isUpdate = process.env.UPDATE === "1";
@@ -23,8 +24,8 @@ function ofText(rule: Rule, text: string): string {
   return renderPretty(own, style);
 }
 
-function rendered(rule: Rule): string {
-  const parts = rule.examples.invalid.map((text) => ofText(rule, text));
+function rendered(rule: ListedRule): string {
+  const parts = casesOf(rule).wrong.map((text) => ofText(rule, text));
   return `${parts.map((part) => part.replace(/\n+1 (?:error|warning|note)\n$/, "\n")).join("\n")}`;
 }
 
@@ -46,7 +47,7 @@ describe.each([...new Set(rules.map(({ category }) => category))])("%s", (catego
     : sectionsOf(category);
 
   it.each(own)("$code", (rule) => {
-    for (const text of rule.examples.valid) expect(ofText(rule, text)).toBe("");
+    for (const text of casesOf(rule).right) expect(ofText(rule, text)).toBe("");
     expect(`${rendered(rule)}\n`).toBe(golden.get(rule.code));
   });
 

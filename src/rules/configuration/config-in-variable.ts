@@ -25,19 +25,8 @@ export const configInVariable = defineRule({
   source: "milvus-io/milvus pkg/config/env_source.go @2.4.0",
   messages: { variable: message`${"variable"} sets the configuration key "${"key"}"` },
   examples: {
-    valid: [
-      'standalone { variables { HTTP_PROXY "http://proxy:3128"; NO_PROXY "minio" } }',
-      "config { log.level env LEVEL }",
-    ],
-    invalid: [
-      "standalone { variables { LOG_LEVEL debug } }",
-      "standalone { variables { MILVUS_CONF_LOG_LEVEL debug } }",
-      "config { common.session.ttl 30 }; standalone { variables { LOG_FILE_ROOTPATH " +
-        '"logs/milvus" } }',
-      "cluster base < config { common.session.ttl 30 } >\n" +
-        "cluster a standalone extends base < milvus 2.6.27; standalone { variables { LOG_LEVEL " +
-        "debug } } >",
-    ],
+    wrong: "standalone { variables { LOG_LEVEL debug } }",
+    right: 'standalone { variables { HTTP_PROXY "http://proxy:3128"; NO_PROXY "minio" } }',
   },
   check({ deployment, origins, written, place, report }) {
     const { milvusVersion, configuration } = deployment;

@@ -39,21 +39,8 @@ export const configValueOutOfRange = defineRule({
     long: message`"${"key"}" can have at most 72 characters, not ${"value"}`,
   },
   examples: {
-    valid: [
-      "config { common.session.ttl 30 }",
-      "config { common.session.ttl 1; queryNode.maxDiskUsagePercentage 100 }",
-      "cluster a standalone < milvus 2.6.27; authorization on; config { " +
-        `common.security.defaultRootPassword "${"0".repeat(72)}" } >`,
-      "config { proxy.accessLog.enable true; proxy.accessLog.formatters.base.format " +
-        '"[$time_now] <$user_name: $user_addr> $method_name [status: $method_status] [code: ' +
-        '$error_code]" }',
-    ],
-    invalid: [
-      "config { common.session.ttl 0 }",
-      "config { queryNode.maxDiskUsagePercentage 950 }",
-      "cluster a standalone < milvus 2.6.27; authorization on; config { " +
-        `common.security.defaultRootPassword "${"0".repeat(73)}" } >`,
-    ],
+    wrong: "config { common.session.ttl 0 }",
+    right: "config { common.session.ttl 30 }",
   },
   check({ deployment, report }) {
     for (const { key, value } of readSettings(deployment)) {

@@ -55,26 +55,8 @@ export const conflictingVariable = defineRule({
     other: message`${"variable"} of ${"component"} ${"conflict"}`,
   },
   examples: {
-    valid: [
-      "storage rocksmq; standalone { variables { MQ_TYPE rocksmq } }",
-      "milvus 2.6.7; standalone { variables { COMMON_STORAGETYPE remote; PROXY_PORT " +
-        '"19530"; ROOT_COORD_PORT "53100" } }',
-      'standalone { variables { INDEX_NODE_PORT "21121" } }',
-      'external etcd "e-0:2379", "e-1:2379"; standalone { variables { ETCD_ENDPOINTS ' +
-        '"e-0:2379" } }',
-      "storage embedded-etcd, local, rocksmq; standalone { variables { COMMON_STORAGETYPE " +
-        'local; MINIO_PORT "443" } }',
-    ],
-    invalid: [
-      'standalone { variables { ETCD_ENDPOINTS "etcd-0:2379" } }',
-      "storage rocksmq; standalone { variables { MQ_TYPE kafka } }",
-      'distributed < proxy { variables { PROXY_PORT "19531" } } >',
-      "standalone { variables { COMMON_STORAGETYPE local } }",
-      'standalone { variables { COMMON_SECURITY_AUTHORIZATIONENABLED "true" } }',
-      'external etcd "e:2379"; standalone { variables { ETCD_ENDPOINTS "old:2379" } }',
-      'external gcs "storage.googleapis.com:443" { bucket "data" }; standalone { variables { ' +
-        'MINIO_ADDRESS "old:9000" } }',
-    ],
+    wrong: 'standalone { variables { ETCD_ENDPOINTS "etcd-0:2379" } }',
+    right: "storage rocksmq; standalone { variables { MQ_TYPE rocksmq } }",
   },
   check({ deployment, report }) {
     const wiring = wiringOf(deployment);

@@ -17,14 +17,8 @@ export const deprecatedConfigKey = defineRule({
     both: message`"${"key"}" has no effect: its new name "${"current"}" is also set`,
   },
   examples: {
-    valid: [
-      "milvus 2.5.27; config { quotaAndLimits.limits.topK 8192 }",
-      "milvus 2.4.6; config { queryNode.gcenabled true }",
-    ],
-    invalid: [
-      "milvus 2.5.27; config { common.topKLimit 8192 }",
-      "milvus 2.5.27; config { common.topKLimit 8192; quotaAndLimits.limits.topK 16384 }",
-    ],
+    wrong: "milvus 2.5.27; config { common.topKLimit 8192 }",
+    right: "milvus 2.5.27; config { quotaAndLimits.limits.topK 8192 }",
   },
   check({ deployment, report }) {
     const line = lineName(deployment.milvusVersion);

@@ -13,11 +13,10 @@ export const etcdFlagConflict = defineRule({
     twice: message`${"variable"} repeats the flag ${"flag"}, which milvusc passes to etcd`,
   },
   examples: {
-    valid: ['milvus 2.5.27; storage etcd { variables { ETCD_SNAPSHOT_COUNT "20000" } }'],
-    invalid: [
+    wrong:
       "milvus 2.5.27; storage etcd { variables { ETCD_ADVERTISE_CLIENT_URLS " +
-        '"http://etcd:2379" } }',
-    ],
+      '"http://etcd:2379" } }',
+    right: 'milvus 2.5.27; storage etcd { variables { ETCD_SNAPSHOT_COUNT "20000" } }',
   },
   check({ deployment, report }) {
     for (const { name: component, product, command = [], variables } of deployment.components) {

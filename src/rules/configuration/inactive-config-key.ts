@@ -37,16 +37,8 @@ export const inactiveConfigKey = defineRule({
     statement: message`"${"key"}" has no effect: authorization is off`,
   },
   examples: {
-    valid: [
-      "config { quotaAndLimits.dml.enabled true; quotaAndLimits.dml.insertRate.max 8 }",
-      "milvus 2.2.8; config { " +
-        "quotaAndLimits.limitWriting.growingSegmentsSizeProtection.minRateRatio 0.5 }",
-    ],
-    invalid: [
-      "config { quotaAndLimits.dml.insertRate.max 8 }",
-      "config { common.security.superUsers root }",
-      "config { quotaAndLimits.dml.enabled false; quotaAndLimits.dml.insertRate.max 8 }",
-    ],
+    wrong: "config { quotaAndLimits.dml.insertRate.max 8 }",
+    right: "config { quotaAndLimits.dml.enabled true; quotaAndLimits.dml.insertRate.max 8 }",
   },
   check({ deployment, written, report }) {
     const { milvusVersion } = deployment;

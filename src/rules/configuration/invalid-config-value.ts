@@ -28,11 +28,8 @@ export const invalidConfigValue = defineRule({
   source: "milvus-io/milvus configs/milvus.yaml",
   messages: { unknown: message`"${"key"}" must be ${"words"}, not "${"value"}"` },
   examples: {
-    valid: [
-      "config { log.level warn }",
-      'distributed < milvus 2.5.27; storage kafka; config { kafka.securityProtocol "" } >',
-    ],
-    invalid: ["config { log.level warning }", "config { log.level eror }"],
+    wrong: "config { log.level warning }",
+    right: "config { log.level warn }",
   },
   check({ deployment, report }) {
     for (const { key, value } of readSettings(deployment)) {

@@ -16,15 +16,8 @@ export const invalidEtcdLogin = defineRule({
     early: message`Milvus ${"version"} cannot log in to etcd: use ${"first"} or newer`,
   },
   examples: {
-    valid: [
-      'milvus 2.5.27; external etcd "e:2379" { credentials secret "invalid-etcd-login" }',
-      'milvus 2.4.0; config { etcd.auth.password "something" }',
-    ],
-    invalid: [
-      'milvus 2.5.27; external etcd "e:2379"; config { etcd.auth.enabled true }',
-      'milvus 2.3.22; external etcd "e:2379" { credentials secret "invalid-etcd-login" }; ' +
-        'allow known-vulnerability "until the upgrade"',
-    ],
+    wrong: 'milvus 2.5.27; external etcd "e:2379"; config { etcd.auth.enabled true }',
+    right: 'milvus 2.5.27; external etcd "e:2379" { credentials secret "invalid-etcd-login" }',
   },
   check({ deployment, written, report }) {
     const { milvusVersion: version } = deployment;

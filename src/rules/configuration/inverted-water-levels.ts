@@ -23,16 +23,8 @@ export const invertedWaterLevels = defineRule({
     order: message`"${"lowKey"}" is ${"low"}, but must be below "${"highKey"}", which is ${"high"}`,
   },
   examples: {
-    valid: [
-      "config { quotaAndLimits.limitWriting.memProtection.queryNodeMemoryLowWaterLevel 0.7 }",
-    ],
-    invalid: [
-      "config { quotaAndLimits.limitWriting.memProtection.queryNodeMemoryLowWaterLevel 0.98 }",
-      "config { quotaAndLimits.limitWriting.growingSegmentsSizeProtection.enabled true; " +
-        "quotaAndLimits.limitWriting.growingSegmentsSizeProtection.lowWaterLevel 0.4 }",
-      "config { quotaAndLimits.limitWriting.growingSegmentsSizeProtection.enabled true; " +
-        "quotaAndLimits.limitWriting.growingSegmentsSizeProtection.highWaterLevel 0.1 }",
-    ],
+    wrong: "config { quotaAndLimits.limitWriting.memProtection.queryNodeMemoryLowWaterLevel 0.98 }",
+    right: "config { quotaAndLimits.limitWriting.memProtection.queryNodeMemoryLowWaterLevel 0.7 }",
   },
   check({ deployment, written, report }) {
     const { milvusVersion } = deployment;

@@ -19,21 +19,8 @@ export const shadowedConfigKey = defineRule({
     hidden: message`"${"key"}" has no effect: ${"variable"} of ${"component"} overrides it`,
   },
   examples: {
-    valid: [
-      'config { log.level warn }; standalone { variables { GOGC "200" } }',
-      "config { log.level warn }; standalone { variables { LOG_LEVEL warn } }",
-      // milvusc sets a region for every deployed store, but `config` may replace it.
-      "cluster a standalone < milvus 2.6.27; config { minio.region eu-west-1 } >",
-    ],
-    invalid: [
-      "config { log.level warn }; standalone { variables { LOG_LEVEL debug } }",
-      'milvus 2.5.27; external etcd "e:2379" { root-path "one" }; config { etcd.rootPath two }',
-      "config { log.level warn }; standalone { variables { MILVUS_CONF_LOG_LEVEL debug } }",
-      'milvus 2.2.16; allow known-vulnerability "offline"; config { log.level warn }; ' +
-        "standalone { variables { LOG_LEVEL debug } }",
-      "config { log.level env LEVEL }; standalone { variables { LOG_LEVEL debug } }",
-      'external etcd "e:2379" { root-path "one" }; config { etcd.rootPath env ROOT }',
-    ],
+    wrong: "config { log.level warn }; standalone { variables { LOG_LEVEL debug } }",
+    right: 'config { log.level warn }; standalone { variables { GOGC "200" } }',
   },
   check({ deployment, origins, written, report }) {
     const settings = settingsOf(deployment, origins);

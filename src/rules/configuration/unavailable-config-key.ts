@@ -16,12 +16,8 @@ export const unavailableConfigKey = defineRule({
     unread: message`Milvus ${"line"} ignores "${"key"}", although it is in milvus.yaml`,
   },
   examples: {
-    valid: ["config { common.enableFastPB false }"],
-    invalid: [
-      "milvus 2.6.25; config { common.enableFastPB false }",
-      "config { quotaAndLimits.dml.upsertRate.max 8 }",
-      "milvus 2.4.24; config { grpc.client.backoffMultiplier 3 }",
-    ],
+    wrong: "milvus 2.6.25; config { common.enableFastPB false }",
+    right: "config { common.enableFastPB false }",
   },
   check({ deployment, written, report }) {
     const { milvusVersion: version, configuration } = deployment;

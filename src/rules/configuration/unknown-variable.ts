@@ -15,18 +15,8 @@ export const unknownVariable = defineRule({
     "milvus-io/milvus pkg/config/env_source.go; milvus-io/milvus-docs#2251; milvus-io/milvus#22177",
   messages: { unread: message`${"variable"} has no effect: ${"because"}` },
   examples: {
-    valid: [
-      'standalone { variables { GOGC "200" } }',
-      'distributed < querynode { variables { MILVUS_SERVER_LABEL_RESOURCE_GROUP "rg1" } } >',
-      'milvus 2.5.27; standalone { variables { MILVUS_STREAMING_SERVICE_ENABLED "1" } }',
-    ],
-    invalid: [
-      'standalone { variables { MINIO_ACCESS_KEY "me" } }',
-      "distributed < milvus 2.4.24; proxy { variables { ROOT_COORD_ADDRESS " +
-        '"rootcoord:53100" } } >',
-      'milvus 2.5.27; standalone { variables { MILVUS_LOG_LEVEL "debug" } }',
-      'standalone { variables { MILVUS_STREAMING_SERVICE_ENABLED "1" } }',
-    ],
+    wrong: 'standalone { variables { MINIO_ACCESS_KEY "me" } }',
+    right: 'standalone { variables { GOGC "200" } }',
   },
   check({ deployment, report }) {
     // All roles have the same variables: check each once.

@@ -19,15 +19,10 @@ export const unreachableBrokerAddress = defineRule({
   source: "milvus-io/milvus#44300, #41107; apache/kafka documentation (advertised.listeners)",
   messages: { loopback: message`${"component"} advertises ${"address"} to its clients` },
   examples: {
-    valid: [
-      "distributed < milvus 2.5.27; storage kafka; expose kafka 127.0.0.1:9092 >",
+    wrong:
       "distributed < milvus 2.5.27; storage kafka { variables { KAFKA_ADVERTISED_LISTENERS " +
-        '"PLAINTEXT://kafka:9092,HOST://localhost:29092" } } >',
-    ],
-    invalid: [
-      "distributed < milvus 2.5.27; storage kafka { variables { KAFKA_ADVERTISED_LISTENERS " +
-        '"PLAINTEXT://localhost:9092" } } >',
-    ],
+      '"PLAINTEXT://localhost:9092" } } >',
+    right: "distributed < milvus 2.5.27; storage kafka; expose kafka 127.0.0.1:9092 >",
   },
   check({ deployment, report }) {
     for (const component of deployment.components)

@@ -19,14 +19,10 @@ export const unsupportedTls = defineRule({
     plain: message`"${"key"}" is ${"value"}, but the deployed ${"product"} accepts unencrypted connections only`,
   },
   examples: {
-    valid: [
+    wrong: "milvus 2.5.27; config { minio.useSSL true }",
+    right:
       'milvus 2.5.27; external etcd "e:2379" { tls on { certificate secret "c" } }; config ' +
-        "{ etcd.ssl.enabled true }",
-    ],
-    invalid: [
-      "milvus 2.5.27; config { minio.useSSL true }",
-      "distributed < milvus 2.5.27; storage kafka; config { kafka.securityProtocol SASL_SSL } >",
-    ],
+      "{ etcd.ssl.enabled true }",
   },
   check({ deployment, report }) {
     for (const { product, placement } of deployment.dependencies)

@@ -17,8 +17,8 @@ export const unusedQueueKey = defineRule({
   source: "milvus-io/milvus configs/milvus.yaml; milvus-io/milvus#18493",
   messages: { unused: message`"${"key"}" has no effect: the message queue is ${"queue"}` },
   examples: {
-    valid: ["distributed < milvus 2.5.27; storage kafka; config { kafka.readTimeout 20 } >"],
-    invalid: ["distributed < milvus 2.5.27; storage pulsar; config { kafka.readTimeout 20 } >"],
+    wrong: "distributed < milvus 2.5.27; storage pulsar; config { kafka.readTimeout 20 } >",
+    right: "distributed < milvus 2.5.27; storage kafka; config { kafka.readTimeout 20 } >",
   },
   check({ deployment, report }) {
     const queue = dependencyOf(deployment, "queue").product;

@@ -15,11 +15,8 @@ export const wrongConfigFolder = defineRule({
     moved: message`MILVUSCONF moves the configuration of ${"component"} to "${"folder"}"`,
   },
   examples: {
-    valid: [
-      "config { log.level warn }",
-      'standalone { variables { MILVUSCONF "/milvus/configs" } }',
-    ],
-    invalid: ['standalone { variables { MILVUSCONF "/etc/milvus" } }'],
+    wrong: 'standalone { variables { MILVUSCONF "/etc/milvus" } }',
+    right: "config { log.level warn }",
   },
   check({ deployment, report }) {
     for (const component of milvusComponents(deployment)) {

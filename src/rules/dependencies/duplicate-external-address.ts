@@ -10,8 +10,8 @@ export const duplicateExternalAddress = defineRule({
   source: "etcd.io/docs op-guide/clustering: clients are given all members",
   messages: { twice: message`"${"address"}" is listed twice` },
   examples: {
-    valid: ['external etcd "e:2379", "e:2380"'],
-    invalid: ['external etcd "e:2379", "e:2379"'],
+    wrong: 'external etcd "e:2379", "e:2379"',
+    right: 'external etcd "e:2379", "e:2380"',
   },
   check({ deployment, written, report }) {
     for (const { name, addresses } of deployment.externals) {

@@ -13,16 +13,8 @@ export const loopbackExternal = defineRule({
   source: "milvus-io/milvus#44300, #16844",
   messages: { own: message`"${"address"}" points to the container itself, not to the service` },
   examples: {
-    valid: [
-      'external kafka "host.docker.internal:9092"',
-      'external etcd "localhost.example.com:2379"',
-      'external etcd "[fd00::1]:2379"',
-    ],
-    invalid: [
-      'external kafka "localhost:9092"',
-      'external etcd "127.0.0.1:2379"',
-      'external etcd "e:2379", "[::1]:2379"',
-    ],
+    wrong: 'external kafka "localhost:9092"',
+    right: 'external kafka "host.docker.internal:9092"',
   },
   check({ deployment, written, report }) {
     for (const { name, addresses } of deployment.externals) {

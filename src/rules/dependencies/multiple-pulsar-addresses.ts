@@ -24,16 +24,10 @@ export const multiplePulsarAddresses = defineRule({
     reported: message`with the additional address ${"address"}, Milvus reports the message queue as unhealthy`,
   },
   examples: {
-    valid: [
-      'distributed < milvus 2.5.27; external pulsar "pulsar://p:6650" >',
-      'distributed < milvus 2.4.24; external pulsar "p-0:6650", "p-1:6650" >',
-      'distributed < milvus 2.5.27; external etcd "e-0:2379", "e-1:2379" >',
-    ],
-    invalid: [
+    wrong:
       'distributed < milvus 2.3.22; allow known-vulnerability "as it is"; external pulsar ' +
-        '"p-0:6650", "p-1:6650" >',
-      'distributed < external pulsar "p-0:6650", "p-1:6650" >',
-    ],
+      '"p-0:6650", "p-1:6650" >',
+    right: 'distributed < milvus 2.5.27; external pulsar "pulsar://p:6650" >',
   },
   check({ deployment, written, report }) {
     const external = deployment.externals.find(({ name }) => name === "pulsar");

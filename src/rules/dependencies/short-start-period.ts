@@ -19,15 +19,8 @@ export const shortStartPeriod = defineRule({
     early: message`${"component"} counts as unhealthy after ${"time"}, but may need 90 seconds to start`,
   },
   examples: {
-    valid: [
-      "healthcheck { interval 30s; start 1m }",
-      "healthcheck { interval 10s; start 1m; retries 3 }",
-    ],
-    invalid: [
-      "healthcheck { interval 5s; start 10s; retries 3 }",
-      "distributed < proxy { healthcheck { interval 5s; start 10s } }; querynode { " +
-        "healthcheck { interval 5s; start 20s } } >",
-    ],
+    wrong: "healthcheck { interval 5s; start 10s; retries 3 }",
+    right: "healthcheck { interval 30s; start 1m }",
   },
   check({ deployment, written, report }) {
     const seen = new Set<number | undefined>();

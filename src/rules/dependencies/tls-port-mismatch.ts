@@ -21,15 +21,11 @@ export const tlsPortMismatch = defineRule({
     encrypted: message`port ${"port"} of ${"external"} does not use TLS, but Milvus connects with TLS`,
   },
   examples: {
-    valid: [
-      'external s3 "s3.eu-central-1.amazonaws.com:443" { bucket "data"; region "eu-central-1" }',
-    ],
-    invalid: [
+    wrong:
       'external s3 "s3.eu-central-1.amazonaws.com:443" { bucket "data"; region ' +
-        '"eu-central-1"; tls off }',
-      'external pulsar "pulsar+ssl://p:6650"',
-      'external pulsar "p:6650" { tls on }',
-    ],
+      '"eu-central-1"; tls off }',
+    right:
+      'external s3 "s3.eu-central-1.amazonaws.com:443" { bucket "data"; region "eu-central-1" }',
   },
   check({ deployment, written, report }) {
     for (const external of deployment.externals) {

@@ -15,8 +15,8 @@ export const unusedObjectAddress = defineRule({
     surplus: message`"${"address"}" is never used: Milvus connects to one object store address`,
   },
   examples: {
-    valid: ['external s3 "m:9000" { bucket "data" }'],
-    invalid: ['external s3 "m-0:9000", "m-1:9000" { bucket "data" }'],
+    wrong: 'external s3 "m-0:9000", "m-1:9000" { bucket "data" }',
+    right: 'external s3 "m:9000" { bucket "data" }',
   },
   check({ deployment, written, report }) {
     const second = externalOf(deployment, "objects")?.addresses[1];

@@ -21,22 +21,10 @@ export const blockedConnection = defineRule({
   source: "milvus-io/milvus internal/distributed/*/service.go: who dials whom",
   messages,
   examples: {
-    valid: [
-      "distributed < network one { members all } >",
-      "distributed < network front { members proxy }; network back internal { members all } >",
-    ],
-    invalid: [
+    wrong:
       "distributed < network front { members proxy }; network back internal { members all " +
-        "except proxy } >",
-      "network one { members standalone, etcd }; network two { members standalone }; " +
-        "network three { members minio }",
-      "network one { members standalone }; network two { members etcd }; network three { " +
-        "members minio }",
-      'external etcd "e:2379"; network b { members standalone }; network a { members minio }',
-      'external etcd "e:2379"; network a { members minio }; network b { members standalone }',
-      "distributed < milvus 2.5.27; storage pulsar; network one { members all except " +
-        "pulsar, etcd }; network two { members pulsar, etcd } >",
-    ],
+      "except proxy } >",
+    right: "distributed < network one { members all } >",
   },
   check(context) {
     let cut = cutNeeds(context.deployment);

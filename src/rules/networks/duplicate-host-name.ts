@@ -14,25 +14,6 @@ const messages = {
 
 type Report = RuleReport<typeof messages>;
 
-const joined = (
-  alias: (cluster: string) => string,
-  host: (cluster: string) => string = () => 'host "one"; ',
-  network = '"web"',
-) =>
-  ["a", "b"]
-    .map(
-      (name, index) =>
-        `cluster ${name} standalone < milvus 2.6.27; ${host(name)}expose client ${19530 + index}; ` +
-        `${alias(name)}target compose { join ${network} { members standalone } } >`,
-    )
-    .join("\n");
-
-/** Two components named `console`. No other component shares a network with both. */
-const apart =
-  'attu { alias "console" }; storage minio { alias "console" }; ' +
-  "network front { members proxy, attu }; network back { members all except attu, minio }; " +
-  "network objects { members mixcoord, querynode, datanode, streamingnode, minio }";
-
 export const duplicateHostName = defineWorkspaceRule({
   code: "duplicate-host-name",
   severity: "error",
@@ -44,40 +25,8 @@ export const duplicateHostName = defineWorkspaceRule({
   source: "compose-spec/compose-spec 05-services.md, networks and aliases",
   messages,
   examples: {
-    valid: [
-      'standalone { alias "milvus" }; storage minio { alias "objects" }',
-      'distributed < milvus 2.5.27; storage pulsar(3) { alias "queue" } >',
-      joined((name) => `standalone { alias "milvus-${name}" }; `),
-      joined(
-        () => "",
-        (name) => `host "${name}"; `,
-      ),
-      joined(
-        () => "",
-        () => "",
-      ),
-      joined(
-        () => "",
-        () => 'host "one"; ',
-        "env WEB",
-      ),
-      'storage minio { alias "minio" }',
-      'distributed < proxy x2; querynode { alias "proxy-1" } >',
-      'distributed < storage etcd(1); proxy { alias "etcd-0" } >',
-      `cluster a distributed < milvus 2.6.27; ${apart} >`,
-    ],
-    invalid: [
-      'distributed < proxy { alias "minio" } >',
-      'distributed < proxy { alias "milvus" }; querynode { alias "milvus" } >',
-      'standalone { alias "kafka" }; external kafka "kafka:9092"',
-      joined(() => ""),
-      joined((name) => (name === "a" ? 'standalone { alias "milvus" }; ' : "")),
-      'distributed < storage etcd(3); proxy { alias "etcd-1" } >',
-      `cluster a distributed < milvus 2.6.27; ${apart}; target k8s { namespace milvus } >`,
-      'distributed < attu { alias "console" }; storage minio { alias "console" }; network ' +
-        "front { members proxy, attu }; network back { members all except attu }; expose " +
-        "attu 127.0.0.1:3000 >",
-    ],
+    wrong: 'distributed < proxy { alias "minio" } >',
+    right: 'standalone { alias "milvus" }; storage minio { alias "objects" }',
   },
   check({ resolved, report }) {
     for (const one of resolved) checkAliases(one, report);

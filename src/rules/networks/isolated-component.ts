@@ -12,11 +12,8 @@ export const isolatedComponent = defineRule({
   source: "`milvusc explain network`; docs.docker.com/reference/compose-file/networks",
   messages: { nowhere: message`${"component"} is on no network` },
   examples: {
-    valid: ["network one { members all }"],
-    invalid: [
-      "network one { members standalone, etcd }",
-      "network front { members standalone }; network meta internal { members standalone, etcd }",
-    ],
+    wrong: "network one { members standalone, etcd }",
+    right: "network one { members all }",
   },
   check({ deployment, written, report }) {
     const attached = networksOf(deployment);

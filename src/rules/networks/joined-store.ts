@@ -15,14 +15,8 @@ export const joinedStore = defineRule({
   source: "docs.docker.com/engine/network/drivers/bridge: containers on one bridge reach all ports",
   messages: { joins: message`every container on "${"network"}" can reach ${"components"}` },
   examples: {
-    valid: ['target compose { join "web" { members standalone } }'],
-    invalid: [
-      'target compose { join "web" { members all } }',
-      'distributed < storage kafka; target compose { join "web" { members kafka } } >',
-      "target compose { join env WEB { members etcd } }",
-      'target compose { join "web" { members all except minio } }',
-      'target compose { join "web" { members etcd, minio, standalone } }',
-    ],
+    wrong: 'target compose { join "web" { members all } }',
+    right: 'target compose { join "web" { members standalone } }',
   },
   check({ deployment, written, report }) {
     const products = [dependencyOf(deployment, "metadata"), dependencyOf(deployment, "queue")].map(

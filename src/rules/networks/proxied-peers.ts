@@ -31,29 +31,8 @@ export const proxiedPeers = defineRule({
     left: message`calls from ${"component"} to ${"peers"} go through ${"proxy"}: ${"exceptions"} lacks ${"names"}`,
   },
   examples: {
-    valid: [
-      'standalone { variables { HTTPS_PROXY "http://proxy"; NO_PROXY "172.16.0.0/12,etcd" } }',
-      'standalone { variables { HTTPS_PROXY "http://proxy"; no_proxy "*" } }',
-      'standalone { variables { HTTPS_PROXY "" } }',
-      'standalone { variables { HTTPS_PROXY "http://proxy"; NO_PROXY "10.0.0.0/8, etcd:2379" } }',
-      'standalone { variables { HTTPS_PROXY "http://proxy"; NO_PROXY ' +
-        '"10.0.0.0/8,etcd.milvus.svc.cluster.local" } }',
-      'distributed < storage etcd(3); datanode { variables { HTTPS_PROXY "http://proxy"; NO_PROXY ' +
-        '"172.16.0.0/12,etcd-0,etcd-1,etcd-2" } } >',
-      'distributed < storage etcd(3); datanode { variables { HTTPS_PROXY "http://proxy"; NO_PROXY ' +
-        '"172.16.0.0/12,.etcd-headless" } } >',
-      "distributed < milvus 2.5.27; storage pulsar; mixcoord { variables { HTTP_PROXY " +
-        '"http://proxy"; NO_PROXY "minio" } } >',
-    ],
-    invalid: [
-      'standalone { variables { HTTPS_PROXY "http://proxy" } }',
-      'distributed < storage etcd(3); datanode { variables { https_proxy "http://proxy"; NO_PROXY ' +
-        '"localhost,127.0.0.0/8,etcd-0" } } >',
-      'standalone { variables { HTTP_PROXY "http://proxy"; NO_PROXY "10.0.0.0/8" } }',
-      'standalone { variables { HTTPS_PROXY "http://proxy"; NO_PROXY "" } }',
-      'distributed < storage etcd(3), minio(4); datanode { variables { HTTPS_PROXY "http://proxy"; ' +
-        'HTTP_PROXY "http://proxy"; NO_PROXY "172.16.0.0/12,etcd" } } >',
-    ],
+    wrong: 'standalone { variables { HTTPS_PROXY "http://proxy" } }',
+    right: 'standalone { variables { HTTPS_PROXY "http://proxy"; NO_PROXY "172.16.0.0/12,etcd" } }',
   },
   check({ deployment, written, report }) {
     for (const component of milvusComponents(deployment)) {

@@ -15,16 +15,8 @@ export const unreachablePort = defineRule({
     several: message`${"component"} is published, but its networks ${"networks"} are all internal`,
   },
   examples: {
-    valid: [
-      "network front { members standalone }; network back internal { members all }",
-      "expose client off; network back internal { members all }",
-    ],
-    invalid: [
-      "network back internal { members all }",
-      "network back internal { members all }; expose client 127.0.0.1:19530",
-      "expose client 127.0.0.1:19530; network meta internal { members standalone, etcd }; " +
-        "network objects internal { members standalone, minio }",
-    ],
+    wrong: "network back internal { members all }",
+    right: "network front { members standalone }; network back internal { members all }",
   },
   check({ deployment, written, report }) {
     const internal = new Set(

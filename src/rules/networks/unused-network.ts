@@ -14,20 +14,8 @@ export const unusedNetwork = defineRule({
     idle: message`the network "${"network"}" is not needed: other networks provide the same connections`,
   },
   examples: {
-    valid: [
-      "distributed < network front { members proxy }; network back internal { members all } >",
-      "storage embedded-etcd, local, rocksmq",
-      "attu; network web { members standalone, attu, minio }; network meta internal { " +
-        "members standalone, etcd }",
-      'external etcd "e:2379"; expose client off; network out { members standalone }; ' +
-        "network objects internal { members standalone, minio }",
-      "distributed < expose client off; network front { members proxy, mixcoord, " +
-        "querynode, streamingnode, etcd }; network back internal { members all except proxy } >",
-    ],
-    invalid: [
-      "network one { members all }; network two { members etcd, minio }",
-      "network a { members standalone, etcd }; network b { members all }",
-    ],
+    wrong: "network one { members all }; network two { members etcd, minio }",
+    right: "distributed < network front { members proxy }; network back internal { members all } >",
   },
   check({ deployment, origins, report }) {
     // While connections are missing, it is unknown which networks are needed.

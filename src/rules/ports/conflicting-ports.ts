@@ -13,8 +13,8 @@ export const conflictingPorts = defineRule({
     rest: message`REST uses port ${"port"}, which "${"endpoint"}" of ${"component"} already uses`,
   },
   examples: {
-    valid: ["config { proxy.http.port 8080 }", "config { proxy.http.port 19530 }"],
-    invalid: ["config { proxy.http.port 9091 }"],
+    wrong: "config { proxy.http.port 9091 }",
+    right: "config { proxy.http.port 8080 }",
   },
   check({ deployment, report }) {
     const setting = readSettings(deployment).find(({ key }) => key === "proxy.http.port");

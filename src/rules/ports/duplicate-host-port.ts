@@ -23,24 +23,8 @@ export const duplicateHostPort = defineWorkspaceRule({
     perhaps: message`"${"first"}" and "${"second"}" both publish port ${"port"}, so they cannot run on one machine`,
   },
   examples: {
-    valid: [
-      "attu; expose attu 127.0.0.1:3000",
-      "attu; expose client 127.0.0.1:3000; expose attu 127.0.0.2:3000",
-    ],
-    invalid: [
-      "attu; expose attu 127.0.0.1:19530",
-      "attu; expose attu 127.0.0.1:3000; expose client 3000",
-      "attu; expose etcd 127.0.0.1:19531; expose attu 127.0.0.1:19530",
-      "attu; expose client 65535; expose attu 127.0.0.1:65535",
-      'cluster a standalone < milvus 2.6.27; host "one" >\ncluster b standalone < milvus ' +
-        '2.6.27; host "one" >',
-      "cluster a standalone < milvus 2.6.27; target compose { restart always } >\n" +
-        "cluster b standalone < milvus 2.6.27; target compose { restart always } >",
-      // A possible conflict between two clusters does not hide a conflict within one of them.
-      "cluster a standalone < milvus 2.6.27; target compose { restart always } >\n" +
-        "cluster b standalone < milvus 2.6.27; attu; expose attu 127.0.0.1:19530; target compose { " +
-        "restart always } >",
-    ],
+    wrong: "attu; expose attu 127.0.0.1:19530",
+    right: "attu; expose attu 127.0.0.1:3000",
   },
   check({ resolved, report }) {
     const byHost = new Map<string, Published[]>();

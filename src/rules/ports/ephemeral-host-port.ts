@@ -15,17 +15,8 @@ export const ephemeralHostPort = defineRule({
   source: "milvus-io/milvus#46255",
   messages: { ephemeral: message`host port ${"port"} is in the ephemeral range, 32768 to 60999` },
   examples: {
-    valid: [
-      "expose client 32767",
-      "expose client 61000",
-      "expose client 53100; target k8s { namespace a }",
-    ],
-    invalid: [
-      "expose client 53100",
-      "expose client 32768",
-      "expose client 60999",
-      "expose client 53100; expose minio 127.0.0.1:19530",
-    ],
+    wrong: "expose client 53100",
+    right: "expose client 32767",
   },
   check({ deployment, report }) {
     if (!runsOnHost(deployment)) return;

@@ -14,11 +14,8 @@ export const exposedMetrics = defineRule({
   source: "GHSA-7ppg-37fh-vcr6 (CVE-2026-26190), milvus-io/milvus#50763",
   messages: { open: message`the metrics port of ${"component"} is open to other machines` },
   examples: {
-    valid: ["expose standalone.metrics 127.0.0.1:9091"],
-    invalid: [
-      "expose standalone.metrics 9091",
-      "environment test; expose standalone.metrics 0.0.0.0:9091",
-    ],
+    wrong: "expose standalone.metrics 9091",
+    right: "expose standalone.metrics 127.0.0.1:9091",
   },
   check({ deployment, report }) {
     for (const publication of deployment.publications) {

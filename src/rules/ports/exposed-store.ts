@@ -18,12 +18,8 @@ export const exposedStore = defineRule({
     login: message`${"component"} is open to other machines`,
   },
   examples: {
-    valid: ["expose etcd 127.0.0.1:2379"],
-    invalid: [
-      "expose etcd 2379",
-      "environment test; expose minio.api 9000",
-      'environment test; storage minio { credentials secret "s" }; expose minio 9000',
-    ],
+    wrong: "expose etcd 2379",
+    right: "expose etcd 127.0.0.1:2379",
   },
   check({ deployment, report }) {
     for (const publication of deployment.publications) {

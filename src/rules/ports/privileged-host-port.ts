@@ -14,8 +14,8 @@ export const privilegedHostPort = defineRule({
   source: "docs.docker.com/engine/security/rootless, known limitations",
   messages: { low: message`host port ${"port"} is privileged (below 1024)` },
   examples: {
-    valid: ["expose client 1024", "expose client 443; target k8s { namespace a }"],
-    invalid: ["expose client 443", "expose client 1023"],
+    wrong: "expose client 443",
+    right: "expose client 1024",
   },
   check({ deployment, report }) {
     if (!runsOnHost(deployment)) return;

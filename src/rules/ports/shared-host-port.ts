@@ -17,14 +17,8 @@ export const sharedHostPort = defineRule({
     several: message`${"several"} of ${"component"} cannot share host port ${"port"}`,
   },
   examples: {
-    valid: [
-      "distributed < proxy x2; storage minio(4); expose minio.console 127.0.0.1:9001 >",
-      "distributed < proxy; expose proxy.metrics 127.0.0.1:9091 >",
-    ],
-    invalid: [
-      "distributed < querynode x2; expose querynode.metrics 127.0.0.1:9091 >",
-      "distributed < storage etcd(3); expose etcd 127.0.0.1:2379 >",
-    ],
+    wrong: "distributed < querynode x2; expose querynode.metrics 127.0.0.1:9091 >",
+    right: "distributed < proxy x2; storage minio(4); expose minio.console 127.0.0.1:9001 >",
   },
   check({ deployment, report }) {
     for (const publication of deployment.publications) {

@@ -16,13 +16,8 @@ export const unexposedAttu = defineRule({
   source: "docs.docker.com/engine/network/port-publishing; `milvusc explain attu`",
   messages: { closed: message`${"component"} is not exposed, so no browser can reach it` },
   examples: {
-    valid: [
-      "attu; expose attu 127.0.0.1:3000",
-      'attu; target compose { join "web" { members attu } }',
-      // On Kubernetes, `kubectl port-forward` reaches every pod.
-      "cluster a standalone < milvus 2.6.27; attu; target k8s { namespace milvus } >",
-    ],
-    invalid: ["attu", "attu { memory 1Gi }; expose minio.console 127.0.0.1:3000"],
+    wrong: "attu",
+    right: "attu; expose attu 127.0.0.1:3000",
   },
   check({ deployment, place, written, report }) {
     // An invalid `expose` is already reported, and may have been meant for Attu.

@@ -17,12 +17,8 @@ export const unreadMonitor = defineRule({
     unlabelled: message`kube-prometheus-stack ignores this monitor: it has no label "release"`,
   },
   examples: {
-    valid: [
-      'monitor { alert "https://alerts.example.com/hook" }',
-      "monitor; expose grafana 127.0.0.1:3000",
-      'monitor { label "release" "kps" }; target k8s { namespace milvus }',
-    ],
-    invalid: ["monitor", "monitor; target k8s { namespace milvus }"],
+    wrong: "monitor",
+    right: 'monitor { alert "https://alerts.example.com/hook" }',
   },
   check({ deployment, place, written, report }) {
     const { monitoring, publications, targets } = deployment;

@@ -11,11 +11,8 @@ export const unsentAlerts = defineRule({
   source: "`milvusc explain monitor`",
   messages: { shown: message`alerts are only shown in Grafana, and nobody is notified` },
   examples: {
-    valid: [
-      'monitor { alert "https://alerts.example.com/hook" }; expose grafana 127.0.0.1:3000',
-      'monitor { label "release" "kps" }; target k8s { namespace milvus }',
-    ],
-    invalid: ["monitor; expose grafana 127.0.0.1:3000"],
+    wrong: "monitor; expose grafana 127.0.0.1:3000",
+    right: 'monitor { alert "https://alerts.example.com/hook" }; expose grafana 127.0.0.1:3000',
   },
   check({ deployment, report }) {
     const { monitoring, publications } = deployment;

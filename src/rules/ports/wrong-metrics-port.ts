@@ -13,8 +13,8 @@ export const wrongMetricsPort = defineRule({
     moved: message`METRICS_PORT of ${"component"} is "${"written"}", but health checks use port ${"port"}`,
   },
   examples: {
-    valid: ['standalone { variables { METRICS_PORT "9091" } }'],
-    invalid: ['standalone { variables { METRICS_PORT "9095" } }'],
+    wrong: 'standalone { variables { METRICS_PORT "9095" } }',
+    right: 'standalone { variables { METRICS_PORT "9091" } }',
   },
   check({ deployment, report }) {
     for (const component of milvusComponents(deployment)) {

@@ -27,11 +27,8 @@ export const gpuImageMismatch = defineRule({
     surplus: message`${"image"} is made for a GPU, but ${"role"} has none`,
   },
   examples: {
-    valid: ['standalone { gpu 1; image "milvusdb/milvus:v2.6.27-gpu" }'],
-    invalid: [
-      'standalone { gpu 1; image "milvusdb/milvus:v2.6.27" }',
-      'standalone { image "milvusdb/milvus:v2.6.27-gpu" }',
-    ],
+    wrong: 'standalone { gpu 1; image "milvusdb/milvus:v2.6.27" }',
+    right: 'standalone { gpu 1; image "milvusdb/milvus:v2.6.27-gpu" }',
   },
   check({ deployment, report }) {
     const { milvusVersion } = deployment;

@@ -27,8 +27,8 @@ export const insufficientMemory = defineRule({
     small: message`${"role"} is limited to ${"limit"} of memory, but needs ${"least"} when idle`,
   },
   examples: {
-    valid: ["standalone { memory 2Gi }", "standalone { memory 512Mi }"],
-    invalid: ["distributed < querynode { memory 64Mi } >"],
+    wrong: "distributed < querynode { memory 64Mi } >",
+    right: "standalone { memory 2Gi }",
   },
   check({ deployment, report }) {
     for (const component of milvusComponents(deployment)) {

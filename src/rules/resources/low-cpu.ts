@@ -19,8 +19,8 @@ export const lowCpu = defineRule({
     few: message`${"role"} is limited to ${"limit"} CPU, but Milvus' sizing tool recommends ${"least"}`,
   },
   examples: {
-    valid: [`${standalone}; standalone { memory 8Gi; cpu 1..2 } >`],
-    invalid: [`${standalone}; standalone { memory 8Gi; cpu 500m } >`],
+    wrong: `${standalone}; standalone { memory 8Gi; cpu 500m } >`,
+    right: `${standalone}; standalone { memory 8Gi; cpu 1..2 } >`,
   },
   check({ deployment, report }) {
     for (const component of milvusComponents(deployment)) {

@@ -1,6 +1,6 @@
 import type { RoleName } from "../../catalog/catalog.ts";
 import { smallestRoleSizes } from "../../catalog/sizing.ts";
-import { distributed, standalone } from "../examples.ts";
+import { standalone } from "../examples.ts";
 import { write } from "../fixes.ts";
 import { formatAmount, milvusComponents, sizePath } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
@@ -18,13 +18,8 @@ export const lowMemory = defineRule({
     small: message`${"role"} is limited to ${"limit"} of memory, but Milvus' sizing tool recommends ${"least"}`,
   },
   examples: {
-    valid: ["standalone { memory 2Gi }", `${standalone}; standalone { memory 8Gi } >`],
-    invalid: [
-      `${standalone}; standalone { memory 4Gi } >`,
-      `${standalone}; standalone { memory 512Mi } >`,
-      `${distributed}; storage woodpecker, etcd(3), minio(4) { credentials secret "minio" }; ` +
-        "proxy x2 { memory 2Gi }; querynode x4; streamingnode x2 >",
-    ],
+    wrong: `${standalone}; standalone { memory 4Gi } >`,
+    right: "standalone { memory 2Gi }",
   },
   check({ deployment, report }) {
     for (const component of milvusComponents(deployment)) {

@@ -5,7 +5,7 @@ import { smallestRoleSizes } from "../../catalog/sizing.ts";
 import { smallestFootprint } from "../../catalog/sizing-footprint.ts";
 import { lineOf } from "../../catalog/version.ts";
 import type { Component, Deployment } from "../../model/schema.ts";
-import { standalone, withoutStores } from "../examples.ts";
+import { standalone } from "../examples.ts";
 import { type ComponentSetting, edit, withSettings, write } from "../fixes.ts";
 import { formatAmount, listed, sizePath, statementOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
@@ -24,20 +24,8 @@ export const missingMemoryLimit = defineRule({
     open: message`${"component"} requests ${"request"} of memory, but has no limit`,
   },
   examples: {
-    valid: [
-      `${standalone}; standalone { memory 8Gi..16Gi } >`,
-      "milvus 2.6.27",
-      `${withoutStores}; workload { vectors 1M; dim 768 }; ` +
-        'storage woodpecker, minio { credentials secret "minio" } >',
-    ],
-    invalid: [
-      `${standalone} >`,
-      `${standalone}; standalone { memory 16Gi.. } >`,
-      `${withoutStores}; standalone { memory 8Gi }; storage woodpecker, minio { memory 8Gi..; ` +
-        'credentials secret "minio" } >',
-      `${withoutStores}; standalone { cpu 2 }; storage woodpecker, minio { disk 50Gi; ` +
-        'credentials secret "minio" } >',
-    ],
+    wrong: `${standalone} >`,
+    right: `${standalone}; standalone { memory 8Gi..16Gi } >`,
   },
   check({ deployment, origins, written, report }) {
     const groups = new Map(deployment.components.map((one) => [one.group, one]));

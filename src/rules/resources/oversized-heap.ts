@@ -19,20 +19,12 @@ export const oversizedHeap = defineRule({
     start: message`${"variable"} sets an initial heap of ${"least"}, more than the maximum of ${"most"}`,
   },
   examples: {
-    valid: [
-      "distributed < milvus 2.5.27; storage pulsar { memory 4Gi; variables { PULSAR_MEM " +
-        '"-Xms1g -Xmx1g -XX:MaxDirectMemorySize=1g" } } >',
-      "distributed < milvus 2.5.27; storage kafka { memory 4Gi; variables { " +
-        'KAFKA_HEAP_OPTS "-Xms2g" } } >',
-    ],
-    invalid: [
+    wrong:
       "distributed < milvus 2.5.27; storage pulsar { memory 2Gi; variables { PULSAR_MEM " +
-        '"-Xms2g -Xmx2g -XX:MaxDirectMemorySize=4g" } } >',
-      "distributed < milvus 2.5.27; storage kafka { memory 4Gi; variables { " +
-        'KAFKA_HEAP_OPTS "-Xms2g -Xmx1g" } } >',
-      "distributed < milvus 2.5.27; storage kafka { memory 4Gi; variables { " +
-        'KAFKA_HEAP_OPTS "-Xms512m -Xmx6144m" } } >',
-    ],
+      '"-Xms2g -Xmx2g -XX:MaxDirectMemorySize=4g" } } >',
+    right:
+      "distributed < milvus 2.5.27; storage pulsar { memory 4Gi; variables { PULSAR_MEM " +
+      '"-Xms1g -Xmx1g -XX:MaxDirectMemorySize=1g" } } >',
   },
   check({ deployment, report }) {
     for (const component of deployment.components) {

@@ -12,8 +12,8 @@ export const unpublishedSizing = defineRule({
     beyond: message`this workload is larger than Milvus' sizing tool covers: ${"because"}`,
   },
   examples: {
-    valid: ["distributed < workload { vectors 500M; dim 768 } >"],
-    invalid: ["distributed < workload { vectors 2G; dim 768 } >"],
+    wrong: "distributed < workload { vectors 2G; dim 768 } >",
+    right: "distributed < workload { vectors 500M; dim 768 } >",
   },
   check({ deployment, report }) {
     const scale = sizingOf(deployment)?.scale;

@@ -14,11 +14,8 @@ export const unusedGpu = defineRule({
   source: "milvus-io/web-content site/en/getstarted/run-milvus-gpu; milvus-io/milvus b2a86946865",
   messages: { idle: message`${"role"} does not use a GPU; ${"users"} do` },
   examples: {
-    valid: [
-      "distributed < querynode { gpu 1 }; datanode { gpu 1 } >",
-      "distributed < milvus 2.5.27; querynode { gpu 1 }; indexnode { gpu 1 } >",
-    ],
-    invalid: ["distributed < proxy { gpu 1 } >"],
+    wrong: "distributed < proxy { gpu 1 } >",
+    right: "distributed < querynode { gpu 1 }; datanode { gpu 1 } >",
   },
   check({ deployment, report }) {
     // Earlier versions have no GPU support: another rule reports that.

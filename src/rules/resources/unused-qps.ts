@@ -11,8 +11,8 @@ export const unusedQps = defineRule({
     unused: message`"qps ${"qps"}" has no effect on the sizes: Milvus' sizing tool ignores queries per second`,
   },
   examples: {
-    valid: ["distributed < workload { vectors 1M; dim 768 } >"],
-    invalid: ["distributed < workload { vectors 1M; dim 768; qps 2000 } >"],
+    wrong: "distributed < workload { vectors 1M; dim 768; qps 2000 } >",
+    right: "distributed < workload { vectors 1M; dim 768 } >",
   },
   check({ deployment, report }) {
     const qps = deployment.workload?.queriesPerSecond;

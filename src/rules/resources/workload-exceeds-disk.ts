@@ -16,13 +16,8 @@ export const workloadExceedsDisk = defineRule({
     small: message`${"store"} has ${"total"} of usable disk in total, but data and index need ${"needed"}`,
   },
   examples: {
-    valid: ["distributed < workload { vectors 10M; dim 768 }; storage minio(4) { disk 100Gi } >"],
-    invalid: [
-      "distributed < workload { vectors 10M; dim 768 }; storage minio(4) { disk 20Gi } >",
-      "workload { vectors 5M; dim 768 }; storage minio { disk 20Gi }",
-      "distributed < workload { vectors 10M; dim 768 }; storage minio(6) { disk 10Gi } >",
-      "distributed < workload { vectors 10M; dim 768 }; storage minio(32) { disk 2Gi } >",
-    ],
+    wrong: "distributed < workload { vectors 10M; dim 768 }; storage minio(4) { disk 20Gi } >",
+    right: "distributed < workload { vectors 10M; dim 768 }; storage minio(4) { disk 100Gi } >",
   },
   check({ deployment, report }) {
     const sizing = sizingOf(deployment);

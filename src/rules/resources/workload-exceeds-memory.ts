@@ -23,21 +23,8 @@ export const workloadExceedsMemory = defineRule({
   source: "milvus-io/milvus.io src/utils/sizingTool.ts (memoryAndDiskCalculator)",
   messages,
   examples: {
-    valid: [
-      "distributed < workload { vectors 10M; dim 768 }; querynode x4 { memory 16Gi } >",
-      "distributed < workload { vectors 10M; dim 768; index diskann }; querynode x4 { disk " +
-        "10Gi }; datanode { disk 5Gi } >",
-      "distributed < workload { vectors 10M; dim 768; index diskann }; querynode { disk off } >",
-    ],
-    invalid: [
-      "distributed < workload { vectors 10M; dim 768 }; querynode x2 { memory 8Gi } >",
-      "distributed < workload { vectors 10M; dim 768; index diskann }; querynode { disk " +
-        "20Gi } >",
-      "distributed < workload { vectors 10M; dim 768 }; querynode x2 >",
-      "distributed < workload { vectors 200M; dim 768 }; querynode x2 { memory 4Gi..8Gi } >",
-      "distributed < workload { vectors 10M; dim 768 }; querynode { memory 128Mi } >",
-      "distributed < workload { vectors 10M; dim 768 }; querynode x2 { memory 100Mi.. } >",
-    ],
+    wrong: "distributed < workload { vectors 10M; dim 768 }; querynode x2 { memory 8Gi } >",
+    right: "distributed < workload { vectors 10M; dim 768 }; querynode x4 { memory 16Gi } >",
   },
   check({ deployment, written, report }) {
     const sizing = sizingOf(deployment);

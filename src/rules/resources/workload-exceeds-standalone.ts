@@ -15,8 +15,8 @@ export const workloadExceedsStandalone = defineRule({
     large: message`a distributed cluster is recommended: ${"because"}`,
   },
   examples: {
-    valid: ["workload { vectors 5M; dim 768 }"],
-    invalid: ["workload { vectors 200M; dim 768 }", "workload { vectors 20M; dim 768 }"],
+    wrong: "workload { vectors 200M; dim 768 }",
+    right: "workload { vectors 5M; dim 768 }",
   },
   check({ deployment, report }) {
     const scale = sizingOf(deployment)?.scale;

@@ -16,22 +16,8 @@ export const credentialMismatch = defineRule({
     both: message`${"component"} and ${"store"} are configured with different users and passwords`,
   },
   examples: {
-    valid: [
-      'storage minio { credentials { access-key "someone"; secret-key "something" } }',
-      'external s3 "s3.example.com:443" { bucket "data" }',
-      'distributed < proxy { variables { MINIO_ACCESS_KEY_ID "minioadmin" } } >',
-      "storage local, embedded-etcd, rocksmq",
-    ],
-    invalid: [
-      'storage minio { variables { MINIO_ROOT_PASSWORD "something" } }',
-      'standalone { variables { MINIO_ACCESS_KEY_ID "someone" } }',
-      'storage minio { variables { MINIO_ROOT_PASSWORD "something"; MINIO_ROOT_USER ' +
-        '"someone" } }',
-      'storage minio { variables { MINIO_ROOT_USER "someone"; MINIO_BROWSER "off"; ' +
-        'MINIO_ROOT_PASSWORD "something" } }',
-      'standalone { variables { MINIO_ACCESS_KEY_ID "someone" } }; storage minio { ' +
-        'variables { MINIO_ROOT_PASSWORD "something" } }',
-    ],
+    wrong: 'storage minio { variables { MINIO_ROOT_PASSWORD "something" } }',
+    right: 'storage minio { credentials { access-key "someone"; secret-key "something" } }',
   },
   check({ deployment, written, report }) {
     const store = deployment.components.find(({ login }) => login !== undefined);

@@ -22,12 +22,8 @@ export const defaultRootPassword = defineRule({
     unset: message`Milvus ${"version"} cannot set the password of root: change it after the first start`,
   },
   examples: {
-    valid: [
-      `${standalone}; standalone { memory 8Gi } >`,
-      `${withoutLogin}; authorization on; ` +
-        'config { common.security.defaultRootPassword secret "r" "password" } >',
-    ],
-    invalid: [`${withoutLogin}; standalone { memory 8Gi }; authorization on >`],
+    wrong: `${withoutLogin}; standalone { memory 8Gi }; authorization on >`,
+    right: `${standalone}; standalone { memory 8Gi } >`,
   },
   check({ deployment, report }) {
     const { authorization, milvusVersion: version, name } = deployment;

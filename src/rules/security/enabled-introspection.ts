@@ -13,8 +13,8 @@ export const enabledIntrospection = defineRule({
   source: "GHSA-7ppg-37fh-vcr6; milvus-io/milvus configs/milvus.yaml @2.6.10, exprEnabled",
   messages: { on: message`the endpoint /expr is on, which evaluates expressions inside Milvus` },
   examples: {
-    valid: ["config { common.security.exprEnabled false }"],
-    invalid: ["config { common.security.exprEnabled true }"],
+    wrong: "config { common.security.exprEnabled true }",
+    right: "config { common.security.exprEnabled false }",
   },
   check({ deployment, report }) {
     const setting = readSettings(deployment).find(

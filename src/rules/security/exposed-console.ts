@@ -18,14 +18,8 @@ export const exposedConsole = defineRule({
     login: message`the ${"endpoint"} port of ${"component"} is open to other machines`,
   },
   examples: {
-    valid: ["expose minio.console 127.0.0.1:9001", "expose standalone 19530"],
-    invalid: [
-      "expose minio.console 9001",
-      "environment test; attu; expose attu 3000",
-      "storage pulsar; expose pulsar.admin 8080",
-      'environment test; attu; authorization on { root secret "r" }; expose attu 3000',
-      'storage minio { credentials secret "s" }; expose minio.console 9001',
-    ],
+    wrong: "expose minio.console 9001",
+    right: "expose minio.console 127.0.0.1:9001",
   },
   check({ deployment, report }) {
     for (const publication of deployment.publications) {

@@ -15,11 +15,8 @@ export const missingAuthorization = defineRule({
     inside: message`authorization is off`,
   },
   examples: {
-    valid: [`${standalone}; standalone { memory 8Gi } >`],
-    invalid: [
-      `${withoutLogin}; standalone { memory 8Gi } >`,
-      `${withoutLogin}; standalone { memory 8Gi }; expose client off; authorization off >`,
-    ],
+    wrong: `${withoutLogin}; standalone { memory 8Gi } >`,
+    right: `${standalone}; standalone { memory 8Gi } >`,
   },
   check({ deployment, written, place, report }) {
     if (deployment.authorization) return;

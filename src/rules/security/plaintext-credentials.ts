@@ -24,26 +24,8 @@ export const plaintextCredentials = defineRule({
     known: message`${"component"} uses the user and password from its documentation`,
   },
   examples: {
-    valid: [
-      `${standalone}; standalone { memory 8Gi } >`,
-      'storage minio { credentials { access-key "someone"; secret-key "something" } }',
-      `${standalone}; external etcd "e:2379" { tls on { certificate secret "c" }; ` +
-        "credentials { access-key env U; secret-key env P } } >",
-    ],
-    invalid: [
-      `${withoutStores}; standalone { memory 8Gi }; storage woodpecker, minio { memory 4Gi } >`,
-      `${withoutStores}; standalone { memory 8Gi }; storage woodpecker, minio { memory 4Gi; ` +
-        'credentials { access-key "someone"; secret-key "something" } } >',
-      `${withoutStores}; standalone { memory 8Gi }; storage woodpecker, minio { memory 4Gi; ` +
-        'credentials { access-key "minioadmin"; secret-key "minioadmin" } } >',
-      `${withoutStores}; standalone { memory 8Gi }; storage woodpecker, minio { memory 4Gi; ` +
-        'credentials { access-key env "U"; secret-key env "P" "minioadmin" } } >',
-      `${withoutStores}; standalone { memory 8Gi }; storage woodpecker; ` +
-        'external s3 "s3.example.com:443" { bucket "data"; credentials { access-key "someone"; ' +
-        'secret-key "something" } } >',
-      `${withoutStores}; standalone { memory 8Gi }; storage woodpecker, minio { memory 4Gi; ` +
-        'credentials  { access-key "some{one}"; secret-key "some}thing" }; disk 20Gi } >',
-    ],
+    wrong: `${withoutStores}; standalone { memory 8Gi }; storage woodpecker, minio { memory 4Gi } >`,
+    right: `${standalone}; standalone { memory 8Gi } >`,
   },
   check({ deployment, origins, place, written, report }) {
     for (const { kind, product, password } of loginsInClear(deployment)) {

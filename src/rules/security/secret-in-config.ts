@@ -13,14 +13,10 @@ export const secretInConfig = defineRule({
   source: "milvus-io/milvus-helm#411; zilliztech/milvus-helm#140, #128, #296",
   messages: { literal: message`the secret value of ${"key"} is in the file` },
   examples: {
-    valid: [
+    wrong: `${standalone}; standalone { memory 8Gi }; config { etcd.auth.password "something" } >`,
+    right:
       `${standalone}; standalone { memory 8Gi }; ` +
-        'config { etcd.auth.password secret "etcd" "password" } >',
-      `${standalone}; config { etcd.auth.password "" } >`,
-    ],
-    invalid: [
-      `${standalone}; standalone { memory 8Gi }; config { etcd.auth.password "something" } >`,
-    ],
+      'config { etcd.auth.password secret "etcd" "password" } >',
   },
   check({ deployment, report }) {
     for (const { key, value } of deployment.configuration.settings) {

@@ -45,16 +45,10 @@ export const secretInVariable = defineRule({
     address: message`${"name"} contains an address with a password`,
   },
   examples: {
-    valid: [
+    wrong: `${standalone}; standalone { memory 8Gi; variables { AWS_SECRET_ACCESS_KEY "something" } } >`,
+    right:
       `${standalone}; standalone { memory 8Gi; variables { HTTPS_PROXY "http://proxy:3128"; ` +
-        'NO_PROXY "172.16.0.0/12,etcd" } } >',
-      `${standalone}; standalone { variables { AWS_SESSION_TOKEN "" } } >`,
-    ],
-    invalid: [
-      `${standalone}; standalone { memory 8Gi; variables { AWS_SECRET_ACCESS_KEY "something" } } >`,
-      `${standalone}; standalone { memory 8Gi; ` +
-        'variables { HTTPS_PROXY "http://me:word@proxy:3128"; NO_PROXY "172.16.0.0/12,etcd" } } >',
-    ],
+      'NO_PROXY "172.16.0.0/12,etcd" } } >',
   },
   check({ deployment, written, report }) {
     const { components, dependencies } = deployment;

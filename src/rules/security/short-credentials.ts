@@ -15,11 +15,8 @@ export const shortCredentials = defineRule({
     short: message`the ${"what"} of ${"component"} has ${"length"} characters, but needs at least ${"least"}`,
   },
   examples: {
-    valid: ['storage minio { credentials { access-key "abc"; secret-key "12345678" } }'],
-    invalid: [
-      'storage minio { credentials { access-key "abc"; secret-key "1234567" } }',
-      'storage minio { credentials { access-key "ab"; secret-key "12345678" } }',
-    ],
+    wrong: 'storage minio { credentials { access-key "abc"; secret-key "1234567" } }',
+    right: 'storage minio { credentials { access-key "abc"; secret-key "12345678" } }',
   },
   check({ deployment, written, report }) {
     for (const component of deployment.components) {

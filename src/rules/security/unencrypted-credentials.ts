@@ -12,15 +12,13 @@ export const unencryptedCredentials = defineRule({
   source: "milvus-io/milvus configs/milvus.yaml, minio.useSSL, etcd.ssl, kafka.securityProtocol",
   messages: { clear: message`the connection to ${"external"} is not encrypted` },
   examples: {
-    valid: [
+    wrong:
       `${withoutStores}; standalone { memory 8Gi }; storage woodpecker; ` +
-        'external s3 "s3.example.com:443" { bucket "data"; region "r"; credentials secret "s" } >',
-    ],
-    invalid: [
+      'external s3 "s3.example.com:9000" { bucket "data"; region "r"; ' +
+      'credentials secret "s" } >',
+    right:
       `${withoutStores}; standalone { memory 8Gi }; storage woodpecker; ` +
-        'external s3 "s3.example.com:9000" { bucket "data"; region "r"; ' +
-        'credentials secret "s" } >',
-    ],
+      'external s3 "s3.example.com:443" { bucket "data"; region "r"; credentials secret "s" } >',
   },
   check({ deployment, report }) {
     for (const { kind, login } of deployment.dependencies) {

@@ -16,8 +16,8 @@ export const unknownImage = defineRule({
     other: message`"${"image"}" may not support the settings that milvusc writes for ${"product"}`,
   },
   examples: {
-    valid: ['storage kafka { image "mirror.example.com/apache/kafka:3.9.1" }'],
-    invalid: ['storage kafka { image "confluentinc/cp-kafka:7.9.0" }'],
+    wrong: 'storage kafka { image "confluentinc/cp-kafka:7.9.0" }',
+    right: 'storage kafka { image "mirror.example.com/apache/kafka:3.9.1" }',
   },
   check({ deployment, report }) {
     for (const { name, product, image } of deployment.components) {

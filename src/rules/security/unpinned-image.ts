@@ -16,17 +16,8 @@ export const unpinnedImage = defineRule({
     floating: message`tag "${"tag"}" moves: pin a release`,
   },
   examples: {
-    valid: [
-      'storage etcd { image "quay.io/coreos/etcd:v3.5.25" }',
-      "cluster a standalone < milvus 2.6.27; storage etcd { image " +
-        `"quay.io/coreos/etcd@sha256:${"0".repeat(64)}" } >`,
-      'standalone { image "milvusdb/milvus:master-20251014-1a2b3c4" }',
-    ],
-    invalid: [
-      'storage etcd { image "quay.io/coreos/etcd" }',
-      'attu { image "zilliz/attu:latest" }; expose attu 127.0.0.1:3000',
-      'attu { image "zilliz/attu:dev-2.6" }; expose attu 127.0.0.1:3000',
-    ],
+    wrong: 'storage etcd { image "quay.io/coreos/etcd" }',
+    right: 'storage etcd { image "quay.io/coreos/etcd:v3.5.25" }',
   },
   check({ deployment, report }) {
     for (const { name, image } of deployment.components) {

@@ -10,8 +10,8 @@ export const unusedRegistry = defineRule({
   source: "the language: grammar/README.md",
   messages: { upstream: message`no default image comes from ${"upstream"}` },
   examples: {
-    valid: ['registry "quay.io" "registry.example.com/quay"', 'registry "registry.example.com"'],
-    invalid: ['registry "hub.docker.com" "registry.example.com/hub"'],
+    wrong: 'registry "hub.docker.com" "registry.example.com/hub"',
+    right: 'registry "quay.io" "registry.example.com/quay"',
   },
   check({ deployment, report }) {
     // Known registries are fine even if no image of this cluster comes from them: other clusters may use them.

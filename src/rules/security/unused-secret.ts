@@ -14,15 +14,10 @@ export const unusedSecret = defineRule({
     idle: message`Milvus ${"version"} does not read the secret "${"secret"}" (${"purpose"})`,
   },
   examples: {
-    valid: [
-      'authorization on { root secret "r" }',
-      'tls server { certificate secret "certificate" }',
-      'storage minio { credentials secret "store" }',
-    ],
-    invalid: [
+    wrong:
       'milvus 2.4.6; authorization on { root secret "r" }; allow known-vulnerability "an ' +
-        'old release"',
-    ],
+      'old release"',
+    right: 'authorization on { root secret "r" }',
   },
   check({ deployment, report }) {
     const used = usedNames(deployment);

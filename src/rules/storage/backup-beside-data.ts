@@ -3,9 +3,6 @@ import { componentsOf, dependencyOf, externalOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 import { bucketOf } from "./sharing.ts";
 
-const s3 =
-  'cluster a standalone < milvus 2.6.27; external s3 "s3.example.com:443" { bucket "all" }';
-
 export const backupBesideData = defineRule({
   code: "backup-beside-data",
   severity: { development: "warning", test: "warning", production: "error" },
@@ -18,14 +15,8 @@ export const backupBesideData = defineRule({
     bucket: message`the backups are stored in the same bucket as the data of Milvus: "${"bucket"}"`,
   },
   examples: {
-    valid: [
-      'backup "0 2 * * *" { to s3 "s3.example.com:443" { bucket "dumps" } }',
-      `${s3}; backup "0 2 * * *" { to s3 "s3.example.com:443" { bucket "dumps" } } >`,
-    ],
-    invalid: [
-      'backup "0 2 * * *" { to s3 "minio:9000" { bucket "dumps" } }',
-      `${s3}; backup "0 2 * * *" { to s3 "s3.example.com:443" { bucket "all" } } >`,
-    ],
+    wrong: 'backup "0 2 * * *" { to s3 "minio:9000" { bucket "dumps" } }',
+    right: 'backup "0 2 * * *" { to s3 "s3.example.com:443" { bucket "dumps" } }',
   },
   check({ deployment, report }) {
     const { backup, externals } = deployment;

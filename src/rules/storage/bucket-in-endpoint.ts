@@ -13,16 +13,10 @@ export const bucketInEndpoint = defineRule({
   source: "zilliztech/milvus-helm#99; milvus-io/milvus#25748",
   messages: { twice: message`the endpoint "${"host"}" contains the bucket name "${"bucket"}"` },
   examples: {
-    valid: [
-      'milvus 2.5.27; external s3 "s3.eu-central-1.amazonaws.com:443" { bucket "vectors" }',
-      'milvus 2.5.27; external etcd "vectors.example.com:2379"; external s3 ' +
-        '"minio.example.com:443" { bucket "vectors" }',
-    ],
-    invalid: [
+    wrong:
       'milvus 2.5.27; external s3 "vectors.s3.eu-central-1.amazonaws.com:443" { bucket ' +
-        '"vectors" }',
-      'milvus 2.5.27; external gcs "vectors.storage.googleapis.com:443" { bucket "vectors" }',
-    ],
+      '"vectors" }',
+    right: 'milvus 2.5.27; external s3 "s3.eu-central-1.amazonaws.com:443" { bucket "vectors" }',
   },
   check({ deployment, report }) {
     const store = deployment.externals.find(({ name }) => name === "s3" || name === "gcs");

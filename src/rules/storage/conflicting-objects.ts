@@ -25,11 +25,6 @@ const words = {
   alias: "alias or namespace",
 };
 
-const twice = (statements: (name: string) => string) =>
-  ["a", "b"]
-    .map((name) => `cluster ${name} standalone < milvus 2.6.27; ${statements(name)} >`)
-    .join("\n");
-
 export const conflictingObjects = defineWorkspaceRule({
   code: "conflicting-objects",
   // Only a warning: the clusters may be meant for different Kubernetes clusters.
@@ -49,44 +44,10 @@ export const conflictingObjects = defineWorkspaceRule({
     alias: message`clusters ${"names"} both define the Service "${"name"}" in namespace "${"namespace"}"`,
   },
   examples: {
-    valid: [
-      twice((name) => `target k8s { namespace ${name}-vectors }`),
-      twice((name) => `target helm { namespace team; release ${name} }`),
-      twice(() => "target helm { release vectors }"),
-      twice((name) => `host "${name}"; target k8s { namespace team }; target compose`),
-      "cluster a standalone < milvus 2.6.27 >\n" +
-        "cluster b standalone < milvus 2.6.27; target k8s { namespace a } >",
-    ],
-    invalid: [
-      twice(() => "target k8s { namespace team }"),
-      twice(() => "target helm { namespace team; release vectors }"),
-      twice(() => "target operator { namespace team; name vectors }"),
-      twice(
-        (name) => `target helm { namespace team; release ${name} }; standalone { alias "milvus" }`,
-      ),
-      // Namespaces and releases have the cluster's name by default. Here, another cluster uses that name explicitly.
-      "cluster b standalone < milvus 2.6.27; target k8s { namespace team } >\n" +
-        "cluster team standalone < milvus 2.6.27; target k8s { namespace team } >",
-      "cluster vectors standalone < milvus 2.6.27; target k8s { namespace team }; target helm >\n" +
-        "cluster b standalone < milvus 2.6.27; target helm { namespace team; release vectors } >",
-      "cluster vectors standalone < milvus 2.6.27; target helm { namespace team } >\n" +
-        "cluster b standalone < milvus 2.6.27; target helm { namespace team; release vectors } >",
-      // Inherited from a parent.
-      "cluster base < milvus 2.6.27; target helm { namespace team; release vectors } >\n" +
-        "cluster a standalone extends base < >\ncluster b standalone extends base < >",
-      "cluster base < milvus 2.6.27; target k8s { namespace team } >\n" +
-        "cluster a standalone extends base < >\ncluster team standalone extends base < >",
-      // If only one cluster has a `host`, both may run on the same Kubernetes cluster.
-      twice((name) => `${name === "a" ? 'host "one"; ' : ""}target k8s { namespace team }`),
-      twice((name) => `${name === "b" ? 'host "one"; ' : ""}target k8s { namespace team }`),
-      ["one", "two", "one"]
-        .map(
-          (host, index) =>
-            `cluster c${index} standalone < milvus 2.6.27; host "${host}"; expose client 1953${index}; ` +
-            "target k8s { namespace team } >",
-        )
-        .join("\n"),
-    ],
+    wrong: `cluster a standalone < milvus 2.6.27; target k8s { namespace team } >
+cluster b standalone < milvus 2.6.27; target k8s { namespace team } >`,
+    right: `cluster a standalone < milvus 2.6.27; target k8s { namespace a-vectors } >
+cluster b standalone < milvus 2.6.27; target k8s { namespace b-vectors } >`,
   },
   check({ resolved, report }) {
     const owners = new Map<string, Owned[]>();

@@ -16,23 +16,10 @@ export const duplicateProject = defineWorkspaceRule({
     same: message`clusters ${"names"} both use the Compose project "${"project"}" on host "${"host"}"`,
   },
   examples: {
-    valid: [
-      'cluster a standalone < milvus 2.6.27; host "one"; target compose { project x } ' +
-        '>\ncluster b standalone < milvus 2.6.27; host "one"; expose client 19531; target ' +
-        "compose { project y } >",
-      "cluster a standalone < milvus 2.6.27; target compose { project x } >\ncluster b " +
-        "standalone < milvus 2.6.27; target compose { project x } >",
-      'cluster a standalone < milvus 2.6.27; host "one"; target compose { project env PROJECT } ' +
-        '>\ncluster b standalone < milvus 2.6.27; host "one"; expose client 19531; target ' +
-        "compose { project env PROJECT } >",
-    ],
-    invalid: [
-      'cluster a standalone < milvus 2.6.27; host "one"; target compose { project x } ' +
-        '>\ncluster b standalone < milvus 2.6.27; host "one"; expose client 19531; target ' +
-        "compose { project x } >",
-      'cluster a standalone < milvus 2.6.27; host "one"; target compose { restart always; project b ' +
-        '} >\ncluster b standalone < milvus 2.6.27; host "one"; expose client 19531 >',
-    ],
+    wrong: `cluster a standalone < milvus 2.6.27; host "one"; target compose { project x } >
+cluster b standalone < milvus 2.6.27; host "one"; expose client 19531; target compose { project x } >`,
+    right: `cluster a standalone < milvus 2.6.27; host "one"; target compose { project x } >
+cluster b standalone < milvus 2.6.27; host "one"; expose client 19531; target compose { project y } >`,
   },
   check({ resolved, report }) {
     const byProject = new Map<string, Resolved>();

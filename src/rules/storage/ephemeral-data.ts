@@ -1,4 +1,4 @@
-import { standalone, withoutStores } from "../examples.ts";
+import { standalone } from "../examples.ts";
 import { remove } from "../fixes.ts";
 import { defineRule, message } from "../rule.ts";
 import { lossesOf } from "./losses.ts";
@@ -14,17 +14,8 @@ export const ephemeralData = defineRule({
     lost: message`${"component"} has no persistent disk: ${"what"} would be lost with the container`,
   },
   examples: {
-    valid: [
-      "storage etcd { disk off }, minio { disk off }, woodpecker",
-      `${standalone}; standalone { disk off } >`,
-    ],
-    invalid: [
-      `${standalone}; standalone { memory 8Gi }; storage etcd { disk off } >`,
-      `${withoutStores}; standalone { memory 8Gi; disk off }; ` +
-        'storage rocksmq, minio { memory 4Gi; credentials secret "minio" } >',
-      `${withoutStores}; standalone { memory 8Gi; disk off }; ` +
-        'storage rocksmq, embedded-etcd, minio { memory 4Gi; credentials secret "minio" } >',
-    ],
+    wrong: `${standalone}; standalone { memory 8Gi }; storage etcd { disk off } >`,
+    right: "storage etcd { disk off }, minio { disk off }, woodpecker",
   },
   check({ deployment, report }) {
     for (const { group, component, what } of lossesOf(deployment)) {

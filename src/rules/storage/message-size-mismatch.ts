@@ -25,14 +25,10 @@ export const messageSizeMismatch = defineRule({
     large: message`Milvus sends messages of up to ${"sent"}, but ${"broker"} accepts only ${"taken"}`,
   },
   examples: {
-    valid: [
-      "distributed < milvus 2.5.27; storage kafka; config { pulsar.maxMessageSize 10485760 } >",
-    ],
-    invalid: [
+    wrong:
       "distributed < milvus 2.5.27; storage kafka; config { pulsar.maxMessageSize 20971520 } >",
-      "distributed < milvus 2.5.27; storage kafka { variables { KAFKA_MESSAGE_MAX_BYTES " +
-        '"1000000" } } >',
-    ],
+    right:
+      "distributed < milvus 2.5.27; storage kafka; config { pulsar.maxMessageSize 10485760 } >",
   },
   check({ deployment, written, report }) {
     const set = valueOfKey(deployment, key);

@@ -15,8 +15,8 @@ export const partlyEphemeralData = defineRule({
   source: "milvus-io/milvus#36648, #40418",
   messages: { half: message`the data of ${"lost"} is not persistent, but that of ${"kept"} is` },
   examples: {
-    valid: ["storage etcd { disk off }, minio { disk off }, woodpecker"],
-    invalid: ["storage etcd { disk off }", "distributed < storage kafka, etcd { disk off } >"],
+    wrong: "storage etcd { disk off }",
+    right: "storage etcd { disk off }, minio { disk off }, woodpecker",
   },
   check({ deployment, report }) {
     const lost = lossesOf(deployment);

@@ -12,18 +12,12 @@ export const regionMismatch = defineRule({
     "AWS General Reference, Amazon S3 endpoints; milvus-io/milvus configs/milvus.yaml (minio.region)",
   messages: { other: message`the endpoint is in ${"found"}, but the region is set to ${"region"}` },
   examples: {
-    valid: [
+    wrong:
       'milvus 2.5.27; external s3 "s3.eu-central-1.amazonaws.com:443" { bucket "all"; ' +
-        'region "eu-central-1" }',
-      'milvus 2.5.27; external s3 "minio.example.com:443" { bucket "all"; region "us-east-1" }',
-      'milvus 2.5.27; external s3 "s3.eu-central-1.amazonaws.com:443" { bucket "all" }',
-    ],
-    invalid: [
+      'region "us-east-1" }',
+    right:
       'milvus 2.5.27; external s3 "s3.eu-central-1.amazonaws.com:443" { bucket "all"; ' +
-        'region "us-east-1" }',
-      'milvus 2.5.27; external etcd "e:2379"; external s3 ' +
-        '"all.s3.us-gov-west-1.amazonaws.com:443" { bucket "vectors"; region "us-west-1" }',
-    ],
+      'region "eu-central-1" }',
   },
   check({ deployment, report }) {
     const store = deployment.externals.find(({ name }) => name === "s3");

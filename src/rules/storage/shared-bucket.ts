@@ -2,8 +2,6 @@ import { bothNames } from "../queries.ts";
 import { defineWorkspaceRule, message } from "../rule.ts";
 import { bucketOf, objectPrefix, sharedServices, toldApart } from "./sharing.ts";
 
-const one = 'cluster one standalone < milvus 2.5.27; external s3 "s3:9000" { bucket "all" } >\n';
-
 export const sharedBucket = defineWorkspaceRule({
   code: "shared-bucket",
   severity: "error",
@@ -15,24 +13,10 @@ export const sharedBucket = defineWorkspaceRule({
     same: message`clusters ${"names"} both write to "${"prefix"}" in the bucket "${"bucket"}"`,
   },
   examples: {
-    valid: [
-      `${one}cluster two standalone < milvus 2.5.27; external s3 "s3:9000" { bucket "other" } >`,
-      `${one}cluster two standalone < milvus 2.5.27; external s3 "s3:9000" { bucket "all"; root-path "two" } >`,
-      `${one}cluster two standalone < milvus 2.5.27; external s3 "s3:9000" { bucket "all" }; ` +
-        'config { minio.rootPath "two" } >',
-      ["one", "two"]
-        .map(
-          (name) =>
-            `cluster ${name} standalone < milvus 2.5.27; external s3 "${name}:9000" { bucket "all" }; ` +
-            `external etcd "e:2379" { root-path "${name}" } >`,
-        )
-        .join("\n"),
-    ],
-    invalid: [
-      `${one}cluster two standalone < milvus 2.5.27; external s3 "s3:9000" { bucket "all" } >`,
-      `${one}cluster two standalone < milvus 2.5.27; external s3 "s3:9000" { bucket "all"; root-path "files" } >`,
-      `${one}cluster two standalone extends one < expose client 19531 >`,
-    ],
+    wrong: `cluster one standalone < milvus 2.5.27; external s3 "s3:9000" { bucket "all" } >
+cluster two standalone < milvus 2.5.27; external s3 "s3:9000" { bucket "all" } >`,
+    right: `cluster one standalone < milvus 2.5.27; external s3 "s3:9000" { bucket "all" } >
+cluster two standalone < milvus 2.5.27; external s3 "s3:9000" { bucket "other" } >`,
   },
   check({ resolved, report }) {
     const clashes = sharedServices(

@@ -17,37 +17,11 @@ export const sharedChannels = defineWorkspaceRule({
     same: message`clusters ${"names"} use the same topics of ${"kind"} ${"address"}`,
   },
   examples: {
-    valid: [
+    wrong: `cluster one distributed < milvus 2.5.27; external kafka "k:9092" >
+cluster two distributed < milvus 2.5.27; external kafka "k:9092" >`,
+    right:
       `${one}cluster two distributed < milvus 2.5.27; expose client 19531; external kafka ` +
-        `"k:9092" { root-path "two" } >`,
-      `${one}cluster two distributed < milvus 2.5.27; expose client 19531; external kafka ` +
-        '"k:9092"; config { msgChannel.chanNamePrefix.cluster "two" } >',
-      'cluster one distributed < milvus 2.2.16; external kafka "k:9092" >\ncluster two ' +
-        'distributed < milvus 2.2.16; expose client 19531; external kafka "k:9092"; config { ' +
-        'common.chanNamePrefix.cluster "two" } >',
-      'cluster one distributed < milvus 2.5.27; external pulsar "p:6650" { tenant "x" } ' +
-        '>\ncluster two distributed < milvus 2.5.27; external pulsar "p:6650" { tenant "y" } ' +
-        ">",
-      'cluster one distributed < milvus 2.5.27; external pulsar "p:6650" >\ncluster two ' +
-        'distributed < milvus 2.5.27; external pulsar "p:6650" { namespace "two" } >',
-    ],
-    invalid: [
-      `${one}cluster two distributed < milvus 2.5.27; external kafka "k:9092" >`,
-      'cluster one distributed < milvus 2.5.27; external pulsar "p:6650" { tenant "x" } ' +
-        '>\ncluster two distributed < milvus 2.5.27; external pulsar "p:6650" { tenant "x" } ' +
-        ">",
-      // The default tenant and namespace, written in one cluster only.
-      'cluster one distributed < milvus 2.5.27; external pulsar "p:6650" >\ncluster two ' +
-        'distributed < milvus 2.5.27; external pulsar "p:6650" { tenant "public"; namespace ' +
-        '"default"; root-path "by-dev" } >',
-      ["one", "two"]
-        .map(
-          (name) =>
-            `cluster ${name} distributed < milvus 2.5.27; external etcd "e:2379" { root-path ` +
-            `"${name}" }; external kafka "k:9092" { root-path "all" } >`,
-        )
-        .join("\n"),
-    ],
+      `"k:9092" { root-path "two" } >`,
   },
   check({ resolved, report }) {
     const sharing = sharedServices(

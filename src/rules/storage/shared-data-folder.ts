@@ -11,10 +11,6 @@ interface Held {
   readonly place: string;
 }
 
-const both = (host: string, places: string) =>
-  `cluster a standalone < milvus 2.6.27; ${host} target compose { ${places} } >\n` +
-  `cluster b standalone < milvus 2.6.27; ${host} expose client 19531; target compose { ${places} } >`;
-
 export const sharedDataFolder = defineWorkspaceRule({
   code: "shared-data-folder",
   severity: "error",
@@ -30,24 +26,8 @@ export const sharedDataFolder = defineWorkspaceRule({
     clusters: message`${"later"} and ${"earlier"} both store their data in "${"place"}"`,
   },
   examples: {
-    valid: [
-      'target compose { data etcd "./etcd"; data minio "./minio" }',
-      both("", 'data etcd "/srv/etcd"'),
-      both('host "one";', 'data etcd "./etcd"; data minio "./minio"'),
-      both('host "one";', 'data all "milvus/volumes"'),
-      both('host "one";', "data etcd env ETCD_DATA; data minio env MINIO_DATA"),
-      "storage etcd { disk off }, minio { disk off }, woodpecker; target compose { data " +
-        'etcd "./data"; data minio "./data" }',
-    ],
-    invalid: [
-      'target compose { data etcd "./data"; data minio "./data" }',
-      'cluster a standalone < milvus 2.6.27; host "one"; target compose { data etcd ' +
-        '"/srv/etcd" } >\ncluster b standalone < milvus 2.6.27; host "one"; expose client ' +
-        '19531; target compose { data etcd "/srv/etcd" } >',
-      'target compose { data all "./volumes"; data minio "./data/"; data etcd "./data" }',
-      both('host "one";', 'data all "/srv/milvus"'),
-      both('host "one";', 'data etcd "etcd-data"'),
-    ],
+    wrong: 'target compose { data etcd "./data"; data minio "./data" }',
+    right: 'target compose { data etcd "./etcd"; data minio "./minio" }',
   },
   check({ resolved, report }) {
     const byPlace = new Map<string, Held>();

@@ -2,9 +2,6 @@ import { bothNames } from "../queries.ts";
 import { defineWorkspaceRule, message } from "../rule.ts";
 import { metadataPrefix, sharedServices, toldApart } from "./sharing.ts";
 
-const one =
-  'cluster one standalone < milvus 2.5.27; external etcd "e:2379" { root-path "one" } >\n';
-
 export const sharedRootPath = defineWorkspaceRule({
   code: "shared-root-path",
   severity: "error",
@@ -18,20 +15,10 @@ export const sharedRootPath = defineWorkspaceRule({
     same: message`clusters ${"names"} both write to "${"prefix"}" in etcd ${"address"}`,
   },
   examples: {
-    valid: [
-      `${one}cluster two standalone < milvus 2.5.27; external etcd "e:2379" { root-path "two" } >`,
-      `${one}cluster two standalone < milvus 2.5.27; external etcd "e:2379"; config { etcd.rootPath ` +
-        '"two" } >',
-    ],
-    invalid: [
-      'cluster one standalone < milvus 2.5.27; external etcd "e:2379" >\ncluster two ' +
-        'standalone < milvus 2.5.27; external etcd "e:2379" >',
-      `${one}cluster two standalone < milvus 2.5.27; external etcd "e:2379" { root-path "one" } >`,
-      'cluster one standalone < milvus 2.5.27; external etcd "e:2379", "f:2379" >\ncluster two ' +
-        'standalone < milvus 2.5.27; external etcd "e:2379", "f:2379" { root-path "by-dev" } >',
-      'cluster base < milvus 2.5.27; external etcd "e:2379" { credentials secret "s" } >\ncluster one standalone ' +
-        "extends base < >\ncluster two standalone extends base < expose client 19531 >",
-    ],
+    wrong: `cluster one standalone < milvus 2.5.27; external etcd "e:2379" >
+cluster two standalone < milvus 2.5.27; external etcd "e:2379" >`,
+    right: `cluster one standalone < milvus 2.5.27; external etcd "e:2379" { root-path "one" } >
+cluster two standalone < milvus 2.5.27; external etcd "e:2379" { root-path "two" } >`,
   },
   check({ resolved, report }) {
     const clashes = sharedServices(

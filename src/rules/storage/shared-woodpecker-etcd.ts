@@ -4,9 +4,6 @@ import { bothNames, dependencyOf } from "../queries.ts";
 import { defineWorkspaceRule, message } from "../rule.ts";
 import { metadataPrefix, sharedServices, toldApart } from "./sharing.ts";
 
-const one =
-  'cluster one standalone < milvus 2.6.27; storage woodpecker; external etcd "e:2379" { root-path "one" } >\n';
-
 export const sharedWoodpeckerEtcd = defineWorkspaceRule({
   code: "shared-woodpecker-etcd",
   severity: "error",
@@ -20,19 +17,10 @@ export const sharedWoodpeckerEtcd = defineWorkspaceRule({
     same: message`clusters ${"names"} both store woodpecker's metadata in etcd ${"address"}`,
   },
   examples: {
-    valid: [
-      `${one}cluster two standalone < milvus 2.6.27; storage woodpecker; external etcd "f:2379" >`,
-      `${one}cluster two standalone < milvus 2.6.27; storage rocksmq; external etcd ` +
-        `"e:2379" { root-path "two" } >`,
-      `${one.replace("2.6.27", "3.0.6")}cluster two standalone < milvus 3.0.6; storage woodpecker; ` +
-        'external etcd "e:2379" { root-path "two" } >',
-    ],
-    invalid: [
-      `${one}cluster two standalone < milvus 2.6.27; storage woodpecker; external etcd ` +
-        `"e:2379" { root-path "two" } >`,
-      `${one}cluster two standalone < milvus 3.0.6; storage woodpecker; external etcd ` +
-        `"e:2379" { root-path "two" } >`,
-    ],
+    wrong: `cluster one standalone < milvus 2.6.27; storage woodpecker; external etcd "e:2379" { root-path "one" } >
+cluster two standalone < milvus 2.6.27; storage woodpecker; external etcd "e:2379" { root-path "two" } >`,
+    right: `cluster one standalone < milvus 2.6.27; storage woodpecker; external etcd "e:2379" { root-path "one" } >
+cluster two standalone < milvus 2.6.27; storage woodpecker; external etcd "f:2379" >`,
   },
   check({ resolved, report }) {
     const clashes = sharedServices(resolved, "metadata", (a, b) => {

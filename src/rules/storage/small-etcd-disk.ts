@@ -16,8 +16,8 @@ export const smallEtcdDisk = defineRule({
   source: "milvus-io/milvus#44614, #16511, #36748; etcd-io/website op-guide (space quota)",
   messages: { small: message`a disk of ${"disk"} is smaller than etcd's quota of ${"quota"}` },
   examples: {
-    valid: ["milvus 2.5.27; storage etcd { disk 5Gi }", "milvus 2.5.27; storage etcd { disk 4Gi }"],
-    invalid: ["milvus 2.5.27; storage etcd { disk 2Gi }"],
+    wrong: "milvus 2.5.27; storage etcd { disk 2Gi }",
+    right: "milvus 2.5.27; storage etcd { disk 5Gi }",
   },
   check({ deployment, report }) {
     for (const component of deployment.components) {

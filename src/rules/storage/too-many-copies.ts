@@ -19,16 +19,12 @@ export const tooManyCopies = defineRule({
     more: message`${"variable"} requires ${"copies"} copies, but ${"holder"} has ${"members"}`,
   },
   examples: {
-    valid: [
-      "distributed < milvus 2.5.27; storage kafka(3) { variables { " +
-        'KAFKA_MIN_INSYNC_REPLICAS "1" } } >',
-      "distributed < milvus 2.5.27; storage kafka(3) { variables { " +
-        'KAFKA_MIN_INSYNC_REPLICAS "two" } } >',
-    ],
-    invalid: [
+    wrong:
       "distributed < milvus 2.5.27; storage kafka { variables { " +
-        'KAFKA_DEFAULT_REPLICATION_FACTOR "3" } } >',
-    ],
+      'KAFKA_DEFAULT_REPLICATION_FACTOR "3" } } >',
+    right:
+      "distributed < milvus 2.5.27; storage kafka(3) { variables { " +
+      'KAFKA_MIN_INSYNC_REPLICAS "1" } } >',
   },
   check({ deployment, report }) {
     const byName = new Map(deployment.components.map((one) => [one.name, one]));

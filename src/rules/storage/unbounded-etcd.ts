@@ -19,18 +19,8 @@ export const unboundedEtcd = defineRule({
     quota: message`${"variable"} "${"value"}" is not between 1 byte and 8Gi, the largest quota that etcd recommends`,
   },
   examples: {
-    valid: [
-      'milvus 2.5.27; storage etcd { variables { ETCD_AUTO_COMPACTION_RETENTION "2000" } }',
-      "milvus 2.5.27; storage etcd { disk 20Gi; variables { ETCD_QUOTA_BACKEND_BYTES " +
-        '"8589934592" } }',
-    ],
-    invalid: [
-      'milvus 2.5.27; storage etcd { variables { ETCD_AUTO_COMPACTION_RETENTION "0" } }',
-      "milvus 2.5.27; storage etcd { disk 50Gi; variables { ETCD_QUOTA_BACKEND_BYTES " +
-        '"17179869184" } }',
-      'milvus 2.5.27; storage etcd { variables { ETCD_AUTO_COMPACTION_RETENTION "0h"; ' +
-        'ETCD_QUOTA_BACKEND_BYTES "0" } }',
-    ],
+    wrong: 'milvus 2.5.27; storage etcd { variables { ETCD_AUTO_COMPACTION_RETENTION "0" } }',
+    right: 'milvus 2.5.27; storage etcd { variables { ETCD_AUTO_COMPACTION_RETENTION "2000" } }',
   },
   check({ deployment, report }) {
     for (const component of deployment.components) {

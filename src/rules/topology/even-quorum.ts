@@ -15,17 +15,8 @@ export const evenQuorum = defineRule({
     even: message`${"count"} ${"voters"} are no safer than ${"less"}: only ${"survived"} may fail`,
   },
   examples: {
-    valid: [
-      "distributed < storage etcd(3) >",
-      "distributed < storage etcd(1) >",
-      'distributed < storage pulsar(4); allow even-quorum for pulsar "as many as machines" >',
-    ],
-    invalid: [
-      "distributed < storage etcd(4) >",
-      "distributed < storage etcd(2) >",
-      "distributed < storage kafka(2) >",
-      "distributed < storage pulsar(4) >",
-    ],
+    wrong: "distributed < storage etcd(4) >",
+    right: "distributed < storage etcd(3) >",
   },
   check({ deployment, report }) {
     for (const dependency of deployment.dependencies) {

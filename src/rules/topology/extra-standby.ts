@@ -16,8 +16,8 @@ export const extraStandby = defineRule({
     idle: message`${"count"} replicas of ${"role"}: only one active and one standby are useful`,
   },
   examples: {
-    valid: ["distributed < mixcoord x2 >"],
-    invalid: ["distributed < mixcoord x3 >"],
+    wrong: "distributed < mixcoord x3 >",
+    right: "distributed < mixcoord x2 >",
   },
   check({ deployment, report }) {
     for (const { name, role, count } of milvusComponents(deployment)) {

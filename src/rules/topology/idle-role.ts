@@ -15,8 +15,8 @@ export const idleRole = defineRule({
     idle: message`${"role"} does nothing in Milvus ${"line"}: ${"successor"} does its work`,
   },
   examples: {
-    valid: ["distributed < milvus 2.4.24 >"],
-    invalid: ["distributed < milvus 2.4.24; indexcoord >"],
+    wrong: "distributed < milvus 2.4.24; indexcoord >",
+    right: "distributed < milvus 2.4.24 >",
   },
   check({ deployment, report }) {
     const line = lineOf(deployment.milvusVersion);

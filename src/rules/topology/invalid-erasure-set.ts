@@ -22,13 +22,8 @@ export const invalidErasureSet = defineRule({
     three: message`with 3 members, ${"product"} loses all data if 2 disks fail`,
   },
   examples: {
-    valid: ["distributed < storage minio(4) >", "distributed < storage minio(6) >"],
-    invalid: [
-      "distributed < storage minio(17) >",
-      "distributed < storage minio(2) >",
-      "distributed < storage minio(3) >",
-      "distributed < storage rustfs(3) >",
-    ],
+    wrong: "distributed < storage minio(17) >",
+    right: "distributed < storage minio(4) >",
   },
   check({ deployment, report }) {
     const objects = dependencyOf(deployment, "objects");

@@ -17,14 +17,8 @@ export const mixedCoordinators = defineRule({
   source: "milvus-io/milvus#28063, #33421",
   messages: { both: message`mixcoord already runs ${"roles"}` },
   examples: {
-    valid: [
-      "distributed < milvus 2.4.24; mixcoord >",
-      "distributed < milvus 2.5.27; rootcoord; datacoord; querycoord >",
-    ],
-    invalid: [
-      "distributed < milvus 2.4.24; mixcoord; rootcoord >",
-      "distributed < milvus 2.4.24; rootcoord; datacoord; mixcoord x2 >",
-    ],
+    wrong: "distributed < milvus 2.4.24; mixcoord; rootcoord >",
+    right: "distributed < milvus 2.4.24; mixcoord >",
   },
   check({ deployment, written, report }) {
     const line = lineOf(deployment.milvusVersion);

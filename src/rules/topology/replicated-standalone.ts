@@ -11,8 +11,8 @@ export const replicatedStandalone = defineRule({
   source: "milvus-io/milvus#28063; zilliztech/milvus-helm templates: strategy Recreate",
   messages: { several: message`a standalone cannot have ${"count"} replicas` },
   examples: {
-    valid: ["standalone x1"],
-    invalid: ["expose client off; standalone x2"],
+    wrong: "expose client off; standalone x2",
+    right: "standalone x1",
   },
   check({ deployment, report }) {
     for (const { name, role, count } of milvusComponents(deployment)) {

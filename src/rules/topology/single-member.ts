@@ -1,7 +1,7 @@
 import { safeMembers } from "../../catalog/catalog.ts";
 import type { Dependency } from "../../model/schema.ts";
 import { textOf } from "../../text/source.ts";
-import { distributed, withoutStores } from "../examples.ts";
+import { distributed } from "../examples.ts";
 import { addStatements, edit, replaced } from "../fixes.ts";
 import { mayBeSeveral } from "../ports/shared-host-port.ts";
 import { firstPart, listed } from "../queries.ts";
@@ -23,16 +23,8 @@ export const singleMember = defineRule({
     queue: message`if the only ${"product"} fails, inserts, deletes and new searches stop`,
   },
   examples: {
-    valid: [
-      `${distributed}; storage woodpecker, etcd(3), minio(4) { credentials secret "minio" } >`,
-    ],
-    invalid: [
-      `${distributed}; storage woodpecker, etcd(1), minio(4) { credentials secret "minio" } >`,
-      `${distributed}; storage woodpecker, etcd(3), minio { credentials secret "minio" } >`,
-      `${distributed}; storage woodpecker, minio(4) { credentials secret "minio" } >`,
-      `${withoutStores}; standalone { memory 8Gi }; ` +
-        'storage kafka { memory 8Gi }, minio { memory 4Gi; credentials secret "minio" } >',
-    ],
+    wrong: `${distributed}; storage woodpecker, etcd(1), minio(4) { credentials secret "minio" } >`,
+    right: `${distributed}; storage woodpecker, etcd(3), minio(4) { credentials secret "minio" } >`,
   },
   check({ deployment, origins, report }) {
     const unwritten: Dependency[] = [];

@@ -30,20 +30,12 @@ export const singleReplica = defineRule({
     "go on",
   messages,
   examples: {
-    valid: [
+    wrong:
+      `${distributed}; storage woodpecker, etcd(3), minio(4) { credentials secret "minio" }; ` +
+      "proxy x1; querynode x4; streamingnode x2 >",
+    right:
       `${distributed}; proxy x2; querynode x2; streamingnode x2; ` +
-        'storage woodpecker, etcd(3), minio(4) { credentials secret "minio" } >',
-      `${distributed}; storage woodpecker, minio { credentials secret "minio" } >`,
-      `${distributed}; proxy x2; querynode x2; ` +
-        'storage woodpecker, minio { credentials secret "minio" }; ' +
-        'allow single-replica for streamingnode "inserts may wait" >',
-    ],
-    invalid: [
-      `${distributed}; storage woodpecker, etcd(3), minio(4) { credentials secret "minio" }; ` +
-        "proxy x1; querynode x4; streamingnode x2 >",
-      `${distributed}; storage woodpecker, etcd(3), minio(4) { credentials secret "minio" }; ` +
-        "proxy x1; querynode x4 >",
-    ],
+      'storage woodpecker, etcd(3), minio(4) { credentials secret "minio" } >',
   },
   check({ deployment, written, place, report }) {
     const { milvusVersion, mode } = deployment;

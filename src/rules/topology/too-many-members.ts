@@ -13,8 +13,8 @@ export const tooManyMembers = defineRule({
     many: message`${"product"} has ${"count"} members, but more than ${"most"} are not useful`,
   },
   examples: {
-    valid: ["distributed < storage etcd(7) >"],
-    invalid: ["distributed < storage etcd(9) >"],
+    wrong: "distributed < storage etcd(9) >",
+    right: "distributed < storage etcd(7) >",
   },
   check({ deployment, report }) {
     for (const { kind, product, members } of deployment.dependencies) {

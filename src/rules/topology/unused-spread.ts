@@ -10,8 +10,8 @@ export const unusedSpread = defineRule({
   source: "kubernetes.io/docs concepts/scheduling-eviction/topology-spread-constraints",
   messages: { single: message`"spread ${"what"}" has no effect: there is only one ${"component"}` },
   examples: {
-    valid: ["distributed < querynode x2 { spread zone } >"],
-    invalid: ["distributed < querynode { spread zone } >"],
+    wrong: "distributed < querynode { spread zone } >",
+    right: "distributed < querynode x2 { spread zone } >",
   },
   check({ deployment, report }) {
     for (const { name, group, count, spread } of deployment.components) {

@@ -13,13 +13,8 @@ export const attuVersionMismatch = defineRule({
   source: "zilliztech/attu README.md, compatibility table",
   messages: { other: message`Attu ${"release"} is made for Milvus ${"its"}, not ${"line"}` },
   examples: {
-    valid: [
-      'attu { image "zilliz/attu:v2.6.5" }; expose attu 127.0.0.1:3000',
-      'attu { image "zilliz/attu:v3.0.0" }',
-      'attu { image "registry.example.com/attu:ours" }',
-      'attu { image "registry.example.com/console:v2.4.12" }',
-    ],
-    invalid: ['attu { image "zilliz/attu:v2.4.12" }; expose attu 127.0.0.1:3000'],
+    wrong: 'attu { image "zilliz/attu:v2.4.12" }; expose attu 127.0.0.1:3000',
+    right: 'attu { image "zilliz/attu:v2.6.5" }; expose attu 127.0.0.1:3000',
   },
   check({ deployment, report }) {
     const line = lineName(deployment.milvusVersion);

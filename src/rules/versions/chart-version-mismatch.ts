@@ -20,21 +20,8 @@ export const chartVersionMismatch = defineRule({
     other: message`chart ${"chart"} is not made for Milvus ${"line"}: use a version from ${"first"} to ${"last"}`,
   },
   examples: {
-    valid: [
-      "distributed < target helm { chart 5.0.19 } >",
-      "distributed < target helm { chart 5.0.0 } >",
-      "distributed < milvus 2.4.24; target helm { chart 4.2.25 } >",
-      // Newer than all known charts.
-      "distributed < target helm { chart 5.1.2 } >",
-      "distributed < milvus 3.0.6; target helm { chart 5.1.2 } >",
-    ],
-    invalid: [
-      "distributed < target helm { chart 4.2.58 } >",
-      "distributed < milvus 2.4.24; target helm { chart 5.0.19 } >",
-      "distributed < target helm { chart v5.0.19 } >",
-      "distributed < target helm { release search; chart latest } >",
-      "distributed < milvus 2.5.27; target helm { chart 4.1.28 } >",
-    ],
+    wrong: "distributed < target helm { chart 4.2.58 } >",
+    right: "distributed < target helm { chart 5.0.19 } >",
   },
   check({ deployment, report }) {
     const at = ["targets", "helm", "chart"] as const;

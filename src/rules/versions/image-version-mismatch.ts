@@ -14,11 +14,8 @@ export const imageVersionMismatch = defineRule({
   source: "milvus-io/milvus#48470",
   messages: { other: message`${"role"} would run Milvus ${"found"}, not ${"version"}` },
   examples: {
-    valid: [
-      'distributed < proxy { image "registry.example.com/milvus:v2.6.27" } >',
-      'distributed < proxy { image "registry.example.com/milvus:ours" } >',
-    ],
-    invalid: ['distributed < proxy { image "milvusdb/milvus:v2.6.14" } >'],
+    wrong: 'distributed < proxy { image "milvusdb/milvus:v2.6.14" } >',
+    right: 'distributed < proxy { image "registry.example.com/milvus:v2.6.27" } >',
   },
   check({ deployment, report }) {
     const { milvusVersion: version } = deployment;

@@ -20,17 +20,10 @@ export const missingConditionalWrites = defineRule({
     replaced: message`MinIO ${"release"} does not support conditional writes, so woodpecker uses locks in etcd instead`,
   },
   examples: {
-    valid: [
-      `cluster a standalone < milvus 2.6.27; storage minio { image "milvusdb/minio:${least}" } >`,
-      'milvus 2.5.27; storage minio { image "milvusdb/minio:RELEASE.2024-05-28T17-19-04Z" }',
-      // Custom builds are not checked.
-      'storage minio { image "registry.example.com/our-minio:RELEASE.2024-05-28T17-19-04Z" }',
-    ],
-    invalid: [
+    wrong:
       'milvus 2.6.6; allow known-vulnerability "old"; storage minio { image ' +
-        '"milvusdb/minio:RELEASE.2024-05-28T17-19-04Z" }',
-      'storage minio { image "milvusdb/minio:RELEASE.2024-05-28T17-19-04Z" }',
-    ],
+      '"milvusdb/minio:RELEASE.2024-05-28T17-19-04Z" }',
+    right: `cluster a standalone < milvus 2.6.27; storage minio { image "milvusdb/minio:${least}" } >`,
   },
   check({ deployment, report }) {
     const { milvusVersion } = deployment;

@@ -14,14 +14,10 @@ export const missingQueue = defineRule({
   source: "milvus-io/milvus#52475, #50217, #49584",
   messages: { open: message`no message queue set, using ${"queue"}` },
   examples: {
-    valid: [`${standalone}; standalone { memory 8Gi } >`, "milvus 2.6.27"],
-    invalid: [
+    wrong:
       `${withoutStores}; standalone { memory 8Gi }; storage minio { memory 4Gi; ` +
-        'credentials secret "minio" } >',
-      "distributed < milvus 2.5.27; environment production; authorization on { root secret " +
-        '"root" }; workload { vectors 1M; dim 768 }; storage etcd(3), minio(4) { credentials ' +
-        'secret "minio" } >',
-    ],
+      'credentials secret "minio" } >',
+    right: `${standalone}; standalone { memory 8Gi } >`,
   },
   check({ deployment, origins, report }) {
     const queue = dependencyOf(deployment, "queue");

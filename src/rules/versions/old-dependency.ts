@@ -16,15 +16,8 @@ export const oldDependency = defineRule({
     old: message`${"product"} ${"release"} is older than ${"least"}, the oldest release used with Milvus`,
   },
   examples: {
-    valid: [
-      'milvus 2.4.24; storage etcd { image "quay.io/coreos/etcd:v3.5.5" }',
-      'milvus 2.4.24; storage etcd { image "registry.example.com/our-etcd:1.2" }',
-      'milvus 2.4.24; storage etcd { image "quay.io/coreos/etcd:latest" }',
-    ],
-    invalid: [
-      'milvus 2.4.24; storage etcd { image "quay.io/coreos/etcd:v3.4.27" }',
-      'distributed < milvus 2.4.24; storage pulsar { image "apachepulsar/pulsar:2.7.4" } >',
-    ],
+    wrong: 'milvus 2.4.24; storage etcd { image "quay.io/coreos/etcd:v3.4.27" }',
+    right: 'milvus 2.4.24; storage etcd { image "quay.io/coreos/etcd:v3.5.5" }',
   },
   check({ deployment, report }) {
     for (const { name, product, image } of deployment.components) {

@@ -17,11 +17,8 @@ export const separateCoordinators = defineRule({
     separate: message`an upgrade to Milvus ${"next"} requires mixcoord instead of ${"roles"}`,
   },
   examples: {
-    valid: ["distributed < milvus 2.5.27; mixcoord >", "distributed < milvus 2.4.24; rootcoord >"],
-    invalid: [
-      "distributed < milvus 2.5.27; rootcoord >",
-      "distributed < milvus 2.5.27; querycoord >",
-    ],
+    wrong: "distributed < milvus 2.5.27; rootcoord >",
+    right: "distributed < milvus 2.5.27; mixcoord >",
   },
   check({ deployment, written, report }) {
     const line = lineOf(deployment.milvusVersion);

@@ -52,15 +52,8 @@ export const unavailableImage = defineRule({
     "zilliztech/milvus-helm#315, #253; milvus-io/milvus#53430, #47107; zilliztech/milvus-operator#399",
   messages: { moved: message`${"image"} cannot be pulled: ${"because"}` },
   examples: {
-    valid: ['storage minio { image "milvusdb/minio:RELEASE.2024-12-18T13-15-44Z" }'],
-    invalid: [
-      'storage minio { image "minio/minio:RELEASE.2024-12-18T13-15-44Z" }',
-      "milvus 2.5.27; storage minio { image " +
-        '"quay.io/minio/minio:RELEASE.2023-03-20T20-16-18Z" }',
-      // Newer than all known copies in other registries.
-      'storage minio { image "quay.io/minio/minio:RELEASE.2025-09-07T16-13-09Z" }',
-      'milvus 2.5.27; storage etcd { image "docker.io/bitnami/etcd:3.5.18" }',
-    ],
+    wrong: 'storage minio { image "minio/minio:RELEASE.2024-12-18T13-15-44Z" }',
+    right: 'storage minio { image "milvusdb/minio:RELEASE.2024-12-18T13-15-44Z" }',
   },
   check({ deployment, report }) {
     for (const { name, image } of deployment.components) {

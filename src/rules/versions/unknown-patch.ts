@@ -14,8 +14,8 @@ export const unknownPatch = defineRule({
     newer: message`Milvus ${"version"} is newer than ${"newest"}, the newest ${"line"} release that milvusc knows`,
   },
   examples: {
-    valid: ["milvus 2.6.27"],
-    invalid: ["milvus 2.6.40"],
+    wrong: "milvus 2.6.40",
+    right: "milvus 2.6.27",
   },
   check({ deployment, place, report }) {
     const { milvusVersion: version } = deployment;

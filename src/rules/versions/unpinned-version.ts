@@ -11,8 +11,8 @@ export const unpinnedVersion = defineRule({
   source: "`milvusc explain milvus`",
   messages: { open: message`no Milvus version set, using ${"version"}` },
   examples: {
-    valid: ["milvus 2.6.27"],
-    invalid: ["cluster a standalone < >"],
+    wrong: "cluster a standalone < >",
+    right: "milvus 2.6.27",
   },
   check({ deployment, origins, report }) {
     if (origins.get(["milvusVersion"])?.kind !== "default") return;

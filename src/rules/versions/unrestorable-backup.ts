@@ -17,8 +17,8 @@ export const unrestorableBackup = defineRule({
     older: message`backups of Milvus ${"version"} can only be restored into Milvus ${"first"} or newer`,
   },
   examples: {
-    valid: [`backup "0 2 * * *" { ${to} }`, `milvus 2.4.24; backup "0 2 * * *" { ${to} }`],
-    invalid: [`milvus 2.3.22; allow known-vulnerability "old"; backup "0 2 * * *" { ${to} }`],
+    wrong: `milvus 2.3.22; allow known-vulnerability "old"; backup "0 2 * * *" { ${to} }`,
+    right: `backup "0 2 * * *" { ${to} }`,
   },
   check({ deployment, report }) {
     const { backup, milvusVersion: version } = deployment;

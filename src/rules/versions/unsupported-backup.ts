@@ -2,7 +2,6 @@ import { dependencyOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
 const backup = 'backup "0 2 * * *" { to s3 "s3.example.com:443" { bucket "dumps" } }';
-const tls = 'certificate secret "tls"; ca secret "ca"';
 
 export const unsupportedBackup = defineRule({
   code: "unsupported-backup",
@@ -18,11 +17,8 @@ export const unsupportedBackup = defineRule({
     mutual: message`milvus-backup sends no client certificate when it restores`,
   },
   examples: {
-    valid: [backup, `tls server { certificate secret "tls" }; ${backup}`],
-    invalid: [
-      `storage local, embedded-etcd, rocksmq; ${backup}`,
-      `tls mutual { ${tls} }; ${backup}`,
-    ],
+    wrong: `storage local, embedded-etcd, rocksmq; ${backup}`,
+    right: backup,
   },
   check({ deployment, report }) {
     if (deployment.backup === undefined) return;

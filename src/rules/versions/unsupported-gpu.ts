@@ -12,8 +12,8 @@ export const unsupportedGpu = defineRule({
   source: "milvus-io/milvus release v2.3.0; deployments/docker/gpu/standalone/docker-compose.yml",
   messages: { absent: message`there is no GPU image of Milvus ${"version"}` },
   examples: {
-    valid: ['milvus 2.3.22; allow known-vulnerability "old"; standalone { gpu 1 }'],
-    invalid: ['milvus 2.2.16; allow known-vulnerability "old"; standalone { gpu 1 }'],
+    wrong: 'milvus 2.2.16; allow known-vulnerability "old"; standalone { gpu 1 }',
+    right: 'milvus 2.3.22; allow known-vulnerability "old"; standalone { gpu 1 }',
   },
   check({ deployment, report }) {
     const { milvusVersion: version } = deployment;

@@ -11,8 +11,8 @@ export const unsupportedMetadataStore = defineRule({
   source: "milvus-io/milvus pkg/util/paramtable (etcd.use.embed)",
   messages: { mode: message`the etcd inside Milvus does not support a distributed cluster` },
   examples: {
-    valid: ["storage embedded-etcd"],
-    invalid: ["distributed < storage embedded-etcd >"],
+    wrong: "distributed < storage embedded-etcd >",
+    right: "storage embedded-etcd",
   },
   check({ deployment, report }) {
     const metadata = dependencyOf(deployment, "metadata");

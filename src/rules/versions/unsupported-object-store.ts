@@ -17,13 +17,8 @@ export const unsupportedObjectStore = defineRule({
     version: message`Milvus ${"version"} does not support ${"store"}`,
   },
   examples: {
-    valid: ["storage local, rocksmq, embedded-etcd", "storage local, woodpecker"],
-    invalid: [
-      "distributed < storage local >",
-      "storage local, kafka",
-      'milvus 2.3.2; allow known-vulnerability "old"; external azure ' +
-        '"acc.blob.core.windows.net:443" { bucket "files" }',
-    ],
+    wrong: "distributed < storage local >",
+    right: "storage local, rocksmq, embedded-etcd",
   },
   check({ deployment, report }) {
     const { milvusVersion: version, mode } = deployment;

@@ -17,12 +17,8 @@ export const unsupportedQueue = defineRule({
     unsupported: message`a ${"mode"} Milvus ${"line"} does not support ${"queue"}, only ${"legal"}`,
   },
   examples: {
-    valid: ["storage rocksmq", "distributed < milvus 2.5.27; storage kafka >"],
-    invalid: [
-      "distributed < milvus 2.5.27; storage rocksmq >",
-      "storage natsmq",
-      "milvus 2.5.27; storage woodpecker",
-    ],
+    wrong: "distributed < milvus 2.5.27; storage rocksmq >",
+    right: "storage rocksmq",
   },
   check({ deployment, report }) {
     const { milvusVersion, mode } = deployment;

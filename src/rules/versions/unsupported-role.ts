@@ -17,12 +17,8 @@ export const unsupportedRole = defineRule({
     early: message`Milvus ${"line"} has no ${"role"}: it was added in ${"first"}`,
   },
   examples: {
-    valid: ["distributed < milvus 2.5.27; indexnode x2 >", "distributed < streamingnode x2 >"],
-    invalid: [
-      "distributed < indexnode x2 >",
-      "distributed < milvus 2.4.24; streamingnode >",
-      "distributed < rootcoord; indexnode x2 >",
-    ],
+    wrong: "distributed < indexnode x2 >",
+    right: "distributed < milvus 2.5.27; indexnode x2 >",
   },
   check({ deployment, written, report }) {
     const line = lineOf(deployment.milvusVersion);

@@ -1,5 +1,4 @@
 /** Woodpecker as a service: from 3.0, distributed, with three members and a store that it can reach. */
-
 import { isAtLeast } from "../../catalog/version.ts";
 import { write } from "../fixes.ts";
 import { dependencyOf, externalOf } from "../queries.ts";
@@ -23,20 +22,8 @@ export const unsupportedWoodpeckerService = defineRule({
     identity: message`woodpecker as a service needs a user and password for ${"store"}`,
   },
   examples: {
-    valid: [
-      "distributed < milvus 3.0.6; storage woodpecker(3) >",
-      'distributed < milvus 3.0.6; storage woodpecker(3); external s3 "s:9000" { bucket ' +
-        '"data"; credentials secret "s" } >',
-    ],
-    invalid: [
-      "distributed < storage woodpecker(3) >",
-      "distributed < milvus 3.0.6; storage woodpecker(2) >",
-      "milvus 3.0.6; storage woodpecker(3)",
-      'distributed < milvus 3.0.6; storage woodpecker(3); external s3 "s:443" { bucket ' +
-        '"data"; credentials secret "s" } >',
-      'distributed < milvus 3.0.6; storage woodpecker(3); external s3 "s:9000" { bucket ' +
-        '"data" } >',
-    ],
+    wrong: "distributed < storage woodpecker(3) >",
+    right: "distributed < milvus 3.0.6; storage woodpecker(3) >",
   },
   check({ deployment, report }) {
     const { milvusVersion: version, mode } = deployment;
