@@ -5,10 +5,10 @@ import { changeCodes } from "./changes/diagnostics.ts";
 import type { CodeTable } from "./diagnostics/define.ts";
 import type { Severity } from "./diagnostics/diagnostic.ts";
 import { sharedCodes } from "./emit/kubernetes/support.ts";
-import { ruleCodes } from "./rules/diagnostics.ts";
 import { programOf } from "./rules/examples.ts";
 import { type ListedRule, rules } from "./rules/index.ts";
 import type { Environment } from "./rules/rule.ts";
+import { ruleCodes } from "./rules/run.ts";
 import { syntaxCodes } from "./syntax/diagnostics.ts";
 
 export interface Code {

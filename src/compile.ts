@@ -2,17 +2,15 @@
  * The compiler pipeline: `resolve` turns files into deployments, `check` turns deployments into diagnostics. Output
  * files are created in src/emit/produce.ts, so that checking does not load the code that prints files.
  */
-
 import { type FileCache, type Load, load } from "./bind/load.ts";
 import { type BodyCache, bindProgram } from "./bind/program.ts";
 import { changeCodes } from "./changes/diagnostics.ts";
-import { type FileKeysReader, readConfigFiles } from "./deploy/config-files.ts";
+import { readConfigFiles } from "./deploy/config-files.ts";
 import { deploy } from "./deploy/deploy.ts";
 import { joinAlike } from "./diagnostics/alike.ts";
-import { createCollector } from "./diagnostics/collector.ts";
 import {
+  createCollector,
   type Diagnostic,
-  groupBy,
   inFiles,
   sortDiagnostics,
   withoutRepeats,
@@ -22,8 +20,9 @@ import type { Resolved } from "./model/origins.ts";
 import type { Deployment, Workspace } from "./model/schema.ts";
 import type { Finding, Rule } from "./rules/rule.ts";
 import { runRules } from "./rules/run.ts";
+import { groupBy } from "./text/lists.ts";
 import { createCache } from "./text/once.ts";
-import type { SourceFile } from "./text/source.ts";
+import type { FileKeysReader, SourceFile } from "./text/source.ts";
 
 /** Inputs of `resolve`. The compiler does not access files itself. */
 export interface ResolvePlan {

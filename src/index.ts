@@ -8,10 +8,16 @@ import { targetEntries } from "../targets/index.ts";
 import type { Load, LoadProblem } from "./bind/load.ts";
 import { allCodes, knownCodes, phaseOf } from "./codes.ts";
 import { type Checked, check as checkAll, type Resolution, resolve } from "./compile.ts";
-import type { FileKeysReader } from "./deploy/config-files.ts";
 import { joinAlike } from "./diagnostics/alike.ts";
-import type { Diagnostic, Edit, Fix, Label, Severity } from "./diagnostics/diagnostic.ts";
-import { hasErrors, inFiles } from "./diagnostics/diagnostic.ts";
+import {
+  type Diagnostic,
+  type Edit,
+  type Fix,
+  hasErrors,
+  inFiles,
+  type Label,
+  type Severity,
+} from "./diagnostics/diagnostic.ts";
 import { applyFixes, type Fixed } from "./diagnostics/fix.ts";
 import type { PrettyStyle } from "./diagnostics/render/style.ts";
 import type { OutputFile } from "./emit/artifact.ts";
@@ -23,7 +29,7 @@ import { rules } from "./rules/index.ts";
 import type { Document } from "./syntax/ast.ts";
 import { parse as parseSource } from "./syntax/parse.ts";
 import { print } from "./syntax/print.ts";
-import type { SourceFile, Span } from "./text/source.ts";
+import type { FileKeysReader, SourceFile, Span } from "./text/source.ts";
 
 export type {
   Diagnostic,

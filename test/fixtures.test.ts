@@ -4,7 +4,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { invariant } from "../src/diagnostics/invariant.ts";
+import { invariant } from "../src/diagnostics/diagnostic.ts";
 import { renderPretty } from "../src/diagnostics/render/pretty.ts";
 import type { OutputFile } from "../src/emit/artifact.ts";
 import { Workspace } from "../src/model/schema.ts";

@@ -2,10 +2,10 @@
 import { existsSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { phaseOf } from "../src/codes.ts";
-import { groupBy } from "../src/diagnostics/diagnostic.ts";
 import { applyFixes } from "../src/diagnostics/fix.ts";
 import { rules } from "../src/rules/index.ts";
 import type { Rule } from "../src/rules/rule.ts";
+import { groupBy } from "../src/text/lists.ts";
 import { casesOf, sectionsOf } from "./rules/cases.ts";
 import { compileSources, compileText, described } from "./support/compile.ts";
 

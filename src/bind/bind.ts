@@ -1,7 +1,7 @@
 /** Binds AST entries: looks up every name in the vocabulary and evaluates every value by its argument type. */
 import { type Entries, type Entry, type Form, own } from "../../grammar/entry.ts";
 import { roleStatement, statements } from "../../grammar/vocabulary.ts";
-import { isForeignProduct, roleNames } from "../catalog/names.ts";
+import { isForeignProduct, roleNames } from "../catalog/products.ts";
 import { createReport } from "../diagnostics/define.ts";
 import type { Diagnostic, Result } from "../diagnostics/diagnostic.ts";
 import type * as ast from "../syntax/ast.ts";
@@ -11,7 +11,7 @@ import { type Body, type Bound, type BoundValue, bodyOf, lookUp, type Scope } fr
 import { type BindReport, resolveCodes } from "./diagnostics.ts";
 import { types } from "./evaluate.ts";
 import { matchForms } from "./forms.ts";
-import { keyOf } from "./keys.ts";
+import { keyOf } from "./inherit.ts";
 import {
   type Asked,
   type Group,

@@ -37,9 +37,13 @@ export interface BoundValue {
   readonly span: Span;
 }
 
-export interface Bound {
+export interface Bound extends Statement {
   /** Two entries with the same key in one body are duplicates. */
   readonly key: string;
+}
+
+/** A statement or setting with its evaluated values. */
+export interface Statement {
   /** Name in the vocabulary; `role` for every role. */
   readonly keyword: string;
   /** Name as written: of a role, a setting or a configuration key. */
@@ -70,25 +74,25 @@ export function lacks(body: Body, name: string): boolean {
 }
 
 /** Whether this keyword is among the values, such as `off`, `internal` or `secret`. */
-export function hasWord(bound: Bound | undefined, word: string): boolean {
+export function hasWord(bound: Statement | undefined, word: string): boolean {
   return bound?.form.includes(word) ?? false;
 }
 
-export function argumentOf(bound: Bound | undefined, argument: string): BoundValue | undefined {
+export function argumentOf(bound: Statement | undefined, argument: string): BoundValue | undefined {
   return bound?.args.get(argument)?.[0];
 }
 
-export function textOf(bound: Bound | undefined, argument: string): string | undefined {
+export function textOf(bound: Statement | undefined, argument: string): string | undefined {
   const value = argumentOf(bound, argument)?.value;
   return typeof value === "string" ? value : undefined;
 }
 
-export function numberOf(bound: Bound | undefined, argument: string): number | undefined {
+export function numberOf(bound: Statement | undefined, argument: string): number | undefined {
   const value = argumentOf(bound, argument)?.value;
   return typeof value === "number" ? value : undefined;
 }
 
-export function valuesOf(bound: Bound | undefined, argument: string): readonly BoundValue[] {
+export function valuesOf(bound: Statement | undefined, argument: string): readonly BoundValue[] {
   return bound?.args.get(argument) ?? [];
 }
 
@@ -105,6 +109,16 @@ export function kindOf<K extends Kinds["kind"]>(
 }
 
 /** The keyword among the values of a setting, such as `always` in `restart always`. */
-export function wordOf(bound: Bound | undefined): string | undefined {
+export function wordOf(bound: Statement | undefined): string | undefined {
   return bound?.form.find((part) => typeof part === "string") as string | undefined;
+}
+
+/** The product that `storage` or `external` names. Empty for other statements. */
+export function productName(bound: Statement): string {
+  return argumentOf(bound, bound.keyword === "external" ? "kind" : "product")?.text ?? "";
+}
+
+/** All entries with this keyword, in source order. */
+export function entriesOf(body: Body, keyword: string): Bound[] {
+  return [...body.values()].filter((bound) => bound.keyword === keyword);
 }

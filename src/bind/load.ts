@@ -1,11 +1,15 @@
 /** Loads a file and its imports, each once, and lists the clusters visible from a file. */
-import { createCollector } from "../diagnostics/collector.ts";
 import { createReport, safeFix } from "../diagnostics/define.ts";
-import type { Diagnostic, Fix, Result } from "../diagnostics/diagnostic.ts";
+import {
+  createCollector,
+  type Diagnostic,
+  type Fix,
+  type Result,
+} from "../diagnostics/diagnostic.ts";
 import type * as ast from "../syntax/ast.ts";
 import { parseParts } from "../syntax/parse.ts";
 import type { SourceFile } from "../text/source.ts";
-import { resolveCodes } from "./diagnostics.ts";
+import { type BindReport, resolveCodes } from "./diagnostics.ts";
 
 /** Reads an imported file. The host resolves its name and checks the root folder. */
 export type Load = (file: string, from: SourceFile) => SourceFile | LoadProblem;
@@ -63,19 +67,8 @@ function loadFile(
     const at = statement.file.span;
     const found = read(statement.file.text, source);
     if ("problem" in found) {
-      const params = { file: statement.file.text };
-      if (found.problem === "outside")
-        report("invalid-import", "outside", {
-          at,
-          params: { ...params, root: found.text },
-          help: "Imports may only read files in the root folder. `--root DIR` selects another one.",
-        });
-      else
-        report("invalid-import", "missing", {
-          at,
-          params: { ...params, problem: found.text },
-          fixes: withExtension(statement, source, read),
-        });
+      const fixes = found.problem === "missing" ? withExtension(statement, source, read) : [];
+      reportUnreadable(report, statement.file, found, fixes);
       continue;
     }
     const trail = [...path, source];
@@ -96,6 +89,25 @@ function loadFile(
   }
   return file;
 }
+
+/** Reports that the file of an `import` or a `config file` could not be loaded. */
+export function reportUnreadable(
+  report: BindReport,
+  { text: file, span: at }: Pick<ast.Text, "text" | "span">,
+  { problem, text }: LoadProblem,
+  fixes: readonly Fix[] = [],
+): void {
+  const help = problem === "outside" ? outsideHelp : undefined;
+  report("invalid-import", problem, {
+    at,
+    params: { file, root: text, problem: text },
+    help,
+    fixes,
+  });
+}
+
+const outsideHelp =
+  "Imports may only read files in the root folder. `--root DIR` selects another one.";
 
 /** Completes `import "base"` if `base.mvs` exists. */
 function withExtension({ file }: ast.Import, source: SourceFile, read: Load): readonly Fix[] {

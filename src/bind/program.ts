@@ -1,7 +1,6 @@
 /** Binds the clusters of a file and its imports: checks names, binds bodies and merges parents. */
-import { createCollector } from "../diagnostics/collector.ts";
 import { createReport, nearestFix } from "../diagnostics/define.ts";
-import type { Result } from "../diagnostics/diagnostic.ts";
+import { createCollector, type Result } from "../diagnostics/diagnostic.ts";
 import { suggest } from "../diagnostics/suggest.ts";
 import type * as ast from "../syntax/ast.ts";
 import { once } from "../text/once.ts";
@@ -31,8 +30,7 @@ export interface BoundCluster {
 
 interface Declared {
   readonly cluster: ast.Cluster;
-  readonly document: ast.Document;
-  readonly via?: ast.Import;
+  readonly via: ast.Import | undefined;
 }
 
 /** Bound bodies by cluster, shared by all files of one run so that errors are reported once. */
@@ -43,22 +41,16 @@ export function bindProgram(file: LoadedFile, cache: BodyCache): Result<readonly
   const log = createCollector();
   const report = createReport(resolveCodes, log.add);
   const declared = declare(file, report);
-  const bodies = new Map<ast.Cluster, Body>();
   for (const { cluster, via } of declared.all) {
-    const known = cache.get(cluster);
-    if (known !== undefined) {
-      bodies.set(cluster, known);
-      continue;
-    }
+    if (cache.has(cluster)) continue;
     const { value, diagnostics } = bind(cluster);
     for (const diagnostic of diagnostics) log.add(via ? seenFrom(diagnostic, via) : diagnostic);
     cache.set(cluster, value);
-    bodies.set(cluster, value);
   }
   const isWhole = visibleFiles(file).every(
     ({ file: one }) => one.imports.length === one.document.imports.length,
   );
-  const families: Families = { byName: declared.byName, bodies, merged: new Map() };
+  const families: Families = { byName: declared.byName, bodies: cache, merged: new Map() };
   const clusters = file.document.clusters.flatMap((cluster): BoundCluster[] => {
     const { name, parent, span } = cluster;
     // The parent may be in a file that could not be read, which has been reported.
@@ -85,7 +77,7 @@ function declare(file: LoadedFile, report: BindReport) {
   const byName = new Map<string, Declared>();
   for (const { file: one, via } of visibleFiles(file).reverse()) {
     for (const cluster of one.document.clusters) {
-      const declared = { cluster, document: one.document, ...(via ? { via } : {}) };
+      const declared = { cluster, via };
       all.push(declared);
       const { name } = cluster;
       if (name === undefined) continue;
@@ -108,31 +100,19 @@ function reportTwice(
   const first = (earlier.cluster.name as ast.Text).span;
   const see = [{ span: first, message: "first here" }];
   const importSpan = earlier.via?.span ?? via?.span;
-  if (importSpan === undefined)
-    report("duplicate-cluster", "twice", { at: name.span, see, params });
-  else
-    report("duplicate-cluster", "imported", {
-      at: name.span,
-      see: [...see, { span: importSpan, message: "imported here" }],
-      params,
-    });
+  if (importSpan !== undefined) see.push({ span: importSpan, message: "imported here" });
+  report("duplicate-cluster", importSpan ? "imported" : "twice", { at: name.span, see, params });
 }
 
 function checkName(name: ast.Text, report: BindReport): void {
   const { text, span } = name;
   if (isName(text)) return;
+  const why =
+    text.length > 40
+      ? "use at most 40 characters"
+      : "use lower-case letters, digits and `-`, starting with a letter and not ending with `-`";
   if (text !== text.toLowerCase()) reportUpperCase(report, name);
-  else
-    report("invalid-name", "form", {
-      at: span,
-      params: {
-        found: text,
-        why:
-          text.length > 40
-            ? "use at most 40 characters"
-            : "use lower-case letters, digits and `-`, starting with a letter and not ending with `-`",
-      },
-    });
+  else report("invalid-name", "form", { at: span, params: { found: text, why } });
 }
 
 /** The body of a cluster, merged with those of its parents, and the nearest mode. */

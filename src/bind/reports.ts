@@ -3,16 +3,16 @@ import { argumentTypes } from "../../grammar/arguments.ts";
 import { argumentsOf } from "../../grammar/describe.ts";
 import { type Argument, type Entry, own } from "../../grammar/entry.ts";
 import { statements } from "../../grammar/vocabulary.ts";
-import { productNames, roleNames } from "../catalog/names.ts";
-import { nearestFix, safeFix, unsafeFix } from "../diagnostics/define.ts";
+import { productNames, roleNames } from "../catalog/products.ts";
+import { nearestFix, safeFix, unsafeFix, writeFix } from "../diagnostics/define.ts";
 import type { Fix } from "../diagnostics/diagnostic.ts";
 import { suggest } from "../diagnostics/suggest.ts";
 import type * as ast from "../syntax/ast.ts";
 import { once } from "../text/once.ts";
 import { joinSpans, type Span, spanOf, textOf } from "../text/source.ts";
-import type { Bound, Scope } from "./bound.ts";
+import { type Bound, productName, type Scope } from "./bound.ts";
 import type { BindReport } from "./diagnostics.ts";
-import { types } from "./evaluate.ts";
+import { isName, types } from "./evaluate.ts";
 import {
   elsewhere,
   elsewhereOfExternals,
@@ -83,9 +83,7 @@ function gapBefore({ source, start }: Span): string {
 
 export function reportUpperCase(report: BindReport, { text, span }: ast.Text): void {
   const lower = text.toLowerCase();
-  const fixes = types.name.read(lower, {} as ast.Value)
-    ? [safeFix(`write \`${lower}\``, { span, text: lower })]
-    : [];
+  const fixes = isName(lower) ? [writeFix(span, lower)] : [];
   report("invalid-name", "upper", { at: span, params: { found: text }, fixes });
 }
 
@@ -122,7 +120,7 @@ export function reportUnknownTarget(
     at: span,
     params: { name: text },
     help: knownHere(known),
-    fixes: near === undefined ? [] : [unsafeFix(`write \`${near}\``, { span, text: near })],
+    fixes: near === undefined ? [] : [writeFix(span, near, false)],
   });
 }
 
@@ -242,7 +240,7 @@ export function reportMisfit(
     report("invalid-value", "members", {
       at: span,
       params: { example },
-      fixes: [safeFix(`write \`${example}\``, { span, text: example })],
+      fixes: [writeFix(span, example)],
     });
     return;
   }
@@ -254,7 +252,7 @@ export function reportMisfit(
   ) {
     const at = joinSpans(word.span, (count as ast.Value).span);
     const text = `x${count?.text.text}`;
-    const fixes = [safeFix(`write \`${text}\``, { span: at, text })];
+    const fixes = [writeFix(at, text)];
     report("unknown-statement", "replicas", { at, params: { example: `${name} ${text}` }, fixes });
     return;
   }
@@ -287,7 +285,7 @@ function settingsOutside(
   });
   const span = joinSpans(first.span, (values.at(-1) as ast.Value).span);
   const text = `{ ${words.join("")} }`;
-  const fixes = [unsafeFix(`write \`${text}\``, { span, text })];
+  const fixes = [writeFix(span, text, false)];
   return { at: first.span, name: first.text.text, fixes };
 }
 
@@ -314,10 +312,9 @@ export function reportTwice(report: BindReport, earlier: Bound, later: Bound): v
   const [group = "", kind = ""] = later.key.split(":");
   if (group === "dependency") {
     const isElsewhere = earlier.keyword !== later.keyword;
-    const [first, second] = [earlier, later].map(({ keyword, args }) => {
-      const name = [...args.values()][0]?.[0]?.text ?? "";
-      return isElsewhere ? `${keyword} ${name}` : name;
-    }) as [string, string];
+    const [first, second] = [earlier, later].map((one) =>
+      isElsewhere ? `${one.keyword} ${productName(one)}` : productName(one),
+    ) as [string, string];
     report("duplicate-statement", "kind", {
       at,
       see,

@@ -3,8 +3,8 @@
  * where a statement ends.
  */
 import type { Entry } from "../../grammar/entry.ts";
-import { productNames, standingNames } from "../catalog/names.ts";
-import { safeFix } from "../diagnostics/define.ts";
+import { productNames, standingNames } from "../catalog/products.ts";
+import { safeFix, writeFix } from "../diagnostics/define.ts";
 import type * as ast from "../syntax/ast.ts";
 import { joinSpans, spanOf, textOf } from "../text/source.ts";
 import { lookUp, type Scope } from "./bound.ts";
@@ -53,7 +53,7 @@ export function gatherItems(
   report("invalid-arguments", isNameless ? "nameless" : "items", {
     at: isNameless ? span : (items[1] ?? (items[0] as ast.Item)).span,
     params: { name },
-    fixes: [safeFix(`write \`${text}\``, { span, text })],
+    fixes: [writeFix(span, text)],
   });
   return { ...written, name: { ...written.name, text: name }, items, span };
 }
@@ -171,6 +171,6 @@ function reportSeparator(report: BindReport, { text, span }: ast.Text, end: numb
     report("missing-separator", "comma", {
       at,
       params,
-      fixes: [safeFix("write `;`", { span: at, text: ";" })],
+      fixes: [writeFix(at, ";")],
     });
 }

@@ -15,7 +15,7 @@ import type {
   Workload,
 } from "../model/schema.ts";
 import type { MilvusLine } from "./lines.ts";
-import type { Footprint } from "./sizing-footprint.ts";
+import type { Footprint } from "./sizing/footprint.ts";
 
 export type Mode = Deployment["mode"];
 

@@ -271,12 +271,8 @@ export function decidedKeys(context: ClusterContext): ReadonlyMap<string, Decide
       statement: "tls",
       help: "Remove the key: with `tls`, milvusc selects the port for REST.",
     });
-  const byName = new Map<string, DecidedKey>();
-  for (const decided of [...chosen, ...conditional, ...always]) {
-    const name = reducedName(decided.key);
-    if (!byName.has(name)) byName.set(name, decided);
-  }
-  return byName;
+  // Later entries replace earlier ones, so the most specific statement is last.
+  return new Map([...always, ...conditional, ...chosen].map((one) => [reducedName(one.key), one]));
 }
 
 /** The variable that sets this key, if the component has one. Its value overrides configuration files. */

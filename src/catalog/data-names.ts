@@ -2,7 +2,7 @@
 import type { Component, Configuration, DataNames, Dependency, Template } from "../model/schema.ts";
 import type { DataKeys } from "./catalog.ts";
 import { reducedKeyOf, reducedName } from "./configuration.ts";
-import { productOf } from "./names.ts";
+import { productOf } from "./products.ts";
 
 /** The parts of a deployment that set configuration keys. */
 export interface Configured {

@@ -5,7 +5,7 @@
 import type { Connection, External } from "../model/schema.ts";
 import { reducedName } from "./configuration.ts";
 import { type Configured, valuesByKey } from "./data-names.ts";
-import { plainText } from "./texts.ts";
+import { plainText } from "./variables.ts";
 import { hasFeature } from "./version.ts";
 
 /**

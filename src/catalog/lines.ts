@@ -25,12 +25,15 @@ export type Feature =
   | "alwaysStandby"
   | "azure"
   | "channelSection"
+  | "deployMode"
+  | "embeddedEtcdFile"
   | "etcdLogin"
   | "etcdLocks"
   | "functions"
   | "gpu"
   | "livez"
   | "lowCoordinatorPort"
+  | "natsmq"
   | "prefixedVariables"
   | "queueType"
   | "remoteStorage"
@@ -39,7 +42,10 @@ export type Feature =
   | "rootPassword"
   | "settingsFile"
   | "unconfined"
-  | "userBackup";
+  | "userBackup"
+  | "woodpecker"
+  | "woodpeckerRootPath"
+  | "woodpeckerService";
 
 /** A Milvus release line such as 2.4: a file in versions/, and its table of configuration keys. */
 export interface MilvusLine {
@@ -52,6 +58,8 @@ export interface MilvusLine {
   /** The last patch for which the table of configuration keys is complete. */
   readonly keysReadTo: string;
   readonly charts: Charts;
+  /** Undefined for the oldest line: Milvus 2.1 stores its metadata in another form. */
+  readonly upgrade?: Upgrade;
   /** For each vulnerability that the line has or had, the first patch without it. `none` if no patch fixes it. */
   readonly fixes: Readonly<Partial<Record<AdvisoryId, string>>>;
   /** Roles that a cluster can use, by mode, in the usual start order. */
@@ -67,7 +75,8 @@ export interface MilvusLine {
   readonly ownVariables: readonly string[];
   /** The user of the image; undefined for root. */
   readonly imageUser?: { readonly uid: number; readonly gid: number };
-  readonly features: Readonly<Partial<Record<Feature, string>>>;
+  /** The first release with each feature. Undefined if this line does not have it. */
+  readonly features: Readonly<Partial<Record<Feature, string | undefined>>>;
 }
 
 /** Versions of the Milvus Helm chart for a line (zilliztech/milvus-helm gh-pages:index.yaml). */
@@ -79,6 +88,23 @@ export interface Charts {
   readonly used: string;
   /** Charts after `last` can deploy the line too. */
   readonly hasLaterOnes?: true;
+}
+
+/** The requirements of an upgrade to a line from an earlier one. */
+export interface Upgrade {
+  /** The oldest version that can be upgraded directly. */
+  readonly from: string;
+  readonly source: string;
+  /** Roles that must already run before the upgrade, instead of the roles that they replace. */
+  readonly needs?: readonly RoleName[];
+  /** Roles that start before the others. */
+  readonly first?: readonly RoleName[];
+  /** Whether Milvus documents the upgrade of a distributed cluster with Docker Compose. */
+  readonly coversComposeClusters: boolean;
+  /** The oldest Milvus operator that supports the upgrade. */
+  readonly operator: string;
+  /** The Helm chart that Milvus tested the upgrade with. Undefined: the one of the line. */
+  readonly chart?: string;
 }
 
 /** All supported lines, oldest first. */

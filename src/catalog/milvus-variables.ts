@@ -1,9 +1,10 @@
 /** Environment variables of a Milvus process: connections to dependencies, and settings from statements. */
 import type { Template, Variable } from "../model/schema.ts";
+import { uniqueBy } from "../text/lists.ts";
 import type { ClusterContext, PlannedRole, RoleName } from "./catalog.ts";
 import { environmentName, reducedName } from "./configuration.ts";
 import { indexBuilder, restPort, roleNamed, rootCoordPort, separateCoordinators } from "./roles.ts";
-import { diskIndexes } from "./sizing-indexes.ts";
+import { diskIndexes } from "./sizing/indexes.ts";
 import { hasFeature } from "./version.ts";
 
 /** Where the certificate is mounted. Milvus has no default folder: `tls.serverPemPath` and similar keys set it. */
@@ -18,7 +19,6 @@ export function milvusVariables(
   role: PlannedRole,
   roles: readonly PlannedRole[],
 ): readonly Variable[] {
-  const variables = new Map<string, Variable>();
   const all = [
     ...wiring(context),
     ...naming(context),
@@ -28,11 +28,7 @@ export function milvusVariables(
     ...logins(context, role.name),
     ...encryption(context, role.name),
   ];
-  for (const variable of all) {
-    const name = reducedName(variable.name);
-    if (!variables.has(name)) variables.set(name, variable);
-  }
-  return [...variables.values()];
+  return uniqueBy(all, ({ name }) => reducedName(name));
 }
 
 /** Whether the role accepts TLS connections. Only the roles that clients connect to do. */

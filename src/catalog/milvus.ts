@@ -1,5 +1,6 @@
 /** Plans the Milvus roles as components, with their connections and start dependencies. */
 import type { Connection, Health, Volume } from "../model/schema.ts";
+import { uniqueBy } from "../text/lists.ts";
 import type {
   Certificate,
   ClusterContext,
@@ -11,11 +12,20 @@ import type {
   Sizes,
 } from "./catalog.ts";
 import { etcdTlsFolder } from "./components/etcd.ts";
-import { confined, empty, rootOfData } from "./confinement.ts";
 import { milvusImage } from "./images.ts";
 import type { Call } from "./lines.ts";
 import { milvusVariables, servesTls, tlsFolder } from "./milvus-variables.ts";
-import { connectionsTo, waitsFor } from "./processes.ts";
+import {
+  confined,
+  connectionsTo,
+  empty,
+  gibibyte,
+  memoryOf,
+  readyAt,
+  rootOfData,
+  volume,
+  waitsFor,
+} from "./processes.ts";
 import {
   commandOf,
   endpointsOf,
@@ -25,7 +35,6 @@ import {
   roleNamed,
   separateCoordinators,
 } from "./roles.ts";
-import { gibibyte, memoryOf } from "./sizes.ts";
 import { hasFeature } from "./version.ts";
 
 export function planMilvus(context: ClusterContext, roles: readonly PlannedRole[]): Plan {
@@ -127,8 +136,7 @@ function confinementOf(
  */
 function healthOf(milvusVersion: string): Health {
   return {
-    ready: { kind: "http", path: "/healthz", port: metricsPort },
-    inside: { kind: "exec", command: ["curl", "-f", `http://localhost:${metricsPort}/healthz`] },
+    ...readyAt(metricsPort, "/healthz"),
     alive: hasFeature(milvusVersion, "livez")
       ? { kind: "http", path: "/livez", port: metricsPort }
       : { kind: "tcp", port: metricsPort },
@@ -144,18 +152,9 @@ const localRoles: readonly RoleName[] = ["querynode", "streamingnode", "indexnod
 
 /** A standalone has one folder for all its data: RocksMQ, embedded etcd and local objects. */
 function volumesOf(role: RoleName, sizes: Sizes): Volume[] {
-  if (role === "standalone")
-    return sizes.keepsNothing
-      ? []
-      : [
-          {
-            name: "data",
-            path: "/var/lib/milvus",
-            sizeBytes: sizes.diskBytes ?? standaloneDiskBytes,
-            kept: true,
-          },
-        ];
-  if (!localRoles.includes(role) || sizes.diskBytes === undefined || sizes.keepsNothing) return [];
+  if (sizes.keepsNothing) return [];
+  if (role === "standalone") return [volume("/var/lib/milvus", sizes, defaultRoleSizes(role))];
+  if (!localRoles.includes(role) || sizes.diskBytes === undefined) return [];
   return [{ name: "data", path: "/var/lib/milvus/data", sizeBytes: sizes.diskBytes, kept: false }];
 }
 
@@ -221,20 +220,16 @@ function runs({ line }: ClusterContext, component: RoleName): readonly RoleName[
 }
 
 function needsOf(context: ClusterContext, roles: readonly PlannedRole[]): Connection[] {
-  const connections = new Map<string, Connection>();
-  const add = (need: Connection) => {
-    const key = [need.from, need.to, need.endpoint].join(" ");
-    if (!connections.has(key)) connections.set(key, need);
-  };
-  for (const { name: from } of roles) {
-    const why = "registers, stores metadata and reads settings";
-    connectionsTo(from, context.metadata, why).forEach(add);
+  const all = roles.flatMap(({ name: from }) => {
     const inside = runs(context, from);
     const calls = from === "standalone" ? standaloneCalls : context.line.calls;
-    for (const call of calls.filter((each) => inside.includes(each.from)))
-      dialledBy(context, from, call, roles).forEach(add);
-  }
-  return [...connections.values()];
+    const own = calls.filter((call) => inside.includes(call.from));
+    return [
+      ...connectionsTo(from, context.metadata, "registers, stores metadata and reads settings"),
+      ...own.flatMap((call) => dialledBy(context, from, call, roles)),
+    ];
+  });
+  return uniqueBy(all, ({ from, to, endpoint }) => `${from} ${to} ${endpoint}`);
 }
 
 /** Connections of a standalone to its dependencies. Its roles communicate inside the process. */

@@ -2,9 +2,8 @@
 import type { Variable } from "../model/schema.ts";
 import type { ClusterContext, Credentials, PlannedComponent, Product } from "./catalog.ts";
 import { type ImageName, imageOf } from "./images.ts";
-import { plannedProcess, planOf, tcpEndpoint } from "./processes.ts";
-import { atMost, gibibyte, volume } from "./sizes.ts";
-import { clientLogins, host, text, variable } from "./texts.ts";
+import { atMost, gibibyte, plannedProcess, planOf, tcpEndpoint, volume } from "./processes.ts";
+import { clientLogins, host, text, variable } from "./variables.ts";
 import { hasFeature } from "./version.ts";
 
 export const objectPort = 9000;

@@ -1,23 +1,58 @@
-/** Defaults and helpers for the components of dependencies. */
-import type { Check, Connection, Endpoint, Health, StartDependency } from "../model/schema.ts";
-import type { Plan, PlannedComponent, Product, SelectedDependency } from "./catalog.ts";
-import { confined } from "./confinement.ts";
-
-type Usual = Pick<
+/** Building blocks for products: sizes, volumes, health checks, endpoints, connections and writable folders. */
+import type {
+  Check,
+  Confinement,
+  Connection,
+  Endpoint,
+  Health,
+  Requirements,
+  StartDependency,
+  Volume,
+} from "../model/schema.ts";
+import type {
+  DefaultSizes,
+  Plan,
   PlannedComponent,
-  | "product"
-  | "role"
-  | "group"
-  | "identity"
-  | "confinement"
-  | "secretFiles"
-  | "needsInit"
-  | "unconfined"
-  | "exclusive"
-  | "volumes"
-  | "variables"
->;
-type Own = Omit<PlannedComponent, keyof Usual> & Partial<Usual>;
+  Product,
+  SelectedDependency,
+  Sizes,
+} from "./catalog.ts";
+
+export const mebibyte = 2 ** 20;
+export const gibibyte = 2 ** 30;
+
+/**
+ * Only a memory limit: if the machine has fewer resources than a request or a CPU limit, the container does not start.
+ * In production, a rule asks for sizes.
+ */
+export function atMost(memoryBytes: number): Requirements {
+  return { cpu: {}, memory: { limit: memoryBytes } };
+}
+
+/** A volume with the written disk size, or else the default size. */
+export function volume(path: string, sizes: Sizes, defaults: DefaultSizes): Volume {
+  const sizeBytes = sizes.diskBytes ?? defaults.diskBytes ?? 0;
+  return { name: "data", path, sizeBytes, kept: !sizes.keepsNothing };
+}
+
+/** The memory available to a process: its limit, else its request, else `otherwise`. */
+export function memoryOf({ memory }: Requirements, otherwise: number): number {
+  return memory.limit ?? memory.request ?? otherwise;
+}
+
+export function mebibytes(memoryBytes: number, share: number): number {
+  return Math.max(1, Math.floor((memoryBytes * share) / mebibyte));
+}
+
+type Essential =
+  | "name"
+  | "count"
+  | "image"
+  | "endpoints"
+  | "health"
+  | "requirements"
+  | "stopSeconds";
+type Own = Pick<PlannedComponent, Essential> & Partial<PlannedComponent>;
 
 /** A component of a dependency. By default, it has the name of its product, and each member has its own data. */
 export function plannedProcess(own: Own): PlannedComponent {
@@ -58,6 +93,24 @@ export const withoutProcess = {
   plan: () => ({ components: [], jobs: [], connections: [], startDependencies: [] }),
 } as const satisfies Partial<Product>;
 
+/** For consoles and tools: a single process that Milvus does not connect to. */
+export const consoleDefaults = {
+  kind: "console",
+  supports: () => true,
+  members: { least: 1, most: 1 },
+  wiring: () => [],
+  decides: [],
+} as const satisfies Partial<Product>;
+
+export function curl(port: number, path: string): Check {
+  return { kind: "exec", command: ["curl", "-f", `http://localhost:${port}${path}`] };
+}
+
+/** A readiness check over HTTP, for images that have curl. */
+export function readyAt(port: number, path: string): Pick<Health, "ready" | "inside"> {
+  return { ready: { kind: "http", path, port }, inside: curl(port, path) };
+}
+
 /** Health checks of a dependency, by default every 5 seconds. */
 export function health(
   checks: { readonly ready: Check; readonly inside?: Check; readonly alive: Check },
@@ -97,23 +150,13 @@ export function peerEndpoint(
   return { name, port, protocol, appProtocol: "other", peers: true };
 }
 
-export function need(
-  from: string,
-  to: PlannedComponent,
-  endpoint: string,
-  why: string,
-): Connection {
-  return { from, to: to.name, endpoint, why };
-}
-
 /** Connections between the members of a component; none for a single member. */
 export function peerNeeds(
-  component: PlannedComponent,
+  { name, count }: PlannedComponent,
   endpoints: readonly string[],
   why: string,
 ): Connection[] {
-  if (component.count === 1) return [];
-  return endpoints.map((endpoint) => need(component.name, component, endpoint, why));
+  return count === 1 ? [] : endpoints.map((endpoint) => ({ from: name, to: name, endpoint, why }));
 }
 
 /**
@@ -144,4 +187,29 @@ export function wait(
   until: StartDependency["until"],
 ): StartDependency {
   return { component, for: target, until };
+}
+
+type Folder = NonNullable<Confinement["writable"]>[number];
+
+/** Higher than any user id of the host or the images, as Kubernetes linters require. */
+const ownId = 10001;
+
+/**
+ * Capabilities that root needs to write to files of any owner, and to change their permissions. Tested with Milvus
+ * 2.3.5, etcd 3.5.18 and MinIO 2026-02-12.
+ */
+export const rootOfData = ["DAC_OVERRIDE", "FOWNER"];
+
+export function empty(path: string, sizeBytes = gibibyte): Folder {
+  return { path, sizeBytes, seeded: false };
+}
+
+/** A folder for settings that are written at startup. It contains the files from the image. */
+export function copied(path: string, sizeBytes = 64 * mebibyte): Folder {
+  return { path, sizeBytes, seeded: true };
+}
+
+/** For images that run as any user and only write to these folders and /tmp. */
+export function confined(...writable: readonly Folder[]): Confinement {
+  return { uid: ownId, gid: ownId, groups: [], writable: [empty("/tmp"), ...writable] };
 }

@@ -1,4 +1,4 @@
-/** All dependencies and consoles that programs can name. */
+/** All dependencies and consoles that programs can name, and queries by name. */
 import type { Mode, Product } from "./catalog.ts";
 import { attu } from "./components/attu.ts";
 import { backup } from "./components/backup.ts";
@@ -12,6 +12,7 @@ import { pulsar } from "./components/pulsar.ts";
 import { rustfs } from "./components/rustfs.ts";
 import { silo } from "./components/silo.ts";
 import { woodpecker } from "./components/woodpecker.ts";
+import { roles } from "./roles.ts";
 
 /** In the order of suggestions. */
 export const products: readonly Product[] = [
@@ -42,4 +43,32 @@ export function queuesOf(version: string, mode: Mode): readonly string[] {
     .filter(({ kind }) => kind === "queue")
     .filter(({ inside, supports }) => supports({ version, mode, count: inside ? 0 : 1 }))
     .map(({ name }) => name);
+}
+
+export const roleNames: readonly string[] = roles.map(({ name }) => name);
+
+export const productNames: readonly string[] = products.map(({ name }) => name);
+
+/** Names of roles and products. Their statements are valid without a block. */
+export const standingNames: readonly string[] = [...roleNames, ...productNames];
+
+/** Products that can only be used in `external`. */
+const externalNames = new Set(products.filter((one) => one.externalOnly).map(({ name }) => name));
+
+/** Whether `storage` cannot deploy it: an external-only product, or an unknown name. */
+export function isForeignProduct(name: string): boolean {
+  return externalNames.has(name) || !productNames.includes(name);
+}
+
+const productByName = new Map(products.map((product) => [product.name, product]));
+
+export function productOf(name: string): Product | undefined {
+  return productByName.get(name);
+}
+
+/** Endpoints that `expose` accepts, the default one first. */
+export function exposableEndpoints(group: string): readonly string[] {
+  if (group === "proxy" || group === "standalone") return ["client", "metrics"];
+  if (roleNames.includes(group)) return ["metrics"];
+  return productOf(group)?.exposable ?? [];
 }

@@ -1,20 +1,25 @@
 /** The processes of Pulsar: ZooKeeper, bookies and brokers, or all of them in one. */
-import type { Check, Component, Template, Variable } from "../model/schema.ts";
+import type { Component, Template, Variable } from "../model/schema.ts";
 import type { ClusterContext, DefaultSizes, PlannedComponent, Sizes } from "./catalog.ts";
-import { confined, copied, empty } from "./confinement.ts";
 import { isReleaseAtLeast, releaseOf } from "./images.ts";
-import { health, metricsEndpoint, peerEndpoint, plannedProcess, tcpEndpoint } from "./processes.ts";
 import {
   atMost,
+  confined,
+  copied,
+  empty,
   gibibyte,
-  type JavaShares,
-  javaMemory,
+  health,
   mebibyte,
   mebibytes,
   memoryOf,
+  metricsEndpoint,
+  peerEndpoint,
+  plannedProcess,
+  readyAt,
+  tcpEndpoint,
   volume,
-} from "./sizes.ts";
-import { each, ownHost, ownName, text, variable } from "./texts.ts";
+} from "./processes.ts";
+import { each, ownHost, ownName, text, variable } from "./variables.ts";
 
 export interface Request {
   readonly context: ClusterContext;
@@ -135,16 +140,11 @@ function startWith(configuration: string, process: string): Template[] {
   return ["bash", "-c", `${apply} && exec bin/pulsar ${process}`];
 }
 
-function curl(port: number, path: string): Check {
-  return { kind: "exec", command: ["curl", "-f", `http://localhost:${port}${path}`] };
-}
-
 const broker: Pick<Component, "endpoints" | "health"> = {
   endpoints: [tcpEndpoint("broker", ports.broker), metricsEndpoint("admin", ports.admin)],
   health: health(
     {
-      ready: { kind: "http", path: "/admin/v2/brokers/health", port: ports.admin },
-      inside: curl(ports.admin, "/admin/v2/brokers/health"),
+      ...readyAt(ports.admin, "/admin/v2/brokers/health"),
       alive: { kind: "tcp", port: ports.broker },
     },
     120,
@@ -227,8 +227,7 @@ export function bookieOf(request: Request): PlannedComponent {
     endpoints: [tcpEndpoint("bookie", ports.bookie), metricsEndpoint("metrics", ports.bookieHttp)],
     health: health(
       {
-        ready: { kind: "http", path: "/api/v1/bookie/is_ready", port: ports.bookieHttp },
-        inside: curl(ports.bookieHttp, "/api/v1/bookie/is_ready"),
+        ...readyAt(ports.bookieHttp, "/api/v1/bookie/is_ready"),
         alive: { kind: "http", path: "/api/v1/bookie/state", port: ports.bookieHttp },
       },
       60,
@@ -279,3 +278,16 @@ export const copiesOfEntries = [
   "managedLedgerDefaultWriteQuorum",
   "managedLedgerDefaultAckQuorum",
 ] as const;
+
+/** Shares of the memory limit. Together they must leave room for code, stacks and caches outside the heap. */
+export interface JavaShares {
+  readonly heap: number;
+  readonly direct: number;
+}
+
+/** Java arguments for heap and direct memory. */
+export function javaMemory(memoryBytes: number, { heap, direct }: JavaShares): string {
+  const heapSize = `${mebibytes(memoryBytes, heap)}m`;
+  const directSize = `${mebibytes(memoryBytes, direct)}m`;
+  return `-Xms${heapSize} -Xmx${heapSize} -XX:MaxDirectMemorySize=${directSize}`;
+}

@@ -2,6 +2,7 @@
 import type { Endpoint } from "../model/schema.ts";
 import type { Role, RoleName } from "./catalog.ts";
 import type { MilvusLine } from "./lines.ts";
+import { metricsEndpoint, tcpEndpoint } from "./processes.ts";
 import { hasFeature, lineOf } from "./version.ts";
 
 /** In the usual start order. Sources: milvus-io/milvus cmd/milvus/util.go, configs/milvus.yaml, 2.2.16 to 3.0.0. */
@@ -53,10 +54,8 @@ export const roles: readonly Role[] = [
   { name: "indexnode", summary: "builds indexes (up to 2.5)", kind: "worker", port: 21121 },
 ];
 
-const roleByName = new Map(roles.map((role) => [role.name, role]));
-
 export function roleNamed(name: RoleName): Role {
-  return roleByName.get(name) as Role;
+  return roles.find((role) => role.name === name) as Role;
 }
 
 /** Keys with the ports of roles. Milvus ignores the case of keys. A mixcoord has the port of rootcoord. */
@@ -81,13 +80,6 @@ export const clientPort = 19530;
  */
 export const restPort = 8080;
 
-const endpoint = (name: string, port: number, appProtocol: "grpc" | "http"): Endpoint => ({
-  name,
-  port,
-  protocol: "tcp",
-  appProtocol,
-});
-
 /** The name of the endpoint at which other roles connect to a role. */
 export function internalEndpoint(role: string): string {
   return role === "proxy" ? "internal" : role;
@@ -105,13 +97,13 @@ export function endpointsOf(
   const isAccess = role === "standalone" || role === "proxy";
   const servers = serversOf(role, lineOf(version));
   return [
-    ...(isAccess ? [endpoint("client", clientPort, "grpc")] : []),
-    { ...endpoint("metrics", metricsPort, "http"), metrics: "/metrics" },
+    ...(isAccess ? [tcpEndpoint("client", clientPort, "grpc")] : []),
+    metricsEndpoint("metrics", metricsPort),
     ...servers.map((name) => {
       const port = roleNamed(name).port ?? rootCoordPort(version);
-      return endpoint(internalEndpoint(name), port, "grpc");
+      return tcpEndpoint(internalEndpoint(name), port, "grpc");
     }),
-    ...(restApart ? [endpoint("rest", restPort, "http")] : []),
+    ...(restApart ? [tcpEndpoint("rest", restPort, "http")] : []),
   ];
 }
 

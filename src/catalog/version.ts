@@ -75,13 +75,9 @@ export function lineNamed(name: string): MilvusLine | undefined {
   return lines.find((line) => line.name === name);
 }
 
-const lineByVersion = new Map<string, MilvusLine>();
-
 /** The line of a deployment's version. Versions of unknown lines are rejected earlier. */
 export function lineOf(version: string): MilvusLine {
-  const line = lineByVersion.get(version) ?? (lineNamed(lineName(version)) as MilvusLine);
-  lineByVersion.set(version, line);
-  return line;
+  return lineNamed(lineName(version)) as MilvusLine;
 }
 
 /** Whether a release has a feature. */

@@ -1,5 +1,5 @@
 /** Two views side by side, with the differences that several kinds of changes need. */
-import { productOf, roleNames } from "../catalog/names.ts";
+import { productOf, roleNames } from "../catalog/products.ts";
 import { differences, isSame, type View, type Workload } from "./view.ts";
 
 export interface Comparison {
@@ -158,7 +158,7 @@ export function namesOf(workloads: readonly Workload[]): string {
   return workloads.map(({ name }) => name).join(", ");
 }
 
-/** Whether the cluster checks at startup that the new files use the same data (targets/NAME/data-check.ts). */
+/** Whether the cluster checks at startup that the new files use the same data. */
 export function checksData({ workloads, others }: View): boolean {
   const names = [...workloads.map(({ name }) => name), ...Object.keys(others)];
   return names.some((name) => /^(?:ConfigMap )?data-check/.test(name));

@@ -1,5 +1,5 @@
 /** Commands that move the data of a Compose project. They were run as printed: test/live/README.md. */
-import { roleNames } from "../catalog/names.ts";
+import { roleNames } from "../catalog/products.ts";
 import { type Comparison, checksData, holdsData, type StoreChange } from "./comparison.ts";
 import {
   type BuildOptions,
@@ -123,7 +123,7 @@ function isDataCheck({ name }: Workload): boolean {
   return name.startsWith("data-check");
 }
 
-/** The command after which the data check accepts the new place of the data (targets/NAME/data-check.ts). */
+/** The command after which the data check accepts the new place of the data. */
 function acceptance({ before, after, stores }: Comparison): string | undefined {
   if (stores.length === 0 || !checksData(before)) return undefined;
   const check = after.workloads.find(isDataCheck);

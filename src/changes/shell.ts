@@ -1,5 +1,5 @@
 /** Parts of the shell commands that `diff`, `build` and `upgrade` print for people to paste. */
-import { roleNames } from "../catalog/names.ts";
+import { roleNames } from "../catalog/products.ts";
 import { fieldsOf, type View } from "./view.ts";
 
 /** Lines for a shell. */

@@ -2,7 +2,7 @@
 import { argumentsOf, settingsOf, usageOf } from "../../grammar/describe.ts";
 import { type Entry, own } from "../../grammar/entry.ts";
 import { environments, roleStatement, statements } from "../../grammar/vocabulary.ts";
-import { isForeignProduct, productNames, roleNames } from "../catalog/names.ts";
+import { isForeignProduct, productNames, roleNames } from "../catalog/products.ts";
 import { allCodes, type Code } from "../codes.ts";
 import { fold } from "../diagnostics/render/style.ts";
 import { notOneOf } from "./arguments.ts";

@@ -1,8 +1,8 @@
 /** Compares emitted files with the output folder, and decides what to do with each file. */
-import { compareText } from "../diagnostics/diagnostic.ts";
 import type { OutputFile } from "../emit/artifact.ts";
-import { type Mark, readMark } from "../emit/print.ts";
+import { type Mark, readMark } from "../emit/produce.ts";
 import type { EntryKind, Host } from "../host/host.ts";
+import { compareText } from "../text/lists.ts";
 import { isInside } from "./sources.ts";
 import { contentOf } from "./write.ts";
 

@@ -6,7 +6,7 @@ import { compareVersions, lineName, lineNamed, readVersion } from "../catalog/ve
 import { buildCommand } from "../changes/shell.ts";
 import { knownCodes } from "../codes.ts";
 import { check, resolve } from "../compile.ts";
-import type { Diagnostic } from "../diagnostics/diagnostic.ts";
+import { type Diagnostic, isError } from "../diagnostics/diagnostic.ts";
 import type { Target } from "../emit/target.ts";
 import { readYamlKeys } from "../emit/yaml-keys.ts";
 import { loadTargets } from "../index.ts";
@@ -101,7 +101,7 @@ const oldest = lines[0]?.oldest ?? "";
 
 /** Prints the errors, and returns whether there are any. */
 async function reportErrors({ host }: Call, all: readonly Diagnostic[]): Promise<boolean> {
-  const errors = all.filter(({ severity }) => severity === "error");
+  const errors = all.filter(isError);
   await report(host, errors);
   const isOld = ({ code, primary }: Diagnostic) => {
     const { kind, releases } = readVersion(textOf(primary));

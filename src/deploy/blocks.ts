@@ -1,11 +1,17 @@
 /** `target` blocks and `allow` statements. */
-
-import { argumentOf, type Bound, type BoundValue, textOf, valuesOf } from "../bind/bound.ts";
+import {
+  argumentOf,
+  type Bound,
+  type BoundValue,
+  entriesOf,
+  textOf,
+  valuesOf,
+} from "../bind/bound.ts";
 import { nearestFix } from "../diagnostics/define.ts";
-import { compareText } from "../diagnostics/diagnostic.ts";
 import { suggest } from "../diagnostics/suggest.ts";
 import { allowancePath } from "../model/origins.ts";
 import type { Allowance, Component, Deployment, TargetSetting } from "../model/schema.ts";
+import { compareText } from "../text/lists.ts";
 import { type ResolveContext, requireSetting } from "./context.ts";
 import { memberNames } from "./networks.ts";
 import { valueText } from "./secrets.ts";
@@ -19,7 +25,7 @@ export function targetSettings(
   components: readonly Component[],
 ): Deployment["targets"] {
   const targets: Record<string, TargetSetting[]> = {};
-  const blocks = [...context.cluster.body.values()].filter(({ keyword }) => keyword === "target");
+  const blocks = entriesOf(context.cluster.body, "target");
   for (const block of blocks.sort((a, b) => compareText(a.key, b.key))) {
     const name = textOf(block, "target") ?? "";
     context.record.written(["targets", name], block.words);
@@ -88,7 +94,7 @@ export function allowances(
   components: readonly Component[],
   knownCodes: readonly string[],
 ): Allowance[] {
-  const written = [...context.cluster.body.values()].filter(({ keyword }) => keyword === "allow");
+  const written = entriesOf(context.cluster.body, "allow");
   return written
     .flatMap((bound): Allowance[] => {
       const code = argumentOf(bound, "code") as BoundValue;

@@ -1,20 +1,11 @@
 /** `config file "user.yaml"`: reads the keys of an existing Milvus configuration, with their spans. */
-
-import { argumentOf, hasWord } from "../bind/bound.ts";
+import { argumentOf, entriesOf } from "../bind/bound.ts";
 import { resolveCodes } from "../bind/diagnostics.ts";
-import type { Load } from "../bind/load.ts";
+import { type Load, reportUnreadable } from "../bind/load.ts";
 import type { BoundCluster } from "../bind/program.ts";
-import { createCollector } from "../diagnostics/collector.ts";
 import { createReport } from "../diagnostics/define.ts";
-import type { Result } from "../diagnostics/diagnostic.ts";
-import { invariant } from "../diagnostics/invariant.ts";
-import type { SourceFile } from "../text/source.ts";
-import type { FileKey } from "./configure.ts";
-
-/** Returns the keys of a YAML text, or the parse error. */
-export type FileKeysReader = (
-  source: SourceFile,
-) => { readonly keys: readonly FileKey[] } | { readonly problem: string; readonly at: number };
+import { createCollector, invariant, type Result } from "../diagnostics/diagnostic.ts";
+import type { FileKey, FileKeysReader } from "../text/source.ts";
 
 const noKeys: readonly FileKey[] = [];
 
@@ -27,18 +18,14 @@ export function readConfigFiles(
   const report = createReport(resolveCodes, log.add);
   const lists: (readonly FileKey[])[] = [];
   if (cluster.mode === undefined) return { value: noKeys, diagnostics: [] };
-  for (const bound of cluster.body.values()) {
-    if (bound.keyword !== "config" || !hasWord(bound, "file")) continue;
+  for (const bound of entriesOf(cluster.body, "config")) {
     const file = argumentOf(bound, "file");
     if (file === undefined) continue;
     invariant(readKeys !== undefined, "no reader for configuration files");
     const at = file.span;
     const source = load(file.text, at.source);
     if ("problem" in source) {
-      const params = { file: file.text };
-      if (source.problem === "outside")
-        report("invalid-import", "outside", { at, params: { ...params, root: source.text } });
-      else report("invalid-import", "missing", { at, params: { ...params, problem: source.text } });
+      reportUnreadable(report, file, source);
       continue;
     }
     const read = readKeys(source);

@@ -1,6 +1,6 @@
 /** The form that Milvus needs for the value of a configuration key, and its correction. */
 import { type ConfigurationKey, durationForm, type KeyType } from "../catalog/configuration.ts";
-import { safeFix, unsafeFix } from "../diagnostics/define.ts";
+import { writeFix } from "../diagnostics/define.ts";
 import type { Fix } from "../diagnostics/diagnostic.ts";
 import { parseDuration } from "../model/quantity.ts";
 import type { Scalar } from "../model/schema.ts";
@@ -81,11 +81,11 @@ export function expectationOf(key: ConfigurationKey): string {
 /** The same value in the form that the key needs, where that is certain. */
 export function correctedForm(key: ConfigurationKey, found: string, at: Span): Fix[] {
   const text = formOf[key.type]?.(found, key);
-  if (text !== undefined) return [safeFix(`write \`${text}\``, { span: at, text })];
+  if (text !== undefined) return [writeFix(at, text)];
   if (!/^\d+$/.test(found) || key.type !== "duration" || durationForm(key) !== "with unit")
     return [];
   const guess = found + (/[a-z]+$/.exec(String(key.default))?.[0] ?? "s");
-  return [unsafeFix(`write \`${guess}\``, { span: at, text: guess })];
+  return [writeFix(at, guess, false)];
 }
 
 type Form = (found: string, key: ConfigurationKey) => string | undefined;

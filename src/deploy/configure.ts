@@ -1,10 +1,11 @@
 /** `config`: checks keys of milvus.yaml and decides whether Milvus reads them from a file or from variables. */
-
 import {
   type Body,
   type Bound,
   type BoundValue,
+  entriesOf,
   hasWord,
+  productName,
   textOf,
   valuesOf,
 } from "../bind/bound.ts";
@@ -17,26 +18,19 @@ import {
   variableFor,
   variableName,
 } from "../catalog/configuration.ts";
-import { standingNames } from "../catalog/names.ts";
+import { standingNames } from "../catalog/products.ts";
 import { hasFeature } from "../catalog/version.ts";
 import { unsafeFix } from "../diagnostics/define.ts";
 import type { Fix } from "../diagnostics/diagnostic.ts";
-import { compareText } from "../diagnostics/diagnostic.ts";
 import { removal } from "../diagnostics/removal.ts";
 import { isMilvus } from "../model/queries.ts";
 import type { Configuration, Template, Variable } from "../model/schema.ts";
-import type { Span } from "../text/source.ts";
+import { compareText } from "../text/lists.ts";
+import type { FileKey, Span } from "../text/source.ts";
 import { correctedForm, expectationOf, fitsFileValue, isMap, readScalar } from "./config-values.ts";
 import type { ResolveContext } from "./context.ts";
 import { knownKey } from "./key-names.ts";
 import { settingSecret } from "./secrets.ts";
-
-/** A key of an existing Milvus configuration file, with its span there. */
-export interface FileKey {
-  readonly key: string;
-  readonly value: unknown;
-  readonly span: Span;
-}
 
 export interface Configured {
   readonly configuration: Configuration;
@@ -153,9 +147,7 @@ function reportDecided(
 function ownerOf(statement: string, body: Body): Bound | undefined {
   const [keyword = "", product] = statement.split(" ");
   if (keyword !== "storage" && keyword !== "external") return body.get(keyword);
-  return [...body.values()].find(
-    (one) => one.keyword === keyword && [...one.args.values()][0]?.[0]?.text === product,
-  );
+  return entriesOf(body, keyword).find((one) => productName(one) === product);
 }
 
 /** The value of a key; undefined if it is invalid, which is then reported. */

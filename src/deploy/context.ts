@@ -1,17 +1,16 @@
 /** Shared by all steps that turn one cluster into a deployment. */
-
 import { describeForm } from "../../grammar/entry.ts";
-import { argumentOf, type Bound, lacks, textOf, wordOf } from "../bind/bound.ts";
+import { argumentOf, type Bound, entriesOf, lacks, textOf, wordOf } from "../bind/bound.ts";
 import { resolveCodes } from "../bind/diagnostics.ts";
 import type { BoundCluster } from "../bind/program.ts";
 import type { Mode } from "../catalog/catalog.ts";
 import { lines, type MilvusLine } from "../catalog/lines.ts";
 import { lineName, lineNamed, lineOf, readVersion, stableVersion } from "../catalog/version.ts";
-import { createReport, type Report } from "../diagnostics/define.ts";
-import { compareText, type Diagnostic } from "../diagnostics/diagnostic.ts";
+import { createReport, type Report, writeFix } from "../diagnostics/define.ts";
+import type { Diagnostic } from "../diagnostics/diagnostic.ts";
 import { Origins } from "../model/origins.ts";
-import { redirected } from "../model/registry.ts";
 import type { Deployment, Secret } from "../model/schema.ts";
+import { compareText } from "../text/lists.ts";
 
 export interface ResolveContext {
   readonly cluster: BoundCluster;
@@ -37,7 +36,7 @@ export function createContext(
   const report = createReport(resolveCodes, add);
   const record = new Origins();
   record.written([], nameSpan);
-  if (modeSpan !== undefined) record.written(["mode"], modeSpan);
+  record.written(["mode"], modeSpan);
   const version = body.get("milvus");
   record.writtenOr(
     ["milvusVersion"],
@@ -76,11 +75,7 @@ function readMilvusVersion(report: ResolveContext["report"], bound: Bound | unde
     report("invalid-version", kind, {
       at,
       params: { found },
-      fixes: known.map((text) => ({
-        title: `write \`${text}\``,
-        safe: kind === "prefix",
-        edits: [{ span: at, text }],
-      })),
+      fixes: known.map((text) => writeFix(at, text, kind === "prefix")),
     });
   else if (known.length === 0)
     report("invalid-version", "line", {
@@ -92,7 +87,7 @@ function readMilvusVersion(report: ResolveContext["report"], bound: Bound | unde
 }
 
 function registriesOf({ body }: BoundCluster, record: Origins): Deployment["registries"] {
-  const written = [...body.values()].filter(({ keyword }) => keyword === "registry");
+  const written = entriesOf(body, "registry");
   return written
     .map((bound) => {
       const upstream = textOf(bound, "upstream");
@@ -100,10 +95,6 @@ function registriesOf({ body }: BoundCluster, record: Origins): Deployment["regi
       return { upstream, registry: textOf(bound, "registry") ?? "" };
     })
     .sort((a, b) => compareText(a.upstream ?? "", b.upstream ?? ""));
-}
-
-export function applyRegistry(context: ResolveContext, image: string): string {
-  return redirected(image, context);
 }
 
 /**

@@ -1,13 +1,12 @@
 /** Selects the metadata store, object store and message queue: as written, or the default of the Milvus version. */
-
 import {
   argumentOf,
   type Bound,
   type BoundValue,
   hasWord,
   kindOf,
+  productName,
   textOf,
-  valuesOf,
   wordOf,
 } from "../bind/bound.ts";
 import type {
@@ -16,17 +15,16 @@ import type {
   Product,
   SelectedDependency,
 } from "../catalog/catalog.ts";
-import { productOf } from "../catalog/names.ts";
-import { products } from "../catalog/products.ts";
-import { clientLogins } from "../catalog/texts.ts";
-import { nearestFix, safeFix } from "../diagnostics/define.ts";
+import { productOf, products, standingNames } from "../catalog/products.ts";
+import { clientLogins } from "../catalog/variables.ts";
+import { nearestFix, safeFix, unsafeFix } from "../diagnostics/define.ts";
 import type { Fix } from "../diagnostics/diagnostic.ts";
+import { removal } from "../diagnostics/removal.ts";
 import { suggest } from "../diagnostics/suggest.ts";
 import type { Dependency } from "../model/schema.ts";
 import type { Span } from "../text/source.ts";
 import { type ResolveContext, requireSetting } from "./context.ts";
 import { certificateOf, credentialsOf } from "./secrets.ts";
-import { reportUnusedSettings } from "./unused-settings.ts";
 
 export interface ChosenDependency {
   readonly kind: DependencyKind;
@@ -39,7 +37,8 @@ export function chooseDependencies(context: ResolveContext): readonly ChosenDepe
   reportUnknownProducts(context);
   return (["metadata", "objects", "queue"] as const).map((kind) => {
     const found = context.cluster.body.get(`dependency:${kind}`);
-    const written = found && fromWords(context, kind, found);
+    const read = found?.keyword === "storage" ? deployedFromWords : externalFromWords;
+    const written = found && read(context, kind, found);
     const bound = written && found;
     if (written && bound) reportUnusedSettings(context, written.product, bound);
     const selected = written ?? byDefault(context, kind, found);
@@ -64,16 +63,6 @@ function byDefault(
 }
 
 const oneMember = "one member, unless `storage` names more";
-
-function fromWords(
-  context: ResolveContext,
-  kind: DependencyKind,
-  bound: Bound,
-): SelectedDependency | undefined {
-  return bound.keyword === "storage"
-    ? deployedFromWords(context, kind, bound)
-    : externalFromWords(context, kind, bound);
-}
 
 function deployedFromWords(
   { report, record }: ResolveContext,
@@ -112,23 +101,40 @@ function externalFromWords(
   kind: DependencyKind,
   bound: Bound,
 ): SelectedDependency | undefined {
-  const { record } = context;
   const product = productOf(textOf(bound, "kind") ?? "");
   if (product?.external === undefined) return undefined;
-  const endpoints = valuesOf(bound, "endpoints").flatMap((value) =>
-    endpointOf(context, product, value),
-  );
+  const external = readExternal(context, product, bound, product.name);
+  if (external === undefined) return undefined;
+  if (kind === "objects") requireSetting(context, bound, "bucket", `external ${product.name}`);
+  context.record.written(["dependencies", kind], bound.words);
+  return { product, count: 0, external };
+}
+
+/** Reads the addresses and settings of `external`, or of `to` in `backup`. `name` is the service's name in the IR. */
+export function readExternal(
+  context: ResolveContext,
+  product: Product,
+  bound: Bound,
+  name: string,
+): ExternalChoice | undefined {
+  const values = [...bound.args.values()].flat();
+  const endpoints = values.flatMap((value) => endpointOf(context, product, value));
   const [first] = endpoints;
   if (first === undefined) return undefined;
-  const { name } = product;
+  context.record.written(["externals", name], bound.words);
+  for (const [key, { words }] of bound.settings)
+    context.record.written(["externals", name, key], words);
+  const isHttps = product.kind === "objects" && first.port === 443;
+  const impliesTls = isHttps || first.scheme?.endsWith("+ssl") === true;
   const setting = (wanted: string) => bound.settings.get(wanted);
   const [tls, sasl] = [setting("tls"), setting("sasl")];
-  const external: ExternalChoice = {
-    kind: name,
+  if (sasl !== undefined) requireSetting(context, bound, "credentials", "sasl");
+  return {
+    kind: product.name,
     endpoints,
-    tls: tls === undefined ? impliesTls(product, first) : hasWord(tls, "on"),
+    tls: tls === undefined ? impliesTls : hasWord(tls, "on"),
     certificate:
-      kind === "metadata" && tls !== undefined && hasWord(tls, "on")
+      product.kind === "metadata" && tls !== undefined && hasWord(tls, "on")
         ? certificateOf(context, tls, "etcd", "tls on")
         : undefined,
     saslMechanism: wordOf(sasl),
@@ -138,15 +144,9 @@ function externalFromWords(
     tenant: textOf(setting("tenant"), "tenant"),
     namespace: textOf(setting("namespace"), "namespace"),
   };
-  if (kind === "objects") requireSetting(context, bound, "bucket", `external ${name}`);
-  if (sasl !== undefined) requireSetting(context, bound, "credentials", "sasl");
-  record.written(["dependencies", kind], bound.words);
-  record.written(["externals", name], bound.words);
-  for (const [key, { words }] of bound.settings) record.written(["externals", name, key], words);
-  return { product, count: 0, external };
 }
 
-export function endpointOf(
+function endpointOf(
   { report }: ResolveContext,
   { external }: Product,
   { value, text, span }: BoundValue,
@@ -162,24 +162,13 @@ export function endpointOf(
   return [];
 }
 
-/** Whether the address implies TLS: port 443 of an object store, or `pulsar+ssl://`. */
-export function impliesTls(
-  product: Product,
-  endpoint: ExternalChoice["endpoints"][number],
-): boolean {
-  return (
-    (product.kind === "objects" && endpoint.port === 443) ||
-    endpoint.scheme?.endsWith("+ssl") === true
-  );
-}
-
 /** Reports unknown products. Because they have no kind, `keyOf` gives each of them a key of its own in the body. */
 function reportUnknownProducts(context: ResolveContext): void {
   const { cluster, report } = context;
   for (const [key, bound] of cluster.body) {
     if (!key.startsWith("dependency:")) continue;
     const value = argumentOf(bound, bound.keyword === "storage" ? "product" : "kind");
-    const name = kindOf("product", value)?.product ?? value?.text ?? "";
+    const name = productName(bound);
     const product = productOf(name);
     const isKnown = product !== undefined && product.kind !== "console";
     if (isKnown && (bound.keyword === "storage" || product.external)) continue;
@@ -234,4 +223,51 @@ export function toDependency({ kind, selected }: ChosenDependency): Dependency {
     members: count,
     login: credentials && clientLogins[kind],
   };
+}
+
+/** Settings of every `external`. */
+const everywhere = ["root-path", "tls"];
+
+/** Reports settings that have no effect for this product. */
+function reportUnusedSettings(context: ResolveContext, product: Product, bound: Bound): void {
+  // Only etcd accepts a certificate of Milvus. For others, the settings in `tls` have no effect.
+  const shown = product.kind === "metadata" ? undefined : bound.settings.get("tls")?.settings;
+  for (const setting of [...bound.settings.values(), ...(shown?.values() ?? [])]) {
+    const help = uselessBecause(context, product, bound, setting.name);
+    if (help === undefined) continue;
+    context.report("unknown-statement", "setting", {
+      at: setting.nameSpan,
+      params: {
+        owner: bound.keyword === "external" ? `external ${product.name}` : product.name,
+        name: setting.name,
+      },
+      help,
+      fixes: [unsafeFix(`remove \`${setting.name}\``, ...removal(setting.words, standingNames))],
+    });
+  }
+}
+
+function uselessBecause(
+  { mode }: ResolveContext,
+  product: Product,
+  { keyword, args }: Bound,
+  setting: string,
+): string | undefined {
+  if (keyword === "external") {
+    const { settings = [], login } = product.external ?? {};
+    const own = [...everywhere, ...settings];
+    if (own.includes(setting)) return undefined;
+    return setting === "credentials" && login !== undefined
+      ? login
+      : `Use one of: ${own.join(", ")}.`;
+  }
+  const written = args.get("product")?.[0]?.value;
+  const isCounted = typeof written === "object" && written.kind === "product" && written.members;
+  if (product.inside && !isCounted)
+    return mode === "standalone"
+      ? "Set sizes and disk in `standalone { … }`, because it runs inside Milvus."
+      : "Set sizes and disk in the Milvus roles, because it runs inside Milvus.";
+  if (setting === "credentials" && product.wellKnownCredentials === undefined)
+    return `Remove it: milvusc deploys ${product.name} without a login.`;
+  return undefined;
 }

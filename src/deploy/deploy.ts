@@ -1,38 +1,41 @@
 /** Turns a bound cluster into a deployment (the IR), with the origin of every value. */
-
 import { type Bound, hasWord, textOf } from "../bind/bound.ts";
 import type { BoundCluster } from "../bind/program.ts";
 import type {
   ClusterContext,
+  DependencyKind,
+  ExternalChoice,
   Plan,
   PlannedComponent,
   Product,
   SelectedDependency,
 } from "../catalog/catalog.ts";
+import { backupStore } from "../catalog/components/backup.ts";
 import { reducedKeyOf, reducedName } from "../catalog/configuration.ts";
 import { dataNamesOf } from "../catalog/data-names.ts";
 import { functionProviders, type Provider } from "../catalog/functions.ts";
 import { imageOf } from "../catalog/images.ts";
 import { defaultRoleSizes, planMilvus } from "../catalog/milvus.ts";
-import { productOf } from "../catalog/names.ts";
 import { unwrittenRegion } from "../catalog/object-stores.ts";
-import { compareText, type Diagnostic, type Result } from "../diagnostics/diagnostic.ts";
+import { productOf } from "../catalog/products.ts";
+import type { Diagnostic, Result } from "../diagnostics/diagnostic.ts";
 import type { IrPath, Resolved } from "../model/origins.ts";
 import { isMilvus } from "../model/queries.ts";
+import { redirected } from "../model/registry.ts";
 import type { Component, Connection, Deployment, Variable } from "../model/schema.ts";
-import { backupExternals, backupOf } from "./backup.ts";
+import { compareText } from "../text/lists.ts";
+import type { FileKey } from "../text/source.ts";
 import { allowances, targetSettings } from "./blocks.ts";
-import { configure, type FileKey } from "./configure.ts";
-import { applyRegistry, createContext, type ResolveContext } from "./context.ts";
+import { configure } from "./configure.ts";
+import { createContext, type ResolveContext } from "./context.ts";
 import { type ChosenDependency, chooseDependencies, toDependency } from "./dependencies.ts";
-import { monitoring, monitorNames, monitorOf, receivers } from "./monitor.ts";
 import { connect } from "./networks.ts";
+import { backupOf, monitoring, monitorNames, monitorOf, receivers } from "./operations.ts";
 import { overlay } from "./overlay.ts";
 import { advertise, publish } from "./publish.ts";
 import { type ChosenRole, chooseRoles } from "./roles.ts";
 import { certificateOf, rootPassword } from "./secrets.ts";
-import { mergeSizes } from "./sizes.ts";
-import { type Planned, planWorkload, sizedProduct, sizedRole } from "./workload.ts";
+import { mergeSizes, type Planned, planWorkload, sizedProduct, sizedRole } from "./sizes.ts";
 
 export interface DeployPlan {
   /** Codes that `allow` may name. */
@@ -79,10 +82,8 @@ export function deploy(written: BoundCluster, plan: DeployPlan): Result<Resolved
   for (const provider of providers) recordProvider(context, components, provider);
   const connections = [...plans, ...backups, ...providers].flatMap((one) => one.connections);
   const dependencies = chosen.map(toDependency);
-  for (const name of ["host", "authorization", "tls"] as const) {
-    const bound = body.get(name);
-    if (bound !== undefined) record.written([name], bound.words);
-  }
+  for (const name of ["host", "authorization", "tls"] as const)
+    record.written([name], body.get(name)?.words);
   const deployment: Deployment = {
     name: cluster.name,
     file: cluster.document.source.name.replace(/^.*[\\/]/, ""),
@@ -96,10 +97,10 @@ export function deploy(written: BoundCluster, plan: DeployPlan): Result<Resolved
     dependencies,
     dataNames: dataNamesOf(configuredCluster, dependencies),
     externals: [
-      ...chosen.flatMap(({ selected }) => externalOf(selected)),
+      ...chosen.flatMap(({ selected }) => externalOf(selected.product.name, selected.external)),
       ...providers.map(({ external }) => external),
       ...receivers(context, setting.monitor),
-      ...backupExternals(backup),
+      ...externalOf(backupStore, backup?.store),
     ],
     connections: connections.sort(compareConnections),
     networks: connect(context, components, publications, connections),
@@ -107,7 +108,7 @@ export function deploy(written: BoundCluster, plan: DeployPlan): Result<Resolved
       .flatMap(({ startDependencies }) => startDependencies)
       .sort((a, b) => compareText(a.component, b.component) || compareText(a.for, b.for)),
     publications,
-    balancerImage: applyRegistry(context, imageOf("haproxy", line.name)),
+    balancerImage: redirected(imageOf("haproxy", line.name), context),
     secrets: [...secrets.values()].sort((a, b) => compareText(a.name, b.name)),
     authorization: setting.authorization,
     rootPassword: setting.rootPassword,
@@ -133,11 +134,8 @@ function settingOf(
   workload: Planned | undefined,
 ): ClusterContext {
   const { mode, milvusVersion, line, cluster } = context;
-  const [metadata, objects, queue] = dependencies.map(({ selected }) => selected) as [
-    SelectedDependency,
-    SelectedDependency,
-    SelectedDependency,
-  ];
+  const selected = (kind: DependencyKind) =>
+    dependencies.find((one) => one.kind === kind)?.selected as SelectedDependency;
   const written = cluster.body.get("tls");
   const tls = (["mutual", "server"] as const).find((word) => hasWord(written, word)) ?? "off";
   return {
@@ -145,9 +143,9 @@ function settingOf(
     mode,
     milvusVersion,
     line,
-    metadata,
-    objects,
-    queue,
+    metadata: selected("metadata"),
+    objects: selected("objects"),
+    queue: selected("queue"),
     authorization: hasWord(cluster.body.get("authorization"), "on"),
     rootPassword: rootPassword(context),
     tls,
@@ -255,10 +253,10 @@ function compareConnections(a: Connection, b: Connection): number {
   );
 }
 
-function externalOf({ external, product }: SelectedDependency): Deployment["externals"] {
+function externalOf(name: string, external: ExternalChoice | undefined): Deployment["externals"] {
   if (external === undefined) return [];
   const addresses = external.endpoints.map(({ host, port }) => ({ host, port }));
-  return [{ name: product.name, addresses, tls: external.tls }];
+  return [{ name, addresses, tls: external.tls }];
 }
 
 /**

@@ -1,12 +1,11 @@
 /** Finds the known configuration key for a written name, or reports the name with the most similar key. */
-
 import type { Bound } from "../bind/bound.ts";
 import { type ConfigurationKey, findKey, keyNames } from "../catalog/configuration.ts";
 import { lines } from "../catalog/lines.ts";
 import { compareVersions } from "../catalog/version.ts";
 import { nearestFix } from "../diagnostics/define.ts";
-import { groupBy } from "../diagnostics/diagnostic.ts";
 import { type Suggestion, suggest } from "../diagnostics/suggest.ts";
+import { groupBy } from "../text/lists.ts";
 import type { Span } from "../text/source.ts";
 import type { ResolveContext } from "./context.ts";
 

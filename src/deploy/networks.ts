@@ -1,8 +1,8 @@
 /** `network` statements, and the networks of a cluster without them. */
-
 import {
   type Bound,
   type BoundValue,
+  entriesOf,
   hasWord,
   lacks,
   numberOf,
@@ -10,10 +10,10 @@ import {
   valuesOf,
 } from "../bind/bound.ts";
 import { nearestFix } from "../diagnostics/define.ts";
-import { compareText } from "../diagnostics/diagnostic.ts";
 import { suggest } from "../diagnostics/suggest.ts";
 import { isMilvus } from "../model/queries.ts";
 import type { Component, Connection, Network, Publication } from "../model/schema.ts";
+import { compareText } from "../text/lists.ts";
 import { type ResolveContext, requireSetting } from "./context.ts";
 
 /**
@@ -29,7 +29,7 @@ export function connect(
   connections: readonly Connection[],
 ): Network[] {
   const { body } = context.cluster;
-  const written = [...body.values()].filter(({ keyword }) => keyword === "network");
+  const written = entriesOf(body, "network");
   const networks = written.map((bound) => fromWords(context, components, bound));
   // With an invalid network the members are unknown: use the defaults, to report no further mistakes.
   const isWhole =

@@ -1,11 +1,11 @@
 /** Applies written settings to a planned component and records their origin. */
-
 import { argumentOf, type Bound, numberOf, textOf, wordOf } from "../bind/bound.ts";
 import type { PlannedComponent } from "../catalog/catalog.ts";
-import { exposableEndpoints } from "../catalog/names.ts";
+import { exposableEndpoints } from "../catalog/products.ts";
 import { isMilvus } from "../model/queries.ts";
+import { redirected } from "../model/registry.ts";
 import type { Component } from "../model/schema.ts";
-import { applyRegistry, type ResolveContext } from "./context.ts";
+import type { ResolveContext } from "./context.ts";
 
 /** The final component. `bound` is its role or dependency statement, if there is one. */
 export function overlay(
@@ -16,7 +16,7 @@ export function overlay(
   const { body } = context.cluster;
   const { name } = planned;
   const record = (value: keyof Component, written: Bound | undefined) => {
-    if (written !== undefined) context.record.written(["components", name, value], written.words);
+    context.record.written(["components", name, value], written?.words);
     return written;
   };
   const own = (setting: string) => bound?.settings.get(setting);
@@ -39,7 +39,7 @@ export function overlay(
   }
   return {
     ...planned,
-    image: textOf(image, "image") ?? applyRegistry(context, planned.image),
+    image: textOf(image, "image") ?? redirected(planned.image, context),
     variables: [
       ...planned.variables.filter((one) => variables.every((own) => own.name !== one.name)),
       ...variables.map((one) => ({ name: one.name, value: argumentOf(one, "value")?.text ?? "" })),

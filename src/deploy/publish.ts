@@ -1,9 +1,9 @@
 /** `expose`: published endpoints and their ports. */
-
-import { argumentOf, type Bound, hasWord, kindOf, textOf } from "../bind/bound.ts";
+import { argumentOf, type Bound, entriesOf, hasWord, kindOf, textOf } from "../bind/bound.ts";
 import { isHostName } from "../bind/evaluate.ts";
 import type { PlannedComponent } from "../catalog/catalog.ts";
-import { exposableEndpoints, productOf } from "../catalog/names.ts";
+import { exposableEndpoints, productOf } from "../catalog/products.ts";
+import { clientPort } from "../catalog/roles.ts";
 import { nearestFix } from "../diagnostics/define.ts";
 import { suggest } from "../diagnostics/suggest.ts";
 import { publicationPath } from "../model/origins.ts";
@@ -11,8 +11,6 @@ import { isMilvus } from "../model/queries.ts";
 import type { Component, Publication } from "../model/schema.ts";
 import type { ResolveContext } from "./context.ts";
 import { reportUnknownComponent } from "./networks.ts";
-
-const clientPort = 19530;
 
 /**
  * Clients of a message broker connect to the address that the broker tells them. If the broker is published, this must
@@ -39,12 +37,12 @@ export function publish(context: ResolveContext, components: readonly Component[
   const { cluster, record } = context;
   const { body } = cluster;
   const attempt = body.attempted?.get("expose");
-  if (attempt !== undefined) record.written(["publications"], attempt);
+  record.written(["publications"], attempt);
   // The component that applications connect to.
   const client = components.find((one) => isMilvus(one) && serves(one, "client"));
-  const publications = [...body.values()]
-    .filter(({ keyword }) => keyword === "expose")
-    .flatMap((bound) => fromWords(context, components, client, bound));
+  const publications = entriesOf(body, "expose").flatMap((bound) =>
+    fromWords(context, components, client, bound),
+  );
   if (!body.has("expose:client") && client !== undefined) {
     const publication = { component: client.name, endpoint: "client", port: clientPort };
     const source = "`expose client 19530`, because the cluster has no other `expose client`";

@@ -1,8 +1,7 @@
 /** Selects the Milvus roles of a cluster and their replicas. */
-
 import { type Bound, numberOf } from "../bind/bound.ts";
 import type { RoleName } from "../catalog/catalog.ts";
-import type { Sizing } from "../catalog/sizing.ts";
+import type { Sizing } from "../catalog/sizing/roles.ts";
 import type { ResolveContext } from "./context.ts";
 
 export interface ChosenRole {

@@ -6,12 +6,20 @@ import { type Span, textOf } from "../text/source.ts";
 import type { Diagnostic, Fix, Label, Severity } from "./diagnostic.ts";
 import type { Suggestion } from "./suggest.ts";
 
-type Params<K extends string> = { readonly [key in K]: string | number };
-
 export interface Message<K extends string = string> {
   readonly keys: readonly K[];
   readonly parts: readonly string[];
 }
+
+type Values = Readonly<Record<string, string | number>>;
+
+/** The values for the parameters of a message. */
+export type Params<M> = Readonly<Record<M extends Message<infer K> ? K : never, string | number>>;
+
+/** Requires `params` if the message has parameters. */
+export type WithParams<M> = keyof Params<M> extends never
+  ? unknown
+  : { readonly params: Params<M> };
 
 /** A message with named parameters. A misspelled or missing one is a type error. */
 export function message<const K extends readonly string[]>(
@@ -21,7 +29,7 @@ export function message<const K extends readonly string[]>(
   return { keys, parts: [...parts] };
 }
 
-export function fillMessage(template: Message, params: Readonly<Record<string, string | number>>) {
+function fillMessage(template: Message, params: Values = {}) {
   return template.parts.reduce(
     (text, part, index) => text + shortened(params[template.keys[index - 1] as string]) + part,
   );
@@ -55,18 +63,17 @@ export function defineCodes<const T extends CodeTable>(table: T): T {
   return table;
 }
 
-type KeysOf<M> = M extends Message<infer K> ? K : never;
-
 /** Where a diagnostic is reported, with labels, fixes and overrides. */
 export interface Place {
   readonly at: Span;
+  readonly params?: Values;
   readonly label?: string;
   readonly see?: readonly Label[];
   readonly fixes?: readonly Fix[];
-  /** Replace the texts of the table, if more specific ones are possible. */
-  readonly why?: string;
-  readonly help?: string;
-  readonly severity?: Severity;
+  /** `why`, `help` and `severity` override those in the definition of the code. */
+  readonly why?: string | undefined;
+  readonly help?: string | undefined;
+  readonly severity?: Severity | undefined;
 }
 
 export type Report<T extends CodeTable> = <
@@ -75,11 +82,7 @@ export type Report<T extends CodeTable> = <
 >(
   code: C,
   variant: V,
-  place: Place & { readonly params?: Params<KeysOf<T[C]["messages"][V]>> } & ([
-      KeysOf<T[C]["messages"][V]>,
-    ] extends [never]
-      ? unknown
-      : { readonly params: Params<KeysOf<T[C]["messages"][V]>> }),
+  place: Place & WithParams<T[C]["messages"][V]>,
 ) => void;
 
 /** Creates a `report` function for a table of codes. */
@@ -87,22 +90,32 @@ export function createReport<const T extends CodeTable>(
   table: T,
   add: (diagnostic: Diagnostic) => void,
 ): Report<T> {
-  return (code, variant, place) => {
-    const definition = table[code] as CodeDefinition;
-    const template = definition.messages[variant] as Message;
-    const { why = definition.why, help = definition.help } = place;
-    add({
-      code,
-      severity: place.severity ?? definition.severity,
-      message: fillMessage(template, (place.params ?? {}) as Record<string, string | number>),
-      primary: place.at,
-      ...(place.label === undefined ? {} : { primaryLabel: place.label }),
-      labels: place.see ?? [],
-      ...(why === undefined ? {} : { why }),
-      ...(help === undefined ? {} : { help }),
-      fixes: (place.fixes ?? []).map(sparingComments),
-    });
+  return (code, variant, place) =>
+    add(diagnosticOf(code, table[code] as CodeDefinition, variant, place));
+}
+
+export function diagnosticOf(
+  code: string,
+  definition: CodeDefinition,
+  variant: string,
+  place: Place,
+): Diagnostic {
+  return {
+    code,
+    severity: place.severity ?? definition.severity,
+    message: fillMessage(definition.messages[variant] as Message, place.params),
+    primary: place.at,
+    primaryLabel: place.label,
+    labels: place.see ?? [],
+    why: place.why ?? definition.why,
+    help: place.help ?? definition.help,
+    fixes: (place.fixes ?? []).map(sparingComments),
   };
+}
+
+/** A fix that replaces the span with the text. */
+export function writeFix(span: Span, text: string, safe = true): Fix {
+  return { title: `write \`${text}\``, safe, edits: [{ span, text }] };
 }
 
 export function safeFix(title: string, ...edits: { span: Span; text: string }[]): Fix {
@@ -115,13 +128,11 @@ export function unsafeFix(title: string, ...edits: { span: Span; text: string }[
 
 /** Replaces a misspelled word by the most similar name, if there is one. */
 export function nearestFix(span: Span, near: Suggestion | undefined): Fix[] {
-  if (near === undefined) return [];
-  const { name, only } = near;
-  return [{ title: `write \`${name}\``, safe: only, edits: [{ span, text: name }] }];
+  return near === undefined ? [] : [writeFix(span, near.name, near.only)];
 }
 
 /** Marks a fix as unsafe if it would delete a comment, so that `--fix` does not apply it. */
-export function sparingComments(fix: Fix): Fix {
+function sparingComments(fix: Fix): Fix {
   const isLost = fix.edits.some(
     ({ span, text }) => commentCount(textOf(span)) > commentCount(text),
   );

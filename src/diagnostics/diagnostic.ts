@@ -1,4 +1,5 @@
-/** The data of diagnostics, and their order. Formatting is in render/. */
+/** Diagnostics as data, and functions that collect and sort them. render/ prints them. */
+import { compareText } from "../text/lists.ts";
 import { type Span, spanInFile } from "../text/source.ts";
 
 export type Severity = "error" | "warning" | "note";
@@ -29,15 +30,14 @@ export interface Diagnostic {
   readonly message: string;
   readonly primary: Span;
   /** The text at the primary place, if the message alone is not clear. */
-  readonly primaryLabel?: string;
+  readonly primaryLabel?: string | undefined;
   readonly labels: readonly Label[];
   /** Full sentences: `why` is what would happen at run time, `help` is what to do. */
-  readonly why?: string;
-  readonly help?: string;
-  readonly url?: string;
+  readonly why?: string | undefined;
+  readonly help?: string | undefined;
   readonly fixes: readonly Fix[];
   /** The affected component, for `allow … for COMPONENT`. */
-  readonly component?: string;
+  readonly component?: string | undefined;
 }
 
 /** A value, and the diagnostics found while creating it. The value is `undefined` if processing cannot continue. */
@@ -46,8 +46,33 @@ export interface Result<T> {
   readonly diagnostics: readonly Diagnostic[];
 }
 
+export interface Collector {
+  readonly diagnostics: readonly Diagnostic[];
+  add(diagnostic: Diagnostic): void;
+  /** Returns the value of a result, and adds its diagnostics. */
+  take<T>(result: Result<T>): T;
+}
+
+export function createCollector(): Collector {
+  const diagnostics: Diagnostic[] = [];
+  return {
+    diagnostics,
+    add: (diagnostic) => {
+      diagnostics.push(diagnostic);
+    },
+    take: (result) => {
+      for (const diagnostic of result.diagnostics) diagnostics.push(diagnostic);
+      return result.value;
+    },
+  };
+}
+
 export function hasErrors(diagnostics: readonly Diagnostic[]): boolean {
-  return diagnostics.some(({ severity }) => severity === "error");
+  return diagnostics.some(isError);
+}
+
+export function isError({ severity }: Diagnostic): boolean {
+  return severity === "error";
 }
 
 const severityRank: Record<Severity, number> = { error: 0, warning: 1, note: 2 };
@@ -109,19 +134,11 @@ function isSamePlace({ primary }: Diagnostic, other: Diagnostic | undefined): bo
   );
 }
 
-/** Groups items. The groups are in the order of their first items. Node 20 has no `Map.groupBy`. */
-export function groupBy<T, K>(items: Iterable<T>, keyOf: (item: T) => K): Map<K, T[]> {
-  const groups = new Map<K, T[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [item]);
-    else group.push(item);
-  }
-  return groups;
+export class InvariantError extends Error {
+  override readonly name = "InvariantError";
 }
 
-/** Compares by UTF-16 code unit, so that the order does not depend on the locale. */
-export function compareText(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0;
+/** Throws for a bug in milvusc, never for a mistake in a program. The command line then exits with code 70. */
+export function invariant(condition: unknown, text: string): asserts condition {
+  if (!condition) throw new InvariantError(`this is a bug in milvusc: ${text}`);
 }

@@ -1,7 +1,7 @@
 /** Applies safe fixes, unless they cause new errors. */
 import { countBelow } from "../text/lines.ts";
 import type { SourceFile } from "../text/source.ts";
-import type { Diagnostic, Edit, Fix } from "./diagnostic.ts";
+import { type Diagnostic, type Edit, type Fix, isError } from "./diagnostic.ts";
 
 export interface FixPlan {
   /** Checks changed texts. The files keep their order. */
@@ -119,7 +119,7 @@ function newErrors(
   after: readonly Diagnostic[],
   phase: (diagnostic: Diagnostic) => number,
 ): readonly Diagnostic[] {
-  const errorsBefore = before.filter(({ severity }) => severity === "error");
+  const errorsBefore = before.filter(isError);
   const reached = errorsBefore.reduce((least, error) => Math.min(least, phase(error)), Infinity);
   const known = new Map<string, number>();
   for (const error of errorsBefore) known.set(keyOf(error), (known.get(keyOf(error)) ?? 0) + 1);

@@ -1,5 +1,5 @@
 /** Suggests names for misspelled words. */
-import { compareText } from "./diagnostic.ts";
+import { compareText } from "../text/lists.ts";
 
 export interface Suggestion {
   readonly name: string;

@@ -91,3 +91,11 @@ export interface OutputFile {
 
 /** Starts the header line that says where the data of the cluster is (model/data-line.ts). */
 export const dataTitle = "Data:   ";
+
+export function yamlFile(
+  path: string,
+  header: readonly string[],
+  documents: readonly Yaml[],
+): Artifact {
+  return { kind: "yaml", path, header, documents };
+}

@@ -1,7 +1,8 @@
-/** The texts of settings files of components. */
-import type { Data, Monitoring, SettingsFile, Template } from "../model/schema.ts";
+/** The content of settings files: the configuration of Milvus, alert rules and the dashboard. */
+import { componentLabel, metricLabels } from "../model/monitoring.ts";
+import type { Configuration, Data, Monitoring, SettingsFile, Template } from "../model/schema.ts";
+import { contentHash } from "../text/hash.ts";
 import type { Yaml } from "./artifact.ts";
-import { boardText, type MonitoredCluster, ruleGroups } from "./monitoring.ts";
 import { printYaml } from "./yaml.ts";
 
 interface Context {
@@ -32,4 +33,78 @@ function fill(data: Data, render: Context["render"]): Yaml {
 
 function isTemplate(data: Data): data is { template: Template } {
   return typeof data === "object" && "template" in data;
+}
+
+type Tree = Map<string, Tree | Yaml>;
+
+/**
+ * `a.b.c` becomes nested maps, in the order of the settings. Sections that differ only in case become one, because
+ * Milvus 2.4 ignores the settings of `querynode` if there is also `queryNode`.
+ */
+export function nestSettings(settings: Configuration["settings"]): Yaml {
+  const root: Tree = new Map();
+  for (const { key, value } of settings) {
+    const words = key.split(".");
+    const last = words.pop() as string;
+    let at = root;
+    for (const word of words) {
+      const section = [...at.keys()].find((name) => isSameWord(name, word)) ?? word;
+      const next = at.get(section);
+      const inner: Tree = next instanceof Map ? next : new Map();
+      at.set(section, inner);
+      at = inner;
+    }
+    at.set(last, value as Yaml);
+  }
+  return root as Yaml;
+}
+
+function isSameWord(one: string, other: string): boolean {
+  return one.toLowerCase() === other.toLowerCase();
+}
+
+export interface MonitoredCluster {
+  readonly name: string;
+  /** Only set if one Prometheus reads the metrics of several clusters. */
+  readonly namespace?: string;
+}
+
+/** The groups of rules for Prometheus. With `known`, rules about other components are left out. */
+export function ruleGroups(
+  { rules: groups }: Monitoring,
+  cluster: MonitoredCluster,
+  known?: ReadonlySet<string>,
+): Yaml {
+  return groups.map(({ name, rules }) => ({
+    name,
+    rules: rules
+      .filter(({ labels }) => {
+        const about = labels?.[componentLabel];
+        return about === undefined || known === undefined || known.has(about);
+      })
+      .map((rule) => {
+        const labels = { ...rule.labels, ...labelsOf(cluster) };
+        return { ...rule, expr: filled(rule.expr, cluster), labels };
+      }),
+  }));
+}
+
+/** The dashboard as JSON. It is in one line, because only Grafana reads it. */
+export function boardText({ board }: Monitoring, cluster: MonitoredCluster): string {
+  return JSON.stringify(board, (_key, value) =>
+    typeof value === "string" ? filled(value, cluster) : value,
+  );
+}
+
+function labelsOf({ name, namespace }: MonitoredCluster): Readonly<Record<string, string>> {
+  return namespace === undefined ? {} : metricLabels(namespace, name);
+}
+
+function filled(text: string, cluster: MonitoredCluster): string {
+  const { name, namespace = "" } = cluster;
+  const labels = Object.entries(labelsOf(cluster)).map(([key, value]) => `${key}="${value}"`);
+  return text
+    .replaceAll("$cluster", labels.join(", "))
+    .replaceAll("$name", name)
+    .replaceAll("$id", contentHash(`${namespace}/${name}`));
 }

@@ -1,12 +1,10 @@
 /** Reports what a format cannot express. Each target has one diagnostic code for it, with a message for each limit. */
-import { createCollector } from "../diagnostics/collector.ts";
-import { type CodeTable, createReport, type Message, type Report } from "../diagnostics/define.ts";
-import type { Diagnostic, Severity } from "../diagnostics/diagnostic.ts";
+import { type CodeTable, createReport, type Params, type Report } from "../diagnostics/define.ts";
+import { createCollector, type Diagnostic, type Severity } from "../diagnostics/diagnostic.ts";
 import type { IrPath, Resolved } from "../model/origins.ts";
 import { partsOf, templateParts } from "../model/queries.ts";
 import type { Deployment, TemplatePart } from "../model/schema.ts";
-
-type Params<M> = M extends Message<infer K> ? { readonly [key in K]: string | number } : never;
+import { uniqueBy } from "../text/lists.ts";
 
 type ReportLimit<M> = <V extends keyof M & string>(
   variant: V,
@@ -34,7 +32,7 @@ export function createLimits<T extends CodeTable>(codes: T, { origins }: Resolve
   const reported = new Set<string>();
   const withSeverity =
     (severity: Severity): ReportLimit<CodeTable[string]["messages"]> =>
-    (variant, paths, params = {}, help = "") => {
+    (variant, paths, params = {}, help = undefined) => {
       const all = (typeof paths[0] === "object" ? paths : [paths]) as readonly IrPath[];
       const spans = all.map((path) => origins.placeOf(path));
       const [at, ...others] = new Set(spans);
@@ -43,7 +41,7 @@ export function createLimits<T extends CodeTable>(codes: T, { origins }: Resolve
       if (at === undefined || reported.has(key)) return;
       reported.add(key);
       const see = others.map((span) => ({ span, message: "and here" }));
-      report(code, variant, { at, see, severity, params, ...(help && { help }) });
+      report(code, variant, { at, see, severity, params, help });
     };
   return {
     unsupported: withSeverity("error"),
@@ -59,11 +57,12 @@ interface EnvironmentUse {
   readonly at: IrPath;
 }
 
-/** References to environment variables of the user, with the values that contain them. */
+/** The first use of each of the user's environment variables, among the uses that `isWanted` accepts. */
 export function environmentUses(
   { components, jobs, targets }: Deployment,
   target: string,
   { origins }: Resolved,
+  isWanted: (use: EnvironmentUse) => boolean = () => true,
 ): readonly EnvironmentUse[] {
   // Milvus gets some keys of `config` as variables. Diagnostics about such a variable must point to the key in the
   // program.
@@ -73,7 +72,7 @@ export function environmentUses(
   };
   const usesIn = (parts: readonly TemplatePart[], at: IrPath): EnvironmentUse[] =>
     parts.flatMap((part) => (part.kind === "environment" ? [{ ...part, at }] : []));
-  return [
+  const uses = [
     ...components.flatMap((component) => [
       ...component.variables.flatMap(({ name, value }) =>
         usesIn(partsOf(value), placeOf(["components", component.name, "variables", name])),
@@ -89,4 +88,5 @@ export function environmentUses(
       ),
     ),
   ];
+  return uniqueBy(uses.filter(isWanted), ({ variable }) => variable);
 }

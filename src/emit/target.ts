@@ -1,7 +1,8 @@
-/** The interface of targets. */
+/** The interface of targets, and functions for names that all targets need. */
 import type { CodeTable } from "../diagnostics/define.ts";
 import type { Diagnostic } from "../diagnostics/diagnostic.ts";
 import type { Resolved } from "../model/origins.ts";
+import type { TemplatePart } from "../model/schema.ts";
 import type { Artifact, Yaml } from "./artifact.ts";
 
 /** Output as one stream or as files. */
@@ -38,6 +39,24 @@ export interface Target extends TargetSummary {
   chartImages?(input: Resolved): readonly Yaml[];
 }
 
-export function defineTarget(target: Target): Target {
-  return target;
+/** The first name of `name`, `name-2`, `name-3`, … that is not in `taken`. Adds it there. */
+export function takeName(name: string, taken: Set<string>, glue = "-"): string {
+  let free = name;
+  for (let next = 2; taken.has(free); next += 1) free = `${name}${glue}${next}`;
+  taken.add(free);
+  return free;
+}
+
+/** The text of an `each` part, repeated for all members. */
+export function repeatedText(
+  { text, separator }: Extract<TemplatePart, { kind: "each" }>,
+  members: readonly { readonly name: string; readonly host: string }[],
+): string {
+  const texts = members.map((member, index) =>
+    text.map((piece) => {
+      if (typeof piece === "string") return piece;
+      return piece.what === "number" ? String(index + piece.offset) : member[piece.what];
+    }),
+  );
+  return texts.map((pieces) => pieces.join("")).join(separator);
 }

@@ -1,6 +1,6 @@
 /** Renders ejs templates for text files. YAML is never generated with templates. */
 import ejs from "ejs";
-import { invariant } from "../diagnostics/invariant.ts";
+import { invariant } from "../diagnostics/diagnostic.ts";
 
 /** Escapes a value for one file type; throws if that is impossible. */
 export type Escape = (text: string) => string;

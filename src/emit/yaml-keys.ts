@@ -10,20 +10,10 @@ import {
   type YAMLMap,
 } from "yaml";
 import { once } from "../text/once.ts";
-import type { SourceFile, Span } from "../text/source.ts";
-
-interface FileKey {
-  readonly key: string;
-  readonly value: unknown;
-  readonly span: Span;
-}
-
-export type ReadKeys =
-  | { readonly keys: readonly FileKey[] }
-  | { readonly problem: string; readonly at: number };
+import type { FileKey, FileKeysReader, SourceFile, Span } from "../text/source.ts";
 
 /** Uses YAML 1.1 like Milvus (gopkg.in/yaml.v2), where `yes` is true and `0123` is 83. */
-export const readYamlKeys = once((source: SourceFile): ReadKeys => {
+export const readYamlKeys: FileKeysReader = once((source: SourceFile) => {
   // The library compares each key with all others, which takes minutes for a long file.
   const document = parseDocument(source.text, { version: "1.1", uniqueKeys: false });
   const [error] = document.errors;

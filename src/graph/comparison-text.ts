@@ -1,6 +1,6 @@
 /** Prints a comparison as a table, for terminals and in Markdown. */
-import { formatCount } from "../catalog/sizing-footprint.ts";
-import { indexKindOf } from "../catalog/sizing-indexes.ts";
+import { formatCount } from "../catalog/sizing/footprint.ts";
+import { indexKindOf } from "../catalog/sizing/indexes.ts";
 import { printable, widthOf } from "../diagnostics/render/cells.ts";
 import { fold } from "../diagnostics/render/style.ts";
 import { formatAmount } from "../model/quantity.ts";
@@ -20,7 +20,7 @@ function rowsOf({ clusters, shape, configuration }: Comparison): readonly Row[] 
     [cell(one)].flat(),
     [cell(other)].flat(),
   ];
-  const index = indexKindOf(shape.index.name)?.milvusName ?? shape.index.name;
+  const index = indexKindOf(shape.index.name)?.name.toUpperCase() ?? shape.index.name;
   return [
     row("Milvus", ({ milvusVersion, mode }) => `${milvusVersion}, ${mode}`),
     row("Containers", ({ size }) => String(size.containers)),

@@ -1,11 +1,11 @@
 /** Two clusters side by side: sizes, failures, ports, versions and configuration. */
-import { type Shape, usualShape, vectorsThatFit } from "../catalog/capacity.ts";
 import { releaseOf } from "../catalog/images.ts";
-import { indexKindOf } from "../catalog/sizing-indexes.ts";
-import { compareText } from "../diagnostics/diagnostic.ts";
+import { type Shape, usualShape, vectorsThatFit } from "../catalog/sizing/capacity.ts";
+import { indexKindOf } from "../catalog/sizing/indexes.ts";
 import { isSecretName } from "../model/queries.ts";
 import type { Dependency, Deployment, Publication } from "../model/schema.ts";
 import { type ClusterSize, sizeOf } from "../model/size.ts";
+import { compareText } from "../text/lists.ts";
 import { type Loss, lossOf, type Unit } from "./losses.ts";
 
 export interface Summary {

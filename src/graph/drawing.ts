@@ -2,7 +2,7 @@
  * Simplifies a graph so that its picture is readable: processes of one product share a box, ports are shown once, and a
  * connection that all processes in a box need is one arrow.
  */
-import { compareText, groupBy } from "../diagnostics/diagnostic.ts";
+import { compareText, groupBy } from "../text/lists.ts";
 import { edgesOf, type Graph, type Vertex } from "./graph.ts";
 
 export interface Box {

@@ -1,5 +1,4 @@
 /** The graph of a deployment: start order, connections, and published ports. */
-import { compareText, groupBy } from "../diagnostics/diagnostic.ts";
 import {
   isBalanced,
   portsOf,
@@ -9,6 +8,7 @@ import {
 } from "../model/queries.ts";
 import type { Deployment, Connection as Needed, Network, Publication } from "../model/schema.ts";
 import { type ClusterSize, sizeOf } from "../model/size.ts";
+import { compareText, groupBy } from "../text/lists.ts";
 
 /** Like `Target.opens`: a target allows all connections on shared networks, or only the needed ones. */
 export type Opens = "reachable" | "connections";

@@ -1,8 +1,8 @@
 /** The effect of losing a process, a machine or a zone. */
-import { productOf } from "../catalog/names.ts";
-import { groupBy } from "../diagnostics/diagnostic.ts";
+import { productOf } from "../catalog/products.ts";
 import { isMilvus } from "../model/queries.ts";
 import type { Component, Deployment } from "../model/schema.ts";
+import { groupBy } from "../text/lists.ts";
 
 export const units = ["process", "machine", "zone"] as const;
 export type Unit = (typeof units)[number];

@@ -1,6 +1,6 @@
 /** Prints the graph as text: start order, connections, published ports, networks. */
-import { compareText, groupBy } from "../diagnostics/diagnostic.ts";
 import { sizeLine } from "../model/size.ts";
+import { compareText, groupBy } from "../text/lists.ts";
 import type { Entrance, Graph } from "./graph.ts";
 
 export function graphText(graph: Graph): string {

@@ -12,7 +12,6 @@ import {
   type Reading,
   type Terminal,
 } from "./host.ts";
-import { forTerminal } from "./terminal.ts";
 
 /** The largest file that is read. Sources have at most 4 MiB, but emitted files, which are also read, may be larger. */
 const readLimit = 64 * 1024 * 1024;
@@ -63,6 +62,24 @@ export function createNodeHost(): Host {
     removeFile: (file) => attempt(file, () => fs.unlinkSync(file)),
     removeEmptyFolder: (folder) => attempt(folder, () => fs.rmdirSync(folder)),
   };
+}
+
+const own = new Set(["\n", "\t"]);
+
+/**
+ * Replaces characters that would move the cursor, reorder the line or be invisible. Colours are kept, and so are
+ * joiners between letters, which some scripts need.
+ */
+export function forTerminal(text: string): string {
+  if (/^[\n\x20-\x7e]*$/.test(text)) return text;
+  return text.replace(
+    /(?![\u200b-\u200d])[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}](\[[\d;]*m)?/gu,
+    (found, colour: string | undefined) => {
+      const [sign = ""] = found;
+      if (own.has(sign) || (sign === "\u001b" && colour !== undefined)) return found;
+      return `\ufffd${colour ?? ""}`;
+    },
+  );
 }
 
 function terminalOf(descriptor: 1 | 2): Terminal {

@@ -1,5 +1,5 @@
 /** Where the values of the IR come from. Kept outside the IR, which contains only plain data. */
-import { InvariantError } from "../diagnostics/invariant.ts";
+import { InvariantError } from "../diagnostics/diagnostic.ts";
 import type { Span } from "../text/source.ts";
 import type {
   Allowance,
@@ -62,8 +62,9 @@ export class Origins {
     this.#byPath.set(path.join("/"), origin);
   }
 
-  written(path: IrPath, span: Span): void {
-    this.set(path, { kind: "written", span });
+  /** Records that a value is written at `span`, if there is one. */
+  written(path: IrPath, span: Span | undefined): void {
+    if (span !== undefined) this.set(path, { kind: "written", span });
   }
 
   /**
@@ -76,6 +77,12 @@ export class Origins {
   /** The origin of exactly this value. */
   get(path: IrPath): Origin | undefined {
     return this.#byPath.get(path.join("/"));
+  }
+
+  /** Where exactly this value is written. Undefined for defaults and derived values. */
+  spanOf(path: IrPath): Span | undefined {
+    const origin = this.get(path);
+    return origin?.kind === "written" ? origin.span : undefined;
   }
 
   /** The place in the program to report for a value: where it is written, or else the nearest parent. */

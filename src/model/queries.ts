@@ -1,6 +1,5 @@
 /** Functions that derive facts from a deployment. The IR itself contains no derived values. */
-
-import { compareText } from "../diagnostics/diagnostic.ts";
+import { compareText } from "../text/lists.ts";
 import { once } from "../text/once.ts";
 import type {
   Component,
@@ -47,9 +46,16 @@ export const onKubernetes = once((whole: Deployment): Deployment => {
   };
 });
 
+/** Targets that deploy to Kubernetes. All others run containers on a single machine. */
+const kubernetesTargets: readonly string[] = ["k8s", "helm", "operator"];
+
+export function isKubernetes(target: string): boolean {
+  return kubernetesTargets.includes(target);
+}
+
 /** What a target deploys. Without a target, everything. */
 export function deployedBy(target: string | undefined, whole: Deployment): Deployment {
-  return target === undefined || target === "compose" ? whole : onKubernetes(whole);
+  return target !== undefined && isKubernetes(target) ? onKubernetes(whole) : whole;
 }
 
 export function isMilvus({ product }: Pick<Component, "product">): boolean {
@@ -198,4 +204,18 @@ const secretName =
 
 export function isSecretName(name: string): boolean {
   return secretName.test(name);
+}
+
+export function addressText({ host, port }: External["addresses"][number]): string {
+  return `${host}:${port}`;
+}
+
+/** The total size of volumes or folders. */
+export function totalBytes(volumes: readonly { readonly sizeBytes: number }[]): number {
+  return volumes.reduce((total, { sizeBytes }) => total + Math.round(sizeBytes), 0);
+}
+
+/** The Milvus role that applications connect to. */
+export function accessRole({ mode }: Pick<Deployment, "mode">): "standalone" | "proxy" {
+  return mode === "standalone" ? "standalone" : "proxy";
 }

@@ -1,5 +1,6 @@
 /** The resources of a whole cluster: the sum over its containers. */
 import { formatAmount } from "./quantity.ts";
+import { totalBytes } from "./queries.ts";
 import type { Deployment } from "./schema.ts";
 
 export interface Amount {
@@ -32,7 +33,7 @@ export function sizeOf({ components }: Deployment): ClusterSize {
     containers: sum(() => 1),
     cpuMillicores: amountOf("cpu"),
     memoryBytes: amountOf("memory"),
-    diskBytes: sum(({ volumes }) => volumes.reduce((total, { sizeBytes }) => total + sizeBytes, 0)),
+    diskBytes: sum(({ volumes }) => totalBytes(volumes)),
     gpus: sum(({ requirements: { gpu } }) => {
       if (gpu === undefined) return 0;
       return "count" in gpu ? gpu.count : gpu.devices.length;

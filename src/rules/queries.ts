@@ -1,14 +1,14 @@
 /** Functions that answer questions about a deployment, for rules. Includes those in src/model/queries.ts. */
-
 import type { RoleName } from "../catalog/catalog.ts";
 import { findKey, isReadBy, reducedName } from "../catalog/configuration.ts";
 import { valuesByKey } from "../catalog/data-names.ts";
 import { releaseOf } from "../catalog/images.ts";
-import { roleNames } from "../catalog/names.ts";
-import { plainText } from "../catalog/texts.ts";
+import { roleNames } from "../catalog/products.ts";
+import { plainText } from "../catalog/variables.ts";
 import type { IrPath, Resolved } from "../model/origins.ts";
 import {
   componentsByName,
+  isKubernetes,
   isLoopback,
   isMilvus,
   loginIn,
@@ -29,6 +29,7 @@ import type { Span } from "../text/source.ts";
 
 export { formatAmount } from "../model/quantity.ts";
 export * from "../model/queries.ts";
+export { counted, listed } from "../text/lists.ts";
 
 export const milvusComponents = once(({ components }: Deployment): readonly Component[] =>
   components.filter(isMilvus),
@@ -75,7 +76,7 @@ export function isOpen(publication: Publication): boolean {
  */
 export function runsOnHost({ targets, host }: Deployment): boolean {
   const names = Object.keys(targets);
-  return host !== undefined || names.length === 0 || names.includes("compose");
+  return host !== undefined || names.length === 0 || !names.every(isKubernetes);
 }
 
 /** The components of a dependency that milvusc deploys. Milvus connects to the last one. */
@@ -134,17 +135,6 @@ export function imageName(image: string): string {
 /** The Milvus version in an image's tag; undefined for custom tags. */
 export function imageVersion(image: string): string | undefined {
   return /^\d+\.\d+\.\d+(?=$|-)/.exec(releaseOf(image))?.[0];
-}
-
-/** `1 proxy`, `3 proxies`. */
-export function counted(count: number, one: string, many = `${one}s`): string {
-  return `${count} ${count === 1 ? one : many}`;
-}
-
-/** `a`, `a and b`, `a, b and c`. */
-export function listed(names: readonly string[]): string {
-  if (names.length < 2) return names.join("");
-  return `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
 }
 
 /** `"b" and "a"`: the names of two clusters. */

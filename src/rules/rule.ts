@@ -1,11 +1,11 @@
 /** A rule checks the IR. One value holds everything that a reader, a test and the documentation need. */
 import {
   type CodeDefinition,
-  fillMessage,
-  type Message,
-  sparingComments,
+  diagnosticOf,
+  type Place,
+  type WithParams,
 } from "../diagnostics/define.ts";
-import type { Diagnostic, Fix, Label, Severity } from "../diagnostics/diagnostic.ts";
+import type { Diagnostic, Fix, Severity } from "../diagnostics/diagnostic.ts";
 import type { IrPath, Resolved } from "../model/origins.ts";
 import type { Deployment } from "../model/schema.ts";
 import type { Span } from "../text/source.ts";
@@ -15,7 +15,9 @@ export { message } from "../diagnostics/define.ts";
 
 export type Environment = Deployment["environment"];
 
-interface RuleDefinition<M extends Readonly<Record<string, Message>>> {
+type Messages = CodeDefinition["messages"];
+
+interface RuleDefinition<M extends Messages> {
   /** Names the defect, in kebab-case; the file has the same name. */
   readonly code: string;
   /** By environment if it differs; `off` if the rule does not apply. */
@@ -34,33 +36,23 @@ interface RuleDefinition<M extends Readonly<Record<string, Message>>> {
 }
 
 /** Where to report: a path in the IR, or a span that is already known. */
-export interface RulePlace {
+export interface RulePlace extends Omit<Place, "at" | "see" | "fixes"> {
   readonly at: IrPath | Span;
   /** The deployment that the path belongs to; by default the one that is checked. */
   readonly in?: Resolved;
-  readonly label?: string;
   /** The component that the diagnostic is about, if the path does not contain it. */
   readonly component?: string;
   readonly see?: readonly { at: IrPath | Span; in?: Resolved; message: string }[];
   /** A function gets the words that are written for `at`. It is not called for defaults and derived values. */
   readonly fixes?: readonly (Fix | FixMaker)[];
-  /** `why`, `help` and `severity` replace those of the rule if they do not fit this message. */
-  readonly why?: string;
-  readonly help?: string;
-  readonly severity?: Severity;
 }
 
-type KeysOf<M> = M extends Message<infer K> ? K : never;
-type Params<M> = [KeysOf<M>] extends [never]
-  ? { readonly params?: never }
-  : { readonly params: { readonly [key in KeysOf<M>]: string | number } };
-
-export type RuleReport<M extends Readonly<Record<string, Message>>> = <V extends keyof M & string>(
+export type RuleReport<M extends Messages> = <V extends keyof M & string>(
   variant: V,
-  place: RulePlace & Params<M[V]>,
+  place: RulePlace & WithParams<M[V]>,
 ) => void;
 
-export interface DeploymentContext<M extends Readonly<Record<string, Message>>> extends Resolved {
+export interface DeploymentContext<M extends Messages> extends Resolved {
   readonly report: RuleReport<M>;
   /** The source text written for exactly this path; undefined for defaults and derived values. */
   readonly written: (path: IrPath) => Span | undefined;
@@ -68,13 +60,12 @@ export interface DeploymentContext<M extends Readonly<Record<string, Message>>> 
   readonly place: (path: IrPath) => Span;
 }
 
-export interface WorkspaceContext<M extends Readonly<Record<string, Message>>> {
+export interface WorkspaceContext<M extends Messages> {
   readonly resolved: readonly Resolved[];
   readonly report: RuleReport<M>;
 }
 
-export interface Rule extends Omit<RuleDefinition<Readonly<Record<string, Message>>>, "messages"> {
-  readonly messages: CodeDefinition["messages"];
+export interface Rule extends RuleDefinition<Messages> {
   /** Whether the rule compares deployments with each other, and so needs all of them at once. */
   readonly compares: boolean;
   readonly run: (resolved: readonly Resolved[], checkAs?: Environment) => readonly Finding[];
@@ -87,7 +78,7 @@ export interface Finding {
 }
 
 /** Defines a rule that checks one deployment at a time. */
-export function defineRule<const M extends Readonly<Record<string, Message>>>(
+export function defineRule<const M extends Messages>(
   definition: RuleDefinition<M> & { readonly check: (context: DeploymentContext<M>) => void },
 ): Rule {
   const { check, ...rest } = definition;
@@ -109,7 +100,7 @@ export function defineRule<const M extends Readonly<Record<string, Message>>>(
 }
 
 /** Defines a rule that compares deployments with each other, across all files that are checked together. */
-export function defineWorkspaceRule<const M extends Readonly<Record<string, Message>>>(
+export function defineWorkspaceRule<const M extends Messages>(
   definition: RuleDefinition<M> & { readonly check: (context: WorkspaceContext<M>) => void },
 ): Rule {
   const { check, ...rest } = definition;
@@ -134,7 +125,7 @@ function severityFor(
   return typeof severity === "string" ? severity : severity[checkAs ?? deployment.environment];
 }
 
-function createRuleReport<M extends Readonly<Record<string, Message>>>(
+function createRuleReport<M extends Messages>(
   definition: RuleDefinition<M>,
   checked: Resolved,
   checkAs: Environment | undefined,
@@ -144,32 +135,18 @@ function createRuleReport<M extends Readonly<Record<string, Message>>>(
     const owner = place.in ?? checked;
     const severity = place.severity ?? severityFor(definition, owner, checkAs);
     if (severity === "off") return;
-    const labels: Label[] = (place.see ?? []).map((label) => ({
+    const at = placeOf(place.at, owner);
+    const see = (place.see ?? []).map((label) => ({
       span: placeOf(label.at, label.in ?? owner),
       message: label.message,
     }));
+    const fixes = (place.fixes ?? []).flatMap((fix) =>
+      typeof fix === "function" ? fixAt(writtenAt(place.at, owner), fix) : fix,
+    );
+    const located = { ...place, at, see, fixes };
+    const found = diagnosticOf(definition.code, { ...definition, severity }, variant, located);
     const component = place.component ?? componentOf(place.at);
-    const primary = placeOf(place.at, owner);
-    const diagnostic: Diagnostic = {
-      code: definition.code,
-      severity,
-      message: fillMessage(
-        definition.messages[variant] as Message,
-        (place.params ?? {}) as Record<string, string | number>,
-      ),
-      primary,
-      ...(place.label === undefined ? {} : { primaryLabel: place.label }),
-      labels,
-      why: place.why ?? definition.why,
-      help: place.help ?? definition.help,
-      fixes: (place.fixes ?? [])
-        .flatMap((fix) =>
-          typeof fix === "function" ? fixAt(writtenAt(place.at, owner), fix) : fix,
-        )
-        .map(sparingComments),
-      ...(component === undefined ? {} : { component }),
-    };
-    findings.push({ diagnostic, about: owner });
+    findings.push({ diagnostic: { ...found, component }, about: owner });
   };
 }
 
@@ -182,9 +159,7 @@ function componentOf(at: IrPath | Span): string | undefined {
 }
 
 function writtenAt(at: IrPath | Span, { origins }: Resolved): Span | undefined {
-  if ("source" in at) return at;
-  const origin = origins.get(at);
-  return origin?.kind === "written" ? origin.span : undefined;
+  return "source" in at ? at : origins.spanOf(at);
 }
 
 function placeOf(at: IrPath | Span, { origins }: Resolved): Span {

@@ -1,14 +1,28 @@
 /** Runs the rules, adds diagnostics about unsupported settings, and removes all diagnostics that `allow` accepts. */
-import { createReport } from "../diagnostics/define.ts";
-import type { Diagnostic } from "../diagnostics/diagnostic.ts";
+import { createReport, defineCodes, message } from "../diagnostics/define.ts";
+import { type Diagnostic, isError } from "../diagnostics/diagnostic.ts";
 import { allowancePath, type Resolved } from "../model/origins.ts";
 import type { Allowance, Deployment } from "../model/schema.ts";
+import { overlapsAny } from "../text/lines.ts";
 import { createCache } from "../text/once.ts";
-import { overlapsAny } from "../text/overlap.ts";
 import type { Span } from "../text/source.ts";
-import { ruleCodes } from "./diagnostics.ts";
 import { remove } from "./fixes.ts";
 import type { Finding, Rule } from "./rule.ts";
+
+/** Only the run as a whole, and no single rule, knows whether an `allow` is used. */
+export const ruleCodes = defineCodes({
+  "unused-allow": {
+    severity: "warning",
+    summary: "an `allow` matches no diagnostic",
+    why: "The problem is solved, or it is an error in this environment, which `allow` cannot suppress.",
+    help: "Remove it.",
+    messages: { unused: message`this "allow ${"code"}" matches no diagnostic` },
+    examples: {
+      wrong: 'cluster a standalone < milvus 2.6.27; allow unpinned-version "a trial" >',
+      right: "cluster a standalone < milvus 2.6.27 >",
+    },
+  },
+});
 
 export interface RulePlan {
   readonly rules: readonly Rule[];
@@ -96,6 +110,6 @@ export function unusedAllowances(
 
 /** Returns a function that says whether a place has one of these errors. */
 function errorPlaces(diagnostics: readonly Diagnostic[]): (span: Span) => boolean {
-  const errors = diagnostics.filter(({ severity }) => severity === "error");
+  const errors = diagnostics.filter(isError);
   return overlapsAny(errors.map(({ primary }) => primary));
 }

@@ -5,7 +5,7 @@ import { Cluster } from "../../grammar/tokens.ts";
 import { modes } from "../../grammar/vocabulary.ts";
 import type { RoleName } from "../catalog/catalog.ts";
 import { keysOf } from "../catalog/configuration.ts";
-import { roleNames } from "../catalog/names.ts";
+import { roleNames } from "../catalog/products.ts";
 import { roleNamed } from "../catalog/roles.ts";
 import { lineOf, stableVersion } from "../catalog/version.ts";
 import type { Deployment } from "../model/schema.ts";

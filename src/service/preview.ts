@@ -6,6 +6,7 @@ import { pictureSvg } from "../graph/picture/svg.ts";
 import { build, type OutputFile } from "../index.ts";
 import type { Resolved } from "../model/origins.ts";
 import { isLoopback } from "../model/queries.ts";
+import { counted } from "../text/lists.ts";
 import { type Span, spanInFile } from "../text/source.ts";
 import type { Analysis } from "./program.ts";
 
@@ -30,10 +31,6 @@ export function clusterSummaries({ resolved }: Analysis): ClusterSummary[] {
       text: `${counted(components.length, "component")}, ${counted(open.length, "port")} open`,
     };
   });
-}
-
-function counted(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? "" : "s"}`;
 }
 
 /**

@@ -1,10 +1,8 @@
 /** Parses a file: lex, recover, parse, build. One run reports all syntax errors. */
 import type { CstNode } from "chevrotain";
 import { MvsParser } from "../../grammar/productions.ts";
-import { createCollector } from "../diagnostics/collector.ts";
 import { createReport } from "../diagnostics/define.ts";
-import type { Result } from "../diagnostics/diagnostic.ts";
-import { invariant } from "../diagnostics/invariant.ts";
+import { createCollector, invariant, type Result } from "../diagnostics/diagnostic.ts";
 import { once } from "../text/once.ts";
 import type { SourceFile } from "../text/source.ts";
 import type { Document } from "./ast.ts";

@@ -1,22 +1,13 @@
-/** Reads the head of a cluster, `cluster NAME [MODE] [extends NAME]`, up to the bracket of its body. */
+/** Recovery outside of bodies: the head `cluster NAME [MODE] [extends NAME]`, and tokens between clusters. */
 import type { IToken } from "chevrotain";
-import {
-  Cluster,
-  Greater,
-  LeftBrace,
-  Less,
-  RightBrace,
-  Semicolon,
-  Sign,
-  Text,
-  Word,
-} from "../../grammar/tokens.ts";
+import { Cluster, Less, Semicolon, Sign, Text, Word } from "../../grammar/tokens.ts";
 import { modes } from "../../grammar/vocabulary.ts";
+import { suggest } from "../diagnostics/suggest.ts";
 import { joinSpans, type Span } from "../text/source.ts";
 import { tokenSpan } from "./lex.ts";
 import { type Reporter, reportSign } from "./recover-reports.ts";
 import { isTextual, readTexts } from "./recover-texts.ts";
-import { isBelow, isDeclaration, isText, retyped, synthetic } from "./tokens.ts";
+import { closes, isBelow, isDeclaration, isText, opens, retyped, synthetic } from "./tokens.ts";
 
 interface Head {
   readonly words: readonly IToken[];
@@ -86,10 +77,35 @@ export function opensLines(sign: IToken, next: IToken | undefined, column: numbe
   return isInside && next.image !== "-" && (next.startColumn as number) > column;
 }
 
-export function opens({ tokenType }: IToken): boolean {
-  return tokenType === Less || tokenType === LeftBrace;
+/** Corrects `clustre NAME` and `imprt NAME`. Short words such as `port` are not corrected to `import`. */
+export function misspelt(input: readonly IToken[], index: number): string | undefined {
+  const token = input[index];
+  const isWord = token?.tokenType === Word && token.image.length > 4;
+  if (!isWord || !isTextual(input[index + 1])) return undefined;
+  return suggest(token.image, ["cluster", "import"])?.name;
 }
 
-export function closes({ tokenType }: IToken): boolean {
-  return tokenType === Greater || tokenType === RightBrace;
+/** Whether the token is a second closing bracket after a cluster. */
+export function isSurplus(input: readonly IToken[], index: number): boolean {
+  const token = input[index];
+  return token !== undefined && closes(token) && isDeclaration(input[index + 1]);
+}
+
+/**
+ * Skips unexpected statements and their blocks. Returns the index of the next `cluster` or `import`, even if misspelt,
+ * or of the next surplus bracket.
+ */
+export function strayEnd(input: readonly IToken[], from: number): number {
+  let depth = 0;
+  for (let index = from; ; index += 1) {
+    const token = input[index];
+    if (token === undefined || isDeclaration(token)) return index;
+    if (index > from && depth === 0) {
+      const isNewLine = isBelow(token, input[index - 1]);
+      if (isSurplus(input, index) || (isNewLine && misspelt(input, index) !== undefined))
+        return index;
+    }
+    if (opens(token)) depth += 1;
+    else if (closes(token)) depth = Math.max(0, depth - 1);
+  }
 }

@@ -1,7 +1,7 @@
 /** Diagnostics and fixes for wrong signs and brackets. */
 import type { IToken } from "chevrotain";
 import { Sign } from "../../grammar/tokens.ts";
-import { type Report, safeFix, unsafeFix } from "../diagnostics/define.ts";
+import { type Report, safeFix, unsafeFix, writeFix } from "../diagnostics/define.ts";
 import type { Diagnostic, Edit } from "../diagnostics/diagnostic.ts";
 import { type SourceFile, type Span, spanOf, textOf } from "../text/source.ts";
 import type { syntaxCodes } from "./diagnostics.ts";
@@ -55,7 +55,7 @@ export function reportStray({ source, report }: Reporter, token: IToken): void {
 /** A misspelt `cluster` or `import`. */
 export function reportMisspelt({ source, report }: Reporter, token: IToken, name: string): void {
   const at = tokenSpan(source, token);
-  const fixes = [safeFix(`write \`${name}\``, { span: at, text: name })];
+  const fixes = [writeFix(at, name)];
   report("unexpected-declaration", "misspelt", { at, params: { found: token.image, name }, fixes });
 }
 
@@ -99,11 +99,7 @@ export function reportSign({ source, report }: Reporter, token: IToken, name: IT
 /** Reports a `,` that separates no values. */
 export function reportComma({ source, report }: Reporter, token: IToken, isEnd: boolean): void {
   const at = tokenSpan(source, token);
-  const fixes = [
-    isEnd
-      ? safeFix("write `;`", { span: at, text: ";" })
-      : safeFix("remove the `,`", { span: at, text: "" }),
-  ];
+  const fixes = [isEnd ? writeFix(at, ";") : safeFix("remove the `,`", { span: at, text: "" })];
   report("unexpected-sign", "comma", { at, fixes });
 }
 

@@ -9,7 +9,7 @@ import {
   Variable,
   Word,
 } from "../../grammar/tokens.ts";
-import { safeFix, unsafeFix } from "../diagnostics/define.ts";
+import { safeFix, unsafeFix, writeFix } from "../diagnostics/define.ts";
 import { tokenSpan } from "./lex.ts";
 import type { Reporter } from "./recover-reports.ts";
 import { asLiteral, part, quoted, retyped, shortened } from "./tokens.ts";
@@ -85,7 +85,7 @@ function variable({ source, report }: Reporter, token: IToken): IToken[] {
     at: span,
     params: { name },
     help: "Write `env NAME` without quotes. Only some settings can read a variable.",
-    fixes: [safeFix(`write \`${text}\``, { span, text })],
+    fixes: [writeFix(span, text)],
   });
   const end = part(token, token.image.length, token.image.length);
   const output = [asLiteral(token, "env"), asLiteral(end, name)];

@@ -23,12 +23,12 @@ import {
   Text,
   Word,
 } from "../../grammar/tokens.ts";
-import { createReport, type Report } from "../diagnostics/define.ts";
+import { createReport } from "../diagnostics/define.ts";
 import type { Diagnostic, Result } from "../diagnostics/diagnostic.ts";
 import { joinSpans, type SourceFile, type Span } from "../text/source.ts";
 import { syntaxCodes } from "./diagnostics.ts";
 import { type Tokens, tokenSpan } from "./lex.ts";
-import { closes, opens, opensLines, readHead } from "./recover-head.ts";
+import { isSurplus, misspelt, opensLines, readHead, strayEnd } from "./recover-head.ts";
 import {
   type Opening,
   type Reporter,
@@ -46,8 +46,17 @@ import {
   reportUnexpected,
 } from "./recover-reports.ts";
 import { isTextual, readTexts } from "./recover-texts.ts";
-import { isSurplus, misspelt, strayEnd } from "./recover-top.ts";
-import { endOf, isBelow, isDeclaration, isText, retyped, synthetic, tokenIn } from "./tokens.ts";
+import {
+  closes,
+  endOf,
+  isBelow,
+  isDeclaration,
+  isText,
+  opens,
+  retyped,
+  synthetic,
+  tokenIn,
+} from "./tokens.ts";
 
 export function recover(source: SourceFile, tokens: Tokens): Result<IToken[]> {
   return new Recovery(source, tokens).run();
@@ -70,13 +79,12 @@ interface Open extends Opening {
 }
 
 /** One run of the recovery: the input position, the open brackets and the output. */
-class Recovery {
-  readonly #source: SourceFile;
+class Recovery implements Reporter {
+  readonly source: SourceFile;
   readonly #input: readonly IToken[];
   readonly #isCut: boolean;
   readonly #diagnostics: Diagnostic[] = [];
-  readonly #report: Report<typeof syntaxCodes>;
-  readonly #reporter: Reporter;
+  readonly report = createReport(syntaxCodes, (found) => this.#diagnostics.push(found));
   readonly #output: IToken[] = [];
   readonly #open: Open[] = [];
   readonly #unclosed = new Set<IToken>();
@@ -89,18 +97,16 @@ class Recovery {
   #nameColumn = 0;
 
   constructor(source: SourceFile, { significant, isCut }: Tokens) {
-    this.#source = source;
+    this.source = source;
     this.#input = significant;
     this.#isCut = isCut;
-    this.#report = createReport(syntaxCodes, (found) => this.#diagnostics.push(found));
-    this.#reporter = { source, report: this.#report };
   }
 
   run(): Result<IToken[]> {
     while (this.#index < this.#input.length || this.#open.length > 0) {
       const token = this.#input[this.#index];
       const open = this.#open.at(-1);
-      if (reportLimits(this.#reporter, this.#open, this.#diagnostics))
+      if (reportLimits(this, this.#open, this.#diagnostics))
         return { value: [], diagnostics: this.#diagnostics };
       const isNewLine = isBelow(token, this.#input[this.#index - 1]);
       if (isNewLine || this.#index === 0) this.#column = token?.startColumn ?? 0;
@@ -125,18 +131,18 @@ class Recovery {
   }
 
   #span(token: IToken): Span {
-    return tokenSpan(this.#source, token);
+    return tokenSpan(this.source, token);
   }
 
   #topLevel(token: IToken): void {
     const at = this.#index - 1;
     const meant = misspelt(this.#input, at);
-    if (meant !== undefined) reportMisspelt(this.#reporter, token, meant);
+    if (meant !== undefined) reportMisspelt(this, token, meant);
     if (token.tokenType === Cluster || meant === "cluster") this.#head(token);
     else if (token.tokenType === Import || meant === "import") this.#import(token);
-    else if (isSurplus(this.#input, at)) reportSurplus(this.#reporter, token, true);
+    else if (isSurplus(this.#input, at)) reportSurplus(this, token, true);
     else if (token.tokenType !== Semicolon) {
-      reportStray(this.#reporter, token);
+      reportStray(this, token);
       this.#index = strayEnd(this.#input, at);
     }
   }
@@ -146,27 +152,21 @@ class Recovery {
     // A word on a later line begins another statement, unless it is the name of an imported file.
     const isOther = file?.tokenType === Word && isBelow(file, token) && !/\.mvs$/.test(file.image);
     if (!isTextual(file) || isOther) {
-      this.#report("unexpected-declaration", "import", {
+      this.report("unexpected-declaration", "import", {
         at: this.#span(token),
         help: 'Write a path relative to this file in quotes: `import "base.mvs"`.',
       });
       return;
     }
     this.#index += 1;
-    this.#output.push(
-      retyped(token, Import),
-      ...this.#texts(file, false).filter(isText).slice(0, 1),
-    );
+    const texts = this.#texts(file, false).filter(isText);
+    this.#output.push(retyped(token, Import), ...texts.slice(0, 1));
   }
 
   #head(keyword: IToken): void {
-    const { words, opener, at, index } = readHead(
-      this.#reporter,
-      this.#input,
-      this.#index,
-      keyword,
-    );
-    this.#index = index;
+    const head = readHead(this, this.#input, this.#index, keyword);
+    const { words, opener, at } = head;
+    this.#index = head.index;
     this.#output.push(retyped(keyword, Cluster), ...words, retyped(opener, Less));
     this.#push(opener, at, true);
   }
@@ -181,7 +181,7 @@ class Recovery {
     else if (tokenType === Cluster || tokenType === Import) this.#keyword(token);
     else if (opens(token)) this.#block(token);
     else if (closes(token)) this.#closer(token, open);
-    else if (tokenType === RightParenthesis) reportUnexpected(this.#reporter, token);
+    else if (tokenType === RightParenthesis) reportUnexpected(this, token);
     else this.#text(token);
   }
 
@@ -192,7 +192,7 @@ class Recovery {
   }
 
   #texts(token: IToken, atName: boolean): IToken[] {
-    return readTexts(this.#reporter, token, { atName, statement: this.#name?.image });
+    return readTexts(this, token, { atName, statement: this.#name?.image });
   }
 
   #text(token: IToken): void {
@@ -207,7 +207,7 @@ class Recovery {
     if (isName && this.#state === "list") this.#endList();
     if (isName && this.#state !== "start") this.#separate();
     for (const text of this.#texts(token, isName)) {
-      if (text.tokenType === Sign) reportSign(this.#reporter, text, this.#last());
+      if (text.tokenType === Sign) reportSign(this, text, this.#last());
       else {
         this.#output.push(text);
         if (this.#state === "start") [this.#name, this.#nameColumn] = [text, this.#column];
@@ -228,7 +228,7 @@ class Recovery {
   #isBelowItsName(token: IToken, isNew: boolean): boolean {
     const isList = this.#state === "name" && isNew && this.#peek()?.tokenType === Comma;
     if (!isList || token.tokenType !== Word || this.#column <= this.#nameColumn) return false;
-    reportBelow(this.#reporter, this.#last(), token);
+    reportBelow(this, this.#last(), token);
     return true;
   }
 
@@ -236,7 +236,7 @@ class Recovery {
   #item(dash: IToken, next: IToken): void {
     const isFurther = this.#state === "values" || this.#state === "block";
     const separator = this.#state === "start" ? undefined : isFurther ? ", " : " ";
-    reportItem(this.#reporter, [this.#input[this.#index - 2] as IToken, dash, next], separator);
+    reportItem(this, [this.#input[this.#index - 2] as IToken, dash, next], separator);
     if (separator === undefined) return;
     if (separator === ", ") this.#output.push(synthetic(Comma, this.#last()));
     this.#state = "list";
@@ -250,20 +250,20 @@ class Recovery {
       this.#state = "list";
       return;
     }
-    reportComma(this.#reporter, token, leads && this.#state === "name" && !isBelow(next, token));
+    reportComma(this, token, leads && this.#state === "name" && !isBelow(next, token));
     if (this.#state === "name") this.#separate();
   }
 
   /** Corrects `cpu: 2, memory: 8Gi`. The `,` does not continue the list, because another setting follows. */
   #endList(): void {
     const comma = this.#output.pop() as IToken;
-    reportComma(this.#reporter, comma, !isBelow(this.#input[this.#index - 1], comma));
+    reportComma(this, comma, !isBelow(this.#input[this.#index - 1], comma));
     this.#state = "values";
   }
 
   /** Skips the square brackets in `[proxy, attu]` and reports them. */
   #bracket(token: IToken): void {
-    reportBracket(this.#reporter, token, this.#peek());
+    reportBracket(this, token, this.#peek());
     if (token.image === "[" && this.#state === "name") this.#state = "list";
   }
 
@@ -272,8 +272,8 @@ class Recovery {
     if (isNamed && opensLines(token, this.#peek(), this.#column)) {
       this.#output.push(retyped(token, LeftBrace));
       this.#push(token, this.#span(token), false);
-    } else if (isNamed) reportSign(this.#reporter, token, this.#last());
-    else reportUnexpected(this.#reporter, token);
+    } else if (isNamed) reportSign(this, token, this.#last());
+    else reportUnexpected(this, token);
   }
 
   #members(token: IToken): void {
@@ -284,7 +284,7 @@ class Recovery {
       this.#index += 2;
     } else if (isCount && this.#state === "name") {
       // `querynode(4)`: kept as an argument, so that binding can suggest `querynode x4`.
-      const image = this.#source.text.slice(token.startOffset, endOf(closer));
+      const image = this.source.text.slice(token.startOffset, endOf(closer));
       this.#output.push(tokenIn(token, Text, image, token.startOffset, `(${count.image})`));
       this.#state = "values";
       this.#index += 2;
@@ -292,7 +292,7 @@ class Recovery {
       while (isText(this.#peek()) || this.#peek()?.tokenType === Comma) this.#index += 1;
       if (this.#peek()?.tokenType === RightParenthesis) this.#index += 1;
       const last = this.#input[this.#index - 1] as IToken;
-      this.#report("unexpected-punctuation", "members", {
+      this.report("unexpected-punctuation", "members", {
         at: joinSpans(this.#span(token), this.#span(last)),
       });
     }
@@ -311,12 +311,12 @@ class Recovery {
       this.#close();
     } else if (isName && isTextual(next)) {
       this.#index += 1;
-      this.#report("unexpected-declaration", "inside", {
+      this.report("unexpected-declaration", "inside", {
         at: joinSpans(this.#span(token), this.#span(next)),
         help: "Move it above the first cluster.",
       });
     } else {
-      reportReserved(this.#reporter, token);
+      reportReserved(this, token);
       this.#text(retyped(token, Word));
     }
   }
@@ -325,7 +325,7 @@ class Recovery {
     const dropped = this.#state === "start" || this.#state === "block" ? this.#state : undefined;
     const at = this.#span(token);
     if (dropped !== undefined)
-      this.#report("unexpected-punctuation", dropped === "start" ? "block" : "second", { at });
+      this.report("unexpected-punctuation", dropped === "start" ? "block" : "second", { at });
     if (dropped === undefined) this.#output.push(retyped(token, LeftBrace));
     this.#push(token, at, false, dropped);
   }
@@ -354,7 +354,7 @@ class Recovery {
       this.#index -= 1;
       this.#close();
     } else if (isPair || isRight || open.isBody === isEnd) this.#close(token);
-    else if (open.isBody) reportSurplus(this.#reporter, token, false);
+    else if (open.isBody) reportSurplus(this, token, false);
     else {
       this.#index -= 1;
       this.#close();
@@ -376,7 +376,7 @@ class Recovery {
     }
     // The `,` would continue the list on the next line, but the block has ended.
     if (this.#state === "list" && this.#last().tokenType === Comma)
-      reportComma(this.#reporter, this.#output.pop() as IToken, false);
+      reportComma(this, this.#output.pop() as IToken, false);
     if (token !== undefined || !this.#isCut || this.#index < this.#input.length) {
       // On a single line it is unclear after which setting the block ends.
       const isClear =
@@ -385,7 +385,7 @@ class Recovery {
         isBelow(this.#last(), open.opener) ||
         !this.#output.slice(open.outputCount).some(({ tokenType }) => tokenType === Semicolon);
       const last = this.#input[this.#index - 1] as IToken;
-      reportBrackets(this.#reporter, open, { closer: token, last, isClear });
+      reportBrackets(this, open, { closer: token, last, isClear });
     }
     if (open.dropped !== undefined) {
       this.#output.length = open.outputCount;

@@ -1,6 +1,15 @@
 /** Helpers for recovery: changes tokens and creates missing ones. */
 import type { IToken, TokenType } from "chevrotain";
-import { Cluster, Import, Text, Word } from "../../grammar/tokens.ts";
+import {
+  Cluster,
+  Greater,
+  Import,
+  LeftBrace,
+  Less,
+  RightBrace,
+  Text,
+  Word,
+} from "../../grammar/tokens.ts";
 
 /**
  * Makes a token on the line of another one. `payload` is the corrected text. A copy with `...` would take twice the
@@ -77,4 +86,12 @@ export function shortened(text: string, length: number): string {
 /** The text in double quotes, with escapes. */
 export function quoted(text: string): string {
   return `"${text.replace(/[\\"]/g, "\\$&")}"`;
+}
+
+export function opens({ tokenType }: IToken): boolean {
+  return tokenType === Less || tokenType === LeftBrace;
+}
+
+export function closes({ tokenType }: IToken): boolean {
+  return tokenType === Greater || tokenType === RightBrace;
 }

@@ -8,10 +8,11 @@ export function contentHash(text: string): string {
   const bytes = new TextEncoder().encode(text);
   const padded = new Uint8Array((bytes.length + 3) & ~3);
   padded.set(bytes);
-  const words = wordsOf(padded.buffer);
+  const words = new DataView(padded.buffer);
   let one = 0xdeadbeef ^ bytes.length;
   let other = 0x41c6ce57;
-  for (const word of words) {
+  for (let at = 0; at < padded.length; at += 4) {
+    const word = words.getInt32(at, true);
     one = Math.imul(one ^ word, 2654435761);
     other = Math.imul(other ^ word, 1597334677);
     // Moves the high bits down: multiplication alone would lose them.
@@ -20,14 +21,6 @@ export function contentHash(text: string): string {
   }
   const mixedOne = mix(one, other);
   return hexadecimal(mix(other, mixedOne)) + hexadecimal(mixedOne);
-}
-
-/** Reads the words as little-endian, so that the hash is the same on every machine. */
-function wordsOf(bytes: ArrayBuffer): Int32Array {
-  const words = new Int32Array(bytes);
-  const [first] = new Uint8Array(Int32Array.of(1).buffer);
-  const view = new DataView(bytes);
-  return first === 1 ? words : words.map((_, at) => view.getInt32(at * 4, true));
 }
 
 function mix(a: number, b: number): number {

@@ -43,3 +43,15 @@ export function spanInFile(span: Span): Span {
 export function textOf(span: Span): string {
   return span.source.text.slice(span.start, span.end);
 }
+
+/** A key of an existing Milvus configuration file, with its span there. */
+export interface FileKey {
+  readonly key: string;
+  readonly value: unknown;
+  readonly span: Span;
+}
+
+/** Returns the keys of a YAML text, or the parse error. */
+export type FileKeysReader = (
+  source: SourceFile,
+) => { readonly keys: readonly FileKey[] } | { readonly problem: string; readonly at: number };

@@ -1,5 +1,5 @@
 /** Finds statements in the text of a program, and removes parts of them. */
-import { standingNames } from "../catalog/names.ts";
+import { standingNames } from "../catalog/products.ts";
 import type { Edit } from "../diagnostics/diagnostic.ts";
 import { removal } from "../diagnostics/removal.ts";
 import type * as ast from "../syntax/ast.ts";

@@ -2,9 +2,9 @@
 import { findKey } from "../catalog/configuration.ts";
 import { releaseOf } from "../catalog/images.ts";
 import { lines } from "../catalog/lines.ts";
-import { upgrades } from "../catalog/upgrades.ts";
-import { lineName } from "../catalog/version.ts";
+import { lineName, lineOf } from "../catalog/version.ts";
 import type { Resolved } from "../model/origins.ts";
+import { isKubernetes } from "../model/queries.ts";
 import type { Deployment } from "../model/schema.ts";
 import { dependencyOf, listed, milvusComponents } from "../rules/queries.ts";
 import { platforms } from "./platforms/index.ts";
@@ -51,11 +51,14 @@ function documentationNote(
   target: string,
 ): readonly string[] {
   const line = lineName(after.milvusVersion);
-  const upgrade = upgrades[line];
+  const upgrade = lineOf(line).upgrade;
   if (upgrade === undefined || line === lineName(before.milvusVersion)) return [];
+  const coversCompose = after.mode === "standalone" || upgrade.coversComposeClusters;
+  const isDocumented =
+    ["helm", "operator"].includes(target) || (target === "compose" && coversCompose);
   const where = `a ${after.mode} cluster with ${platforms[target]?.name}`;
   return [
-    ...(upgrade.described[after.mode].includes(target)
+    ...(isDocumented
       ? []
       : [
           `The documentation of Milvus does not cover this upgrade for ${where}. Try it on a copy of the cluster ` +
@@ -101,7 +104,7 @@ function ownerNotes(before: Deployment, after: Deployment, target: string): read
   const user = owners[0]?.user;
   const isNew = milvusComponents(before).every((one) => one.user === undefined);
   if (user?.followsRoot !== true || !isNew) return [];
-  const by = target === "compose" ? "A container that runs once gives" : "Kubernetes gives";
+  const by = isKubernetes(target) ? "Kubernetes gives" : "A container that runs once gives";
   return [`Milvus no longer runs as root. ${by} its data to the user ${user.uid}.`];
 }
 

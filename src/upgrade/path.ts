@@ -1,5 +1,4 @@
 /** The versions that an upgrade goes through. */
-import { upgrades } from "../catalog/upgrades.ts";
 import { compareVersions, isAtLeast, lineName, lineOf } from "../catalog/version.ts";
 
 /**
@@ -9,7 +8,7 @@ import { compareVersions, isAtLeast, lineName, lineOf } from "../catalog/version
 export function upgradePath(from: string, to: string): readonly string[] | undefined {
   if (compareVersions(from, to) >= 0) return undefined;
   if (lineName(from) === lineName(to)) return [to];
-  const least = upgrades[lineName(to)]?.from;
+  const least = lineOf(to).upgrade?.from;
   if (least === undefined) return undefined;
   if (isAtLeast(from, least)) return [to];
   const before = upgradePath(from, lineOf(least).newest);

@@ -1,5 +1,5 @@
 /** Plans the upgrade of a cluster with data: which versions it goes through, and what to do for each. */
-import { productOf } from "../catalog/names.ts";
+import { productOf } from "../catalog/products.ts";
 import { lineName } from "../catalog/version.ts";
 import { viewOf } from "../changes/compare.ts";
 import type { Diagnostic } from "../diagnostics/diagnostic.ts";

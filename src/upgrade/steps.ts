@@ -1,6 +1,5 @@
 /** The steps of an upgrade, in the order in which they are run. */
-import { upgrades } from "../catalog/upgrades.ts";
-import { lineName } from "../catalog/version.ts";
+import { lineName, lineOf } from "../catalog/version.ts";
 import { type Commands, shellWord, untilFailure } from "../changes/shell.ts";
 import { isSame } from "../changes/view.ts";
 import { listed } from "../rules/queries.ts";
@@ -124,7 +123,7 @@ function upgradeStep(before: Stop, after: Stop, isFirst: boolean, way: Way): Ste
     difference: difference(old.text, now.text, old.name),
   }));
   const roles = after.resolved.deployment.components.map(({ role }) => role);
-  const first = (upgrades[lineName(to)]?.first ?? []).filter(
+  const first = (lineOf(to).upgrade?.first ?? []).filter(
     (role) => lineName(from) !== lineName(to) && roles.includes(role),
   );
   const files = listed(changedFiles(running.sources, after.sources).map(([{ name }]) => name));

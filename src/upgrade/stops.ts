@@ -2,8 +2,7 @@
 import type { RoleName } from "../catalog/catalog.ts";
 import { chartFor } from "../catalog/charts/index.ts";
 import { releaseOf } from "../catalog/images.ts";
-import { productOf } from "../catalog/names.ts";
-import { upgrades } from "../catalog/upgrades.ts";
+import { productOf } from "../catalog/products.ts";
 import { compareVersions, lineName, lineOf } from "../catalog/version.ts";
 import type { View } from "../changes/view.ts";
 import type { IrPath, Resolved } from "../model/origins.ts";
@@ -25,7 +24,7 @@ export interface Stop {
 export function successorsAt(version: string, next: string | undefined): Successors {
   const now = lineOf(version).successors;
   if (next === undefined || lineName(next) === lineName(version)) return now;
-  const { needs = [] } = upgrades[lineName(next)] ?? {};
+  const { needs = [] } = lineOf(next).upgrade ?? {};
   const early = Object.entries(lineOf(next).successors).filter(([, role]) => needs.includes(role));
   return { ...now, ...Object.fromEntries(early) };
 }
@@ -105,7 +104,7 @@ function chartFrom(
   place: Pick<Kept, "words">,
 ): readonly Kept[] {
   const line = lineName(after.milvusVersion);
-  const tested = upgrades[line]?.chart;
+  const tested = lineOf(line).upgrade?.chart;
   if (tested === undefined || line === lineName(before.milvusVersion)) return [];
   const chart = before.targets.helm?.find(({ name }) => name === "chart")?.arguments.chart;
   const current = typeof chart === "string" ? chart : chartFor(before.milvusVersion);

@@ -2,7 +2,7 @@
  * Attaches containers to networks. Each replica registers one address, and the other components connect to that
  * address. So replicas with a registered address join only one network, and a balancer represents them on the others.
  */
-import { takeName } from "../../src/emit/names.ts";
+import { takeName } from "../../src/emit/target.ts";
 import { componentsByName, isBalanced, publishedEndpoint } from "../../src/model/queries.ts";
 import type {
   Component,

@@ -1,7 +1,7 @@
 /** HAProxy, a load balancer for published ports. It finds replicas through Docker's DNS and checks their health. */
-import { invariant } from "../../src/diagnostics/invariant.ts";
+import { invariant } from "../../src/diagnostics/diagnostic.ts";
 import { filled, type Yaml } from "../../src/emit/artifact.ts";
-import { takeName } from "../../src/emit/names.ts";
+import { takeName } from "../../src/emit/target.ts";
 import { renderTemplate } from "../../src/emit/template.ts";
 import type { Check, Component } from "../../src/model/schema.ts";
 import type { Served } from "./attachment.ts";

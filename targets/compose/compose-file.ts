@@ -1,17 +1,15 @@
 /** Builds the Compose file. */
 import { filled, noted, type Yaml } from "../../src/emit/artifact.ts";
-import { nestSettings } from "../../src/emit/nest.ts";
+import { nestSettings } from "../../src/emit/settings-file.ts";
 import { printYaml } from "../../src/emit/yaml.ts";
 import type { Component, Deployment, Job } from "../../src/model/schema.ts";
 import { balancer } from "./balancer.ts";
-import { dataCheck } from "./data-check.ts";
 import type { Layout } from "./layout.ts";
 import { configName } from "./names.ts";
 import { networkDeclarations } from "./network.ts";
-import { secretDeclarations } from "./secret.ts";
-import { componentServices, jobService, settingsContent } from "./service.ts";
+import { componentServices, dataCheck, jobService, settingsContent } from "./service.ts";
 import { fieldsOf, share } from "./shared.ts";
-import { literal, renderPlace } from "./text.ts";
+import { literal, renderPlace, secretDeclarations } from "./text.ts";
 import { volumeDeclarations } from "./volume.ts";
 
 export function composeFile(layout: Layout): Yaml {

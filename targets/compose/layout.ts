@@ -1,16 +1,14 @@
 /** Values that all services of a deployment need, computed once. */
-import type { Component, Deployment } from "../../src/model/schema.ts";
+import { componentsByName } from "../../src/model/queries.ts";
+import type { Deployment } from "../../src/model/schema.ts";
 import { type Attachments, attach } from "./attachment.ts";
 import { type Options, readOptions } from "./options.ts";
-import { nameSecretVariables, type SecretVariables } from "./secret.ts";
-import type { TextContext } from "./text.ts";
+import { nameSecretVariables, type TextContext } from "./text.ts";
 
 export interface Layout extends TextContext {
   readonly deployment: Deployment;
   readonly options: Options;
   readonly attachments: Attachments;
-  readonly componentByName: ReadonlyMap<string, Component>;
-  readonly secretVariables: SecretVariables;
 }
 
 export function layOut(deployment: Deployment, targetName: string): Layout {
@@ -19,7 +17,7 @@ export function layOut(deployment: Deployment, targetName: string): Layout {
     deployment,
     options,
     attachments: attach(deployment, options),
-    componentByName: new Map(deployment.components.map((one) => [one.name, one])),
+    componentByName: componentsByName(deployment),
     secretVariables: nameSecretVariables(deployment, options),
   };
 }

@@ -1,5 +1,5 @@
 /** Names in the Compose file, derived from names in the IR. */
-import { takeName } from "../../src/emit/names.ts";
+import { takeName } from "../../src/emit/target.ts";
 import { hasOwnData } from "../../src/model/data-line.ts";
 import type { Component, Deployment, Volume } from "../../src/model/schema.ts";
 

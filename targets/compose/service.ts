@@ -1,6 +1,7 @@
 /** Services for containers of components and for jobs. */
 import { filled, noted, type Yaml } from "../../src/emit/artifact.ts";
 import { settingsText } from "../../src/emit/settings-file.ts";
+import { storedData } from "../../src/model/data-line.ts";
 import { formatDuration } from "../../src/model/quantity.ts";
 import { isMilvus } from "../../src/model/queries.ts";
 import type {
@@ -16,10 +17,9 @@ import { deploy, healthcheck, list, logging, privileges, scale, waitFor } from "
 import type { Layout } from "./layout.ts";
 import { configName, dataCheckName, isSplit, ownName, serviceName, serviceNames } from "./names.ts";
 import { directPorts, serviceNetworks } from "./network.ts";
-import { secretMounts } from "./secret.ts";
 import { type Fields, fieldsOf, type Service } from "./shared.ts";
-import { literal, type Reader, renderText } from "./text.ts";
-import { foreignMounts, volumes } from "./volume.ts";
+import { literal, type Reader, renderText, secretMounts } from "./text.ts";
+import { foreignMounts, helperMount, volumes } from "./volume.ts";
 
 /**
  * The longest `stop_grace_period` in seconds. In other formats, some Milvus roles have more time, to hand over their
@@ -200,4 +200,43 @@ function ownerService(component: Component, layout: Layout): Service | undefined
       logging: logging(component.logging),
     }),
   };
+}
+
+/**
+ * The file `is` in the volume of this service records which data the cluster uses. If it is missing or empty, the
+ * script accepts the data and writes the file again: stopping a healthy cluster would be an outage.
+ */
+const script = (name: string) => `is=$(cat /data/is 2>/dev/null)
+[ -n "$is" ] || { is=$DATA; echo "$is" >/data/new; mv /data/new /data/is; }
+[ "$is" = "$DATA" ] && exit 0
+echo "Milvus would start without its data, which is in: $is. This file uses: $DATA."
+echo "To go back, undo the change, delete this file and build again. Then: docker compose up -d --wait --remove-orphans"
+echo "After that, milvusc build --out prints how to make the change and copy the data."
+echo "If the data was copied: docker compose run --rm ${name} 'rm -f /data/is'"
+exit 1
+`;
+
+/** A service that stops the start if this file uses other data than the cluster did before. */
+export function dataCheck(context: Layout): readonly Service[] {
+  const { deployment } = context;
+  const name = dataCheckName(deployment);
+  if (name === undefined) return [];
+  // This image is already used, and has a shell.
+  const { image } = deployment.components.find(isMilvus) as Component;
+  const service: Service = {
+    name,
+    before: `Nothing starts if the data would be left behind: docker compose logs ${name}`,
+    fields: fieldsOf({
+      image: literal(image),
+      user: noted("0:0", { quote: true }),
+      restart: noted("no", { quote: true }),
+      ...privileges({ capabilities: [] }),
+      entrypoint: list(["sh", "-c"]),
+      command: [literal(script(name))],
+      environment: new Map([["DATA", literal(storedData(deployment))]]),
+      volumes: [helperMount(name, "/data", context)],
+      network_mode: "none",
+    }),
+  };
+  return [service];
 }

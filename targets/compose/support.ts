@@ -14,16 +14,13 @@ export function checkSupport(input: Resolved, layout: Layout): readonly Diagnost
   const limits = createLimits(summary.codes, input);
   checkLosses(layout, limits);
   checkNetworks(layout, limits);
-  const reported = new Set<string>();
-  for (const { variable, default: text, at } of environmentUses(
+  const uses = environmentUses(
     layout.deployment,
     "compose",
     input,
-  )) {
-    if (text === undefined || isHoldable(text) || reported.has(variable)) continue;
-    reported.add(variable);
-    limits.unsupported("fallback", at, { variable });
-  }
+    (use) => !isHoldable(use.default ?? ""),
+  );
+  for (const { variable, at } of uses) limits.unsupported("fallback", at, { variable });
   return limits.diagnostics;
 }
 

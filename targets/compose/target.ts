@@ -1,31 +1,26 @@
 /** Docker Compose: writes compose.yaml, and .env.example if it needs variables. */
-import { type Artifact, plain, type Yaml } from "../../src/emit/artifact.ts";
+import { type Artifact, plain, type Yaml, yamlFile } from "../../src/emit/artifact.ts";
 import { allowedLines, restoreLines } from "../../src/emit/header.ts";
-import { defineTarget } from "../../src/emit/target.ts";
+import type { Target } from "../../src/emit/target.ts";
 import { renderTemplate } from "../../src/emit/template.ts";
 import type { Component, Deployment } from "../../src/model/schema.ts";
 import { composeFile } from "./compose-file.ts";
 import { type Layout, layOut } from "./layout.ts";
-import type { UserVariable } from "./secret.ts";
 import { summary } from "./summary.ts";
 import { checkSupport } from "./support.ts";
 import exampleTemplate from "./templates/env.example.ejs?raw";
+import type { UserVariable } from "./text.ts";
 
-export const compose = defineTarget({
+export const compose: Target = {
   ...summary,
   supports: (input) => checkSupport(input, layOut(input.deployment, summary.name)),
   emit: (input) => {
     const layout = layOut(input.deployment, summary.name);
     const content = composeFile(layout);
-    const main: Artifact = {
-      kind: "yaml",
-      path: "compose.yaml",
-      header: composeHeader(layout, content),
-      documents: [content],
-    };
+    const main: Artifact = yamlFile("compose.yaml", composeHeader(layout, content), [content]);
     return [main, ...example(layout.secretVariables.used)];
   },
-});
+};
 
 /** `.env.example`, only if there are variables without a default. */
 function example(used: readonly UserVariable[]): Artifact[] {

@@ -1,10 +1,11 @@
-/** Converts IR texts for Compose: inserts host names, escapes `$`, and writes variables as `${NAME…}`. */
-import { invariant } from "../../src/diagnostics/invariant.ts";
-import { repeatedText } from "../../src/emit/names.ts";
-import type { Component, Template, TemplatePart } from "../../src/model/schema.ts";
-import { ellipsisName, serviceName } from "./names.ts";
-import type { Place } from "./options.ts";
-import type { SecretVariables } from "./secret.ts";
+/** Writes texts for Compose: inserts host names, escapes `$`, and reads secrets from `.env` or from files. */
+import { invariant } from "../../src/diagnostics/diagnostic.ts";
+import { filled, type Yaml } from "../../src/emit/artifact.ts";
+import { repeatedText, takeName } from "../../src/emit/target.ts";
+import { templateParts } from "../../src/model/queries.ts";
+import type { Component, Deployment, Template, TemplatePart } from "../../src/model/schema.ts";
+import { ellipsisName, serviceName, variableName } from "./names.ts";
+import type { Options, Place } from "./options.ts";
 
 /** The container that gets a text. */
 export interface Reader {
@@ -56,16 +57,10 @@ function renderPart(part: TemplatePart, reader: Reader, context: TextContext): s
       return literal(ellipsisName(find(part.component, context)));
     case "each": {
       const component = find(part.component, context);
-      const names = Array.from({ length: component.count }, (_, index) =>
-        serviceName(component, index),
-      );
+      const names = Array.from({ length: component.count }, (_, at) => serviceName(component, at));
       // The name of a service is also its host name.
-      return literal(
-        repeatedText(
-          part,
-          names.map((name) => ({ name, host: name })),
-        ),
-      );
+      const members = names.map((name) => ({ name, host: name }));
+      return literal(repeatedText(part, members));
     }
     case "secret":
       return required(context.secretVariables.nameOf(part.secret, part.key));
@@ -78,4 +73,99 @@ function find(name: string, context: TextContext): Component {
   const component = context.componentByName.get(name);
   invariant(component !== undefined, `reference to unknown component ${name}`);
   return component;
+}
+
+/** An environment variable used in the Compose file. */
+export interface UserVariable {
+  readonly name: string;
+  readonly hint: string;
+  /** Default value, which makes the variable optional. */
+  readonly fallback?: string;
+}
+
+export interface SecretVariables {
+  nameOf(secret: string, key: string): string;
+  /** Without duplicates, in order of first use. */
+  readonly used: readonly UserVariable[];
+}
+
+/** Assigns a variable to every secret value. Variable names written in the program take precedence. */
+export function nameSecretVariables(deployment: Deployment, options: Options): SecretVariables {
+  const parts = userParts(deployment, options);
+  const taken = new Set(
+    parts.flatMap((part) => (part.kind === "environment" ? [part.variable] : [])),
+  );
+  const names = new Map<string, string>();
+  const used = new Map<string, UserVariable>();
+  const nameOf = (secretName: string, keyName: string): string => {
+    const id = JSON.stringify([secretName, keyName]);
+    const known = names.get(id);
+    if (known !== undefined) return known;
+    const name = takeName(variableName(secretName, keyName), taken, "_");
+    names.set(id, name);
+    return name;
+  };
+  for (const part of parts) {
+    const variable =
+      part.kind === "secret"
+        ? { name: nameOf(part.secret, part.key), hint: hintOf(deployment, part) }
+        : environmentVariable(part);
+    const before = used.get(variable.name);
+    // A variable is required if one use has no default.
+    if (before === undefined || before.fallback !== undefined) used.set(variable.name, variable);
+  }
+  return { nameOf, used: [...used.values()] };
+}
+
+/** Path of a secret file: a folder with the name of the secret, next to the Compose file. */
+function secretFileSource(secret: string, key: string) {
+  const word = (text: string) => text.replace(/[^a-zA-Z0-9._-]/g, "-");
+  return { name: `${word(secret)}-${word(key)}`, file: `./secrets/${secret}/${key}` };
+}
+
+export function secretMounts({ secretFiles }: Component): Yaml {
+  return filled(
+    secretFiles.map(({ secret, key, path }) => ({
+      source: secretFileSource(secret, key).name,
+      target: literal(path),
+    })),
+  );
+}
+
+/** The top-level `secrets`. */
+export function secretDeclarations(deployment: Deployment): Yaml {
+  const declared = new Map<string, Yaml>();
+  for (const { secretFiles } of deployment.components)
+    for (const { secret, key } of secretFiles) {
+      const { name, file } = secretFileSource(secret, key);
+      declared.set(name, { file: literal(file) });
+    }
+  return filled(declared);
+}
+
+type UserPart = Extract<TemplatePart, { kind: "secret" | "environment" }>;
+
+/** All references to secrets and environment variables in the deployment, in the order of the file. */
+function userParts(
+  { components, jobs }: Deployment,
+  { project, folder, places, joins }: Options,
+): readonly UserPart[] {
+  const own = [project, folder, ...places.map(({ place }) => place)];
+  const parts = [...components, ...jobs].flatMap(templateParts);
+  return [...parts, ...own, ...joins.map(({ network }) => network)].filter(
+    (part): part is UserPart =>
+      typeof part === "object" && (part.kind === "secret" || part.kind === "environment"),
+  );
+}
+
+function environmentVariable(part: Extract<TemplatePart, { kind: "environment" }>): UserVariable {
+  return part.default === undefined
+    ? { name: part.variable, hint: "a variable used in the program" }
+    : { name: part.variable, hint: "optional, with this default", fallback: part.default };
+}
+
+function hintOf(deployment: Deployment, part: Extract<TemplatePart, { kind: "secret" }>): string {
+  const secret = deployment.secrets.find(({ name }) => name === part.secret);
+  const key = secret?.keys.find((one) => one.key === part.key);
+  return key?.hint ?? `${part.key} of ${part.secret}`;
 }

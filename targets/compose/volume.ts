@@ -1,6 +1,7 @@
 /** Data volumes: named volumes, or the folders and volumes that the setting `data` names. */
 import { filled, noted, type Yaml } from "../../src/emit/artifact.ts";
 import type { Component, Deployment, Volume } from "../../src/model/schema.ts";
+import type { Layout } from "./layout.ts";
 import { dataCheckName, isSplit, serviceNames, volumeName } from "./names.ts";
 import { type Options, type Place, placeOf } from "./options.ts";
 import { literal, renderPlace } from "./text.ts";
@@ -14,7 +15,7 @@ interface Mount {
   readonly existing?: string;
 }
 
-export function volumes(component: Component, member: number, all: Context): Yaml {
+export function volumes(component: Component, member: number, all: Layout): Yaml {
   const mounts = component.volumes
     .filter(({ kept }) => kept)
     .map((volume) => ownMount(component, mountOf(component, volume, member, all)));
@@ -25,7 +26,7 @@ export function volumes(component: Component, member: number, all: Context): Yam
  * The data folders, of all members, that may not belong to the image's user yet. A separate container mounts each at
  * `/NAME` and changes the owner.
  */
-export function foreignMounts(component: Component, context: Context): ReadonlyMap<string, Yaml> {
+export function foreignMounts(component: Component, context: Layout): ReadonlyMap<string, Yaml> {
   const mounts = new Map<string, Yaml>();
   if (component.user === undefined || isAnonymous(component)) return mounts;
   for (const member of serviceNames(component).keys())
@@ -38,13 +39,8 @@ export function foreignMounts(component: Component, context: Context): ReadonlyM
   return mounts;
 }
 
-export interface Context {
-  readonly deployment: Deployment;
-  readonly options: Options;
-}
-
 /** The top-level `volumes`. */
-export function volumeDeclarations(context: Context): Yaml {
+export function volumeDeclarations(context: Layout): Yaml {
   const declared = new Map<string, Yaml>();
   for (const component of context.deployment.components) {
     if (isAnonymous(component)) continue;
@@ -85,7 +81,7 @@ function mountOf(
   component: Component,
   volume: Volume,
   member: number,
-  { deployment, options }: Context,
+  { deployment, options }: Layout,
 ): Mount {
   const name = volumeName(component, volume, member);
   const path = volume.path;
@@ -106,7 +102,7 @@ function sharedFolder(name: string, { folder }: Options): Pick<Mount, "folder"> 
 }
 
 /** The volume of a helper service, next to the volumes of the components. */
-export function helperMount(name: string, path: string, { options }: Context): Yaml {
+export function helperMount(name: string, path: string, { options }: Layout): Yaml {
   return mountYaml({ name, ...sharedFolder(name, options) }, path);
 }
 

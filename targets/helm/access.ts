@@ -1,12 +1,12 @@
 /** The Services and Ingresses for clients: those that the chart supports, and additional objects for the others. */
 import { noted, type Yaml } from "../../src/emit/artifact.ts";
-import { type AddedMetadata, metadataOf } from "../../src/emit/kubernetes/metadata.ts";
-import type { KubernetesObject, Labels } from "../../src/emit/kubernetes/objects.ts";
+import type { Labels } from "../../src/emit/kubernetes/layout.ts";
+import type { KubernetesObject } from "../../src/emit/kubernetes/objects.ts";
 import { additionalObjects, ingressAnnotations } from "../../src/emit/kubernetes/services.ts";
-import type { Component } from "../../src/model/schema.ts";
+import { metadataOf } from "../../src/emit/kubernetes/settings.ts";
 import { type Layout, slotsOf } from "./layout.ts";
 import { entrance } from "./pods.ts";
-import { wording } from "./text.ts";
+import { wording } from "./workload.ts";
 
 export function access(layout: Layout): Yaml {
   const { serviceType, nodePort } = layout.options;
@@ -50,15 +50,6 @@ function ingress(layout: Layout): Yaml {
 
 function redirection({ options }: Layout): Labels {
   return { [`${nginx}/ssl-redirect`]: String(options.ingress?.tls !== undefined) };
-}
-
-/** Whether the chart has a field for an annotation or label. */
-export function hasField({ kind, field }: AddedMetadata, component: Component, layout: Layout) {
-  if (kind === "pod") return field === "annotations";
-  const isClient = component === layout.client.component;
-  return (
-    isClient && (kind === "service" || (kind === "ingress" && layout.options.ingress !== undefined))
-  );
 }
 
 /** Services and Ingresses that the chart does not support. */

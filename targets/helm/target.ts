@@ -1,16 +1,15 @@
 /** Helm: values for the official chart, and objects that the chart does not support. */
 import { chartName, chartRepository } from "../../src/catalog/charts/index.ts";
-import type { Artifact } from "../../src/emit/artifact.ts";
+import { type Artifact, yamlFile } from "../../src/emit/artifact.ts";
 import { changeLine, instructions } from "../../src/emit/kubernetes/header.ts";
-import { withMetadata } from "../../src/emit/kubernetes/metadata.ts";
-import { checkMetadata } from "../../src/emit/kubernetes/support.ts";
-import { defineTarget, type Form } from "../../src/emit/target.ts";
+import { withMetadata } from "../../src/emit/kubernetes/objects.ts";
+import { checkShared } from "../../src/emit/kubernetes/support.ts";
+import type { Form, Target } from "../../src/emit/target.ts";
 import type { Deployment } from "../../src/model/schema.ts";
 import { once } from "../../src/text/once.ts";
-import { additional, hasField } from "./access.ts";
+import { additional } from "./access.ts";
 import { type Layout, layOut } from "./layout.ts";
-import { monitoring } from "./monitoring.ts";
-import { networkPolicies } from "./network.ts";
+import { monitoring, networkPolicies } from "./network.ts";
 import { summary } from "./summary.ts";
 import { checkSupport } from "./support.ts";
 import { values } from "./values.ts";
@@ -20,39 +19,29 @@ const policiesFile = "network-policies.yaml";
 
 const layoutOf = once((deployment: Deployment) => layOut(deployment, summary.name));
 
-export const helm = defineTarget({
+export const helm: Target = {
   ...summary,
   supports: (input) => {
     const layout = layoutOf(input.deployment);
     return [
       ...checkSupport(input, layout),
-      ...checkMetadata(summary.name, layout, input, {
+      ...checkShared(input, layout, {
         emitted: () => besides(layout),
-        hasField: (added, component) => hasField(added, component, layout),
+        hasPodField: (field) => field === "annotations",
       }),
     ];
   },
   emit: (input, form: Form = "files"): readonly Artifact[] => {
     const layout = layoutOf(input.deployment);
+    const header = `Apply in addition to the release ${layout.release}: kubectl apply -f ${policiesFile}`;
+    // Only the values go to standard output. The other file is then only mentioned, so it needs no content.
+    const objects = form === "stream" ? [] : withMetadata(besides(layout), layout);
     return [
-      {
-        kind: "yaml",
-        path: valuesFile,
-        header: valuesHeader(layout),
-        documents: [values(layout)],
-      },
-      {
-        kind: "yaml",
-        path: policiesFile,
-        header: [
-          `Apply in addition to the release ${layout.release}: kubectl apply -f ${policiesFile}`,
-        ],
-        // On standard output, a comment names this file instead of showing its content.
-        documents: form === "stream" ? [] : withMetadata(besides(layout), layout),
-      },
+      yamlFile(valuesFile, valuesHeader(layout), [values(layout)]),
+      yamlFile(policiesFile, [header], objects),
     ];
   },
-});
+};
 
 function besides(layout: Layout) {
   return [...networkPolicies(layout), ...additional(layout), ...monitoring(layout)];

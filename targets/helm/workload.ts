@@ -1,15 +1,18 @@
-/** Values that the sections of all processes have: resources and placement. */
+/** Values that the sections of all processes have: resources, placement and environment variables. */
 import { noted, type Yaml } from "../../src/emit/artifact.ts";
-import type { Labels } from "../../src/emit/kubernetes/objects.ts";
+import type { Labels } from "../../src/emit/kubernetes/layout.ts";
 import {
   podAntiAffinity,
   quantities,
-  scratchBytes,
   spread as spreadOver,
 } from "../../src/emit/kubernetes/pod.ts";
+import { renderTexts, type Wording } from "../../src/emit/kubernetes/text.ts";
+import { scratchBytes } from "../../src/emit/kubernetes/volumes.ts";
+import { repeatedText } from "../../src/emit/target.ts";
 import { formatBytes } from "../../src/model/quantity.ts";
-import type { Component } from "../../src/model/schema.ts";
-import type { Layout } from "./layout.ts";
+import type { Component, Variable } from "../../src/model/schema.ts";
+import type { Layout, Placed } from "./layout.ts";
+import { partName } from "./names.ts";
 
 /** Requests and limits. If one is not set, `null` removes the chart's default. */
 export function resources(component: Component, path: readonly string[], { chart }: Layout) {
@@ -45,4 +48,62 @@ export function spread(
   if (chart.reads(...path) && !chart.isMap(...path))
     return { topologySpreadConstraints: spreadOver(component, labels) };
   return { affinity: { podAntiAffinity: noted(podAntiAffinity(component.spread, labels), {}) } };
+}
+
+/** Entries of a list such as `extraEnv`. */
+export function environment(variables: readonly Variable[], layout: Layout): readonly Yaml[] {
+  return renderTexts(variables, wording(layout)).environment;
+}
+
+export function wording(layout: Layout): Wording {
+  return (part) => {
+    switch (part.kind) {
+      case "host":
+      case "ellipsis":
+        return hostOf(part.component, layout);
+      case "each":
+        return repeatedText(
+          part,
+          memberHosts(part.component, layout).map((host) => ({ name: host, host })),
+        );
+      case "environment":
+        return part.default ?? "";
+      case "self":
+        return "";
+    }
+  };
+}
+
+/** The name of the chart's Service for a component. */
+function hostOf(component: string, layout: Layout): string {
+  const slot = placedAs(component, layout)?.slot;
+  if (slot === undefined) return component;
+  switch (slot.kind) {
+    case "role":
+      return layout.fullName;
+    case "messages":
+      // Clients connect to brokers through Pulsar's proxy.
+      return `${partName(layout.release, layout.pulsar)}-proxy`;
+    case "log":
+    case "console":
+      return `${layout.fullName}-${slot.section}`;
+    default:
+      return partName(layout.release, slot.section);
+  }
+}
+
+/** Host names of the members, or the Service if they have none. */
+function memberHosts(component: string, layout: Layout): readonly string[] {
+  const placed = placedAs(component, layout);
+  const host = hostOf(component, layout);
+  if (placed?.slot.kind !== "log" && placed?.slot.kind !== "metadata") return [host];
+  return Array.from(
+    { length: placed.component.count },
+    (_, index) => `${host}-${index}.${host}-headless`,
+  );
+}
+
+/** Undefined if the chart cannot deploy the component. `supports` reports that. */
+function placedAs(name: string, { slots }: Layout): Placed | undefined {
+  return slots.find(({ component }) => component.name === name);
 }

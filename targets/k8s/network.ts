@@ -13,7 +13,7 @@ import {
   waysOut,
   waysToProxies,
 } from "../../src/emit/kubernetes/policy.ts";
-import { takeName } from "../../src/emit/names.ts";
+import { takeName } from "../../src/emit/target.ts";
 import type { Component, Job } from "../../src/model/schema.ts";
 import { labelsOf, ownerOf, selector } from "./names.ts";
 

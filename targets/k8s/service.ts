@@ -2,26 +2,24 @@
  * Services of components, headless Services of members, and the Ingresses and routes for clients outside the cluster.
  */
 import type { Yaml } from "../../src/emit/artifact.ts";
-import {
-  type Layout,
-  publicationsOf,
-  restEndpoint,
-  routedEndpoints,
-} from "../../src/emit/kubernetes/layout.ts";
+import { type Layout, restEndpoint, routedEndpoints } from "../../src/emit/kubernetes/layout.ts";
 import { type KubernetesObject, limited, object } from "../../src/emit/kubernetes/objects.ts";
 import {
   gatewayRoute,
   ingressObject,
   ownAliases,
+  publishedPorts,
   type Route,
   type ServicePort,
   servicePorts,
 } from "../../src/emit/kubernetes/services.ts";
-import { publishedEndpoint, templateParts } from "../../src/model/queries.ts";
+import { isStateful } from "../../src/emit/kubernetes/volumes.ts";
+import { templateParts } from "../../src/model/queries.ts";
 import type { Component, Deployment } from "../../src/model/schema.ts";
+import { uniqueBy } from "../../src/text/lists.ts";
 import { once } from "../../src/text/once.ts";
-import { headlessName, isStateful, labelsOf, selector } from "./names.ts";
-import { waitedEndpoints } from "./wait.ts";
+import { waitedEndpoints } from "./init-containers.ts";
+import { headlessName, labelsOf, selector } from "./names.ts";
 
 export function hasService(component: Component, layout: Layout): boolean {
   return usedPorts(component, layout).length > 0;
@@ -71,9 +69,7 @@ export function services(component: Component, layout: Layout): readonly Kuberne
 function usedPorts(component: Component, layout: Layout): readonly ServicePort[] {
   const { connections, client, deployment } = layout;
   const { components, jobs, startDependencies } = deployment;
-  const published = publicationsOf(component, layout).map((one) => {
-    return { endpoint: publishedEndpoint(deployment, one), port: one.port };
-  });
+  const published = publishedPorts(component, layout);
   const routed = component === client.component ? routedEndpoints(layout) : [];
   const rest = component === client.component ? restPort(layout) : undefined;
   const connected = connections
@@ -91,12 +87,8 @@ function usedPorts(component: Component, layout: Layout): readonly ServicePort[]
     ...connected.filter(({ peers }) => !peers),
     ...waitedFor,
   ].map((endpoint) => ({ endpoint, port: endpoint.port }));
-  const byNumber = new Map<string, ServicePort>();
-  for (const one of [...published, ...others, ...(rest === undefined ? [] : [rest])]) {
-    const id = `${one.port}/${one.endpoint.protocol}`;
-    if (!byNumber.has(id)) byNumber.set(id, one);
-  }
-  return [...byNumber.values()];
+  const all = [...published, ...others, ...(rest === undefined ? [] : [rest])];
+  return uniqueBy(all, ({ port, endpoint }) => `${port}/${endpoint.protocol}`);
 }
 
 /**
@@ -113,25 +105,12 @@ const restPort = once((layout: Layout): ServicePort | undefined => {
 });
 
 /** Whether commands or variables of the caller, or of its jobs, contain the name of the component. */
-function isNamedBy(caller: string, { name }: Component, deployment: Deployment): boolean {
-  const jobs = deployment.jobs.filter((job) => job.component === caller);
-  return [caller, ...jobs.map((job) => job.name)].some((one) =>
-    mentions(deployment).get(one)?.has(name),
-  );
+function isNamedBy(caller: string, { name }: Component, { components, jobs }: Deployment): boolean {
+  return [...components, ...jobs]
+    .filter((one) => ("component" in one ? one.component : one.name) === caller)
+    .flatMap(templateParts)
+    .some((part) => "component" in part && part.component === name);
 }
-
-/** Which component names occur in the commands and variables of each component and job. */
-const mentions = once(
-  ({ components, jobs }: Deployment): ReadonlyMap<string, ReadonlySet<string>> =>
-    new Map(
-      [...components, ...jobs].map((one) => {
-        const named = templateParts(one).flatMap((part) =>
-          "component" in part ? part.component : [],
-        );
-        return [one.name, new Set(named)];
-      }),
-    ),
-);
 
 function everyPort({ endpoints }: Component): readonly ServicePort[] {
   return endpoints.map((endpoint) => ({ endpoint, port: endpoint.port }));

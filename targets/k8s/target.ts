@@ -1,13 +1,12 @@
 /** Kubernetes: plain manifests, as one stream or as a folder for kustomize. */
 import type { Diagnostic } from "../../src/diagnostics/diagnostic.ts";
-import type { Artifact, Yaml } from "../../src/emit/artifact.ts";
+import { type Artifact, type Yaml, yamlFile } from "../../src/emit/artifact.ts";
 import { instructions } from "../../src/emit/kubernetes/header.ts";
 import { type Layout, layOut } from "../../src/emit/kubernetes/layout.ts";
-import { withMetadata } from "../../src/emit/kubernetes/metadata.ts";
-import type { KubernetesObject } from "../../src/emit/kubernetes/objects.ts";
-import { checkMetadata, checkShared } from "../../src/emit/kubernetes/support.ts";
+import { type KubernetesObject, withMetadata } from "../../src/emit/kubernetes/objects.ts";
+import { checkShared } from "../../src/emit/kubernetes/support.ts";
 import { createLimits } from "../../src/emit/support.ts";
-import { defineTarget, type Form } from "../../src/emit/target.ts";
+import type { Form, Target } from "../../src/emit/target.ts";
 import type { Resolved } from "../../src/model/origins.ts";
 import type { Deployment } from "../../src/model/schema.ts";
 import { once } from "../../src/text/once.ts";
@@ -16,14 +15,14 @@ import { summary } from "./summary.ts";
 
 const layoutOf = once((deployment: Deployment) => layOut(deployment, summary.name));
 
-export const k8s = defineTarget({
+export const k8s: Target = {
   ...summary,
-  supports: (input) => checkSupport(input),
+  supports: checkSupport,
   emit: (input, form: Form = "files") => {
     const layout = layoutOf(input.deployment);
     return form === "stream" ? [stream(layout)] : files(layout);
   },
-});
+};
 
 /** The manifests use `preStop: sleep` (since 1.30) and the pod index label (since 1.28). */
 export const oldestMinor = 30;
@@ -33,15 +32,11 @@ function checkSupport(input: Resolved): readonly Diagnostic[] {
   const limits = createLimits(summary.codes, input);
   const found = Number(layout.options.textOf("version")?.split(".")[1]);
   if (found < oldestMinor)
-    limits.unsupported("version", ["targets", "k8s", "version"], {
-      oldest: oldestMinor,
-      found,
-    });
+    limits.unsupported("version", ["targets", "k8s", "version"], { oldest: oldestMinor, found });
   const emitted = () => [namespaceObject(layout), ...objects(layout)];
   return [
     ...limits.diagnostics,
-    ...checkShared("k8s", layout, input),
-    ...checkMetadata("k8s", layout, input, { emitted, hasField: ({ kind }) => kind === "pod" }),
+    ...checkShared(input, layout, { emitted, hasPodField: () => true }),
   ];
 }
 
@@ -60,12 +55,7 @@ function streamHeader(layout: Layout): readonly string[] {
 }
 
 function stream(layout: Layout): Artifact {
-  return {
-    kind: "yaml",
-    path: "manifests.yaml",
-    header: streamHeader(layout),
-    documents: withMetadata(objects(layout), layout),
-  };
+  return yamlFile("manifests.yaml", streamHeader(layout), withMetadata(objects(layout), layout));
 }
 
 function files(layout: Layout): readonly Artifact[] {
@@ -76,20 +66,12 @@ function files(layout: Layout): readonly Artifact[] {
     resources: all.map(fileName),
   };
   return [
-    {
-      kind: "yaml",
-      path: "kustomization.yaml",
-      header: ["Start:  kubectl apply -k .", ...instructions(layout)],
-      documents: [kustomization],
-    },
-    ...all.map(
-      (one): Artifact => ({
-        kind: "yaml",
-        path: fileName(one),
-        header: [],
-        documents: [one],
-      }),
+    yamlFile(
+      "kustomization.yaml",
+      ["Start:  kubectl apply -k .", ...instructions(layout)],
+      [kustomization],
     ),
+    ...all.map((one) => yamlFile(fileName(one), [], [one])),
   ];
 }
 

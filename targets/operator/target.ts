@@ -1,16 +1,17 @@
 /** The Milvus operator: a custom resource, and objects that the operator does not support. */
-import type { Artifact, Yaml } from "../../src/emit/artifact.ts";
+import { type Artifact, type Yaml, yamlFile } from "../../src/emit/artifact.ts";
 import { changeLine, instructions } from "../../src/emit/kubernetes/header.ts";
-import { withMetadata } from "../../src/emit/kubernetes/metadata.ts";
-import { checkMetadata } from "../../src/emit/kubernetes/support.ts";
-import { defineTarget } from "../../src/emit/target.ts";
+import { withMetadata } from "../../src/emit/kubernetes/objects.ts";
+import { checkShared } from "../../src/emit/kubernetes/support.ts";
+import type { Target } from "../../src/emit/target.ts";
 import { externalOf } from "../../src/model/queries.ts";
 import type { Deployment } from "../../src/model/schema.ts";
 import { once } from "../../src/text/once.ts";
-import { additional, components, hasField } from "./components.ts";
+import { additional, components } from "./components.ts";
 import { config } from "./config.ts";
 import { chartImages, dependencies, secretOf } from "./dependencies.ts";
 import { type Layout, layOut } from "./layout.ts";
+import { fieldOf } from "./names.ts";
 import { summary } from "./summary.ts";
 import { checkSupport } from "./support.ts";
 
@@ -24,32 +25,24 @@ const servicesFile = "services.yaml";
 
 const layoutOf = once((deployment: Deployment) => layOut(deployment, summary.name));
 
-export const operator = defineTarget({
+export const operator: Target = {
   ...summary,
   supports: (input) => {
     const layout = layoutOf(input.deployment);
     return [
       ...checkSupport(input, layout),
-      ...checkMetadata(summary.name, layout, input, {
+      ...checkShared(input, layout, {
         emitted: () => additional(layout),
-        hasField: (added, component) => hasField(added, component, layout),
+        hasPodField: (_, component) => fieldOf(component) !== undefined,
       }),
     ];
   },
   emit: (input): readonly Artifact[] => {
     const layout = layoutOf(input.deployment);
-    return [
-      {
-        kind: "yaml",
-        path: resourceFile,
-        header: resourceHeader(layout),
-        documents: [resource(layout)],
-      },
-      ...beside(layout),
-    ];
+    return [yamlFile(resourceFile, resourceHeader(layout), [resource(layout)]), ...beside(layout)];
   },
   chartImages: (input) => chartImages(layoutOf(input.deployment)),
-});
+};
 
 function resourceHeader(layout: Layout): readonly string[] {
   const needed = secretOf(layout, "queue") ? firstWithKafkaLogin : oldestOperator;
@@ -71,7 +64,7 @@ function beside(layout: Layout): readonly Artifact[] {
   const documents = withMetadata(additional(layout), layout);
   if (documents.length === 0) return [];
   const header = `Apply in addition to the resource ${layout.name}: kubectl apply -f ${servicesFile}`;
-  return [{ kind: "yaml", path: servicesFile, header: [header], documents }];
+  return [yamlFile(servicesFile, [header], documents)];
 }
 
 function resource(layout: Layout): Yaml {
@@ -79,11 +72,7 @@ function resource(layout: Layout): Yaml {
   return {
     apiVersion: "milvus.io/v1beta1",
     kind: "Milvus",
-    metadata: {
-      name: layout.name,
-      namespace: layout.namespace,
-      labels: { "app.kubernetes.io/managed-by": "milvusc" },
-    },
+    metadata: { name: layout.name, namespace: layout.namespace, labels: layout.labels },
     spec: {
       mode: mode === "standalone" ? mode : "cluster",
       components: components(layout),

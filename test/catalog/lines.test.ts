@@ -12,8 +12,7 @@ import {
   isIdle,
   roles,
 } from "../../src/catalog/roles.ts";
-import { sizeWorkload } from "../../src/catalog/sizing.ts";
-import { upgrades } from "../../src/catalog/upgrades.ts";
+import { sizeWorkload } from "../../src/catalog/sizing/roles.ts";
 import {
   compareVersions,
   isAtLeast,
@@ -88,7 +87,7 @@ describe.each(lines.map((line) => [line.name, line] as const))("line %s", (name,
     const missing = [
       ...own.filter((field) => line[field] === before?.[field]).map((field) => `${file}: ${field}`),
       ...(existsSync(new URL(`../../${keys}`, import.meta.url)) ? [] : [keys]),
-      ...(before === undefined || name in upgrades ? [] : [`src/catalog/upgrades.ts: "${name}"`]),
+      ...(before && line.upgrade === before.upgrade ? [`${file}: upgrade`] : []),
       ...products
         .filter((product) => !hasImage(product))
         .map((product) => `src/catalog/images.json: "${name}" of ${product.name}`),

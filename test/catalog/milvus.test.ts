@@ -1,11 +1,9 @@
 /** The planned Milvus components, for each minor version, mode and queue. */
-
 import { describe, expect, it } from "vitest";
 import type { Plan, RoleName } from "../../src/catalog/catalog.ts";
 import { reducedName } from "../../src/catalog/configuration.ts";
 import { lines } from "../../src/catalog/lines.ts";
-import { productOf } from "../../src/catalog/names.ts";
-import { queuesOf } from "../../src/catalog/products.ts";
+import { productOf, queuesOf } from "../../src/catalog/products.ts";
 import { Component, Connection, StartDependency } from "../../src/model/schema.ts";
 import {
   gib,

@@ -2,19 +2,19 @@
 import { describe, expect, it } from "vitest";
 import { products } from "../../src/catalog/products.ts";
 import {
+  type Footprint,
+  footprintOf,
+  millionsOf768,
+  rawBytes,
+} from "../../src/catalog/sizing/footprint.ts";
+import { indexKindOf, indexKinds } from "../../src/catalog/sizing/indexes.ts";
+import {
   rowFor,
   scaleOf,
   sizeWorkload,
   standaloneMemoryGib,
   streamingnodeSize,
-} from "../../src/catalog/sizing.ts";
-import {
-  type Footprint,
-  footprintOf,
-  millionsOf768,
-  rawBytes,
-} from "../../src/catalog/sizing-footprint.ts";
-import { indexKindOf, indexKinds } from "../../src/catalog/sizing-indexes.ts";
+} from "../../src/catalog/sizing/roles.ts";
 import type { Workload } from "../../src/model/schema.ts";
 
 const gib = 2 ** 30;
@@ -66,7 +66,7 @@ describe("an index of 1M vectors of 768 dimensions (3,072,000,000 bytes)", () =>
 
   it("accepts other spellings", () => {
     for (const name of ["IVF_FLAT", "ivf-flat", "ivf_flat"])
-      expect(indexKindOf(name)?.milvusName).toBe("IVF_FLAT");
+      expect(indexKindOf(name)?.name.toUpperCase()).toBe("IVF_FLAT");
     expect(indexKindOf("autoindex")).toBeUndefined();
     expect(
       sizeWorkload(workload({ index: { name: "x", parameters: {} } }), "2.6", "distributed"),

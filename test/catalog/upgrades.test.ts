@@ -1,14 +1,14 @@
 /** The table of upgrades, and the steps of each upgrade. */
 import { describe, expect, test } from "vitest";
 import { lines } from "../../src/catalog/lines.ts";
-import { upgrades } from "../../src/catalog/upgrades.ts";
 import { compareVersions, lineName, lineNamed, lineOf } from "../../src/catalog/version.ts";
 import { upgradePath } from "../../src/upgrade/path.ts";
-import { targetEntries } from "../../targets/index.ts";
 
 const [oldest] = lines;
 
-describe.each(Object.entries(upgrades))("an upgrade to %s", (name, upgrade) => {
+const upgrades = lines.flatMap(({ name, upgrade }) => (upgrade ? [[name, upgrade] as const] : []));
+
+describe.each(upgrades)("an upgrade to %s", (name, upgrade) => {
   const line = lineNamed(name);
 
   test("starts at a known release of an earlier line", () => {
@@ -19,13 +19,8 @@ describe.each(Object.entries(upgrades))("an upgrade to %s", (name, upgrade) => {
 
   test("requires only roles of the earlier line, and starts only its own roles", () => {
     const before = lineOf(upgrade.from).roles.distributed;
-    for (const role of upgrade.needs) expect(before).toContain(role);
-    for (const role of upgrade.first) expect(line?.roles.distributed).toContain(role);
-  });
-
-  test("names known targets", () => {
-    const names = targetEntries.map((target) => target.name);
-    for (const target of Object.values(upgrade.described).flat()) expect(names).toContain(target);
+    for (const role of upgrade.needs ?? []) expect(before).toContain(role);
+    for (const role of upgrade.first ?? []) expect(line?.roles.distributed).toContain(role);
   });
 });
 
@@ -57,7 +52,7 @@ describe("the steps", () => {
     for (const start of lines.flatMap((line) => [line.oldest, line.newest])) {
       let at = start;
       for (const next of upgradePath(start, newest) ?? []) {
-        const upgrade = upgrades[lineName(next)];
+        const upgrade = lineOf(next).upgrade;
         if (lineName(at) !== lineName(next))
           expect(compareVersions(at, upgrade?.from ?? oldest?.oldest ?? "")).toBeGreaterThanOrEqual(
             0,

@@ -7,8 +7,8 @@ import { changeCodes } from "../../src/changes/diagnostics.ts";
 import { knownCodes } from "../../src/codes.ts";
 import type { Message } from "../../src/diagnostics/define.ts";
 import { sharedCodes } from "../../src/emit/kubernetes/support.ts";
-import { ruleCodes } from "../../src/rules/diagnostics.ts";
 import { rules } from "../../src/rules/index.ts";
+import { ruleCodes } from "../../src/rules/run.ts";
 import { syntaxCodes } from "../../src/syntax/diagnostics.ts";
 import { targetEntries } from "../../targets/index.ts";
 

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { parseAllDocuments, stringify } from "yaml";
-import { invariant } from "../../src/diagnostics/invariant.ts";
+import { invariant } from "../../src/diagnostics/diagnostic.ts";
 import type { OutputFile } from "../../src/emit/artifact.ts";
 import type { Target } from "../../src/emit/target.ts";
 import { compose } from "../../targets/compose/target.ts";

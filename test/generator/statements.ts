@@ -10,7 +10,7 @@ import {
   reducedName,
 } from "../../src/catalog/configuration.ts";
 import { products } from "../../src/catalog/products.ts";
-import { indexKinds } from "../../src/catalog/sizing-indexes.ts";
+import { indexKinds } from "../../src/catalog/sizing/indexes.ts";
 import { hasFeature, lineNamed } from "../../src/catalog/version.ts";
 import { rules } from "../../src/rules/index.ts";
 import { type Choice, die, type Head, pick, variableOf } from "./facts.ts";

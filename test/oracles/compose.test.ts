@@ -1,12 +1,11 @@
 /** Docker Compose accepts the emitted files and reads the intended values. */
-
 import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
 import type { Checked } from "../../src/compile.ts";
-import { imagesOf } from "../../src/emit/images.ts";
+import { imagesOf } from "../../src/emit/emitted.ts";
 import type { Resolved } from "../../src/model/origins.ts";
 import { compose } from "../../targets/compose/target.ts";
 import { program } from "../generator/program.ts";

@@ -2,15 +2,14 @@
  * Helm, with the official chart: lints and renders the values, and reads the result back. Helm is built from its
  * module. `MILVUSC_HELM_CHART` is a folder with the chart, or one with a folder for each version.
  */
-
 import { existsSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { parse, parseAllDocuments, parseDocument, stringify } from "yaml";
 import { chartNamed } from "../../src/catalog/charts/index.ts";
-import { invariant } from "../../src/diagnostics/invariant.ts";
-import { imagesOf } from "../../src/emit/images.ts";
+import { invariant } from "../../src/diagnostics/diagnostic.ts";
+import { imagesOf } from "../../src/emit/emitted.ts";
 import type { Resolved } from "../../src/model/origins.ts";
 import { isMilvus, onKubernetes } from "../../src/model/queries.ts";
 import { helm } from "../../targets/helm/target.ts";

@@ -7,8 +7,7 @@ import { join } from "node:path";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { lines } from "../../src/catalog/lines.ts";
-import { upgrades } from "../../src/catalog/upgrades.ts";
-import { isAtLeast, lineName } from "../../src/catalog/version.ts";
+import { isAtLeast, lineName, lineOf } from "../../src/catalog/version.ts";
 import { compareEmitted } from "../../src/changes/compare.ts";
 import { knownCodes } from "../../src/codes.ts";
 import { check, resolve } from "../../src/compile.ts";
@@ -78,7 +77,7 @@ function checkStops(stops: readonly Stop[], target: Target): void {
     const before = stops[index]?.resolved as Resolved;
     const [from, to] = [before, after].map(({ deployment }) => deployment.milvusVersion);
     if (lineName(from ?? "") !== lineName(to ?? ""))
-      expect(isAtLeast(from ?? "", upgrades[lineName(to ?? "")]?.from ?? "")).toBe(true);
+      expect(isAtLeast(from ?? "", lineOf(to ?? "").upgrade?.from ?? "")).toBe(true);
     expect(dataLine(after.deployment)).toBe(dataLine(before.deployment));
     const { changes } = compareEmitted(emittedFor(before, target), emittedFor(after, target));
     expect(changes.filter(({ rank }) => rank === "data" || rank === "refused")).toEqual([]);

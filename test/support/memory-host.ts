@@ -7,7 +7,7 @@ import {
   HostError,
   type Reading,
 } from "../../src/host/host.ts";
-import { forTerminal } from "../../src/host/terminal.ts";
+import { forTerminal } from "../../src/host/node.ts";
 
 export interface MemoryOptions {
   /** Texts by path. Relative paths start at the current folder. */

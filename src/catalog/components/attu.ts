@@ -1,14 +1,26 @@
-import type { Check, Component, Variable } from "../../model/schema.ts";
+import { accessRole } from "../../model/queries.ts";
+import type { Check, Variable } from "../../model/schema.ts";
 import type { ClusterContext, DefaultSizes, Plan, Product, Sizes } from "../catalog.ts";
-import { confined, copied } from "../confinement.ts";
 import { imageOf, isReleaseAtLeast, releaseOf } from "../images.ts";
-import { health, plannedProcess, planOf, tcpEndpoint, wait } from "../processes.ts";
-import { atMost, gibibyte, mebibyte, volume } from "../sizes.ts";
-import { host, text, variable } from "../texts.ts";
+import {
+  atMost,
+  confined,
+  consoleDefaults,
+  copied,
+  gibibyte,
+  health,
+  mebibyte,
+  plannedProcess,
+  planOf,
+  tcpEndpoint,
+  volume,
+  wait,
+} from "../processes.ts";
+import { clientPort } from "../roles.ts";
+import { host, text, variable } from "../variables.ts";
 
 const name = "attu";
 const webPort = 3000;
-const clientPort = 19530;
 
 /** The images have Node but no curl. Any answer below 500 is healthy; the health check sets the time limit. */
 const insideCheck: Check = {
@@ -21,15 +33,7 @@ const insideCheck: Check = {
   ],
 };
 
-const attuHealth: Component["health"] = health(
-  {
-    ready: { kind: "tcp", port: webPort },
-    inside: insideCheck,
-    alive: { kind: "tcp", port: webPort },
-  },
-  30,
-  10,
-);
+const listens: Check = { kind: "tcp", port: webPort };
 
 const defaultSizes = (): DefaultSizes => ({
   requirements: atMost(512 * mebibyte),
@@ -37,15 +41,10 @@ const defaultSizes = (): DefaultSizes => ({
   source: "an estimate: it is a small Node process, and no sizes are published",
 });
 
-/** The role that accepts client connections. */
-function access({ mode }: ClusterContext): string {
-  return mode === "standalone" ? "standalone" : "proxy";
-}
-
 function plan(context: ClusterContext, count: number, sizes: Sizes): Plan {
   const image = sizes.image ?? imageOf(name, context.line.name);
   const isThird = isReleaseAtLeast(releaseOf(image), "3.0");
-  const role = access(context);
+  const role = accessRole(context);
   const address: Variable["value"] = text(host(role), `:${clientPort}`);
   const component = plannedProcess({
     name,
@@ -62,7 +61,7 @@ function plan(context: ClusterContext, count: number, sizes: Sizes): Plan {
     shell: "bash",
     variables: [variable(isThird ? "MILVUS_ADDRESS" : "MILVUS_URL", address)],
     endpoints: [tcpEndpoint("web", webPort, "http")],
-    health: attuHealth,
+    health: health({ ready: listens, inside: insideCheck, alive: listens }, 30, 10),
     volumes: isThird ? [volume("/data", sizes, defaultSizes())] : [],
     requirements: sizes.requirements,
     stopSeconds: 10,
@@ -76,16 +75,12 @@ function plan(context: ClusterContext, count: number, sizes: Sizes): Plan {
 }
 
 export const attu: Product = {
+  ...consoleDefaults,
   name,
-  kind: "console",
   summary: "Attu, the web console",
   source: "zilliztech/attu README.md, Dockerfile, deploy/attu-k8s-deploy.yaml",
-  supports: () => true,
-  members: { least: 1, most: 1 },
   defaultSizes,
   plan,
-  wiring: () => [],
   exposable: ["web"],
   console: "web",
-  decides: [],
 };

@@ -1,4 +1,5 @@
 /** milvus-backup: copies all collections to another object store at regular times. */
+import { accessRole } from "../../model/queries.ts";
 import type { Check, Template, Variable } from "../../model/schema.ts";
 import type {
   BackupChoice,
@@ -9,13 +10,21 @@ import type {
   Sizes,
 } from "../catalog.ts";
 import { reducedName } from "../configuration.ts";
-import { confined } from "../confinement.ts";
 import { imageOf } from "../images.ts";
 import { objectLogin, objectPort } from "../object-stores.ts";
-import { connectionsTo, health, plannedProcess } from "../processes.ts";
+import {
+  atMost,
+  confined,
+  connectionsTo,
+  consoleDefaults,
+  gibibyte,
+  health,
+  plannedProcess,
+  planOf,
+  withoutProcess,
+} from "../processes.ts";
 import { clientPort, metricsPort, restPort } from "../roles.ts";
-import { atMost, gibibyte } from "../sizes.ts";
-import { host, optional, text, variable } from "../texts.ts";
+import { host, optional, text, variable } from "../variables.ts";
 import { hasFeature } from "../version.ts";
 import { withoutAccount } from "./cloud-stores.ts";
 
@@ -147,10 +156,9 @@ tail -n +${keep + 1} /tmp/backups | while read -r old; do milvus_backup delete -
 const certificates = "/certificates";
 
 function plan(context: ClusterContext, count: number, sizes: Sizes): Plan {
-  const { backup, cluster, certificate, authorization, milvusVersion, objects, mode } = context;
-  if (backup === undefined)
-    return { components: [], jobs: [], connections: [], startDependencies: [] };
-  const role = mode === "standalone" ? "standalone" : "proxy";
+  const { backup, cluster, certificate, authorization, milvusVersion, objects } = context;
+  if (backup === undefined) return withoutProcess.plan();
+  const role = accessRole(context);
   const at = text(backup.alias ?? host(role));
   const own = ownStorage(backup);
   const other = otherStorage(backup, cluster);
@@ -211,8 +219,7 @@ function plan(context: ClusterContext, count: number, sizes: Sizes): Plan {
   });
   const toMilvus = (endpoint: string, why: string) => ({ from: name, to: role, endpoint, why });
   return {
-    components: [component],
-    jobs: [],
+    ...planOf(component),
     connections: [
       toMilvus("client", "reads collections, and restores them"),
       toMilvus("metrics", "keeps Milvus from deleting files that are copied"),
@@ -220,22 +227,17 @@ function plan(context: ClusterContext, count: number, sizes: Sizes): Plan {
       ...connectionsTo(name, objects, "copies files"),
       { from: name, to: backupStore, why: "stores backups" },
     ],
-    startDependencies: [],
   };
 }
 
 const always: Check = { kind: "exec", command: ["true"] };
 
 export const backup: Product = {
+  ...consoleDefaults,
   name,
-  kind: "console",
   summary: "milvus-backup, which stores copies of all collections elsewhere",
   source: "zilliztech/milvus-backup README.md, docs/user_guide, configs/backup.yaml @f81df44",
-  supports: () => true,
-  members: { least: 1, most: 1 },
   defaultSizes,
   plan,
-  wiring: () => [],
-  decides: [],
   otherImages: ["milvus-backup"],
 };

@@ -3,7 +3,7 @@ import type { Variable } from "../../model/schema.ts";
 import type { ClusterContext, Product } from "../catalog.ts";
 import { objectKeys, storageType } from "../object-stores.ts";
 import { withoutProcess } from "../processes.ts";
-import { clientLogins, optional, variable } from "../texts.ts";
+import { clientLogins, optional, variable } from "../variables.ts";
 import { hasFeature } from "../version.ts";
 
 interface Address {

@@ -1,4 +1,5 @@
 /** etcd: the metadata store of Milvus. */
+import { addressText } from "../../model/queries.ts";
 import type { Component, Template, Variable } from "../../model/schema.ts";
 import type {
   ClusterContext,
@@ -8,29 +9,31 @@ import type {
   SelectedDependency,
   Sizes,
 } from "../catalog.ts";
-import { confined, rootOfData } from "../confinement.ts";
 import { imageOf, isReleaseAtLeast, releaseOf } from "../images.ts";
 import {
+  atMost,
+  confined,
+  gibibyte,
   health,
   metricsEndpoint,
   peerEndpoint,
   plannedProcess,
   planOf,
+  rootOfData,
   tcpEndpoint,
+  volume,
 } from "../processes.ts";
-import { atMost, gibibyte, volume } from "../sizes.ts";
-import { isAtLeastMillions, processSize } from "../sizing-footprint.ts";
+import { isAtLeastMillions, processSize } from "../sizing/footprint.ts";
 import {
   addresses,
   clientLogins,
   each,
   optional,
-  outsideAddresses,
   ownHost,
   ownName,
   text,
   variable,
-} from "../texts.ts";
+} from "../variables.ts";
 
 const name = "etcd";
 const clientPort = 2379;
@@ -145,7 +148,7 @@ function wiring(
   if (external === undefined)
     return [variable("ETCD_ENDPOINTS", addresses(name, count, clientPort))];
   return [
-    variable("ETCD_ENDPOINTS", outsideAddresses(external.endpoints)),
+    variable("ETCD_ENDPOINTS", external.endpoints.map(addressText).join(",")),
     ...optional("ETCD_ROOT_PATH", external.rootPath),
     ...(external.tls ? encryption : []),
     // Enabled only with credentials: Milvus panics if etcd requires a login and the credentials are empty (#32365).

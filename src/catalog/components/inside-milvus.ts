@@ -1,9 +1,8 @@
 /** Dependencies that only run inside a standalone Milvus, and store their data on its disk. */
 import type { Product } from "../catalog.ts";
 import { withoutProcess } from "../processes.ts";
-import { queueVariables } from "../queues.ts";
-import { variable } from "../texts.ts";
-import { isAtLeast } from "../version.ts";
+import { queueVariables, variable } from "../variables.ts";
+import { hasFeature } from "../version.ts";
 
 /**
  * Products that store data on the disk of Milvus. Other processes cannot read it, so a distributed cluster cannot use
@@ -15,11 +14,6 @@ const insideMilvus = {
   supports: ({ mode }) => mode === "standalone",
 } as const satisfies Partial<Product>;
 
-/**
- * From 2.4 on, the image has a configuration file that limits the size and history of embedded etcd. Earlier versions
- * run it without a file, as the Milvus Python package does. From 2.6 on, Milvus rejects embedded etcd unless
- * DEPLOY_MODE is set.
- */
 export const embeddedEtcd: Product = {
   ...insideMilvus,
   name: "embedded-etcd",
@@ -31,10 +25,10 @@ export const embeddedEtcd: Product = {
   wiring: ({ milvusVersion }) => [
     variable("ETCD_USE_EMBED", "true"),
     variable("ETCD_DATA_DIR", "/var/lib/milvus/etcd"),
-    ...(isAtLeast(milvusVersion, "2.4.0")
+    ...(hasFeature(milvusVersion, "embeddedEtcdFile")
       ? [variable("ETCD_CONFIG_PATH", "/milvus/configs/advanced/etcd.yaml")]
       : []),
-    ...(isAtLeast(milvusVersion, "2.6.0") ? [variable("DEPLOY_MODE", "STANDALONE")] : []),
+    ...(hasFeature(milvusVersion, "deployMode") ? [variable("DEPLOY_MODE", "STANDALONE")] : []),
   ],
   decides: ["etcd.config.path", "etcd.data.dir", "etcd.use.embed"],
 };
@@ -70,8 +64,7 @@ export const natsmq: Product = {
   kind: "queue",
   summary: "NATS inside a standalone Milvus, removed in 2.6",
   source: "milvus-io/milvus internal/util/dependency/factory.go @2.4.0; wal_selector.go @2.6.0",
-  supports: ({ mode, version }) =>
-    mode === "standalone" && isAtLeast(version, "2.3.0") && !isAtLeast(version, "2.6.0"),
+  supports: ({ mode, version }) => mode === "standalone" && hasFeature(version, "natsmq"),
   wiring: (context) => [
     ...queueVariables(context, "natsmq"),
     variable("NATSMQ_SERVER_STORE_DIR", "/var/lib/milvus/nats"),

@@ -1,4 +1,5 @@
 /** Kafka without ZooKeeper: every member is both broker and controller. */
+import { addressText } from "../../model/queries.ts";
 import type { Component, Template, Variable } from "../../model/schema.ts";
 import type {
   ClusterContext,
@@ -11,22 +12,33 @@ import type {
   SelectedDependency,
   Sizes,
 } from "../catalog.ts";
-import { confined, copied, empty } from "../confinement.ts";
 import { imageOf } from "../images.ts";
-import { health, peerEndpoint, plannedProcess, planOf, tcpEndpoint } from "../processes.ts";
-import { queueVariables } from "../queues.ts";
-import { atMost, gibibyte, mebibytes, memoryOf, volume } from "../sizes.ts";
-import { isAtLeastMillions, processSize } from "../sizing-footprint.ts";
+import {
+  atMost,
+  confined,
+  copied,
+  empty,
+  gibibyte,
+  health,
+  mebibytes,
+  memoryOf,
+  peerEndpoint,
+  plannedProcess,
+  planOf,
+  tcpEndpoint,
+  volume,
+} from "../processes.ts";
+import { isAtLeastMillions, processSize } from "../sizing/footprint.ts";
 import {
   addresses,
   clientLogins,
   each,
-  outsideAddresses,
   ownHost,
   ownNumber,
+  queueVariables,
   text,
   variable,
-} from "../texts.ts";
+} from "../variables.ts";
 
 const name = "kafka";
 const brokerPort = 9092;
@@ -159,7 +171,7 @@ function wiring(
   const brokers =
     external === undefined
       ? addresses(name, count, brokerPort)
-      : outsideAddresses(external.endpoints);
+      : external.endpoints.map(addressText).join(",");
   return [
     ...queueVariables(context, name),
     variable("KAFKA_BROKER_LIST", brokers),

@@ -1,13 +1,11 @@
 /** MinIO: the object store used in the development of Milvus. */
 import type { Check } from "../../model/schema.ts";
 import type { ClusterContext, PlannedComponent, Product } from "../catalog.ts";
-import { rootOfData } from "../confinement.ts";
 import { isReleaseAtLeast, releaseOf } from "../images.ts";
 import { dataPath, objectLogin, objectPort, objectServer } from "../object-stores.ts";
-import { health } from "../processes.ts";
-import { gibibyte } from "../sizes.ts";
-import { formatGib, isAtLeastMillions, processSize } from "../sizing-footprint.ts";
-import { variable } from "../texts.ts";
+import { gibibyte, health, rootOfData } from "../processes.ts";
+import { formatGib, isAtLeastMillions, processSize } from "../sizing/footprint.ts";
+import { variable } from "../variables.ts";
 
 const login = { user: "MINIO_ROOT_USER", password: "MINIO_ROOT_PASSWORD" };
 /** The path of the metrics. Each member returns those of all members. */

@@ -4,9 +4,18 @@ import type { Connection, Data, SettingsFile, Template } from "../../model/schem
 import type { ClusterContext, PlannedComponent, Product } from "../catalog.ts";
 import { type ImageName, imageOf } from "../images.ts";
 import { receiverName, urlOf } from "../monitoring.ts";
-import { health, plannedProcess, planOf, tcpEndpoint } from "../processes.ts";
-import { atMost, gibibyte, mebibyte, volume } from "../sizes.ts";
-import { host, text, variable } from "../texts.ts";
+import {
+  atMost,
+  consoleDefaults,
+  gibibyte,
+  health,
+  mebibyte,
+  plannedProcess,
+  planOf,
+  tcpEndpoint,
+  volume,
+} from "../processes.ts";
+import { host, text, variable } from "../variables.ts";
 
 const ports = { prometheus: 9090, grafana: 3000, alertmanager: 9093 } as const;
 
@@ -36,12 +45,10 @@ function server({ name, memoryBytes, diskBytes, ready, user, ...own }: Server): 
   // The images have wget, but no curl.
   const command = ["wget", "-q", "-O", "/dev/null", `http://127.0.0.1:${port}${ready}`];
   return {
+    ...consoleDefaults,
     name,
-    kind: "console",
     summary: own.summary,
     source: own.source,
-    supports: () => true,
-    members: { least: 1, most: 1 },
     defaultSizes,
     plan: (context, count, sizes) => {
       const component = plannedProcess({
@@ -63,10 +70,8 @@ function server({ name, memoryBytes, diskBytes, ready, user, ...own }: Server): 
       });
       return { ...planOf(component), connections: own.connections(context) };
     },
-    wiring: () => [],
     exposable: ["web"],
     console: "web",
-    decides: [],
   };
 }
 

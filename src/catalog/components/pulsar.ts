@@ -1,8 +1,9 @@
 /** Pulsar: a single process for one member, a cluster of ZooKeeper, bookies and brokers for several. */
+import { addressText } from "../../model/queries.ts";
 import type { Job, Template, Variable } from "../../model/schema.ts";
 import type { ClusterContext, Plan, Product, SelectedDependency, Sizes } from "../catalog.ts";
 import { imageOf } from "../images.ts";
-import { need, peerNeeds, planOf, wait } from "../processes.ts";
+import { gibibyte, peerNeeds, planOf, wait } from "../processes.ts";
 import {
   bookieOf,
   brokerOf,
@@ -17,10 +18,8 @@ import {
   zookeeperOf,
   zookeepers,
 } from "../pulsar-processes.ts";
-import { queueVariables } from "../queues.ts";
-import { gibibyte } from "../sizes.ts";
-import { isAtLeastMillions, processSize } from "../sizing-footprint.ts";
-import { each, host, optional, outsideAddresses, ownHost, text, variable } from "../texts.ts";
+import { isAtLeastMillions, processSize } from "../sizing/footprint.ts";
+import { each, host, optional, ownHost, queueVariables, text, variable } from "../variables.ts";
 
 const initName = "pulsar-init";
 
@@ -67,10 +66,20 @@ function plan(context: ClusterContext, count: number, sizes: Sizes): Plan {
     jobs: [planInit(request)],
     connections: [
       ...peerNeeds(zookeeper, ["follower", "election"], "elects a leader and replicates data"),
-      need(names.bookie, zookeeper, "client", "registers and stores ledger metadata"),
+      {
+        from: names.bookie,
+        to: names.zookeeper,
+        endpoint: "client",
+        why: "registers and stores ledger metadata",
+      },
       ...peerNeeds(bookie, ["bookie"], "replicates the ledgers of failed bookies"),
-      need(names.broker, zookeeper, "client", "stores topics and their owners"),
-      need(names.broker, bookie, "bookie", "stores messages"),
+      {
+        from: names.broker,
+        to: names.zookeeper,
+        endpoint: "client",
+        why: "stores topics and their owners",
+      },
+      { from: names.broker, to: names.bookie, endpoint: "bookie", why: "stores messages" },
       ...peerNeeds(broker, ["broker", "admin"], "forwards requests to the owner of a topic"),
     ],
     startDependencies: [
@@ -103,7 +112,7 @@ function wiring(context: ClusterContext, { count, external }: SelectedDependency
   const scheme = external.tls ? "pulsar+ssl" : "pulsar";
   return [
     ...queue,
-    variable("PULSAR_ADDRESS", `${scheme}://${outsideAddresses(external.endpoints)}`),
+    variable("PULSAR_ADDRESS", `${scheme}://${external.endpoints.map(addressText).join(",")}`),
     ...optional("PULSAR_TENANT", external.tenant),
     ...optional("PULSAR_NAMESPACE", external.namespace),
   ];

@@ -2,8 +2,8 @@
 import type { Template, Variable } from "../../model/schema.ts";
 import type { ClusterContext, Product } from "../catalog.ts";
 import { dataPath, objectLogin, objectPort, objectServer } from "../object-stores.ts";
-import { health } from "../processes.ts";
-import { variable } from "../texts.ts";
+import { curl, health } from "../processes.ts";
+import { variable } from "../variables.ts";
 
 const login = { user: "RUSTFS_ACCESS_KEY", password: "RUSTFS_SECRET_KEY" };
 
@@ -41,7 +41,7 @@ export const rustfs: Product = objectServer({
     health: health(
       {
         ready: { kind: "http", path: "/health/ready", port: objectPort },
-        inside: { kind: "exec", command: ["curl", "-f", `http://localhost:${objectPort}/health`] },
+        inside: curl(objectPort, "/health"),
         alive: { kind: "http", path: "/health", port: objectPort },
       },
       30,

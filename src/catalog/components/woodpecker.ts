@@ -8,23 +8,27 @@ import type {
   SelectedDependency,
   Sizes,
 } from "../catalog.ts";
-import { confined, copied, empty } from "../confinement.ts";
 import { imageOf } from "../images.ts";
 import { defaultBucket, objectLogin, objectPort } from "../object-stores.ts";
 import {
+  atMost,
+  confined,
   connectionsTo,
+  copied,
+  empty,
+  gibibyte,
   health,
   metricsEndpoint,
   peerEndpoint,
   plannedProcess,
   planOf,
+  readyAt,
   tcpEndpoint,
+  volume,
   waitsFor,
 } from "../processes.ts";
-import { queueVariables } from "../queues.ts";
-import { atMost, gibibyte, volume } from "../sizes.ts";
-import { each, host, ownHost, ownName, text, variable } from "../texts.ts";
-import { isAtLeast } from "../version.ts";
+import { each, host, ownHost, ownName, queueVariables, text, variable } from "../variables.ts";
+import { hasFeature } from "../version.ts";
 
 const name = "woodpecker";
 const servicePort = 18080;
@@ -85,14 +89,7 @@ function plan(context: ClusterContext, count: number, sizes: Sizes): Plan {
       peerEndpoint("gossip-udp", gossipPort, "udp"),
     ],
     health: health(
-      {
-        ready: { kind: "http", path: "/healthz", port: metricsPort },
-        inside: {
-          kind: "exec",
-          command: ["curl", "-f", `http://localhost:${metricsPort}/healthz`],
-        },
-        alive: { kind: "tcp", port: servicePort },
-      },
+      { ...readyAt(metricsPort, "/healthz"), alive: { kind: "tcp", port: servicePort } },
       30,
       10,
     ),
@@ -142,8 +139,8 @@ export const woodpecker: Product = {
   inside: "objects",
   supports: ({ mode, version, count }) =>
     count === 0
-      ? isAtLeast(version, "2.6.0")
-      : count >= 3 && mode === "distributed" && isAtLeast(version, "3.0.0"),
+      ? hasFeature(version, "woodpecker")
+      : count >= 3 && mode === "distributed" && hasFeature(version, "woodpeckerService"),
   members: { least: 3, most: 32 },
   // Each new part of the log is written to three members, so three must remain.
   survives: (members) => members - 3,

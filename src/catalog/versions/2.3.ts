@@ -1,18 +1,9 @@
 /** Milvus 2.3: `mq.type` exists, and indexcoord does nothing any more. */
 import { separateCalls } from "../calls.ts";
-import type { RoleName } from "../catalog.ts";
 import type { MilvusLine } from "../lines.ts";
 import { line22 } from "./2.2.ts";
 
-const separate: readonly RoleName[] = [
-  "rootcoord",
-  "datacoord",
-  "querycoord",
-  "proxy",
-  "querynode",
-  "datanode",
-  "indexnode",
-];
+const separate = line22.defaultRoles.distributed.filter((role) => role !== "indexcoord");
 
 export const line23: MilvusLine = {
   ...line22,
@@ -23,6 +14,12 @@ export const line23: MilvusLine = {
   newest: "2.3.22",
   keysReadTo: "2.3.22",
   charts: { first: "4.1.0", last: "4.1.28", used: "4.1.28" },
+  upgrade: {
+    from: "2.2.0",
+    source: "milvus-io/web-content v2.3.x/site/en/adminGuide/upgrade_milvus_*.md",
+    coversComposeClusters: true,
+    operator: "0.9.12",
+  },
   fixes: { "CVE-2025-64513": "none", "CVE-2026-26190": "none" },
   roles: { standalone: ["standalone"], distributed: [...separate, "indexcoord", "mixcoord"] },
   defaultRoles: { standalone: ["standalone"], distributed: separate },
@@ -35,6 +32,8 @@ export const line23: MilvusLine = {
     azure: "2.3.3",
     // The image for GPUs: deployments/docker/gpu/standalone/docker-compose.yml.
     gpu: "2.3.0",
+    // NATS inside a standalone: internal/util/dependency/factory.go.
+    natsmq: "2.3.0",
     // Added the key `mq.type` (configs/milvus.yaml). Earlier releases use the first queue with an address.
     queueType: "2.3.0",
     // Milvus's own Compose file turns off Docker's seccomp profile: deployments/docker/standalone/docker-compose.yml.

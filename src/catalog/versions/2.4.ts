@@ -13,9 +13,17 @@ export const line24: MilvusLine = {
   keysReadTo: "2.4.24",
   // Charts 4.2.21 to 4.2.29 swap the keys for Pulsar 2 and 3 (README.md of the chart), so an earlier one is used.
   charts: { first: "4.1.29", last: "4.2.25", used: "4.2.20" },
+  upgrade: {
+    from: "2.2.0",
+    source: "milvus-io/web-content v2.4.x/site/en/adminGuide/upgrade_milvus_*.md",
+    coversComposeClusters: true,
+    operator: "1.1.9",
+  },
   fixes: { "CVE-2025-64513": "2.4.24", "CVE-2026-26190": "none" },
   features: {
     ...line23.features,
+    // The image has a file that limits the size and history of embedded etcd: configs/advanced/etcd.yaml.
+    embeddedEtcdFile: "2.4.0",
     // milvus-io/milvus#31668: no patch of 2.3 reads `etcd.auth` (pkg/util/paramtable/service_param.go @2.3.22).
     etcdLogin: "2.4.0",
     // Some patches of 2.3 also have the storage type `remote`, but `minio` works in all of them

@@ -13,6 +13,12 @@ export const line25: MilvusLine = {
   newest: "2.5.27",
   keysReadTo: "2.5.27",
   charts: { first: "4.2.33", last: "4.2.58", used: "4.2.58" },
+  upgrade: {
+    from: "2.2.0",
+    source: "milvus-io/web-content v2.5.x/site/en/adminGuide/upgrade_milvus_*.md",
+    coversComposeClusters: true,
+    operator: "1.2.0",
+  },
   fixes: { "CVE-2025-64513": "2.5.21", "CVE-2026-26190": "2.5.27" },
   defaultRoles: {
     standalone: ["standalone"],

@@ -22,6 +22,16 @@ export const line26: MilvusLine = {
   newest: "2.6.27",
   keysReadTo: "2.6.22",
   charts: { first: "5.0.0", last: "5.0.26", used: "5.0.19", hasLaterOnes: true },
+  upgrade: {
+    from: "2.5.16",
+    source:
+      "milvus-io/web-content v2.6.x/site/en/adminGuide/upgrade_milvus_*.md; " +
+      "milvus.io/blog/how-to-safely-upgrade-from-milvu-2-5-x-to-milvus-2-6-x.md",
+    needs: ["mixcoord"],
+    first: ["streamingnode"],
+    coversComposeClusters: false,
+    operator: "1.3.7",
+  },
   fixes: {
     "CVE-2025-64513": "2.6.5",
     "CVE-2026-26190": "2.6.10",
@@ -42,6 +52,11 @@ export const line26: MilvusLine = {
   ownVariables: [],
   features: {
     ...line25.features,
+    // Woodpecker replaces NATS: internal/util/streamingutil/util/wal_selector.go.
+    natsmq: undefined,
+    woodpecker: "2.6.0",
+    // Milvus rejects embedded etcd unless DEPLOY_MODE is set: scripts/standalone_embed.sh.
+    deployMode: "2.6.0",
     // `GET /livez` on the metrics port, which does not check dependencies: b948c62413b.
     livez: "2.6.7",
     // mixcoord always runs with active standby: 681822d1d79, about 2.6.8.

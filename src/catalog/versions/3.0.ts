@@ -13,6 +13,14 @@ export const line30: MilvusLine = {
   keysReadTo: "3.0.0",
   // Only the release notes of these charts were read (zilliztech/milvus-helm PR #316).
   charts: { first: "5.0.22", last: "5.0.33", used: "5.0.33", hasLaterOnes: true },
+  upgrade: {
+    // Milvus tested the upgrade with 2.6.20.
+    from: "2.6.20",
+    source: "milvus-io/web-content v3.0.x/site/en/adminGuide/upgrade_milvus_*.md",
+    coversComposeClusters: false,
+    operator: "1.3.0",
+    chart: "5.0.22",
+  },
   fixes: {
     "GHSA-hr46-v5qw-wr2q": "3.0.1",
     "GHSA-gg6q-4562-83ww": "3.0.3",
@@ -20,6 +28,14 @@ export const line30: MilvusLine = {
   },
   // The user was added in commit 7cb76515239, which is not in 2.6.19.
   imageUser: { uid: 999, gid: 999 },
-  // Backups can be restored from this patch on: milvus-io/milvus-docs#3658.
-  features: { ...line26.features, restore: "3.0.1" },
+  features: {
+    ...line26.features,
+    // Backups can be restored from this patch on: milvus-io/milvus-docs#3658.
+    restore: "3.0.1",
+    // Woodpecker always uses the root path in etcd (milvus-io/milvus PR #50201). Late patches of 2.6 use it only if
+    // etcd has no metadata under the old, fixed prefix.
+    woodpeckerRootPath: "3.0.0",
+    // Woodpecker can run as a separate service: pkg/streaming/walimpls/impls/wp/builder.go.
+    woodpeckerService: "3.0.0",
+  },
 };

@@ -1,5 +1,5 @@
 /** Reads compose.yaml as `docker compose up` does: a service is recreated if its definition differs. */
-import { productOf } from "../../catalog/names.ts";
+import { productOf } from "../../catalog/products.ts";
 import type { Emitted } from "../../emit/emitted.ts";
 import { type Fields, fieldsOf, listOf, type View, type Workload, without } from "../view.ts";
 

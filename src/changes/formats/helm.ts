@@ -2,7 +2,7 @@
  * Reads values of the chart and resources of the operator, section by section. The chart and the operator decide which
  * objects they become.
  */
-import { productNames, roleNames } from "../../catalog/names.ts";
+import { productNames, roleNames } from "../../catalog/products.ts";
 import type { Emitted } from "../../emit/emitted.ts";
 import { type Fields, fieldsOf, type View, type Workload, without } from "../view.ts";
 import { objectsView } from "./kubernetes.ts";

@@ -1,5 +1,5 @@
 /** Reads manifests as `kubectl apply` does: it updates objects in place, and refuses to change some fields. */
-import { productOf } from "../../catalog/names.ts";
+import { productOf } from "../../catalog/products.ts";
 import type { Emitted } from "../../emit/emitted.ts";
 import { type Fields, fieldsOf, listOf, type View, type Workload, without } from "../view.ts";
 

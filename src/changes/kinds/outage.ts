@@ -1,7 +1,8 @@
 /** Changes that interrupt Milvus. */
-import { roleNames } from "../../catalog/names.ts";
+import { roleNames } from "../../catalog/products.ts";
 import { compareVersions, lineName } from "../../catalog/version.ts";
 import type { IrPath } from "../../model/origins.ts";
+import { isKubernetes } from "../../model/queries.ts";
 import { type Comparison, type ComponentChange, namesOf } from "../comparison.ts";
 import { defineChange, type Found } from "../kind.ts";
 import { causesOf, settingsOf } from "./causes.ts";
@@ -68,7 +69,7 @@ const removedComponent = defineChange({
 
 /** The command that deletes what the new files no longer contain. */
 export function removalOf(target: string, place: string, names: string): string {
-  if (target === "compose")
+  if (!isKubernetes(target))
     return "To remove the old component, add `--remove-orphans` to `docker compose up`.";
   if (target !== "k8s") return "Nothing to do: it is removed with the update.";
   const objects = names.split(", ").map((name) => name.toLowerCase().replace(" ", "/"));

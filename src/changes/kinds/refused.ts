@@ -1,4 +1,5 @@
 /** Changes that Kubernetes or a server rejects: the old definition stays, and may not fit the rest of the change. */
+import { isKubernetes } from "../../model/queries.ts";
 import { type Comparison, storeKinds } from "../comparison.ts";
 import { defineChange, type Found } from "../kind.ts";
 import { differences, fieldsOf, isSame } from "../view.ts";
@@ -85,7 +86,7 @@ const missingSecret = defineChange({
       .filter((name) => !before.required.includes(name))
       .map((name) => ({
         object: name,
-        message: after.emitted.target === "compose" ? "must be set" : "must exist",
+        message: isKubernetes(after.emitted.target) ? "must exist" : "must be set",
         causes: [["dependencies", "objects", "credentials"], ["authorization"]],
       })),
 });

@@ -1,4 +1,5 @@
 /** Changes that Milvus survives without an interruption. */
+import { isKubernetes } from "../../model/queries.ts";
 import { namesOf } from "../comparison.ts";
 import { defineChange } from "../kind.ts";
 import { isSame } from "../view.ts";
@@ -102,7 +103,7 @@ const updatedInPlace = defineChange({
     // When a component changes, its Service, policies and volumes change too, and need no message of their own.
     const isExplained = (name: string) =>
       components.some(
-        (one) => after.emitted.target === "compose" || name.includes(` ${one.name}`),
+        (one) => !isKubernetes(after.emitted.target) || name.includes(` ${one.name}`),
       ) || before.addresses.some((one) => one.startsWith(name) && !after.addresses.includes(one));
     return [...names]
       .filter((name) => !isSame(before.others[name], after.others[name]))

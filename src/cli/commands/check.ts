@@ -1,8 +1,8 @@
 /** `milvusc check`: reports problems and fixes them with `--fix`. */
-
 import type { Diagnostic, Fix } from "../../diagnostics/diagnostic.ts";
 import type { Host } from "../../host/host.ts";
 import { check as checkSources, type Fixed, fix } from "../../index.ts";
+import { counted } from "../../text/lists.ts";
 import type { SourceFile } from "../../text/source.ts";
 import {
   type Call,
@@ -106,7 +106,6 @@ function writeFixed(
     return [{ path, before: file?.text, after: source.text }];
   });
   writeAll(host, changes);
-  const counted = (count: number, word: string) => `${count} ${word}${count === 1 ? "" : "s"}`;
   const [problems, places] = [counted(fixed.count, "problem"), counted(changes.length, "file")];
   if (fixed.count > 0) host.writeError(`fixed ${problems} in ${places}\n`);
   return fixed.diagnostics;

@@ -2,7 +2,7 @@
 import { compareSides, type Side } from "../../graph/comparison.ts";
 import { comparisonMarkdown, comparisonText } from "../../graph/comparison-text.ts";
 import type { Resolved } from "../../model/origins.ts";
-import { deployedBy } from "../../model/queries.ts";
+import { deployedBy, isKubernetes } from "../../model/queries.ts";
 import {
   type Call,
   defineCommand,
@@ -112,7 +112,7 @@ function sideOf(call: Call, operand: Operand, resolved: readonly Resolved[]): Si
   const [target] = namedTargets(call);
   const blocks = Object.keys(deployment.targets);
   const names = target === undefined ? blocks : [target.name];
-  const isOnOneMachine = names.length === 0 || names.includes("compose");
+  const isOnOneMachine = names.length === 0 || !names.every(isKubernetes);
   return {
     name: deployment.name,
     deployment: deployedBy(isOnOneMachine ? undefined : names[0], deployment),

@@ -1,12 +1,13 @@
 /** `milvusc images`: lists the container images of clusters. */
 import { targetEntries } from "../../../targets/index.ts";
-import { compareText, groupBy, hasErrors } from "../../diagnostics/diagnostic.ts";
+import { hasErrors, isError } from "../../diagnostics/diagnostic.ts";
 import type { Yaml } from "../../emit/artifact.ts";
-import { imagesOf } from "../../emit/images.ts";
+import { imagesOf } from "../../emit/emitted.ts";
 import { printYaml } from "../../emit/yaml.ts";
 import { type Built, build, loadTargets } from "../../index.ts";
 import { dockerHub, redirected, splitRegistry } from "../../model/registry.ts";
 import type { Deployment } from "../../model/schema.ts";
+import { compareText, groupBy } from "../../text/lists.ts";
 import {
   type Call,
   defineCommand,
@@ -73,9 +74,7 @@ async function listImages(call: Call): Promise<number> {
   const compile = (withoutRegistry: boolean) =>
     build(files, { ...optionsOf(call, sources), withoutRegistry });
   const built = await compile(false);
-  const errors = [...sources.diagnostics, ...built.diagnostics].filter(
-    ({ severity }) => severity === "error",
-  );
+  const errors = [...sources.diagnostics, ...built.diagnostics].filter(isError);
   await report(call.host, errors);
   if (exitOf(errors) !== exitCodes.fine) return exitCodes.errors;
   const used = await collect(call, built);

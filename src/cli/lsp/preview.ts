@@ -1,6 +1,7 @@
 /** What an editor shows beside a program: a summary above each cluster, and a panel with its picture and files. */
 import type { CodeLens } from "vscode-languageserver/node";
 import { targetEntries } from "../../../targets/index.ts";
+import { isError } from "../../diagnostics/diagnostic.ts";
 import type { Theme } from "../../graph/picture/colours.ts";
 import type { OutputFile } from "../../index.ts";
 import { clusterSummaries, filesFor, pictureFor } from "../../service/preview.ts";
@@ -61,7 +62,7 @@ export async function previewOf(
   const [written = "compose"] = Object.keys(shown?.deployment.targets ?? {});
   const target = targets.find(({ name }) => name === askedTarget)?.name ?? written;
   const { files, diagnostics } = await filesFor(analysis, cluster ?? "", target);
-  const errors = diagnostics.filter(({ severity }) => severity === "error");
+  const errors = diagnostics.filter(isError);
   return {
     ...{ clusters, targets, cluster, target, files },
     picture: pictureFor(analysis, cluster ?? "", theme),

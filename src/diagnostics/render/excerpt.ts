@@ -1,7 +1,8 @@
 /** Renders source lines with underlined ranges: one block of a diagnostic. */
 import { lineText, placeAt, rangeOf } from "../../text/lines.ts";
+import { groupBy } from "../../text/lists.ts";
 import type { SourceFile, Span } from "../../text/source.ts";
-import { groupBy, type Severity } from "../diagnostic.ts";
+import type { Severity } from "../diagnostic.ts";
 import { cellsOf, printable, widthOf } from "./cells.ts";
 import { fold, type PrettyStyle, paint, signsOf, type Tone } from "./style.ts";
 

@@ -16,7 +16,7 @@ export function renderJson(diagnostics: readonly Diagnostic[]): string {
 }
 
 function diagnosticJson(diagnostic: Diagnostic) {
-  const { code, severity, message, primary, primaryLabel, labels, why, help, url } = diagnostic;
+  const { code, severity, message, primary, primaryLabel, labels, why, help } = diagnostic;
   const primaries = primaryLabel === undefined ? [] : [{ span: primary, message: primaryLabel }];
   return {
     code,
@@ -29,7 +29,6 @@ function diagnosticJson(diagnostic: Diagnostic) {
     })),
     why,
     help,
-    url,
     fixes: diagnostic.fixes.map(({ title, safe, edits }) => ({
       title,
       safe,

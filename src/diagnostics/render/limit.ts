@@ -1,5 +1,6 @@
 /** Limits the number of diagnostics, and counts them. */
-import { type Diagnostic, groupBy, sortDiagnostics } from "../diagnostic.ts";
+import { counted, groupBy } from "../../text/lists.ts";
+import { type Diagnostic, sortDiagnostics } from "../diagnostic.ts";
 
 /** The largest number of diagnostics to print. GitHub rejects SARIF files with more than 25,000. */
 export const limits = { people: 100, programs: 10_000 } as const;
@@ -34,7 +35,7 @@ export function summaryText(diagnostics: readonly Diagnostic[]): string {
   const bySeverity = groupBy(diagnostics, ({ severity }) => severity);
   const texts = severities.flatMap((severity) => {
     const count = bySeverity.get(severity)?.length;
-    return count === undefined ? [] : `${count} ${severity}${count === 1 ? "" : "s"}`;
+    return count === undefined ? [] : counted(count, severity);
   });
   return texts.join(", ");
 }

@@ -1,5 +1,6 @@
 /** Renders diagnostics for people: the message, the source lines with the places underlined, and the help. */
-import { type Diagnostic, groupBy } from "../diagnostic.ts";
+import { groupBy } from "../../text/lists.ts";
+import type { Diagnostic } from "../diagnostic.ts";
 import { printable } from "./cells.ts";
 import { excerpt, gutterOf, type Mark } from "./excerpt.ts";
 import { limited, limits, omittedText, summaryText } from "./limit.ts";
@@ -44,7 +45,6 @@ export function renderDiagnostic(diagnostic: Diagnostic, style: PrettyStyle): st
         ? suggestion(edits, diagnostic.primary.source, style, gutter)
         : []),
     ]),
-    ...remark("see", diagnostic.url, style, gutter),
   ];
   return lines.map((line) => `${line}\n`).join("");
 }

@@ -1,7 +1,8 @@
 /** Renders diagnostics as SARIF 2.1.0, for code scanning services and editors. */
 import { rangeOf } from "../../text/lines.ts";
+import { compareText, groupBy } from "../../text/lists.ts";
 import type { Span } from "../../text/source.ts";
-import { compareText, type Diagnostic, type Fix, groupBy } from "../diagnostic.ts";
+import type { Diagnostic, Fix } from "../diagnostic.ts";
 import { limited, limits, omittedText } from "./limit.ts";
 
 /** The description of a diagnostic code. */

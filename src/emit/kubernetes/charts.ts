@@ -114,12 +114,6 @@ export function zookeeperCount({ count }: Component): number {
   return count - (count % 2 === 0 ? 1 : 0);
 }
 
-/**
- * Prometheus only finds pods that declare a port. The pods of these charts do not always declare the one with their
- * metrics, but always the one named here.
- */
-export const declaredPorts: Readonly<Record<string, string>> = { etcd: "client", minio: "http" };
-
 /** Variables of MinIO besides its login, which the chart passes in a Secret. */
 export function objectEnvironment({ variables, login }: Component): Yaml {
   const others = variables.filter(({ name }) => name !== login?.user && name !== login?.password);

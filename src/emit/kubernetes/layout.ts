@@ -1,5 +1,5 @@
 /** Data that all parts of the output need, for all Kubernetes targets, and queries about a deployment. */
-import { invariant } from "../../diagnostics/invariant.ts";
+import { invariant } from "../../diagnostics/diagnostic.ts";
 import {
   allowedConnections,
   componentsByName,
@@ -13,7 +13,6 @@ import type {
   Endpoint,
   Publication,
 } from "../../model/schema.ts";
-import { clusterLabels, type Labels } from "./objects.ts";
 import { type KubernetesSettings, readSettings } from "./settings.ts";
 
 export interface Layout {
@@ -67,13 +66,9 @@ function findClient({ name: cluster, components, publications }: Deployment): Cl
   return client;
 }
 
-interface OfDeployment {
-  readonly deployment: Deployment;
-}
-
 export function publicationsOf(
   { name }: Component,
-  { deployment }: OfDeployment,
+  { deployment }: Layout,
 ): readonly Publication[] {
   return deployment.publications.filter(({ component }) => component === name);
 }
@@ -85,4 +80,15 @@ export function routedEndpoints({ client, options }: Layout): readonly Endpoint[
   const rest = client.component.endpoints.find(({ name }) => name === restEndpoint);
   const hasRest = ingress?.rest !== undefined || gateway?.rest !== undefined;
   return hasRest && rest !== undefined ? [client.endpoint, rest] : [client.endpoint];
+}
+
+export type Labels = Readonly<Record<string, string>>;
+
+/** Labels of objects for the whole cluster. */
+export function clusterLabels(instance: string): Labels {
+  return {
+    "app.kubernetes.io/instance": instance,
+    "app.kubernetes.io/part-of": instance,
+    "app.kubernetes.io/managed-by": "milvusc",
+  };
 }

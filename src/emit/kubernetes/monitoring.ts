@@ -3,9 +3,9 @@ import { componentLabel, metricLabels } from "../../model/monitoring.ts";
 import { longestPause } from "../../model/schedule.ts";
 import type { Component, Endpoint, MetricRule } from "../../model/schema.ts";
 import type { Yaml } from "../artifact.ts";
-import { boardText, ruleGroups } from "../monitoring.ts";
-import type { Layout } from "./layout.ts";
-import { type KubernetesObject, type Labels, limited, object } from "./objects.ts";
+import { boardText, ruleGroups } from "../settings-file.ts";
+import type { Labels, Layout } from "./layout.ts";
+import { type KubernetesObject, limited, object } from "./objects.ts";
 import { policyPort } from "./policy.ts";
 import { portName } from "./services.ts";
 
@@ -118,4 +118,20 @@ export function scraperRules(
     podSelector: { matchLabels: { "app.kubernetes.io/name": "prometheus" } },
   };
   return [{ from: [scraper], ports }];
+}
+
+/**
+ * Prometheus only finds pods that declare a port. The pods of these charts do not always declare the one with their
+ * metrics, but always the one named here.
+ */
+export const declaredPorts: Readonly<Record<string, string>> = { etcd: "client", minio: "http" };
+
+/** Like `monitoringObjects`, for pods that charts create. The names of the PodMonitors start with `prefix`. */
+export function chartMonitoring(layout: Layout, prefix: string, pods: readonly MeteredPods[]) {
+  const named = pods.map((one) => ({
+    ...one,
+    name: limited(`${prefix}-${one.name}`),
+    otherPort: declaredPorts[one.component.product],
+  }));
+  return monitoringObjects(layout, prefix, named);
 }

@@ -1,8 +1,7 @@
 /** Objects of the Kubernetes API, with names and labels that it accepts. */
 import type { Yaml } from "../artifact.ts";
 import type { Layout } from "./layout.ts";
-
-export type Labels = Readonly<Record<string, string>>;
+import type { AddedMetadata, Field } from "./settings.ts";
 
 export type KubernetesObject = {
   readonly apiVersion: string;
@@ -45,15 +44,6 @@ export const neverPruned = {
   "kustomize.toolkit.fluxcd.io/prune": "disabled",
 };
 
-/** Labels of objects for the whole cluster. */
-export function clusterLabels(instance: string): Labels {
-  return {
-    "app.kubernetes.io/instance": instance,
-    "app.kubernetes.io/part-of": instance,
-    "app.kubernetes.io/managed-by": "milvusc",
-  };
-}
-
 /** Limit for Service names and label values. */
 const longest = 63;
 
@@ -69,4 +59,45 @@ export function labelValue(text: string): string {
     .replace(/[^A-Za-z0-9._-]+/g, "-")
     .slice(0, longest)
     .replace(/^[^A-Za-z0-9]+|[^A-Za-z0-9]+$/g, "");
+}
+
+/** Adds annotations and labels to the objects. */
+export function withMetadata(
+  objects: readonly KubernetesObject[],
+  layout: Layout,
+): readonly KubernetesObject[] {
+  const { metadata: added } = layout.options;
+  if (added.length === 0) return objects;
+  return objects.map((object) => {
+    const own = added.filter((one) => isAbout(one, object, layout));
+    const merged = (field: Field): Yaml => {
+      const pairs = own.filter((one) => one.field === field).map(({ key, value }) => [key, value]);
+      const old = object.metadata[field] as Readonly<Record<string, Yaml>> | undefined;
+      return pairs.length === 0 ? old : { ...old, ...Object.fromEntries(pairs) };
+    };
+    const metadata = { ...object.metadata, labels: merged("labels") };
+    return { ...object, metadata: { ...metadata, annotations: merged("annotations") } };
+  });
+}
+
+/**
+ * Whether an annotation or label is for this object. One for `all` components also applies to objects of the whole
+ * cluster, such as the Namespace.
+ */
+export function isAbout(
+  { kind, components }: AddedMetadata,
+  object: KubernetesObject,
+  { deployment, componentByName }: Layout,
+): boolean {
+  if (object.kind.toLowerCase() !== kind) return false;
+  const { name, labels } = object.metadata;
+  const label = (labels as Readonly<Record<string, string>>)["app.kubernetes.io/component"];
+  const owner =
+    deployment.jobs.find((job) => job.name === label)?.component ??
+    label ??
+    (componentByName.has(name) ? name : undefined);
+  if (owner === undefined)
+    return deployment.components.every(({ name: one }) => components.includes(one));
+  // A component can have several Services, but external clients only use the one with its name.
+  return components.includes(owner) && (kind !== "service" || name === owner);
 }

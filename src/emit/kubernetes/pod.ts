@@ -1,9 +1,8 @@
-/** Parts of pods that several Kubernetes targets write: probes, volumes, resources and placement. */
+/** Parts of pods: probes, resources, placement, and the settings for the Pod Security level "restricted". */
 import { formatBytes, formatCpu } from "../../model/quantity.ts";
-import type { Check, Component, Health, Volume } from "../../model/schema.ts";
+import type { Check, Component, Health } from "../../model/schema.ts";
 import { noted, type Yaml } from "../artifact.ts";
-import type { Layout } from "./layout.ts";
-import type { Labels } from "./objects.ts";
+import type { Labels } from "./layout.ts";
 
 /** Longest interval of readiness checks, so that a failed pod soon gets no more connections. */
 const readinessSeconds = 10;
@@ -62,49 +61,6 @@ function wholeSeconds(seconds: number): number {
   return Math.max(1, Math.round(seconds));
 }
 
-/** `spec` of a PersistentVolumeClaim. */
-export function claimSpec({ sizeBytes }: Pick<Volume, "sizeBytes">, { options }: Layout): Yaml {
-  return {
-    accessModes: ["ReadWriteOnce"],
-    storageClassName: options.storageClass,
-    resources: { requests: { storage: formatBytes(Math.round(sizeBytes)) } },
-  };
-}
-
-export function temporaryDisk(volume: Volume, layout: Layout): Yaml {
-  return noted(
-    { name: volume.name, ephemeral: { volumeClaimTemplate: { spec: claimSpec(volume, layout) } } },
-    { before: "A temporary disk that is deleted with the pod. It holds only copies of data." },
-  );
-}
-
-/** Volumes `secrets-N` with their mounts, one for each folder with secret files. */
-export function secretVolumes(
-  files: Component["secretFiles"],
-  { first = 1, defaultMode }: { readonly first?: number; readonly defaultMode?: Yaml } = {},
-) {
-  const folderOf = (path: string) => path.slice(0, path.lastIndexOf("/"));
-  const folders = [...new Set(files.map(({ path }) => folderOf(path)))];
-  const sourcesOf = (folder: string) => {
-    const inside = files.filter(({ path }) => folderOf(path) === folder);
-    return [...new Set(inside.map(({ secret }) => secret))].map((name) => {
-      const items = inside
-        .filter(({ secret }) => secret === name)
-        .map(({ key, path }) => ({ key, path: path.slice(folder.length + 1) }));
-      return { secret: { name, items } };
-    });
-  };
-  const nameOf = (index: number) => `secrets-${first + index}`;
-  return {
-    volumes: folders.map((folder, index): Yaml => {
-      return { name: nameOf(index), projected: { defaultMode, sources: sourcesOf(folder) } };
-    }),
-    mounts: folders.map((folder, index): Yaml => {
-      return { name: nameOf(index), mountPath: folder, readOnly: true };
-    }),
-  };
-}
-
 export function quantities({ requirements }: Component) {
   const { cpu, memory, gpu } = requirements;
   return {
@@ -120,13 +76,6 @@ export function quantities({ requirements }: Component) {
 
 function written(amount: number | undefined, format: (amount: number) => string) {
   return amount === undefined ? undefined : format(Math.max(1, Math.round(amount)));
-}
-
-/** Size of temporary volumes on the node's disk. */
-export function scratchBytes({ volumes }: Component): number {
-  return volumes
-    .filter(({ kept }) => !kept)
-    .reduce((total, { sizeBytes }) => total + Math.round(sizeBytes), 0);
 }
 
 export const topologyKeys = {
@@ -154,4 +103,85 @@ export function spread({ spread: over }: Component, matchLabels: Labels): Yaml {
 export function podAntiAffinity(over: keyof typeof topologyKeys, matchLabels: Labels): Yaml {
   const podAffinityTerm = { labelSelector: { matchLabels }, topologyKey: topologyKeys[over] };
   return { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, podAffinityTerm }] };
+}
+
+/** Linters report user IDs below this, because they may belong to users of the node. */
+const highId = 10_000;
+
+export function podSecurity({ confinement: { uid, gid, groups } }: Component): Yaml {
+  return {
+    runAsNonRoot: true,
+    runAsUser: uid,
+    runAsGroup: gid,
+    fsGroup: gid,
+    fsGroupChangePolicy: "OnRootMismatch",
+    supplementalGroups:
+      groups.length === 0
+        ? undefined
+        : noted(groups, { before: "Needed to execute programs of the image." }),
+    seccompProfile: { type: "RuntimeDefault" },
+  };
+}
+
+/** A container with the image and the restrictions of a component. */
+export function container(
+  { image, confinement }: Component,
+  resources: Yaml,
+  { name, command, args, env, ...others }: Readonly<Record<string, Yaml>>,
+): Yaml {
+  return {
+    name,
+    image,
+    // Images are pinned, so a pod can start again while the registry cannot be reached.
+    imagePullPolicy: "IfNotPresent",
+    command,
+    args,
+    env,
+    resources,
+    securityContext: {
+      allowPrivilegeEscalation: false,
+      capabilities: { drop: ["ALL"] },
+      readOnlyRootFilesystem: confinement.writable === undefined ? undefined : true,
+    },
+    ...others,
+  };
+}
+
+interface Exemption {
+  /** Name of the check in kube-score. */
+  readonly score: string;
+  /** Name of the check in kube-linter. */
+  readonly linter?: string;
+  readonly reason: string;
+}
+
+/** Linter findings that are suppressed, with the reason. */
+export function exemptions({ confinement }: Component): readonly Exemption[] {
+  const { uid, gid, writable } = confinement;
+  const found: Exemption[] = [];
+  if (uid < highId || gid < highId)
+    found.push({
+      score: "container-security-context-user-group-id",
+      reason: `the image is made for user ${uid} of group ${gid}`,
+    });
+  if (writable === undefined)
+    found.push({
+      score: "container-security-context-readonlyrootfilesystem",
+      linter: "no-read-only-root-fs",
+      reason: "it is not known where in its image this program writes",
+    });
+  return found;
+}
+
+/** Annotations that suppress findings of both linters. */
+export function exemptionAnnotations(all: readonly Exemption[]): Yaml {
+  if (all.length === 0) return undefined;
+  const annotations: Record<string, Yaml> = {
+    "kube-score/ignore": noted(all.map(({ score }) => score).join(","), {
+      before: all.map(({ reason }) => reason).join("; "),
+    }),
+  };
+  for (const { linter, reason } of all)
+    if (linter !== undefined) annotations[`ignore-check.kube-linter.io/${linter}`] = reason;
+  return annotations;
 }

@@ -1,9 +1,9 @@
 /** Parts of NetworkPolicies that all Kubernetes targets share. */
 import { isLoopback } from "../../model/queries.ts";
 import type { Component, Endpoint, External } from "../../model/schema.ts";
+import { uniqueBy } from "../../text/lists.ts";
 import { filled, noted, type Yaml } from "../artifact.ts";
-import { type Layout, publicationsOf, routedEndpoints } from "./layout.ts";
-import type { Labels } from "./objects.ts";
+import { type Labels, type Layout, publicationsOf, routedEndpoints } from "./layout.ts";
 
 /**
  * Allows DNS to any address. DNS servers can be pods with various labels, caches on the node or link-local addresses,
@@ -78,19 +78,15 @@ export function cidrOf(host: string): string | undefined {
 
 /** Egress rules to external services. NetworkPolicies do not support host names, so these allow any address. */
 export function waysOut({ name, addresses }: Omit<External, "tls">): readonly Yaml[] {
-  const rules: Yaml[] = [];
-  const openPorts = new Set<number>();
-  for (const { host, port } of addresses) {
+  const distinct = uniqueBy(addresses, (one) => (cidrOf(one.host) === undefined ? one.port : one));
+  return distinct.map(({ host, port }) => {
     const ports = [policyPort({ port, protocol: "tcp" })];
     const cidr = cidrOf(host);
-    if (cidr !== undefined) rules.push({ to: [{ ipBlock: { cidr } }], ports });
-    else if (!openPorts.has(port)) {
-      openPorts.add(port);
-      const before = `Allows any address, because policies cannot contain the host name of ${name} (${host}).`;
-      rules.push(noted({ ports }, { before }));
-    }
-  }
-  return rules;
+    const before = `Allows any address, because policies cannot contain the host name of ${name} (${host}).`;
+    return cidr === undefined
+      ? noted({ ports }, { before })
+      : { to: [{ ipBlock: { cidr } }], ports };
+  });
 }
 
 /** Default ports of proxies (golang.org/x/net/http/httpproxy, net/http). */

@@ -1,5 +1,6 @@
 /** Values of the Pulsar charts. They always run separate processes, with a proxy for the brokers. */
 import { formatBytes } from "../../model/quantity.ts";
+import { totalBytes } from "../../model/queries.ts";
 import type { Component } from "../../model/schema.ts";
 import { filled, type Yaml } from "../artifact.ts";
 import { splitImage } from "./charts.ts";
@@ -46,9 +47,7 @@ export function pulsarVolumes(
   smallest: number,
 ) {
   if (part === "broker") return undefined;
-  const bytes = component.volumes
-    .filter(({ kept }) => kept)
-    .reduce((total, { sizeBytes }) => total + Math.round(sizeBytes), 0);
+  const bytes = totalBytes(component.volumes.filter(({ kept }) => kept));
   const persistence = bytes > 0;
   const volume = (gibibytes: number) => ({
     size: formatBytes(Math.max(1, Math.floor(gibibytes)) * gibibyte),

@@ -1,13 +1,12 @@
 /** CronJobs for components with a schedule. Charts and the operator have none, so all Kubernetes targets write them. */
-import { formatBytes } from "../../model/quantity.ts";
 import type { Component } from "../../model/schema.ts";
 import { filled, noted, type Yaml } from "../artifact.ts";
-import type { Layout } from "./layout.ts";
-import { type KubernetesObject, type Labels, object } from "./objects.ts";
-import { quantities, secretVolumes } from "./pod.ts";
-import { container, exemptionAnnotations, exemptions, podSecurity } from "./security.ts";
+import type { Labels, Layout } from "./layout.ts";
+import { type KubernetesObject, object } from "./objects.ts";
+import { container, exemptionAnnotations, exemptions, podSecurity } from "./pod.ts";
 import { imagePullSecrets, placement } from "./settings.ts";
 import { renderTexts, type Wording } from "./text.ts";
+import { podVolumes, resources } from "./volumes.ts";
 
 /**
  * Labels of a CronJob's pods, for the Helm chart and the operator. The pods that these create themselves have other
@@ -41,19 +40,9 @@ export function cronJob(
   labels: Labels,
   word: Wording,
 ): KubernetesObject {
-  const { name, entrypoint = [], command = [], variables, confinement, secretFiles } = component;
+  const { name, entrypoint = [], command = [], variables } = component;
   const { environment, render } = renderTexts(variables, word, [...entrypoint, ...command]);
-  const folders = (confinement.writable ?? []).map((one, index) => ({
-    ...one,
-    name: `writable-${index + 1}`,
-  }));
-  const secrets = secretVolumes(secretFiles, { defaultMode: noted(0o440, { after: "0440" }) });
-  const { requests, limits } = quantities(component);
-  const temporary = folders.reduce((total, { sizeBytes }) => total + sizeBytes, logBytes);
-  const resources: Yaml = {
-    requests: { ...requests, "ephemeral-storage": "64Mi" },
-    limits: { ...limits, "ephemeral-storage": formatBytes(temporary) },
-  };
+  const { volumes, mounts } = podVolumes(component, layout);
   const { nodeSelector, tolerations, ...added } = placement(component, layout.options);
   const spec: Yaml = {
     restartPolicy: "Never",
@@ -64,23 +53,15 @@ export function cronJob(
     nodeSelector,
     tolerations,
     containers: [
-      container(component, resources, {
+      container(component, resources(component), {
         name,
         command: filled(entrypoint.map(render)),
         args: filled(command.map(render)),
         env: filled(environment),
-        volumeMounts: filled([
-          ...folders.map((one): Yaml => ({ name: one.name, mountPath: one.path })),
-          ...secrets.mounts,
-        ]),
+        volumeMounts: filled(mounts),
       }),
     ],
-    volumes: filled([
-      ...folders.map((one): Yaml => {
-        return { name: one.name, emptyDir: { sizeLimit: formatBytes(one.sizeBytes) } };
-      }),
-      ...secrets.volumes,
-    ]),
+    volumes: filled(volumes),
   };
   const metadata = {
     labels: { ...labels, ...Object.fromEntries(added.labels ?? []) },
@@ -102,5 +83,3 @@ export function cronJob(
 }
 
 const lateSeconds = 3600;
-/** Space for logs, which Kubernetes counts towards the limit of temporary files. */
-const logBytes = 2 ** 30;

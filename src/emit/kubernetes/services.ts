@@ -4,15 +4,28 @@
  */
 import { componentsByName, publishedEndpoint } from "../../model/queries.ts";
 import type { Component, Endpoint } from "../../model/schema.ts";
-import { takeName } from "../names.ts";
-import { type Layout, publicationsOf, restEndpoint, routedEndpoints } from "./layout.ts";
-import { type KubernetesObject, type Labels, limited, object } from "./objects.ts";
+import { takeName } from "../target.ts";
+import {
+  type Labels,
+  type Layout,
+  publicationsOf,
+  restEndpoint,
+  routedEndpoints,
+} from "./layout.ts";
+import { type KubernetesObject, limited, object } from "./objects.ts";
 import { cronJob, serviceAccount } from "./scheduled.ts";
 import type { Wording } from "./text.ts";
 
 export interface ServicePort {
   readonly endpoint: Endpoint;
   readonly port: number;
+}
+
+export function publishedPorts(component: Component, layout: Layout): readonly ServicePort[] {
+  return publicationsOf(component, layout).map((one) => ({
+    endpoint: publishedEndpoint(layout.deployment, one),
+    port: one.port,
+  }));
 }
 
 /** `spec.ports` of a Service. The first port can have a node port. */
@@ -195,9 +208,7 @@ function additionalPorts(
   { isServed }: Provided,
 ): readonly ServicePort[] {
   const { client } = layout;
-  const ports = publicationsOf(component, layout)
-    .map((one) => ({ endpoint: publishedEndpoint(layout.deployment, one), port: one.port }))
-    .filter((port) => !isServed(component, port));
+  const ports = publishedPorts(component, layout).filter((port) => !isServed(component, port));
   const routed = component === client.component ? routedEndpoints(layout) : [];
   for (const endpoint of routed)
     if (endpoint !== client.endpoint && !ports.some((one) => one.endpoint === endpoint))

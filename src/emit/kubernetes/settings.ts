@@ -1,7 +1,7 @@
 /** Reads the settings that all Kubernetes targets have in common from the IR. */
+import type { IrPath } from "../../model/origins.ts";
 import type { Component, Deployment, TargetSetting } from "../../model/schema.ts";
 import { filled, type Yaml } from "../artifact.ts";
-import { type AddedMetadata, metadataOf, readMetadata } from "./metadata.ts";
 
 interface IngressSettings {
   readonly host: string;
@@ -143,4 +143,68 @@ export function placement(component: Component, settings: KubernetesSettings) {
     annotations: metadataOf(component, settings, "pod", "annotations"),
     labels: metadataOf(component, settings, "pod", "labels"),
   };
+}
+
+export type Field = "annotations" | "labels";
+
+export interface AddedMetadata {
+  readonly field: Field;
+  /** The kind of object in lower case, such as `statefulset`, or `pod`. */
+  readonly kind: string;
+  readonly components: readonly string[];
+  readonly key: string;
+  readonly value: string;
+  /** The paths in the IR at which the origin of the statement may be recorded. */
+  readonly at: readonly IrPath[];
+}
+
+const fields: Readonly<Record<string, Field>> = { annotate: "annotations", label: "labels" };
+
+/** Reads `annotate` and `label` from the blocks of these targets, in this order. */
+export function readMetadata(
+  { targets, components }: Deployment,
+  names: readonly string[],
+): readonly AddedMetadata[] {
+  return names.flatMap((target) =>
+    (targets[target] ?? []).flatMap((setting) => {
+      const field = fields[setting.name];
+      return field === undefined ? [] : [readOne(setting, field, target, components)];
+    }),
+  );
+}
+
+function readOne(
+  { name, arguments: given }: TargetSetting,
+  field: Field,
+  target: string,
+  all: readonly Component[],
+): AddedMetadata {
+  const components = [given.component ?? []].flat().map(String);
+  const groups = all.filter((one) => components.includes(one.name)).map(({ group }) => group);
+  const { kind, key, value } = given;
+  return {
+    field,
+    kind: String(kind ?? "service"),
+    components,
+    key: String(key),
+    value: String(value),
+    at: [...components, ...groups, "all"].map(
+      (word) => ["targets", target, [name, kind ?? "", word, key].join(":")] as const,
+    ),
+  };
+}
+
+/**
+ * The annotations or labels, depending on `field`, for a component's objects of one kind. Undefined if there are none.
+ */
+export function metadataOf(
+  { name }: Component,
+  { metadata }: { readonly metadata: readonly AddedMetadata[] },
+  kind: string,
+  field: Field,
+): ReadonlyMap<string, string> | undefined {
+  const own = metadata.filter(
+    (one) => one.kind === kind && one.field === field && one.components.includes(name),
+  );
+  return own.length === 0 ? undefined : new Map(own.map(({ key, value }) => [key, value]));
 }

@@ -6,11 +6,10 @@ import { componentsByName, isLoopback } from "../../model/queries.ts";
 import type { Component, Deployment } from "../../model/schema.ts";
 import { createLimits, environmentUses, type Limits } from "../support.ts";
 import type { Layout } from "./layout.ts";
-import { type AddedMetadata, isAbout } from "./metadata.ts";
-import type { KubernetesObject } from "./objects.ts";
+import { isAbout, type KubernetesObject } from "./objects.ts";
 import { cidrOf } from "./policy.ts";
 import { isServiceName } from "./services.ts";
-import type { KubernetesSettings } from "./settings.ts";
+import type { AddedMetadata } from "./settings.ts";
 
 /** One code for all Kubernetes formats, so that each limit is reported once. */
 export const sharedCodes = defineCodes({
@@ -59,42 +58,42 @@ export const sharedCodes = defineCodes({
 type SharedLimits = Limits<typeof sharedCodes>;
 
 export function checkShared(
-  target: string,
-  { deployment, options }: Layout,
   input: Resolved,
+  layout: Layout,
+  output: Annotatable,
 ): readonly Diagnostic[] {
+  const { target, deployment } = layout;
   const limits = createLimits(sharedCodes, input);
   checkMonitors(input.deployment, deployment, limits);
   checkComponents(deployment, limits);
   checkNetworks(deployment, limits);
   checkDockerSettings(deployment, limits);
-  checkEnvironment(deployment, target, input, limits);
+  // Only Compose can read the user's environment variables.
+  const help = 'Write the value here, or, for a password or key, `secret "NAME"`.';
+  for (const { variable, at } of environmentUses(deployment, target, input))
+    limits.unsupported("environment", at, { variable }, help);
   if (target !== "k8s" && deployment.tls !== "off" && deployment.backup !== undefined)
     limits.unsupported("restore", ["tls"], { target }, "Use `--target k8s`, or remove `backup`.");
   // The operator creates no NetworkPolicies.
   if (target !== "operator") checkExternals(deployment, limits);
-  if (options.ingress !== undefined && options.ingress.tls === undefined) {
-    const isOwn = deployment.targets[target]?.some(({ name }) => name === "ingress");
-    const at = ["targets", isOwn ? target : "k8s", "ingress"] as const;
-    limits.ignored("plain", at, {}, "Add `tls secret NAME` to `ingress`.");
-  }
-  checkRoutes(target, deployment, options, limits);
+  checkRoutes(layout, limits);
+  checkMetadata(layout, output, limits);
   return limits.diagnostics;
 }
 
 /** Ingress classes of GKE, which speak HTTP/2 to a Service only over TLS (cloud.google.com/kubernetes-engine docs). */
 const needTls: readonly string[] = ["gce", "gce-internal"];
 
-function checkRoutes(
-  target: string,
-  { targets, tls }: Deployment,
-  { ingress, gateway }: KubernetesSettings,
-  { unsupported }: SharedLimits,
-): void {
+function checkRoutes(layout: Layout, { unsupported, ignored }: SharedLimits): void {
+  const { target, deployment, options } = layout;
+  const { targets, tls } = deployment;
+  const { ingress, gateway } = options;
   const at = (setting: string) => {
     const isOwn = targets[target]?.some(({ name }) => name === setting);
     return ["targets", isOwn ? target : "k8s", setting] as const;
   };
+  if (ingress !== undefined && ingress.tls === undefined)
+    ignored("plain", at("ingress"), {}, "Add `tls secret NAME` to `ingress`.");
   const className = ingress?.class ?? "";
   if (needTls.includes(className) && tls === "off") {
     const help = "Use `service load-balancer`, or add `tls server` for Milvus itself.";
@@ -110,19 +109,21 @@ function checkRoutes(
 interface Annotatable {
   /** The objects that this target writes itself. */
   readonly emitted: () => readonly KubernetesObject[];
-  /** Whether a chart or an operator has a field for it. */
-  readonly hasField: (added: AddedMetadata, component: Component) => boolean;
+  /** Whether the format can set annotations or labels on the pods of a component. */
+  readonly hasPodField: (field: AddedMetadata["field"], component: Component) => boolean;
 }
 
 /** Reports annotations and labels for which there is no object, and labels that would replace other ones. */
-export function checkMetadata(
-  target: string,
+function checkMetadata(
   layout: Layout,
-  input: Resolved,
-  { emitted, hasField }: Annotatable,
-): readonly Diagnostic[] {
-  const { metadata } = layout.options;
-  const { diagnostics, unsupported, ignored, isWritten } = createLimits(sharedCodes, input);
+  { emitted, hasPodField }: Annotatable,
+  limits: SharedLimits,
+): void {
+  const { unsupported, ignored, isWritten } = limits;
+  const { target, client, options } = layout;
+  const { metadata } = options;
+  // The chart and the operator create these objects for clients, and have fields for their metadata.
+  const provided = target === "k8s" ? [] : ["service", options.ingress && "ingress"];
   const objects = metadata.length === 0 ? [] : emitted();
   for (const added of metadata) {
     const { components, kind, field, key, at } = added;
@@ -131,7 +132,8 @@ export function checkMetadata(
       unsupported("label", place, { key }, "Use another key, e.g. one with your own domain.");
     const all = layout.deployment.components.filter(({ name }) => components.includes(name));
     const isKnown =
-      all.some((one) => hasField(added, one)) ||
+      (kind === "pod" && all.some((one) => hasPodField(field, one))) ||
+      (provided.includes(kind) && all.includes(client.component)) ||
       objects.some((object) => isAbout(added, object, layout));
     if (isKnown || all.length === 0) continue;
     const groups = [...new Set(all.map(({ group }) => group))];
@@ -147,7 +149,6 @@ export function checkMetadata(
     if (target === "k8s") unsupported("object", place, { target, kind, owner }, help);
     else ignored("metadata", place, { target, kind });
   }
-  return diagnostics;
 }
 
 function checkComponents({ components }: Deployment, { unsupported, ignored }: SharedLimits): void {
@@ -158,12 +159,8 @@ function checkComponents({ components }: Deployment, { unsupported, ignored }: S
     }
     if (requirements.gpu !== undefined && "devices" in requirements.gpu) {
       const help = "Write the number of GPUs, e.g. `gpu 1`.";
-      unsupported(
-        "devices",
-        ["components", name, "requirements", "gpu"],
-        { component: name },
-        help,
-      );
+      const at = ["components", name, "requirements", "gpu"] as const;
+      unsupported("devices", at, { component: name }, help);
     }
     if (logging.maxSize !== undefined || logging.maxFile !== undefined)
       ignored("logging", ["components", name, "logging"]);
@@ -216,24 +213,4 @@ function checkDockerSettings(
       }
       if (name === "restart") ignored("restart", ["targets", target, "restart"], { policy: word });
     }
-}
-
-/** Environment variables of the user are only known where Compose runs. Each is reported once. */
-function checkEnvironment(
-  deployment: Deployment,
-  target: string,
-  input: Resolved,
-  { unsupported }: SharedLimits,
-): void {
-  const reported = new Set<string>();
-  for (const { variable, at } of environmentUses(deployment, target, input)) {
-    if (reported.has(variable)) continue;
-    reported.add(variable);
-    unsupported(
-      "environment",
-      at,
-      { variable },
-      'Write the value here, or, for a password or key, `secret "NAME"`.',
-    );
-  }
 }

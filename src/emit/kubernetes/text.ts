@@ -5,7 +5,7 @@
 import { partsOf } from "../../model/queries.ts";
 import type { Template, TemplatePart, Variable } from "../../model/schema.ts";
 import type { Yaml } from "../artifact.ts";
-import { takeName } from "../names.ts";
+import { takeName } from "../target.ts";
 
 type SecretPart = Extract<TemplatePart, { kind: "secret" }>;
 

@@ -1,6 +1,7 @@
 /** Makes the cards of each tier. layout.ts places them later, because their positions depend on their widths. */
-import { compareText } from "../../diagnostics/diagnostic.ts";
+import { addressText } from "../../model/queries.ts";
 import type { Component } from "../../model/schema.ts";
+import { compareText } from "../../text/lists.ts";
 import { cellOf, type Subject, summaryOf } from "./cells.ts";
 import { column, fitted, fontSizes, row, type Shape, type Tone, textOf } from "./shapes.ts";
 import type { Store, Tiers } from "./tiers.ts";
@@ -73,7 +74,7 @@ function externalCard({ deployment }: Subject, { kind: tone, purposes, members }
   const cells = deployment.externals
     .filter(({ name }) => members.includes(name))
     .map(({ name, addresses }): Shape => {
-      const all = addresses.map(({ host, port }) => `${host}:${port}`);
+      const all = addresses.map(addressText);
       const more = all.length === 1 ? "" : ` and ${all.length - 1} more`;
       const first = fitted(all[0] as string, 300, fontSizes.small);
       const title = textOf(name, { size: fontSizes.name, tone: "ink", bold: true });

@@ -1,8 +1,7 @@
 /** One component in the picture: its name, count, ports, place in the start order and findings. */
-
 import type { RoleName } from "../../catalog/catalog.ts";
 import { roleNamed } from "../../catalog/roles.ts";
-import type { Diagnostic } from "../../diagnostics/diagnostic.ts";
+import { type Diagnostic, isError } from "../../diagnostics/diagnostic.ts";
 import { isLoopback, isMilvus } from "../../model/queries.ts";
 import type { Component, Deployment } from "../../model/schema.ts";
 import { type Entrance, type Graph, graphOf } from "../graph.ts";
@@ -125,7 +124,7 @@ export function reachOf(local: boolean): string {
 /** One mark for all findings: their number, and the colour of the most severe. */
 export function markOf(found: readonly Diagnostic[] = []): Shape[] {
   if (found.length === 0) return [];
-  const tone = found.some(({ severity }) => severity === "error") ? "error" : "warning";
+  const tone = found.some(isError) ? "error" : "warning";
   const title = found.map(({ severity, message }) => `${severity}: ${message}`).join("\n");
   return [circleOf(found.length === 1 ? "!" : String(found.length), tone, title)];
 }

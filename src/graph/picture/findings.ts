@@ -1,8 +1,9 @@
 /** Assigns diagnostics to the components of a cluster. */
-import { type Diagnostic, groupBy } from "../../diagnostics/diagnostic.ts";
+import type { Diagnostic } from "../../diagnostics/diagnostic.ts";
 import type { Resolved } from "../../model/origins.ts";
 import type { Deployment } from "../../model/schema.ts";
-import { overlapsAny } from "../../text/overlap.ts";
+import { overlapsAny } from "../../text/lines.ts";
+import { groupBy } from "../../text/lists.ts";
 import { spanInFile } from "../../text/source.ts";
 
 /** Errors and warnings by component. Those about the whole cluster have the key `undefined`. */

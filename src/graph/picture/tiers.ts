@@ -4,9 +4,9 @@ import { backupStore } from "../../catalog/components/backup.ts";
 import { receiverName } from "../../catalog/monitoring.ts";
 import { products } from "../../catalog/products.ts";
 import { roleNamed } from "../../catalog/roles.ts";
-import { groupBy } from "../../diagnostics/diagnostic.ts";
 import { isMilvus } from "../../model/queries.ts";
 import type { Component, Dependency, Deployment } from "../../model/schema.ts";
+import { groupBy } from "../../text/lists.ts";
 
 /**
  * What one card below the Milvus roles shows: a product that stores data, services that Milvus calls, or the

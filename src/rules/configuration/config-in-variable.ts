@@ -1,6 +1,6 @@
 import { keysOf, reducedKeyOf } from "../../catalog/configuration.ts";
-import { productNames } from "../../catalog/names.ts";
-import { plainText } from "../../catalog/texts.ts";
+import { productNames } from "../../catalog/products.ts";
+import { plainText } from "../../catalog/variables.ts";
 import { lineName } from "../../catalog/version.ts";
 import { edit, isWithin, prefixed, removed, withStatements } from "../fixes.ts";
 import { milvusComponents } from "../queries.ts";

@@ -1,4 +1,4 @@
-import { remove } from "../fixes.ts";
+import { atKey } from "../fixes.ts";
 import { readSettings } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
@@ -57,11 +57,7 @@ export const configValueOutOfRange = defineRule({
       if (range === undefined || typeof value !== "number") continue;
       const [least, most] = range;
       if (value >= least && value <= most) continue;
-      report("outside", {
-        at,
-        params: { key, least, most, value },
-        fixes: [remove("the key")],
-      });
+      report("outside", { ...atKey(key), params: { key, least, most, value } });
     }
   },
 });

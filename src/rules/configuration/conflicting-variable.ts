@@ -1,11 +1,11 @@
 import { findKey, reducedKeyOf, reducedName } from "../../catalog/configuration.ts";
-import { productOf } from "../../catalog/names.ts";
 import { objectPort } from "../../catalog/object-stores.ts";
+import { productOf } from "../../catalog/products.ts";
 import { portKeys, rootCoordPort } from "../../catalog/roles.ts";
-import { plainText } from "../../catalog/texts.ts";
+import { plainText } from "../../catalog/variables.ts";
 import type { Deployment, Template } from "../../model/schema.ts";
-import { remove } from "../fixes.ts";
-import { dependencyOf, externalOf, milvusComponents } from "../queries.ts";
+import { atVariable } from "../fixes.ts";
+import { addressText, dependencyOf, externalOf, milvusComponents } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
 /** Keys that a statement sets, with a function that tells whether a value agrees with the statement. */
@@ -70,9 +70,8 @@ export const conflictingVariable = defineRule({
         if (decided === undefined || decided.agrees(value)) continue;
         const { conflict, agrees: _, ...texts } = decided;
         report("other", {
-          at: ["components", component, "variables", variable],
+          ...atVariable(component, variable, "safe"),
           params: { variable, component, conflict: conflict() },
-          fixes: [remove(`\`${variable}\``, "safe")],
           ...texts,
         });
       }
@@ -123,7 +122,7 @@ function wiringOf(deployment: Deployment): Wiring {
       });
     else if (key !== undefined && external !== undefined) {
       const { addresses } = external;
-      const texts = addresses.map((one) => `${one.host}:${one.port}`);
+      const texts = addresses.map(addressText);
       add(key, {
         conflict: () => `contradicts \`external ${product}\`, which is at ${texts.join(", ")}`,
         agrees: (value) => addresses.some(({ host }) => plainText(value).includes(host)),

@@ -1,5 +1,5 @@
-import { plainText } from "../../catalog/texts.ts";
-import { remove } from "../fixes.ts";
+import { plainText } from "../../catalog/variables.ts";
+import { atVariable } from "../fixes.ts";
 import { defineRule, message } from "../rule.ts";
 
 export const etcdFlagConflict = defineRule({
@@ -30,11 +30,7 @@ export const etcdFlagConflict = defineRule({
       for (const { name: variable } of variables) {
         const flag = flags.get(variable);
         if (flag === undefined) continue;
-        report("twice", {
-          at: ["components", component, "variables", variable],
-          params: { variable, flag },
-          fixes: [remove(`\`${variable}\``, "safe")],
-        });
+        report("twice", { ...atVariable(component, variable, "safe"), params: { variable, flag } });
       }
     }
   },

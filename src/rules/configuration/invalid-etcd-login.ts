@@ -1,6 +1,6 @@
 import { lines } from "../../catalog/lines.ts";
 import { hasFeature } from "../../catalog/version.ts";
-import { onVersion, remove } from "../fixes.ts";
+import { atKey, onVersion } from "../fixes.ts";
 import { dependencyOf, valueOfKey } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
@@ -38,7 +38,6 @@ export const invalidEtcdLogin = defineRule({
       (key) => (valueOfKey(deployment, key) ?? "") === "",
     );
     if (missing === undefined) return;
-    const at = ["configuration", "etcd.auth.enabled"] as const;
-    report("empty", { at, params: { key: missing }, fixes: [remove("the key")] });
+    report("empty", { ...atKey("etcd.auth.enabled"), params: { key: missing } });
   },
 });

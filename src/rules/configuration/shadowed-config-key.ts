@@ -1,5 +1,5 @@
 import { reducedKeyOf, reducedName } from "../../catalog/configuration.ts";
-import { plainText } from "../../catalog/texts.ts";
+import { plainText } from "../../catalog/variables.ts";
 import type { IrPath, Origins } from "../../model/origins.ts";
 import type { Deployment, Template } from "../../model/schema.ts";
 import { remove } from "../fixes.ts";

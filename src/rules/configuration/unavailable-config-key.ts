@@ -1,6 +1,6 @@
 import { findKey, isReadBy } from "../../catalog/configuration.ts";
 import { isAtLeast, lineName } from "../../catalog/version.ts";
-import { onVersion, remove } from "../fixes.ts";
+import { atKey, onVersion } from "../fixes.ts";
 import { defineRule, message } from "../rule.ts";
 
 export const unavailableConfigKey = defineRule({
@@ -36,12 +36,7 @@ export const unavailableConfigKey = defineRule({
         continue;
       }
       // Copies of a complete milvus.yaml contain such keys, so this is only a warning.
-      const place = {
-        at,
-        severity: "warning",
-        help: "Remove the key.",
-        fixes: [remove("the key")],
-      } as const;
+      const place = { ...atKey(key), severity: "warning", help: "Remove the key." } as const;
       if (until === undefined)
         report("unread", { ...place, params: { key, line: lineName(version) } });
       else report("gone", { ...place, params: { key, version, until } });

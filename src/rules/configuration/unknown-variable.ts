@@ -1,7 +1,7 @@
 import { keysOf, reducedName } from "../../catalog/configuration.ts";
 import { lines } from "../../catalog/lines.ts";
 import { hasFeature, lineName, lineOf } from "../../catalog/version.ts";
-import { remove } from "../fixes.ts";
+import { atVariable } from "../fixes.ts";
 import { milvusComponents } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
@@ -28,9 +28,8 @@ export const unknownVariable = defineRule({
         const because = reasons.get(variable);
         if (because === undefined) continue;
         report("unread", {
-          at: ["components", component, "variables", variable],
+          ...atVariable(component, variable, "safe"),
           params: { variable, because },
-          fixes: [remove(`\`${variable}\``, "safe")],
         });
       }
   },

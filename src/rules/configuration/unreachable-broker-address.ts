@@ -1,6 +1,6 @@
-import { productOf } from "../../catalog/names.ts";
-import { plainText } from "../../catalog/texts.ts";
-import { remove } from "../fixes.ts";
+import { productOf } from "../../catalog/products.ts";
+import { plainText } from "../../catalog/variables.ts";
+import { atVariable } from "../fixes.ts";
 import { variableOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
@@ -34,9 +34,8 @@ export const unreachableBrokerAddress = defineRule({
         // A loopback address is fine if there are other listeners: it is for clients on the same machine.
         if (address === undefined || others.length + 1 < listeners.length) continue;
         report("loopback", {
-          at: ["components", component.name, "variables", name],
+          ...atVariable(component.name, name, "safe"),
           params: { component: component.group, address },
-          fixes: [remove(`\`${name}\``, "safe")],
         });
       }
   },

@@ -1,5 +1,5 @@
-import { productOf } from "../../catalog/names.ts";
-import { remove } from "../fixes.ts";
+import { productOf } from "../../catalog/products.ts";
+import { atKey } from "../fixes.ts";
 import { valueOfKey } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
@@ -29,11 +29,7 @@ export const unsupportedTls = defineRule({
       for (const key of productOf(product)?.securityKeys ?? []) {
         const value = valueOfKey(deployment, key) ?? "";
         if (placement !== "deployed" || !on.test(value)) continue;
-        report("plain", {
-          at: ["configuration", key],
-          params: { key, value, product },
-          fixes: [remove("the key", "safe")],
-        });
+        report("plain", { ...atKey(key, "safe"), params: { key, value, product } });
       }
   },
 });

@@ -1,5 +1,5 @@
 import { products } from "../../catalog/products.ts";
-import { remove } from "../fixes.ts";
+import { atKey } from "../fixes.ts";
 import { dependencyOf, readSettings } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
@@ -25,8 +25,7 @@ export const unusedQueueKey = defineRule({
     for (const { key } of readSettings(deployment)) {
       const other = queues.find((name) => name !== queue && key.startsWith(`${name}.`));
       if (other === undefined || shared.includes(key)) continue;
-      const at = ["configuration", key] as const;
-      report("unused", { at, params: { key, queue }, fixes: [remove("the key")] });
+      report("unused", { ...atKey(key), params: { key, queue } });
     }
   },
 });

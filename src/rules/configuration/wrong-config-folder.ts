@@ -1,4 +1,4 @@
-import { remove } from "../fixes.ts";
+import { atVariable } from "../fixes.ts";
 import { milvusComponents, variableOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
@@ -23,9 +23,8 @@ export const wrongConfigFolder = defineRule({
       const folder = variableOf(component, "MILVUSCONF");
       if (folder === undefined || folder === "/milvus/configs") continue;
       report("moved", {
-        at: ["components", component.name, "variables", "MILVUSCONF"],
+        ...atVariable(component.name, "MILVUSCONF", "safe"),
         params: { component: component.name, folder: String(folder) },
-        fixes: [remove("`MILVUSCONF`", "safe")],
       });
     }
   },

@@ -1,4 +1,5 @@
 import { within } from "../fixes.ts";
+import { addressText } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
 export const duplicateExternalAddress = defineRule({
@@ -17,14 +18,9 @@ export const duplicateExternalAddress = defineRule({
     for (const { name, addresses } of deployment.externals) {
       const at = ["externals", name] as const;
       const seen = new Set<string>();
-      for (const { host, port } of addresses) {
-        const address = `${host}:${port}`;
-        if (seen.has(address)) {
-          report("twice", { at: within(written(at), address) ?? at, params: { address } });
-          break;
-        }
-        seen.add(address);
-      }
+      const address = addresses.map(addressText).find((one) => seen.size === seen.add(one).size);
+      if (address !== undefined)
+        report("twice", { at: within(written(at), address) ?? at, params: { address } });
     }
   },
 });

@@ -1,5 +1,6 @@
 import { isAtLeast } from "../../catalog/version.ts";
 import { within } from "../fixes.ts";
+import { addressText } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
 /** Since this version, Milvus checks data nodes by RPC and no longer deletes their subscriptions in Pulsar. */
@@ -32,7 +33,7 @@ export const multiplePulsarAddresses = defineRule({
   check({ deployment, written, report }) {
     const external = deployment.externals.find(({ name }) => name === "pulsar");
     if (external === undefined) return;
-    const [first, ...others] = external.addresses.map(({ host, port }) => `${host}:${port}`);
+    const [first, ...others] = external.addresses.map(addressText);
     // A repeated address is reported by another rule.
     const address = others.find((one) => one !== first);
     if (address === undefined) return;

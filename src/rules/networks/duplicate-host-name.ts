@@ -1,7 +1,7 @@
 import type { IrPath, Resolved } from "../../model/origins.ts";
 import type { Component, Deployment } from "../../model/schema.ts";
 import { remove } from "../fixes.ts";
-import { bothNames } from "../queries.ts";
+import { bothNames, isKubernetes } from "../queries.ts";
 import { defineWorkspaceRule, message, type RuleReport } from "../rule.ts";
 import { type Join, joinsOf } from "./joins.ts";
 
@@ -95,7 +95,7 @@ function checkAliases(one: Resolved, report: Report): void {
 
 /** Whether some component can see both: host names are per network in Docker, and global in Kubernetes. */
 function meet({ networks, targets }: Deployment, one: Component, other: Component): boolean {
-  if (Object.keys(targets).some((target) => target !== "compose")) return true;
+  if (Object.keys(targets).some(isKubernetes)) return true;
   const seen = (name: string) =>
     new Set(networks.filter(({ members }) => members.includes(name)).flatMap((net) => net.members));
   const theirs = seen(other.name);

@@ -1,6 +1,13 @@
 import type { Component, Deployment } from "../../model/schema.ts";
 import { append, writeWithin } from "../fixes.ts";
-import { componentsByName, listed, literalOf, milvusComponents, variableOf } from "../queries.ts";
+import {
+  componentsByName,
+  listed,
+  literalOf,
+  milvusComponents,
+  partsOf,
+  variableOf,
+} from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
 /** The variables that name the proxy. Go uses the first one that is not empty. For gRPC, it uses those for https. */
@@ -117,12 +124,8 @@ function peersOf(
 
 /** The host names that a role uses for a component: one name, or one for each member. */
 function namesOf({ name, count }: Component, { variables }: Component): readonly string[] {
-  const isEach = variables.some(
-    ({ value }) =>
-      typeof value !== "string" &&
-      value.some(
-        (part) => typeof part !== "string" && part.kind === "each" && part.component === name,
-      ),
+  const isEach = variables.some(({ value }) =>
+    partsOf(value).some((part) => part.kind === "each" && part.component === name),
   );
   if (!isEach) return [name];
   const members = Array.from({ length: count }, (_, member) => `${name}-${member}`);

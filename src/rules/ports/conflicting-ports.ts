@@ -1,5 +1,5 @@
 import { writeWithin } from "../fixes.ts";
-import { milvusComponents, readSettings } from "../queries.ts";
+import { accessRole, componentsByName, readSettings } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
 export const conflictingPorts = defineRule({
@@ -18,9 +18,7 @@ export const conflictingPorts = defineRule({
   },
   check({ deployment, report }) {
     const setting = readSettings(deployment).find(({ key }) => key === "proxy.http.port");
-    const serving = milvusComponents(deployment).find(({ endpoints }) =>
-      endpoints.some(({ name }) => name === "client"),
-    );
+    const serving = componentsByName(deployment).get(accessRole(deployment));
     // Without TLS, gRPC and REST share the client port on purpose.
     const taken = serving?.endpoints.find(
       ({ name, port }) => port === setting?.value && name !== "client" && name !== "rest",

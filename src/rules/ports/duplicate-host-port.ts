@@ -3,12 +3,18 @@ import { publicationPath, type Resolved } from "../../model/origins.ts";
 import type { Publication } from "../../model/schema.ts";
 import { addStatements, writeWithin } from "../fixes.ts";
 import { isEveryAddress } from "../queries.ts";
-import { defineWorkspaceRule, message } from "../rule.ts";
+import { defineWorkspaceRule, message, type RuleReport } from "../rule.ts";
 
 interface Published {
   readonly one: Resolved;
   readonly publication: Publication;
 }
+
+const messages = {
+  twice: message`host port ${"port"} is published twice`,
+  clusters: message`host port ${"port"} of "${"host"}" is published by two clusters`,
+  perhaps: message`"${"first"}" and "${"second"}" both publish port ${"port"}, so they cannot run on one machine`,
+};
 
 export const duplicateHostPort = defineWorkspaceRule({
   code: "duplicate-host-port",
@@ -17,11 +23,7 @@ export const duplicateHostPort = defineWorkspaceRule({
   why: 'The second container fails to start with "port is already allocated".',
   help: "Publish one of them on another port.",
   source: "milvus-io/milvus#29469",
-  messages: {
-    twice: message`host port ${"port"} is published twice`,
-    clusters: message`host port ${"port"} of "${"host"}" is published by two clusters`,
-    perhaps: message`"${"first"}" and "${"second"}" both publish port ${"port"}, so they cannot run on one machine`,
-  },
+  messages,
   examples: {
     wrong: "attu; expose attu 127.0.0.1:19530",
     right: "attu; expose attu 127.0.0.1:3000",
@@ -38,43 +40,36 @@ export const duplicateHostPort = defineWorkspaceRule({
         const clash = clashes.find((other) => other.one === one) ?? clashes[0];
         const pair = `${clash?.one.deployment.name} ${one.deployment.name}`;
         if (clash !== undefined && !perhaps.has(pair)) {
-          const [first, second] = inOrder(clash, { one, publication });
-          const params = { port: publication.port };
-          const place = {
-            at: publicationPath(second.publication),
-            in: second.one,
-            label: isWritten(second) ? "also published here" : "published here by default",
-            see: [
-              {
-                at: publicationPath(first.publication),
-                in: first.one,
-                message: isWritten(first) ? "first published here" : "published here by default",
-              },
-            ],
-            fixes: onAnotherPort(second),
-          };
-          if (clash.one === one) report("twice", { ...place, params });
-          else if (one.deployment.host === undefined) {
-            perhaps.add(pair);
-            report("perhaps", {
-              ...place,
-              params: {
-                ...params,
-                first: first.one.deployment.name,
-                second: second.one.deployment.name,
-              },
-              severity: "note",
-              help:
-                "Publish one of them on another port, or set `host` if they run on different " +
-                "machines.",
-            });
-          } else report("clusters", { ...place, params: { ...params, host } });
+          reportClash(inOrder(clash, { one, publication }), report);
+          if (clash.one !== one && one.deployment.host === undefined) perhaps.add(pair);
         }
         byHost.set(`${host}\n${publication.port}`, [...earlier, { one, publication }]);
       }
     }
   },
 });
+
+function reportClash(
+  [first, second]: readonly [Published, Published],
+  report: RuleReport<typeof messages>,
+): void {
+  const { name, host = "" } = second.one.deployment;
+  const { port } = second.publication;
+  const message = isWritten(first) ? "first published here" : "published here by default";
+  const place = {
+    at: publicationPath(second.publication),
+    in: second.one,
+    params: { port, host, first: first.one.deployment.name, second: name },
+    label: isWritten(second) ? "also published here" : "published here by default",
+    see: [{ at: publicationPath(first.publication), in: first.one, message }],
+    fixes: onAnotherPort(second),
+  };
+  const help =
+    "Publish one of them on another port, or set `host` if they run on different machines.";
+  if (first.one === second.one) report("twice", place);
+  else if (host === "") report("perhaps", { ...place, severity: "note", help });
+  else report("clusters", place);
+}
 
 /**
  * The machine of a cluster without `host`: Compose clusters in one file are assumed to run on one machine. Ports of

@@ -1,4 +1,4 @@
-import { productOf } from "../../catalog/names.ts";
+import { productOf } from "../../catalog/products.ts";
 import { publicationPath } from "../../model/origins.ts";
 import { onLoopback } from "../fixes.ts";
 import { isOpen, loginKindOf, publishedComponent } from "../queries.ts";

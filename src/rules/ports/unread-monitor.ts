@@ -1,4 +1,4 @@
-import { runsOnHost } from "../queries.ts";
+import { isKubernetes, runsOnHost } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 import { exposure } from "./unexposed-attu.ts";
 import { sendsAlerts } from "./unsent-alerts.ts";
@@ -24,7 +24,7 @@ export const unreadMonitor = defineRule({
     const { monitoring, publications, targets } = deployment;
     if (monitoring === undefined) return;
     const at = ["monitoring"] as const;
-    const isOnKubernetes = Object.keys(targets).some((name) => name !== "compose");
+    const isOnKubernetes = Object.keys(targets).some(isKubernetes);
     if (isOnKubernetes && Object.keys(monitoring.labels).length === 0) {
       report("unlabelled", {
         at,

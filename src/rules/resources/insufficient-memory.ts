@@ -1,5 +1,5 @@
 import type { RoleName } from "../../catalog/catalog.ts";
-import { smallestRoleSizes } from "../../catalog/sizing.ts";
+import { smallestRoleSizes } from "../../catalog/sizing/roles.ts";
 import { write } from "../fixes.ts";
 import { formatAmount, milvusComponents, sizePath } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";

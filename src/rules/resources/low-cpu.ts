@@ -1,5 +1,5 @@
 import type { RoleName } from "../../catalog/catalog.ts";
-import { smallestRoleSizes } from "../../catalog/sizing.ts";
+import { smallestRoleSizes } from "../../catalog/sizing/roles.ts";
 import { formatCpu } from "../../model/quantity.ts";
 import { standalone } from "../examples.ts";
 import { write } from "../fixes.ts";

@@ -1,8 +1,8 @@
 import type { RoleName } from "../../catalog/catalog.ts";
-import { productOf } from "../../catalog/names.ts";
+import { productOf } from "../../catalog/products.ts";
 import { isIdle } from "../../catalog/roles.ts";
-import { smallestRoleSizes } from "../../catalog/sizing.ts";
-import { smallestFootprint } from "../../catalog/sizing-footprint.ts";
+import { smallestFootprint } from "../../catalog/sizing/footprint.ts";
+import { smallestRoleSizes } from "../../catalog/sizing/roles.ts";
 import { lineOf } from "../../catalog/version.ts";
 import type { Component, Deployment } from "../../model/schema.ts";
 import { standalone } from "../examples.ts";

@@ -1,5 +1,5 @@
-import { productOf } from "../../catalog/names.ts";
-import { plainText } from "../../catalog/texts.ts";
+import { productOf } from "../../catalog/products.ts";
+import { plainText } from "../../catalog/variables.ts";
 import type { Component } from "../../model/schema.ts";
 import { remove } from "../fixes.ts";
 import { formatAmount, variableOf } from "../queries.ts";

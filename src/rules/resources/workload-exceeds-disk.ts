@@ -1,6 +1,6 @@
 import { parityOf } from "../../catalog/object-stores.ts";
 import { write } from "../fixes.ts";
-import { dependencyOf, formatAmount } from "../queries.ts";
+import { dependencyOf, formatAmount, totalBytes } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 import { sizingOf } from "./workload-exceeds-memory.ts";
 
@@ -25,9 +25,10 @@ export const workloadExceedsDisk = defineRule({
     if (sizing === undefined || objects.placement !== "deployed") return;
     const needed = sizing.footprint.rawBytes + sizing.footprint.loadingBytes;
     for (const { name, group, product, count, volumes } of deployment.components) {
-      const disk = volumes.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
+      const disk = totalBytes(volumes);
       const data = count - parityOf(count);
       if (product !== objects.product || data * disk >= needed) continue;
+      const redundancy = `${count - data} of ${count} disks only provide redundancy`;
       report("small", {
         at: ["components", group, "volumes"],
         component: name,
@@ -37,11 +38,7 @@ export const workloadExceedsDisk = defineRule({
           needed: formatAmount(needed),
         },
         see: [{ at: ["workload"], message: "the workload" }],
-        ...(data === count
-          ? {}
-          : {
-              help: `Increase \`disk\`: ${count - data} of ${count} disks only provide redundancy.`,
-            }),
+        help: data === count ? undefined : `Increase \`disk\`: ${redundancy}.`,
         fixes: [write(`disk ${Math.ceil(needed / data / 2 ** 30)}Gi`)],
       });
     }

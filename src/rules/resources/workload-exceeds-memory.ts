@@ -1,9 +1,9 @@
-import { type Sizing, sizeWorkload } from "../../catalog/sizing.ts";
+import { type Sizing, sizeWorkload } from "../../catalog/sizing/roles.ts";
 import type { Fix } from "../../diagnostics/diagnostic.ts";
 import type { Component, Deployment } from "../../model/schema.ts";
 import { type FixMaker, fixAt, write } from "../fixes.ts";
 import { mayBeSeveral } from "../ports/shared-host-port.ts";
-import { formatAmount, milvusComponents, sizePath } from "../queries.ts";
+import { formatAmount, milvusComponents, sizePath, totalBytes } from "../queries.ts";
 import { type DeploymentContext, defineRule, message } from "../rule.ts";
 import { memoryWhenIdle } from "./insufficient-memory.ts";
 
@@ -48,7 +48,7 @@ export const workloadExceedsMemory = defineRule({
           fixes: fixesFor({ deployment, written }, component, { memory, loadingBytes }),
         });
       }
-      const disk = volumes.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
+      const disk = totalBytes(volumes);
       if (disk === 0 || count * disk >= diskBytes) continue;
       report("disk", {
         at: ["components", component.group, "volumes"],

@@ -1,6 +1,6 @@
 import type { Component, Deployment } from "../../model/schema.ts";
-import { joinSpans, type Span } from "../../text/source.ts";
-import { edit, type FixMaker, remove, removed } from "../fixes.ts";
+import type { Span } from "../../text/source.ts";
+import { edit, type FixMaker, remove, removedTogether } from "../fixes.ts";
 import { dependencyOf, loginIn, milvusComponents } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
@@ -55,12 +55,7 @@ export const credentialMismatch = defineRule({
 /** Removes both variables: with only one removed, the other would still be wrong. */
 function withoutBoth(user: Span | undefined, password: Span | undefined): FixMaker[] {
   if (user === undefined || password === undefined || user.source !== password.source) return [];
-  const [first, second] = user.start < password.start ? [user, password] : [password, user];
-  const isOnePiece = user.source.text.slice(first.end, second.start).trim() === ";";
-  const removeBoth = edit("remove both variables", () =>
-    isOnePiece ? removed(joinSpans(first, second)) : [...removed(first), ...removed(second)],
-  );
-  return [removeBoth];
+  return [edit("remove both variables", () => removedTogether([user, password]))];
 }
 
 /** A component of Milvus with another user or password than the object store. */

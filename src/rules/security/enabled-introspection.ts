@@ -1,4 +1,4 @@
-import { remove } from "../fixes.ts";
+import { atKey } from "../fixes.ts";
 import { readSettings } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
@@ -17,11 +17,8 @@ export const enabledIntrospection = defineRule({
     right: "config { common.security.exprEnabled false }",
   },
   check({ deployment, report }) {
-    const setting = readSettings(deployment).find(
-      ({ key }) => key === "common.security.exprEnabled",
-    );
-    if (setting?.value !== true) return;
-    const at = ["configuration", "common.security.exprEnabled"] as const;
-    report("on", { at, fixes: [remove("the key", "safe")] });
+    const key = "common.security.exprEnabled";
+    const isOn = readSettings(deployment).some((one) => one.key === key && one.value === true);
+    if (isOn) report("on", atKey(key, "safe"));
   },
 });

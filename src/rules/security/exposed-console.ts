@@ -1,4 +1,4 @@
-import { productOf } from "../../catalog/names.ts";
+import { productOf } from "../../catalog/products.ts";
 import { publicationPath } from "../../model/origins.ts";
 import type { Component, Deployment } from "../../model/schema.ts";
 import { onLoopback } from "../fixes.ts";

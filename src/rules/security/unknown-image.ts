@@ -1,4 +1,4 @@
-import { productOf } from "../../catalog/names.ts";
+import { productOf } from "../../catalog/products.ts";
 import { remove } from "../fixes.ts";
 import { imageName } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";

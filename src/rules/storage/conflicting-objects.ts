@@ -106,17 +106,8 @@ function ownedBy(one: Resolved): readonly Owned[] {
     );
     const name = writtenText(own, setting) ?? cluster;
     const paths = [setting, "namespace"].map((each) => ["targets", format, each] as const);
-    return [
-      {
-        one,
-        variant,
-        namespace,
-        name,
-        setting,
-        paths: [...paths, ["targets", "k8s", "namespace"]],
-      },
-      ...aliases,
-    ];
+    const inherited = ["targets", "k8s", "namespace"] as const;
+    return [{ one, variant, namespace, name, setting, paths: [...paths, inherited] }, ...aliases];
   });
 }
 
@@ -138,10 +129,10 @@ function writtenText(
 /** The first cluster that already uses the name. */
 function takenBefore(owners: Map<string, Owned[]>, later: Owned): Owned | undefined {
   const key = `${later.variant}\n${later.namespace}\n${later.name}`;
-  const known = owners.get(key);
-  if (known === undefined) owners.set(key, [later]);
-  else known.push(later);
-  return known?.find(({ one }) => mayMeet(one.deployment, later.one.deployment));
+  const known = owners.get(key) ?? [];
+  owners.set(key, known);
+  known.push(later);
+  return known.find(({ one }) => mayMeet(one.deployment, later.one.deployment));
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Finds data that is lost when a container is replaced, because the program says `disk off`. */
 import type { DependencyKind } from "../../catalog/catalog.ts";
-import { productOf } from "../../catalog/names.ts";
+import { productOf } from "../../catalog/products.ts";
 import type { Deployment } from "../../model/schema.ts";
 import { milvusComponents } from "../queries.ts";
 

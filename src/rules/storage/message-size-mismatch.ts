@@ -1,5 +1,5 @@
 import { findKey } from "../../catalog/configuration.ts";
-import { productOf } from "../../catalog/names.ts";
+import { productOf } from "../../catalog/products.ts";
 import { fixAt, remove, write } from "../fixes.ts";
 import { formatAmount, literalOf, valueOfKey, variableOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";

@@ -1,4 +1,3 @@
-import { bothNames } from "../queries.ts";
 import { defineWorkspaceRule, message } from "../rule.ts";
 import { bucketOf, objectPrefix, sharedServices, toldApart } from "./sharing.ts";
 
@@ -25,11 +24,11 @@ cluster two standalone < milvus 2.5.27; external s3 "s3:9000" { bucket "other" }
       (a, b) => bucketOf(a) === bucketOf(b) && objectPrefix(a) === objectPrefix(b),
     );
     for (const shared of clashes) {
-      const { earlier, later } = shared;
+      const { names, later } = shared;
       report("same", {
         ...toldApart(shared, "root-path", "bucket"),
         params: {
-          names: bothNames(later, earlier),
+          names,
           prefix: objectPrefix(later.deployment),
           bucket: bucketOf(later.deployment),
         },

@@ -1,6 +1,5 @@
-import { bothNames } from "../queries.ts";
 import { defineWorkspaceRule, message } from "../rule.ts";
-import { channelPrefix, metadataPrefix, sharedServices, toldApart } from "./sharing.ts";
+import { channelPrefix, haveSameRootPath, sharedServices, toldApart } from "./sharing.ts";
 
 const one = 'cluster one distributed < milvus 2.5.27; external kafka "k:9092" >\n';
 
@@ -24,11 +23,7 @@ cluster two distributed < milvus 2.5.27; external kafka "k:9092" >`,
       `"k:9092" { root-path "two" } >`,
   },
   check({ resolved, report }) {
-    const sharing = sharedServices(
-      resolved,
-      "metadata",
-      (a, b) => metadataPrefix(a) === metadataPrefix(b),
-    );
+    const sharing = sharedServices(resolved, "metadata", haveSameRootPath);
     const clashes = sharedServices(
       resolved,
       "queue",
@@ -37,15 +32,11 @@ cluster two distributed < milvus 2.5.27; external kafka "k:9092" >`,
     // A shared root path in etcd also means shared channels: another rule reports it.
     const reported = new Set(sharing.map(({ later }) => later));
     for (const shared of clashes) {
-      const { earlier, later, address, kind } = shared;
+      const { names, later, address, kind } = shared;
       if (reported.has(later)) continue;
       report("same", {
         ...toldApart(shared, "root-path"),
-        params: {
-          names: bothNames(later, earlier),
-          kind,
-          address,
-        },
+        params: { names, kind, address },
       });
     }
   },

@@ -23,7 +23,6 @@ export const sharedDataFolder = defineWorkspaceRule({
     "milvus-io/milvus deployments/docker/standalone/docker-compose.yml: a folder for each service",
   messages: {
     same: message`${"later"} and ${"earlier"} both store their data in "${"place"}"`,
-    clusters: message`${"later"} and ${"earlier"} both store their data in "${"place"}"`,
   },
   examples: {
     wrong: 'target compose { data etcd "./data"; data minio "./data" }',
@@ -50,7 +49,7 @@ export const sharedDataFolder = defineWorkspaceRule({
         const isOwn = earlier.one === one;
         const nameOf = ({ component, one: { deployment } }: Held) =>
           isOwn ? component : `${component} of "${deployment.name}"`;
-        report(isOwn ? "same" : "clusters", {
+        report("same", {
           at: held.path,
           in: one,
           component: held.component,

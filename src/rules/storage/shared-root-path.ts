@@ -1,6 +1,5 @@
-import { bothNames } from "../queries.ts";
 import { defineWorkspaceRule, message } from "../rule.ts";
-import { metadataPrefix, sharedServices, toldApart } from "./sharing.ts";
+import { haveSameRootPath, metadataPrefix, sharedServices, toldApart } from "./sharing.ts";
 
 export const sharedRootPath = defineWorkspaceRule({
   code: "shared-root-path",
@@ -21,20 +20,12 @@ cluster two standalone < milvus 2.5.27; external etcd "e:2379" >`,
 cluster two standalone < milvus 2.5.27; external etcd "e:2379" { root-path "two" } >`,
   },
   check({ resolved, report }) {
-    const clashes = sharedServices(
-      resolved,
-      "metadata",
-      (a, b) => metadataPrefix(a) === metadataPrefix(b),
-    );
+    const clashes = sharedServices(resolved, "metadata", haveSameRootPath);
     for (const shared of clashes) {
-      const { earlier, later, address } = shared;
+      const { names, later, address } = shared;
       report("same", {
         ...toldApart(shared, "root-path"),
-        params: {
-          names: bothNames(later, earlier),
-          prefix: metadataPrefix(later.deployment),
-          address,
-        },
+        params: { names, prefix: metadataPrefix(later.deployment), address },
       });
     }
   },

@@ -1,8 +1,8 @@
-import { isAtLeast } from "../../catalog/version.ts";
+import { hasFeature } from "../../catalog/version.ts";
 import type { Deployment } from "../../model/schema.ts";
-import { bothNames, dependencyOf } from "../queries.ts";
+import { dependencyOf } from "../queries.ts";
 import { defineWorkspaceRule, message } from "../rule.ts";
-import { metadataPrefix, sharedServices, toldApart } from "./sharing.ts";
+import { haveSameRootPath, sharedServices, toldApart } from "./sharing.ts";
 
 export const sharedWoodpeckerEtcd = defineWorkspaceRule({
   code: "shared-woodpecker-etcd",
@@ -25,14 +25,15 @@ cluster two standalone < milvus 2.6.27; storage woodpecker; external etcd "f:237
   check({ resolved, report }) {
     const clashes = sharedServices(resolved, "metadata", (a, b) => {
       // The same root path is the more serious mistake: another rule reports it.
-      if (metadataPrefix(a) === metadataPrefix(b)) return false;
-      return usesWoodpecker(a) && usesWoodpecker(b) && (isEarly(a) || isEarly(b));
+      if (haveSameRootPath(a, b)) return false;
+      const areApart = [a, b].every((one) => hasFeature(one.milvusVersion, "woodpeckerRootPath"));
+      return usesWoodpecker(a) && usesWoodpecker(b) && !areApart;
     });
     for (const shared of clashes) {
-      const { earlier, later, address } = shared;
+      const { names, address } = shared;
       report("same", {
         ...toldApart(shared),
-        params: { names: bothNames(later, earlier), address },
+        params: { names, address },
         // A different root path does not help, because Woodpecker ignores it.
         fixes: [],
       });
@@ -42,12 +43,4 @@ cluster two standalone < milvus 2.6.27; storage woodpecker; external etcd "f:237
 
 function usesWoodpecker(deployment: Deployment): boolean {
   return dependencyOf(deployment, "queue").product === "woodpecker";
-}
-
-/**
- * Whether Woodpecker may ignore the root path in etcd. In Milvus 3.0, it uses the root path. In later patches of 2.6,
- * it does so too, but not if etcd already contains metadata under Woodpecker's fixed prefix.
- */
-function isEarly({ milvusVersion }: Deployment): boolean {
-  return !isAtLeast(milvusVersion, "3.0.0");
 }

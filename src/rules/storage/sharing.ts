@@ -1,16 +1,17 @@
 /** Finds clusters that use the same external service. */
-
-import { plainText } from "../../catalog/texts.ts";
+import { plainText } from "../../catalog/variables.ts";
 import type { Resolved } from "../../model/origins.ts";
 import type { Dependency, Deployment } from "../../model/schema.ts";
 import { type Span, textOf } from "../../text/source.ts";
 import { addStatements, edit, isWithin, withSetting } from "../fixes.ts";
-import { externalOf, valueOfKey } from "../queries.ts";
+import { addressText, bothNames, externalOf, valueOfKey } from "../queries.ts";
 import type { RulePlace } from "../rule.ts";
 
 export interface Shared {
   readonly earlier: Resolved;
   readonly later: Resolved;
+  /** The names of both clusters, for messages. */
+  readonly names: string;
   /** An address that both use. */
   readonly address: string;
   /** The product of the external service in the later cluster, such as `s3`. */
@@ -20,18 +21,19 @@ export interface Shared {
 /** Each later cluster with the first earlier one that uses the same address for the same purpose. */
 export function sharedServices(
   resolved: readonly Resolved[],
-  kind: Dependency["kind"],
+  purpose: Dependency["kind"],
   clashes: (earlier: Deployment, later: Deployment) => boolean,
 ): readonly Shared[] {
   const byAddress = new Map<string, Resolved[]>();
   return resolved.flatMap((later) => {
-    const external = externalOf(later.deployment, kind);
+    const external = externalOf(later.deployment, purpose);
     if (external === undefined) return [];
-    const addresses = external.addresses.map(({ host, port }) => `${host}:${port}`);
+    const kind = external.name;
+    const addresses = external.addresses.map(addressText);
     const found = addresses.flatMap((address) =>
       (byAddress.get(address) ?? [])
         .filter((earlier) => clashes(earlier.deployment, later.deployment))
-        .map((earlier) => ({ earlier, later, address, kind: external.name })),
+        .map((earlier) => ({ earlier, later, names: bothNames(later, earlier), address, kind })),
     );
     for (const address of addresses)
       byAddress.set(address, [...(byAddress.get(address) ?? []), later]);
@@ -88,4 +90,8 @@ export function channelPrefix(deployment: Deployment): string {
   const tenant = valueOfKey(deployment, "pulsar.tenant") ?? "public";
   const namespace = valueOfKey(deployment, "pulsar.namespace") ?? "default";
   return `${tenant}/${namespace}/${plainText(deployment.dataNames.channelPrefix)}`;
+}
+
+export function haveSameRootPath(one: Deployment, other: Deployment): boolean {
+  return metadataPrefix(one) === metadataPrefix(other);
 }

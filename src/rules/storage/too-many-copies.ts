@@ -1,7 +1,7 @@
-import { productOf } from "../../catalog/names.ts";
-import { plainText } from "../../catalog/texts.ts";
-import { remove } from "../fixes.ts";
-import { counted, variableOf } from "../queries.ts";
+import { productOf } from "../../catalog/products.ts";
+import { plainText } from "../../catalog/variables.ts";
+import { atVariable } from "../fixes.ts";
+import { componentsByName, counted, variableOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
 const nothing = { names: [], storedBy: "" };
@@ -27,17 +27,15 @@ export const tooManyCopies = defineRule({
       'KAFKA_MIN_INSYNC_REPLICAS "1" } } >',
   },
   check({ deployment, report }) {
-    const byName = new Map(deployment.components.map((one) => [one.name, one]));
     for (const component of deployment.components) {
       const { names, storedBy } = productOf(component.product)?.variables?.copies ?? nothing;
-      const count = byName.get(storedBy)?.count;
+      const count = componentsByName(deployment).get(storedBy)?.count;
       for (const variable of names) {
         const copies = Number(plainText(variableOf(component, variable) ?? "0"));
         if (count === undefined || !(copies > count)) continue;
         report("more", {
-          at: ["components", component.name, "variables", variable],
+          ...atVariable(component.name, variable, "safe"),
           params: { variable, copies, holder: storedBy, members: counted(count, "member") },
-          fixes: [remove(`\`${variable}\``, "safe")],
         });
       }
     }

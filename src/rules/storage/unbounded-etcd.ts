@@ -1,4 +1,4 @@
-import { remove } from "../fixes.ts";
+import { atVariable } from "../fixes.ts";
 import { literalOf, variableOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
@@ -29,12 +29,11 @@ export const unboundedEtcd = defineRule({
         const value = literalOf(variableOf(component, variable));
         if (value === undefined || isRight(value)) return;
         report(variable.includes("QUOTA") ? "quota" : "history", {
-          at: ["components", component.name, "variables", variable],
+          ...atVariable(component.name, variable, "safe"),
           params: { variable, value },
           ...(Number(value) > most && {
             why: "A larger database makes etcd slow, and a member takes long to start or to rejoin.",
           }),
-          fixes: [remove(`\`${variable}\``, "safe")],
         });
       };
       checked("ETCD_AUTO_COMPACTION_RETENTION", (value) => !/^[0hms.]*$/.test(value));

@@ -1,21 +1,15 @@
 import { lineOf } from "../../catalog/version.ts";
-import type { Span } from "../../text/source.ts";
 import { distributed } from "../examples.ts";
-import { addStatements, fixAt, write } from "../fixes.ts";
+import { addStatements, write } from "../fixes.ts";
 import { mayBeSeveral } from "../ports/shared-host-port.ts";
 import { listed, milvusComponents } from "../queries.ts";
-import { type DeploymentContext, defineRule, message } from "../rule.ts";
+import { defineRule, message } from "../rule.ts";
 
 /** What happens when the last process of a role fails, until it runs again. */
 const stops: Readonly<Record<string, string>> = {
   proxy: "every client loses its connection",
   querynode: "every search fails until its segments are loaded again",
   streamingnode: "inserts, deletes and searches of recent data wait",
-};
-
-const messages = {
-  single: message`there is only one ${"role"}: if it fails, ${"what"}`,
-  several: message`${"roles"} have only one replica each: if one fails, the cluster stops until it runs again`,
 };
 
 export const singleReplica = defineRule({
@@ -28,7 +22,10 @@ export const singleReplica = defineRule({
   source:
     "milvus-io/milvus.io docs, High availability; measured: one proxy of two killed, clients " +
     "go on",
-  messages,
+  messages: {
+    single: message`there is only one ${"role"}: if it fails, ${"what"}`,
+    several: message`${"roles"} have only one replica each: if one fails, the cluster stops until it runs again`,
+  },
   examples: {
     wrong:
       `${distributed}; storage woodpecker, etcd(3), minio(4) { credentials secret "minio" }; ` +
@@ -55,29 +52,17 @@ export const singleReplica = defineRule({
       report("single", { at, params: { role, what }, fixes });
     }
     const unwritten = single.filter(({ name }) => written(["components", name]) === undefined);
-    reportUnwritten(
-      unwritten,
-      unwritten.every(({ name }) => mayBeSeveral(deployment, name)) ? place([]) : undefined,
-      report,
-    );
+    // Default roles have no source text, so they are reported together, at the cluster.
+    const [first, other] = unwritten;
+    if (first === undefined) return;
+    const names = unwritten.map(({ role }) => role);
+    const statements = names.map((role) => `${role} x2`);
+    const mayScale = names.every((name) => mayBeSeveral(deployment, name));
+    report(other === undefined ? "single" : "several", {
+      at: ["components", first.role],
+      params: { ...first, roles: listed(names) },
+      help: `Write \`${statements.join("; ")}\`.`,
+      fixes: mayScale ? addStatements(...statements)(place([])) : [],
+    });
   },
 });
-
-/** Default roles have no source text: report them together, at the cluster. */
-function reportUnwritten(
-  roles: readonly { readonly role: string; readonly what: string }[],
-  cluster: Span | undefined,
-  report: DeploymentContext<typeof messages>["report"],
-): void {
-  const [first, other] = roles;
-  if (first === undefined) return;
-  const statements = roles.map(({ role }) => `${role} x2`);
-  const text = statements.join("; ");
-  const where = {
-    at: ["components", first.role] as const,
-    help: `Write \`${text}\`.`,
-    fixes: fixAt(cluster, addStatements(...statements)),
-  };
-  if (other === undefined) report("single", { ...where, params: { ...first } });
-  else report("several", { ...where, params: { roles: listed(roles.map(({ role }) => role)) } });
-}

@@ -1,4 +1,4 @@
-import { productOf } from "../../catalog/names.ts";
+import { productOf } from "../../catalog/products.ts";
 import { write } from "../fixes.ts";
 import { defineRule, message } from "../rule.ts";
 

@@ -1,5 +1,5 @@
 import { imageOf, isReleaseAtLeast, releaseOf } from "../../catalog/images.ts";
-import { hasFeature, isAtLeast, lineName } from "../../catalog/version.ts";
+import { hasFeature, lineName } from "../../catalog/version.ts";
 import { write } from "../fixes.ts";
 import { dependencyOf, imageName } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
@@ -29,7 +29,7 @@ export const missingConditionalWrites = defineRule({
     const { milvusVersion } = deployment;
     if (dependencyOf(deployment, "queue").product !== "woodpecker") return;
     // Before 2.6 there is no woodpecker: another rule reports that.
-    if (!isAtLeast(milvusVersion, "2.6.0")) return;
+    if (!hasFeature(milvusVersion, "woodpecker")) return;
     for (const { name, image } of deployment.components) {
       const release = releaseOf(image);
       if (imageName(image) !== "minio" || isReleaseAtLeast(release, least)) continue;

@@ -1,6 +1,5 @@
 import { isReleaseAtLeast, releaseOf } from "../../catalog/images.ts";
-import { productOf } from "../../catalog/names.ts";
-import { products } from "../../catalog/products.ts";
+import { productOf, products } from "../../catalog/products.ts";
 import { remove } from "../fixes.ts";
 import { imageName } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";

@@ -1,4 +1,4 @@
-import { productOf } from "../../catalog/names.ts";
+import { productOf } from "../../catalog/products.ts";
 import { rename } from "../fixes.ts";
 import { dependencyOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";

@@ -1,5 +1,5 @@
 /** Woodpecker as a service: from 3.0, distributed, with three members and a store that it can reach. */
-import { isAtLeast } from "../../catalog/version.ts";
+import { hasFeature } from "../../catalog/version.ts";
 import { write } from "../fixes.ts";
 import { dependencyOf, externalOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
@@ -29,11 +29,11 @@ export const unsupportedWoodpeckerService = defineRule({
     const { milvusVersion: version, mode } = deployment;
     const queue = dependencyOf(deployment, "queue");
     // Before 2.6 there is no woodpecker: another rule reports that.
-    if (queue.product !== "woodpecker" || queue.members === 0 || !isAtLeast(version, "2.6.0"))
+    if (queue.product !== "woodpecker" || queue.members === 0 || !hasFeature(version, "woodpecker"))
       return;
     const at = ["dependencies", "queue"] as const;
     const fixes = [write("woodpecker")];
-    if (!isAtLeast(version, "3.0.0"))
+    if (!hasFeature(version, "woodpeckerService"))
       report("version", { at, params: { version }, fixes: [write("woodpecker", "safe")] });
     else if (mode === "standalone") report("mode", { at, fixes: [write("woodpecker", "safe")] });
     else if (queue.members < 3)

@@ -2,7 +2,7 @@
  * Copies PersistentVolumeClaims with snapshots, and stops and starts Milvus in the way that each Kubernetes format
  * needs.
  */
-import { roleNames } from "../../catalog/names.ts";
+import { roleNames } from "../../catalog/products.ts";
 import type { Commands } from "../../changes/shell.ts";
 import type { View, Workload } from "../../changes/view.ts";
 import type { Platform } from "./platform.ts";

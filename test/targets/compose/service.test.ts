@@ -1,8 +1,8 @@
 /** Parts of services: resources, volumes, health, ports, configuration, names. */
 import { describe, expect, test } from "vitest";
 import { plain } from "../../../src/emit/artifact.ts";
-import { takeName } from "../../../src/emit/names.ts";
-import { nestSettings } from "../../../src/emit/nest.ts";
+import { nestSettings } from "../../../src/emit/settings-file.ts";
+import { takeName } from "../../../src/emit/target.ts";
 import type { Check, Component, Deployment, TargetSetting } from "../../../src/model/schema.ts";
 import {
   composeBytes,

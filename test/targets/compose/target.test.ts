@@ -1,7 +1,7 @@
 /** Whole files, read as YAML 1.1 and as YAML 1.2, with hostile texts at each place. */
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { readMark } from "../../../src/emit/print.ts";
+import { readMark } from "../../../src/emit/produce.ts";
 import { type Component, Deployment } from "../../../src/model/schema.ts";
 import { compose } from "../../../targets/compose/target.ts";
 import { component, host, variables } from "./components.ts";

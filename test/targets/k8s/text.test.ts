@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { layOut } from "../../../src/emit/kubernetes/layout.ts";
 import { literal, renderTexts } from "../../../src/emit/kubernetes/text.ts";
 import type { Component, Template, TemplatePart } from "../../../src/model/schema.ts";
-import { wording } from "../../../targets/k8s/text.ts";
+import { wording } from "../../../targets/k8s/names.ts";
 import { resolveText } from "./manifests.ts";
 
 /** Expands `$(NAME)` as Kubernetes does, byte by byte (third_party/forked/golang/expansion). */

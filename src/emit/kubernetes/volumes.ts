@@ -1,17 +1,12 @@
 /** Volumes of a pod: claims for persistent data, temporary disks and folders for everything else. */
-import { noted, type Yaml } from "../../src/emit/artifact.ts";
-import type { Layout } from "../../src/emit/kubernetes/layout.ts";
-import { neverPruned } from "../../src/emit/kubernetes/objects.ts";
-import {
-  claimSpec,
-  quantities,
-  secretVolumes,
-  temporaryDisk,
-} from "../../src/emit/kubernetes/pod.ts";
-import { formatBytes } from "../../src/model/quantity.ts";
-import { isMilvus } from "../../src/model/queries.ts";
-import type { Component, Confinement, Volume } from "../../src/model/schema.ts";
-import { configMapName, isStateful } from "./names.ts";
+import { formatBytes } from "../../model/quantity.ts";
+import { isMilvus, totalBytes } from "../../model/queries.ts";
+import type { Component, Confinement, Deployment, Volume } from "../../model/schema.ts";
+import { noted, type Yaml } from "../artifact.ts";
+import { takeName } from "../target.ts";
+import type { Layout } from "./layout.ts";
+import { neverPruned } from "./objects.ts";
+import { quantities } from "./pod.ts";
 
 type Folder = NonNullable<Confinement["writable"]>[number];
 
@@ -36,7 +31,7 @@ export function podVolumes(component: Component, layout: Layout): PodVolumes {
   const mounts: Yaml[] = [];
   for (const volume of component.volumes) {
     mounts.push({ name: volume.name, mountPath: volume.path });
-    if (volume.kept && isStateful(component)) claims.push(claim(volume, layout));
+    if (volume.kept) claims.push(claim(volume, layout));
     else volumes.push(isScratchDisk(component) ? temporaryDisk(volume, layout) : folder(volume));
   }
   const seeds: NamedFolder[] = [];
@@ -79,13 +74,8 @@ const smallestRequest = "64Mi";
 /** Requests and limits of a container, including files on the node's disk. */
 export function resources(component: Component): Yaml {
   const { requests, limits, devices } = quantities(component);
-  const volumes = component.volumes.filter(
-    ({ kept }) => !(kept && isStateful(component)) && !isScratchDisk(component),
-  );
-  const temporary = [...writableFolders(component), ...volumes].reduce(
-    (total, { sizeBytes }) => total + Math.round(sizeBytes),
-    logBytes,
-  );
+  const volumes = component.volumes.filter(({ kept }) => !kept && !isScratchDisk(component));
+  const temporary = logBytes + totalBytes([...writableFolders(component), ...volumes]);
   return {
     requests: { ...requests, "ephemeral-storage": smallestRequest },
     limits: {
@@ -112,4 +102,61 @@ function claim(volume: Volume, layout: Layout): Yaml {
     metadata: { name: volume.name, annotations: neverPruned },
     spec: claimSpec(volume, layout),
   };
+}
+
+/** Whether pods need stable names: members, and replicas with persistent data. */
+export function isStateful({ identity, volumes }: Component): boolean {
+  return identity === "members" || volumes.some(({ kept }) => kept);
+}
+
+export function configMapName({ secrets }: Deployment): string {
+  return takeName("configuration", new Set(secrets.map(({ name }) => name)));
+}
+
+/** `spec` of a PersistentVolumeClaim. */
+export function claimSpec({ sizeBytes }: Pick<Volume, "sizeBytes">, { options }: Layout): Yaml {
+  return {
+    accessModes: ["ReadWriteOnce"],
+    storageClassName: options.storageClass,
+    resources: { requests: { storage: formatBytes(Math.round(sizeBytes)) } },
+  };
+}
+
+export function temporaryDisk(volume: Volume, layout: Layout): Yaml {
+  return noted(
+    { name: volume.name, ephemeral: { volumeClaimTemplate: { spec: claimSpec(volume, layout) } } },
+    { before: "A temporary disk that is deleted with the pod. It holds only copies of data." },
+  );
+}
+
+/** Volumes `secrets-N` with their mounts, one for each folder with secret files. */
+export function secretVolumes(
+  files: Component["secretFiles"],
+  { first = 1, defaultMode }: { readonly first?: number; readonly defaultMode?: Yaml } = {},
+) {
+  const folderOf = (path: string) => path.slice(0, path.lastIndexOf("/"));
+  const folders = [...new Set(files.map(({ path }) => folderOf(path)))];
+  const sourcesOf = (folder: string) => {
+    const inside = files.filter(({ path }) => folderOf(path) === folder);
+    return [...new Set(inside.map(({ secret }) => secret))].map((name) => {
+      const items = inside
+        .filter(({ secret }) => secret === name)
+        .map(({ key, path }) => ({ key, path: path.slice(folder.length + 1) }));
+      return { secret: { name, items } };
+    });
+  };
+  const nameOf = (index: number) => `secrets-${first + index}`;
+  return {
+    volumes: folders.map((folder, index): Yaml => {
+      return { name: nameOf(index), projected: { defaultMode, sources: sourcesOf(folder) } };
+    }),
+    mounts: folders.map((folder, index): Yaml => {
+      return { name: nameOf(index), mountPath: folder, readOnly: true };
+    }),
+  };
+}
+
+/** Size of temporary volumes on the node's disk. */
+export function scratchBytes({ volumes }: Component): number {
+  return totalBytes(volumes.filter(({ kept }) => !kept));
 }

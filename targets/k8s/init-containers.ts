@@ -1,12 +1,14 @@
-/** Start order: init containers that wait for the dependencies of their pod. */
+/** Init containers: they wait for dependencies, and stop Milvus from starting without its data. */
 import { filled, noted, type Yaml } from "../../src/emit/artifact.ts";
 import type { Layout } from "../../src/emit/kubernetes/layout.ts";
-import { container } from "../../src/emit/kubernetes/security.ts";
+import { type KubernetesObject, neverPruned, object } from "../../src/emit/kubernetes/objects.ts";
+import { container } from "../../src/emit/kubernetes/pod.ts";
 import { renderTexts } from "../../src/emit/kubernetes/text.ts";
+import type { NamedFolder } from "../../src/emit/kubernetes/volumes.ts";
+import { hasOwnData, storedData } from "../../src/model/data-line.ts";
+import { isMilvus } from "../../src/model/queries.ts";
 import type { Component, Endpoint, Job, StartDependency } from "../../src/model/schema.ts";
-import { ownerOf } from "./names.ts";
-import { wording } from "./text.ts";
-import type { NamedFolder } from "./volume.ts";
+import { ownerOf, wording } from "./names.ts";
 
 /**
  * Waits until each Service accepts a connection. A Service only forwards to ready pods, so one of them is ready then.
@@ -91,4 +93,42 @@ function waitForJob(job: Job, layout: Layout, { resources, folders }: Frame): re
       { before: `Waits for the Job ${job.name}.` },
     ),
   ];
+}
+
+const checkName = "data-check";
+
+/** If the ConfigMap is missing, the script accepts any data: stopping a healthy cluster would be an outage. */
+const checkScript = `[ "\${RECORDED:-$DATA}" = "$DATA" ] && exit 0
+echo "Milvus would start without its data, which is in: $RECORDED. This pod uses: $DATA."
+echo "To go back, apply the old manifests."
+echo "If the data was copied: kubectl delete configmap ${checkName}, and apply these manifests again."
+exit 1
+`;
+
+/** An immutable ConfigMap that records where the data is. */
+export function dataRecord(layout: Layout): readonly KubernetesObject[] {
+  const { deployment } = layout;
+  if (!hasOwnData(deployment)) return [];
+  const data = { is: storedData(deployment) };
+  return [
+    object("ConfigMap", checkName, layout, { annotations: neverPruned, immutable: true, data }),
+  ];
+}
+
+export function dataCheck(
+  component: Component,
+  { deployment }: Layout,
+  resources: Yaml,
+): readonly Yaml[] {
+  if (!isMilvus(component) || !hasOwnData(deployment)) return [];
+  const record = { configMapKeyRef: { name: checkName, key: "is", optional: true } };
+  const check = container(component, resources, {
+    name: checkName,
+    command: ["sh", "-c", checkScript],
+    env: [
+      { name: "DATA", value: storedData(deployment) },
+      { name: "RECORDED", valueFrom: record },
+    ],
+  });
+  return [noted(check, { before: "Milvus does not start if it would leave its data behind." })];
 }

@@ -1,5 +1,7 @@
 /** Helpers for arguments and variables. They can contain host names, which only targets know. */
 import type { Template, TemplatePart, Variable } from "../model/schema.ts";
+import type { ClusterContext } from "./catalog.ts";
+import { hasFeature } from "./version.ts";
 
 type Piece = Exclude<Template, string>[number];
 type EachPiece = Extract<TemplatePart, { kind: "each" }>["text"][number];
@@ -34,13 +36,6 @@ export function addresses(component: string, count: number, port: number): Templ
   return count > 1 ? [each(component, ownHost, `:${port}`)] : [host(component), `:${port}`];
 }
 
-/** The addresses of external endpoints. */
-export function outsideAddresses(
-  endpoints: readonly { readonly host: string; readonly port: number }[],
-): string {
-  return endpoints.map((endpoint) => `${endpoint.host}:${endpoint.port}`).join(",");
-}
-
 export function variable(name: string, value: Template): Variable {
   return { name, value };
 }
@@ -62,3 +57,18 @@ export const clientLogins = {
   objects: { user: "MINIO_ACCESS_KEY_ID", password: "MINIO_SECRET_ACCESS_KEY" },
   queue: { user: "KAFKA_SASL_USERNAME", password: "KAFKA_SASL_PASSWORD" },
 } as const;
+
+/**
+ * `mq.type` is always set if it exists, because the meaning of `default` differs between releases (milvus-io/milvus
+ * internal/util/streamingutil/util/wal_selector.go). Without it, Milvus uses the first queue with an address, in the
+ * order RocksMQ, Pulsar, Kafka. By default, RocksMQ and Pulsar have one, so the addresses of queues before the selected
+ * one are cleared (milvus-io/milvus internal/util/dependency/factory.go @2.2.16).
+ */
+export function queueVariables({ milvusVersion, mode }: ClusterContext, queue: string): Variable[] {
+  if (hasFeature(milvusVersion, "queueType")) return [variable("MQ_TYPE", queue)];
+  const hasRocksmq = mode === "standalone" && queue !== "rocksmq";
+  return [
+    ...(hasRocksmq ? [variable("ROCKSMQ_PATH", "")] : []),
+    ...(queue === "kafka" ? [variable("PULSAR_ADDRESS", "")] : []),
+  ];
+}

@@ -1,9 +1,9 @@
 /** Total memory and disk that a workload needs, and the units of the sizing rules. */
-import type { Workload } from "../model/schema.ts";
-import type { Sized } from "./catalog.ts";
-import { findKey } from "./configuration.ts";
-import { gibibyte as gib } from "./sizes.ts";
-import { diskIndexes, indexKindOf } from "./sizing-indexes.ts";
+import type { Workload } from "../../model/schema.ts";
+import type { Sized } from "../catalog.ts";
+import { findKey } from "../configuration.ts";
+import { gibibyte as gib } from "../processes.ts";
+import { diskIndexes, indexKindOf } from "./indexes.ts";
 
 /** Total memory and disk that a workload needs, before it is divided between processes. */
 export interface Footprint {
@@ -41,7 +41,7 @@ export function footprintOf(workload: Workload, version: string): Footprint | un
   const segmentMib = Number(findKey(version, "dataCoord.segment.maxSize")?.key.default);
   const segments = diskIndexes.includes(kind.name) ? 0 : 2 * segmentMib;
   const loadingBytes = (memoryBytes + segments * 2 ** 20) * 1.15 + vectors * scalarBytes;
-  const what = `${formatCount(vectors)} vectors of ${dimensions} dimensions with ${kind.milvusName}`;
+  const what = `${formatCount(vectors)} vectors of ${dimensions} dimensions with ${kind.name.toUpperCase()}`;
   return {
     rawBytes: rawBytes(workload),
     loadingBytes,

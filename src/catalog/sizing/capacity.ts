@@ -2,10 +2,11 @@
  * Calculates how many vectors fit into the memory and disks of a cluster, by the same rules that derive sizes from a
  * workload.
  */
-import type { Deployment, Workload } from "../model/schema.ts";
-import { parityOf } from "./object-stores.ts";
-import { standaloneLimits } from "./sizing.ts";
-import { footprintOf, millionsOf768 } from "./sizing-footprint.ts";
+import { totalBytes } from "../../model/queries.ts";
+import type { Deployment, Workload } from "../../model/schema.ts";
+import { parityOf } from "../object-stores.ts";
+import { footprintOf, millionsOf768 } from "./footprint.ts";
+import { standaloneLimits } from "./roles.ts";
 
 export type Shape = Pick<Workload, "dimensions" | "index" | "scalarBytes">;
 
@@ -54,16 +55,12 @@ function roomOf({ components, dependencies, mode }: Deployment, shape: Shape) {
   );
   return [
     searching.count * memory,
-    searching.count * diskOf(searching) || Number.POSITIVE_INFINITY,
+    searching.count * totalBytes(searching.volumes) || Number.POSITIVE_INFINITY,
     store === undefined
       ? Number.POSITIVE_INFINITY
-      : (store.count - parityOf(store.count)) * diskOf(store),
+      : (store.count - parityOf(store.count)) * totalBytes(store.volumes),
     mode === "standalone"
       ? millionsOf768(standaloneLimits(shape).largest)
       : Number.POSITIVE_INFINITY,
   ];
-}
-
-function diskOf({ volumes }: Deployment["components"][number]): number {
-  return volumes.reduce((total, { sizeBytes }) => total + sizeBytes, 0);
 }

@@ -1,19 +1,11 @@
 /** Calculates replicas and sizes for a workload, by the rules of the public Milvus sizing tool. */
-import type { Deployment, Workload } from "../model/schema.ts";
-import type { RoleName, Sized } from "./catalog.ts";
-import { indexBuilder, isIdle, separateCoordinators } from "./roles.ts";
-import { gibibyte as gib } from "./sizes.ts";
-import {
-  type Footprint,
-  footprintOf,
-  formatGib,
-  millionsOf768,
-  rawBytes,
-} from "./sizing-footprint.ts";
-import { indexKindOf } from "./sizing-indexes.ts";
-import { lineOf } from "./version.ts";
-
-type Mode = Deployment["mode"];
+import type { Workload } from "../../model/schema.ts";
+import type { Mode, RoleName, Sized } from "../catalog.ts";
+import { gibibyte as gib } from "../processes.ts";
+import { indexBuilder, isIdle, separateCoordinators } from "../roles.ts";
+import { lineOf } from "../version.ts";
+import { type Footprint, footprintOf, formatGib, millionsOf768, rawBytes } from "./footprint.ts";
+import { indexKindOf } from "./indexes.ts";
 
 export interface RoleSize extends Sized {
   readonly role: RoleName;
@@ -27,7 +19,7 @@ export interface Sizing {
   readonly scale: Scale;
 }
 
-/** Undefined if sizing-indexes.ts does not have the index. `version` is a line or a release. */
+/** Undefined if indexes.ts does not have the index. `version` is a line or a release. */
 export function sizeWorkload(workload: Workload, version: string, mode: Mode): Sizing | undefined {
   const footprint = footprintOf(workload, version);
   if (footprint === undefined) return undefined;

@@ -1,5 +1,5 @@
 /** Memory and disk sizes of the supported index types. */
-import type { Workload } from "../model/schema.ts";
+import type { Workload } from "../../model/schema.ts";
 
 type Parameters = Workload["index"]["parameters"];
 
@@ -23,9 +23,8 @@ export interface IndexParameter {
 }
 
 export interface IndexKind {
-  /** The name in programs. */
+  /** The name in programs. Milvus writes it in upper case. */
   readonly name: string;
-  readonly milvusName: string;
   readonly parameters: readonly IndexParameter[];
   /** From milvus-io/milvus.io src/utils/sizingTool.ts, memoryAndDiskCalculator. Each dimension has 4 bytes. */
   readonly size: (input: IndexInput) => IndexSize;
@@ -52,25 +51,21 @@ const centres = (input: IndexInput) => number(input.parameters, nlist) * rowByte
 export const indexKinds: readonly IndexKind[] = [
   {
     name: "flat",
-    milvusName: "FLAT",
     parameters: [],
     size: (input) => inMemory(vectorBytes(input)),
   },
   {
     name: "ivf_flat",
-    milvusName: "IVF_FLAT",
     parameters: [nlist],
     size: (input) => inMemory(vectorBytes(input) + centres(input)),
   },
   {
     name: "ivf_sq8",
-    milvusName: "IVF_SQ8",
     parameters: [nlist],
     size: (input) => inMemory(vectorBytes(input) / 4 + centres(input)),
   },
   {
     name: "ivf_rabitq",
-    milvusName: "IVF_RABITQ",
     parameters: [nlist, refine],
     // One bit for each dimension, plus the copy for refinement with `refine` bits.
     size: (input) =>
@@ -78,21 +73,18 @@ export const indexKinds: readonly IndexKind[] = [
   },
   {
     name: "scann",
-    milvusName: "SCANN",
     parameters: [rawData],
     size: (input) =>
       inMemory((vectorBytes(input) * (number(input.parameters, rawData) === 1 ? 9 : 1)) / 8),
   },
   {
     name: "hnsw",
-    milvusName: "HNSW",
     parameters: [m],
     size: (input) =>
       inMemory(vectorBytes(input) * (1 + (2 * number(input.parameters, m)) / input.dimensions)),
   },
   {
     name: "diskann",
-    milvusName: "DISKANN",
     parameters: [maxDegree],
     size: (input) => ({
       memoryBytes: vectorBytes(input) / 4,
@@ -101,7 +93,6 @@ export const indexKinds: readonly IndexKind[] = [
   },
   {
     name: "aisaq",
-    milvusName: "AISAQ",
     parameters: [maxDegree, inlinePq],
     size: (input) => ({
       memoryBytes: 16 * 2 ** 20,

@@ -1,0 +1,88 @@
+/** The statements `monitor` and `backup`. */
+import { entriesOf, numberOf, textOf, wordOf } from "../bind/bound.ts";
+import type { BackupChoice, Monitor, Product } from "../catalog/catalog.ts";
+import { backupStore } from "../catalog/components/backup.ts";
+import { type Configured, dataNamesOf, valuesByKey } from "../catalog/data-names.ts";
+import { alertReceiver, monitoringOf } from "../catalog/monitoring.ts";
+import { productOf } from "../catalog/products.ts";
+import { accessRole } from "../model/queries.ts";
+import type { Component, Deployment } from "../model/schema.ts";
+import { type ResolveContext, requireSetting } from "./context.ts";
+import { readExternal } from "./dependencies.ts";
+import { credentialsIn, valueText } from "./secrets.ts";
+
+export function monitorOf({ cluster: { body }, record }: ResolveContext): Monitor | undefined {
+  const written = body.get("monitor");
+  if (written === undefined) return undefined;
+  record.written(["monitoring"], written.words);
+  const alert = written.settings.get("alert");
+  return { alert: alert && valueText(alert) };
+}
+
+/** Alertmanager is only needed to send alerts. Without a receiver, Prometheus and Grafana show them. */
+export function monitorNames(monitor: Monitor | undefined): readonly string[] {
+  if (monitor === undefined) return [];
+  return ["prometheus", "grafana", ...(monitor.alert === undefined ? [] : ["alertmanager"])];
+}
+
+export function monitoring(
+  { cluster: { body }, record }: ResolveContext,
+  components: readonly Component[],
+): Deployment["monitoring"] {
+  const written = body.get("monitor");
+  if (written === undefined) return undefined;
+  const from = written.settings.get("from");
+  record.writtenOr(
+    ["monitoring", "namespace"],
+    from?.words,
+    "`monitoring`, because `monitor` has no `from`",
+  );
+  const labels = entriesOf(written.settings, "label");
+  return monitoringOf(components, {
+    namespace: textOf(from, "namespace") ?? "monitoring",
+    labels: Object.fromEntries(
+      labels.map((one) => [textOf(one, "key") ?? "", textOf(one, "value") ?? ""]),
+    ),
+  });
+}
+
+/** The external service that gets the alerts. */
+export function receivers(
+  { cluster: { body }, record }: ResolveContext,
+  monitor: Monitor | undefined,
+): Deployment["externals"] {
+  const receiver = alertReceiver(monitor?.alert);
+  const alert = body.get("monitor")?.settings.get("alert");
+  if (receiver === undefined || alert === undefined) return [];
+  record.written(["externals", receiver.name], alert.words);
+  return [receiver];
+}
+
+/** Undefined if the program has no `backup`, or does not say where the backups are stored. */
+export function backupOf(
+  context: ResolveContext,
+  configured: Configured,
+): BackupChoice | undefined {
+  const { cluster, record } = context;
+  const bound = cluster.body.get("backup");
+  if (bound === undefined) return undefined;
+  record.written(["components", "backup", "schedule"], bound.words);
+  requireSetting(context, bound, "to");
+  const to = bound.settings.get("to");
+  const product = productOf(wordOf(to) ?? "") as Product;
+  const store = to && readExternal(context, product, to, backupStore);
+  if (to === undefined || store === undefined) return undefined;
+  requireSetting(context, to, "bucket");
+  const credentials = to.settings.get("credentials");
+  const owner = { product: { ...product, name: "the store for backups" }, external: store };
+  const access = configured.components.find(({ name }) => name === accessRole(context));
+  return {
+    schedule: textOf(bound, "schedule") ?? "",
+    keep: numberOf(bound.settings.get("keep"), "count"),
+    store,
+    credentials: credentials && credentialsIn(context, owner, credentials),
+    alias: cluster.body.has("tls") ? access?.aliases[0] : undefined,
+    names: dataNamesOf(configured),
+    values: valuesByKey(configured),
+  };
+}
