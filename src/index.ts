@@ -123,15 +123,23 @@ export async function fix(
   sources: readonly SourceFile[],
   options: CheckOptions = {},
 ): Promise<Fixed> {
-  const { readYamlKeys } = await import("./emit/yaml-keys.ts");
-  // A fix may add a `target` block for any target.
-  const targets = await loadTargets(targetEntries);
-  const plan = { ...options, withBlocks: true };
+  const compileNow = await createCompiler(options);
   return applyFixes(sources, {
-    check: (changed) =>
-      checkFor(targets, resolveAll(changed, plan, readYamlKeys), plan).diagnostics,
+    check: (changed) => compileNow(changed).diagnostics,
     phase: ({ code }) => phaseOf(code),
   });
+}
+
+/**
+ * Loads everything that any program may need, for callers that change programs and compile them again.
+ * @internal
+ */
+export async function createCompiler(options: CheckOptions) {
+  const { readYamlKeys } = await import("./emit/yaml-keys.ts");
+  const targets = await loadTargets(targetEntries);
+  const plan = { ...options, withBlocks: true };
+  return (sources: readonly SourceFile[], imports: readonly SourceFile[] = []): Checked =>
+    checkFor(targets, resolveAll(sources, plan, readYamlKeys, imports), plan);
 }
 
 /** Checks programs for the given targets, and generates the files of their clusters. */
@@ -218,15 +226,16 @@ export function loadTargets(entries: readonly TargetEntry[]): Promise<Target[]> 
   return Promise.all(entries.map((entry) => entry.load()));
 }
 
-/** Resolves all sources. They replace imported files of the same name, because a fix may have changed their text. */
+/** `sources` and `imports` replace files of the same name, because a fix may have changed their text. */
 function resolveAll(
   sources: readonly SourceFile[],
   { files = {}, targets = [], onProgress, withoutRegistry }: Plan,
   readKeys: FileKeysReader,
+  imports: readonly SourceFile[] = [],
 ): Resolution {
   const unknown = targets.find((name) => !targetEntries.some((entry) => entry.name === name));
   if (unknown !== undefined) throw new RangeError(`unknown target "${unknown}"`);
-  const given = new Map(sources.map((source) => [source.name, source.within?.file ?? source]));
+  const given = new Map([...sources, ...imports].map((one) => [one.name, one.within?.file ?? one]));
   const find: Load = (file, from) => {
     if (typeof files === "function") return files(file, from);
     const name = pathFrom(from.name, file);

@@ -3,11 +3,32 @@
  */
 import type { Emitted } from "../emit/emitted.ts";
 import { compareViews } from "./comparison.ts";
-import { formats } from "./formats/index.ts";
-import { type Change, type Rank, ranks } from "./kind.ts";
-import { changeKinds } from "./kinds/index.ts";
+import { viewCompose } from "./formats/compose.ts";
+import { viewHelm, viewOperator } from "./formats/helm.ts";
+import { viewKubernetes } from "./formats/kubernetes.ts";
+import { type Change, type ChangeKind, type Rank, ranks } from "./kind.ts";
+import { dataChanges } from "./kinds/data.ts";
+import { outages } from "./kinds/outage.ts";
+import { refusals } from "./kinds/refused.ts";
+import { restarts } from "./kinds/restart.ts";
 import { type Procedure, procedureFor, type Rebuild } from "./procedure.ts";
 import type { View } from "./view.ts";
+
+/** How to read the emitted files of each target. */
+export const formats: Readonly<Record<string, (emitted: Emitted) => View>> = {
+  compose: viewCompose,
+  k8s: viewKubernetes,
+  helm: viewHelm,
+  operator: viewOperator,
+};
+
+/** All kinds of changes, the worst first. */
+export const changeKinds: readonly ChangeKind[] = [
+  ...dataChanges,
+  ...refusals,
+  ...outages,
+  ...restarts,
+];
 
 export interface Compared {
   /** The worst change first. */

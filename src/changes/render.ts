@@ -1,7 +1,7 @@
 /** Prints changes for people, for programs and for pull requests. */
-
 import { fold, type PrettyStyle, paint, type Tone } from "../diagnostics/render/style.ts";
 import { rangeOf } from "../text/lines.ts";
+import { groupBy } from "../text/lists.ts";
 import type { Span } from "../text/source.ts";
 import type { Compared } from "./compare.ts";
 import { type Change, type Rank, ranks } from "./kind.ts";
@@ -86,7 +86,7 @@ export function renderJson(all: readonly Difference[]): string {
       cluster,
       target,
       rank,
-      ...(note === undefined ? {} : { note }),
+      note,
       changes: changes.map((change) => {
         const { code, rank: own, object, message, why, help } = change;
         const span = placeOf(change);
@@ -97,12 +97,12 @@ export function renderJson(all: readonly Difference[]): string {
           object,
           message,
           why,
-          ...(help === undefined ? {} : { help }),
-          ...(allowed === undefined ? {} : { allowed }),
+          help,
+          allowed,
           ...(span === undefined ? {} : { file: span.source.name, range: rangeOf(span) }),
         };
       }),
-      ...(procedure === undefined ? {} : { procedure }),
+      procedure,
     }),
   );
   return `${JSON.stringify({ version: 1, differences }, null, 2)}\n`;
@@ -117,26 +117,21 @@ interface Line {
 /** The lines for each rank, the worst rank first. Changes with the same message for several objects share a line. */
 function byRank(one: Difference): readonly (readonly [Rank, readonly Line[]])[] {
   return ranks.toReversed().flatMap((rank) => {
-    const groups = new Map<string, { first: Change; objects: string[] }>();
-    for (const change of one.changes.filter((other) => other.rank === rank)) {
-      const key = `${change.code} ${change.message} ${change.help}`;
-      const group = groups.get(key) ?? { first: change, objects: [] };
-      groups.set(key, group);
-      group.objects.push(change.object);
-    }
-    return groups.size === 0
-      ? []
-      : [[rank, [...groups.values()].map((group) => lineOf(group, one))]];
+    const own = one.changes.filter((change) => change.rank === rank);
+    const groups = groupBy(own, ({ code, message, help }) => `${code} ${message} ${help}`);
+    const lines = [...groups.values()].map((group) => lineOf(group, one));
+    return lines.length === 0 ? [] : [[rank, lines]];
   });
 }
 
-function lineOf({ first, objects }: { first: Change; objects: string[] }, one: Difference): Line {
+function lineOf(group: readonly Change[], one: Difference): Line {
+  const first = group[0] as Change;
   const span = one.placeOf(first);
   const reason = one.reasonFor(first);
   const { line, column } = span === undefined ? { line: 0, column: 0 } : rangeOf(span).start;
   const explains = first.rank === "data" || first.rank === "refused";
   return {
-    text: `${objects.join(", ")}: ${first.message}`,
+    text: `${group.map(({ object }) => object).join(", ")}: ${first.message}`,
     place: span === undefined ? undefined : `${span.source.name}:${line}:${column}`,
     remarks:
       reason === undefined

@@ -1,6 +1,5 @@
 /** Connects changes with the program: the words that cause them, and the `allow` that accepts them. */
-
-import { createReport } from "../diagnostics/define.ts";
+import { createReport, diagnosticOf } from "../diagnostics/define.ts";
 import type { Diagnostic } from "../diagnostics/diagnostic.ts";
 import type { Resolved } from "../model/origins.ts";
 import type { Allowance } from "../model/schema.ts";
@@ -72,15 +71,13 @@ function errorsFor(
       return [];
     }
     const { why, help = "", object, message } = change;
-    const found: Diagnostic[] = [];
-    createReport(changeCodes, (diagnostic) => found.push(diagnostic))("data-left-behind", "moved", {
+    return diagnosticOf("data-left-behind", changeCodes["data-left-behind"], "moved", {
       at: placeFor(change, about),
       fixes: acceptance(change, about),
       why,
       help,
       params: { data: object, what: message },
     });
-    return found;
   });
 }
 
@@ -94,7 +91,7 @@ function warningsFor(changes: readonly Change[], about: Resolved): readonly Diag
       at: placeFor(refused[0], about),
       params: { what: summarize(refused) },
       why: joined(refused.map(({ why }) => why)),
-      ...(refused[0].help === undefined ? {} : { help: refused[0].help }),
+      help: refused[0].help,
     });
   if (interrupted[0] !== undefined)
     report("interrupted-service", "outage", {

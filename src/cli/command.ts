@@ -11,14 +11,9 @@ export interface Option {
   /** Placeholder of the value in help texts, such as `DIR`; undefined for a switch. */
   readonly value?: string;
   /** May be repeated. */
-  readonly many?: true | undefined;
+  readonly many?: true;
   readonly offer?: Offer;
   readonly summary: string;
-}
-
-export interface Example {
-  readonly line: string;
-  readonly does: string;
 }
 
 export interface Command {
@@ -36,7 +31,8 @@ export interface Command {
     readonly what: string;
   };
   readonly options: readonly Option[];
-  readonly examples: readonly Example[];
+  /** What each example does, and its command line. */
+  readonly examples: Readonly<Record<string, string>>;
   /** Returns the exit code. */
   readonly run: (call: Call) => Promise<number> | number;
 }
@@ -48,10 +44,6 @@ export interface Call {
   /** The last value, if the option is repeated. */
   value(option: string): string | undefined;
   values(option: string): readonly string[];
-}
-
-export function defineCommand(command: Command): Command {
-  return command;
 }
 
 /** Options of several commands. */
@@ -68,12 +60,20 @@ export const environmentOption: Option = {
   offer: environments,
   summary: "check as if `environment` were set to this: development, test or production",
 };
-export const targetOption = {
-  name: "target",
-  value: "NAME",
-  many: true,
-  offer: "targets",
-} as const;
+
+export function targetOption(summary: string): Option {
+  return { name: "target", value: "NAME", offer: "targets", summary };
+}
+
+export function targetsOption(summary: string): Option {
+  return { ...targetOption(summary), many: true };
+}
+
+/** The first format is the default. */
+export function formatOption(formats: readonly string[]): Option {
+  const summary = `output format: ${formats.join(", ")} (default: ${formats[0]})`;
+  return { name: "format", value: "FORMAT", offer: formats, summary };
+}
 
 /** An invalid command line: exit code 2. */
 export class UsageError extends Error {

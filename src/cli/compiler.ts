@@ -1,12 +1,13 @@
-/** Connects the options of the command line with the public API. */
+/** Connects commands with the public API: passes their options, and prints the diagnostics. */
 import { targetEntries } from "../../targets/index.ts";
 import type { Diagnostic } from "../diagnostics/diagnostic.ts";
+import type { PrettyStyle } from "../diagnostics/render/style.ts";
 import type { TargetEntry } from "../emit/target.ts";
-import { build, type CheckOptions } from "../index.ts";
+import type { Host, Terminal } from "../host/host.ts";
+import { build, type CheckOptions, render } from "../index.ts";
 import type { Resolved } from "../model/origins.ts";
 import { notOneOf } from "./arguments.ts";
-import { type Call, UsageError } from "./command.ts";
-import { exitOf, report } from "./report.ts";
+import { type Call, exitCodes, UsageError } from "./command.ts";
 import { Sources } from "./sources.ts";
 
 export function optionsOf(call: Call, sources: Sources) {
@@ -48,11 +49,50 @@ export async function clustersOf(
   return { resolved, diagnostics, exit: exitOf(errors) };
 }
 
-/** The clusters selected with `--cluster`, or all of them. */
-export function chosen(resolved: readonly Resolved[], name: string | undefined) {
-  const found = resolved.filter(({ deployment }) => deployment.name === (name ?? deployment.name));
-  if (found.length > 0 || name === undefined) return found;
+/** The clusters with this name, or all of them. Throws if there is none. */
+export function chosen(
+  resolved: readonly Resolved[],
+  name: string | undefined,
+): readonly [Resolved, ...Resolved[]] {
+  const [first, ...others] = resolved.filter(
+    ({ deployment }) => deployment.name === (name ?? deployment.name),
+  );
+  if (first !== undefined) return [first, ...others];
   const names = [...new Set(resolved.map(({ deployment }) => deployment.name))];
-  if (names.length === 0) throw new UsageError(`unknown cluster "${name}"`);
-  throw notOneOf("cluster", name, names);
+  if (name !== undefined && names.length > 0) throw notOneOf("cluster", name, names);
+  throw new UsageError("no cluster found", templateHelp);
+}
+
+export const templateHelp =
+  "Write `standalone` or `distributed` after the name of a cluster. Without a mode, it is only a template.";
+
+export const formats = ["pretty", "json", "sarif", "github"] as const;
+export type Format = (typeof formats)[number];
+
+/** `pretty` goes to standard error, formats for programs to standard output. */
+export async function report(
+  host: Host,
+  diagnostics: readonly Diagnostic[],
+  format: Format = "pretty",
+): Promise<void> {
+  if (format !== "pretty") host.writeOutput(await render(diagnostics, format));
+  else if (diagnostics.length > 0)
+    host.writeError(await render(diagnostics, format, styleOf(host, host.errors)));
+}
+
+export function styleOf(host: Host, { isTerminal, columns }: Terminal): PrettyStyle {
+  const refuses = (host.variable("NO_COLOR") ?? "") !== "" || host.variable("TERM") === "dumb";
+  return {
+    colour: isTerminal && !refuses,
+    // Files and pipes always get UTF-8; a terminal may not support it.
+    ascii: isTerminal && !host.utf8,
+    columns: isTerminal ? columns : undefined,
+  };
+}
+
+export function exitOf(diagnostics: readonly Diagnostic[], strict = false): number {
+  const isFailure = diagnostics.some(
+    ({ severity }) => severity === "error" || (strict && severity === "warning"),
+  );
+  return isFailure ? exitCodes.errors : exitCodes.fine;
 }

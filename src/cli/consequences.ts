@@ -6,8 +6,8 @@ import { type Diagnostic, hasErrors } from "../diagnostics/diagnostic.ts";
 import { type Emitted, emittedFor, isOriginal, readEmitted } from "../emit/emitted.ts";
 import { type Output, readMark } from "../emit/produce.ts";
 import type { Call } from "./command.ts";
+import { report } from "./compiler.ts";
 import { type FileState, isVanished, type Run } from "./output.ts";
-import { report } from "./report.ts";
 
 /** Returns whether the files may be written. */
 export async function reportConsequences(

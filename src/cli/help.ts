@@ -17,7 +17,7 @@ export function commandHelp({ name, summary, usage, about, options, examples }: 
     block("Options", table(rows)),
     block(
       "Examples",
-      examples.flatMap(({ line, does }) => [`# ${does}`, line]),
+      Object.entries(examples).flatMap(([does, line]) => [`# ${does}`, line]),
     ),
   ]);
 }

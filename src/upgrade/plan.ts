@@ -1,13 +1,12 @@
 /** Plans the upgrade of a cluster with data: which versions it goes through, and what to do for each. */
 import { productOf } from "../catalog/products.ts";
-import { lineName } from "../catalog/version.ts";
+import { compareVersions, isAtLeast, lineName, lineOf } from "../catalog/version.ts";
 import { viewOf } from "../changes/compare.ts";
 import type { Diagnostic } from "../diagnostics/diagnostic.ts";
 import { emittedFor } from "../emit/emitted.ts";
 import type { Target } from "../emit/target.ts";
 import type { Resolved } from "../model/origins.ts";
 import type { SourceFile } from "../text/source.ts";
-import { upgradePath } from "./path.ts";
 import { platforms } from "./platforms/index.ts";
 import type { Platform } from "./platforms/platform.ts";
 import { type Compile, clusterIn, rewrite } from "./rewrite.ts";
@@ -80,6 +79,20 @@ export function planStops(request: Request): readonly Stop[] | Refusal {
     stops.push(next);
   }
   return stops;
+}
+
+/**
+ * The versions to upgrade to, one after the other; the last one is `to`. Undefined if the upgrade is not possible, for
+ * example because `to` is older. Both versions must be of known lines.
+ */
+export function upgradePath(from: string, to: string): readonly string[] | undefined {
+  if (compareVersions(from, to) >= 0) return undefined;
+  if (lineName(from) === lineName(to)) return [to];
+  const least = lineOf(to).upgrade?.from;
+  if (least === undefined) return undefined;
+  if (isAtLeast(from, least)) return [to];
+  const before = upgradePath(from, lineOf(least).newest);
+  return before && [...before, to];
 }
 
 function stopAt(

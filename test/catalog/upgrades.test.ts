@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { lines } from "../../src/catalog/lines.ts";
 import { compareVersions, lineName, lineNamed, lineOf } from "../../src/catalog/version.ts";
-import { upgradePath } from "../../src/upgrade/path.ts";
+import { upgradePath } from "../../src/upgrade/plan.ts";
 
 const [oldest] = lines;
 

@@ -2,14 +2,11 @@
  * Each kind of change is found in its example, with its rank. `rendered/RANK.txt` has the output of `diff` and `build
  * --out`. `UPDATE=1` overwrites these files: read the changes as an operator would.
  */
-
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import { compareEmitted, worstRank } from "../../src/changes/compare.ts";
-import { formats } from "../../src/changes/formats/index.ts";
+import { changeKinds, compareEmitted, formats, worstRank } from "../../src/changes/compare.ts";
 import type { ChangeKind } from "../../src/changes/kind.ts";
-import { changeKinds } from "../../src/changes/kinds/index.ts";
 import { renderPretty as renderDifference } from "../../src/changes/render.ts";
 import { allowanceFor, causeOf, diagnose } from "../../src/changes/report.ts";
 import { renderPretty } from "../../src/diagnostics/render/pretty.ts";

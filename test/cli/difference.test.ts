@@ -1,7 +1,7 @@
 /** Differences between texts are minimal, readable and correct. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { unifiedDifference } from "../../src/cli/difference.ts";
+import { unifiedDifference } from "../../src/cli/unified-diff.ts";
 
 const difference = (before: string, after: string) => unifiedDifference(before, after, "a", "b");
 

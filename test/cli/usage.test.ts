@@ -59,7 +59,7 @@ describe("a wrong command line exits with 2 and suggests a correction", () => {
     ],
     [["build", "a.mvs", "--target", "compose", "--check"], "Add --out DIR."],
     [["build", "a.mvs", "--target", "compose", "--cluster", "deb"], 'Did you mean "dev"?'],
-    [["build", "template.mvs", "--target", "compose"], "no cluster to build"],
+    [["build", "template.mvs", "--target", "compose"], "no cluster found"],
     [
       ["build", "two.mvs", "--target", "compose"],
       "cannot write 2 clusters to standard output: dev, test",

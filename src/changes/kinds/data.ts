@@ -1,5 +1,4 @@
 /** Changes after which Milvus does not find its data. */
-
 import { isAtLeast } from "../../catalog/version.ts";
 import type { IrPath } from "../../model/origins.ts";
 import {
@@ -71,6 +70,7 @@ const movedMetadata = defineChange({
   },
   find: (comparison) =>
     findStores(comparison, "metadata", () => {
+      // Milvus 2.4 made the search for unused files less frequent.
       const isLate = isAtLeast(comparison.after.emitted.milvusVersion || "2.4.0", "2.4.0");
       return {
         why:
@@ -178,11 +178,6 @@ const movedVolume = defineChange({
   },
 });
 
-function placeWord({ after }: Comparison): string {
-  const words: Readonly<Record<string, string>> = { compose: "project", k8s: "namespace" };
-  return words[after.emitted.target] ?? "release";
-}
-
 const renamedCluster = defineChange({
   code: "renamed-cluster",
   rank: "data",
@@ -195,21 +190,15 @@ const renamedCluster = defineChange({
     before: "cluster a standalone < milvus 2.6.27 >",
     after: "cluster b standalone < milvus 2.6.27 >",
   },
-  find: (comparison) =>
-    comparison.isElsewhere
-      ? [
-          {
-            object: "all data",
-            message: `${placeWord(comparison)} ${comparison.before.place} becomes ${comparison.after.place}`,
-            ...(comparison.after.emitted.target === "compose"
-              ? {
-                  help: `Keep the old name with \`target compose { project "${comparison.before.place}" }\`.`,
-                }
-              : {}),
-            causes: [["targets", comparison.after.emitted.target, ""], []],
-          },
-        ]
-      : [],
+  find({ before, after, isElsewhere }) {
+    if (!isElsewhere) return [];
+    const { target } = after.emitted;
+    const word = { compose: "project", k8s: "namespace" }[target] ?? "release";
+    const message = `${word} ${before.place} becomes ${after.place}`;
+    const help = `Keep the old name with \`target compose { project "${before.place}" }\`.`;
+    const causes = [["targets", target, ""], []] as const;
+    return [{ object: "all data", message, causes, ...(target === "compose" && { help }) }];
+  },
 });
 
 export const dataChanges = [movedMetadata, movedObjects, movedQueue, movedVolume, renamedCluster];

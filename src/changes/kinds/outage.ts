@@ -56,16 +56,22 @@ const removedComponent = defineChange({
     before: "standalone < milvus 2.6.27 >",
     after: "distributed < milvus 2.6.27 >",
   },
-  find: ({ components, after }) =>
-    components
-      .filter((one) => one.after.length === 0 && !one.isOptional)
-      .map(({ name, before }) => ({
-        object: namesOf(before),
-        message: "no longer part of the deployment",
-        help: removalOf(after.emitted.target, after.place, namesOf(before)),
-        causes: [["components", name], ["mode"]],
-      })),
+  find: (comparison) => removed(comparison, { isOptional: false }),
 });
+
+/** The optional components, or the necessary ones, that the new files no longer contain. */
+export function removed(
+  { components, after }: Comparison,
+  { isOptional }: Pick<ComponentChange, "isOptional">,
+): readonly Found[] {
+  const gone = components.filter((one) => one.after.length === 0 && one.isOptional === isOptional);
+  return gone.map(({ name, before }) => ({
+    object: namesOf(before),
+    message: "no longer part of the deployment",
+    help: removalOf(after.emitted.target, after.place, namesOf(before)),
+    causes: isOptional ? [] : [["components", name], ["mode"]],
+  }));
+}
 
 /** The command that deletes what the new files no longer contain. */
 export function removalOf(target: string, place: string, names: string): string {

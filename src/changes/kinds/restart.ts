@@ -3,7 +3,7 @@ import { isKubernetes } from "../../model/queries.ts";
 import { namesOf } from "../comparison.ts";
 import { defineChange } from "../kind.ts";
 import { isSame } from "../view.ts";
-import { describe, isInterrupted, removalOf, scaled } from "./outage.ts";
+import { describe, isInterrupted, removed, scaled } from "./outage.ts";
 import { isImmutable } from "./refused.ts";
 
 const rollingRestart = defineChange({
@@ -75,15 +75,7 @@ const removedConsole = defineChange({
     before: "standalone < milvus 2.6.27; attu; expose attu 127.0.0.1:3000 >",
     after: "standalone < milvus 2.6.27 >",
   },
-  find: ({ components, after }) =>
-    components
-      .filter((one) => one.after.length === 0 && one.isOptional)
-      .map(({ name, before }) => ({
-        object: namesOf(before),
-        message: "no longer part of the deployment",
-        help: removalOf(after.emitted.target, after.place, namesOf(before)),
-        causes: [["components", name]],
-      })),
+  find: (comparison) => removed(comparison, { isOptional: true }),
 });
 
 const updatedInPlace = defineChange({

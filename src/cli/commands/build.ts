@@ -1,22 +1,27 @@
 /** `milvusc build`: compiles programs to deployment files. */
 import { targetEntries } from "../../../targets/index.ts";
-import { build as buildSources, parse } from "../../index.ts";
+import type { TargetEntry } from "../../emit/target.ts";
+import { type Host, HostError } from "../../host/host.ts";
+import { type Built, build as buildSources, parse } from "../../index.ts";
+import type { Resolved } from "../../model/origins.ts";
 import {
   type Call,
-  defineCommand,
+  type Command,
   environmentOption,
   exitCodes,
   rootOption,
-  targetOption,
+  targetsOption,
   UsageError,
 } from "../command.ts";
-import { namedTargets, optionsOf } from "../compiler.ts";
-import { type Phase, phases } from "../dump.ts";
+import { chosen, exitOf, namedTargets, optionsOf, report } from "../compiler.ts";
+import { dumpIr, dumpSyntax, type Phase, phases } from "../dump.ts";
 import { table } from "../help.ts";
-import { exitOf, report } from "../report.ts";
-import { Sources } from "../sources.ts";
+import { compareWithDisk, type FileState } from "../output.ts";
+import { isInside, Sources, standardInput } from "../sources.ts";
+import { unifiedDifference } from "../unified-diff.ts";
+import { writeAll } from "../write.ts";
 
-export const build = defineCommand({
+export const build: Command = {
   name: "build",
   summary: "write deployment files",
   usage: [
@@ -39,7 +44,7 @@ export const build = defineCommand({
   ],
   operands: { least: 1, most: Number.POSITIVE_INFINITY, offer: "files", what: "FILE" },
   options: [
-    { ...targetOption, summary: "output format; run without it for a list" },
+    targetsOption("output format; run without it for a list"),
     { name: "cluster", value: "NAME", summary: "build only this cluster" },
     { name: "out", value: "DIR", offer: "folders", summary: "write files into this folder" },
     {
@@ -59,30 +64,19 @@ export const build = defineCommand({
     environmentOption,
     rootOption,
   ],
-  examples: [
-    {
-      line: "milvusc build cluster.mvs --target compose --out .",
-      does: "write compose.yaml, or update it without losing data",
-    },
-    {
-      line: "milvusc build cluster.mvs --target k8s | kubectl apply -f -",
-      does: "deploy to Kubernetes; the comments at the top of the output list the preparations",
-    },
-    {
-      line: "milvusc build cluster.mvs --target compose --out deploy",
-      does: "write all clusters of a file",
-    },
-    {
-      line: "milvusc build cluster.mvs --target compose --out deploy --check",
-      does: "check in CI that the committed files are up to date",
-    },
-    {
-      line: "echo 'cluster dev standalone < >' | milvusc build - --target compose",
-      does: "compile standard input",
-    },
-  ],
+  examples: {
+    "write compose.yaml, or update it without losing data":
+      "milvusc build cluster.mvs --target compose --out .",
+    "deploy to Kubernetes; the comments at the top of the output list the preparations":
+      "milvusc build cluster.mvs --target k8s | kubectl apply -f -",
+    "write all clusters of a file": "milvusc build cluster.mvs --target compose --out deploy",
+    "check in CI that the committed files are up to date":
+      "milvusc build cluster.mvs --target compose --out deploy --check",
+    "compile standard input":
+      "echo 'cluster dev standalone < >' | milvusc build - --target compose",
+  },
   run: buildFiles,
-});
+};
 
 async function buildFiles(call: Call): Promise<number> {
   const { host } = call;
@@ -97,13 +91,11 @@ async function buildFiles(call: Call): Promise<number> {
   const files = sources.open(call.operands);
   const phase = call.value("emit") as Phase | undefined;
   if (phase !== undefined && phase !== "ir") {
-    const { dumpSyntax } = await import("../dump.ts");
     for (const source of files) host.writeOutput(dumpSyntax(source, phase));
     const found = files.flatMap((source) => parse(source).diagnostics);
     await report(host, [...sources.diagnostics, ...found]);
     return exitOf([...sources.diagnostics, ...found]);
   }
-  const { emit, sourceFrom } = await import("../emission.ts");
   const built = await buildSources(files, {
     ...optionsOf(call, sources),
     form: folder === undefined ? "stream" : "files",
@@ -113,7 +105,148 @@ async function buildFiles(call: Call): Promise<number> {
   await report(host, diagnostics);
   if (exitOf(diagnostics) !== exitCodes.fine) return exitCodes.errors;
   if (phase === undefined) return emit(call, built, targets);
-  const { dumpIr } = await import("../dump.ts");
   host.writeOutput(dumpIr(built.resolved));
   return exitCodes.fine;
+}
+
+export async function emit(
+  call: Call,
+  built: Built,
+  targets: readonly TargetEntry[],
+): Promise<number> {
+  const { host } = call;
+  const resolved = chosen(built.resolved, call.value("cluster"));
+  const names = resolved.map(({ deployment }) => deployment.name);
+  const folder = call.value("out");
+  if (folder === undefined) return writeOutput(host, built, names, targets.length);
+  const twice = names.find((name, index) => names.indexOf(name) < index);
+  if (twice !== undefined)
+    throw new UsageError(
+      `two clusters are named "${twice}", and both would write the same files`,
+      "Build each of them into a separate folder.",
+    );
+  const run = {
+    files: built.files,
+    sources: resolved.map((one) => sourceFrom(host, folder, one)),
+    targets: targets.map(({ name }) => name),
+    names: built.resolved.map(({ deployment }) => deployment.name),
+    clusters: call.has("cluster") ? names : undefined,
+  };
+  const states = compareWithDisk(host, folder, run, call.has("force"));
+  if (call.has("check")) return compare(host, folder, states);
+  // An `allow` that is left over would also accept the next change, so it is reported even if no file changes.
+  const acceptsLoss = resolved.some(({ deployment }) =>
+    deployment.allowances.some(({ code }) => code === "data-left-behind"),
+  );
+  if (acceptsLoss || replacesFiles(states)) {
+    const { reportConsequences } = await import("../consequences.ts");
+    if (!(await reportConsequences(call, built.outputs, states, run))) return exitCodes.errors;
+  }
+  return write(host, folder, states);
+}
+
+/** Whether this build replaces files from which a cluster is possibly already running. */
+function replacesFiles(states: readonly FileState[]): boolean {
+  const has = (...some: FileState["state"][]) => states.some(({ state }) => some.includes(state));
+  return has("changed", "removed", "refused") || (has("new") && has("kept"));
+}
+
+function writeOutput(
+  host: Host,
+  { files: [main, ...rest] }: Built,
+  names: readonly string[],
+  targetCount: number,
+): number {
+  if (main === undefined || names.length > 1 || targetCount > 1)
+    throw new UsageError(
+      names.length > 1
+        ? `cannot write ${names.length} clusters to standard output: ${names.join(", ")}`
+        : `cannot write ${targetCount} targets to standard output`,
+      "Select one with --cluster NAME and --target NAME, or write all with --out DIR.",
+    );
+  host.writeOutput(main.text);
+  if (rest.length > 0) {
+    const others = rest.map(({ path }) => path).join(", ");
+    host.writeError(`milvusc: not written: ${others}. Use --out DIR to write all files.\n`);
+  }
+  return exitCodes.fine;
+}
+
+/** The source path relative to the output folder, so that it does not depend on the current folder. */
+export function sourceFrom({ paths, cwd }: Host, folder: string, { origins }: Resolved): string {
+  const file = origins.placeOf([]).source.name;
+  if (file === standardInput) return file;
+  const path = paths.relative(paths.resolve(cwd, folder), paths.resolve(cwd, file));
+  return path.replaceAll("\\", "/");
+}
+
+function isChange({ state }: FileState): boolean {
+  return state === "new" || state === "changed" || state === "removed";
+}
+
+function reportRefused(host: Host, folder: string, states: readonly FileState[]): boolean {
+  const refused = states.filter(({ state }) => state === "refused");
+  for (const { path, reason } of refused)
+    host.writeError(`milvusc: ${host.paths.join(folder, path)}: ${reason}\n`);
+  return refused.length > 0;
+}
+
+function compare(host: Host, folder: string, states: readonly FileState[]): number {
+  const isRefused = reportRefused(host, folder, states);
+  const changes = states.filter(isChange);
+  for (const { path, state, before = "", after = "" } of changes) {
+    const name = host.paths.join(folder, path);
+    const [old, current] = [state === "new", state === "removed"].map((isNone) =>
+      isNone ? "/dev/null" : name,
+    ) as [string, string];
+    host.writeOutput(unifiedDifference(before, after, old, current));
+  }
+  if (changes.length > 0)
+    host.writeError(
+      `milvusc: ${folder} is out of date, ${changes.length} ` +
+        `${changes.length === 1 ? "file differs" : "files differ"}. Run without --check to update it.\n`,
+    );
+  return isRefused || changes.length > 0 ? exitCodes.errors : exitCodes.fine;
+}
+
+const verbs = {
+  new: "wrote",
+  changed: "wrote",
+  unchanged: "unchanged",
+  removed: "removed",
+  kept: "kept",
+  refused: "",
+} as const;
+
+function write(host: Host, folder: string, states: readonly FileState[]): number {
+  if (reportRefused(host, folder, states)) {
+    host.writeError("No files were written. Use --force to overwrite files, except links.\n");
+    return exitCodes.errors;
+  }
+  const root = host.paths.resolve(host.cwd, folder);
+  const changes = states.filter(isChange);
+  writeAll(
+    host,
+    changes.map(({ path, ...texts }) => ({ path: host.paths.join(root, path), ...texts })),
+  );
+  for (const { path, state } of changes)
+    if (state === "removed") removeEmptied(host, root, host.paths.join(root, path));
+  const lines = states.map(({ path, state, reason }) => {
+    const why = reason === undefined ? "" : `: ${reason}`;
+    return `${verbs[state]} ${host.paths.join(folder, path)}${why}\n`;
+  });
+  // One write for all lines: hundreds of separate writes would be slow.
+  host.writeError(lines.join(""));
+  return exitCodes.fine;
+}
+
+/** Removes the parent folders of a removed file, until one is not empty or cannot be removed. */
+function removeEmptied(host: Host, root: string, file: string): void {
+  const { dirname } = host.paths;
+  try {
+    for (let at = dirname(file); at !== root && isInside(host, at, root); at = dirname(at))
+      host.removeEmptyFolder(at);
+  } catch (error) {
+    if (!(error instanceof HostError)) throw error;
+  }
 }

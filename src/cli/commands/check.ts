@@ -6,18 +6,18 @@ import { counted } from "../../text/lists.ts";
 import type { SourceFile } from "../../text/source.ts";
 import {
   type Call,
-  defineCommand,
+  type Command,
   environmentOption,
+  formatOption,
   rootOption,
-  targetOption,
+  targetsOption,
   UsageError,
 } from "../command.ts";
-import { optionsOf } from "../compiler.ts";
-import { exitOf, type Format, formats, report } from "../report.ts";
+import { exitOf, type Format, formats, optionsOf, report } from "../compiler.ts";
 import { Sources } from "../sources.ts";
 import { type Change, writeAll } from "../write.ts";
 
-export const check = defineCommand({
+export const check: Command = {
   name: "check",
   summary: "check files and suggest fixes",
   usage: ["FILE or DIR…", "-"],
@@ -30,30 +30,23 @@ export const check = defineCommand({
   ],
   operands: { least: 1, most: Number.POSITIVE_INFINITY, offer: "files", what: "FILE or DIR" },
   options: [
-    {
-      name: "format",
-      value: "FORMAT",
-      offer: formats,
-      summary: "pretty (the default), json, sarif or github",
-    },
+    formatOption(formats),
     { name: "fix", summary: "apply all safe fixes to the files" },
     { name: "strict", summary: "exit with code 1 also for warnings" },
     environmentOption,
-    {
-      ...targetOption,
-      summary:
-        "also report settings that this target ignores (default: those with a `target` block)",
-    },
+    targetsOption(
+      "also report settings that this target ignores (default: those with a `target` block)",
+    ),
     rootOption,
   ],
-  examples: [
-    { line: "milvusc check cluster.mvs", does: "check one file" },
-    { line: "milvusc check --fix .", does: "fix all files in this folder" },
-    { line: "milvusc check --as production cluster.mvs", does: "check a cluster for production" },
-    { line: "milvusc check --format sarif . > milvusc.sarif", does: "report for code scanning" },
-  ],
+  examples: {
+    "check one file": "milvusc check cluster.mvs",
+    "fix all files in this folder": "milvusc check --fix .",
+    "check a cluster for production": "milvusc check --as production cluster.mvs",
+    "report for code scanning": "milvusc check --format sarif . > milvusc.sarif",
+  },
   run: checkFiles,
-});
+};
 
 async function checkFiles(call: Call): Promise<number> {
   const { host } = call;

@@ -5,17 +5,18 @@ import type { Resolved } from "../../model/origins.ts";
 import { deployedBy, isKubernetes } from "../../model/queries.ts";
 import {
   type Call,
-  defineCommand,
+  type Command,
   exitCodes,
+  formatOption,
   rootOption,
   targetOption,
   UsageError,
 } from "../command.ts";
-import { chosen, clustersOf, namedTargets } from "../compiler.ts";
+import { chosen, clustersOf, namedTargets, styleOf, templateHelp } from "../compiler.ts";
 
 const formats = ["text", "markdown", "json"] as const;
 
-export const compare = defineCommand({
+export const compare: Command = {
   name: "compare",
   summary: "show two clusters side by side",
   usage: ["FILE[#CLUSTER] FILE[#CLUSTER]"],
@@ -29,31 +30,17 @@ export const compare = defineCommand({
   ],
   operands: { least: 2, most: 2, offer: "files", what: "FILE" },
   options: [
-    {
-      ...targetOption,
-      many: undefined,
-      summary: "where the clusters run (default: their `target` blocks, else compose)",
-    },
-    {
-      name: "format",
-      value: "FORMAT",
-      offer: formats,
-      summary: "text (the default), markdown or json",
-    },
+    targetOption("where the clusters run (default: their `target` blocks, else compose)"),
+    formatOption(formats),
     rootOption,
   ],
-  examples: [
-    {
-      line: "milvusc compare cluster.mvs#dev cluster.mvs#prod",
-      does: "compare two clusters of one file",
-    },
-    {
-      line: "milvusc compare small.mvs large.mvs --target k8s --format markdown",
-      does: "write a table for a wiki",
-    },
-  ],
+  examples: {
+    "compare two clusters of one file": "milvusc compare cluster.mvs#dev cluster.mvs#prod",
+    "write a table for a wiki":
+      "milvusc compare small.mvs large.mvs --target k8s --format markdown",
+  },
   run: compareClusters,
-});
+};
 
 async function compareClusters(call: Call): Promise<number> {
   const [one, other] = call.operands.map((operand) => splitOperand(call, operand));
@@ -73,10 +60,7 @@ async function compareClusters(call: Call): Promise<number> {
   if (format === "json")
     host.writeOutput(`${JSON.stringify({ version: 1, ...comparison }, null, 2)}\n`);
   else if (format === "markdown") host.writeOutput(comparisonMarkdown(comparison));
-  else
-    host.writeOutput(
-      comparisonText(comparison, host.output.isTerminal ? host.output.columns : undefined),
-    );
+  else host.writeOutput(comparisonText(comparison, styleOf(host, host.output).columns));
   return exitCodes.fine;
 }
 
@@ -94,14 +78,9 @@ function splitOperand({ host }: Call, text: string): Operand {
 }
 
 function sideOf(call: Call, operand: Operand, resolved: readonly Resolved[]): Side {
+  if (resolved.length === 0) throw new UsageError(`no cluster in ${operand.file}`, templateHelp);
   const found = chosen(resolved, operand.cluster);
-  const [only] = found;
-  if (only === undefined)
-    throw new UsageError(
-      `no cluster in ${operand.file}`,
-      "Add `standalone` or `distributed` after its name.",
-    );
-  const { deployment } = only;
+  const [{ deployment }] = found;
   if (found.length > 1) {
     const names = found.map((one) => one.deployment.name).join(", ");
     throw new UsageError(

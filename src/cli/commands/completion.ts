@@ -1,25 +1,26 @@
 /** `milvusc completion`: completion scripts, generated from the command objects. */
 import { targetEntries } from "../../../targets/index.ts";
-import { type Call, type Command, defineCommand, exitCodes, type Offer } from "../command.ts";
+import { shellWord } from "../../changes/shell.ts";
+import { type Call, type Command, exitCodes, type Offer } from "../command.ts";
 import { topicNames } from "../explain-topic.ts";
 import { commands } from "./index.ts";
 
 const shells = { bash, zsh, fish } as const;
 
-export const completion = defineCommand({
+export const completion: Command = {
   name: "completion",
   summary: "print a completion script for bash, zsh or fish",
   usage: ["bash", "zsh", "fish"],
   about: ["The script completes commands, options, targets, environments, statements and codes."],
   operands: { least: 1, most: 1, offer: Object.keys(shells), what: "shell" },
   options: [],
-  examples: [
-    { line: "source <(milvusc completion bash)", does: "bash, for the current session" },
-    { line: "milvusc completion zsh > ~/.zfunc/_milvusc", does: "zsh" },
-    { line: "milvusc completion fish > ~/.config/fish/completions/milvusc.fish", does: "fish" },
-  ],
+  examples: {
+    "bash, for the current session": "source <(milvusc completion bash)",
+    zsh: "milvusc completion zsh > ~/.zfunc/_milvusc",
+    fish: "milvusc completion fish > ~/.config/fish/completions/milvusc.fish",
+  },
   run: printScript,
-});
+};
 
 async function printScript({ host, operands: [shell] }: Call): Promise<number> {
   const all = await Promise.all(Object.values(commands).map((load) => load()));
@@ -77,13 +78,13 @@ function bashReply(words: Words): string {
 }
 
 function zsh(all: readonly Command[]): string {
-  const names = all.map(({ name, summary }) => `    ${quoted(`${name}:${summary}`)}`);
+  const names = all.map(({ name, summary }) => `    ${shellWord(`${name}:${summary}`)}`);
   const cases = all.map(({ name, operands, options }) => {
     const specs = options.map((option) => {
       const value = option.value === undefined ? "" : `:value:${zshAction(option.offer)}`;
-      return quoted(`*--${option.name}[${option.summary.replace(/[[\]:\\]/g, "\\$&")}]${value}`);
+      return shellWord(`*--${option.name}[${option.summary.replace(/[[\]:\\]/g, "\\$&")}]${value}`);
     });
-    const lines = [...specs, quoted(`*:argument:${zshAction(operands.offer)}`)];
+    const lines = [...specs, shellWord(`*:argument:${zshAction(operands.offer)}`)];
     return `    ${name})\n      _arguments \\\n        ${lines.join(" \\\n        ")} ;;`;
   });
   return `#compdef milvusc
@@ -111,10 +112,6 @@ function zshAction(offer: Offer | undefined): string {
   const words = wordsOf(offer);
   if (typeof words === "object") return `(${words.join(" ")})`;
   return words === "files" ? "_files" : "_files -/";
-}
-
-function quoted(text: string): string {
-  return `'${text.replaceAll("'", "'\\''")}'`;
 }
 
 function fish(all: readonly Command[]): string {

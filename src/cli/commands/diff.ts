@@ -1,19 +1,34 @@
 /** `milvusc diff`: what a change does to a cluster that runs. */
+import { targetEntries } from "../../../targets/index.ts";
+import { compareEmitted, worstRank } from "../../changes/compare.ts";
 import { isAtLeastRank, type Rank, ranks } from "../../changes/kind.ts";
+import type { Rebuild } from "../../changes/procedure.ts";
+import { type Difference, renderJson, renderMarkdown, renderPretty } from "../../changes/render.ts";
+import { allowanceFor, causeOf } from "../../changes/report.ts";
+import { phaseOf } from "../../codes.ts";
+import { hasErrors } from "../../diagnostics/diagnostic.ts";
+import type { OutputFile } from "../../emit/artifact.ts";
+import { type Emitted, emittedFor, isOriginal, readEmitted } from "../../emit/emitted.ts";
+import type { Target } from "../../emit/target.ts";
+import { createGitHost } from "../../host/git.ts";
+import type { Host } from "../../host/host.ts";
+import { loadTargets } from "../../index.ts";
+import type { Resolved } from "../../model/origins.ts";
 import {
   type Call,
-  defineCommand,
+  type Command,
   exitCodes,
+  formatOption,
   rootOption,
-  targetOption,
+  targetsOption,
   UsageError,
 } from "../command.ts";
-import { diffFormats } from "../differences.ts";
+import { chosen, clustersOf, namedTargets, report, styleOf } from "../compiler.ts";
 
 /** The ranks that `--fail-on` accepts. */
 const failures = ranks.filter((rank) => rank !== "nothing");
 
-export const diff = defineCommand({
+export const diff: Command = {
   name: "diff",
   summary: "show what a change does to a running cluster",
   usage: ["OLD NEW", "FILE --against REF"],
@@ -31,11 +46,9 @@ export const diff = defineCommand({
       value: "REF",
       summary: "compare with the file as it is in this Git commit, branch or tag",
     },
-    {
-      ...targetOption,
-      summary:
-        "compare for this output format (default: those with a `target` block, else compose)",
-    },
+    targetsOption(
+      "compare for this output format (default: those with a `target` block, else compose)",
+    ),
     { name: "cluster", value: "NAME", summary: "compare only this cluster" },
     {
       name: "fail-on",
@@ -43,27 +56,17 @@ export const diff = defineCommand({
       offer: failures,
       summary: `exit code 1 if a change is at least this bad: ${failures.join(", ")}`,
     },
-    {
-      name: "format",
-      value: "FORMAT",
-      offer: diffFormats,
-      summary: `output format: ${diffFormats.join(", ")}`,
-    },
+    formatOption(["pretty", "json", "markdown"]),
     rootOption,
   ],
-  examples: [
-    {
-      line: "milvusc diff cluster.mvs --against main --fail-on data",
-      does: "stop a pull request that would leave data behind",
-    },
-    { line: "milvusc diff deploy cluster.mvs", does: "compare with the files in a folder" },
-    {
-      line: "milvusc diff old.mvs new.mvs --target k8s",
-      does: "compare two files for Kubernetes",
-    },
-  ],
+  examples: {
+    "stop a pull request that would leave data behind":
+      "milvusc diff cluster.mvs --against main --fail-on data",
+    "compare with the files in a folder": "milvusc diff deploy cluster.mvs",
+    "compare two files for Kubernetes": "milvusc diff old.mvs new.mvs --target k8s",
+  },
   run: diffFiles,
-});
+};
 
 async function diffFiles(call: Call): Promise<number> {
   const [first = "", second] = call.operands;
@@ -76,7 +79,6 @@ async function diffFiles(call: Call): Promise<number> {
       "Use `milvusc diff OLD NEW` or `milvusc diff FILE --against REF`.",
     );
   const old = ref === undefined ? first : `git:${ref}:${first}`;
-  const { compareFiles, print } = await import("../differences.ts");
   const differences = await compareFiles(call, old, second ?? first);
   if (differences === undefined) return exitCodes.errors;
   print(call, differences);
@@ -88,4 +90,172 @@ async function diffFiles(call: Call): Promise<number> {
     ),
   );
   return isBad ? exitCodes.errors : exitCodes.fine;
+}
+
+/** Reports the errors of both programs. Returns undefined if there are any. */
+export async function compareFiles(
+  call: Call,
+  old: string,
+  now: string,
+): Promise<readonly Difference[] | undefined> {
+  const { resolved: after, exit } = await clustersOf(call, now);
+  if (exit !== exitCodes.fine) return undefined;
+  const before = await readOld(call, old);
+  if (before === undefined) return undefined;
+  const targets = await targetsFor(call, [...after, ...(before.resolved ?? [])], before.emitted);
+  const name = call.value("cluster");
+  const resolved = chosen(after, name);
+  const limits = targets.flatMap((target) => resolved.flatMap((one) => target.supports(one)));
+  if (hasErrors(limits)) {
+    await report(call.host, limits);
+    return undefined;
+  }
+  const rebuildOf = ({ folder, cluster, target }: Emitted, name: string): Rebuild => ({
+    files: [now],
+    // The new files must get the same subfolders as the old ones.
+    options: {
+      root: call.values("root"),
+      cluster: after.length > 1 && !folder.startsWith(`${cluster}/`) ? [name] : [],
+      target: folder.endsWith(`${target}/`)
+        ? [...new Set(before.emitted?.map((one) => one.target))]
+        : [target],
+    },
+    out: before.emitted === undefined ? "." : old,
+  });
+  return targets.flatMap((target) => {
+    const earlier =
+      before.emitted?.filter((one) => one.target === target.name) ??
+      supported(target, before.resolved ?? []).map((one) => emittedFor(one, target));
+    const pairs = pairClusters(earlier, supported(target, after));
+    const gone = earlier.filter((one) => ![...pairs.values()].includes(one));
+    return [
+      ...supported(target, resolved).map((one) =>
+        differenceOf(one, target, pairs.get(one.deployment.name), rebuildOf),
+      ),
+      ...(name === undefined ? gone : []).map(({ cluster }) => ({
+        ...nothing,
+        cluster,
+        target: target.name,
+        note: "no longer built. The running cluster is not changed",
+      })),
+    ];
+  });
+}
+
+const nothing = {
+  changes: [],
+  rank: "nothing",
+  placeOf: () => undefined,
+  reasonFor: () => undefined,
+} as const;
+
+/** Clusters by name. If one name is gone and one is new, the cluster was renamed. */
+function pairClusters(
+  earlier: readonly Emitted[],
+  all: readonly Resolved[],
+): ReadonlyMap<string, Emitted | undefined> {
+  const names = all.map(({ deployment }) => deployment.name);
+  const pairs = new Map(
+    names.map((name) => [name, earlier.find(({ cluster }) => cluster === name)]),
+  );
+  const gone = earlier.filter(({ cluster }) => !names.includes(cluster));
+  const fresh = names.filter((name) => pairs.get(name) === undefined);
+  const [renamed] = fresh;
+  if (renamed !== undefined && fresh.length === 1 && gone.length === 1) pairs.set(renamed, gone[0]);
+  return pairs;
+}
+
+export function print({ host, value }: Call, differences: readonly Difference[]): void {
+  const format = value("format") ?? "pretty";
+  if (format === "json") host.writeOutput(renderJson(differences));
+  else if (format === "markdown") host.writeOutput(renderMarkdown(differences));
+  else host.writeOutput(renderPretty(differences, styleOf(host, host.output)));
+}
+
+interface Old {
+  readonly resolved?: readonly Resolved[];
+  /** Set if the earlier version is a folder of emitted files. */
+  readonly emitted?: readonly Emitted[];
+}
+
+async function readOld(call: Call, old: string): Promise<Old | undefined> {
+  const { host } = call;
+  const git = /^git:([^:]+):(.+)$/.exec(old);
+  if (git === null && host.kindBehind(old) === "directory")
+    return { emitted: readFolder(host, old) };
+  const [, ref = "", file = old] = git ?? [];
+  // Errors that do not prevent a comparison are ignored.
+  const isReported = (code: string) => phaseOf(code) < 2;
+  const from = git === null ? host : createGitHost(host, ref);
+  const { resolved, exit } = await clustersOf(call, file, isReported, from);
+  if (exit === exitCodes.fine) return { resolved };
+  host.writeError(`milvusc: ${old} has errors\n`);
+  return undefined;
+}
+
+/** Reads the files that `build --out` wrote. They are in the folder itself, or in folders for clusters and targets. */
+function readFolder(host: Host, folder: string): readonly Emitted[] {
+  const files: OutputFile[] = [];
+  const walk = (place: string, depth: number) => {
+    for (const name of host.list(host.paths.join(folder, place))) {
+      const path = place + name;
+      const full = host.paths.join(folder, path);
+      const kind = host.kindBehind(full);
+      if (kind === "directory" && depth < 2) walk(`${path}/`, depth + 1);
+      if (kind !== "file" || !name.endsWith(".yaml")) continue;
+      const reading = host.read(full);
+      if (reading.kind === "text") files.push({ path, text: reading.text });
+    }
+  };
+  walk("", 0);
+  // Files from standard output can have any name.
+  const emitted = readEmitted(files.some(isOriginal) ? files.filter(isOriginal) : files);
+  if (emitted.length > 0) return emitted;
+  throw new UsageError(`milvusc wrote no files in ${folder}`, "Build into it with --out first.");
+}
+
+/** Targets of `--target`, else those that the programs or the folder use, else Docker Compose. */
+function targetsFor(
+  call: Call,
+  resolved: readonly Resolved[],
+  emitted: readonly Emitted[] | undefined,
+): Promise<readonly Target[]> {
+  const named = namedTargets(call);
+  if (named.length > 0) return loadTargets(named);
+  const used = new Set(
+    emitted?.map(({ target }) => target) ??
+      resolved.flatMap(({ deployment }) => Object.keys(deployment.targets)),
+  );
+  if (used.size === 0) used.add("compose");
+  return loadTargets(targetEntries.filter(({ name }) => used.has(name)));
+}
+
+function supported(target: Target, resolved: readonly Resolved[]): readonly Resolved[] {
+  return resolved.filter((one) => !hasErrors(target.supports(one)));
+}
+
+function differenceOf(
+  resolved: Resolved,
+  target: Target,
+  before: Emitted | undefined,
+  rebuildOf: (before: Emitted, cluster: string) => Rebuild,
+): Difference {
+  const { name } = resolved.deployment;
+  const about = { cluster: name, target: target.name };
+  if (before === undefined) return { ...nothing, ...about, note: "new" };
+  const folder = before.folder.replace(/^[^/]+/, (first) =>
+    first === before.cluster ? name : first,
+  );
+  const compared = compareEmitted(
+    before,
+    emittedFor(resolved, target, folder),
+    rebuildOf(before, name),
+  );
+  return {
+    ...compared,
+    ...about,
+    rank: worstRank(compared.changes),
+    placeOf: (change) => causeOf(change, resolved),
+    reasonFor: (change) => allowanceFor(change, resolved)?.reason,
+  };
 }

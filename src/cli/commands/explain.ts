@@ -1,13 +1,18 @@
 /** `milvusc explain`: describes statements, diagnostic codes and the origins of values. */
+import { lineOf } from "../../catalog/version.ts";
 import { phaseOf } from "../../codes.ts";
+import { excerpt, gutterOf } from "../../diagnostics/render/excerpt.ts";
+import type { PrettyStyle } from "../../diagnostics/render/style.ts";
+import type { IrPath, Resolved } from "../../model/origins.ts";
+import type { Deployment } from "../../model/schema.ts";
+import { allValues, componentValues, type NamedValue, valuesAt } from "../../service/values.ts";
+import type { Span } from "../../text/source.ts";
 import { notOneOf } from "../arguments.ts";
-import { type Call, defineCommand, exitCodes, rootOption, UsageError } from "../command.ts";
-import { clustersOf } from "../compiler.ts";
+import { type Call, type Command, exitCodes, rootOption, UsageError } from "../command.ts";
+import { chosen, clustersOf, styleOf } from "../compiler.ts";
 import { topicList, topicNames, topicText } from "../explain-topic.ts";
-import { explainValue } from "../explain-value.ts";
-import { styleOf } from "../report.ts";
 
-export const explain = defineCommand({
+export const explain: Command = {
   name: "explain",
   summary: "explain a statement, a diagnostic code, or where a value comes from",
   usage: [
@@ -28,18 +33,16 @@ export const explain = defineCommand({
   ],
   operands: { least: 0, most: 4, offer: "topics", what: "NAME" },
   options: [rootOption],
-  examples: [
-    { line: "milvusc explain storage", does: "show the form, settings and default of a statement" },
-    { line: "milvusc explain target compose", does: "show what can be set for Docker Compose" },
-    { line: "milvusc explain duplicate-host-port", does: "explain one code, with examples" },
-    {
-      line: "milvusc explain cluster.mvs prod.querynode.memory",
-      does: "show why a query node has this much memory",
-    },
-    { line: "milvusc explain cluster.mvs prod.querynode", does: "list all values of a component" },
-  ],
+  examples: {
+    "show the form, settings and default of a statement": "milvusc explain storage",
+    "show what can be set for Docker Compose": "milvusc explain target compose",
+    "explain one code, with examples": "milvusc explain duplicate-host-port",
+    "show why a query node has this much memory":
+      "milvusc explain cluster.mvs prod.querynode.memory",
+    "list all values of a component": "milvusc explain cluster.mvs prod.querynode",
+  },
   run: explainThing,
-});
+};
 
 async function explainThing(call: Call): Promise<number> {
   const { host, operands } = call;
@@ -70,4 +73,92 @@ async function explainPath(call: Call, file: string, path: string): Promise<numb
   if (resolved.length > 0 || exit === exitCodes.fine)
     host.writeOutput(explainValue(resolved, path, styleOf(host, host.output)));
   return exit;
+}
+
+const depthLimit = 4;
+
+export function explainValue(
+  resolved: readonly Resolved[],
+  path: string,
+  style: PrettyStyle,
+): string {
+  const [cluster = "", ...rest] = path.split(".");
+  const [found] = chosen(resolved, cluster);
+  const values = valuesAt(found.deployment, rest);
+  if (values.length === 0) throw unknownPath(found.deployment, rest);
+  const [only] = values;
+  if (values.length === 1 && only !== undefined)
+    return `${cluster}.${only.name} = ${only.text}\n${originText(found, only, style)}`;
+  return listText(found, cluster, values);
+}
+
+function unknownPath(deployment: Deployment, [first = "", ...rest]: readonly string[]): UsageError {
+  if (first === "config") {
+    const line = lineOf(deployment.milvusVersion).name;
+    return new UsageError(
+      rest.length === 0
+        ? "this cluster sets no configuration keys"
+        : `Milvus ${line} has no configuration key "${rest.join(".")}"`,
+    );
+  }
+  const { components } = deployment;
+  const owner = components.find(({ name, group }) => name === first || group === first);
+  if (owner === undefined) {
+    const heads = allValues(deployment).map(({ name }) => name.split(".")[0] as string);
+    return notOneOf("component or setting", first, [...new Set(heads), "config"]);
+  }
+  const settings = componentValues(owner, deployment);
+  const known = settings.map(({ name }) => name.slice(owner.name.length + 1));
+  return notOneOf(`setting of ${owner.name}`, rest.join("."), known);
+}
+
+function originText(resolved: Resolved, value: NamedValue, style: PrettyStyle): string {
+  const lines = describe(resolved, value.path, style, 0, value.source);
+  return `${lines.map((line) => (line === "" ? "" : `  ${line}`)).join("\n")}\n`;
+}
+
+function describe(
+  resolved: Resolved,
+  path: IrPath,
+  style: PrettyStyle,
+  depth: number,
+  source?: string,
+): string[] {
+  const origin = resolved.origins.get(path);
+  const near = ["because of:", ...lines(resolved.origins.placeOf(path), style)];
+  if (origin === undefined)
+    return source === undefined ? ["not set: built-in value", ...near] : [`not set: ${source}`];
+  switch (origin.kind) {
+    case "written":
+      return ["written here:", ...lines(origin.span, style)];
+    case "default":
+      return [`default: ${origin.source}`, ...near];
+    case "derived": {
+      const reasons = depth >= depthLimit ? [] : origin.from;
+      return [
+        `derived: ${origin.because}`,
+        ...reasons.flatMap((from) => [
+          `from ${from.join("/")}:`,
+          ...describe(resolved, from, style, depth + 1).map((line) => `  ${line}`),
+        ]),
+      ];
+    }
+  }
+}
+
+function lines(span: Span, style: PrettyStyle): string[] {
+  return excerpt([{ span, message: "", primary: true }], "note", style, gutterOf([span]));
+}
+
+/** One line for each value, with the kind of its origin. */
+function listText(resolved: Resolved, cluster: string, values: readonly NamedValue[]): string {
+  const names = values.map(({ name }) => `${cluster}.${name}`);
+  const width = Math.max(...names.map((name) => name.length));
+  return values
+    .map(({ path, text }, index) => {
+      const origin = resolved.origins.get(path);
+      const kind = origin === undefined ? "" : `  (${origin.kind})`;
+      return `${(names[index] as string).padEnd(width)} = ${text}${kind}\n`;
+    })
+    .join("");
 }

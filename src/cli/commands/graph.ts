@@ -8,17 +8,17 @@ import { graphText } from "../../graph/text.ts";
 import { deployedBy } from "../../model/queries.ts";
 import {
   type Call,
-  defineCommand,
+  type Command,
   exitCodes,
+  formatOption,
   rootOption,
   targetOption,
-  UsageError,
 } from "../command.ts";
 import { chosen, clustersOf, namedTargets } from "../compiler.ts";
 
 const formats = ["text", "svg", "mermaid", "dot", "json"] as const;
 
-export const graph = defineCommand({
+export const graph: Command = {
   name: "graph",
   summary: "show components, their connections and their start order",
   usage: ["FILE", "FILE --target NAME", "FILE --format mermaid"],
@@ -32,33 +32,22 @@ export const graph = defineCommand({
   operands: { least: 1, most: 1, offer: "files", what: "FILE" },
   options: [
     { name: "cluster", value: "NAME", summary: "show only this cluster" },
-    {
-      ...targetOption,
-      many: undefined,
-      summary: "also show connections that this target allows although nothing needs them",
-    },
-    {
-      name: "format",
-      value: "FORMAT",
-      offer: formats,
-      summary: "text (the default), svg, mermaid, dot or json",
-    },
+    targetOption("also show connections that this target allows although nothing needs them"),
+    formatOption(formats),
     rootOption,
   ],
-  examples: [
-    { line: "milvusc graph cluster.mvs", does: "show who connects to the object store" },
-    { line: "milvusc graph cluster.mvs --format svg > cluster.svg", does: "draw a picture" },
-  ],
+  examples: {
+    "show who connects to the object store": "milvusc graph cluster.mvs",
+    "draw a picture": "milvusc graph cluster.mvs --format svg > cluster.svg",
+  },
   run: showGraph,
-});
+};
 
 async function showGraph(call: Call): Promise<number> {
   const [target] = namedTargets(call);
   const { resolved, diagnostics, exit } = await clustersOf(call, call.operands[0] as string);
-  if (resolved.length === 0 && exit === exitCodes.fine)
-    throw new UsageError("no cluster to show", "Add `standalone` or `distributed` after its name.");
-  const found = chosen(resolved, resolved.length === 0 ? undefined : call.value("cluster"));
-  if (found.length === 0) return exit;
+  if (resolved.length === 0 && exit !== exitCodes.fine) return exit;
+  const found = chosen(resolved, call.value("cluster"));
   const shown = found.map((one) => {
     return { ...one, deployment: deployedBy(target?.name, one.deployment) };
   });

@@ -10,19 +10,18 @@ import type { Deployment } from "../../model/schema.ts";
 import { compareText, groupBy } from "../../text/lists.ts";
 import {
   type Call,
-  defineCommand,
+  type Command,
   exitCodes,
   rootOption,
-  targetOption,
+  targetsOption,
   UsageError,
 } from "../command.ts";
-import { chosen, namedTargets, optionsOf } from "../compiler.ts";
-import { exitOf, report } from "../report.ts";
+import { chosen, exitOf, namedTargets, optionsOf, report } from "../compiler.ts";
 import { Sources } from "../sources.ts";
 
 const formats = ["lines", "skopeo"] as const;
 
-export const images = defineCommand({
+export const images: Command = {
   name: "images",
   summary: "list the container images of a cluster",
   usage: ["FILE…", "FILE… --target NAME", "FILE… --mirror"],
@@ -36,7 +35,7 @@ export const images = defineCommand({
   ],
   operands: { least: 1, most: Number.POSITIVE_INFINITY, offer: "files", what: "FILE" },
   options: [
-    { ...targetOption, summary: "list only the images for this output format" },
+    targetsOption("list only the images for this output format"),
     { name: "cluster", value: "NAME", summary: "list only the images of this cluster" },
     { name: "mirror", summary: "print the original image and the one in your registry" },
     {
@@ -47,20 +46,15 @@ export const images = defineCommand({
     },
     rootOption,
   ],
-  examples: [
-    {
-      line: "milvusc images cluster.mvs --target compose | xargs -n 1 docker pull",
-      does: "download all images before the first start",
-    },
-    {
-      line:
-        "milvusc images a.mvs --mirror | " +
-        "while read a b; do skopeo copy docker://$a docker://$b; done",
-      does: "fill your own registry",
-    },
-  ],
+  examples: {
+    "download all images before the first start":
+      "milvusc images cluster.mvs --target compose | xargs -n 1 docker pull",
+    "fill your own registry":
+      "milvusc images a.mvs --mirror | " +
+      "while read a b; do skopeo copy docker://$a docker://$b; done",
+  },
   run: listImages,
-});
+};
 
 async function listImages(call: Call): Promise<number> {
   const isSkopeo = call.value("format") === "skopeo";
@@ -78,8 +72,6 @@ async function listImages(call: Call): Promise<number> {
   await report(call.host, errors);
   if (exitOf(errors) !== exitCodes.fine) return exitCodes.errors;
   const used = await collect(call, built);
-  if (used.length === 0)
-    throw new UsageError("no cluster", "Write `standalone` or `distributed` after its name.");
   if (!isSkopeo && !call.has("mirror")) return printLines(call, used.flatMap(imagesIn));
   const originals = await collect(call, await compile(true));
   if (!isSkopeo) return printPairs(call, originals, used);

@@ -1,5 +1,5 @@
 /** `milvusc init`: writes a first program with comments. */
-import { type Call, defineCommand, exitCodes } from "../command.ts";
+import { type Call, type Command, exitCodes } from "../command.ts";
 import { writeAll } from "../write.ts";
 
 const fileName = "cluster.mvs";
@@ -63,7 +63,7 @@ ${more}
 `,
 } as const;
 
-export const init = defineCommand({
+export const init: Command = {
   name: "init",
   summary: `create a ${fileName} with comments to start from`,
   usage: ["", "distributed"],
@@ -73,12 +73,12 @@ export const init = defineCommand({
   ],
   operands: { least: 0, most: 1, offer: Object.keys(initTexts), what: "kind" },
   options: [],
-  examples: [
-    { line: "milvusc init", does: "create a standalone cluster" },
-    { line: "milvusc init distributed", does: "create a small distributed cluster" },
-  ],
+  examples: {
+    "create a standalone cluster": "milvusc init",
+    "create a small distributed cluster": "milvusc init distributed",
+  },
   run: writeProgram,
-});
+};
 
 function writeProgram({ host, operands: [kind = "standalone"] }: Call): number {
   const path = host.paths.join(host.cwd, fileName);

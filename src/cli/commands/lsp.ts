@@ -1,7 +1,7 @@
 /** `milvusc lsp`: the language server for editors. */
-import { type Call, defineCommand, exitCodes } from "../command.ts";
+import { type Call, type Command, exitCodes } from "../command.ts";
 
-export const lsp = defineCommand({
+export const lsp: Command = {
   name: "lsp",
   summary: "start the language server, which editors run",
   usage: [""],
@@ -12,9 +12,11 @@ export const lsp = defineCommand({
   ],
   operands: { least: 0, most: 0, offer: [], what: "nothing" },
   options: [{ name: "stdio", summary: "does nothing: some editors always pass it" }],
-  examples: [{ line: "milvusc lsp", does: "wait for an editor" }],
+  examples: {
+    "wait for an editor": "milvusc lsp",
+  },
   run: start,
-});
+};
 
 async function start({ host }: Call): Promise<number> {
   const { serve } = await import("../lsp/server.ts");

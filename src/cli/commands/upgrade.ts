@@ -1,9 +1,33 @@
 /** `milvusc upgrade`: the steps to another Milvus version. */
-import { type Call, defineCommand, rootOption } from "../command.ts";
+import { targetEntries } from "../../../targets/index.ts";
+import type { Load } from "../../bind/load.ts";
+import { lines } from "../../catalog/lines.ts";
+import { compareVersions, lineName, lineNamed, readVersion } from "../../catalog/version.ts";
+import { buildCommand } from "../../changes/shell.ts";
+import { type Diagnostic, isError } from "../../diagnostics/diagnostic.ts";
+import type { Target } from "../../emit/target.ts";
+import { createCompiler, loadTargets } from "../../index.ts";
+import type { Resolved } from "../../model/origins.ts";
+import { textOf } from "../../text/source.ts";
+import { type Plan, planUpgrade, type Refusal } from "../../upgrade/plan.ts";
+import { renderJson, renderMarkdown, renderPretty } from "../../upgrade/render.ts";
+import type { Compile } from "../../upgrade/rewrite.ts";
+import {
+  type Call,
+  type Command,
+  exitCodes,
+  formatOption,
+  rootOption,
+  targetOption,
+  UsageError,
+} from "../command.ts";
+import { chosen, namedTargets, report, styleOf } from "../compiler.ts";
+import { Sources, standardInput } from "../sources.ts";
+import { unifiedDifference } from "../unified-diff.ts";
 
 const formats = ["pretty", "json", "markdown"] as const;
 
-export const upgrade = defineCommand({
+export const upgrade: Command = {
   name: "upgrade",
   summary: "plan the upgrade of a running cluster to another Milvus version",
   usage: ["FILE --to X.Y.Z", "FILE --to X.Y.Z --cluster NAME --target NAME"],
@@ -16,31 +40,133 @@ export const upgrade = defineCommand({
   operands: { least: 1, most: 1, offer: "files", what: "FILE" },
   options: [
     { name: "to", value: "X.Y.Z", summary: "the Milvus version that you want" },
-    {
-      name: "cluster",
-      value: "NAME",
-      summary: "the cluster to upgrade, if there are several",
-    },
-    {
-      name: "target",
-      value: "NAME",
-      offer: "targets",
-      summary: "how it was deployed (default: the one with a `target` block, or else compose)",
-    },
-    {
-      name: "format",
-      value: "FORMAT",
-      offer: formats,
-      summary: `output format: ${formats.join(", ")}`,
-    },
+    { name: "cluster", value: "NAME", summary: "the cluster to upgrade, if there are several" },
+    targetOption("how it was deployed (default: the one with a `target` block, or else compose)"),
+    formatOption(formats),
     rootOption,
   ],
-  examples: [
-    { line: "milvusc upgrade cluster.mvs --to 2.6.27", does: "plan the upgrade of a cluster" },
-    {
-      line: "milvusc upgrade cluster.mvs --to 3.0.6 --target helm --format markdown",
-      does: "write the plan as a checklist",
-    },
-  ],
-  run: async (call: Call) => (await import("../upgrades.ts")).printUpgrade(call),
-});
+  examples: {
+    "plan the upgrade of a cluster": "milvusc upgrade cluster.mvs --to 2.6.27",
+    "write the plan as a checklist":
+      "milvusc upgrade cluster.mvs --to 3.0.6 --target helm --format markdown",
+  },
+  run: printUpgrade,
+};
+
+export async function printUpgrade(call: Call): Promise<number> {
+  const { host, operands } = call;
+  const to = wantedVersion(call.value("to"));
+  if (operands.includes(standardInput)) throw new UsageError("cannot plan for standard input");
+  const opened = new Sources(host, call.value("root"));
+  const sources = opened.open(operands);
+  const load: Load = (file, from) => {
+    const found = opened.load(file, from);
+    if (!("problem" in found) && !sources.includes(found)) sources.push(found);
+    return found;
+  };
+  const targets = await loadTargets(targetEntries);
+  const first = (await compilerFor(load, []))(sources);
+  if (await reportErrors(call, [...opened.diagnostics, ...first.diagnostics]))
+    return exitCodes.errors;
+  const selected = selectCluster(call, first.resolved);
+  const { name } = selected.deployment;
+  const target = selectTarget(call, targets, selected);
+  const compile = await compilerFor(load, [target.name]);
+  const { resolved, diagnostics } = compile(sources);
+  if (await reportErrors(call, diagnostics)) return exitCodes.errors;
+  const build = buildCommand(operands, {
+    root: call.values("root"),
+    cluster: resolved.length > 1 ? [name] : [],
+    target: [target.name],
+    out: ["."],
+  });
+  const [cluster] = chosen(resolved, name);
+  const plan =
+    lineNamed(lineName(to)) === undefined
+      ? unknownLine(to)
+      : planUpgrade({ sources, cluster, to, target, compile }, { build, difference });
+  return "reason" in plan ? await refuse(call, plan) : print(call, plan);
+}
+
+/** Checks the first source as `check --target` does. The other sources replace the files that it imports. */
+async function compilerFor(files: Load, targets: readonly string[]): Promise<Compile> {
+  const compile = await createCompiler({ files, targets });
+  return (sources) => compile(sources.slice(0, 1), sources.slice(1));
+}
+
+function difference(before: string, after: string, file: string): string {
+  return unifiedDifference(before, after, file, file);
+}
+
+function wantedVersion(text: string | undefined): string {
+  const newest = lines.map((line) => line.newest).join(", ");
+  if (text === undefined) throw new UsageError("missing --to X.Y.Z", `Such as: ${newest}.`);
+  const { kind, releases } = readVersion(text);
+  const [release] = releases;
+  if (kind === "version" && release !== undefined) return release;
+  const help = release === undefined ? `Use one such as: ${newest}.` : `Use --to ${release}.`;
+  throw new UsageError(`"${text}" is not a released version`, help);
+}
+
+function unknownLine(version: string): Refusal {
+  const known = lines.map(({ name }) => name).join(", ");
+  return {
+    reason: `Milvus ${lineName(version)} is unknown, so there is no plan for it`,
+    help: `Known are ${known}.`,
+  };
+}
+
+const oldest = lines[0]?.oldest ?? "";
+
+/** Prints the errors, and returns whether there are any. */
+async function reportErrors({ host }: Call, all: readonly Diagnostic[]): Promise<boolean> {
+  const errors = all.filter(isError);
+  await report(host, errors);
+  const isOld = ({ code, primary }: Diagnostic) => {
+    const { kind, releases } = readVersion(textOf(primary));
+    const isVersion = code === "invalid-version" && kind === "version";
+    return isVersion && compareVersions(releases[0] ?? oldest, oldest) < 0;
+  };
+  if (errors.some(isOld))
+    host.writeError(
+      `milvusc: upgrades start at Milvus ${oldest}. From 2.1, first migrate its metadata: ` +
+        "milvus.io/docs/v2.2.x/upgrade_milvus_standalone-docker.md\n",
+    );
+  return errors.length > 0;
+}
+
+function selectCluster(call: Call, resolved: readonly Resolved[]): Resolved {
+  const [cluster, ...others] = chosen(resolved, call.value("cluster"));
+  if (others.length === 0) return cluster;
+  const names = resolved.map(({ deployment }) => deployment.name).join(", ");
+  throw new UsageError("the file has several clusters", `Select one with --cluster: ${names}.`);
+}
+
+function selectTarget(call: Call, targets: readonly Target[], { deployment }: Resolved): Target {
+  const named = namedTargets(call).map(({ name }) => name);
+  const [name, ...others] = named.length > 0 ? named : Object.keys(deployment.targets);
+  if (others.length > 0)
+    throw new UsageError(
+      `cluster ${deployment.name} has several targets`,
+      `Select the one that runs with --target: ${[name, ...others].join(", ")}.`,
+    );
+  if (name === undefined)
+    call.host.writeError(
+      "milvusc: this plan is for Docker Compose. Use --target for another format.\n",
+    );
+  return targets.find((target) => target.name === (name ?? "compose")) as Target;
+}
+
+async function refuse({ host }: Call, { reason, help, diagnostics = [] }: Refusal) {
+  await report(host, diagnostics);
+  host.writeError(`milvusc: ${reason}\n${help === undefined ? "" : `${help}\n`}`);
+  return exitCodes.errors;
+}
+
+function print({ host, value }: Call, plan: Plan): number {
+  const format = value("format") ?? "pretty";
+  if (format === "json") host.writeOutput(renderJson(plan));
+  else if (format === "markdown") host.writeOutput(renderMarkdown(plan));
+  else host.writeOutput(renderPretty(plan, styleOf(host, host.output)));
+  return exitCodes.fine;
+}
