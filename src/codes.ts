@@ -1,6 +1,6 @@
 /** All diagnostic codes with their descriptions, for `explain`, `allow`, SARIF and completion. */
 import { targetEntries } from "../targets/index.ts";
-import { resolveCodes } from "./bind/diagnostics.ts";
+import { bindCodes } from "./bind/diagnostics.ts";
 import { changeCodes } from "./changes/diagnostics.ts";
 import type { CodeTable } from "./diagnostics/define.ts";
 import type { Severity } from "./diagnostics/diagnostic.ts";
@@ -32,11 +32,11 @@ const language = "the language: grammar/README.md";
 type Group = readonly [name: string, table: CodeTable];
 
 /** Codes that are reported before the rules run. */
-const before: readonly Group[] = [
+const beforeRules: readonly Group[] = [
   ["syntax", syntaxCodes],
-  ["names and values", resolveCodes],
+  ["names and values", bindCodes],
 ];
-const behind: readonly Group[] = [
+const afterRules: readonly Group[] = [
   ["rules", ruleCodes],
   ["targets k8s, helm and operator", sharedCodes],
   ...targetEntries.map(({ name, codes }): Group => [`target ${name}`, codes]),
@@ -45,7 +45,11 @@ const behind: readonly Group[] = [
 
 /** In the order of the phases; rules by category. */
 export function allCodes(): Code[] {
-  return [...before.flatMap(fromGroup), ...rules.map(fromRule), ...behind.flatMap(fromGroup)];
+  return [
+    ...beforeRules.flatMap(fromGroup),
+    ...rules.map(fromRule),
+    ...afterRules.flatMap(fromGroup),
+  ];
 }
 
 let names: readonly string[] | undefined;
@@ -56,7 +60,11 @@ let names: readonly string[] | undefined;
  */
 export function knownCodes(): readonly string[] {
   const codes = ([, table]: Group) => Object.keys(table);
-  names ??= [...before.flatMap(codes), ...rules.map(({ code }) => code), ...behind.flatMap(codes)];
+  names ??= [
+    ...beforeRules.flatMap(codes),
+    ...rules.map(({ code }) => code),
+    ...afterRules.flatMap(codes),
+  ];
   return names;
 }
 
@@ -66,7 +74,7 @@ export function knownCodes(): readonly string[] {
  */
 export function phaseOf(code: string): number {
   if (Object.hasOwn(syntaxCodes, code)) return 0;
-  return Object.hasOwn(resolveCodes, code) ? 1 : 2;
+  return Object.hasOwn(bindCodes, code) ? 1 : 2;
 }
 
 function fromGroup([group, table]: Group): Code[] {

@@ -7,7 +7,6 @@ import { type BodyCache, bindProgram } from "./bind/program.ts";
 import { changeCodes } from "./changes/diagnostics.ts";
 import { readConfigFiles } from "./deploy/config-files.ts";
 import { deploy } from "./deploy/deploy.ts";
-import { joinAlike } from "./diagnostics/alike.ts";
 import {
   createCollector,
   type Diagnostic,
@@ -15,6 +14,7 @@ import {
   sortDiagnostics,
   withoutRepeats,
 } from "./diagnostics/diagnostic.ts";
+import { mergeSimilar } from "./diagnostics/merge.ts";
 import type { Target } from "./emit/target.ts";
 import type { Resolved } from "./model/origins.ts";
 import type { Deployment, Workspace } from "./model/schema.ts";
@@ -95,6 +95,6 @@ export function check({ resolved, diagnostics }: Resolution, plan: CheckPlan): C
   return {
     resolved,
     workspace: { irVersion: 1, deployments: resolved.map(({ deployment }) => deployment) },
-    diagnostics: joinAlike(withoutRepeats(sortDiagnostics(inFiles(checked)))),
+    diagnostics: mergeSimilar(withoutRepeats(sortDiagnostics(inFiles(checked)))),
   };
 }

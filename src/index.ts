@@ -8,7 +8,6 @@ import { targetEntries } from "../targets/index.ts";
 import type { Load, LoadProblem } from "./bind/load.ts";
 import { allCodes, knownCodes, phaseOf } from "./codes.ts";
 import { type Checked, check as checkAll, type Resolution, resolve } from "./compile.ts";
-import { joinAlike } from "./diagnostics/alike.ts";
 import {
   type Diagnostic,
   type Edit,
@@ -19,6 +18,7 @@ import {
   type Severity,
 } from "./diagnostics/diagnostic.ts";
 import { applyFixes, type Fixed } from "./diagnostics/fix.ts";
+import { mergeSimilar } from "./diagnostics/merge.ts";
 import type { PrettyStyle } from "./diagnostics/render/style.ts";
 import type { OutputFile } from "./emit/artifact.ts";
 import type { Output } from "./emit/produce.ts";
@@ -93,7 +93,7 @@ export function parse(source: SourceFile): {
   readonly diagnostics: readonly Diagnostic[];
 } {
   const { value: document, diagnostics } = parseSource(source);
-  return { document, diagnostics: joinAlike(inFiles(diagnostics)) };
+  return { document, diagnostics: mergeSimilar(inFiles(diagnostics)) };
 }
 
 /** Formats a program. The text is undefined if there are syntax errors. */

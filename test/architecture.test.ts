@@ -187,6 +187,23 @@ test("modules import only what the table allows", () => {
   expect(found).toEqual([]);
 });
 
+test("no files import each other in a cycle", () => {
+  // The command `completion` reads the registry in which it is listed itself.
+  const files = product.filter(({ path }) => path !== "src/cli/commands/completion.ts");
+  const left = new Map(
+    files.map((file) => [
+      file.path,
+      importsOf(file).map((name) => posix.join(file.path, "..", name)),
+    ]),
+  );
+  for (let before = 0; before !== left.size; ) {
+    before = left.size;
+    for (const [path, imports] of left)
+      if (!imports.some((one) => left.has(one))) left.delete(path);
+  }
+  expect([...left.keys()]).toEqual([]);
+});
+
 test("only one file imports yaml, and only one imports ejs", () => {
   const users = (name: string) =>
     product.filter((source) => importsOf(source).includes(name)).map(({ path }) => path);
@@ -249,7 +266,7 @@ test("no target compares a component's name, role or product", () => {
 test("each product, Milvus line, command and target is in its registry once", () => {
   const registries: readonly [folder: string, registry: string, pattern: RegExp][] = [
     ["src/catalog/components", "src/catalog/products.ts", /\.ts$/],
-    ["src/catalog/versions", "src/catalog/lines.ts", /\.ts$/],
+    ["src/catalog/versions", "src/catalog/version.ts", /\.ts$/],
     ["src/cli/commands", "src/cli/commands/index.ts", /^(?!index).*\.ts$/],
   ];
   for (const [folder, registry, pattern] of registries) {

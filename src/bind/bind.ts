@@ -1,26 +1,26 @@
 /** Binds AST entries: looks up every name in the vocabulary and evaluates every value by its argument type. */
 import { type Entries, type Entry, type Form, own } from "../../grammar/entry.ts";
 import { roleStatement, statements } from "../../grammar/vocabulary.ts";
-import { isForeignProduct, roleNames } from "../catalog/products.ts";
+import { isUndeployable, roleNames } from "../catalog/products.ts";
 import { createReport } from "../diagnostics/define.ts";
 import type { Diagnostic, Result } from "../diagnostics/diagnostic.ts";
 import type * as ast from "../syntax/ast.ts";
 import { once } from "../text/once.ts";
 import { joinSpans, type Span } from "../text/source.ts";
 import { type Body, type Bound, type BoundValue, bodyOf, lookUp, type Scope } from "./bound.ts";
-import { type BindReport, resolveCodes } from "./diagnostics.ts";
+import { type BindReport, bindCodes } from "./diagnostics.ts";
 import { types } from "./evaluate.ts";
 import { matchForms } from "./forms.ts";
 import { keyOf } from "./inherit.ts";
 import {
-  type Asked,
+  type ExpectedArgument,
   type Group,
-  meantName,
-  reportMisfit,
+  intendedName,
   reportSection,
   reportTwice,
   reportUnknown,
   reportUnknownTarget,
+  reportWrongArguments,
   reportWrongValue,
 } from "./reports.ts";
 import { gatherItems, splitAtNames } from "./separators.ts";
@@ -34,7 +34,7 @@ const bodyScope: Scope = { entries: bodyEntries, known: Object.keys(bodyEntries)
 
 export const bind = once((cluster: ast.Cluster): Result<Body> => {
   const diagnostics: Diagnostic[] = [];
-  const report = createReport(resolveCodes, (diagnostic) => diagnostics.push(diagnostic));
+  const report = createReport(bindCodes, (diagnostic) => diagnostics.push(diagnostic));
   return { value: bindEntries(report, cluster.entries, bodyScope), diagnostics };
 });
 
@@ -44,7 +44,7 @@ function bindEntries(report: BindReport, entries: readonly ast.Entry[], scope: S
   const open = [...entries].reverse();
   for (let entry = open.pop(); entry !== undefined; entry = open.pop()) {
     const { bound, isWrong } = bindEntry(report, entry, scope, open);
-    if (isWrong) attempted.set(meantName(entry.name.text, scope), entry.name.span);
+    if (isWrong) attempted.set(intendedName(entry.name.text, scope), entry.name.span);
     for (const one of bound) add(report, body, one);
   }
   return bodyOf(body, attempted);
@@ -95,7 +95,7 @@ function bindGroup(
 ): Bound | undefined {
   const { text: name, span: nameSpan } = written.name;
   const settings = bindBlock(report, written, entry, group);
-  const match = fittingForm(report, written, entry, group);
+  const match = matchingForm(report, written, entry, group);
   if (match === undefined) return undefined;
   const [first] = group.values;
   if (entry.settingsBy && first && own(entry.settingsBy, first.text.text) === undefined) {
@@ -119,7 +119,7 @@ function bindGroup(
 }
 
 /** Undefined if no form fits, which is then reported. */
-function fittingForm(
+function matchingForm(
   report: BindReport,
   written: ast.Entry,
   entry: Entry,
@@ -127,7 +127,7 @@ function fittingForm(
 ): { readonly form: Form; readonly args: ReadonlyMap<string, readonly ast.Value[]> } | undefined {
   const match = matchForms(entry, group.values);
   if (match.kind === "fits") return match;
-  reportMisfit(report, written, entry, group, match);
+  reportWrongArguments(report, written, entry, group, match);
   // `allow CODE` without a reason still suppresses the warning: one mistake gives one diagnostic.
   const isAllow = match.kind === "missing" && entry === statements.allow;
   if (!isAllow || group.values.length !== 1) return undefined;
@@ -144,7 +144,7 @@ function bindBlock(
   const name = written.name.text;
   const word = first?.text.text ?? "";
   // `storage` does not support this product, so its settings cannot be checked.
-  const isForeign = entry === statements.storage && isForeignProduct(word);
+  const isForeign = entry === statements.storage && isUndeployable(word);
   if (block === undefined || isForeign) return new Map();
   const entries = (settingsBy ? own(settingsBy, word) : entry)?.settings;
   if (entries === undefined && open === undefined) {
@@ -161,7 +161,11 @@ function bindBlock(
   });
 }
 
-function evaluate(report: BindReport, asked: Asked, value: ast.Value): BoundValue | undefined {
+function evaluate(
+  report: BindReport,
+  asked: ExpectedArgument,
+  value: ast.Value,
+): BoundValue | undefined {
   const { type } = asked.argument;
   const { text, quoted } = value.text;
   const isCounted = value.members !== undefined && type !== "product";

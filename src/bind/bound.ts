@@ -61,16 +61,16 @@ export interface Statement {
 /** Entries by key, in source order. */
 export interface Body extends ReadonlyMap<string, Bound> {
   /** Names and spans of invalid entries, which have been reported. */
-  readonly attempted?: ReadonlyMap<string, Span>;
+  readonly invalid?: ReadonlyMap<string, Span>;
 }
 
-export function bodyOf(entries: Map<string, Bound>, attempted: ReadonlyMap<string, Span>): Body {
-  return attempted.size === 0 ? entries : Object.assign(entries, { attempted });
+export function bodyOf(entries: Map<string, Bound>, invalid: ReadonlyMap<string, Span>): Body {
+  return invalid.size === 0 ? entries : Object.assign(entries, { invalid });
 }
 
 /** An invalid entry does not count as missing: it has already been reported, and one mistake gives one diagnostic. */
 export function lacks(body: Body, name: string): boolean {
-  return !body.has(name) && body.attempted?.has(name) !== true;
+  return !body.has(name) && body.invalid?.has(name) !== true;
 }
 
 /** Whether this keyword is among the values, such as `off`, `internal` or `secret`. */

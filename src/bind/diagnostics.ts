@@ -1,9 +1,9 @@
 /** Errors in names, types and references. Checks of the IR are rules, in `src/rules`. */
 import { defineCodes, message, type Report } from "../diagnostics/define.ts";
 
-export type BindReport = Report<typeof resolveCodes>;
+export type BindReport = Report<typeof bindCodes>;
 
-export const resolveCodes = defineCodes({
+export const bindCodes = defineCodes({
   "unknown-statement": {
     severity: "error",
     summary: "a statement, setting or target does not exist",

@@ -64,7 +64,7 @@ export function inherit(parent: Body, child: Body): Body {
     const earlier = body.get(key);
     body.set(key, earlier === undefined ? bound : inheritOne(earlier, bound));
   }
-  return bodyOf(body, new Map([...(parent.attempted ?? []), ...(child.attempted ?? [])]));
+  return bodyOf(body, new Map([...(parent.invalid ?? []), ...(child.invalid ?? [])]));
 }
 
 /** Arguments are replaced and settings merged; a different product replaces the whole statement. */

@@ -9,7 +9,7 @@ import {
 import type * as ast from "../syntax/ast.ts";
 import { parseParts } from "../syntax/parse.ts";
 import type { SourceFile } from "../text/source.ts";
-import { type BindReport, resolveCodes } from "./diagnostics.ts";
+import { type BindReport, bindCodes } from "./diagnostics.ts";
 
 /** Reads an imported file. The host resolves its name and checks the root folder. */
 export type Load = (file: string, from: SourceFile) => SourceFile | LoadProblem;
@@ -58,11 +58,11 @@ function loadFile(
   if (known !== undefined) return known;
   const { value: document, diagnostics } = parseParts(parts);
   for (const diagnostic of diagnostics)
-    add(importedBy === undefined ? diagnostic : seenFrom(diagnostic, importedBy));
+    add(importedBy === undefined ? diagnostic : withImportLabel(diagnostic, importedBy));
   const imports: { statement: ast.Import; file: LoadedFile }[] = [];
   const file: LoadedFile = { document, imports };
   cache.set(source.name, file);
-  const report = createReport(resolveCodes, add);
+  const report = createReport(bindCodes, add);
   for (const statement of document.imports) {
     const at = statement.file.span;
     const found = read(statement.file.text, source);
@@ -117,7 +117,7 @@ function withExtension({ file }: ast.Import, source: SourceFile, read: Load): re
 }
 
 /** Adds a label at the import that loaded the file. */
-export function seenFrom(diagnostic: Diagnostic, statement: ast.Import): Diagnostic {
+export function withImportLabel(diagnostic: Diagnostic, statement: ast.Import): Diagnostic {
   const label = { span: statement.span, message: "imported here" };
   return { ...diagnostic, labels: [...diagnostic.labels, label] };
 }

@@ -7,10 +7,10 @@ import { once } from "../text/once.ts";
 import type { Span } from "../text/source.ts";
 import { bind } from "./bind.ts";
 import type { Body } from "./bound.ts";
-import { type BindReport, resolveCodes } from "./diagnostics.ts";
+import { type BindReport, bindCodes } from "./diagnostics.ts";
 import { isName } from "./evaluate.ts";
 import { inherit } from "./inherit.ts";
-import { type LoadedFile, seenFrom, visibleFiles } from "./load.ts";
+import { type LoadedFile, visibleFiles, withImportLabel } from "./load.ts";
 import { reportUpperCase } from "./reports.ts";
 
 /** A bound cluster, merged with its parents. */
@@ -39,24 +39,25 @@ export type BodyCache = Map<ast.Cluster, Body>;
 /** Returns the clusters declared in this file, in order. Imported ones are only bound as parents. */
 export function bindProgram(file: LoadedFile, cache: BodyCache): Result<readonly BoundCluster[]> {
   const log = createCollector();
-  const report = createReport(resolveCodes, log.add);
+  const report = createReport(bindCodes, log.add);
   const declared = declare(file, report);
   for (const { cluster, via } of declared.all) {
     if (cache.has(cluster)) continue;
     const { value, diagnostics } = bind(cluster);
-    for (const diagnostic of diagnostics) log.add(via ? seenFrom(diagnostic, via) : diagnostic);
+    for (const diagnostic of diagnostics)
+      log.add(via ? withImportLabel(diagnostic, via) : diagnostic);
     cache.set(cluster, value);
   }
   const isWhole = visibleFiles(file).every(
     ({ file: one }) => one.imports.length === one.document.imports.length,
   );
-  const families: Families = { byName: declared.byName, bodies: cache, merged: new Map() };
+  const hierarchy: Hierarchy = { byName: declared.byName, bodies: cache, merged: new Map() };
   const clusters = file.document.clusters.flatMap((cluster): BoundCluster[] => {
     const { name, parent, span } = cluster;
     // The parent may be in a file that could not be read, which has been reported.
     if (parent !== undefined && isWhole && !declared.byName.has(parent.text))
       reportUnknownParent(report, cluster, parent, declared.byName);
-    const merged = mergeParents(cluster, families, report);
+    const merged = mergeParents(cluster, hierarchy, report);
     if (merged === undefined) return [];
     const { body, mode } = merged;
     return [
@@ -121,7 +122,7 @@ interface Merged {
   readonly mode: ast.Text | undefined;
 }
 
-interface Families {
+interface Hierarchy {
   readonly byName: ReadonlyMap<string, Declared>;
   readonly bodies: ReadonlyMap<ast.Cluster, Body>;
   /** Finished clusters. Undefined if a parent is unknown or part of a cycle. */
@@ -141,7 +142,7 @@ const inheritOnce = once((parent: Body) => once((child: Body) => inherit(parent,
  */
 function mergeParents(
   cluster: ast.Cluster,
-  { byName, bodies, merged }: Families,
+  { byName, bodies, merged }: Hierarchy,
   report: BindReport,
 ): Merged | undefined {
   const line: ast.Cluster[] = [];

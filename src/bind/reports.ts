@@ -13,14 +13,8 @@ import { joinSpans, type Span, spanOf, textOf } from "../text/source.ts";
 import { type Bound, productName, type Scope } from "./bound.ts";
 import type { BindReport } from "./diagnostics.ts";
 import { isName, types } from "./evaluate.ts";
-import {
-  elsewhere,
-  elsewhereOfExternals,
-  notStatements,
-  otherNames,
-  otherTargets,
-} from "./foreign-words.ts";
 import { describeForms, describeUsages, type matchForms } from "./forms.ts";
+import { externalHints, otherNames, otherTargets, settingHints, statementHints } from "./hints.ts";
 
 /** One item of a statement: its values and block. */
 export interface Group {
@@ -30,7 +24,7 @@ export interface Group {
 }
 
 /** The argument that a statement expects at this position. */
-export interface Asked {
+export interface ExpectedArgument {
   readonly argument: Argument;
   readonly entry: Entry;
   /** The name of the statement or setting, as written in the program. */
@@ -39,7 +33,7 @@ export interface Asked {
 
 export function reportWrongValue(
   report: BindReport,
-  { argument, entry, name }: Asked,
+  { argument, entry, name }: ExpectedArgument,
   value: ast.Value,
 ): void {
   const { text } = value.text;
@@ -100,7 +94,7 @@ export function reportUnknown(report: BindReport, written: ast.Entry, scope: Sco
   if (isProduct && near === undefined)
     fixes.push(safeFix(`write \`storage ${text}\``, { span: before(span), text: "storage " }));
   const help =
-    placeElsewhere(text, scope) ??
+    helpForForeignName(text, scope) ??
     (near !== undefined
       ? `Write \`${near.name}\` instead.`
       : isProduct
@@ -128,16 +122,16 @@ export function reportUnknownTarget(
 const knownHere = once((names: readonly string[]) => `Known here: ${names.join(", ")}.`);
 
 /** The statement for a word of another tool: `ports` means `expose`. */
-export function meantName(text: string, { owner }: Scope): string {
+export function intendedName(text: string, { owner }: Scope): string {
   return (owner === undefined ? own(otherNames, text) : undefined) ?? text;
 }
 
 /** Help for a word that other tools use here and that is written elsewhere in this language. */
-function placeElsewhere(text: string, { owner, known }: Scope): string | undefined {
-  if (owner === undefined) return own(notStatements, text);
+function helpForForeignName(text: string, { owner, known }: Scope): string | undefined {
+  if (owner === undefined) return own(statementHints, text);
   // Only roles and dependencies have sizes.
-  if (known.includes("memory")) return own(elsewhere, text);
-  return owner === "external" ? own(elsewhereOfExternals, text) : undefined;
+  if (known.includes("memory")) return own(settingHints, text);
+  return owner === "external" ? own(externalHints, text) : undefined;
 }
 
 function before({ source, start }: Span): Span {
@@ -203,7 +197,7 @@ function reportReplicas(
   });
 }
 
-export function reportMisfit(
+export function reportWrongArguments(
   report: BindReport,
   written: ast.Entry,
   entry: Entry,

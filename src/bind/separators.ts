@@ -3,7 +3,7 @@
  * where a statement ends.
  */
 import type { Entry } from "../../grammar/entry.ts";
-import { productNames, standingNames } from "../catalog/products.ts";
+import { componentNames, productNames } from "../catalog/products.ts";
 import { safeFix, writeFix } from "../diagnostics/define.ts";
 import type * as ast from "../syntax/ast.ts";
 import { joinSpans, spanOf, textOf } from "../text/source.ts";
@@ -23,10 +23,10 @@ export function gatherItems(
 ): ast.Entry {
   const isList = ["storage", "members"].includes(written.name.text);
   const isNameless =
-    !isList && known.includes("members") && standingNames.includes(written.name.text);
+    !isList && known.includes("members") && componentNames.includes(written.name.text);
   const name = isNameless ? "members" : written.name.text;
   if (open || !known.includes(name) || !(isList || isNameless)) return written;
-  const names = name === "storage" ? productNames : standingNames;
+  const names = name === "storage" ? productNames : componentNames;
   const isItem = (text: ast.Text | undefined) =>
     text !== undefined && !text.quoted && names.includes(text.text) && !known.includes(text.text);
   const split = (item: ast.Item) => {

@@ -14,10 +14,7 @@ import type {
   Variable,
   Workload,
 } from "../model/schema.ts";
-import type { MilvusLine } from "./lines.ts";
-import type { Footprint } from "./sizing/footprint.ts";
-
-export type Mode = Deployment["mode"];
+import type { MilvusLine, Mode, RoleName } from "./lines.ts";
 
 /** Kinds of dependency. Every cluster has exactly one of each. */
 export type DependencyKind = "metadata" | "objects" | "queue";
@@ -71,8 +68,8 @@ export interface BackupChoice {
   /** Where Milvus stores its objects. */
   readonly names: Pick<DataNames, "bucket" | "objectPrefix">;
   /**
-   * The configuration of Milvus, so that backups use the same object store. The keys are names as `reducedName` returns
-   * them.
+   * The configuration of Milvus, so that backups use the same object store. The keys are names as `normalizeKey`
+   * returns them.
    */
   readonly values: ReadonlyMap<string, Template>;
 }
@@ -116,7 +113,7 @@ export interface Sizes {
   readonly requirements: Requirements;
   readonly diskBytes?: number | undefined;
   /** True for `disk off`. */
-  readonly keepsNothing: boolean;
+  readonly isDiskOff: boolean;
   /** The image set in the program, if any: commands and health checks depend on its release. */
   readonly image?: string | undefined;
 }
@@ -230,9 +227,12 @@ export interface Product {
   /** Components, jobs, and connections between them. Empty for products that run inside Milvus. */
   readonly plan: (context: ClusterContext, count: number, sizes: Sizes) => Plan;
   /** Environment variables that connect a Milvus process to the product, deployed or external. */
-  readonly wiring: (context: ClusterContext, selected: SelectedDependency) => readonly Variable[];
+  readonly clientVariables: (
+    context: ClusterContext,
+    selected: SelectedDependency,
+  ) => readonly Variable[];
   /** The component and endpoints that Milvus connects to, for products that can be deployed. */
-  readonly dialled?: (count: number) => {
+  readonly clientEndpoints?: (count: number) => {
     readonly component: string;
     readonly endpoints: readonly string[];
   };
@@ -256,7 +256,7 @@ export interface Product {
   /** The oldest release of the product that was published or tested with a Milvus version, from Milvus 2.2 on. */
   readonly oldest?: { readonly release: string; readonly source: string };
   /** Keys of milvus.yaml that are set by selecting this product. */
-  readonly decides: readonly string[];
+  readonly managedKeys: readonly string[];
   /** The key in `decides` that contains the address. */
   readonly addressKey?: string;
   /** Keys that turn on TLS or a login for the connection. */
@@ -264,19 +264,6 @@ export interface Product {
   readonly dataKeys?: DataKeys;
   readonly variables?: KnownVariables;
 }
-
-export type RoleName =
-  | "standalone"
-  | "rootcoord"
-  | "datacoord"
-  | "querycoord"
-  | "indexcoord"
-  | "mixcoord"
-  | "proxy"
-  | "streamingnode"
-  | "querynode"
-  | "datanode"
-  | "indexnode";
 
 /** A kind of Milvus process. */
 export interface Role {
@@ -292,4 +279,13 @@ export interface PlannedRole {
   readonly name: RoleName;
   readonly count: number;
   readonly sizes: Sizes;
+}
+
+/** Total memory and disk that a workload needs, before it is divided between processes. */
+export interface Footprint {
+  readonly rawBytes: number;
+  readonly loadingBytes: number;
+  readonly diskBytes: number;
+  /** Such as `50M vectors of 768 dimensions with HNSW need 184.1Gi of memory`. */
+  readonly because: string;
 }

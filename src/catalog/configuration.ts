@@ -2,9 +2,8 @@
 import type { Variable } from "../model/schema.ts";
 import type { ClusterContext } from "./catalog.ts";
 import { configurationTable } from "./generated/configuration-table.ts";
-import { lines } from "./lines.ts";
 import { portKeys } from "./roles.ts";
-import { compareVersions, hasFeature, isAtLeast, lineName } from "./version.ts";
+import { compareVersions, hasFeature, isAtLeast, lineName, lines } from "./version.ts";
 
 export const keyTypes = [
   "bool",
@@ -66,7 +65,7 @@ export type Table = Readonly<Record<string, readonly TableEntry[]>>;
 let table: Table | undefined;
 const keysByLine = new Map<string, ReadonlyMap<string, ConfigurationKey>>();
 
-/** The configuration keys of a line, by the names that `reducedName` returns. Undefined for an unknown line. */
+/** The configuration keys of a line, by the names that `normalizeKey` returns. Undefined for an unknown line. */
 export function keysOf(line: string): ReadonlyMap<string, ConfigurationKey> | undefined {
   const index = lines.findIndex(({ name }) => name === line);
   if (index === -1) return undefined;
@@ -80,7 +79,7 @@ function readLine(from: Table, line: string, bit: number): Map<string, Configura
   const keys = new Map<string, ConfigurationKey>();
   for (const [name, entries] of Object.entries(from)) {
     const entry = entries.find(([bits]) => (bits & bit) !== 0);
-    if (entry !== undefined) keys.set(reducedName(name), keyFrom(name, line, entry));
+    if (entry !== undefined) keys.set(normalizeKey(name), keyFrom(name, line, entry));
   }
   return keys;
 }
@@ -101,7 +100,7 @@ function keyFrom(name: string, line: string, entry: TableEntry): ConfigurationKe
  * Normalizes the name of a key or variable as Milvus does before comparing it: lower case, without a leading `milvus.`,
  * and without `/`, `_` and `.` (milvus-io/milvus pkg/util/paramtable/base_table.go, pkg/config/config.go @2.4.0).
  */
-export function reducedName(name: string): string {
+export function normalizeKey(name: string): string {
   return name.toLowerCase().replace(/^milvus\.|[/_.]/g, "");
 }
 
@@ -124,10 +123,10 @@ export function variableName(version: string, key: string): string {
   return key.startsWith("knowhere.") ? key : key.toLowerCase();
 }
 
-/** The key that a variable sets, as `reducedName` returns it. Newer releases also accept the prefix `MILVUS_CONF_`. */
-export function reducedKeyOf(variable: string, milvusVersion: string): string {
+/** The key that a variable sets, as `normalizeKey` returns it. Newer releases also accept the prefix `MILVUS_CONF_`. */
+export function keyOfVariable(variable: string, milvusVersion: string): string {
   const isPrefixed = hasFeature(milvusVersion, "prefixedVariables");
-  return reducedName(isPrefixed ? variable.replace(/^MILVUS_CONF_/, "") : variable);
+  return normalizeKey(isPrefixed ? variable.replace(/^MILVUS_CONF_/, "") : variable);
 }
 
 export interface FoundKey {
@@ -143,7 +142,7 @@ export interface FoundKey {
 export function findKey(version: string, written: string): FoundKey | undefined {
   const line = lineName(version);
   const keys = keysOf(line);
-  const key = keys?.get(reducedName(written));
+  const key = keys?.get(normalizeKey(written));
   if (keys === undefined || key !== undefined)
     return key && { key: version === line ? key : atPatch(key, version), isWithin: false };
   const above = mapAbove(keys, written);
@@ -159,7 +158,7 @@ function mapAbove(
 ): ConfigurationKey | undefined {
   const words = written.split(".", mostParts);
   for (let count = words.length - 1; count > 0; count -= 1) {
-    const above = keys?.get(reducedName(words.slice(0, count).join(".")));
+    const above = keys?.get(normalizeKey(words.slice(0, count).join(".")));
     if (above?.type === "map") return above;
   }
   return undefined;
@@ -191,7 +190,7 @@ export function durationForm({ unit, default: value }: ConfigurationKey): Durati
 type DurationForm = "number" | "with unit" | "either";
 
 /** A key that is set by a statement. Another value for it in `config` is an error. */
-export interface DecidedKey {
+export interface ManagedKey {
   readonly key: string;
   /** The statement that sets the key. Diagnostics mark it if it is in the program. */
   readonly statement: string;
@@ -214,7 +213,7 @@ const tls = {
 const stores =
   "Remove the key. `storage` and `external` decide which services Milvus uses, and how it reaches them.";
 
-const always: readonly DecidedKey[] = [
+const always: readonly ManagedKey[] = [
   ...["proxy.internalPort", ...portKeys].map((key) => ({
     key,
     statement: "milvusc (`expose` sets host ports)",
@@ -242,17 +241,17 @@ const always: readonly DecidedKey[] = [
   { key: "etcd.use.embed", statement: "storage", help: stores },
 ];
 
-/** All configuration keys that the statements of this cluster set, by the names that `reducedName` returns. */
-export function decidedKeys(context: ClusterContext): ReadonlyMap<string, DecidedKey> {
+/** All configuration keys that the statements of this cluster set, by the names that `normalizeKey` returns. */
+export function managedKeysOf(context: ClusterContext): ReadonlyMap<string, ManagedKey> {
   const chosen = [context.metadata, context.objects, context.queue].flatMap(
     ({ product, external }) =>
-      product.decides.map((key) => ({
+      product.managedKeys.map((key) => ({
         key,
         statement: external === undefined ? `storage ${product.name}` : `external ${external.kind}`,
         help: stores,
       })),
   );
-  const conditional: DecidedKey[] = [];
+  const conditional: ManagedKey[] = [];
   if (context.rootPassword !== undefined)
     conditional.push({
       key: "common.security.defaultRootPassword",
@@ -272,11 +271,11 @@ export function decidedKeys(context: ClusterContext): ReadonlyMap<string, Decide
       help: "Remove the key: with `tls`, milvusc selects the port for REST.",
     });
   // Later entries replace earlier ones, so the most specific statement is last.
-  return new Map([...always, ...conditional, ...chosen].map((one) => [reducedName(one.key), one]));
+  return new Map([...always, ...conditional, ...chosen].map((one) => [normalizeKey(one.key), one]));
 }
 
 /** The variable that sets this key, if the component has one. Its value overrides configuration files. */
 export function variableFor(written: string, variables: readonly Variable[]): Variable | undefined {
-  const name = reducedName(written);
-  return variables.find((variable) => reducedName(variable.name) === name);
+  const name = normalizeKey(written);
+  return variables.find((variable) => normalizeKey(variable.name) === name);
 }

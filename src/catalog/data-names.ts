@@ -1,7 +1,7 @@
 /** The names under which a cluster stores its data. If one of them changes, Milvus no longer finds existing data. */
 import type { Component, Configuration, DataNames, Dependency, Template } from "../model/schema.ts";
 import type { DataKeys } from "./catalog.ts";
-import { reducedKeyOf, reducedName } from "./configuration.ts";
+import { keyOfVariable, normalizeKey } from "./configuration.ts";
 import { productOf } from "./products.ts";
 
 /** The parts of a deployment that set configuration keys. */
@@ -12,7 +12,7 @@ export interface Configured {
 }
 
 /**
- * All values that the cluster sets, by the names that `reducedName` returns. Variables override a configuration file.
+ * All values that the cluster sets, by the names that `normalizeKey` returns. Variables override a configuration file.
  */
 export function valuesByKey(cluster: Configured): ReadonlyMap<string, Template> {
   const { configuration, components, milvusVersion } = cluster;
@@ -23,11 +23,11 @@ export function valuesByKey(cluster: Configured): ReadonlyMap<string, Template> 
     for (const { name, value } of product === "milvus" ? variables : []) {
       if (seen.has(name)) continue;
       seen.add(name);
-      const reduced = reducedKeyOf(name, milvusVersion);
+      const reduced = keyOfVariable(name, milvusVersion);
       if (!values.has(reduced)) values.set(reduced, value);
     }
   for (const { key, value } of configuration.settings) {
-    const reduced = reducedName(key);
+    const reduced = normalizeKey(key);
     if (!values.has(reduced)) values.set(reduced, String(value));
   }
   return values;
@@ -52,7 +52,7 @@ export function dataNamesOf(
   dependencies: readonly Dependency[] = [],
 ): DataNames {
   const values = valuesByKey(cluster);
-  const named = (key: string) => values.get(reducedName(key));
+  const named = (key: string) => values.get(normalizeKey(key));
   const channels = named("msgChannel.chanNamePrefix.cluster");
   const others = dependencies.flatMap(({ kind, product }) => {
     const keys = { ...otherKeys[kind], ...productOf(product)?.dataKeys };

@@ -3,7 +3,7 @@
  * connections to them.
  */
 import type { Connection, External } from "../model/schema.ts";
-import { reducedName } from "./configuration.ts";
+import { normalizeKey } from "./configuration.ts";
 import { type Configured, valuesByKey } from "./data-names.ts";
 import { plainText } from "./variables.ts";
 import { hasFeature } from "./version.ts";
@@ -57,10 +57,10 @@ export function functionProviders(cluster: Configured): readonly Provider[] {
       `MILVUS_${name.toUpperCase()}_API_KEY`,
       `MILVUS_${name.toUpperCase()}_ACCESS_KEY_ID`,
     ];
-    const because = signs.find((sign) => values.has(reducedName(sign)));
+    const because = signs.find((sign) => values.has(normalizeKey(sign)));
     if (because === undefined) return [];
     const written = urls.flatMap((key) => {
-      const url = plainText(values.get(reducedName(key)) ?? "");
+      const url = plainText(values.get(normalizeKey(key)) ?? "");
       return URL.canParse(url) ? [new URL(url)] : [];
     });
     const known = written.length === 0 ? [new URL(`https://${host}`)] : written;

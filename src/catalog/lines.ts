@@ -1,17 +1,12 @@
-/** Milvus release lines: the properties of each line, and the list of all supported ones. */
-import type { DependencyKind, Mode, RoleName } from "./catalog.ts";
-import type { AdvisoryId } from "./version.ts";
-import { line22 } from "./versions/2.2.ts";
-import { line23 } from "./versions/2.3.ts";
-import { line24 } from "./versions/2.4.ts";
-import { line25 } from "./versions/2.5.ts";
-import { line26 } from "./versions/2.6.ts";
-import { line30 } from "./versions/3.0.ts";
+/**
+ * What the files in versions/ state about a Milvus line. A line is a minor version, such as 2.6, with all its patches.
+ */
+import type { Deployment } from "../model/schema.ts";
 
 /** A connection that a role opens, to another role or a dependency. All roles also connect to the metadata store. */
 export interface Call {
   readonly from: RoleName;
-  readonly to: RoleName | Exclude<DependencyKind, "metadata">;
+  readonly to: RoleName | "objects" | "queue";
   /** The endpoint of the target role. Undefined for the one that other roles usually connect to. */
   readonly endpoint?: string;
   readonly why: string;
@@ -56,7 +51,7 @@ export interface MilvusLine {
   readonly oldest: string;
   readonly newest: string;
   /** The last patch for which the table of configuration keys is complete. */
-  readonly keysReadTo: string;
+  readonly keysKnownUpTo: string;
   readonly charts: Charts;
   /** Undefined for the oldest line: Milvus 2.1 stores its metadata in another form. */
   readonly upgrade?: Upgrade;
@@ -87,7 +82,7 @@ export interface Charts {
   /** The chart that milvusc uses if the program names none. */
   readonly used: string;
   /** Charts after `last` can deploy the line too. */
-  readonly hasLaterOnes?: true;
+  readonly supportsNewerCharts?: true;
 }
 
 /** The requirements of an upgrade to a line from an earlier one. */
@@ -107,5 +102,28 @@ export interface Upgrade {
   readonly chart?: string;
 }
 
-/** All supported lines, oldest first. */
-export const lines: readonly MilvusLine[] = [line22, line23, line24, line25, line26, line30];
+/** Security advisories of milvus-io/milvus. The files in versions/ say which patches fix them. */
+export const advisories = {
+  "CVE-2025-64513": "authentication can be bypassed in the proxy",
+  "CVE-2026-26190": "the metrics port accepts management requests without a login",
+  "GHSA-hr46-v5qw-wr2q": "streaming nodes accept requests without a login",
+  "GHSA-gg6q-4562-83ww": "every user has full access through the metrics port",
+  "GHSA-6hp9-pxpj-9f64": "users can see import jobs of other databases",
+} as const;
+
+export type AdvisoryId = keyof typeof advisories;
+
+export type Mode = Deployment["mode"];
+
+export type RoleName =
+  | "standalone"
+  | "rootcoord"
+  | "datacoord"
+  | "querycoord"
+  | "indexcoord"
+  | "mixcoord"
+  | "proxy"
+  | "streamingnode"
+  | "querynode"
+  | "datanode"
+  | "indexnode";

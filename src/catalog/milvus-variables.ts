@@ -1,8 +1,9 @@
 /** Environment variables of a Milvus process: connections to dependencies, and settings from statements. */
 import type { Template, Variable } from "../model/schema.ts";
 import { uniqueBy } from "../text/lists.ts";
-import type { ClusterContext, PlannedRole, RoleName } from "./catalog.ts";
-import { environmentName, reducedName } from "./configuration.ts";
+import type { ClusterContext, PlannedRole } from "./catalog.ts";
+import { environmentName, normalizeKey } from "./configuration.ts";
+import type { RoleName } from "./lines.ts";
 import { indexBuilder, restPort, roleNamed, rootCoordPort, separateCoordinators } from "./roles.ts";
 import { diskIndexes } from "./sizing/indexes.ts";
 import { hasFeature } from "./version.ts";
@@ -20,7 +21,7 @@ export function milvusVariables(
   roles: readonly PlannedRole[],
 ): readonly Variable[] {
   const all = [
-    ...wiring(context),
+    ...clientVariables(context),
     ...naming(context),
     ...ports(context, role.name),
     ...standby(context, role.name, roles),
@@ -28,7 +29,7 @@ export function milvusVariables(
     ...logins(context, role.name),
     ...encryption(context, role.name),
   ];
-  return uniqueBy(all, ({ name }) => reducedName(name));
+  return uniqueBy(all, ({ name }) => normalizeKey(name));
 }
 
 /** Whether the role accepts TLS connections. Only the roles that clients connect to do. */
@@ -36,7 +37,7 @@ export function servesTls(context: ClusterContext, role: RoleName): boolean {
   return context.tls !== "off" && (role === "proxy" || role === "standalone");
 }
 
-function of(key: string, value: Template): Variable {
+function variableForKey(key: string, value: Template): Variable {
   return { name: environmentName(key), value };
 }
 
@@ -44,9 +45,9 @@ function of(key: string, value: Template): Variable {
  * These variables are the same for every role: each role checks the queue settings at startup, even if it does not use
  * the queue.
  */
-function wiring(context: ClusterContext): readonly Variable[] {
+function clientVariables(context: ClusterContext): readonly Variable[] {
   return [context.metadata, context.objects, context.queue].flatMap((chosen) =>
-    chosen.product.wiring(context, chosen),
+    chosen.product.clientVariables(context, chosen),
   );
 }
 
@@ -60,16 +61,16 @@ function naming(context: ClusterContext): readonly Variable[] {
   if (queue.external === undefined) return [];
   const prefix = queue.external.rootPath ?? metadata.external?.rootPath;
   if (prefix === undefined) return [];
-  const current = of("msgChannel.chanNamePrefix.cluster", prefix);
+  const current = variableForKey("msgChannel.chanNamePrefix.cluster", prefix);
   return hasFeature(milvusVersion, "channelSection")
     ? [current]
-    : [of("common.chanNamePrefix.cluster", prefix), current];
+    : [variableForKey("common.chanNamePrefix.cluster", prefix), current];
 }
 
 /** Always set, because the default changed within 2.6 and the Helm chart uses another one (configs/milvus.yaml). */
 function ports(context: ClusterContext, role: RoleName): readonly Variable[] {
   if (role !== "rootcoord" && role !== "mixcoord") return [];
-  return [of("rootCoord.port", String(rootCoordPort(context.milvusVersion)))];
+  return [variableForKey("rootCoord.port", String(rootCoordPort(context.milvusVersion)))];
 }
 
 /**
@@ -86,7 +87,7 @@ function standby(
   if (!roles.some(({ name, count }) => isCoordinator(name) && count > 1)) return [];
   const separate = separateCoordinators(context.line);
   return (separate.length > 0 ? separate : ["mixcoord"]).map((name) =>
-    of(`${name}.enableActiveStandby`, "true"),
+    variableForKey(`${name}.enableActiveStandby`, "true"),
   );
 }
 
@@ -97,19 +98,19 @@ function standby(
  */
 function localDisk(context: ClusterContext, { name, sizes }: PlannedRole): readonly Variable[] {
   const index = context.workload?.index.name.toLowerCase() ?? "";
-  const gibibytes = Math.floor((sizes.keepsNothing ? 0 : (sizes.diskBytes ?? 0)) / 2 ** 30);
+  const gibibytes = Math.floor((sizes.isDiskOff ? 0 : (sizes.diskBytes ?? 0)) / 2 ** 30);
   const searches = name === "querynode" || name === "streamingnode" || name === "standalone";
   const limited = searches || name === "indexnode" || name === "datanode";
   const variables: Variable[] = [];
   if (searches && (diskIndexes.includes(index) || (gibibytes > 0 && name === "querynode")))
-    variables.push(of("queryNode.enableDisk", "true"));
+    variables.push(variableForKey("queryNode.enableDisk", "true"));
   const hasIndexnode = indexBuilder(context.line) === "indexnode";
   if (
     hasIndexnode &&
     diskIndexes.includes(index) &&
     (name === "indexnode" || name === "standalone")
   )
-    variables.push(of("indexNode.enableDisk", "true"));
+    variables.push(variableForKey("indexNode.enableDisk", "true"));
   // The disk of a standalone is also used for the log, embedded etcd and local objects.
   if (limited && gibibytes > 0 && name !== "standalone")
     variables.push({ name: "LOCAL_STORAGE_SIZE", value: String(gibibytes) });
@@ -119,12 +120,12 @@ function localDisk(context: ClusterContext, { name, sizes }: PlannedRole): reado
 /** Only the coordinator that creates the user `root` on first start needs the password. */
 function logins(context: ClusterContext, role: RoleName): readonly Variable[] {
   if (!context.authorization) return [];
-  const enabled = of("common.security.authorizationEnabled", "true");
+  const enabled = variableForKey("common.security.authorizationEnabled", "true");
   const makesRoot = role === "standalone" || role === "rootcoord" || role === "mixcoord";
   const { rootPassword, milvusVersion } = context;
   if (!makesRoot || rootPassword === undefined || !hasFeature(milvusVersion, "rootPassword"))
     return [enabled];
-  return [enabled, of("common.security.defaultRootPassword", rootPassword)];
+  return [enabled, variableForKey("common.security.defaultRootPassword", rootPassword)];
 }
 
 /**
@@ -134,13 +135,14 @@ function logins(context: ClusterContext, role: RoleName): readonly Variable[] {
 function encryption(context: ClusterContext, role: RoleName): readonly Variable[] {
   if (!servesTls(context, role)) return [];
   const variables = [
-    of("common.security.tlsMode", context.tls === "mutual" ? "2" : "1"),
-    of("tls.serverPemPath", `${tlsFolder}/tls.crt`),
-    of("tls.serverKeyPath", `${tlsFolder}/tls.key`),
+    variableForKey("common.security.tlsMode", context.tls === "mutual" ? "2" : "1"),
+    variableForKey("tls.serverPemPath", `${tlsFolder}/tls.crt`),
+    variableForKey("tls.serverKeyPath", `${tlsFolder}/tls.key`),
   ];
-  if (context.tls === "mutual") variables.push(of("tls.caPemPath", `${tlsFolder}/ca.crt`));
+  if (context.tls === "mutual")
+    variables.push(variableForKey("tls.caPemPath", `${tlsFolder}/ca.crt`));
   // Versions without the key serve REST on the metrics port, which has no TLS.
   if (hasFeature(context.milvusVersion, "restPort"))
-    variables.push(of("proxy.http.port", String(restPort)));
+    variables.push(variableForKey("proxy.http.port", String(restPort)));
   return variables;
 }

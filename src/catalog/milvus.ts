@@ -8,21 +8,20 @@ import type {
   Plan,
   PlannedComponent,
   PlannedRole,
-  RoleName,
   Sizes,
 } from "./catalog.ts";
 import { etcdTlsFolder } from "./components/etcd.ts";
 import { milvusImage } from "./images.ts";
-import type { Call } from "./lines.ts";
+import type { Call, RoleName } from "./lines.ts";
 import { milvusVariables, servesTls, tlsFolder } from "./milvus-variables.ts";
 import {
   confined,
   connectionsTo,
-  empty,
+  emptyFolder,
+  fileCapabilities,
   gibibyte,
   memoryOf,
   readyAt,
-  rootOfData,
   volume,
   waitsFor,
 } from "./processes.ts";
@@ -38,7 +37,7 @@ import {
 import { hasFeature } from "./version.ts";
 
 export function planMilvus(context: ClusterContext, roles: readonly PlannedRole[]): Plan {
-  const connections = needsOf(context, roles);
+  const connections = connectionsOf(context, roles);
   const toDependencies = connections.filter(({ to }) => !roles.some(({ name }) => name === to));
   return {
     components: roles.map((role) => componentOf(context, role, roles)),
@@ -74,7 +73,7 @@ function componentOf(
 ): PlannedComponent {
   const { name, count, sizes } = role;
   const { milvusVersion: version, line } = context;
-  const restApart = servesTls(context, name) && hasFeature(version, "restPort");
+  const hasRestPort = servesTls(context, name) && hasFeature(version, "restPort");
   return {
     name,
     product: "milvus",
@@ -88,7 +87,7 @@ function componentOf(
     command: [...commandOf(name, line)],
     variables: [...milvusVariables(context, role, roles)],
     secretFiles: secretFilesOf(context, name),
-    endpoints: [...endpointsOf(name, version, restApart)],
+    endpoints: [...endpointsOf(name, version, hasRestPort)],
     health: healthOf(version),
     volumes: volumesOf(name, sizes),
     requirements: sizes.requirements,
@@ -110,7 +109,7 @@ function confinementOf(
   { line: { imageUser: user } }: ClusterContext,
   { sizes }: PlannedRole,
 ): Pick<PlannedComponent, "user" | "confinement" | "capabilities" | "shell"> {
-  const confinement = confined(empty("/var/lib/milvus", 20 * gibibyte));
+  const confinement = confined(emptyFolder("/var/lib/milvus", 20 * gibibyte));
   if (user !== undefined)
     return {
       user: { ...user, followsRoot: true },
@@ -120,7 +119,7 @@ function confinementOf(
   return {
     confinement: { ...confinement, groups: [0] },
     // Capabilities were not tested with GPU images.
-    ...(sizes.requirements.gpu === undefined ? { capabilities: rootOfData } : {}),
+    ...(sizes.requirements.gpu === undefined ? { capabilities: fileCapabilities } : {}),
     shell: "bash",
   };
 }
@@ -152,10 +151,12 @@ const localRoles: readonly RoleName[] = ["querynode", "streamingnode", "indexnod
 
 /** A standalone has one folder for all its data: RocksMQ, embedded etcd and local objects. */
 function volumesOf(role: RoleName, sizes: Sizes): Volume[] {
-  if (sizes.keepsNothing) return [];
+  if (sizes.isDiskOff) return [];
   if (role === "standalone") return [volume("/var/lib/milvus", sizes, defaultRoleSizes(role))];
   if (!localRoles.includes(role) || sizes.diskBytes === undefined) return [];
-  return [{ name: "data", path: "/var/lib/milvus/data", sizeBytes: sizes.diskBytes, kept: false }];
+  return [
+    { name: "data", path: "/var/lib/milvus/data", sizeBytes: sizes.diskBytes, persistent: false },
+  ];
 }
 
 /** Only some roles show a certificate to clients, but all of them connect to etcd. */
@@ -219,14 +220,14 @@ function runs({ line }: ClusterContext, component: RoleName): readonly RoleName[
   return separate.length > 0 ? separate : [component];
 }
 
-function needsOf(context: ClusterContext, roles: readonly PlannedRole[]): Connection[] {
+function connectionsOf(context: ClusterContext, roles: readonly PlannedRole[]): Connection[] {
   const all = roles.flatMap(({ name: from }) => {
     const inside = runs(context, from);
     const calls = from === "standalone" ? standaloneCalls : context.line.calls;
     const own = calls.filter((call) => inside.includes(call.from));
     return [
       ...connectionsTo(from, context.metadata, "registers, stores metadata and reads settings"),
-      ...own.flatMap((call) => dialledBy(context, from, call, roles)),
+      ...own.flatMap((call) => connectionsFor(context, from, call, roles)),
     ];
   });
   return uniqueBy(all, ({ from, to, endpoint }) => `${from} ${to} ${endpoint}`);
@@ -238,7 +239,7 @@ const standaloneCalls: readonly Call[] = [
   { from: "standalone", to: "queue", why: "reads and writes the log" },
 ];
 
-function dialledBy(
+function connectionsFor(
   context: ClusterContext,
   from: RoleName,
   { to, endpoint = internalEndpoint(to), why }: Call,

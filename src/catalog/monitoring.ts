@@ -32,7 +32,7 @@ function processCounts(components: readonly Component[]): MetricRule[] {
   return [...expected, { record: "cluster:processes:running", expr }];
 }
 
-export function hasMetrics({ endpoints }: Pick<Component, "endpoints">): boolean {
+function hasMetrics({ endpoints }: Pick<Component, "endpoints">): boolean {
   return endpoints.some(({ metrics }) => metrics !== undefined);
 }
 

@@ -38,7 +38,7 @@ export function storageType({ milvusVersion }: ClusterContext): Variable {
  * and the port from `minio.port` (milvus-io/milvus pkg/streaming/walimpls/impls/wp/builder.go @2.6.19). The address
  * must not have a scheme.
  */
-function wiring(context: ClusterContext, component: string): Variable[] {
+function clientVariables(context: ClusterContext, component: string): Variable[] {
   const { user, password } = objectLogin(context);
   return [
     storageType(context),
@@ -46,7 +46,7 @@ function wiring(context: ClusterContext, component: string): Variable[] {
     variable("MINIO_PORT", String(objectPort)),
     variable(clientLogins.objects.user, user),
     variable(clientLogins.objects.password, password),
-    ...(hasFeature(context.milvusVersion, "remoteStorage") ? [unwrittenRegion] : []),
+    ...(hasFeature(context.milvusVersion, "remoteStorage") ? [defaultRegion] : []),
   ];
 }
 
@@ -54,9 +54,9 @@ function wiring(context: ClusterContext, component: string): Variable[] {
  * Without a region, the SDK queries the metadata service of a cloud, which a deployed object store does not have
  * (milvus-io/milvus #41232; deployments/docker/standalone/docker-compose.yml @2.4.0). `config` can set another region.
  */
-export const unwrittenRegion = variable("MINIO_REGION", "us-east-1");
+export const defaultRegion = variable("MINIO_REGION", "us-east-1");
 
-type Common = "kind" | "defaultSizes" | "plan" | "wiring" | "dialled" | "decides" | "survives";
+type Common = "kind" | "defaultSizes" | "plan" | "clientVariables" | "managedKeys";
 
 interface ObjectServer extends Omit<Product, Common> {
   readonly name: ImageName;
@@ -102,12 +102,12 @@ export function objectServer({ name, process, metrics, ...own }: ObjectServer): 
       });
       return planOf(component, ["api"], "accesses the drives of other members");
     },
-    wiring: (context) => wiring(context, name),
-    dialled: () => ({ component: name, endpoints: ["api"] }),
+    clientVariables: (context) => clientVariables(context, name),
+    clientEndpoints: () => ({ component: name, endpoints: ["api"] }),
     wellKnownCredentials: minioCredentials,
     exposable: ["api", "console"],
     console: "console",
-    decides: objectKeys,
+    managedKeys: objectKeys,
     addressKey: "minio.address",
     securityKeys: ["minio.useSSL"],
     ...own,

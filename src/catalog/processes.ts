@@ -32,7 +32,7 @@ export function atMost(memoryBytes: number): Requirements {
 /** A volume with the written disk size, or else the default size. */
 export function volume(path: string, sizes: Sizes, defaults: DefaultSizes): Volume {
   const sizeBytes = sizes.diskBytes ?? defaults.diskBytes ?? 0;
-  return { name: "data", path, sizeBytes, kept: !sizes.keepsNothing };
+  return { name: "data", path, sizeBytes, persistent: !sizes.isDiskOff };
 }
 
 /** The memory available to a process: its limit, else its request, else `otherwise`. */
@@ -79,7 +79,7 @@ export function planOf(
   endpoints: readonly string[] = [],
   why = "",
 ): Plan {
-  const connections = peerNeeds(component, endpoints, why);
+  const connections = peerConnections(component, endpoints, why);
   return { components: [component], jobs: [], connections, startDependencies: [] };
 }
 
@@ -98,8 +98,8 @@ export const consoleDefaults = {
   kind: "console",
   supports: () => true,
   members: { least: 1, most: 1 },
-  wiring: () => [],
-  decides: [],
+  clientVariables: () => [],
+  managedKeys: [],
 } as const satisfies Partial<Product>;
 
 export function curl(port: number, path: string): Check {
@@ -151,7 +151,7 @@ export function peerEndpoint(
 }
 
 /** Connections between the members of a component; none for a single member. */
-export function peerNeeds(
+export function peerConnections(
   { name, count }: PlannedComponent,
   endpoints: readonly string[],
   why: string,
@@ -169,8 +169,8 @@ export function connectionsTo(
   why: string,
 ): Connection[] {
   if (external !== undefined) return [{ from, to: external.kind, why }];
-  if (count === 0 || product.dialled === undefined) return [];
-  const { component: to, endpoints } = product.dialled(count);
+  if (count === 0 || product.clientEndpoints === undefined) return [];
+  const { component: to, endpoints } = product.clientEndpoints(count);
   return endpoints.map((endpoint) => ({ from, to, endpoint, why }));
 }
 
@@ -198,18 +198,18 @@ const ownId = 10001;
  * Capabilities that root needs to write to files of any owner, and to change their permissions. Tested with Milvus
  * 2.3.5, etcd 3.5.18 and MinIO 2026-02-12.
  */
-export const rootOfData = ["DAC_OVERRIDE", "FOWNER"];
+export const fileCapabilities = ["DAC_OVERRIDE", "FOWNER"];
 
-export function empty(path: string, sizeBytes = gibibyte): Folder {
+export function emptyFolder(path: string, sizeBytes = gibibyte): Folder {
   return { path, sizeBytes, seeded: false };
 }
 
 /** A folder for settings that are written at startup. It contains the files from the image. */
-export function copied(path: string, sizeBytes = 64 * mebibyte): Folder {
+export function seededFolder(path: string, sizeBytes = 64 * mebibyte): Folder {
   return { path, sizeBytes, seeded: true };
 }
 
 /** For images that run as any user and only write to these folders and /tmp. */
 export function confined(...writable: readonly Folder[]): Confinement {
-  return { uid: ownId, gid: ownId, groups: [], writable: [empty("/tmp"), ...writable] };
+  return { uid: ownId, gid: ownId, groups: [], writable: [emptyFolder("/tmp"), ...writable] };
 }

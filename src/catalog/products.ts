@@ -1,5 +1,5 @@
 /** All dependencies and consoles that programs can name, and queries by name. */
-import type { Mode, Product } from "./catalog.ts";
+import type { Product } from "./catalog.ts";
 import { attu } from "./components/attu.ts";
 import { backup } from "./components/backup.ts";
 import { azure, gcs, s3 } from "./components/cloud-stores.ts";
@@ -12,6 +12,7 @@ import { pulsar } from "./components/pulsar.ts";
 import { rustfs } from "./components/rustfs.ts";
 import { silo } from "./components/silo.ts";
 import { woodpecker } from "./components/woodpecker.ts";
+import type { Mode } from "./lines.ts";
 import { roles } from "./roles.ts";
 
 /** In the order of suggestions. */
@@ -50,13 +51,13 @@ export const roleNames: readonly string[] = roles.map(({ name }) => name);
 export const productNames: readonly string[] = products.map(({ name }) => name);
 
 /** Names of roles and products. Their statements are valid without a block. */
-export const standingNames: readonly string[] = [...roleNames, ...productNames];
+export const componentNames: readonly string[] = [...roleNames, ...productNames];
 
 /** Products that can only be used in `external`. */
 const externalNames = new Set(products.filter((one) => one.externalOnly).map(({ name }) => name));
 
 /** Whether `storage` cannot deploy it: an external-only product, or an unknown name. */
-export function isForeignProduct(name: string): boolean {
+export function isUndeployable(name: string): boolean {
   return externalNames.has(name) || !productNames.includes(name);
 }
 

@@ -5,8 +5,7 @@ import { isReleaseAtLeast, releaseOf } from "./images.ts";
 import {
   atMost,
   confined,
-  copied,
-  empty,
+  emptyFolder,
   gibibyte,
   health,
   mebibyte,
@@ -16,6 +15,7 @@ import {
   peerEndpoint,
   plannedProcess,
   readyAt,
+  seededFolder,
   tcpEndpoint,
   volume,
 } from "./processes.ts";
@@ -103,7 +103,11 @@ function processOf(
     // The image supports uid 10000 with any group except root (apache/pulsar docker/pulsar/Dockerfile). Settings are
     // written to the files in conf.
     confinement: {
-      ...confined(copied("/pulsar/conf"), empty("/pulsar/logs"), empty("/pulsar/data")),
+      ...confined(
+        seededFolder("/pulsar/conf"),
+        emptyFolder("/pulsar/logs"),
+        emptyFolder("/pulsar/data"),
+      ),
       uid: 10000,
     },
     capabilities: [],

@@ -1,7 +1,7 @@
 /** Milvus roles, and the ports that each of them listens on. */
 import type { Endpoint } from "../model/schema.ts";
-import type { Role, RoleName } from "./catalog.ts";
-import type { MilvusLine } from "./lines.ts";
+import type { Role } from "./catalog.ts";
+import type { MilvusLine, RoleName } from "./lines.ts";
 import { metricsEndpoint, tcpEndpoint } from "./processes.ts";
 import { hasFeature, lineOf } from "./version.ts";
 
@@ -92,7 +92,7 @@ export function internalEndpoint(role: string): string {
 export function endpointsOf(
   role: RoleName,
   version: string,
-  restApart: boolean,
+  hasRestPort: boolean,
 ): readonly Endpoint[] {
   const isAccess = role === "standalone" || role === "proxy";
   const servers = serversOf(role, lineOf(version));
@@ -103,7 +103,7 @@ export function endpointsOf(
       const port = roleNamed(name).port ?? rootCoordPort(version);
       return tcpEndpoint(internalEndpoint(name), port, "grpc");
     }),
-    ...(restApart ? [tcpEndpoint("rest", restPort, "http")] : []),
+    ...(hasRestPort ? [tcpEndpoint("rest", restPort, "http")] : []),
   ];
 }
 

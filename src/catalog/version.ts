@@ -1,5 +1,14 @@
 /** Parses and compares Milvus versions, and answers questions about them. */
-import { type Feature, lines, type MilvusLine } from "./lines.ts";
+import { type AdvisoryId, advisories, type Feature, type MilvusLine } from "./lines.ts";
+import { line22 } from "./versions/2.2.ts";
+import { line23 } from "./versions/2.3.ts";
+import { line24 } from "./versions/2.4.ts";
+import { line25 } from "./versions/2.5.ts";
+import { line26 } from "./versions/2.6.ts";
+import { line30 } from "./versions/3.0.ts";
+
+/** All supported lines, oldest first. */
+export const lines: readonly MilvusLine[] = [line22, line23, line24, line25, line26, line30];
 
 /** The default version, for programs without `milvus`. */
 export const stableVersion = "2.6.27";
@@ -85,16 +94,6 @@ export function hasFeature(version: string, feature: Feature): boolean {
   const first = lineOf(version).features[feature];
   return first !== undefined && isAtLeast(version, first);
 }
-
-/** Security advisories of milvus-io/milvus. The files in versions/ say which patches fix them. */
-const advisories = {
-  "CVE-2025-64513": "authentication can be bypassed in the proxy",
-  "CVE-2026-26190": "the metrics port accepts management requests without a login",
-  "GHSA-hr46-v5qw-wr2q": "streaming nodes accept requests without a login",
-  "GHSA-gg6q-4562-83ww": "every user has full access through the metrics port",
-  "GHSA-6hp9-pxpj-9f64": "users can see import jobs of other databases",
-} as const;
-export type AdvisoryId = keyof typeof advisories;
 
 export interface Vulnerability {
   readonly id: string;

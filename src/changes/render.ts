@@ -1,5 +1,5 @@
 /** Prints changes for people, for programs and for pull requests. */
-import { fold, type PrettyStyle, paint, type Tone } from "../diagnostics/render/style.ts";
+import { type PrettyStyle, paint, type Tone, wrap } from "../diagnostics/render/style.ts";
 import { rangeOf } from "../text/lines.ts";
 import { groupBy } from "../text/lists.ts";
 import type { Span } from "../text/source.ts";
@@ -41,7 +41,7 @@ function prettyDifference(one: Difference, style: PrettyStyle): string {
   const { cluster, target, rank, procedure } = one;
   const title = paint(style, tones[rank], one.note ?? titles[rank]);
   const remarks = (text: string) =>
-    (style.columns === undefined ? [text] : fold(text, Math.max(30, style.columns - 4))).map(
+    (style.columns === undefined ? [text] : wrap(text, Math.max(30, style.columns - 4))).map(
       (line) => `    ${line}`,
     );
   const sections = byRank(one).flatMap(([level, lines]) => [

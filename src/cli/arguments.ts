@@ -2,7 +2,7 @@
 import { parseArgs } from "node:util";
 import { suggest } from "../diagnostics/suggest.ts";
 import type { Host } from "../host/host.ts";
-import { type Call, type Command, type Offer, type Option, UsageError } from "./command.ts";
+import { type Call, type Choices, type Command, type Option, UsageError } from "./command.ts";
 
 /** Undefined if the command line asks for help. */
 export function parseArguments(
@@ -40,7 +40,7 @@ export function parseArguments(
 }
 
 /** The error for an unknown name, with the nearest known one. */
-export function notOneOf(
+export function unknownName(
   what: string,
   word: string,
   names: readonly string[],
@@ -63,14 +63,14 @@ function findOption(command: Command, name: string, written: string): Option {
 }
 
 function checkedValue(option: Option, value: string | undefined, isRepeated: boolean): string {
-  const { name, value: placeholder, many, offer } = option;
+  const { name, value: placeholder, many, choices } = option;
   if (placeholder === undefined) {
     if (value !== undefined) throw new UsageError(`--${name} does not take a value`);
     return "";
   }
   if (!value) throw new UsageError(`missing value: --${name} ${placeholder}`);
   if (isRepeated && !many) throw new UsageError(`--${name} may be used only once`);
-  checkOffer(`value of --${name}`, value, offer);
+  checkChoice(`value of --${name}`, value, choices);
   return value;
 }
 
@@ -79,10 +79,11 @@ function checkOperands({ name, operands, usage }: Command, given: readonly strin
   if (given.length < operands.least) throw new UsageError(`missing ${operands.what}`, form);
   if (given.length > operands.most)
     throw new UsageError(`unexpected argument "${given[operands.most]}"`, form);
-  for (const word of given) checkOffer(operands.what, word, operands.offer);
+  for (const word of given) checkChoice(operands.what, word, operands.choices);
 }
 
 /** Rejects a word that is not in the list of valid words, if the option or operand has such a list. */
-function checkOffer(what: string, word: string, offer: Offer | undefined): void {
-  if (typeof offer === "object" && !offer.includes(word)) throw notOneOf(what, word, offer);
+function checkChoice(what: string, word: string, choices: Choices | undefined): void {
+  if (typeof choices === "object" && !choices.includes(word))
+    throw unknownName(what, word, choices);
 }

@@ -3,7 +3,7 @@ import { environments } from "../../grammar/vocabulary.ts";
 import type { Host } from "../host/host.ts";
 
 /** What shell completion suggests for a value or an operand. If this is a list, only the words in it are valid. */
-export type Offer = "files" | "folders" | "targets" | "topics" | readonly string[];
+export type Choices = "files" | "folders" | "targets" | "topics" | readonly string[];
 
 export interface Option {
   /** Without the dashes. */
@@ -12,7 +12,7 @@ export interface Option {
   readonly value?: string;
   /** May be repeated. */
   readonly many?: true;
-  readonly offer?: Offer;
+  readonly choices?: Choices;
   readonly summary: string;
 }
 
@@ -26,7 +26,7 @@ export interface Command {
   readonly operands: {
     readonly least: number;
     readonly most: number;
-    readonly offer: Offer;
+    readonly choices: Choices;
     /** The name of the operand in the error "missing …". */
     readonly what: string;
   };
@@ -50,19 +50,19 @@ export interface Call {
 export const rootOption: Option = {
   name: "root",
   value: "DIR",
-  offer: "folders",
+  choices: "folders",
   summary:
     "allow imports only from this folder (default: the current folder, or the file's folder if it is elsewhere)",
 };
 export const environmentOption: Option = {
   name: "as",
   value: "ENVIRONMENT",
-  offer: environments,
+  choices: environments,
   summary: "check as if `environment` were set to this: development, test or production",
 };
 
 export function targetOption(summary: string): Option {
-  return { name: "target", value: "NAME", offer: "targets", summary };
+  return { name: "target", value: "NAME", choices: "targets", summary };
 }
 
 export function targetsOption(summary: string): Option {
@@ -72,7 +72,7 @@ export function targetsOption(summary: string): Option {
 /** The first format is the default. */
 export function formatOption(formats: readonly string[]): Option {
   const summary = `output format: ${formats.join(", ")} (default: ${formats[0]})`;
-  return { name: "format", value: "FORMAT", offer: formats, summary };
+  return { name: "format", value: "FORMAT", choices: formats, summary };
 }
 
 /** An invalid command line: exit code 2. */
@@ -85,4 +85,4 @@ export class UsageError extends Error {
   }
 }
 
-export const exitCodes = { fine: 0, errors: 1, usage: 2, bug: 70 } as const;
+export const exitCodes = { success: 0, errors: 1, usage: 2, bug: 70 } as const;

@@ -6,7 +6,7 @@ import type { TargetEntry } from "../emit/target.ts";
 import type { Host, Terminal } from "../host/host.ts";
 import { build, type CheckOptions, render } from "../index.ts";
 import type { Resolved } from "../model/origins.ts";
-import { notOneOf } from "./arguments.ts";
+import { unknownName } from "./arguments.ts";
 import { type Call, exitCodes, UsageError } from "./command.ts";
 import { Sources } from "./sources.ts";
 
@@ -24,7 +24,7 @@ export function namedTargets(call: Call): TargetEntry[] {
   const known = targetEntries.map(({ name }) => name);
   return [...new Set(call.values("target"))].map((name) => {
     const target = targetEntries.find((one) => one.name === name);
-    if (target === undefined) throw notOneOf("target", name, known);
+    if (target === undefined) throw unknownName("target", name, known);
     return target;
   });
 }
@@ -50,7 +50,7 @@ export async function clustersOf(
 }
 
 /** The clusters with this name, or all of them. Throws if there is none. */
-export function chosen(
+export function selectClusters(
   resolved: readonly Resolved[],
   name: string | undefined,
 ): readonly [Resolved, ...Resolved[]] {
@@ -59,7 +59,7 @@ export function chosen(
   );
   if (first !== undefined) return [first, ...others];
   const names = [...new Set(resolved.map(({ deployment }) => deployment.name))];
-  if (name !== undefined && names.length > 0) throw notOneOf("cluster", name, names);
+  if (name !== undefined && names.length > 0) throw unknownName("cluster", name, names);
   throw new UsageError("no cluster found", templateHelp);
 }
 
@@ -94,5 +94,5 @@ export function exitOf(diagnostics: readonly Diagnostic[], strict = false): numb
   const isFailure = diagnostics.some(
     ({ severity }) => severity === "error" || (strict && severity === "warning"),
   );
-  return isFailure ? exitCodes.errors : exitCodes.fine;
+  return isFailure ? exitCodes.errors : exitCodes.success;
 }

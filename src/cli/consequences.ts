@@ -4,10 +4,10 @@ import type { Rebuild } from "../changes/procedure.ts";
 import { diagnose, summarize } from "../changes/report.ts";
 import { type Diagnostic, hasErrors } from "../diagnostics/diagnostic.ts";
 import { type Emitted, emittedFor, isOriginal, readEmitted } from "../emit/emitted.ts";
-import { type Output, readMark } from "../emit/produce.ts";
+import { type Output, readHeader } from "../emit/produce.ts";
 import type { Call } from "./command.ts";
 import { report } from "./compiler.ts";
-import { type FileState, isVanished, type Run } from "./output.ts";
+import { type FileState, isRemovedCluster, type Run } from "./output.ts";
 
 /** Returns whether the files may be written. */
 export async function reportConsequences(
@@ -53,30 +53,30 @@ export async function reportConsequences(
 interface Earlier {
   readonly emitted: readonly Emitted[];
   /** Clusters that were renamed or removed. */
-  readonly vanished: ReadonlySet<string>;
+  readonly removed: ReadonlySet<string>;
 }
 
 function earlierOutputs(states: readonly FileState[], run: Run): Earlier {
-  const vanished = new Set<string>();
+  const removed = new Set<string>();
   const own = states.flatMap(({ path, before: text }) => {
-    const mark = text === undefined ? undefined : readMark(text);
+    const mark = text === undefined ? undefined : readHeader(text);
     if (text === undefined || mark === undefined) return [];
-    if (isVanished(mark, run)) vanished.add(mark.cluster);
+    if (isRemovedCluster(mark, run)) removed.add(mark.cluster);
     return [{ path, text }];
   });
-  return { emitted: readEmitted(own.filter(isOriginal)), vanished };
+  return { emitted: readEmitted(own.filter(isOriginal)), removed };
 }
 
 /** The files that this output replaces: those of the same cluster, or of one that was renamed. */
 function earlierOf(
   { resolved, target, place }: Output,
-  { emitted, vanished }: Earlier,
+  { emitted, removed }: Earlier,
   { names }: Run,
 ): Emitted | undefined {
   const ofTarget = emitted.filter((one) => one.target === target.name);
   const own = ofTarget.filter(({ cluster }) => cluster === resolved.deployment.name);
   const isHere = ({ folder }: Emitted) => folder === place;
-  const gone = ofTarget.filter(({ cluster }) => vanished.has(cluster));
+  const gone = ofTarget.filter(({ cluster }) => removed.has(cluster));
   const fresh = names.filter((name) => !ofTarget.some(({ cluster }) => cluster === name));
   // As for `diff`, a cluster was renamed if one name is gone and one is new.
   const renamed = gone.length === 1 && fresh.length === 1 ? gone[0] : gone.find(isHere);

@@ -2,17 +2,17 @@
 import { argumentsOf, settingsOf, usageOf } from "../../grammar/describe.ts";
 import { type Entry, own } from "../../grammar/entry.ts";
 import { environments, roleStatement, statements } from "../../grammar/vocabulary.ts";
-import { isForeignProduct, productNames, roleNames } from "../catalog/products.ts";
+import { isUndeployable, productNames, roleNames } from "../catalog/products.ts";
 import { allCodes, type Code } from "../codes.ts";
-import { fold } from "../diagnostics/render/style.ts";
-import { notOneOf } from "./arguments.ts";
+import { wrap } from "../diagnostics/render/style.ts";
+import { unknownName } from "./arguments.ts";
 import { block, page, table } from "./help.ts";
 
 /** All statements by name. A role or dependency is described by the statement that it is written in. */
 const topics: Readonly<Record<string, readonly [name: string, entry: Entry]>> = {
   ...Object.fromEntries(
     productNames.map((name) => {
-      const statement = isForeignProduct(name) ? "external" : "storage";
+      const statement = isUndeployable(name) ? "external" : "storage";
       return [name, [statement, statements[statement]]];
     }),
   ),
@@ -57,7 +57,7 @@ export function topicText(words: readonly string[]): string | undefined {
     usage = entry.settingsBy ? `${title} ${word}` : word;
     title += ` ${word}`;
     entry = own(settings, word);
-    if (entry === undefined) throw notOneOf("setting", word, Object.keys(settings));
+    if (entry === undefined) throw unknownName("setting", word, Object.keys(settings));
   }
   return (
     entry &&
@@ -75,13 +75,13 @@ export function topicText(words: readonly string[]): string | undefined {
 
 function changeLines({ change = [] }: Entry): string[] {
   return change.flatMap((step, index) =>
-    fold(step, 80).map((line, at) => (at === 0 ? `${index + 1}. ` : "   ") + line),
+    wrap(step, 80).map((line, at) => (at === 0 ? `${index + 1}. ` : "   ") + line),
   );
 }
 
 function settingLines([name, entry]: [string, Entry]): string[] {
   const text = entry.summary + (entry.default ? ` (default: ${entry.default})` : "");
-  return [...usageOf(name, entry), ...fold(text, 80).map((line) => `    ${line}`)];
+  return [...usageOf(name, entry), ...wrap(text, 80).map((line) => `    ${line}`)];
 }
 
 function codeText(code: Code): string {

@@ -1,5 +1,5 @@
 /** Help texts, generated from the command objects, and the layout that other texts for the terminal share. */
-import { fold } from "../diagnostics/render/style.ts";
+import { wrap } from "../diagnostics/render/style.ts";
 import type { Command } from "./command.ts";
 
 export function commandHelp({ name, summary, usage, about, options, examples }: Command): string {
@@ -13,7 +13,7 @@ export function commandHelp({ name, summary, usage, about, options, examples }: 
       "Usage",
       usage.map((form) => `milvusc ${name} ${form}`.trimEnd()),
     ),
-    ...about.map((paragraph) => fold(paragraph, 80).join("\n")),
+    ...about.map((paragraph) => wrap(paragraph, 80).join("\n")),
     block("Options", table(rows)),
     block(
       "Examples",
@@ -59,7 +59,7 @@ export function table(rows: readonly (readonly string[])[]): string[] {
       .slice(0, -1)
       .map((cell, at) => `${cell.padEnd(widths[at] as number)}  `)
       .join("");
-    return fold(row.at(-1) ?? "", 86 - start.length).map((line, index) =>
+    return wrap(row.at(-1) ?? "", 86 - start.length).map((line, index) =>
       ((index === 0 ? start : " ".repeat(start.length)) + line).trimEnd(),
     );
   });

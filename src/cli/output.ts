@@ -1,6 +1,6 @@
 /** Compares emitted files with the output folder, and decides what to do with each file. */
 import type { OutputFile } from "../emit/artifact.ts";
-import { type Mark, readMark } from "../emit/produce.ts";
+import { type FileHeader, readHeader } from "../emit/produce.ts";
 import type { EntryKind, Host } from "../host/host.ts";
 import { compareText } from "../text/lists.ts";
 import { isInside } from "./sources.ts";
@@ -50,7 +50,7 @@ export function compareWithDisk(host: Host, folder: string, run: Run, force: boo
     if (kind === "nothing") return { path, state: "new", before: undefined, after };
     const before = contentOf(host, full);
     if (kind === "file" && before === after) return { path, state: "unchanged", before, after };
-    const reason = obstacle(kind, before, force ? undefined : file, run);
+    const reason = reasonToRefuse(kind, before, force ? undefined : file, run);
     return { path, state: reason === undefined ? "changed" : "refused", before, after, reason };
   });
   return [...emitted, ...earlierFiles(host, folder, run)];
@@ -60,7 +60,7 @@ export function compareWithDisk(host: Host, folder: string, run: Run, force: boo
  * The reason not to write to a path, if any. The caller passes no `file` if `--force` is set: then any file or link may
  * be replaced.
  */
-function obstacle(
+function reasonToRefuse(
   kind: EntryKind,
   before: string | undefined,
   file: OutputFile | undefined,
@@ -69,26 +69,29 @@ function obstacle(
   if (kind === "directory" || kind === "other") return "the path exists and is not a file";
   if (file === undefined) return undefined;
   if (kind === "link") return "the path is a link";
-  const found = readMark(before ?? "");
+  const found = readHeader(before ?? "");
   if (found === undefined) return "it was not written by milvusc";
-  const wanted = readMark(file.text);
+  const wanted = readHeader(file.text);
   const isOther = wanted !== undefined && purposeOf(wanted) !== purposeOf(found);
-  if (isOther && !(found.target === wanted.target && isVanished(found, run)))
+  if (isOther && !(found.target === wanted.target && isRemovedCluster(found, run)))
     return `it was written for ${purposeOf(found)}`;
   return changeOf(found, file.path);
 }
 
 /** Whether a file belongs to a cluster that was removed from this program. */
-export function isVanished({ source, cluster }: Mark, { sources, names, clusters }: Run): boolean {
+export function isRemovedCluster(
+  { source, cluster }: FileHeader,
+  { sources, names, clusters }: Run,
+): boolean {
   return clusters === undefined && sources.includes(source) && !names.includes(cluster);
 }
 
-function purposeOf({ source, target, cluster }: Mark): string {
+function purposeOf({ source, target, cluster }: FileHeader): string {
   return `cluster ${cluster} of ${source}, target ${target}`;
 }
 
 /** How a file changed after milvusc wrote it. */
-function changeOf(mark: Mark, path: string): string | undefined {
+function changeOf(mark: FileHeader, path: string): string | undefined {
   if (mark.path !== path) return `it is a copy of ${mark.path}`;
   return mark.isEdited ? "it was edited after milvusc wrote it" : undefined;
 }
@@ -105,7 +108,7 @@ function leadsOutside(host: Host, realRoot: string | undefined, folder: string):
 /** Files that earlier runs wrote for the same sources, targets and clusters, and that this run does not emit. */
 function earlierFiles(host: Host, folder: string, run: Run): FileState[] {
   const emitted = new Set(run.files.map(({ path }) => path));
-  const isOfRun = ({ source, target, cluster }: Mark) =>
+  const isOfRun = ({ source, target, cluster }: FileHeader) =>
     run.sources.includes(source) &&
     run.targets.includes(target) &&
     (run.clusters?.includes(cluster) ?? true);
@@ -114,7 +117,7 @@ function earlierFiles(host: Host, folder: string, run: Run): FileState[] {
     .filter((path) => !emitted.has(path) && !isSkipped(path))
     .flatMap((path): FileState[] => {
       const before = contentOf(host, host.paths.join(folder, path)) ?? "";
-      const mark = readMark(before);
+      const mark = readHeader(before);
       if (mark === undefined || !isOfRun(mark)) return [];
       const reason = changeOf(mark, path);
       const state = reason === undefined ? "removed" : "kept";
@@ -148,7 +151,7 @@ function entriesOf(
   kind: "file" | "directory",
 ): string[] {
   const at = host.paths.join(folder, place);
-  if (host.kindBehind(at) !== "directory") return [];
+  if (host.kindFollowingLinks(at) !== "directory") return [];
   return host
     .list(at)
     .filter((name) => host.kindOf(host.paths.join(at, name)) === kind)

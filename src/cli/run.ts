@@ -1,7 +1,7 @@
 /** Runs a command line, handles all exceptions and returns the exit code. */
 import { type Host, HostError } from "../host/host.ts";
 import { version } from "../index.ts";
-import { notOneOf, parseArguments } from "./arguments.ts";
+import { parseArguments, unknownName } from "./arguments.ts";
 import { type Command, exitCodes, UsageError } from "./command.ts";
 import { commands } from "./commands/index.ts";
 
@@ -29,7 +29,7 @@ async function dispatch(words: readonly string[], host: Host): Promise<number> {
     return await help(first, rest, host);
   if (first === "--version") {
     host.writeOutput(`${version}\n`);
-    return exitCodes.fine;
+    return exitCodes.success;
   }
   const command = await findCommand(first);
   const call = parseArguments(command, rest, host);
@@ -49,14 +49,14 @@ async function help(
       : commandHelp(await findCommand(name));
   if (word === undefined) host.writeError(text);
   else host.writeOutput(text);
-  return word === undefined ? exitCodes.usage : exitCodes.fine;
+  return word === undefined ? exitCodes.usage : exitCodes.success;
 }
 
 async function findCommand(name: string): Promise<Command> {
   if (Object.hasOwn(commands, name)) return await commands[name as keyof typeof commands]();
   if (name.startsWith("-"))
     throw new UsageError(`unknown option ${name}`, "Run `milvusc --help` for a list of commands.");
-  throw notOneOf("command", name, Object.keys(commands));
+  throw unknownName("command", name, Object.keys(commands));
 }
 
 function reportBug(error: unknown, host: Host): void {

@@ -30,7 +30,7 @@ export class Sources {
 
   constructor(host: Host, root: string | undefined) {
     this.#host = host;
-    if (root !== undefined && host.kindBehind(root) !== "directory")
+    if (root !== undefined && host.kindFollowingLinks(root) !== "directory")
       throw new UsageError(`--root ${root} is not a folder`);
     this.#root = root === undefined ? undefined : (host.realPath(root) as string);
   }
@@ -76,7 +76,7 @@ export class Sources {
   }
 
   #expand(operand: string): string[] {
-    if (operand === standardInput || this.#host.kindBehind(operand) !== "directory")
+    if (operand === standardInput || this.#host.kindFollowingLinks(operand) !== "directory")
       return [operand];
     const found = this.#walk(operand);
     if (found.length === 0 && this.diagnostics.length === 0)
@@ -90,7 +90,7 @@ export class Sources {
       // Links to folders are not followed, because they may form a cycle.
       const isFolder = this.#host.kindOf(path) === "directory";
       if (isFolder ? skippedFolders.has(name) : !name.endsWith(".mvs")) return [];
-      const kind = this.#host.kindBehind(path);
+      const kind = this.#host.kindFollowingLinks(path);
       // Decoding changes a name that is not valid UTF-8, so the file cannot be found by the decoded name.
       if (kind === "nothing" && name.includes("\ufffd")) this.#reportName(path, isFolder);
       if (kind === "directory" && isFolder) return this.#walk(path);
@@ -129,7 +129,7 @@ export class Sources {
 
   #readingOf(name: string, path: string): Reading {
     if (name === standardInput) return this.#host.readInput();
-    const isPipe = this.#host.kindBehind(path) === "other";
+    const isPipe = this.#host.kindFollowingLinks(path) === "other";
     return isPipe ? this.#host.readInput(path) : this.#host.read(path);
   }
 

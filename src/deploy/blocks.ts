@@ -12,7 +12,7 @@ import { suggest } from "../diagnostics/suggest.ts";
 import { allowancePath } from "../model/origins.ts";
 import type { Allowance, Component, Deployment, TargetSetting } from "../model/schema.ts";
 import { compareText } from "../text/lists.ts";
-import { type ResolveContext, requireSetting } from "./context.ts";
+import { type DeployContext, requireSetting } from "./context.ts";
 import { memberNames } from "./networks.ts";
 import { valueText } from "./secrets.ts";
 
@@ -21,7 +21,7 @@ import { valueText } from "./secrets.ts";
  * components that they stand for.
  */
 export function targetSettings(
-  context: ResolveContext,
+  context: DeployContext,
   components: readonly Component[],
 ): Deployment["targets"] {
   const targets: Record<string, TargetSetting[]> = {};
@@ -35,7 +35,7 @@ export function targetSettings(
 }
 
 function settingsOf(
-  context: ResolveContext,
+  context: DeployContext,
   components: readonly Component[],
   block: Bound,
   names: readonly [string, ...string[]],
@@ -58,7 +58,7 @@ function settingsOf(
  * NAME` becomes a reference.
  */
 function argumentsOf(
-  context: ResolveContext,
+  context: DeployContext,
   components: readonly Component[],
   setting: Bound,
 ): TargetSetting["arguments"] {
@@ -90,7 +90,7 @@ function plainValue(values: readonly BoundValue[], isMany: boolean): string | nu
 }
 
 export function allowances(
-  context: ResolveContext,
+  context: DeployContext,
   components: readonly Component[],
   knownCodes: readonly string[],
 ): Allowance[] {
@@ -120,7 +120,7 @@ export function allowances(
 }
 
 function reportUnknownCode(
-  { report }: ResolveContext,
+  { report }: DeployContext,
   code: BoundValue,
   known: readonly string[],
 ): void {

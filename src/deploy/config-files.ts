@@ -1,6 +1,6 @@
 /** `config file "user.yaml"`: reads the keys of an existing Milvus configuration, with their spans. */
 import { argumentOf, entriesOf } from "../bind/bound.ts";
-import { resolveCodes } from "../bind/diagnostics.ts";
+import { bindCodes } from "../bind/diagnostics.ts";
 import { type Load, reportUnreadable } from "../bind/load.ts";
 import type { BoundCluster } from "../bind/program.ts";
 import { createReport } from "../diagnostics/define.ts";
@@ -15,7 +15,7 @@ export function readConfigFiles(
   readKeys: FileKeysReader | undefined,
 ): Result<readonly FileKey[]> {
   const log = createCollector();
-  const report = createReport(resolveCodes, log.add);
+  const report = createReport(bindCodes, log.add);
   const lists: (readonly FileKey[])[] = [];
   if (cluster.mode === undefined) return { value: noKeys, diagnostics: [] };
   for (const bound of entriesOf(cluster.body, "config")) {

@@ -12,13 +12,13 @@ import {
 import type { ClusterContext, PlannedComponent } from "../catalog/catalog.ts";
 import {
   type ConfigurationKey,
-  type DecidedKey,
-  decidedKeys,
-  reducedName,
+  type ManagedKey,
+  managedKeysOf,
+  normalizeKey,
   variableFor,
   variableName,
 } from "../catalog/configuration.ts";
-import { standingNames } from "../catalog/products.ts";
+import { componentNames } from "../catalog/products.ts";
 import { hasFeature } from "../catalog/version.ts";
 import { unsafeFix } from "../diagnostics/define.ts";
 import type { Fix } from "../diagnostics/diagnostic.ts";
@@ -28,7 +28,7 @@ import type { Configuration, Template, Variable } from "../model/schema.ts";
 import { compareText } from "../text/lists.ts";
 import type { FileKey, Span } from "../text/source.ts";
 import { correctedForm, expectationOf, fitsFileValue, isMap, readScalar } from "./config-values.ts";
-import type { ResolveContext } from "./context.ts";
+import type { DeployContext } from "./context.ts";
 import { knownKey } from "./key-names.ts";
 import { settingSecret } from "./secrets.ts";
 
@@ -42,7 +42,7 @@ type Setting = Configuration["settings"][number];
 
 /** Keys in `config { … }` override those of configuration files. */
 export function configure(
-  context: ResolveContext,
+  context: DeployContext,
   clusterContext: ClusterContext,
   planned: readonly PlannedComponent[],
   fileKeys: readonly FileKey[],
@@ -64,17 +64,17 @@ export function configure(
     else if (fitsFileValue(key, value)) take(key, value as Setting["value"], span);
     else reportType(context, key, typeof value === "string" ? value : JSON.stringify(value), span);
   }
-  const decidedKeysByName = decidedKeys(clusterContext);
+  const managedByName = managedKeysOf(clusterContext);
   const variables = planned.filter(isMilvus).flatMap((component) => component.variables);
   for (const bound of cluster.body.get("config")?.settings.values() ?? []) {
     const key = knownKey(context, bound.name, bound.nameSpan, bound);
     const value = key && readSetting(context, key, bound);
     if (key === undefined || value === undefined) continue;
-    const decided = decidedKeysByName.get(reducedName(key.name));
+    const decided = managedByName.get(normalizeKey(key.name));
     if (decided === undefined) take(key, value, bound.words);
     else {
       const current = variableFor(key.name, variables)?.value ?? String(key.default ?? "");
-      reportDecided(context, decided, bound, key.name, textOfValue(value), current);
+      reportManagedKey(context, decided, bound, key.name, textOfValue(value), current);
     }
   }
   const settings = [...values]
@@ -117,9 +117,9 @@ function isReference(value: Setting["value"] | Template): boolean {
 }
 
 /** Reports a key that a statement already sets. If the value is the same, it is only redundant. */
-function reportDecided(
-  { report, cluster }: ResolveContext,
-  { statement, help }: DecidedKey,
+function reportManagedKey(
+  { report, cluster }: DeployContext,
+  { statement, help }: ManagedKey,
   { words }: Bound,
   key: string,
   written: string,
@@ -139,7 +139,7 @@ function reportDecided(
     },
     ...(owner && { see: [{ span: owner.words, message: "set here" }] }),
     help,
-    fixes: [unsafeFix("remove the key", ...removal(words, standingNames))],
+    fixes: [unsafeFix("remove the key", ...removal(words, componentNames))],
   });
 }
 
@@ -152,7 +152,7 @@ function ownerOf(statement: string, body: Body): Bound | undefined {
 
 /** The value of a key; undefined if it is invalid, which is then reported. */
 function readSetting(
-  context: ResolveContext,
+  context: DeployContext,
   key: ConfigurationKey,
   bound: Bound,
 ): Setting["value"] | Template | undefined {
@@ -184,7 +184,7 @@ function readSetting(
 }
 
 function reportType(
-  { report }: ResolveContext,
+  { report }: DeployContext,
   key: ConfigurationKey,
   found: string,
   at: Span,

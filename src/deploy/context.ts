@@ -1,20 +1,26 @@
 /** Shared by all steps that turn one cluster into a deployment. */
 import { describeForm } from "../../grammar/entry.ts";
 import { argumentOf, type Bound, entriesOf, lacks, textOf, wordOf } from "../bind/bound.ts";
-import { resolveCodes } from "../bind/diagnostics.ts";
+import { bindCodes } from "../bind/diagnostics.ts";
 import type { BoundCluster } from "../bind/program.ts";
-import type { Mode } from "../catalog/catalog.ts";
-import { lines, type MilvusLine } from "../catalog/lines.ts";
-import { lineName, lineNamed, lineOf, readVersion, stableVersion } from "../catalog/version.ts";
+import type { MilvusLine, Mode } from "../catalog/lines.ts";
+import {
+  lineName,
+  lineNamed,
+  lineOf,
+  lines,
+  readVersion,
+  stableVersion,
+} from "../catalog/version.ts";
 import { createReport, type Report, writeFix } from "../diagnostics/define.ts";
 import type { Diagnostic } from "../diagnostics/diagnostic.ts";
 import { Origins } from "../model/origins.ts";
 import type { Deployment, Secret } from "../model/schema.ts";
 import { compareText } from "../text/lists.ts";
 
-export interface ResolveContext {
+export interface DeployContext {
   readonly cluster: BoundCluster;
-  readonly report: Report<typeof resolveCodes>;
+  readonly report: Report<typeof bindCodes>;
   readonly record: Origins;
   /** By name. */
   readonly secrets: Map<string, Secret>;
@@ -31,16 +37,16 @@ export function createContext(
   cluster: BoundCluster,
   mode: Mode,
   add: (diagnostic: Diagnostic) => void,
-): ResolveContext {
+): DeployContext {
   const { body, nameSpan, modeSpan } = cluster;
-  const report = createReport(resolveCodes, add);
+  const report = createReport(bindCodes, add);
   const record = new Origins();
   record.written([], nameSpan);
   record.written(["mode"], modeSpan);
   const version = body.get("milvus");
   record.writtenOr(
     ["milvusVersion"],
-    body.attempted?.get("milvus") ?? version?.words,
+    body.invalid?.get("milvus") ?? version?.words,
     `${stableVersion} is the newest release of the stable line`,
   );
   const environment = body.get("environment");
@@ -64,7 +70,7 @@ export function createContext(
 }
 
 /** The written version, or the default if it is missing or invalid. Reports an invalid one. */
-function readMilvusVersion(report: ResolveContext["report"], bound: Bound | undefined): string {
+function readMilvusVersion(report: DeployContext["report"], bound: Bound | undefined): string {
   const written = argumentOf(bound, "version");
   if (written === undefined) return stableVersion;
   const { text: found, span: at } = written;
@@ -102,14 +108,14 @@ function registriesOf({ body }: BoundCluster, record: Origins): Deployment["regi
  * already been reported.
  */
 export function requireSetting(
-  { report }: ResolveContext,
+  { report }: DeployContext,
   { settings, entry, words, name: statement }: Bound,
   setting: string,
   name = statement,
 ): void {
   const known = entry.settings ?? {};
   const isUnknown = (attempted: string) => !Object.hasOwn(known, attempted);
-  const attempted = [...(settings.attempted?.keys() ?? [])];
+  const attempted = [...(settings.invalid?.keys() ?? [])];
   if (!lacks(settings, setting) || attempted.some(isUnknown)) return;
   const missing = known[setting];
   const form = missing?.forms.findLast((one) => one.length > 0) ?? [];

@@ -15,7 +15,7 @@ import type {
   Product,
   SelectedDependency,
 } from "../catalog/catalog.ts";
-import { productOf, products, standingNames } from "../catalog/products.ts";
+import { componentNames, productOf, products } from "../catalog/products.ts";
 import { clientLogins } from "../catalog/variables.ts";
 import { nearestFix, safeFix, unsafeFix } from "../diagnostics/define.ts";
 import type { Fix } from "../diagnostics/diagnostic.ts";
@@ -23,21 +23,21 @@ import { removal } from "../diagnostics/removal.ts";
 import { suggest } from "../diagnostics/suggest.ts";
 import type { Dependency } from "../model/schema.ts";
 import type { Span } from "../text/source.ts";
-import { type ResolveContext, requireSetting } from "./context.ts";
+import { type DeployContext, requireSetting } from "./context.ts";
 import { certificateOf, credentialsOf } from "./secrets.ts";
 
-export interface ChosenDependency {
+export interface BoundDependency {
   readonly kind: DependencyKind;
   readonly selected: SelectedDependency;
   /** The statement for this dependency. Undefined if the program has none and the default is used. */
   readonly bound: Bound | undefined;
 }
 
-export function chooseDependencies(context: ResolveContext): readonly ChosenDependency[] {
+export function selectDependencies(context: DeployContext): readonly BoundDependency[] {
   reportUnknownProducts(context);
   return (["metadata", "objects", "queue"] as const).map((kind) => {
     const found = context.cluster.body.get(`dependency:${kind}`);
-    const read = found?.keyword === "storage" ? deployedFromWords : externalFromWords;
+    const read = found?.keyword === "storage" ? deployedDependency : externalDependency;
     const written = found && read(context, kind, found);
     const bound = written && found;
     if (written && bound) reportUnusedSettings(context, written.product, bound);
@@ -49,13 +49,13 @@ export function chooseDependencies(context: ResolveContext): readonly ChosenDepe
 
 /** The default product of this kind. `attempt` is an invalid statement for it, if there is one. */
 function byDefault(
-  { cluster: { body }, line, mode, record }: ResolveContext,
+  { cluster: { body }, line, mode, record }: DeployContext,
   kind: DependencyKind,
   attempt: Bound | undefined,
 ): SelectedDependency {
   const names = { metadata: "etcd", objects: "minio", queue: line.defaultQueue[mode] };
   const product = productOf(names[kind]) as Product;
-  const at = attempt?.words ?? body.attempted?.get("storage") ?? body.attempted?.get("external");
+  const at = attempt?.words ?? body.invalid?.get("storage") ?? body.invalid?.get("external");
   const source = `${product.name}: the default of Milvus ${line.name} (${line.source})`;
   record.writtenOr(["dependencies", kind], at, source);
   record.writtenOr(["dependencies", kind, "members"], at, oneMember);
@@ -64,8 +64,8 @@ function byDefault(
 
 const oneMember = "one member, unless `storage` names more";
 
-function deployedFromWords(
-  { report, record }: ResolveContext,
+function deployedDependency(
+  { report, record }: DeployContext,
   kind: DependencyKind,
   bound: Bound,
 ): SelectedDependency | undefined {
@@ -96,8 +96,8 @@ function countOf(product: Product, written: number | undefined): number {
   return written ?? (product.inside ? 0 : 1);
 }
 
-function externalFromWords(
-  context: ResolveContext,
+function externalDependency(
+  context: DeployContext,
   kind: DependencyKind,
   bound: Bound,
 ): SelectedDependency | undefined {
@@ -112,7 +112,7 @@ function externalFromWords(
 
 /** Reads the addresses and settings of `external`, or of `to` in `backup`. `name` is the service's name in the IR. */
 export function readExternal(
-  context: ResolveContext,
+  context: DeployContext,
   product: Product,
   bound: Bound,
   name: string,
@@ -147,7 +147,7 @@ export function readExternal(
 }
 
 function endpointOf(
-  { report }: ResolveContext,
+  { report }: DeployContext,
   { external }: Product,
   { value, text, span }: BoundValue,
 ): ExternalChoice["endpoints"] {
@@ -163,7 +163,7 @@ function endpointOf(
 }
 
 /** Reports unknown products. Because they have no kind, `keyOf` gives each of them a key of its own in the body. */
-function reportUnknownProducts(context: ResolveContext): void {
+function reportUnknownProducts(context: DeployContext): void {
   const { cluster, report } = context;
   for (const [key, bound] of cluster.body) {
     if (!key.startsWith("dependency:")) continue;
@@ -201,11 +201,11 @@ function reportUnknownProducts(context: ResolveContext): void {
  * Replaces the product by `s3`. The fix adds `credentials`, because Milvus would otherwise use the identity of the
  * cloud machine.
  */
-function asS3({ cluster }: ResolveContext, { words, settings }: Bound, kind: Span): Fix {
+function asS3({ cluster }: DeployContext, { words, settings }: Bound, kind: Span): Fix {
   const isWhole = settings.has("bucket") && settings.has("credentials");
   const end = { ...words, start: words.end };
   const block = ` { bucket "a-bucket"; credentials secret "${cluster.name}-minio" }`;
-  const isBare = settings.size === 0 && settings.attempted === undefined;
+  const isBare = settings.size === 0 && settings.invalid === undefined;
   return {
     title: "write `external s3`",
     safe: isWhole,
@@ -214,7 +214,7 @@ function asS3({ cluster }: ResolveContext, { words, settings }: Bound, kind: Spa
 }
 
 /** A selected dependency as it appears in the IR. */
-export function toDependency({ kind, selected }: ChosenDependency): Dependency {
+export function toDependency({ kind, selected }: BoundDependency): Dependency {
   const { product, count, external, credentials } = selected;
   return {
     kind,
@@ -229,11 +229,11 @@ export function toDependency({ kind, selected }: ChosenDependency): Dependency {
 const everywhere = ["root-path", "tls"];
 
 /** Reports settings that have no effect for this product. */
-function reportUnusedSettings(context: ResolveContext, product: Product, bound: Bound): void {
+function reportUnusedSettings(context: DeployContext, product: Product, bound: Bound): void {
   // Only etcd accepts a certificate of Milvus. For others, the settings in `tls` have no effect.
   const shown = product.kind === "metadata" ? undefined : bound.settings.get("tls")?.settings;
   for (const setting of [...bound.settings.values(), ...(shown?.values() ?? [])]) {
-    const help = uselessBecause(context, product, bound, setting.name);
+    const help = helpIfUnused(context, product, bound, setting.name);
     if (help === undefined) continue;
     context.report("unknown-statement", "setting", {
       at: setting.nameSpan,
@@ -242,13 +242,13 @@ function reportUnusedSettings(context: ResolveContext, product: Product, bound: 
         name: setting.name,
       },
       help,
-      fixes: [unsafeFix(`remove \`${setting.name}\``, ...removal(setting.words, standingNames))],
+      fixes: [unsafeFix(`remove \`${setting.name}\``, ...removal(setting.words, componentNames))],
     });
   }
 }
 
-function uselessBecause(
-  { mode }: ResolveContext,
+function helpIfUnused(
+  { mode }: DeployContext,
   product: Product,
   { keyword, args }: Bound,
   setting: string,

@@ -11,12 +11,12 @@ import type {
   SelectedDependency,
 } from "../catalog/catalog.ts";
 import { backupStore } from "../catalog/components/backup.ts";
-import { reducedKeyOf, reducedName } from "../catalog/configuration.ts";
+import { keyOfVariable, normalizeKey } from "../catalog/configuration.ts";
 import { dataNamesOf } from "../catalog/data-names.ts";
 import { functionProviders, type Provider } from "../catalog/functions.ts";
 import { imageOf } from "../catalog/images.ts";
 import { defaultRoleSizes, planMilvus } from "../catalog/milvus.ts";
-import { unwrittenRegion } from "../catalog/object-stores.ts";
+import { defaultRegion } from "../catalog/object-stores.ts";
 import { productOf } from "../catalog/products.ts";
 import type { Diagnostic, Result } from "../diagnostics/diagnostic.ts";
 import type { IrPath, Resolved } from "../model/origins.ts";
@@ -27,15 +27,15 @@ import { compareText } from "../text/lists.ts";
 import type { FileKey } from "../text/source.ts";
 import { allowances, targetSettings } from "./blocks.ts";
 import { configure } from "./configure.ts";
-import { createContext, type ResolveContext } from "./context.ts";
-import { type ChosenDependency, chooseDependencies, toDependency } from "./dependencies.ts";
-import { connect } from "./networks.ts";
+import { createContext, type DeployContext } from "./context.ts";
+import { type BoundDependency, selectDependencies, toDependency } from "./dependencies.ts";
+import { planNetworks } from "./networks.ts";
 import { backupOf, monitoring, monitorNames, monitorOf, receivers } from "./operations.ts";
 import { overlay } from "./overlay.ts";
 import { advertise, publish } from "./publish.ts";
-import { type ChosenRole, chooseRoles } from "./roles.ts";
+import { type BoundRole, selectRoles } from "./roles.ts";
 import { certificateOf, rootPassword } from "./secrets.ts";
-import { mergeSizes, type Planned, planWorkload, sizedProduct, sizedRole } from "./sizes.ts";
+import { mergeSizes, planWorkload, type SizedWorkload, sizedProduct, sizedRole } from "./sizes.ts";
 
 export interface DeployPlan {
   /** Codes that `allow` may name. */
@@ -54,27 +54,27 @@ export function deploy(written: BoundCluster, plan: DeployPlan): Result<Resolved
   if (mode === undefined) return { value: undefined, diagnostics };
   const context = createContext(cluster, mode, (diagnostic) => diagnostics.push(diagnostic));
   const { milvusVersion, environment, line, record, secrets } = context;
-  const chosen = chooseDependencies(context);
+  const chosen = selectDependencies(context);
   const workload = planWorkload(context);
-  const setting = settingOf(context, chosen, workload);
-  const roles = chooseRoles(context, workload?.sizing.roles ?? []);
-  const plans = planAll(context, setting, chosen, roles, workload);
+  const clusterContext = clusterContextOf(context, chosen, workload);
+  const roles = selectRoles(context, workload?.sizing.roles ?? []);
+  const plans = planAll(context, clusterContext, chosen, roles, workload);
   const statements = new Map([
     ...chosen.map(({ selected, bound }) => [selected.product.name, bound] as const),
     ...roles.map(({ name, bound }) => [name, bound] as const),
     ["attu", body.get("attu")],
     ["backup", body.get("backup")],
-    ...monitorNames(setting.monitor).map((name) => [name, body.get("monitor")] as const),
+    ...monitorNames(clusterContext.monitor).map((name) => [name, body.get("monitor")] as const),
   ]);
   const planned = plans.flatMap((one) => one.components);
-  const configured = configure(context, setting, planned, plan.fileKeys);
+  const configured = configure(context, clusterContext, planned, plan.fileKeys);
   const { configuration } = configured;
   const finished = (all: readonly PlannedComponent[]) =>
     all.map((one) => finish(context, one, statements.get(one.group), configured.variables));
   const running = finished(planned);
   const backup = backupOf(context, { milvusVersion, components: running, configuration });
   const backups =
-    backup === undefined ? [] : [planProduct(context, { ...setting, backup }, "backup")];
+    backup === undefined ? [] : [planProduct(context, { ...clusterContext, backup }, "backup")];
   const components = [...running, ...finished(backups.flatMap((one) => one.components))];
   const publications = publish(context, components);
   const configuredCluster = { milvusVersion, components, configuration };
@@ -99,20 +99,20 @@ export function deploy(written: BoundCluster, plan: DeployPlan): Result<Resolved
     externals: [
       ...chosen.flatMap(({ selected }) => externalOf(selected.product.name, selected.external)),
       ...providers.map(({ external }) => external),
-      ...receivers(context, setting.monitor),
+      ...receivers(context, clusterContext.monitor),
       ...externalOf(backupStore, backup?.store),
     ],
     connections: connections.sort(compareConnections),
-    networks: connect(context, components, publications, connections),
+    networks: planNetworks(context, components, publications, connections),
     startDependencies: plans
       .flatMap(({ startDependencies }) => startDependencies)
       .sort((a, b) => compareText(a.component, b.component) || compareText(a.for, b.for)),
     publications,
     balancerImage: redirected(imageOf("haproxy", line.name), context),
     secrets: [...secrets.values()].sort((a, b) => compareText(a.name, b.name)),
-    authorization: setting.authorization,
-    rootPassword: setting.rootPassword,
-    tls: setting.tls,
+    authorization: clusterContext.authorization,
+    rootPassword: clusterContext.rootPassword,
+    tls: clusterContext.tls,
     configuration,
     workload: workload?.workload,
     monitoring: monitoring(context, components),
@@ -128,10 +128,10 @@ function withoutRegistry(cluster: BoundCluster): BoundCluster {
   return { ...cluster, body: new Map(kept) };
 }
 
-function settingOf(
-  context: ResolveContext,
-  dependencies: readonly ChosenDependency[],
-  workload: Planned | undefined,
+function clusterContextOf(
+  context: DeployContext,
+  dependencies: readonly BoundDependency[],
+  workload: SizedWorkload | undefined,
 ): ClusterContext {
   const { mode, milvusVersion, line, cluster } = context;
   const selected = (kind: DependencyKind) =>
@@ -162,11 +162,11 @@ function settingOf(
  * Plans dependencies first, then Milvus and consoles. Monitoring is last, because it reads the metrics of all of them.
  */
 function planAll(
-  context: ResolveContext,
-  setting: ClusterContext,
-  dependencies: readonly ChosenDependency[],
-  roles: readonly ChosenRole[],
-  workload: Planned | undefined,
+  context: DeployContext,
+  clusterContext: ClusterContext,
+  dependencies: readonly BoundDependency[],
+  roles: readonly BoundRole[],
+  workload: SizedWorkload | undefined,
 ): readonly Plan[] {
   const deployed = dependencies.filter(
     ({ selected }) => selected.count > 0 && selected.external === undefined,
@@ -179,14 +179,14 @@ function planAll(
   const attu = context.cluster.body.get("attu");
   const plans = [
     ...deployed.map(({ selected: { product, count }, bound }) =>
-      planProduct(context, setting, product.name, count, workload, bound),
+      planProduct(context, clusterContext, product.name, count, workload, bound),
     ),
-    planMilvus(setting, sizedRoles),
-    ...(attu === undefined ? [] : [planProduct(context, setting, "attu")]),
+    planMilvus(clusterContext, sizedRoles),
+    ...(attu === undefined ? [] : [planProduct(context, clusterContext, "attu")]),
   ];
-  const { monitor } = setting;
+  const { monitor } = clusterContext;
   const components = plans.flatMap((one) => one.components);
-  const about = { ...setting, monitor: { ...monitor, components } };
+  const about = { ...clusterContext, monitor: { ...monitor, components } };
   const monitors = monitorNames(monitor).map((name) =>
     planProduct(context, about, name, 1, workload, context.cluster.body.get("monitor")),
   );
@@ -195,17 +195,17 @@ function planAll(
 
 /** Plans a dependency, console or monitoring tool. `workload` only affects the sizes of dependencies. */
 function planProduct(
-  context: ResolveContext,
-  setting: ClusterContext,
+  context: DeployContext,
+  clusterContext: ClusterContext,
   name: string,
   count = 1,
-  workload?: Planned,
+  workload?: SizedWorkload,
   bound = context.cluster.body.get(name),
 ): Plan {
   const product = productOf(name) as Product;
   const sized = sizedProduct(workload, product, context.mode);
   const sizes = mergeSizes(context, name, bound, sized, product.defaultSizes(count));
-  return product.plan(setting, count, sizes);
+  return product.plan(clusterContext, count, sizes);
 }
 
 /**
@@ -213,7 +213,7 @@ function planProduct(
  * is one.
  */
 function finish(
-  context: ResolveContext,
+  context: DeployContext,
   planned: PlannedComponent,
   statement: Bound | undefined,
   variables: readonly Variable[],
@@ -223,7 +223,7 @@ function finish(
   record.writtenOr(["components", planned.name], statement?.words, source);
   // The default region is a variable and would override `minio.region` in the configuration file.
   const hasRegion = record.get(["configuration", "minio.region"]) !== undefined;
-  const own = planned.variables.filter((one) => !hasRegion || one !== unwrittenRegion);
+  const own = planned.variables.filter((one) => !hasRegion || one !== defaultRegion);
   const advertised = advertise(context, { ...planned, variables: own });
   return withVariables(overlay(context, advertised, statement), variables, milvusVersion);
 }
@@ -233,7 +233,7 @@ function finish(
  * statement names these providers, so the words are the configuration key or variable that sets up the provider.
  */
 function recordProvider(
-  { record }: ResolveContext,
+  { record }: DeployContext,
   components: readonly Component[],
   { external, because }: Provider,
 ): void {
@@ -270,7 +270,7 @@ function withVariables(
   milvusVersion: string,
 ): Component {
   if (!isMilvus(component)) return component;
-  const keys = new Set(component.variables.map(({ name }) => reducedKeyOf(name, milvusVersion)));
-  const added = variables.filter(({ name }) => !keys.has(reducedName(name)));
+  const keys = new Set(component.variables.map(({ name }) => keyOfVariable(name, milvusVersion)));
+  const added = variables.filter(({ name }) => !keys.has(normalizeKey(name)));
   return { ...component, variables: [...component.variables, ...added] };
 }

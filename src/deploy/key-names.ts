@@ -1,17 +1,16 @@
 /** Finds the known configuration key for a written name, or reports the name with the most similar key. */
 import type { Bound } from "../bind/bound.ts";
 import { type ConfigurationKey, findKey, keyNames } from "../catalog/configuration.ts";
-import { lines } from "../catalog/lines.ts";
-import { compareVersions } from "../catalog/version.ts";
+import { compareVersions, lines } from "../catalog/version.ts";
 import { nearestFix } from "../diagnostics/define.ts";
 import { type Suggestion, suggest } from "../diagnostics/suggest.ts";
 import { groupBy } from "../text/lists.ts";
 import type { Span } from "../text/source.ts";
-import type { ResolveContext } from "./context.ts";
+import type { DeployContext } from "./context.ts";
 
 /** The configuration key that a written name means. Undefined if there is none, which is reported. */
 export function knownKey(
-  context: ResolveContext,
+  context: DeployContext,
   written: string,
   at: Span,
   bound?: Bound,
@@ -20,10 +19,10 @@ export function knownKey(
   const found = findKey(context.milvusVersion, written);
   if (found !== undefined) return found.isWithin ? { name: written, type: "string" } : found.key;
   const index = keyIndex(line.name);
-  const slip = misspeltKey(written, index);
-  const near = slip ?? keyEndingAlike(written, index);
+  const typo = misspeltKey(written, index);
+  const near = typo ?? keyEndingAlike(written, index);
   const isSection = index.sections.has(written);
-  const isNew = !isSection && maybeNew(context, slip);
+  const isNew = !isSection && maybeNew(context, typo);
   report("invalid-config", isNew ? "newer" : "key", {
     at,
     params: { line: line.name, key: written, version: context.milvusVersion },
@@ -42,10 +41,10 @@ export function knownKey(
  * Whether Milvus may have a key that the table lacks. This is possible if the patch is newer than the table, or if the
  * table is incomplete for it. In the second case, a name that is similar to a known key counts as misspelt.
  */
-function maybeNew({ line, milvusVersion }: ResolveContext, slip: Suggestion | undefined): boolean {
+function maybeNew({ line, milvusVersion }: DeployContext, typo: Suggestion | undefined): boolean {
   if (compareVersions(milvusVersion, line.newest) > 0) return true;
-  const isRead = compareVersions(milvusVersion, line.keysReadTo) <= 0;
-  return !isRead && slip === undefined;
+  const isRead = compareVersions(milvusVersion, line.keysKnownUpTo) <= 0;
+  return !isRead && typo === undefined;
 }
 
 function sectionHelp(section: string, line: string): string {

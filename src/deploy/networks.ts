@@ -14,7 +14,7 @@ import { suggest } from "../diagnostics/suggest.ts";
 import { isMilvus } from "../model/queries.ts";
 import type { Component, Connection, Network, Publication } from "../model/schema.ts";
 import { compareText } from "../text/lists.ts";
-import { type ResolveContext, requireSetting } from "./context.ts";
+import { type DeployContext, requireSetting } from "./context.ts";
 
 /**
  * Returns the networks of the program. Without `network` statements, `backend` is internal and has all components, and
@@ -22,18 +22,18 @@ import { type ResolveContext, requireSetting } from "./context.ts";
  * they publish a port, because most can join only one network in Compose. If such a role connects to an external
  * service, the Compose target makes `backend` non-internal instead.
  */
-export function connect(
-  context: ResolveContext,
+export function planNetworks(
+  context: DeployContext,
   components: readonly Component[],
   publications: readonly Publication[],
   connections: readonly Connection[],
 ): Network[] {
   const { body } = context.cluster;
   const written = entriesOf(body, "network");
-  const networks = written.map((bound) => fromWords(context, components, bound));
+  const networks = written.map((bound) => readNetwork(context, components, bound));
   // With an invalid network the members are unknown: use the defaults, to report no further mistakes.
   const isWhole =
-    lacks(body, "network") && written.every(({ settings }) => settings.attempted === undefined);
+    lacks(body, "network") && written.every(({ settings }) => settings.invalid === undefined);
   if (networks.length > 0 && isWhole) return networks.sort((a, b) => compareText(a.name, b.name));
   const source =
     "without `network`, `backend` has all components, and `frontend` the published ones";
@@ -53,8 +53,8 @@ export function connect(
     : [backend, { name: "frontend", internal: false, members }];
 }
 
-function fromWords(
-  context: ResolveContext,
+function readNetwork(
+  context: DeployContext,
   components: readonly Component[],
   bound: Bound,
 ): Network {
@@ -78,7 +78,7 @@ function fromWords(
 
 /** Names of components in deployment order; the name of a product means all its components. */
 export function memberNames(
-  context: ResolveContext,
+  context: DeployContext,
   components: readonly Component[],
   included: readonly BoundValue[],
   excluded: readonly BoundValue[] = [],
@@ -90,7 +90,7 @@ export function memberNames(
 }
 
 function groupOf(
-  context: ResolveContext,
+  context: DeployContext,
   components: readonly Component[],
   value: BoundValue,
 ): string[] {
@@ -110,7 +110,7 @@ const adding: ReadonlyMap<string, string> = new Map([
 
 /** Reports an unknown component. `other`: a valid word that is not a component, such as `all`. */
 export function reportUnknownComponent(
-  { report }: ResolveContext,
+  { report }: DeployContext,
   components: readonly Component[],
   { text: name, span: at, quoted }: BoundValue,
   other: string,

@@ -7,11 +7,11 @@ import { alertReceiver, monitoringOf } from "../catalog/monitoring.ts";
 import { productOf } from "../catalog/products.ts";
 import { accessRole } from "../model/queries.ts";
 import type { Component, Deployment } from "../model/schema.ts";
-import { type ResolveContext, requireSetting } from "./context.ts";
+import { type DeployContext, requireSetting } from "./context.ts";
 import { readExternal } from "./dependencies.ts";
 import { credentialsIn, valueText } from "./secrets.ts";
 
-export function monitorOf({ cluster: { body }, record }: ResolveContext): Monitor | undefined {
+export function monitorOf({ cluster: { body }, record }: DeployContext): Monitor | undefined {
   const written = body.get("monitor");
   if (written === undefined) return undefined;
   record.written(["monitoring"], written.words);
@@ -26,7 +26,7 @@ export function monitorNames(monitor: Monitor | undefined): readonly string[] {
 }
 
 export function monitoring(
-  { cluster: { body }, record }: ResolveContext,
+  { cluster: { body }, record }: DeployContext,
   components: readonly Component[],
 ): Deployment["monitoring"] {
   const written = body.get("monitor");
@@ -48,7 +48,7 @@ export function monitoring(
 
 /** The external service that gets the alerts. */
 export function receivers(
-  { cluster: { body }, record }: ResolveContext,
+  { cluster: { body }, record }: DeployContext,
   monitor: Monitor | undefined,
 ): Deployment["externals"] {
   const receiver = alertReceiver(monitor?.alert);
@@ -59,10 +59,7 @@ export function receivers(
 }
 
 /** Undefined if the program has no `backup`, or does not say where the backups are stored. */
-export function backupOf(
-  context: ResolveContext,
-  configured: Configured,
-): BackupChoice | undefined {
+export function backupOf(context: DeployContext, configured: Configured): BackupChoice | undefined {
   const { cluster, record } = context;
   const bound = cluster.body.get("backup");
   if (bound === undefined) return undefined;

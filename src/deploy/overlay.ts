@@ -5,11 +5,11 @@ import { exposableEndpoints } from "../catalog/products.ts";
 import { isMilvus } from "../model/queries.ts";
 import { redirected } from "../model/registry.ts";
 import type { Component } from "../model/schema.ts";
-import type { ResolveContext } from "./context.ts";
+import type { DeployContext } from "./context.ts";
 
 /** The final component. `bound` is its role or dependency statement, if there is one. */
 export function overlay(
-  context: ResolveContext,
+  context: DeployContext,
   planned: PlannedComponent,
   bound: Bound | undefined,
 ): Component {
@@ -32,7 +32,7 @@ export function overlay(
   const variables = [...(own("variables")?.settings.values() ?? [])];
   for (const variable of variables)
     context.record.written(["components", name, "variables", variable.name], variable.words);
-  const aliases = isLookedFor(planned) ? aliasesIn(bound) : [];
+  const aliases = acceptsClients(planned) ? aliasesIn(bound) : [];
   for (const [alias, written] of aliases) {
     record("aliases", written);
     context.record.written(["components", name, "aliases", alias], written.words);
@@ -74,7 +74,7 @@ function numberIn(
 }
 
 /** Whether clients of the product connect to this component. Only then does it get the aliases of the product. */
-function isLookedFor({ name, group, endpoints }: PlannedComponent): boolean {
+function acceptsClients({ name, group, endpoints }: PlannedComponent): boolean {
   const [first] = exposableEndpoints(group);
   return name === group || first === undefined || endpoints.some((one) => one.name === first);
 }

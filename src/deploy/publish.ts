@@ -9,7 +9,7 @@ import { suggest } from "../diagnostics/suggest.ts";
 import { publicationPath } from "../model/origins.ts";
 import { isMilvus } from "../model/queries.ts";
 import type { Component, Publication } from "../model/schema.ts";
-import type { ResolveContext } from "./context.ts";
+import type { DeployContext } from "./context.ts";
 import { reportUnknownComponent } from "./networks.ts";
 
 /**
@@ -17,7 +17,7 @@ import { reportUnknownComponent } from "./networks.ts";
  * be an address outside the cluster: the one in `expose`, else the name in `host`, else 127.0.0.1.
  */
 export function advertise(
-  { cluster: { body } }: ResolveContext,
+  { cluster: { body } }: DeployContext,
   component: PlannedComponent,
 ): PlannedComponent {
   const product = productOf(component.product);
@@ -33,15 +33,15 @@ export function advertise(
 }
 
 /** Publications, sorted by component and endpoint. The client endpoint is published by default. */
-export function publish(context: ResolveContext, components: readonly Component[]): Publication[] {
+export function publish(context: DeployContext, components: readonly Component[]): Publication[] {
   const { cluster, record } = context;
   const { body } = cluster;
-  const attempt = body.attempted?.get("expose");
+  const attempt = body.invalid?.get("expose");
   record.written(["publications"], attempt);
   // The component that applications connect to.
   const client = components.find((one) => isMilvus(one) && serves(one, "client"));
   const publications = entriesOf(body, "expose").flatMap((bound) =>
-    fromWords(context, components, client, bound),
+    readExpose(context, components, client, bound),
   );
   if (!body.has("expose:client") && client !== undefined) {
     const publication = { component: client.name, endpoint: "client", port: clientPort };
@@ -59,8 +59,8 @@ function serves({ endpoints }: Component, endpoint: string | undefined): boolean
 /** Listener that `advertise` adds for clients outside the cluster. */
 const outsideEndpoint = "outside";
 
-function fromWords(
-  context: ResolveContext,
+function readExpose(
+  context: DeployContext,
   components: readonly Component[],
   client: Component | undefined,
   bound: Bound,

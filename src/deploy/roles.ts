@@ -1,10 +1,10 @@
 /** Selects the Milvus roles of a cluster and their replicas. */
 import { type Bound, numberOf } from "../bind/bound.ts";
-import type { RoleName } from "../catalog/catalog.ts";
+import type { RoleName } from "../catalog/lines.ts";
 import type { Sizing } from "../catalog/sizing/roles.ts";
-import type { ResolveContext } from "./context.ts";
+import type { DeployContext } from "./context.ts";
 
-export interface ChosenRole {
+export interface BoundRole {
   readonly name: RoleName;
   readonly count: number;
   readonly bound: Bound | undefined;
@@ -13,10 +13,7 @@ export interface ChosenRole {
 const separateCoordinators = ["rootcoord", "datacoord", "querycoord"];
 
 /** The default roles of the version, and the written ones. `sized` has the replicas for the workload. */
-export function chooseRoles(
-  context: ResolveContext,
-  sized: Sizing["roles"],
-): readonly ChosenRole[] {
+export function selectRoles(context: DeployContext, sized: Sizing["roles"]): readonly BoundRole[] {
   const written = new Map<string, Bound>();
   for (const bound of context.cluster.body.values())
     if (bound.keyword === "role" && belongs(context, bound)) written.set(bound.name, bound);
@@ -45,7 +42,7 @@ export function chooseRoles(
  * separate coordinator.
  */
 function defaultNames(
-  { line, mode }: ResolveContext,
+  { line, mode }: DeployContext,
   written: ReadonlyMap<string, Bound>,
 ): readonly RoleName[] {
   const defaults = line.defaultRoles[mode];
@@ -60,7 +57,7 @@ function defaultNames(
 }
 
 /** Reports a role of the other mode, with a label at the mode. */
-function belongs({ cluster, mode, report }: ResolveContext, bound: Bound): boolean {
+function belongs({ cluster, mode, report }: DeployContext, bound: Bound): boolean {
   const isStandalone = bound.name === "standalone";
   if (isStandalone === (mode === "standalone")) return true;
   const see =

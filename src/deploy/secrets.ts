@@ -1,5 +1,4 @@
 /** The Secrets of a deployment, with the names in the program. */
-
 import { argumentOf, type Bound, hasWord, textOf } from "../bind/bound.ts";
 import type {
   Certificate,
@@ -8,12 +7,12 @@ import type {
   SelectedDependency,
 } from "../catalog/catalog.ts";
 import type { Secret, Template } from "../model/schema.ts";
-import { type ResolveContext, requireSetting } from "./context.ts";
+import { type DeployContext, requireSetting } from "./context.ts";
 
 type Keys = Secret["keys"];
 
 /** Adds keys to a secret, which several statements may name. */
-function addSecret({ secrets }: ResolveContext, name: string, purpose: string, keys: Keys): void {
+function addSecret({ secrets }: DeployContext, name: string, purpose: string, keys: Keys): void {
   const earlier = secrets.get(name);
   const all = new Map([...(earlier?.keys ?? []), ...keys].map((one) => [one.key, one]));
   secrets.set(name, { name, purpose: earlier?.purpose ?? purpose, keys: [...all.values()] });
@@ -21,7 +20,7 @@ function addSecret({ secrets }: ResolveContext, name: string, purpose: string, k
 
 /** User and password of a dependency; undefined without a login or with the identity of the cloud machine. */
 export function credentialsOf(
-  context: ResolveContext,
+  context: DeployContext,
   kind: DependencyKind,
   selected: SelectedDependency,
   bound: Bound | undefined,
@@ -44,7 +43,7 @@ export function credentialsOf(
 
 /** The user and password in a setting `credentials`. */
 export function credentialsIn(
-  context: ResolveContext,
+  context: DeployContext,
   { product, external }: Pick<SelectedDependency, "product" | "external">,
   setting: Bound,
 ): Credentials | undefined {
@@ -94,7 +93,7 @@ export function valueText(bound: Bound): Template {
 }
 
 /** Password of the Milvus user root; undefined if Milvus keeps its default password. */
-export function rootPassword(context: ResolveContext): Template | undefined {
+export function rootPassword(context: DeployContext): Template | undefined {
   const authorization = context.cluster.body.get("authorization");
   const root = authorization?.settings.get("root");
   // A child may switch off authorization that its parent has switched on.
@@ -109,7 +108,7 @@ export function rootPassword(context: ResolveContext): Template | undefined {
 }
 
 /** A value in `config` that comes from a Secret. */
-export function settingSecret(context: ResolveContext, setting: string, bound: Bound): Template {
+export function settingSecret(context: DeployContext, setting: string, bound: Bound): Template {
   const [secret, key] = [textOf(bound, "secret") ?? "", textOf(bound, "key") ?? ""];
   const purpose = `value of the configuration key ${setting}`;
   addSecret(context, secret, purpose, [{ key, file: false, hint: purpose }]);
@@ -129,7 +128,7 @@ const purposes = {
  * or in a separate one.
  */
 export function certificateOf(
-  context: ResolveContext,
+  context: DeployContext,
   tls: Bound,
   shownTo: keyof typeof purposes,
   name?: string,

@@ -9,21 +9,22 @@ import {
   valuesOf,
   wordOf,
 } from "../bind/bound.ts";
-import type { DefaultSizes, Mode, Product, Sized, Sizes } from "../catalog/catalog.ts";
+import type { DefaultSizes, Product, Sized, Sizes } from "../catalog/catalog.ts";
+import type { Mode } from "../catalog/lines.ts";
 import { indexKindOf, indexKinds } from "../catalog/sizing/indexes.ts";
 import { type Sizing, sizeWorkload } from "../catalog/sizing/roles.ts";
 import { nearestFix } from "../diagnostics/define.ts";
 import { suggest } from "../diagnostics/suggest.ts";
 import type { ComponentValue } from "../model/origins.ts";
 import type { Requirements, Workload } from "../model/schema.ts";
-import { type ResolveContext, requireSetting } from "./context.ts";
+import { type DeployContext, requireSetting } from "./context.ts";
 
-export interface Planned {
+export interface SizedWorkload {
   readonly workload: Workload;
   readonly sizing: Sizing;
 }
 
-export function planWorkload(context: ResolveContext): Planned | undefined {
+export function planWorkload(context: DeployContext): SizedWorkload | undefined {
   const bound = context.cluster.body.get("workload");
   if (bound === undefined) return undefined;
   context.record.written(["workload"], bound.words);
@@ -46,7 +47,7 @@ export function planWorkload(context: ResolveContext): Planned | undefined {
   return sizing === undefined ? undefined : { workload, sizing };
 }
 
-function readIndex(context: ResolveContext, bound: Bound): Workload["index"] | undefined {
+function readIndex(context: DeployContext, bound: Bound): Workload["index"] | undefined {
   const index = bound.settings.get("index");
   if (index === undefined) return { name: "hnsw", parameters: {} };
   const written = argumentOf(index, "index");
@@ -85,7 +86,7 @@ function readIndex(context: ResolveContext, bound: Bound): Workload["index"] | u
 }
 
 /** Sizes of one role, derived from the workload. */
-export function sizedRole(planned: Planned | undefined, role: string): Sized | undefined {
+export function sizedRole(planned: SizedWorkload | undefined, role: string): Sized | undefined {
   return planned?.sizing.roles.find((one) => one.role === role);
 }
 
@@ -94,7 +95,7 @@ export function sizedRole(planned: Planned | undefined, role: string): Sized | u
  * sizing tool does not cover.
  */
 export function sizedProduct(
-  planned: Planned | undefined,
+  planned: SizedWorkload | undefined,
   { kind, sizeFor }: Product,
   mode: Mode,
 ): Sized | undefined {
@@ -104,7 +105,7 @@ export function sizedProduct(
 
 /** A written size overrides that of the workload, which overrides the default. */
 export function mergeSizes(
-  { record }: ResolveContext,
+  { record }: DeployContext,
   component: string,
   bound: Bound | undefined,
   sized: Sized | undefined,
@@ -120,7 +121,7 @@ export function mergeSizes(
   ): T => {
     const path = ["components", component, ...value] as const;
     const words = setting(name)?.words;
-    const span = words ?? bound?.settings.attempted?.get(name);
+    const span = words ?? bound?.settings.invalid?.get(name);
     if (span === undefined && derived !== undefined && sized !== undefined) {
       record.set(path, { kind: "derived", because: sized.because, from: [["workload"]] });
       return derived;
@@ -149,7 +150,7 @@ export function mergeSizes(
       sized?.diskBytes,
       defaults.diskBytes,
     ),
-    keepsNothing: hasWord(disk, "off"),
+    isDiskOff: hasWord(disk, "off"),
     image: textOf(setting("image"), "image"),
   };
 }

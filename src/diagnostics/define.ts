@@ -109,7 +109,7 @@ export function diagnosticOf(
     labels: place.see ?? [],
     why: place.why ?? definition.why,
     help: place.help ?? definition.help,
-    fixes: (place.fixes ?? []).map(sparingComments),
+    fixes: (place.fixes ?? []).map(unsafeIfCommentLost),
   };
 }
 
@@ -132,7 +132,7 @@ export function nearestFix(span: Span, near: Suggestion | undefined): Fix[] {
 }
 
 /** Marks a fix as unsafe if it would delete a comment, so that `--fix` does not apply it. */
-function sparingComments(fix: Fix): Fix {
+function unsafeIfCommentLost(fix: Fix): Fix {
   const isLost = fix.edits.some(
     ({ span, text }) => commentCount(textOf(span)) > commentCount(text),
   );

@@ -54,7 +54,7 @@ function shortened(word: string, names: readonly string[]): Suggestion | undefin
  * Optimal string alignment distance: swapping two adjacent letters is one edit. Returns `limit + 1` if it is larger
  * than `limit`. Only cells that can stay within the limit are filled.
  */
-export function editDistance(a: string, b: string, limit: number): number {
+function editDistance(a: string, b: string, limit: number): number {
   const far = limit + 1;
   if (Math.abs(a.length - b.length) > limit) return far;
   const rows = [0, 1, 2].map(() => new Array<number>(b.length + 2).fill(far));

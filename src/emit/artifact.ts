@@ -46,7 +46,7 @@ export function noted(value: Yaml, notes: Notes): Noted {
 }
 
 /** Undefined for an empty list or map, which omits its key. */
-export function filled<T extends readonly unknown[] | ReadonlyMap<string, unknown>>(value: T) {
+export function nonEmpty<T extends readonly unknown[] | ReadonlyMap<string, unknown>>(value: T) {
   return ("size" in value ? value.size : value.length) === 0 ? undefined : value;
 }
 

@@ -2,7 +2,7 @@
 import { dataLine } from "../model/data-line.ts";
 import type { Resolved } from "../model/origins.ts";
 import { dataTitle, type OutputFile, plain } from "./artifact.ts";
-import { readMark } from "./produce.ts";
+import { readHeader } from "./produce.ts";
 import type { Target } from "./target.ts";
 import { readYaml } from "./yaml-keys.ts";
 
@@ -40,14 +40,14 @@ export function emittedFor(resolved: Resolved, target: Target, folder = ""): Emi
  * longer if the output folder was a parent of this one.
  */
 export function isOriginal({ path, text }: OutputFile): boolean {
-  return `/${readMark(text)?.path ?? ""}`.endsWith(`/${path}`);
+  return `/${readHeader(text)?.path ?? ""}`.endsWith(`/${path}`);
 }
 
 /** Files that milvusc wrote earlier, by cluster and target. Ignores files that something else wrote. */
 export function readEmitted(files: readonly OutputFile[]): readonly Emitted[] {
   const groups = new Map<string, Emitted>();
   for (const { path, text } of files) {
-    const mark = readMark(text);
+    const mark = readHeader(text);
     if (mark === undefined) continue;
     const { target, cluster, milvusVersion } = mark;
     const header = headerOf(text);

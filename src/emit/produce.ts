@@ -60,7 +60,7 @@ export function produce(
 }
 
 /** Data in the first two lines of a generated file. */
-export interface Mark {
+export interface FileHeader {
   readonly source: string;
   readonly target: string;
   readonly cluster: string;
@@ -86,7 +86,7 @@ export function printArtifact(artifact: Artifact, origin: string): string {
 }
 
 /** Returns undefined for a file that milvusc did not write. */
-export function readMark(text: string): Mark | undefined {
+export function readHeader(text: string): FileHeader | undefined {
   // Ignore line endings, because a Git checkout on Windows may change them.
   const content = text.replaceAll("\r\n", "\n").replace(/^\ufeff/, "");
   const found = head.exec(content);

@@ -19,7 +19,7 @@ export function settingsText(
   if (typeof content === "object") return printYaml([fill(content, render)]);
   if (monitoring === undefined) return "";
   return content === "board"
-    ? render(`${boardText(monitoring, cluster)}\n`)
+    ? render(`${dashboardJson(monitoring, cluster)}\n`)
     : render(printYaml([{ groups: ruleGroups(monitoring, cluster) }]));
 }
 
@@ -84,15 +84,15 @@ export function ruleGroups(
       })
       .map((rule) => {
         const labels = { ...rule.labels, ...labelsOf(cluster) };
-        return { ...rule, expr: filled(rule.expr, cluster), labels };
+        return { ...rule, expr: substitute(rule.expr, cluster), labels };
       }),
   }));
 }
 
 /** The dashboard as JSON. It is in one line, because only Grafana reads it. */
-export function boardText({ board }: Monitoring, cluster: MonitoredCluster): string {
+export function dashboardJson({ board }: Monitoring, cluster: MonitoredCluster): string {
   return JSON.stringify(board, (_key, value) =>
-    typeof value === "string" ? filled(value, cluster) : value,
+    typeof value === "string" ? substitute(value, cluster) : value,
   );
 }
 
@@ -100,7 +100,7 @@ function labelsOf({ name, namespace }: MonitoredCluster): Readonly<Record<string
   return namespace === undefined ? {} : metricLabels(namespace, name);
 }
 
-function filled(text: string, cluster: MonitoredCluster): string {
+function substitute(text: string, cluster: MonitoredCluster): string {
   const { name, namespace = "" } = cluster;
   const labels = Object.entries(labelsOf(cluster)).map(([key, value]) => `${key}="${value}"`);
   return text

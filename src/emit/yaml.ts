@@ -6,7 +6,7 @@ import { Noted, type Notes, type Yaml } from "./artifact.ts";
 
 type List = readonly Yaml[];
 type Entries = ReadonlyMap<string, Yaml> | { readonly [key: string]: Yaml };
-type Single = string | number | boolean | null | undefined;
+type Primitive = string | number | boolean | null | undefined;
 type Bare = Exclude<Yaml, Noted>;
 
 const step = "  ";
@@ -22,14 +22,14 @@ function printValue(value: Yaml, indent: string): string {
 }
 
 function printNoted(noted: Noted, indent: string): string {
-  const [inner, notes] = parted(noted);
+  const [inner, notes] = unwrap(noted);
   const after = notes.after === undefined ? "" : ` ${comment(notes.after.replace(/\s+/g, " "))}`;
   const printed = printBare(inner, notes, indent, after);
   return notes.anchor === undefined ? printed : ` &${notes.anchor}${printed}`;
 }
 
 function printBare(value: Bare, notes: Notes, indent: string, after: string): string {
-  if (isSingle(value)) return printSingle(value, notes, indent, after);
+  if (isPrimitive(value)) return printPrimitive(value, notes, indent, after);
   const start = notes.merge === undefined ? "" : `\n${indent}<<: *${notes.merge}`;
   const block = notes.flow ? "" : start + printBlock(value, indent);
   // After a block, the comment would seem to belong to the next key, so it comes first.
@@ -84,8 +84,8 @@ function printFlow(collection: List | Entries): string {
 }
 
 function printInFlow(value: Yaml): string {
-  const [inner, notes] = parted(value);
-  if (!isSingle(inner)) return printFlow(inner);
+  const [inner, notes] = unwrap(value);
+  if (!isPrimitive(inner)) return printFlow(inner);
   return printOnLine(inner, notes);
 }
 
@@ -94,18 +94,18 @@ function printKey(name: string): string {
 }
 
 /** Prints a scalar that is also valid between brackets. */
-function printOnLine(value: Single, { quote }: Notes): string {
+function printOnLine(value: Primitive, { quote }: Notes): string {
   if (typeof value !== "string") return printAtom(value);
   return !quote && isPlain(value) && !/[:,[\]{}]/.test(value) ? value : printQuoted(value);
 }
 
-function printSingle(value: Single, { quote }: Notes, indent: string, after: string): string {
+function printPrimitive(value: Primitive, { quote }: Notes, indent: string, after: string): string {
   if (typeof value !== "string") return ` ${printAtom(value)}${after}`;
   if (!quote && isLines(value)) return printLines(value, indent, after);
   return ` ${!quote && isPlain(value) ? value : printQuoted(value)}${after}`;
 }
 
-function printAtom(value: Exclude<Single, string>): string {
+function printAtom(value: Exclude<Primitive, string>): string {
   if (typeof value !== "number") return String(value ?? null);
   if (!Number.isFinite(value)) return Number.isNaN(value) ? ".nan" : value < 0 ? "-.inf" : ".inf";
   // YAML 1.1 requires a decimal point before an exponent.
@@ -128,7 +128,7 @@ function isPlain(text: string): boolean {
 /**
  * Characters that some parsers read as a line break, a byte order mark or an error, and halves of surrogate pairs.
  */
-const awkward = /[\u007f-\u00a0\u2028\u2029\ufeff\ufffe\uffff]/g;
+const needsEscape = /[\u007f-\u00a0\u2028\u2029\ufeff\ufffe\uffff]/g;
 const loneSurrogate = /\p{Surrogate}/gu;
 
 /** Prints a JSON string, which is valid YAML if further characters are escaped. */
@@ -136,7 +136,7 @@ function printQuoted(text: string): string {
   const whole = text.replace(loneSurrogate, "\ufffd");
   // Single quotes need no escapes, so they are easier to read for texts with `"` or `\`.
   if (/^[ -&(-~]*$/.test(whole) && /["\\]/.test(whole)) return `'${whole}'`;
-  return JSON.stringify(whole).replace(awkward, escapeCharacter);
+  return JSON.stringify(whole).replace(needsEscape, escapeCharacter);
 }
 
 function escapeCharacter(character: string): string {
@@ -154,17 +154,17 @@ function printLines(text: string, indent: string, after: string): string {
   return ` ${style}${after}\n${lines.replace(/^(?=.)/gm, indent)}`;
 }
 
-function parted(value: Yaml): readonly [Bare, Notes] {
+function unwrap(value: Yaml): readonly [Bare, Notes] {
   return value instanceof Noted ? innermost(value) : [value, noNotes];
 }
 
 /** Unwraps a value; notes of outer wrappers override inner ones. */
 function innermost({ value, notes }: Noted): readonly [Bare, Notes] {
-  const [inner, own] = parted(value);
+  const [inner, own] = unwrap(value);
   return [inner, own === noNotes ? notes : { ...own, ...notes }];
 }
 
-function isSingle(value: Bare): value is Single {
+function isPrimitive(value: Bare): value is Primitive {
   return typeof value !== "object" || value === null;
 }
 
@@ -181,7 +181,7 @@ function valueAt(entries: Entries, name: string): Yaml {
 }
 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: these characters must not be written
-const unseen = /[\u0000-\u001f\u007f-\u00a0\u2028\u2029\ufeff\ufffe\uffff]/g;
+const unprintable = /[\u0000-\u001f\u007f-\u00a0\u2028\u2029\ufeff\ufffe\uffff]/g;
 
 function comment(text: string): string {
   return `#${commentLine(text)}`;
@@ -189,5 +189,5 @@ function comment(text: string): string {
 
 /** Escapes a comment, so that no parser sees a line break in it. */
 export function commentLine(text: string): string {
-  return ` ${text.replace(unseen, " ").replace(loneSurrogate, "\ufffd")}`.trimEnd();
+  return ` ${text.replace(unprintable, " ").replace(loneSurrogate, "\ufffd")}`.trimEnd();
 }

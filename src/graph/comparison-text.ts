@@ -2,7 +2,7 @@
 import { formatCount } from "../catalog/sizing/footprint.ts";
 import { indexKindOf } from "../catalog/sizing/indexes.ts";
 import { printable, widthOf } from "../diagnostics/render/cells.ts";
-import { fold } from "../diagnostics/render/style.ts";
+import { wrap } from "../diagnostics/render/style.ts";
 import { formatAmount } from "../model/quantity.ts";
 import type { Dependency, Publication } from "../model/schema.ts";
 import { type Amount, formatCores, rangeText } from "../model/size.ts";
@@ -105,7 +105,7 @@ export function comparisonText(comparison: Comparison, columns = 100): string {
   const titleWidth = 26;
   const width = Math.max(20, Math.floor((columns - titleWidth) / 2) - gap.length);
   const wrapped = (cell: Cell, most: number) =>
-    cell.flatMap((line) => fold(printable(line, false), most));
+    cell.flatMap((line) => wrap(printable(line, false), most));
   return rows
     .flatMap(([title, one, other]) => {
       const cells = [wrapped([title], titleWidth), wrapped(one, width), wrapped(other, width)];

@@ -1,6 +1,6 @@
 /** Two clusters side by side: sizes, failures, ports, versions and configuration. */
 import { releaseOf } from "../catalog/images.ts";
-import { type Shape, usualShape, vectorsThatFit } from "../catalog/sizing/capacity.ts";
+import { defaultShape, type Shape, vectorsThatFit } from "../catalog/sizing/capacity.ts";
 import { indexKindOf } from "../catalog/sizing/indexes.ts";
 import { isSecretName } from "../model/queries.ts";
 import type { Dependency, Deployment, Publication } from "../model/schema.ts";
@@ -43,7 +43,7 @@ export interface Side {
 export function compareSides(one: Side, other: Side): Comparison {
   const workloads = [one.deployment.workload, other.deployment.workload];
   const workload = workloads.find((written) => written && indexKindOf(written.index.name));
-  const { dimensions, index, scalarBytes } = workload ?? usualShape;
+  const { dimensions, index, scalarBytes } = workload ?? defaultShape;
   const shape = { dimensions, index, scalarBytes };
   return {
     shape,

@@ -10,7 +10,7 @@ export function graphText(graph: Graph): string {
       "Start order",
       graph.startOrder.map((stage, index) => stageLine(graph, stage, index)),
     ),
-    section("Connections", needLines(graph)),
+    section("Connections", connectionLines(graph)),
     section("Published ports", graph.outside.map(entranceLine)),
     section("Networks", graph.networks.map(networkLine)),
     ...(graph.target === undefined ? [] : [targetSection(graph.target)]),
@@ -27,7 +27,7 @@ function stageLine(graph: Graph, stage: readonly string[], index: number): strin
   return `${index + 1}. ${names.join(", ")}`;
 }
 
-function needLines(graph: Graph): string[] {
+function connectionLines(graph: Graph): string[] {
   return graph.vertices.flatMap(({ name }) => {
     const connections = graph.connections.filter(({ from }) => from === name);
     if (connections.length === 0) return [];

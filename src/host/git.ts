@@ -20,7 +20,7 @@ export function createGitHost(host: Host, ref: string): Host {
     read: (path: string) => readFrom(host, commit, ref, path),
     realPath: (path: string) => path,
     kindOf: () => "file",
-    kindBehind: () => "file",
+    kindFollowingLinks: () => "file",
   });
 }
 

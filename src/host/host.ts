@@ -63,7 +63,7 @@ export interface Host {
   /** Does not follow a link. */
   kindOf(path: string): EntryKind;
   /** Follows links. */
-  kindBehind(path: string): EntryKind;
+  kindFollowingLinks(path: string): EntryKind;
   /** The path after following all links; undefined if nothing is there. */
   realPath(path: string): string | undefined;
   /** The sorted names in a folder. */

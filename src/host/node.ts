@@ -45,11 +45,11 @@ export function createNodeHost(): Host {
     now: () => Number(process.hrtime.bigint()) / 1e6,
     readInput: (file) => reading(() => (file === undefined ? readStream(0) : readPipe(file))),
     read: (file) => reading(() => readFile(file)),
-    kindOf: (file) => kindOf(() => fs.lstatSync(file, orNothing) ?? undecodable(file)),
-    kindBehind: (file) => kindOf(() => fs.statSync(file, orNothing)),
+    kindOf: (file) => kindOf(() => fs.lstatSync(file, allowMissing) ?? undecodable(file)),
+    kindFollowingLinks: (file) => kindOf(() => fs.statSync(file, allowMissing)),
     realPath: (file) => {
       try {
-        if (fs.statSync(file, orNothing) === undefined) return undefined;
+        if (fs.statSync(file, allowMissing) === undefined) return undefined;
         return fs.realpathSync.native(file);
       } catch {
         return undefined;
@@ -93,15 +93,15 @@ function terminalOf(descriptor: 1 | 2): Terminal {
 function mayBeTerminal(descriptor: number): boolean {
   try {
     const status = fs.fstatSync(descriptor);
-    return status.isCharacterDevice() && status.rdev !== nowhere();
+    return status.isCharacterDevice() && status.rdev !== nullDevice();
   } catch {
     return false;
   }
 }
 
 /** The device number of /dev/null; undefined on systems without it. */
-function nowhere(): number | undefined {
-  return fs.statSync("/dev/null", orNothing)?.rdev;
+function nullDevice(): number | undefined {
+  return fs.statSync("/dev/null", allowMissing)?.rdev;
 }
 
 function isTty(descriptor: number): boolean {
@@ -236,7 +236,7 @@ function firstDifference(text: string, bytes: Buffer): number {
 }
 
 /** Without this option, Node creates an error for each missing file, which takes longer than the check itself. */
-const orNothing = { throwIfNoEntry: false } as const;
+const allowMissing = { throwIfNoEntry: false } as const;
 
 /**
  * Finds an entry whose name is not UTF-8. Node cannot open it by its name, but the list of its folder says whether it
@@ -263,7 +263,7 @@ function kindOf(status: () => fs.Stats | fs.Dirent | undefined): EntryKind {
 function writeTemporary(file: string, text: string): string {
   const folder = path.dirname(file);
   fs.mkdirSync(folder, { recursive: true });
-  const found = fs.lstatSync(file, orNothing);
+  const found = fs.lstatSync(file, allowMissing);
   const old = found?.isFile() ? found : undefined;
   // Renaming only needs permissions for the folder, so it would replace a read-only file.
   if (old !== undefined && (old.mode & 0o200) === 0) throw new HostError("it is read-only");

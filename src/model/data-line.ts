@@ -46,18 +46,18 @@ function storeOf(deployment: Deployment, dependency: Dependency): string {
   const details = [
     // The number of members is part of the name: with another number, the store starts empty or refuses to start.
     ...(placement === "deployed" ? [String(members)] : []),
-    ...(keepsNothing(deployment, dependency) ? ["disk-off"] : []),
+    ...(isDiskOff(deployment, dependency) ? ["disk-off"] : []),
   ];
   return details.length === 0 ? product : `${product}(${details.join(",")})`;
 }
 
 /** Whether the data is lost with the container, because `disk` is off. */
-function keepsNothing({ components }: Deployment, { product, placement }: Dependency): boolean {
+function isDiskOff({ components }: Deployment, { product, placement }: Dependency): boolean {
   // Inside Milvus, Woodpecker writes to the object store.
   if (placement === "inside" && product === "woodpecker") return false;
   const owner = placement === "inside" ? "milvus" : product;
   const owners = components.filter((component) => component.product === owner);
-  return !owners.some(({ volumes }) => volumes.some(({ kept }) => kept));
+  return !owners.some(({ volumes }) => volumes.some(({ persistent }) => persistent));
 }
 
 function namesOf({ dataNames }: Deployment, { kind, placement }: Dependency): readonly Template[] {

@@ -64,7 +64,7 @@ export const Volume = z.strictObject({
   path: Name,
   sizeBytes: Bytes,
   /** False if the content may be lost when the container is removed. */
-  kept: z.boolean(),
+  persistent: z.boolean(),
 });
 
 const range = <T extends z.ZodMiniType>(amount: T) =>

@@ -1,8 +1,8 @@
 /** Functions that answer questions about a deployment, for rules. Includes those in src/model/queries.ts. */
-import type { RoleName } from "../catalog/catalog.ts";
-import { findKey, isReadBy, reducedName } from "../catalog/configuration.ts";
+import { findKey, isReadBy, normalizeKey } from "../catalog/configuration.ts";
 import { valuesByKey } from "../catalog/data-names.ts";
 import { releaseOf } from "../catalog/images.ts";
+import type { RoleName } from "../catalog/lines.ts";
 import { roleNames } from "../catalog/products.ts";
 import { plainText } from "../catalog/variables.ts";
 import type { IrPath, Resolved } from "../model/origins.ts";
@@ -39,7 +39,7 @@ export const milvusComponents = once(({ components }: Deployment): readonly Comp
  * Connections that Milvus needs and no network provides. Components without any network, and those that do not exist,
  * are reported by other rules.
  */
-export const cutNeeds = once((deployment: Deployment): readonly Connection[] => {
+export const blockedConnections = once((deployment: Deployment): readonly Connection[] => {
   const attached = networksOf(deployment);
   return deployment.connections.filter(
     ({ from, to }) => attached.has(from) && attached.has(to) && !shareNetwork(deployment, from, to),
@@ -96,7 +96,7 @@ export function statementOf({ dependencies }: Deployment, group: string): string
 }
 
 /** The component to name in a diagnostic about a deployed dependency. */
-export function firstPart(deployment: Deployment, dependency: Dependency): string {
+export function firstComponent(deployment: Deployment, dependency: Dependency): string {
   return componentsOf(deployment, dependency)[0]?.name ?? dependency.product;
 }
 
@@ -160,7 +160,7 @@ export function laterFirst(
 
 /** The value that the cluster sets for a key, in a file or by a variable. */
 export function valueOfKey(deployment: Deployment, key: string): string | undefined {
-  const value = valuesOf(deployment).get(reducedName(key));
+  const value = valuesOf(deployment).get(normalizeKey(key));
   return value === undefined ? undefined : plainText(value);
 }
 

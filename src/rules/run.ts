@@ -65,7 +65,7 @@ export function runRules(
   const used = new Set<Allowance>();
   const kept = found.filter(({ diagnostic, about }) => {
     if (diagnostic.severity === "error") return true;
-    const allowance = about.deployment.allowances.find((one) => silences(one, diagnostic));
+    const allowance = about.deployment.allowances.find((one) => suppresses(one, diagnostic));
     if (allowance !== undefined) used.add(allowance);
     return allowance === undefined;
   });
@@ -75,7 +75,7 @@ export function runRules(
   return [...earlier, ...kept.map(({ diagnostic }) => diagnostic), ...unused];
 }
 
-function silences({ code, component }: Allowance, diagnostic: Diagnostic): boolean {
+function suppresses({ code, component }: Allowance, diagnostic: Diagnostic): boolean {
   return (
     code === diagnostic.code && (component === undefined || component === diagnostic.component)
   );

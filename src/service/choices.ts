@@ -2,10 +2,9 @@
 import { argumentTypes } from "../../grammar/arguments.ts";
 import type { Argument } from "../../grammar/entry.ts";
 import { type Product, safeMembers } from "../catalog/catalog.ts";
-import { lines } from "../catalog/lines.ts";
-import { exposableEndpoints, isForeignProduct, productOf, products } from "../catalog/products.ts";
+import { exposableEndpoints, isUndeployable, productOf, products } from "../catalog/products.ts";
 import { indexKinds } from "../catalog/sizing/indexes.ts";
-import { stableVersion } from "../catalog/version.ts";
+import { lines, stableVersion } from "../catalog/version.ts";
 import { allCodes } from "../codes.ts";
 import type { Deployment } from "../model/schema.ts";
 import type * as ast from "../syntax/ast.ts";
@@ -76,7 +75,7 @@ export function freeProducts(statements: readonly ast.Entry[]): Product[] {
     .filter(({ name }) => name.text === "storage")
     .flatMap(({ items }) => items.map(({ values }) => productOf(values[0]?.text.text ?? "")?.kind));
   return products.filter(
-    ({ name, kind }) => kind !== "console" && !isForeignProduct(name) && !written.includes(kind),
+    ({ name, kind }) => kind !== "console" && !isUndeployable(name) && !written.includes(kind),
   );
 }
 

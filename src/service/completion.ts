@@ -3,8 +3,8 @@ import type { IToken } from "chevrotain";
 import type { Entry } from "../../grammar/entry.ts";
 import { Cluster } from "../../grammar/tokens.ts";
 import { modes } from "../../grammar/vocabulary.ts";
-import type { RoleName } from "../catalog/catalog.ts";
 import { keysOf } from "../catalog/configuration.ts";
+import type { RoleName } from "../catalog/lines.ts";
 import { roleNames } from "../catalog/products.ts";
 import { roleNamed } from "../catalog/roles.ts";
 import { lineOf, stableVersion } from "../catalog/version.ts";
@@ -47,9 +47,9 @@ export function complete(analysis: Analysis, offset: number): Completion {
 
 /** What can follow the text before the cursor. */
 function suggestionsAt(analysis: Analysis, before: SourceFile): readonly Suggestion[] {
-  const { significant, comments, isCut } = lex(before).value;
+  const { significant, comments, hasOpenComment } = lex(before).value;
   const comment = comments.at(-1);
-  if (isCut || (comment?.image.startsWith("//") && endOf(comment) === before.text.length))
+  if (hasOpenComment || (comment?.image.startsWith("//") && endOf(comment) === before.text.length))
     return [];
   const keyword = significant.findLastIndex(({ tokenType }) => tokenType === Cluster);
   const head = significant.slice(keyword + 1).map(({ image }) => image);

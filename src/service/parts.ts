@@ -67,6 +67,6 @@ function cut(text: string, partOf: (start: number, end?: number) => Part): Part[
 
 /** Whether the part ends outside of comments and clusters, so that a new part can begin there. */
 const endsWithCluster = once((part: SourceFile): boolean => {
-  const { significant, isCut } = lex(part).value;
-  return !isCut && significant.at(-1)?.image === ">";
+  const { significant, hasOpenComment } = lex(part).value;
+  return !hasOpenComment && significant.at(-1)?.image === ">";
 });

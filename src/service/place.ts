@@ -36,7 +36,7 @@ export interface Scope {
 const bodyScope: Scope = { entries: bodyEntries };
 
 /** The part of the file that contains an offset, and the offset within that part. */
-export function partAt({ parts, file }: Analysis, offset: number): [SourceFile, number] {
+function partAt({ parts, file }: Analysis, offset: number): [SourceFile, number] {
   const part = parts.findLast(({ within }) => (within?.start ?? 0) <= offset) ?? file;
   return [part, offset - (part.within?.start ?? 0)];
 }

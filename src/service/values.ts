@@ -61,7 +61,7 @@ export function componentValues(component: Component, deployment: Deployment): N
     return [`${name}.${setting}`, ["components", owner, ...path], text];
   };
   const disks = component.volumes
-    .filter(({ kept }) => kept)
+    .filter(({ persistent }) => persistent)
     .map(({ sizeBytes, path }) => `${formatBytes(sizeBytes)} at ${path}`);
   const countName = identity === "replicas" ? "replicas" : "members";
   return fromRows([

@@ -96,10 +96,10 @@ class Recovery implements Reporter {
   #column = 0;
   #nameColumn = 0;
 
-  constructor(source: SourceFile, { significant, isCut }: Tokens) {
+  constructor(source: SourceFile, { significant, hasOpenComment }: Tokens) {
     this.source = source;
     this.#input = significant;
-    this.#isCut = isCut;
+    this.#isCut = hasOpenComment;
   }
 
   run(): Result<IToken[]> {

@@ -1,5 +1,5 @@
 /** Finds statements in the text of a program, and removes parts of them. */
-import { standingNames } from "../catalog/products.ts";
+import { componentNames } from "../catalog/products.ts";
 import type { Edit } from "../diagnostics/diagnostic.ts";
 import { removal } from "../diagnostics/removal.ts";
 import type * as ast from "../syntax/ast.ts";
@@ -41,7 +41,7 @@ export function wordsOf({ name, items, span }: ast.Entry): Span {
 }
 
 export function removeEntry(entry: ast.Entry): readonly Edit[] {
-  return removal(wordsOf(entry), standingNames);
+  return removal(wordsOf(entry), componentNames);
 }
 
 /** Removes a name from a list such as `members proxy, indexnode`, or the whole statement if it is not in a list. */

@@ -1,8 +1,7 @@
 /** The special steps and requirements of this upgrade, in sentences. */
 import { findKey } from "../catalog/configuration.ts";
 import { releaseOf } from "../catalog/images.ts";
-import { lines } from "../catalog/lines.ts";
-import { lineName, lineOf } from "../catalog/version.ts";
+import { lineName, lineOf, lines } from "../catalog/version.ts";
 import type { Resolved } from "../model/origins.ts";
 import { isKubernetes } from "../model/queries.ts";
 import type { Deployment } from "../model/schema.ts";

@@ -1,5 +1,5 @@
 /** Prints an upgrade plan for the terminal, as Markdown for a page or ticket, or as JSON. */
-import { fold, type PrettyStyle, paint } from "../diagnostics/render/style.ts";
+import { type PrettyStyle, paint, wrap } from "../diagnostics/render/style.ts";
 import type { Plan } from "./plan.ts";
 import type { Action, Step } from "./steps.ts";
 
@@ -46,7 +46,7 @@ function shell(lines: readonly string[]) {
 
 export function renderPretty(plan: Plan, style: PrettyStyle): string {
   const folded = (text: string) =>
-    style.columns === undefined ? [text] : fold(text, Math.max(40, style.columns));
+    style.columns === undefined ? [text] : wrap(text, Math.max(40, style.columns));
   const part = ({ label, text, code }: Part) => [
     ...folded(label === undefined ? text : `${label}: ${text}`).map((line, index) =>
       label === undefined || index > 0

@@ -1,6 +1,6 @@
 /** Changes the text of a program so that a cluster gets another Milvus version. */
-import type { RoleName } from "../catalog/catalog.ts";
 import { findKey, isReadBy } from "../catalog/configuration.ts";
+import type { RoleName } from "../catalog/lines.ts";
 import type { Diagnostic, Edit } from "../diagnostics/diagnostic.ts";
 import { applyFixes, changeSources } from "../diagnostics/fix.ts";
 import type { IrPath, Origins, Resolved } from "../model/origins.ts";

@@ -41,7 +41,7 @@ export function stepsFor(stops: readonly Stop[], tools: Tools): readonly Step[] 
   const [running, ...others] = stops as [Stop, ...Stop[]];
   const platform = platforms[running.view.emitted.target] as Platform;
   const hasData = running.resolved.deployment.components.some(({ volumes }) =>
-    volumes.some(({ kept }) => kept),
+    volumes.some(({ persistent }) => persistent),
   );
   const way: Way = { ...tools, running, copy: versionOf(running), platform, hasData };
   const steps = [lookStep(way), copyStep(way)];

@@ -1,7 +1,7 @@
 /** The versions that an upgrade goes through, and what the program needs for each of them. */
-import type { RoleName } from "../catalog/catalog.ts";
 import { chartFor } from "../catalog/charts/index.ts";
 import { releaseOf } from "../catalog/images.ts";
+import type { RoleName } from "../catalog/lines.ts";
 import { productOf } from "../catalog/products.ts";
 import { compareVersions, lineName, lineOf } from "../catalog/version.ts";
 import type { View } from "../changes/view.ts";

@@ -32,7 +32,7 @@ export interface Attachments {
   /** Components that the program puts on several networks, but whose containers join only one of them. */
   readonly pinned: ReadonlySet<string>;
   /** Components whose connections need more than one network, although they can join only one. That is an error. */
-  readonly torn: readonly Component[];
+  readonly unattachable: readonly Component[];
   readonly joined: readonly Joined[];
   /** Networks that cannot be internal, because this component connects to an external service. */
   readonly opened: ReadonlyMap<string, { readonly component: string; readonly external: string }>;
@@ -57,17 +57,17 @@ export function attach(deployment: Deployment, options: Options): Attachments {
       networks.filter(({ members }) => members.includes(name)).map((network) => network.name),
     ]),
   );
-  const { homeOf, torn } = findHomes(deployment, networksOf);
-  for (const [name, home] of homeOf) networksOf.set(name, [home]);
+  const { onlyNetworkOf, unattachable } = chooseNetworks(deployment, networksOf);
+  for (const [name, home] of onlyNetworkOf) networksOf.set(name, [home]);
   const isJoined = ({ name }: Component) => joined.some(({ members }) => members.includes(name));
   const served = findServed(
     deployment,
-    deployment.components.filter((one) => homeOf.has(one.name) && isJoined(one)),
+    deployment.components.filter((one) => onlyNetworkOf.has(one.name) && isJoined(one)),
   );
   return {
     networksOf,
-    pinned: new Set(homeOf.keys()),
-    torn,
+    pinned: new Set(onlyNetworkOf.keys()),
+    unattachable,
     joined,
     opened: findOpened(deployment, networksOf),
     served,
@@ -79,11 +79,11 @@ export function attach(deployment: Deployment, options: Options): Attachments {
  * For each group of replicas that connect to each other, finds one network that contains all of them, and every other
  * component that they connect to or that connects to them.
  */
-function findHomes(deployment: Deployment, networksOf: NetworksOf) {
-  const homeOf = new Map<string, string>();
-  const torn: Component[] = [];
+function chooseNetworks(deployment: Deployment, networksOf: NetworksOf) {
+  const onlyNetworkOf = new Map<string, string>();
+  const unattachable: Component[] = [];
   // The address that a standalone registers is used only by itself.
-  if (deployment.mode !== "distributed") return { homeOf, torn };
+  if (deployment.mode !== "distributed") return { onlyNetworkOf, unattachable };
   const { called, peersOf } = findPeers(deployment);
   const preferred = [...deployment.networks].sort(
     (a, b) => Number(b.internal) - Number(a.internal),
@@ -102,11 +102,11 @@ function findHomes(deployment: Deployment, networksOf: NetworksOf) {
     for (const member of deployment.components.filter((one) => group.has(one.name))) {
       done.add(member.name);
       if ((networksOf.get(member.name) ?? []).length < 2) continue;
-      if (home === undefined) torn.push(member);
-      else homeOf.set(member.name, home.name);
+      if (home === undefined) unattachable.push(member);
+      else onlyNetworkOf.set(member.name, home.name);
     }
   }
-  return { homeOf, torn };
+  return { onlyNetworkOf, unattachable };
 }
 
 /**

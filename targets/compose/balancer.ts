@@ -1,6 +1,6 @@
 /** HAProxy, a load balancer for published ports. It finds replicas through Docker's DNS and checks their health. */
 import { invariant } from "../../src/diagnostics/diagnostic.ts";
-import { filled, type Yaml } from "../../src/emit/artifact.ts";
+import { nonEmpty, type Yaml } from "../../src/emit/artifact.ts";
 import { takeName } from "../../src/emit/target.ts";
 import { renderTemplate } from "../../src/emit/template.ts";
 import type { Check, Component } from "../../src/model/schema.ts";
@@ -19,7 +19,7 @@ const configurationFile = "/usr/local/etc/haproxy/haproxy.cfg";
 /** Number of replicas up to which `--scale` needs no new configuration. */
 const spareSlots = 10;
 
-interface Front {
+interface Frontend {
   readonly served: Served;
   /** Port on which the balancer listens. */
   readonly port: number;
@@ -51,7 +51,7 @@ export function balancer(layout: Layout): Balancer | undefined {
     // HAProxy does not run as root, but in a container, any user may open ports below 1024.
     ...privileges({ capabilities: [] }),
     configs: [{ source: name, target: configurationFile }],
-    ports: filled(ports),
+    ports: nonEmpty(ports),
     networks: networkList([...attachments.balancerNetworks.keys()], (network) =>
       (attachments.balancerNetworks.get(network) ?? []).flatMap((one) => [
         one.name,
@@ -90,7 +90,7 @@ function balancerComment(components: readonly Component[]): string {
 }
 
 /** Listens on the port of the endpoint if possible, because other components connect to that port. */
-function listen(all: readonly Served[]): readonly Front[] {
+function listen(all: readonly Served[]): readonly Frontend[] {
   const taken = new Set<number>();
   return all.map((served) => {
     const wanted = [served.endpoint.port, served.outside?.port ?? served.endpoint.port];
@@ -107,7 +107,7 @@ function freePort(first: number, taken: ReadonlySet<number>): number {
 }
 
 function configuration(
-  fronts: readonly Front[],
+  fronts: readonly Frontend[],
   healthPort: number,
   { attachments }: Layout,
 ): string {

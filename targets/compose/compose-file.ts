@@ -1,5 +1,5 @@
 /** Builds the Compose file. */
-import { filled, noted, type Yaml } from "../../src/emit/artifact.ts";
+import { nonEmpty, noted, type Yaml } from "../../src/emit/artifact.ts";
 import { nestSettings } from "../../src/emit/settings-file.ts";
 import { printYaml } from "../../src/emit/yaml.ts";
 import type { Component, Deployment, Job } from "../../src/model/schema.ts";
@@ -61,7 +61,7 @@ function configs(layout: Layout, front: ReturnType<typeof balancer>): Yaml {
     for (const one of component.files ?? [])
       all.set(configName(one.path), { content: settingsContent(one, component, layout) });
   if (front !== undefined) all.set(front.name, front.configuration);
-  return filled(all);
+  return nonEmpty(all);
 }
 
 function section(value: Yaml): Yaml {

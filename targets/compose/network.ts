@@ -1,5 +1,5 @@
 /** Networks of the file and of services, and published ports. */
-import { filled, noted, type Yaml } from "../../src/emit/artifact.ts";
+import { nonEmpty, noted, type Yaml } from "../../src/emit/artifact.ts";
 import { publishedEndpoint } from "../../src/model/queries.ts";
 import type { Component, Publication } from "../../src/model/schema.ts";
 import type { Attachments } from "./attachment.ts";
@@ -37,7 +37,7 @@ export function networkDeclarations({ deployment, attachments }: Layout): Yaml {
     const name = renderPlace(existing);
     declared.set(key, { external: true, name: name === key ? undefined : name });
   }
-  return filled(declared);
+  return nonEmpty(declared);
 }
 
 /** The networks of a service. All members have the component's name as alias, which Docker resolves to running ones. */
@@ -86,7 +86,7 @@ export function directPorts(component: Component, layout: Layout): Yaml {
       const { port, protocol } = publishedEndpoint(layout.deployment, one);
       return publishedPort(one, port, protocol);
     });
-  return filled(ports);
+  return nonEmpty(ports);
 }
 
 /** Quoted, because YAML 1.1 reads `22:22` as a number. */

@@ -1,5 +1,5 @@
 /** Services for containers of components and for jobs. */
-import { filled, noted, type Yaml } from "../../src/emit/artifact.ts";
+import { nonEmpty, noted, type Yaml } from "../../src/emit/artifact.ts";
 import { settingsText } from "../../src/emit/settings-file.ts";
 import { storedData } from "../../src/model/data-line.ts";
 import { formatDuration } from "../../src/model/quantity.ts";
@@ -18,8 +18,8 @@ import type { Layout } from "./layout.ts";
 import { configName, dataCheckName, isSplit, ownName, serviceName, serviceNames } from "./names.ts";
 import { directPorts, serviceNetworks } from "./network.ts";
 import { type Fields, fieldsOf, type Service } from "./shared.ts";
-import { literal, type Reader, renderText, secretMounts } from "./text.ts";
-import { foreignMounts, helperMount, volumes } from "./volume.ts";
+import { literal, type Member, renderText, secretMounts } from "./text.ts";
+import { helperMount, mountsToChown, volumes } from "./volume.ts";
 
 /**
  * The longest `stop_grace_period` in seconds. In other formats, some Milvus roles have more time, to hand over their
@@ -39,7 +39,7 @@ export function componentServices(component: Component, layout: Layout): Service
 }
 
 function membersComment({ name, count, volumes: all }: Component): string {
-  const own = all.some(({ kept }) => kept) ? "name and data" : "name";
+  const own = all.some(({ persistent }) => persistent) ? "name and data" : "name";
   return `${count} members, each with a separate ${own}. The alias ${name} means all running ones.`;
 }
 
@@ -65,7 +65,7 @@ function memberService(
     entrypoint: texts(component.entrypoint, reader, layout),
     command: texts(component.command, reader, layout),
     environment: environment(component.variables, reader, layout),
-    configs: filled(
+    configs: nonEmpty(
       settingsPaths(component, layout).map((path) => ({
         source: configName(path),
         target: literal(path),
@@ -161,7 +161,7 @@ function dependsOn(
   const check = own.length === 0 ? dataCheckName(deployment) : undefined;
   // Services that wait for nothing else wait for the data check. All others start after them.
   if (check !== undefined) conditions.set(check, waitFor("service_completed_successfully"));
-  return filled(conditions);
+  return nonEmpty(conditions);
 }
 
 function waitedFor(
@@ -172,11 +172,11 @@ function waitedFor(
   return component === undefined ? [wait.for] : serviceNames(component);
 }
 
-function texts(all: readonly Template[] | undefined, reader: Reader, layout: Layout): Yaml {
+function texts(all: readonly Template[] | undefined, reader: Member, layout: Layout): Yaml {
   return all === undefined ? undefined : list(all.map((text) => renderText(text, reader, layout)));
 }
 
-function environment(variables: readonly Variable[], reader: Reader, layout: Layout): Yaml {
+function environment(variables: readonly Variable[], reader: Member, layout: Layout): Yaml {
   if (variables.length === 0) return undefined;
   return new Map(variables.map(({ name, value }) => [name, renderText(value, reader, layout)]));
 }
@@ -184,7 +184,7 @@ function environment(variables: readonly Variable[], reader: Reader, layout: Lay
 /** Runs once to make data folders writable for an image that does not run as root. */
 function ownerService(component: Component, layout: Layout): Service | undefined {
   const { name, user, image } = component;
-  const mounts = foreignMounts(component, layout);
+  const mounts = mountsToChown(component, layout);
   if (user === undefined || mounts.size === 0) return undefined;
   return {
     name: ownName(`${name}-owner`, layout.deployment),

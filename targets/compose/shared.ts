@@ -73,7 +73,7 @@ function split(
 ): Merged | undefined {
   const block = new Map<string, Yaml>();
   for (const key of services[0]?.keys() ?? []) {
-    const value = given.get(key) ?? usual(services.map((service) => service.get(key)));
+    const value = given.get(key) ?? mostFrequent(services.map((service) => service.get(key)));
     if (value !== undefined) block.set(key, value);
   }
   if (block.size === 0) return undefined;
@@ -89,7 +89,7 @@ function split(
 }
 
 /** The most frequent value; undefined if a service has none or all values differ. */
-function usual(values: readonly Yaml[]): Yaml {
+function mostFrequent(values: readonly Yaml[]): Yaml {
   if (values.includes(undefined)) return undefined;
   const texts = values.map(textOf);
   const countOf = (text: string) => texts.filter((one) => one === text).length;

@@ -6,7 +6,7 @@ import { allowedConnections } from "../../src/model/queries.ts";
 import type { Component } from "../../src/model/schema.ts";
 import type { Layout } from "./layout.ts";
 import { summary } from "./summary.ts";
-import { isHoldable } from "./text.ts";
+import { isValidDefault } from "./text.ts";
 
 type ComposeLimits = Limits<typeof summary.codes>;
 
@@ -18,7 +18,7 @@ export function checkSupport(input: Resolved, layout: Layout): readonly Diagnost
     layout.deployment,
     "compose",
     input,
-    (use) => !isHoldable(use.default ?? ""),
+    (use) => !isValidDefault(use.default ?? ""),
   );
   for (const { variable, at } of uses) limits.unsupported("fallback", at, { variable });
   return limits.diagnostics;
@@ -38,7 +38,11 @@ const losses: readonly Loss[] = [
     path: ["requirements", "cpu"],
     isLost: ({ requirements: { cpu } }) => cpu.request !== undefined && cpu.request !== cpu.limit,
   },
-  { variant: "disk", path: ["volumes"], isLost: ({ volumes }) => volumes.some(({ kept }) => kept) },
+  {
+    variant: "disk",
+    path: ["volumes"],
+    isLost: ({ volumes }) => volumes.some(({ persistent }) => persistent),
+  },
 ];
 
 /** Reports only written settings, of the component or its product. */
@@ -62,7 +66,7 @@ function checkNetworks(
   for (const [network, { component, external }] of attachments.opened)
     ignored("opened", ["networks", network], { network, component, external });
   // Report only the first component: the other components of its product have the same cause.
-  const torn = attachments.torn[0]?.name;
+  const torn = attachments.unattachable[0]?.name;
   // If components share no network at all, a rule has reported that.
   if (torn === undefined || allowedConnections(deployment).length < deployment.connections.length)
     return;
@@ -75,5 +79,5 @@ function checkNetworks(
     "A Milvus role registers one address in etcd, so it uses one network. Put all components that connect to each " +
     "other into one network, e.g. `members all`.";
   const network = home?.name ?? "";
-  unsupported("torn", ["networks", network], { component: torn, network, peer }, help);
+  unsupported("unattachable", ["networks", network], { component: torn, network, peer }, help);
 }

@@ -1,6 +1,6 @@
 /** Writes texts for Compose: inserts host names, escapes `$`, and reads secrets from `.env` or from files. */
 import { invariant } from "../../src/diagnostics/diagnostic.ts";
-import { filled, type Yaml } from "../../src/emit/artifact.ts";
+import { nonEmpty, type Yaml } from "../../src/emit/artifact.ts";
 import { repeatedText, takeName } from "../../src/emit/target.ts";
 import { templateParts } from "../../src/model/queries.ts";
 import type { Component, Deployment, Template, TemplatePart } from "../../src/model/schema.ts";
@@ -8,7 +8,7 @@ import { ellipsisName, serviceName, variableName } from "./names.ts";
 import type { Options, Place } from "./options.ts";
 
 /** The container that gets a text. */
-export interface Reader {
+export interface Member {
   readonly name: string;
   readonly number: number;
 }
@@ -29,7 +29,7 @@ export function required(variable: string): string {
 }
 
 /** Whether Compose allows this default. Braces and line breaks cannot be escaped, and `supports` reports them. */
-export function isHoldable(fallback: string): boolean {
+export function isValidDefault(fallback: string): boolean {
   return !/[{}\r\n]/.test(fallback);
 }
 
@@ -40,14 +40,14 @@ export function renderPlace(place: Place): string {
     : `\${${place.variable}:-${literal(place.default)}}`;
 }
 
-export function renderText(text: Template, reader: Reader, context: TextContext): string {
+export function renderText(text: Template, reader: Member, context: TextContext): string {
   if (typeof text === "string") return literal(text);
   return text
     .map((part) => (typeof part === "string" ? literal(part) : renderPart(part, reader, context)))
     .join("");
 }
 
-function renderPart(part: TemplatePart, reader: Reader, context: TextContext): string {
+function renderPart(part: TemplatePart, reader: Member, context: TextContext): string {
   switch (part.kind) {
     case "self":
       return part.what === "number" ? String(reader.number + part.offset) : literal(reader.name);
@@ -124,7 +124,7 @@ function secretFileSource(secret: string, key: string) {
 }
 
 export function secretMounts({ secretFiles }: Component): Yaml {
-  return filled(
+  return nonEmpty(
     secretFiles.map(({ secret, key, path }) => ({
       source: secretFileSource(secret, key).name,
       target: literal(path),
@@ -140,7 +140,7 @@ export function secretDeclarations(deployment: Deployment): Yaml {
       const { name, file } = secretFileSource(secret, key);
       declared.set(name, { file: literal(file) });
     }
-  return filled(declared);
+  return nonEmpty(declared);
 }
 
 type UserPart = Extract<TemplatePart, { kind: "secret" | "environment" }>;

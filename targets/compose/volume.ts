@@ -1,5 +1,5 @@
 /** Data volumes: named volumes, or the folders and volumes that the setting `data` names. */
-import { filled, noted, type Yaml } from "../../src/emit/artifact.ts";
+import { nonEmpty, noted, type Yaml } from "../../src/emit/artifact.ts";
 import type { Component, Deployment, Volume } from "../../src/model/schema.ts";
 import type { Layout } from "./layout.ts";
 import { dataCheckName, isSplit, serviceNames, volumeName } from "./names.ts";
@@ -17,20 +17,20 @@ interface Mount {
 
 export function volumes(component: Component, member: number, all: Layout): Yaml {
   const mounts = component.volumes
-    .filter(({ kept }) => kept)
+    .filter(({ persistent }) => persistent)
     .map((volume) => ownMount(component, mountOf(component, volume, member, all)));
-  return filled(mounts);
+  return nonEmpty(mounts);
 }
 
 /**
  * The data folders, of all members, that may not belong to the image's user yet. A separate container mounts each at
  * `/NAME` and changes the owner.
  */
-export function foreignMounts(component: Component, context: Layout): ReadonlyMap<string, Yaml> {
+export function mountsToChown(component: Component, context: Layout): ReadonlyMap<string, Yaml> {
   const mounts = new Map<string, Yaml>();
   if (component.user === undefined || isAnonymous(component)) return mounts;
   for (const member of serviceNames(component).keys())
-    for (const volume of component.volumes.filter(({ kept }) => kept)) {
+    for (const volume of component.volumes.filter(({ persistent }) => persistent)) {
       const mount = mountOf(component, volume, member, context);
       // A new volume gets the owner of the folder in the image; a new folder on the host belongs to root.
       if (mount.folder === undefined && !component.user.followsRoot) continue;
@@ -46,7 +46,7 @@ export function volumeDeclarations(context: Layout): Yaml {
     if (isAnonymous(component)) continue;
     for (let member = 0; member < (isSplit(component) ? component.count : 1); member += 1)
       for (const volume of component.volumes) {
-        if (!volume.kept) continue;
+        if (!volume.persistent) continue;
         const { name, folder, existing } = mountOf(component, volume, member, context);
         if (folder === undefined)
           declared.set(name, existing === undefined ? {} : { name: existing });
@@ -54,7 +54,7 @@ export function volumeDeclarations(context: Layout): Yaml {
   }
   const check = dataCheckName(context.deployment);
   if (check !== undefined && context.options.folder === undefined) declared.set(check, {});
-  return filled(declared);
+  return nonEmpty(declared);
 }
 
 /** Whether Docker creates an anonymous volume for each container: replicas cannot share one, and have no names. */
@@ -110,7 +110,7 @@ function countVolumes(deployment: Deployment, names: readonly string[]): number 
   return deployment.components
     .filter(({ name }) => names.includes(name))
     .reduce((count, { volumes: all, count: members, identity }) => {
-      const kept = all.filter((volume) => volume.kept).length;
+      const kept = all.filter((volume) => volume.persistent).length;
       return count + kept * (identity === "members" ? members : 1);
     }, 0);
 }

@@ -5,8 +5,8 @@ import type { KubernetesObject } from "../../src/emit/kubernetes/objects.ts";
 import { additionalObjects, ingressAnnotations } from "../../src/emit/kubernetes/services.ts";
 import { metadataOf } from "../../src/emit/kubernetes/settings.ts";
 import { type Layout, slotsOf } from "./layout.ts";
-import { entrance } from "./pods.ts";
-import { wording } from "./workload.ts";
+import { entryPods } from "./pods.ts";
+import { partRenderer } from "./workload.ts";
 
 export function access(layout: Layout): Yaml {
   const { serviceType, nodePort } = layout.options;
@@ -61,8 +61,8 @@ export function additional(layout: Layout): readonly KubernetesObject[] {
     isServed: (component, { endpoint }) =>
       slotsOf(layout, "console").some((one) => one.component === component) ||
       (component === client.component && endpoint === client.endpoint),
-    podLabels: (component) => entrance(component, layout)?.labels,
-    word: wording(layout),
+    podLabels: (component) => entryPods(component, layout)?.labels,
+    word: partRenderer(layout),
     ingressAnnotations: redirection(layout),
   });
 }

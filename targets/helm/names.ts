@@ -45,9 +45,9 @@ function roleSection(role: string): string {
 /** Sections of Milvus roles, switched on by `enabled` or `streaming.enabled`. */
 export const roleSections: readonly string[] = Object.keys(roleFields).map(roleSection);
 /** The section of a standalone Milvus. It has no `enabled`: it is used if `cluster.enabled` is false. */
-export const singleSection = "standalone";
+export const standaloneSection = "standalone";
 export const streamingSection = "streamingNode";
-export const accessSection = "proxy";
+export const proxySection = "proxy";
 export const objectSection = "minio";
 export const kafkaSection = "kafka";
 
@@ -92,7 +92,7 @@ export const externalSections: Readonly<Record<string, string>> = {
 };
 
 /** In a distributed cluster, this queue runs inside Milvus, but its section must still be enabled. */
-export const embeddedLog = "woodpecker";
+export const woodpeckerSection = "woodpecker";
 
 /** Keys that the chart's MinIO requires in its Secret (minio templates/_helpers.tpl). */
 export const objectKeys = { user: "accesskey", password: "secretkey" } as const;
@@ -121,7 +121,7 @@ function cut(name: string): string {
  * With a release name that starts with `minio`, Kubernetes adds `MINIO_…` variables for its Services to every pod.
  * Milvus reads `MINIO_PORT` as a setting, and MinIO stops at unknown variables (zilliztech/milvus-helm #99).
  */
-export const misreadStart = "minio";
+export const reservedPrefix = "minio";
 
 /** Ports of Pulsar's proxy, through which Milvus connects to the brokers. */
 export const pulsarProxyPorts = [6650, 8080] as const;

@@ -103,7 +103,7 @@ function pulsarPods(layout: Layout): PodPlan {
 }
 
 /** Pods that accept connections for a component. For Pulsar brokers, that is the proxy. */
-export function entrance(component: Component, layout: Layout): Pods | undefined {
+export function entryPods(component: Component, layout: Layout): Pods | undefined {
   const { pods } = planPods(layout);
   const isBroker = slotsOf(layout, "messages").some(
     (one) => one.component === component && one.slot.parts.includes("broker"),
@@ -122,15 +122,15 @@ function neededCalls(layout: Layout, pods: readonly Pods[]): readonly Call[] {
   const podsOf = (component: string) => pods.filter((one) => one.component?.name === component);
   const front = pods.find(({ name }) => name === frontName(layout));
   const isPulsar = new Set(slotsOf(layout, "messages").map(({ component }) => component.name));
-  return layout.connections.flatMap((need): Call[] => {
-    const target = layout.componentByName.get(need.to);
-    if (target === undefined || isPulsar.has(need.from)) return [];
-    const [from] = podsOf(need.from);
-    const to = isPulsar.has(need.to) ? front : podsOf(need.to)[0];
+  return layout.connections.flatMap((connection): Call[] => {
+    const target = layout.componentByName.get(connection.to);
+    if (target === undefined || isPulsar.has(connection.from)) return [];
+    const [from] = podsOf(connection.from);
+    const to = isPulsar.has(connection.to) ? front : podsOf(connection.to)[0];
     if (from === undefined || to === undefined) return [];
-    const ports = isPulsar.has(need.to)
+    const ports = isPulsar.has(connection.to)
       ? tcp(...pulsarProxyPorts)
-      : target.endpoints.filter(({ name }) => name === need.endpoint);
+      : target.endpoints.filter(({ name }) => name === connection.endpoint);
     return [{ from: from.name, to: to.name, ports }];
   });
 }

@@ -26,7 +26,7 @@ export const helm: Target = {
     return [
       ...checkSupport(input, layout),
       ...checkShared(input, layout, {
-        emitted: () => besides(layout),
+        emitted: () => extraObjects(layout),
         hasPodField: (field) => field === "annotations",
       }),
     ];
@@ -35,7 +35,7 @@ export const helm: Target = {
     const layout = layoutOf(input.deployment);
     const header = `Apply in addition to the release ${layout.release}: kubectl apply -f ${policiesFile}`;
     // Only the values go to standard output. The other file is then only mentioned, so it needs no content.
-    const objects = form === "stream" ? [] : withMetadata(besides(layout), layout);
+    const objects = form === "stream" ? [] : withMetadata(extraObjects(layout), layout);
     return [
       yamlFile(valuesFile, valuesHeader(layout), [values(layout)]),
       yamlFile(policiesFile, [header], objects),
@@ -43,7 +43,7 @@ export const helm: Target = {
   },
 };
 
-function besides(layout: Layout) {
+function extraObjects(layout: Layout) {
   return [...networkPolicies(layout), ...additional(layout), ...monitoring(layout)];
 }
 

@@ -8,12 +8,12 @@ import { externals } from "./external.ts";
 import type { Layout } from "./layout.ts";
 import { milvus } from "./milvus.ts";
 import {
-  embeddedLog,
   extraSections,
   logStorage,
   objectSection,
-  singleSection,
+  standaloneSection,
   streamingSection,
+  woodpeckerSection,
 } from "./names.ts";
 import { pulsar, stores } from "./stores.ts";
 
@@ -75,12 +75,12 @@ export function switches(layout: Layout): readonly Yaml[] {
   const used = new Set(
     slots.map(({ slot }) => (slot.kind === "messages" ? layout.pulsar : slot.section)),
   );
-  const isLogDeployed = used.has(embeddedLog);
+  const isLogDeployed = used.has(woodpeckerSection);
   // In a cluster, `woodpecker.enabled` selects the queue, and `streaming.woodpecker.embedded` decides where it runs. A
   // standalone selects the queue with `standalone.messageQueue`: with `woodpecker.enabled`, the chart would write the
   // section `mq` of Milvus' configuration twice.
-  if (isCluster && queue.placement === "inside" && queue.product === embeddedLog)
-    used.add(embeddedLog);
+  if (isCluster && queue.placement === "inside" && queue.product === woodpeckerSection)
+    used.add(woodpeckerSection);
   return [
     {
       cluster: { enabled: isCluster },
@@ -88,8 +88,8 @@ export function switches(layout: Layout): readonly Yaml[] {
         // Needed for streaming nodes. A standalone keeps the chart's default.
         enabled:
           used.has(streamingSection) ||
-          (used.has(singleSection) && chart.defaultOf("streaming", "enabled") === true),
-        [embeddedLog]: {
+          (used.has(standaloneSection) && chart.defaultOf("streaming", "enabled") === true),
+        [woodpeckerSection]: {
           embedded: !isLogDeployed,
           storage: { type: isLocal ? logStorage.disk : logStorage.objects },
         },
@@ -100,7 +100,7 @@ export function switches(layout: Layout): readonly Yaml[] {
       // The template reads this key even if MinIO is off (templates/config.tpl).
       [objectSection]: { tls: { enabled: false } },
       // Always written, because the chart's default differs between versions: an upgrade could lose messages.
-      [singleSection]: { messageQueue: isCluster ? undefined : queue.product },
+      [standaloneSection]: { messageQueue: isCluster ? undefined : queue.product },
       customConfigMap: chart.defaultOf("customConfigMap") === undefined ? undefined : "",
       log: { persistence: { enabled: false } },
       serviceAccount: { create: false },

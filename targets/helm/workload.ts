@@ -6,7 +6,7 @@ import {
   quantities,
   spread as spreadOver,
 } from "../../src/emit/kubernetes/pod.ts";
-import { renderTexts, type Wording } from "../../src/emit/kubernetes/text.ts";
+import { type PartRenderer, renderTexts } from "../../src/emit/kubernetes/text.ts";
 import { scratchBytes } from "../../src/emit/kubernetes/volumes.ts";
 import { repeatedText } from "../../src/emit/target.ts";
 import { formatBytes } from "../../src/model/quantity.ts";
@@ -52,10 +52,10 @@ export function spread(
 
 /** Entries of a list such as `extraEnv`. */
 export function environment(variables: readonly Variable[], layout: Layout): readonly Yaml[] {
-  return renderTexts(variables, wording(layout)).environment;
+  return renderTexts(variables, partRenderer(layout)).environment;
 }
 
-export function wording(layout: Layout): Wording {
+export function partRenderer(layout: Layout): PartRenderer {
   return (part) => {
     switch (part.kind) {
       case "host":

@@ -1,5 +1,5 @@
 /** Init containers: they wait for dependencies, and stop Milvus from starting without its data. */
-import { filled, noted, type Yaml } from "../../src/emit/artifact.ts";
+import { nonEmpty, noted, type Yaml } from "../../src/emit/artifact.ts";
 import type { Layout } from "../../src/emit/kubernetes/layout.ts";
 import { type KubernetesObject, neverPruned, object } from "../../src/emit/kubernetes/objects.ts";
 import { container } from "../../src/emit/kubernetes/pod.ts";
@@ -8,7 +8,7 @@ import type { NamedFolder } from "../../src/emit/kubernetes/volumes.ts";
 import { hasOwnData, storedData } from "../../src/model/data-line.ts";
 import { isMilvus } from "../../src/model/queries.ts";
 import type { Component, Endpoint, Job, StartDependency } from "../../src/model/schema.ts";
-import { ownerOf, wording } from "./names.ts";
+import { ownerOf, partRenderer } from "./names.ts";
 
 /**
  * Waits until each Service accepts a connection. A Service only forwards to ready pods, so one of them is ready then.
@@ -78,7 +78,7 @@ export function waitedEndpoints(
 function waitForJob(job: Job, layout: Layout, { resources, folders }: Frame): readonly Yaml[] {
   const owner = ownerOf(job, layout);
   if (owner.shell === undefined) return [];
-  const { environment, render } = renderTexts(job.variables, wording(layout), job.done);
+  const { environment, render } = renderTexts(job.variables, partRenderer(layout), job.done);
   const writable = owner.confinement.writable?.map(({ path }) => path) ?? [];
   const mounts = folders.filter(({ path }) => writable.includes(path));
   return [
@@ -87,8 +87,8 @@ function waitForJob(job: Job, layout: Layout, { resources, folders }: Frame): re
         name: `wait-for-${job.name}`.slice(0, 63),
         command: [owner.shell, "-c", waitForTask, job.name],
         args: job.done.map(render),
-        env: filled(environment),
-        volumeMounts: filled(mounts.map(({ name, path }) => ({ name, mountPath: path }))),
+        env: nonEmpty(environment),
+        volumeMounts: nonEmpty(mounts.map(({ name, path }) => ({ name, mountPath: path }))),
       }),
       { before: `Waits for the Job ${job.name}.` },
     ),

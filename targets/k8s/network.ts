@@ -4,14 +4,14 @@ import type { Layout } from "../../src/emit/kubernetes/layout.ts";
 import { scraperRules } from "../../src/emit/kubernetes/monitoring.ts";
 import { type KubernetesObject, object } from "../../src/emit/kubernetes/objects.ts";
 import {
-  nameLookUps,
+  dnsEgress,
+  externalEgress,
   openRule,
   openTo,
   podsWith,
   policyPort,
   policySpec,
-  waysOut,
-  waysToProxies,
+  proxyEgress,
 } from "../../src/emit/kubernetes/policy.ts";
 import { takeName } from "../../src/emit/target.ts";
 import type { Component, Job } from "../../src/model/schema.ts";
@@ -27,7 +27,7 @@ export function networkPolicies(layout: Layout): readonly KubernetesObject[] {
       spec: { podSelector, policyTypes: ["Ingress", "Egress"] },
     }),
     object("NetworkPolicy", takeName("dns", names), layout, {
-      spec: { podSelector, policyTypes: ["Egress"], egress: [nameLookUps] },
+      spec: { podSelector, policyTypes: ["Egress"], egress: [dnsEgress] },
     }),
     ...pods.map((one) => policy(one, layout)),
   ];
@@ -70,12 +70,12 @@ function egressRules(component: Component, layout: Layout): readonly Yaml[] {
   const rules = [...new Set(own.map(({ to }) => to))].flatMap((name): readonly Yaml[] => {
     const target = componentByName.get(name);
     if (target === undefined)
-      return deployment.externals.filter((one) => one.name === name).flatMap(waysOut);
+      return deployment.externals.filter((one) => one.name === name).flatMap(externalEgress);
     const ports = own
       .filter(({ to }) => to === name)
       .flatMap(({ endpoint }) => target.endpoints.filter((one) => one.name === endpoint))
       .map(policyPort);
     return [{ to: [podsWith(selector(target, layout))], ports }];
   });
-  return [...rules, ...waysToProxies(component)];
+  return [...rules, ...proxyEgress(component)];
 }

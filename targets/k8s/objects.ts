@@ -1,5 +1,5 @@
 /** All objects, in the order in which they must be applied. */
-import { filled, noted, type Yaml } from "../../src/emit/artifact.ts";
+import { nonEmpty, noted, type Yaml } from "../../src/emit/artifact.ts";
 import type { Layout } from "../../src/emit/kubernetes/layout.ts";
 import { monitoringObjects } from "../../src/emit/kubernetes/monitoring.ts";
 import { type KubernetesObject, neverPruned, object } from "../../src/emit/kubernetes/objects.ts";
@@ -11,7 +11,7 @@ import { printYaml } from "../../src/emit/yaml.ts";
 import { isMilvus } from "../../src/model/queries.ts";
 import type { Component, Job } from "../../src/model/schema.ts";
 import { dataRecord } from "./init-containers.ts";
-import { firstOrdinal, headlessName, labelsOf, ownerOf, selector, wording } from "./names.ts";
+import { firstOrdinal, headlessName, labelsOf, ownerOf, partRenderer, selector } from "./names.ts";
 import { networkPolicies } from "./network.ts";
 import { componentPod, jobPod } from "./pod.ts";
 import { hasService, routes, services } from "./service.ts";
@@ -88,7 +88,7 @@ function disruptionBudget(component: Component, layout: Layout): readonly Kubern
 
 export function workload(component: Component, layout: Layout): KubernetesObject {
   if (component.schedule !== undefined)
-    return cronJob(component, layout, labelsOf(component, layout), wording(layout, component));
+    return cronJob(component, layout, labelsOf(component, layout), partRenderer(layout, component));
   const { template, claims } = componentPod(component, layout);
   const stateful = isStateful(component);
   const fields = stateful
@@ -102,7 +102,7 @@ export function workload(component: Component, layout: Layout): KubernetesObject
       selector: { matchLabels: selector(component, layout) },
       ...fields,
       template,
-      volumeClaimTemplates: filled(claims),
+      volumeClaimTemplates: nonEmpty(claims),
     },
   });
 }
@@ -111,16 +111,16 @@ export function workload(component: Component, layout: Layout): KubernetesObject
  * A finished Job cannot be changed. It is deleted after this time, so that the manifests can be applied again. Then the
  * job runs once more, which does no harm.
  */
-const keptSeconds = 600;
+const ttlSeconds = 600;
 
 /** A task that runs once, with the image of a component. */
-export function jobWorkload(job: Job, layout: Layout): KubernetesObject {
+function jobWorkload(job: Job, layout: Layout): KubernetesObject {
   return object("Job", job.name, layout, {
     labels: labelsOf(job, layout),
     annotations: exemptionAnnotations(exemptions(ownerOf(job, layout))),
     spec: {
       backoffLimit: 20,
-      ttlSecondsAfterFinished: noted(keptSeconds, {
+      ttlSecondsAfterFinished: noted(ttlSeconds, {
         before: "Deleted after this time, so that it can be applied again. It is safe to repeat.",
       }),
       template: jobPod(job, layout),

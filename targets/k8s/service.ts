@@ -3,7 +3,7 @@
  */
 import type { Yaml } from "../../src/emit/artifact.ts";
 import { type Layout, restEndpoint, routedEndpoints } from "../../src/emit/kubernetes/layout.ts";
-import { type KubernetesObject, limited, object } from "../../src/emit/kubernetes/objects.ts";
+import { type KubernetesObject, object, truncateName } from "../../src/emit/kubernetes/objects.ts";
 import {
   gatewayRoute,
   ingressObject,
@@ -42,7 +42,7 @@ function portGroups(component: Component, layout: Layout): readonly PortGroup[] 
     layout.options.serviceType !== "ClusterIP" && endpoint === layout.client.endpoint;
   const outside = component === layout.client.component ? ports.filter(isOutside) : [];
   const inside = ports.filter((port) => !outside.includes(port));
-  const name = outside.length === 0 ? component.name : limited(component.name, "-inside");
+  const name = outside.length === 0 ? component.name : truncateName(component.name, "-inside");
   return [
     { name: component.name, ports: outside, isOutside: true },
     { name, ports: inside, isOutside: false },
@@ -57,7 +57,7 @@ export function services(component: Component, layout: Layout): readonly Kuberne
     .map((name) => ({ name, ports, isOutside: false }));
   const groups = [...portGroups(component, layout), ...aliases];
   return [
-    ...groups.map((group) => service_(group, component, layout)),
+    ...groups.map((group) => serviceObject(group, component, layout)),
     ...(isStateful(component) ? [headless(component, layout)] : []),
   ];
 }
@@ -116,7 +116,7 @@ function everyPort({ endpoints }: Component): readonly ServicePort[] {
   return endpoints.map((endpoint) => ({ endpoint, port: endpoint.port }));
 }
 
-function service_(
+function serviceObject(
   { name, ports, isOutside }: PortGroup,
   component: Component,
   layout: Layout,
@@ -181,7 +181,7 @@ export function routes(layout: Layout): readonly KubernetesObject[] {
       const backend = backends.find((one) => one.endpoint === to.endpoint);
       if (host === undefined || backend === undefined) return [];
       const route = { host, protocol, endpoint: backend.endpoint, backend };
-      return [objectFor(limited(component.name, suffix), route)];
+      return [objectFor(truncateName(component.name, suffix), route)];
     });
   return [
     ...create(ingress, (name, route) => ingressObject(name, route, layout, { labels })),

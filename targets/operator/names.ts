@@ -83,7 +83,7 @@ export const removedKeys: readonly string[] = [
 ];
 
 /** Whether the chart starts the image with scripts that the image must contain. */
-export function startsByScripts(product: string): boolean {
+export function needsBitnamiScripts(product: string): boolean {
   const chart = chartOf(product);
   return chart === "etcd" || chart === "kafka";
 }

@@ -39,7 +39,10 @@ export const operator: Target = {
   },
   emit: (input): readonly Artifact[] => {
     const layout = layoutOf(input.deployment);
-    return [yamlFile(resourceFile, resourceHeader(layout), [resource(layout)]), ...beside(layout)];
+    return [
+      yamlFile(resourceFile, resourceHeader(layout), [resource(layout)]),
+      ...extraFile(layout),
+    ];
   },
   chartImages: (input) => chartImages(layoutOf(input.deployment)),
 };
@@ -60,7 +63,7 @@ function resourceHeader(layout: Layout): readonly string[] {
 }
 
 /** Additional Services and Ingresses, if there are any. */
-function beside(layout: Layout): readonly Artifact[] {
+function extraFile(layout: Layout): readonly Artifact[] {
   const documents = withMetadata(additional(layout), layout);
   if (documents.length === 0) return [];
   const header = `Apply in addition to the resource ${layout.name}: kubectl apply -f ${servicesFile}`;

@@ -6,19 +6,19 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, it, vi } from "vitest";
 import {
   type ConfigurationKey,
-  decidedKeys,
   environmentName,
   findKey,
   isReadBy,
   keyNames,
   keysOf,
   keyTypes,
-  reducedName,
+  managedKeysOf,
+  normalizeKey,
   units,
   variableFor,
   variableName,
 } from "../../src/catalog/configuration.ts";
-import { lines } from "../../src/catalog/lines.ts";
+import { lines } from "../../src/catalog/version.ts";
 import { readScalar } from "../../src/deploy/config-values.ts";
 import { settingOf } from "../support/setting.ts";
 
@@ -99,7 +99,7 @@ describe.skipIf(isUpdate)("looking keys up", () => {
       "milvus.etcd/root.path",
     ])
       expect(findKey("2.4", written)?.key.name, written).toBe("etcd.rootPath");
-    expect(reducedName("milvus.Common.storage_Type")).toBe("commonstoragetype");
+    expect(normalizeKey("milvus.Common.storage_Type")).toBe("commonstoragetype");
     expect(findKey("2.4", "etcd.rootpth")).toBeUndefined();
     expect(findKey("2.1", "etcd.rootPath")).toBeUndefined();
   });
@@ -137,7 +137,7 @@ describe.skipIf(isUpdate)("looking keys up", () => {
     expect(environmentName("kafka.brokerList")).toBe("KAFKA_BROKERLIST");
     for (const { name } of lines)
       for (const key of keyNames(name)) {
-        expect(reducedName(environmentName(key))).toBe(reducedName(key));
+        expect(normalizeKey(environmentName(key))).toBe(normalizeKey(key));
         if (/^[A-Za-z0-9_./]+$/.test(key)) expect(environmentName(key)).toMatch(/^[A-Z0-9_]+$/);
       }
     const variables = [{ name: "MINIO_ACCESS_KEY_ID", value: "x" }];
@@ -166,7 +166,7 @@ describe.skipIf(isUpdate)("looking keys up", () => {
       tls: "server",
     });
     const stubs = ["etcd.address", "minio.address", "pulsar.address"];
-    for (const { key } of decidedKeys(setting).values())
+    for (const { key } of managedKeysOf(setting).values())
       if (!stubs.includes(key)) expect(linesWithKey(key), key).not.toEqual([]);
   });
 });

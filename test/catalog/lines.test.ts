@@ -1,9 +1,9 @@
 /** Compares each minor version of Milvus in the catalogue with the published tables of roles, ports and queues. */
 import { existsSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import type { Product, RoleName } from "../../src/catalog/catalog.ts";
+import type { Product } from "../../src/catalog/catalog.ts";
 import table from "../../src/catalog/images.json" with { type: "json" };
-import { lines } from "../../src/catalog/lines.ts";
+import type { RoleName } from "../../src/catalog/lines.ts";
 import { products, queuesOf } from "../../src/catalog/products.ts";
 import {
   commandOf,
@@ -18,6 +18,7 @@ import {
   isAtLeast,
   lineName,
   lineOf,
+  lines,
   stableVersion,
 } from "../../src/catalog/version.ts";
 
@@ -76,7 +77,7 @@ describe.each(lines.map((line) => [line.name, line] as const))("line %s", (name,
 
   it("is complete: it has its own values and an entry in each table", () => {
     const before = lines[lines.indexOf(line) - 1];
-    const own = ["name", "source", "oldest", "newest", "keysReadTo", "charts", "fixes"] as const;
+    const own = ["name", "source", "oldest", "newest", "keysKnownUpTo", "charts", "fixes"] as const;
     const keys = `src/catalog/config/${name}.json`;
     const hasImage = ({ name: image, supports, members }: Product) => {
       const use = { version: line.newest, mode: "distributed", count: members.least } as const;
@@ -93,9 +94,9 @@ describe.each(lines.map((line) => [line.name, line] as const))("line %s", (name,
         .map((product) => `src/catalog/images.json: "${name}" of ${product.name}`),
     ];
     expect(missing).toEqual([]);
-    for (const patch of [line.oldest, line.newest, line.keysReadTo])
+    for (const patch of [line.oldest, line.newest, line.keysKnownUpTo])
       expect(lineName(patch), file).toBe(name);
-    expect(isAtLeast(line.newest, line.keysReadTo)).toBe(true);
+    expect(isAtLeast(line.newest, line.keysKnownUpTo)).toBe(true);
   });
 
   it("has the roles that `milvus run` accepts and that do something", () => {

@@ -1,7 +1,7 @@
 /** What single statements change in the components of Milvus. */
 import { describe, expect, it } from "vitest";
 import type { ClusterContext } from "../../src/catalog/catalog.ts";
-import { decidedKeys, reducedName } from "../../src/catalog/configuration.ts";
+import { managedKeysOf, normalizeKey } from "../../src/catalog/configuration.ts";
 import { defaultRoleSizes } from "../../src/catalog/milvus.ts";
 import {
   gib,
@@ -68,7 +68,7 @@ describe("statements", () => {
     const sizes = { ...noSizes, diskBytes: 200 * gib };
     const planned = plan(settingOf("2.4.24", "distributed", "pulsar"), {}, { querynode: sizes });
     expect(role(planned, "querynode").volumes).toEqual([
-      { name: "data", path: "/var/lib/milvus/data", sizeBytes: 200 * gib, kept: false },
+      { name: "data", path: "/var/lib/milvus/data", sizeBytes: 200 * gib, persistent: false },
     ]);
     expect(variable(planned, "querynode", "LOCAL_STORAGE_SIZE")).toBe("200");
     expect(variable(planned, "querynode", "QUERYNODE_ENABLEDISK")).toBe("true");
@@ -118,12 +118,12 @@ describe("statements", () => {
 
 it("a key that a statement sets names the statement", () => {
   const context = settingOf("2.6.27", "distributed", "pulsar", { tls: "server" });
-  const statement = (key: string) => decidedKeys(context).get(reducedName(key))?.statement;
+  const statement = (key: string) => managedKeysOf(context).get(normalizeKey(key))?.statement;
   expect(statement("common.security.authorization_enabled")).toBe("authorization");
   expect(statement("etcd.address")).toBe("storage etcd");
   expect(statement("proxy.http.port")).toBe("tls");
   expect(statement("ROOTCOORD_PORT")).toContain("`expose`");
   expect(statement("quotaAndLimits.dml.enabled")).toBeUndefined();
   const plain = settingOf("2.6.27", "distributed", "pulsar");
-  expect(decidedKeys(plain).get(reducedName("proxy.http.port"))).toBeUndefined();
+  expect(managedKeysOf(plain).get(normalizeKey("proxy.http.port"))).toBeUndefined();
 });

@@ -1,9 +1,10 @@
 /** The planned Milvus components, for each minor version, mode and queue. */
 import { describe, expect, it } from "vitest";
-import type { Plan, RoleName } from "../../src/catalog/catalog.ts";
-import { reducedName } from "../../src/catalog/configuration.ts";
-import { lines } from "../../src/catalog/lines.ts";
+import type { Plan } from "../../src/catalog/catalog.ts";
+import { normalizeKey } from "../../src/catalog/configuration.ts";
+import type { RoleName } from "../../src/catalog/lines.ts";
 import { productOf, queuesOf } from "../../src/catalog/products.ts";
+import { lines } from "../../src/catalog/version.ts";
 import { Component, Connection, StartDependency } from "../../src/model/schema.ts";
 import {
   gib,
@@ -62,7 +63,7 @@ describe.each(cases)("Milvus %s %s with %s", (version, mode, queue) => {
     });
     for (const component of real.components) {
       Component.parse({ ...component, logging: {}, aliases: [], restart: "always" });
-      const names = component.variables.map(({ name }) => reducedName(name));
+      const names = component.variables.map(({ name }) => normalizeKey(name));
       expect(new Set(names).size).toBe(names.length);
     }
     const queueNeeds = real.connections.filter(({ to }) => !["etcd", "minio"].includes(to));
@@ -110,7 +111,7 @@ describe("a standalone", () => {
       image: "milvusdb/milvus:v2.6.27",
       command: ["milvus", "run", "standalone"],
       exclusive: true,
-      volumes: [{ name: "data", path: "/var/lib/milvus", sizeBytes: 50 * gib, kept: true }],
+      volumes: [{ name: "data", path: "/var/lib/milvus", sizeBytes: 50 * gib, persistent: true }],
       health: {
         ready: { kind: "http", path: "/healthz", port: 9091 },
         alive: { kind: "http", path: "/livez", port: 9091 },
@@ -138,7 +139,7 @@ describe("a standalone", () => {
 
   it("keeps no data with `disk off`, and has the written disk size", () => {
     const setting = settingOf("2.4.24", "standalone", "rocksmq");
-    const off = plan(setting, {}, { standalone: { ...noSizes, keepsNothing: true } });
+    const off = plan(setting, {}, { standalone: { ...noSizes, isDiskOff: true } });
     expect(role(off, "standalone").volumes).toEqual([]);
     const written = plan(setting, {}, { standalone: { ...noSizes, diskBytes: 7 * gib } });
     expect(role(written, "standalone").volumes[0]?.sizeBytes).toBe(7 * gib);

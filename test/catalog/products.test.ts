@@ -1,9 +1,8 @@
 /** The plans of each product are complete, refer only to what exists, and keep Java's memory below the limit. */
-
 import { describe, expect, it } from "vitest";
 import { findKey } from "../../src/catalog/configuration.ts";
-import { lines } from "../../src/catalog/lines.ts";
 import { products } from "../../src/catalog/products.ts";
+import { lines } from "../../src/catalog/version.ts";
 import { Component, Connection, Job, StartDependency } from "../../src/model/schema.ts";
 import {
   type Case,
@@ -27,8 +26,8 @@ describe("registry", () => {
   });
 
   it("decides only keys that exist in a line", () => {
-    for (const { decides } of products)
-      for (const key of decides)
+    for (const { managedKeys } of products)
+      for (const key of managedKeys)
         expect(
           lines.some(({ name }) => findKey(name, key) !== undefined),
           key,
@@ -98,7 +97,7 @@ function reachesItsPeers(one: Case): void {
 function isDialledWhereItListens(one: Case): void {
   const { product, count } = one;
   const plan = planOf(one);
-  const { component = "", endpoints: dialled = [] } = product.dialled?.(count) ?? {};
+  const { component = "", endpoints: dialled = [] } = product.clientEndpoints?.(count) ?? {};
   for (const endpoint of dialled)
     expect(componentOf(plan, component).endpoints.map(({ name }) => name)).toContain(endpoint);
   const endpoints = plan.components.flatMap((component) =>
@@ -166,7 +165,7 @@ describe("plans", () => {
 
   it("keep no data with `disk off`", () => {
     for (const one of cases)
-      for (const { volumes } of planOf(one, { keepsNothing: true }).components)
-        for (const { kept } of volumes) expect(kept).toBe(false);
+      for (const { volumes } of planOf(one, { isDiskOff: true }).components)
+        for (const { persistent } of volumes) expect(persistent).toBe(false);
   });
 });

@@ -1,12 +1,8 @@
 /** The sizing rules, compared with calculations by hand for each index type and threshold. */
 import { describe, expect, it } from "vitest";
+import type { Footprint } from "../../src/catalog/catalog.ts";
 import { products } from "../../src/catalog/products.ts";
-import {
-  type Footprint,
-  footprintOf,
-  millionsOf768,
-  rawBytes,
-} from "../../src/catalog/sizing/footprint.ts";
+import { footprintOf, millionsOf768, rawBytes } from "../../src/catalog/sizing/footprint.ts";
 import { indexKindOf, indexKinds } from "../../src/catalog/sizing/indexes.ts";
 import {
   rowFor,

@@ -1,7 +1,6 @@
 /** The table of upgrades, and the steps of each upgrade. */
 import { describe, expect, test } from "vitest";
-import { lines } from "../../src/catalog/lines.ts";
-import { compareVersions, lineName, lineNamed, lineOf } from "../../src/catalog/version.ts";
+import { compareVersions, lineName, lineNamed, lineOf, lines } from "../../src/catalog/version.ts";
 import { upgradePath } from "../../src/upgrade/plan.ts";
 
 const [oldest] = lines;

@@ -1,14 +1,10 @@
 /** The variables that connect Milvus to its dependencies: only those that its version reads. */
 import { describe, expect, it } from "vitest";
-import type {
-  ExternalChoice,
-  Mode,
-  Product,
-  SelectedDependency,
-} from "../../src/catalog/catalog.ts";
-import { keysOf, reducedName } from "../../src/catalog/configuration.ts";
-import { lines, type MilvusLine } from "../../src/catalog/lines.ts";
+import type { ExternalChoice, Product, SelectedDependency } from "../../src/catalog/catalog.ts";
+import { keysOf, normalizeKey } from "../../src/catalog/configuration.ts";
+import type { MilvusLine, Mode } from "../../src/catalog/lines.ts";
 import { products } from "../../src/catalog/products.ts";
+import { lines } from "../../src/catalog/version.ts";
 import type { Variable } from "../../src/model/schema.ts";
 import { modes, productNamed, settingWith, shownVariables } from "../support/planned.ts";
 
@@ -26,7 +22,7 @@ function wired(version: string, mode: Mode, name: string, more: Partial<Selected
   const product = productNamed(name);
   const setting = settingWith(version, mode, { [product.kind]: { name, more } });
   const selected = setting[product.kind === "console" ? "queue" : product.kind];
-  return product.wiring(setting, selected);
+  return product.clientVariables(setting, selected);
 }
 
 /** All settings of an external service. */
@@ -71,11 +67,11 @@ describe("wiring", () => {
           const names = variables.map(({ name }) => name);
           expect(names.length).toBeGreaterThan(0);
           expect(new Set(names).size).toBe(names.length);
-          const known = new Set([...(keysOf(line.name)?.keys() ?? [])].map(reducedName));
+          const known = new Set([...(keysOf(line.name)?.keys() ?? [])].map(normalizeKey));
           // `ETCD_AUTH_…` is in no table of an older version, but a variable that nothing reads does no harm.
           const unread = names
             .filter((name) => !/^(DEPLOY_MODE|ETCD_AUTH_)/.test(name))
-            .filter((name) => !known.has(reducedName(name)));
+            .filter((name) => !known.has(normalizeKey(name)));
           expect(unread).toEqual([]);
         }
   });
@@ -193,13 +189,13 @@ describe("wiring of external services", () => {
 
 describe("wiring of products inside Milvus", () => {
   it("stores the data of woodpecker in the object store", () => {
-    const { wiring } = productNamed("woodpecker");
+    const { clientVariables } = productNamed("woodpecker");
     const on = (objects: string, count: number) => {
       const setting = settingWith("3.0.0", count > 0 ? "distributed" : "standalone", {
         objects: { name: objects },
         queue: { name: "woodpecker", more: { count } },
       });
-      return shownVariables(wiring(setting, setting.queue));
+      return shownVariables(clientVariables(setting, setting.queue));
     };
     expect(on("local", 0).WOODPECKER_STORAGE_TYPE).toBe("local");
     expect(on("minio", 0).WOODPECKER_STORAGE_TYPE).toBe("minio");

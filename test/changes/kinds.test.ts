@@ -62,7 +62,7 @@ function sectionsOf(rank: string): ReadonlyMap<string, string> {
 
 test("every format can be compared, and upgraded", () => {
   const names = targets.map(({ name }) => name).sort();
-  expect(Object.keys(formats).sort(), "src/changes/formats/index.ts").toEqual(names);
+  expect(Object.keys(formats).sort(), "src/changes/compare.ts").toEqual(names);
   expect(Object.keys(platforms).sort(), "src/upgrade/platforms/index.ts").toEqual(names);
 });
 

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { resolveCodes } from "../../src/bind/diagnostics.ts";
+import { bindCodes } from "../../src/bind/diagnostics.ts";
 import { changeCodes } from "../../src/changes/diagnostics.ts";
 import { knownCodes } from "../../src/codes.ts";
 import type { Message } from "../../src/diagnostics/define.ts";
@@ -32,7 +32,7 @@ interface Worded {
 
 const tables = [
   syntaxCodes,
-  resolveCodes,
+  bindCodes,
   ruleCodes,
   changeCodes,
   sharedCodes,

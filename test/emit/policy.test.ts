@@ -1,12 +1,12 @@
 /** Network policies allow connections to the HTTP proxies in variables such as `HTTPS_PROXY`, and to nothing else. */
 import { expect, test } from "vitest";
-import { waysToProxies } from "../../src/emit/kubernetes/policy.ts";
+import { proxyEgress } from "../../src/emit/kubernetes/policy.ts";
 import { printYaml } from "../../src/emit/yaml.ts";
 import type { Component } from "../../src/model/schema.ts";
 
 function ways(variables: Readonly<Record<string, string>>): string {
   const list = Object.entries(variables).map(([name, value]) => ({ name, value }));
-  return printYaml([[...waysToProxies({ variables: list } as unknown as Component)]]);
+  return printYaml([[...proxyEgress({ variables: list } as unknown as Component)]]);
 }
 
 test("an IP address is allowed exactly, a host name only by its port", () => {

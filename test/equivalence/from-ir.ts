@@ -26,7 +26,7 @@ export function graphOf(deployment: Deployment): Graph {
 }
 
 function nodeOf(component: Component, deployment: Deployment): GraphNode {
-  const kept = component.volumes.filter((volume) => volume.kept);
+  const kept = component.volumes.filter((volume) => volume.persistent);
   const { cpu, memory } = component.requirements;
   const command = [...(component.entrypoint ?? []), ...(component.command ?? [])];
   return {

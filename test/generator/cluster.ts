@@ -1,6 +1,6 @@
 /** One valid cluster: its head, and statements that its version, mode and environment support. */
 import fc from "fast-check";
-import type { RoleName } from "../../src/catalog/catalog.ts";
+import type { RoleName } from "../../src/catalog/lines.ts";
 import { roles as allRoles, isIdle } from "../../src/catalog/roles.ts";
 import { type Dependencies, dependencies } from "./dependencies.ts";
 import { all, type Choice, type Draw, type Head, headOf, maybe, rarely } from "./facts.ts";

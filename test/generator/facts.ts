@@ -5,10 +5,8 @@
  */
 import fc from "fast-check";
 import type { TargetName } from "../../grammar/blocks.ts";
-import type { Mode } from "../../src/catalog/catalog.ts";
-import type { MilvusLine } from "../../src/catalog/lines.ts";
-import { lines } from "../../src/catalog/lines.ts";
-import { lineOf, stableVersion } from "../../src/catalog/version.ts";
+import type { MilvusLine, Mode } from "../../src/catalog/lines.ts";
+import { lineOf, lines, stableVersion } from "../../src/catalog/version.ts";
 import type { Environment } from "../../src/rules/rule.ts";
 import type { Entry } from "./tree.ts";
 
@@ -67,7 +65,7 @@ export const versions: readonly string[] = [
   ...new Set([
     stableVersion,
     ...lines.flatMap(({ oldest, newest }) => [newest, oldest]),
-    ...lines.map(({ keysReadTo }) => keysReadTo),
+    ...lines.map(({ keysKnownUpTo }) => keysKnownUpTo),
     ...turns,
   ]),
 ];

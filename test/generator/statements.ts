@@ -3,11 +3,11 @@ import fc from "fast-check";
 import type { ClusterContext } from "../../src/catalog/catalog.ts";
 import {
   type ConfigurationKey,
-  decidedKeys,
   durationForm,
   isReadBy,
   keysOf,
-  reducedName,
+  managedKeysOf,
+  normalizeKey,
 } from "../../src/catalog/configuration.ts";
 import { products } from "../../src/catalog/products.ts";
 import { indexKinds } from "../../src/catalog/sizing/indexes.ts";
@@ -138,15 +138,15 @@ export const workload: Choice<Head> = fc
 /** Keys that a statement or milvusc itself may set. Generated programs do not set them in `config`. */
 const decided: ReadonlySet<string> = new Set(
   [
-    ...products.flatMap(({ decides }) => decides),
-    ...decidedKeys({
+    ...products.flatMap(({ managedKeys }) => managedKeys),
+    ...managedKeysOf({
       metadata: { product: products[0] },
       objects: { product: products[0] },
       queue: { product: products[0] },
       rootPassword: "some",
       tls: "server",
     } as unknown as ClusterContext).keys(),
-  ].map(reducedName),
+  ].map(normalizeKey),
 );
 
 const byVersion = new Map<string, readonly ConfigurationKey[]>();

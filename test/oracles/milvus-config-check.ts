@@ -1,13 +1,12 @@
 /** Compares the values that Milvus reads in emitted files with the intended ones. */
-
 import {
   type ConfigurationKey,
   durationForm,
   findKey,
   isReadBy,
   keyNames,
-  reducedKeyOf,
-  reducedName,
+  keyOfVariable,
+  normalizeKey,
 } from "../../src/catalog/configuration.ts";
 import { lineName } from "../../src/catalog/version.ts";
 import type { Resolved } from "../../src/model/origins.ts";
@@ -27,14 +26,14 @@ export interface Wanted extends Question {
   readonly wanted: Readonly<Record<string, unknown>>;
 }
 
-const names = new Map(keyNames(lineName(release)).map((name) => [reducedName(name), name]));
+const names = new Map(keyNames(lineName(release)).map((name) => [normalizeKey(name), name]));
 
 /** All keys that the cluster sets, in `config` and by variables. */
 export function wantedOf({ deployment }: Resolved, container: Container): Wanted {
   const { configuration, milvusVersion, name: cluster } = deployment;
   const set = new Map(configuration.settings.flatMap((one) => [...flattened(one.value, one.key)]));
   for (const [variable, value] of Object.entries(container.variables)) {
-    const key = names.get(reducedKeyOf(variable, milvusVersion));
+    const key = names.get(keyOfVariable(variable, milvusVersion));
     if (key !== undefined) set.set(key, value);
   }
   const reads: Record<string, Way> = {};

@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { parseAllDocuments, stringify } from "yaml";
-import { lines } from "../../src/catalog/lines.ts";
+import { lines } from "../../src/catalog/version.ts";
 import type { Target } from "../../src/emit/target.ts";
 import { compose } from "../../targets/compose/target.ts";
 import { k8s } from "../../targets/k8s/target.ts";

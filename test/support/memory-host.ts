@@ -70,7 +70,7 @@ export function createMemoryHost(options: MemoryOptions = {}): MemoryHost {
     readInput: () => readingOf(options.input ?? ""),
     read: (path) => disk.read(path),
     kindOf: (path) => disk.kindOf(path),
-    kindBehind: (path) => {
+    kindFollowingLinks: (path) => {
       const full = disk.follow(path);
       return full === undefined ? "nothing" : disk.kindOf(full);
     },

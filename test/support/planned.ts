@@ -1,16 +1,15 @@
 /** Plans each product of the catalogue for tests, and prints templates as readable texts. */
 import type {
   ClusterContext,
-  Mode,
   Plan,
   PlannedComponent,
   Product,
   SelectedDependency,
   Sizes,
 } from "../../src/catalog/catalog.ts";
-import { lines } from "../../src/catalog/lines.ts";
+import type { Mode } from "../../src/catalog/lines.ts";
 import { products } from "../../src/catalog/products.ts";
-import { lineOf } from "../../src/catalog/version.ts";
+import { lineOf, lines } from "../../src/catalog/version.ts";
 import type { Template, TemplatePart, Variable } from "../../src/model/schema.ts";
 
 export const modes: readonly Mode[] = ["standalone", "distributed"];
@@ -59,7 +58,7 @@ export function settingWith(
 export function defaultsOf(product: Product, count: number): Sizes {
   const { source, ...sizes } = product.defaultSizes(count);
   if (source === "") throw new Error(`sizes of ${product.name} have no source`);
-  return { ...sizes, keepsNothing: false };
+  return { ...sizes, isDiskOff: false };
 }
 
 export interface Case {

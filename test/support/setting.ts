@@ -2,13 +2,12 @@
 import type {
   ClusterContext,
   DependencyKind,
-  Mode,
   Plan,
   Product,
-  RoleName,
   SelectedDependency,
   Sizes,
 } from "../../src/catalog/catalog.ts";
+import type { Mode, RoleName } from "../../src/catalog/lines.ts";
 import { planMilvus } from "../../src/catalog/milvus.ts";
 import { lineOf } from "../../src/catalog/version.ts";
 
@@ -26,9 +25,13 @@ export function productStub(name: string, kind: DependencyKind, port?: number): 
     members: { least: 0, most: 9 },
     defaultSizes: () => ({ requirements: { cpu: {}, memory: {} }, source: "a test" }),
     plan: () => ({ components: [], jobs: [], connections: [], startDependencies: [] }),
-    wiring: () => [{ name: `${name.toUpperCase().replaceAll("-", "_")}_ADDRESS`, value: name }],
-    ...(port === undefined ? {} : { dialled: () => ({ component: name, endpoints: ["main"] }) }),
-    decides: [`${name}.address`],
+    clientVariables: () => [
+      { name: `${name.toUpperCase().replaceAll("-", "_")}_ADDRESS`, value: name },
+    ],
+    ...(port === undefined
+      ? {}
+      : { clientEndpoints: () => ({ component: name, endpoints: ["main"] }) }),
+    managedKeys: [`${name}.address`],
   };
 }
 
@@ -63,7 +66,7 @@ export function settingOf(
 }
 
 export const gib = 2 ** 30;
-export const noSizes: Sizes = { requirements: { cpu: {}, memory: {} }, keepsNothing: false };
+export const noSizes: Sizes = { requirements: { cpu: {}, memory: {} }, isDiskOff: false };
 
 export function plan(
   context: ClusterContext,

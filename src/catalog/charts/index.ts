@@ -85,7 +85,7 @@ export function chartNamed(version: string): Chart {
 }
 
 /** Whether the values of exactly this chart version are known. */
-export function isRead({ version, keysOf }: Chart): boolean {
+export function isKnownChart({ version, keysOf }: Chart): boolean {
   return version === keysOf;
 }
 

@@ -6,12 +6,12 @@ import {
   atMost,
   confined,
   consoleDefaults,
-  copied,
   gibibyte,
   health,
   mebibyte,
   plannedProcess,
   planOf,
+  seededFolder,
   tcpEndpoint,
   volume,
   wait,
@@ -43,7 +43,7 @@ const defaultSizes = (): DefaultSizes => ({
 
 function plan(context: ClusterContext, count: number, sizes: Sizes): Plan {
   const image = sizes.image ?? imageOf(name, context.line.name);
-  const isThird = isReleaseAtLeast(releaseOf(image), "3.0");
+  const isVersion3 = isReleaseAtLeast(releaseOf(image), "3.0");
   const role = accessRole(context);
   const address: Variable["value"] = text(host(role), `:${clientPort}`);
   const component = plannedProcess({
@@ -51,21 +51,21 @@ function plan(context: ClusterContext, count: number, sizes: Sizes): Plan {
     count,
     image,
     // Attu 3 stores connections and logins in a file. Earlier releases have no persistent data.
-    identity: isThird ? "members" : "replicas",
-    ...(isThird ? { user: { uid: 1000, gid: 1000 } } : {}),
+    identity: isVersion3 ? "members" : "replicas",
+    ...(isVersion3 ? { user: { uid: 1000, gid: 1000 } } : {}),
     // Up to 2.x, Attu writes its settings to the folder of the web page at startup. The group root may write there, so
     // any user works (zilliztech/attu Dockerfile @2.5). For 3.x it is not published which folders Attu writes to.
-    confinement: isThird
+    confinement: isVersion3
       ? { uid: 1000, gid: 1000, groups: [] }
-      : { ...confined(copied("/app/build", 256 * mebibyte)), groups: [0] },
+      : { ...confined(seededFolder("/app/build", 256 * mebibyte)), groups: [0] },
     shell: "bash",
-    variables: [variable(isThird ? "MILVUS_ADDRESS" : "MILVUS_URL", address)],
+    variables: [variable(isVersion3 ? "MILVUS_ADDRESS" : "MILVUS_URL", address)],
     endpoints: [tcpEndpoint("web", webPort, "http")],
     health: health({ ready: listens, inside: insideCheck, alive: listens }, 30, 10),
-    volumes: isThird ? [volume("/data", sizes, defaultSizes())] : [],
+    volumes: isVersion3 ? [volume("/data", sizes, defaultSizes())] : [],
     requirements: sizes.requirements,
     stopSeconds: 10,
-    exclusive: isThird,
+    exclusive: isVersion3,
   });
   return {
     ...planOf(component),

@@ -9,7 +9,7 @@ import type {
   Product,
   Sizes,
 } from "../catalog.ts";
-import { reducedName } from "../configuration.ts";
+import { normalizeKey } from "../configuration.ts";
 import { imageOf } from "../images.ts";
 import { objectLogin, objectPort } from "../object-stores.ts";
 import {
@@ -58,7 +58,7 @@ interface Storage {
 
 /** The object store of Milvus, from the values that Milvus reads. */
 function ownStorage({ values, names }: BackupChoice): Storage {
-  const value = (key: string, otherwise: string) => values.get(reducedName(key)) ?? otherwise;
+  const value = (key: string, otherwise: string) => values.get(normalizeKey(key)) ?? otherwise;
   return {
     provider: String(value("minio.cloudProvider", "minio")),
     // `minio.address` also contains the port.
@@ -164,7 +164,7 @@ function plan(context: ClusterContext, count: number, sizes: Sizes): Plan {
   const other = otherStorage(backup, cluster);
   const isIdentity = objects.external !== undefined && objects.credentials === undefined;
   const ownLogin: Login = isIdentity
-    ? { user: backup.values.get(reducedName("minio.accessKeyID")) }
+    ? { user: backup.values.get(normalizeKey("minio.accessKeyID")) }
     : objectLogin(context);
   const account = withoutAccount(backup.store.endpoints[0]?.host ?? "").account;
   const otherLogin: Login = backup.credentials ?? { user: account };

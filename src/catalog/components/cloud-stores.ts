@@ -11,7 +11,7 @@ interface Address {
   readonly account?: string;
 }
 
-function wiring(
+function clientVariables(
   context: ClusterContext,
   provider: string,
   addressOf: (host: string) => Address,
@@ -47,10 +47,10 @@ function cloudStore(
     ...withoutProcess,
     kind: "objects",
     supports: () => true,
-    wiring: (context) => wiring(context, provider, addressOf),
+    clientVariables: (context) => clientVariables(context, provider, addressOf),
     external: { settings: ["bucket", "region", "credentials"] },
     externalOnly: true,
-    decides: [
+    managedKeys: [
       ...objectKeys,
       "minio.bucketName",
       "minio.cloudProvider",

@@ -13,13 +13,13 @@ import { imageOf, isReleaseAtLeast, releaseOf } from "../images.ts";
 import {
   atMost,
   confined,
+  fileCapabilities,
   gibibyte,
   health,
   metricsEndpoint,
   peerEndpoint,
   plannedProcess,
   planOf,
-  rootOfData,
   tcpEndpoint,
   volume,
 } from "../processes.ts";
@@ -111,7 +111,7 @@ function plan(context: ClusterContext, count: number, sizes: Sizes): Plan {
     image,
     // A static program that any user may execute (etcd-io/etcd Dockerfile-release).
     confinement: { ...confined(), writable: [] },
-    capabilities: rootOfData,
+    capabilities: fileCapabilities,
     command: command(context.cluster, count),
     variables: [...housekeeping, ...(context.monitor === undefined ? [] : [separateMetrics])],
     endpoints: [
@@ -141,8 +141,8 @@ const encryption: readonly Variable[] = [
   variable("ETCD_SSL_TLSCACERT", `${etcdTlsFolder}/ca.crt`),
 ];
 
-function wiring(
-  _setting: ClusterContext,
+function clientVariables(
+  _context: ClusterContext,
   { count, external, credentials }: SelectedDependency,
 ): Variable[] {
   if (external === undefined)
@@ -179,8 +179,8 @@ export const etcd: Product = {
     return processSize(footprint, isAtLeastMillions(footprint, 100) ? [1, 8, 50] : [1, 4, 20]);
   },
   plan,
-  wiring,
-  dialled: () => ({ component: name, endpoints: ["client"] }),
+  clientVariables,
+  clientEndpoints: () => ({ component: name, endpoints: ["client"] }),
   external: { settings: ["credentials"] },
   exposable: ["client"],
   oldest: {
@@ -188,7 +188,7 @@ export const etcd: Product = {
     source:
       "3.5.5 is the oldest in milvus-io/milvus deployments/docker, 3.5.0 in its prerequisites",
   },
-  decides: ["etcd.endpoints"],
+  managedKeys: ["etcd.endpoints"],
   addressKey: "etcd.endpoints",
   securityKeys: ["etcd.ssl.enabled"],
 };

@@ -22,7 +22,7 @@ export const embeddedEtcd: Product = {
   source:
     "milvus-io/milvus scripts/standalone_embed.sh, configs/advanced/etcd.yaml, " +
     "pkg/util/etcd/etcd_server.go",
-  wiring: ({ milvusVersion }) => [
+  clientVariables: ({ milvusVersion }) => [
     variable("ETCD_USE_EMBED", "true"),
     variable("ETCD_DATA_DIR", "/var/lib/milvus/etcd"),
     ...(hasFeature(milvusVersion, "embeddedEtcdFile")
@@ -30,7 +30,7 @@ export const embeddedEtcd: Product = {
       : []),
     ...(hasFeature(milvusVersion, "deployMode") ? [variable("DEPLOY_MODE", "STANDALONE")] : []),
   ],
-  decides: ["etcd.config.path", "etcd.data.dir", "etcd.use.embed"],
+  managedKeys: ["etcd.config.path", "etcd.data.dir", "etcd.use.embed"],
 };
 
 export const local: Product = {
@@ -39,8 +39,8 @@ export const local: Product = {
   kind: "objects",
   summary: "objects on the local disk of a standalone Milvus",
   source: "milvus-io/milvus scripts/standalone_embed.sh",
-  wiring: () => [variable("COMMON_STORAGETYPE", "local")],
-  decides: ["common.storageType"],
+  clientVariables: () => [variable("COMMON_STORAGETYPE", "local")],
+  managedKeys: ["common.storageType"],
   dataKeys: { "localStorage.path": "/var/lib/milvus/data/" },
 };
 
@@ -50,12 +50,12 @@ export const rocksmq: Product = {
   kind: "queue",
   summary: "RocksMQ inside a standalone Milvus",
   source: "milvus-io/milvus internal/util/dependency/factory.go: it panics in a cluster",
-  wiring: (context) => [
+  clientVariables: (context) => [
     ...queueVariables(context, "rocksmq"),
     // Milvus 2.2 selects RocksMQ by this path.
     variable("ROCKSMQ_PATH", "/var/lib/milvus/rdb_data"),
   ],
-  decides: ["mq.type", "rocksmq.path"],
+  managedKeys: ["mq.type", "rocksmq.path"],
 };
 
 export const natsmq: Product = {
@@ -65,9 +65,9 @@ export const natsmq: Product = {
   summary: "NATS inside a standalone Milvus, removed in 2.6",
   source: "milvus-io/milvus internal/util/dependency/factory.go @2.4.0; wal_selector.go @2.6.0",
   supports: ({ mode, version }) => mode === "standalone" && hasFeature(version, "natsmq"),
-  wiring: (context) => [
+  clientVariables: (context) => [
     ...queueVariables(context, "natsmq"),
     variable("NATSMQ_SERVER_STORE_DIR", "/var/lib/milvus/nats"),
   ],
-  decides: ["mq.type", "natsmq.server.storeDir"],
+  managedKeys: ["mq.type", "natsmq.server.storeDir"],
 };

@@ -16,8 +16,7 @@ import { imageOf } from "../images.ts";
 import {
   atMost,
   confined,
-  copied,
-  empty,
+  emptyFolder,
   gibibyte,
   health,
   mebibytes,
@@ -25,6 +24,7 @@ import {
   peerEndpoint,
   plannedProcess,
   planOf,
+  seededFolder,
   tcpEndpoint,
   volume,
 } from "../processes.ts";
@@ -131,7 +131,7 @@ function plan(context: ClusterContext, count: number, sizes: Sizes): Plan {
     user: { uid: 1000, gid: 1000 },
     // The start script writes the configuration (docker/resources/common-scripts/configure), and Java writes logs
     // (bin/kafka-run-class.sh). All users may read the other files (docker/jvm/Dockerfile).
-    confinement: confined(copied("/opt/kafka/config"), empty("/opt/kafka/logs")),
+    confinement: confined(seededFolder("/opt/kafka/config"), emptyFolder("/opt/kafka/logs")),
     capabilities: [],
     shell: "bash",
     variables: variables(context.cluster, count, memoryOf(requirements, gibibyte)),
@@ -164,7 +164,7 @@ function appended(value: Template, addition: string): Template {
   return typeof value === "string" ? value + addition : [...value, addition];
 }
 
-function wiring(
+function clientVariables(
   context: ClusterContext,
   { count, external, credentials }: SelectedDependency,
 ): Variable[] {
@@ -211,13 +211,13 @@ export const kafka: Product = {
     return processSize(footprint, isAtLeastMillions(footprint, 100) ? [4, 16, disk] : [2, 8, disk]);
   },
   plan,
-  wiring,
-  dialled: () => ({ component: name, endpoints: ["broker"] }),
+  clientVariables,
+  clientEndpoints: () => ({ component: name, endpoints: ["broker"] }),
   advertise,
   external: { settings: ["credentials", "sasl"] },
   exposable: ["broker"],
   otherImages: ["kafka-native"],
-  decides: ["kafka.brokerList", "mq.type"],
+  managedKeys: ["kafka.brokerList", "mq.type"],
   addressKey: "kafka.brokerList",
   securityKeys: ["kafka.ssl.enabled", "kafka.securityProtocol"],
   variables: {

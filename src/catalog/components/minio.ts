@@ -3,7 +3,7 @@ import type { Check } from "../../model/schema.ts";
 import type { ClusterContext, PlannedComponent, Product } from "../catalog.ts";
 import { isReleaseAtLeast, releaseOf } from "../images.ts";
 import { dataPath, objectLogin, objectPort, objectServer } from "../object-stores.ts";
-import { gibibyte, health, rootOfData } from "../processes.ts";
+import { fileCapabilities, gibibyte, health } from "../processes.ts";
 import { formatGib, isAtLeastMillions, processSize } from "../sizing/footprint.ts";
 import { variable } from "../variables.ts";
 
@@ -80,7 +80,7 @@ export const minio: Product = objectServer({
   },
   process: (context, count, image) => ({
     ...minioProcess("minio", context, count, checkByRelease(image)),
-    capabilities: rootOfData,
+    capabilities: fileCapabilities,
   }),
   oldest: {
     release: "RELEASE.2023-03-20T20-16-18Z",

@@ -3,7 +3,7 @@ import { addressText } from "../../model/queries.ts";
 import type { Job, Template, Variable } from "../../model/schema.ts";
 import type { ClusterContext, Plan, Product, SelectedDependency, Sizes } from "../catalog.ts";
 import { imageOf } from "../images.ts";
-import { gibibyte, peerNeeds, planOf, wait } from "../processes.ts";
+import { gibibyte, peerConnections, planOf, wait } from "../processes.ts";
 import {
   bookieOf,
   brokerOf,
@@ -65,14 +65,18 @@ function plan(context: ClusterContext, count: number, sizes: Sizes): Plan {
     components: [zookeeper, bookie, broker],
     jobs: [planInit(request)],
     connections: [
-      ...peerNeeds(zookeeper, ["follower", "election"], "elects a leader and replicates data"),
+      ...peerConnections(
+        zookeeper,
+        ["follower", "election"],
+        "elects a leader and replicates data",
+      ),
       {
         from: names.bookie,
         to: names.zookeeper,
         endpoint: "client",
         why: "registers and stores ledger metadata",
       },
-      ...peerNeeds(bookie, ["bookie"], "replicates the ledgers of failed bookies"),
+      ...peerConnections(bookie, ["bookie"], "replicates the ledgers of failed bookies"),
       {
         from: names.broker,
         to: names.zookeeper,
@@ -80,7 +84,7 @@ function plan(context: ClusterContext, count: number, sizes: Sizes): Plan {
         why: "stores topics and their owners",
       },
       { from: names.broker, to: names.bookie, endpoint: "bookie", why: "stores messages" },
-      ...peerNeeds(broker, ["broker", "admin"], "forwards requests to the owner of a topic"),
+      ...peerConnections(broker, ["broker", "admin"], "forwards requests to the owner of a topic"),
     ],
     startDependencies: [
       wait(initName, names.zookeeper, "ready"),
@@ -98,10 +102,13 @@ function plan(context: ClusterContext, count: number, sizes: Sizes): Plan {
  * pkg/util/paramtable/service_param.go, internal/datacoord/channel_manager.go @2.3.0,
  * pkg/mq/msgstream/msgstream_util.go @2.5.27, @2.6.19; measured with 2.3.5).
  */
-function wiring(context: ClusterContext, { count, external }: SelectedDependency): Variable[] {
+function clientVariables(
+  context: ClusterContext,
+  { count, external }: SelectedDependency,
+): Variable[] {
   const queue = queueVariables(context, "pulsar");
   if (external === undefined) {
-    const { component } = dialled(count);
+    const { component } = clientEndpoints(count);
     return [
       ...queue,
       variable("PULSAR_ADDRESS", text("pulsar://", host(component), `:${ports.broker}`)),
@@ -118,7 +125,7 @@ function wiring(context: ClusterContext, { count, external }: SelectedDependency
   ];
 }
 
-function dialled(count: number) {
+function clientEndpoints(count: number) {
   return { component: count > 1 ? names.broker : names.standalone, endpoints: ["broker", "admin"] };
 }
 
@@ -142,8 +149,8 @@ export const pulsar: Product = {
     return processSize(footprint, [cores, memory, Math.max(ledgers, least)]);
   },
   plan,
-  wiring,
-  dialled,
+  clientVariables,
+  clientEndpoints,
   external: {
     settings: ["tenant", "namespace"],
     login: "Set the login with `config { pulsar.authPlugin …; pulsar.authParams … }`.",
@@ -157,7 +164,7 @@ export const pulsar: Product = {
     release: "2.8.2",
     source: "zilliztech/milvus-helm charts/milvus/values.yaml, chart 4.0.34",
   },
-  decides: ["mq.type", "pulsar.address"],
+  managedKeys: ["mq.type", "pulsar.address"],
   addressKey: "pulsar.address",
   dataKeys: { "pulsar.tenant": "public", "pulsar.namespace": "default" },
   variables: {

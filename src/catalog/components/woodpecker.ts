@@ -14,8 +14,7 @@ import {
   atMost,
   confined,
   connectionsTo,
-  copied,
-  empty,
+  emptyFolder,
   gibibyte,
   health,
   metricsEndpoint,
@@ -23,6 +22,7 @@ import {
   plannedProcess,
   planOf,
   readyAt,
+  seededFolder,
   tcpEndpoint,
   volume,
   waitsFor,
@@ -64,7 +64,7 @@ function plan(context: ClusterContext, count: number, sizes: Sizes): Plan {
     count,
     image: sizes.image ?? imageOf(name, context.line.name),
     confinement: {
-      ...confined(copied("/woodpecker/configs"), empty("/woodpecker/logs")),
+      ...confined(seededFolder("/woodpecker/configs"), emptyFolder("/woodpecker/logs")),
       // The group root has the same permissions as the image's user (build/docker/ubuntu22.04/Dockerfile).
       groups: [0],
     },
@@ -112,7 +112,7 @@ function plan(context: ClusterContext, count: number, sizes: Sizes): Plan {
  * A Woodpecker inside Milvus stores its log where Milvus stores objects: on the local disk (storage type `local`) or in
  * the object store (`minio`).
  */
-function wiring(context: ClusterContext, { count }: SelectedDependency): Variable[] {
+function clientVariables(context: ClusterContext, { count }: SelectedDependency): Variable[] {
   if (count > 0)
     return [
       ...queueVariables(context, name),
@@ -146,8 +146,8 @@ export const woodpecker: Product = {
   survives: (members) => members - 3,
   defaultSizes,
   plan,
-  wiring,
-  dialled: () => ({ component: name, endpoints: ["service"] }),
-  decides: ["mq.type", "woodpecker.storage.type"],
+  clientVariables,
+  clientEndpoints: () => ({ component: name, endpoints: ["service"] }),
+  managedKeys: ["mq.type", "woodpecker.storage.type"],
   dataKeys: { "woodpecker.meta.prefix": "woodpecker", "woodpecker.storage.rootPath": "default" },
 };

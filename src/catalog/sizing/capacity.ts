@@ -10,7 +10,7 @@ import { standaloneLimits } from "./roles.ts";
 
 export type Shape = Pick<Workload, "dimensions" | "index" | "scalarBytes">;
 
-export const usualShape: Shape = {
+export const defaultShape: Shape = {
   dimensions: 768,
   index: { name: "hnsw", parameters: {} },
   scalarBytes: 0,
@@ -19,7 +19,7 @@ export const usualShape: Shape = {
 /** Undefined if the process that searches has no memory size, or if no rule covers the index. */
 export function vectorsThatFit(deployment: Deployment, shape: Shape): number | undefined {
   const [empty, full] = [0, 1e9].map((vectors) => needsOf(deployment, { ...shape, vectors }));
-  const room = roomOf(deployment, shape);
+  const room = capacityOf(deployment, shape);
   if (empty === undefined || full === undefined || room === undefined) return undefined;
   // The needs grow linearly with the number of vectors, so those for 0 and 1e9 vectors are enough to calculate how many
   // fit.
@@ -30,7 +30,7 @@ export function vectorsThatFit(deployment: Deployment, shape: Shape): number | u
   return Math.max(0, Math.floor(Math.min(...counts)));
 }
 
-/** What the vectors need, in the same order as the result of `roomOf`. */
+/** What the vectors need, in the same order as the result of `capacityOf`. */
 function needsOf({ milvusVersion }: Deployment, workload: Workload): number[] | undefined {
   const footprint = footprintOf(workload, milvusVersion);
   if (footprint === undefined) return undefined;
@@ -42,7 +42,7 @@ function needsOf({ milvusVersion }: Deployment, workload: Workload): number[] | 
  * What the cluster has: memory and disk of the processes that search, disk of the object store, and the largest
  * workload that a standalone supports.
  */
-function roomOf({ components, dependencies, mode }: Deployment, shape: Shape) {
+function capacityOf({ components, dependencies, mode }: Deployment, shape: Shape) {
   const searching = components.find(
     ({ product, role }) => product === "milvus" && (role === "querynode" || role === "standalone"),
   );

@@ -1,18 +1,9 @@
 /** Total memory and disk that a workload needs, and the units of the sizing rules. */
 import type { Workload } from "../../model/schema.ts";
-import type { Sized } from "../catalog.ts";
+import type { Footprint, Sized } from "../catalog.ts";
 import { findKey } from "../configuration.ts";
 import { gibibyte as gib } from "../processes.ts";
 import { diskIndexes, indexKindOf } from "./indexes.ts";
-
-/** Total memory and disk that a workload needs, before it is divided between processes. */
-export interface Footprint {
-  readonly rawBytes: number;
-  readonly loadingBytes: number;
-  readonly diskBytes: number;
-  /** Such as `50M vectors of 768 dimensions with HNSW need 184.1Gi of memory`. */
-  readonly because: string;
-}
 
 /** With one decimal, which is enough to compare a size with a threshold. */
 export function formatGib(bytes: number): string {

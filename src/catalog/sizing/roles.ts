@@ -1,10 +1,11 @@
 /** Calculates replicas and sizes for a workload, by the rules of the public Milvus sizing tool. */
 import type { Workload } from "../../model/schema.ts";
-import type { Mode, RoleName, Sized } from "../catalog.ts";
+import type { Footprint, Sized } from "../catalog.ts";
+import type { Mode, RoleName } from "../lines.ts";
 import { gibibyte as gib } from "../processes.ts";
 import { indexBuilder, isIdle, separateCoordinators } from "../roles.ts";
 import { lineOf } from "../version.ts";
-import { type Footprint, footprintOf, formatGib, millionsOf768, rawBytes } from "./footprint.ts";
+import { footprintOf, formatGib, millionsOf768, rawBytes } from "./footprint.ts";
 import { indexKindOf } from "./indexes.ts";
 
 export interface RoleSize extends Sized {

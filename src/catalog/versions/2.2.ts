@@ -1,7 +1,6 @@
 /** Milvus 2.2: four separate coordinators, and no `mq.type`. */
 import { indexcoordCalls, separateCalls } from "../calls.ts";
-import type { RoleName } from "../catalog.ts";
-import type { MilvusLine } from "../lines.ts";
+import type { MilvusLine, RoleName } from "../lines.ts";
 
 const separate: readonly RoleName[] = [
   "rootcoord",
@@ -19,7 +18,7 @@ export const line22: MilvusLine = {
   source: "milvus-io/milvus cmd/milvus/util.go, configs/milvus.yaml @2.2.16 (af56b28439e)",
   oldest: "2.2.0",
   newest: "2.2.16",
-  keysReadTo: "2.2.16",
+  keysKnownUpTo: "2.2.16",
   charts: { first: "4.0.0", last: "4.0.34", used: "4.0.34" },
   fixes: { "CVE-2025-64513": "none", "CVE-2026-26190": "none" },
   roles: { standalone: ["standalone"], distributed: [...separate, "mixcoord"] },

@@ -12,7 +12,7 @@ export const line23: MilvusLine = {
     "milvus-io/milvus cmd/milvus/util.go, configs/milvus.yaml @2.3.0 (905d4b389a6) to @2.3.22",
   oldest: "2.3.0",
   newest: "2.3.22",
-  keysReadTo: "2.3.22",
+  keysKnownUpTo: "2.3.22",
   charts: { first: "4.1.0", last: "4.1.28", used: "4.1.28" },
   upgrade: {
     from: "2.2.0",

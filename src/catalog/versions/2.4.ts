@@ -10,7 +10,7 @@ export const line24: MilvusLine = {
     "@2.4.0 (4c636e8a7a4) to @2.4.24 (6ac35f4c0ef)",
   oldest: "2.4.0",
   newest: "2.4.24",
-  keysReadTo: "2.4.24",
+  keysKnownUpTo: "2.4.24",
   // Charts 4.2.21 to 4.2.29 swap the keys for Pulsar 2 and 3 (README.md of the chart), so an earlier one is used.
   charts: { first: "4.1.29", last: "4.2.25", used: "4.2.20" },
   upgrade: {

@@ -11,7 +11,7 @@ export const line25: MilvusLine = {
     "@2.5.0 (7d46a8f17eb) to @2.5.27 (c8e90858d5e)",
   oldest: "2.5.0",
   newest: "2.5.27",
-  keysReadTo: "2.5.27",
+  keysKnownUpTo: "2.5.27",
   charts: { first: "4.2.33", last: "4.2.58", used: "4.2.58" },
   upgrade: {
     from: "2.2.0",

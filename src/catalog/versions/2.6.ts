@@ -1,7 +1,6 @@
 /** Milvus 2.6: a single coordinator, streaming nodes, and index builds on data nodes. */
 import { streamingCalls } from "../calls.ts";
-import type { RoleName } from "../catalog.ts";
-import type { MilvusLine } from "../lines.ts";
+import type { MilvusLine, RoleName } from "../lines.ts";
 import { line25 } from "./2.5.ts";
 
 const distributed: readonly RoleName[] = [
@@ -20,8 +19,8 @@ export const line26: MilvusLine = {
     "@2.6.0 (288c69e924d) to @2.6.19 (5b99e9806de); pkg/util/paramtable @2.6.22",
   oldest: "2.6.0",
   newest: "2.6.27",
-  keysReadTo: "2.6.22",
-  charts: { first: "5.0.0", last: "5.0.26", used: "5.0.19", hasLaterOnes: true },
+  keysKnownUpTo: "2.6.22",
+  charts: { first: "5.0.0", last: "5.0.26", used: "5.0.19", supportsNewerCharts: true },
   upgrade: {
     from: "2.5.16",
     source:

@@ -10,9 +10,9 @@ export const line30: MilvusLine = {
     "@3.0.0 (6298d2ff68f)",
   oldest: "3.0.0",
   newest: "3.0.6",
-  keysReadTo: "3.0.0",
+  keysKnownUpTo: "3.0.0",
   // Only the release notes of these charts were read (zilliztech/milvus-helm PR #316).
-  charts: { first: "5.0.22", last: "5.0.33", used: "5.0.33", hasLaterOnes: true },
+  charts: { first: "5.0.22", last: "5.0.33", used: "5.0.33", supportsNewerCharts: true },
   upgrade: {
     // Milvus tested the upgrade with 2.6.20.
     from: "2.6.20",

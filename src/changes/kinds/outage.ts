@@ -74,7 +74,7 @@ export function removed(
 }
 
 /** The command that deletes what the new files no longer contain. */
-export function removalOf(target: string, place: string, names: string): string {
+function removalOf(target: string, place: string, names: string): string {
   if (!isKubernetes(target))
     return "To remove the old component, add `--remove-orphans` to `docker compose up`.";
   if (target !== "k8s") return "Nothing to do: it is removed with the update.";

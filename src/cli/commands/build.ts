@@ -13,7 +13,7 @@ import {
   targetsOption,
   UsageError,
 } from "../command.ts";
-import { chosen, exitOf, namedTargets, optionsOf, report } from "../compiler.ts";
+import { exitOf, namedTargets, optionsOf, report, selectClusters } from "../compiler.ts";
 import { dumpIr, dumpSyntax, type Phase, phases } from "../dump.ts";
 import { table } from "../help.ts";
 import { compareWithDisk, type FileState } from "../output.ts";
@@ -42,11 +42,11 @@ export const build: Command = {
       "Milvus would not find its data is an error, and --force does not change that: see `milvusc explain " +
       "data-left-behind`.",
   ],
-  operands: { least: 1, most: Number.POSITIVE_INFINITY, offer: "files", what: "FILE" },
+  operands: { least: 1, most: Number.POSITIVE_INFINITY, choices: "files", what: "FILE" },
   options: [
     targetsOption("output format; run without it for a list"),
     { name: "cluster", value: "NAME", summary: "build only this cluster" },
-    { name: "out", value: "DIR", offer: "folders", summary: "write files into this folder" },
+    { name: "out", value: "DIR", choices: "folders", summary: "write files into this folder" },
     {
       name: "check",
       summary: "with --out: only show differences to files in DIR; exit code 1 if there are any",
@@ -58,7 +58,7 @@ export const build: Command = {
     {
       name: "emit",
       value: "PHASE",
-      offer: phases,
+      choices: phases,
       summary: "print the result of a compiler phase instead: tokens, cst, ast or ir",
     },
     environmentOption,
@@ -103,10 +103,10 @@ async function buildFiles(call: Call): Promise<number> {
   });
   const diagnostics = [...sources.diagnostics, ...built.diagnostics];
   await report(host, diagnostics);
-  if (exitOf(diagnostics) !== exitCodes.fine) return exitCodes.errors;
+  if (exitOf(diagnostics) !== exitCodes.success) return exitCodes.errors;
   if (phase === undefined) return emit(call, built, targets);
   host.writeOutput(dumpIr(built.resolved));
-  return exitCodes.fine;
+  return exitCodes.success;
 }
 
 export async function emit(
@@ -115,7 +115,7 @@ export async function emit(
   targets: readonly TargetEntry[],
 ): Promise<number> {
   const { host } = call;
-  const resolved = chosen(built.resolved, call.value("cluster"));
+  const resolved = selectClusters(built.resolved, call.value("cluster"));
   const names = resolved.map(({ deployment }) => deployment.name);
   const folder = call.value("out");
   if (folder === undefined) return writeOutput(host, built, names, targets.length);
@@ -169,11 +169,11 @@ function writeOutput(
     const others = rest.map(({ path }) => path).join(", ");
     host.writeError(`milvusc: not written: ${others}. Use --out DIR to write all files.\n`);
   }
-  return exitCodes.fine;
+  return exitCodes.success;
 }
 
 /** The source path relative to the output folder, so that it does not depend on the current folder. */
-export function sourceFrom({ paths, cwd }: Host, folder: string, { origins }: Resolved): string {
+function sourceFrom({ paths, cwd }: Host, folder: string, { origins }: Resolved): string {
   const file = origins.placeOf([]).source.name;
   if (file === standardInput) return file;
   const path = paths.relative(paths.resolve(cwd, folder), paths.resolve(cwd, file));
@@ -206,7 +206,7 @@ function compare(host: Host, folder: string, states: readonly FileState[]): numb
       `milvusc: ${folder} is out of date, ${changes.length} ` +
         `${changes.length === 1 ? "file differs" : "files differ"}. Run without --check to update it.\n`,
     );
-  return isRefused || changes.length > 0 ? exitCodes.errors : exitCodes.fine;
+  return isRefused || changes.length > 0 ? exitCodes.errors : exitCodes.success;
 }
 
 const verbs = {
@@ -237,7 +237,7 @@ function write(host: Host, folder: string, states: readonly FileState[]): number
   });
   // One write for all lines: hundreds of separate writes would be slow.
   host.writeError(lines.join(""));
-  return exitCodes.fine;
+  return exitCodes.success;
 }
 
 /** Removes the parent folders of a removed file, until one is not empty or cannot be removed. */

@@ -28,7 +28,7 @@ export const check: Command = {
       "output. The exit code is 1 if there are errors. `milvusc explain CODE` describes a " +
       "diagnostic.",
   ],
-  operands: { least: 1, most: Number.POSITIVE_INFINITY, offer: "files", what: "FILE or DIR" },
+  operands: { least: 1, most: Number.POSITIVE_INFINITY, choices: "files", what: "FILE or DIR" },
   options: [
     formatOption(formats),
     { name: "fix", summary: "apply all safe fixes to the files" },
@@ -63,7 +63,11 @@ async function checkFiles(call: Call): Promise<number> {
   const diagnostics = [...sources.diagnostics, ...found];
   const format = (call.value("format") ?? "pretty") as Format;
   const fixable = call.has("fix") ? [] : files.filter((source) => sources.pathOf(source));
-  await report(host, format === "pretty" ? promising(diagnostics, fixable) : diagnostics, format);
+  await report(
+    host,
+    format === "pretty" ? withApplicableFixes(diagnostics, fixable) : diagnostics,
+    format,
+  );
   return exitOf(diagnostics, call.has("strict"));
 }
 
@@ -71,7 +75,7 @@ async function checkFiles(call: Call): Promise<number> {
  * Marks fixes in imported files as unsafe. The output promises that `--fix` applies all safe fixes, but it only changes
  * the files that the command line names.
  */
-function promising(
+function withApplicableFixes(
   diagnostics: readonly Diagnostic[],
   fixable: readonly SourceFile[],
 ): readonly Diagnostic[] {

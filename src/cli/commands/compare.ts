@@ -12,7 +12,7 @@ import {
   targetOption,
   UsageError,
 } from "../command.ts";
-import { chosen, clustersOf, namedTargets, styleOf, templateHelp } from "../compiler.ts";
+import { clustersOf, namedTargets, selectClusters, styleOf, templateHelp } from "../compiler.ts";
 
 const formats = ["text", "markdown", "json"] as const;
 
@@ -28,7 +28,7 @@ export const compare: Command = {
     "Only `spread` guarantees that processes run on different machines or in different zones. With Docker " +
       "Compose, all run on one machine.",
   ],
-  operands: { least: 2, most: 2, offer: "files", what: "FILE" },
+  operands: { least: 2, most: 2, choices: "files", what: "FILE" },
   options: [
     targetOption("where the clusters run (default: their `target` blocks, else compose)"),
     formatOption(formats),
@@ -46,9 +46,9 @@ async function compareClusters(call: Call): Promise<number> {
   const [one, other] = call.operands.map((operand) => splitOperand(call, operand));
   if (one === undefined || other === undefined) return exitCodes.usage;
   const first = await clustersOf(call, one.file);
-  if (first.exit !== exitCodes.fine) return first.exit;
+  if (first.exit !== exitCodes.success) return first.exit;
   const second = other.file === one.file ? first : await clustersOf(call, other.file);
-  if (second.exit !== exitCodes.fine) return second.exit;
+  if (second.exit !== exitCodes.success) return second.exit;
   const sides = [sideOf(call, one, first.resolved), sideOf(call, other, second.resolved)] as const;
   const isAmbiguous = sides[0].deployment.name === sides[1].deployment.name;
   const [left, right] = sides;
@@ -61,7 +61,7 @@ async function compareClusters(call: Call): Promise<number> {
     host.writeOutput(`${JSON.stringify({ version: 1, ...comparison }, null, 2)}\n`);
   else if (format === "markdown") host.writeOutput(comparisonMarkdown(comparison));
   else host.writeOutput(comparisonText(comparison, styleOf(host, host.output).columns));
-  return exitCodes.fine;
+  return exitCodes.success;
 }
 
 interface Operand {
@@ -73,13 +73,13 @@ interface Operand {
 /** Splits `FILE#CLUSTER`. The file name itself may contain `#`, too. */
 function splitOperand({ host }: Call, text: string): Operand {
   const [, file = text, cluster] = /^(.+)#([^#/\\]+)$/.exec(text) ?? [];
-  const isFile = cluster === undefined || host.kindBehind(text) !== "nothing";
+  const isFile = cluster === undefined || host.kindFollowingLinks(text) !== "nothing";
   return isFile ? { text, file: text, cluster: undefined } : { text, file, cluster };
 }
 
 function sideOf(call: Call, operand: Operand, resolved: readonly Resolved[]): Side {
   if (resolved.length === 0) throw new UsageError(`no cluster in ${operand.file}`, templateHelp);
-  const found = chosen(resolved, operand.cluster);
+  const found = selectClusters(resolved, operand.cluster);
   const [{ deployment }] = found;
   if (found.length > 1) {
     const names = found.map((one) => one.deployment.name).join(", ");

@@ -1,7 +1,7 @@
 /** `milvusc completion`: completion scripts, generated from the command objects. */
 import { targetEntries } from "../../../targets/index.ts";
 import { shellWord } from "../../changes/shell.ts";
-import { type Call, type Command, exitCodes, type Offer } from "../command.ts";
+import { type Call, type Choices, type Command, exitCodes } from "../command.ts";
 import { topicNames } from "../explain-topic.ts";
 import { commands } from "./index.ts";
 
@@ -12,7 +12,7 @@ export const completion: Command = {
   summary: "print a completion script for bash, zsh or fish",
   usage: ["bash", "zsh", "fish"],
   about: ["The script completes commands, options, targets, environments, statements and codes."],
-  operands: { least: 1, most: 1, offer: Object.keys(shells), what: "shell" },
+  operands: { least: 1, most: 1, choices: Object.keys(shells), what: "shell" },
   options: [],
   examples: {
     "bash, for the current session": "source <(milvusc completion bash)",
@@ -27,15 +27,15 @@ async function printScript({ host, operands: [shell] }: Call): Promise<number> {
   const help = { name: "help", summary: "help for this command" };
   const completed = all.map((one) => ({ ...one, options: [...one.options, help] }));
   host.writeOutput(shells[shell as keyof typeof shells](completed));
-  return exitCodes.fine;
+  return exitCodes.success;
 }
 
 type Words = readonly string[] | "files" | "folders";
 
-function wordsOf(offer: Offer | undefined): Words {
-  if (offer === "targets") return targetEntries.map(({ name }) => name);
-  if (offer === "topics") return topicNames();
-  return offer ?? [];
+function wordsOf(choices: Choices | undefined): Words {
+  if (choices === "targets") return targetEntries.map(({ name }) => name);
+  if (choices === "topics") return topicNames();
+  return choices ?? [];
 }
 
 function bash(all: readonly Command[]): string {
@@ -44,14 +44,16 @@ function bash(all: readonly Command[]): string {
     const flags = options.map((option) => `--${option.name}`);
     const values = options
       .filter(({ value }) => value !== undefined)
-      .map((option) => `        --${option.name}) ${bashReply(wordsOf(option.offer))}; return ;;`);
+      .map(
+        (option) => `        --${option.name}) ${bashReply(wordsOf(option.choices))}; return ;;`,
+      );
     return [
       `    ${name})`,
       '      case "$previous" in',
       ...values,
       "      esac",
       `      if [[ $current == -* ]]; then ${bashReply(flags)}; return; fi`,
-      `      ${bashReply(wordsOf(operands.offer))}`,
+      `      ${bashReply(wordsOf(operands.choices))}`,
       "      ;;",
     ].join("\n");
   });
@@ -81,10 +83,10 @@ function zsh(all: readonly Command[]): string {
   const names = all.map(({ name, summary }) => `    ${shellWord(`${name}:${summary}`)}`);
   const cases = all.map(({ name, operands, options }) => {
     const specs = options.map((option) => {
-      const value = option.value === undefined ? "" : `:value:${zshAction(option.offer)}`;
+      const value = option.value === undefined ? "" : `:value:${zshAction(option.choices)}`;
       return shellWord(`*--${option.name}[${option.summary.replace(/[[\]:\\]/g, "\\$&")}]${value}`);
     });
-    const lines = [...specs, shellWord(`*:argument:${zshAction(operands.offer)}`)];
+    const lines = [...specs, shellWord(`*:argument:${zshAction(operands.choices)}`)];
     return `    ${name})\n      _arguments \\\n        ${lines.join(" \\\n        ")} ;;`;
   });
   return `#compdef milvusc
@@ -108,8 +110,8 @@ compdef _milvusc milvusc
 `;
 }
 
-function zshAction(offer: Offer | undefined): string {
-  const words = wordsOf(offer);
+function zshAction(choices: Choices | undefined): string {
+  const words = wordsOf(choices);
   if (typeof words === "object") return `(${words.join(" ")})`;
   return words === "files" ? "_files" : "_files -/";
 }
@@ -117,9 +119,9 @@ function zshAction(offer: Offer | undefined): string {
 function fish(all: readonly Command[]): string {
   const lines = all.flatMap(({ name, summary, operands, options }) => [
     `-n __fish_use_subcommand -a ${name} -d ${fishText(summary)}`,
-    `-n '__fish_seen_subcommand_from ${name}' ${fishValues(operands.offer)}`,
+    `-n '__fish_seen_subcommand_from ${name}' ${fishValues(operands.choices)}`,
     ...options.map((option) => {
-      const value = option.value === undefined ? "" : ` -r ${fishValues(option.offer)}`;
+      const value = option.value === undefined ? "" : ` -r ${fishValues(option.choices)}`;
       const about = `-l ${option.name} -d ${fishText(option.summary)}${value}`;
       return `-n '__fish_seen_subcommand_from ${name}' ${about}`;
     }),
@@ -128,8 +130,8 @@ function fish(all: readonly Command[]): string {
   return `# fish completion of milvusc\n${complete.join("\n")}\n`;
 }
 
-function fishValues(offer: Offer | undefined): string {
-  const words = wordsOf(offer);
+function fishValues(choices: Choices | undefined): string {
+  const words = wordsOf(choices);
   if (typeof words !== "object") return "-F";
   return words.length === 0 ? "" : `-a ${fishText(words.join(" "))}`;
 }

@@ -23,7 +23,7 @@ import {
   targetsOption,
   UsageError,
 } from "../command.ts";
-import { chosen, clustersOf, namedTargets, report, styleOf } from "../compiler.ts";
+import { clustersOf, namedTargets, report, selectClusters, styleOf } from "../compiler.ts";
 
 /** The ranks that `--fail-on` accepts. */
 const failures = ranks.filter((rank) => rank !== "nothing");
@@ -39,7 +39,7 @@ export const diff: Command = {
     "OLD is a .mvs file, git:REF:FILE, or a folder with files that `milvusc build --out` wrote. --against REF " +
       "compares a file with its version in a Git commit, branch or tag; its imports come from there too.",
   ],
-  operands: { least: 1, most: 2, offer: "files", what: "OLD and NEW" },
+  operands: { least: 1, most: 2, choices: "files", what: "OLD and NEW" },
   options: [
     {
       name: "against",
@@ -53,7 +53,7 @@ export const diff: Command = {
     {
       name: "fail-on",
       value: "RANK",
-      offer: failures,
+      choices: failures,
       summary: `exit code 1 if a change is at least this bad: ${failures.join(", ")}`,
     },
     formatOption(["pretty", "json", "markdown"]),
@@ -89,7 +89,7 @@ async function diffFiles(call: Call): Promise<number> {
         limit !== undefined && isAtLeastRank(change.rank, limit) && reasonFor(change) === undefined,
     ),
   );
-  return isBad ? exitCodes.errors : exitCodes.fine;
+  return isBad ? exitCodes.errors : exitCodes.success;
 }
 
 /** Reports the errors of both programs. Returns undefined if there are any. */
@@ -99,12 +99,12 @@ export async function compareFiles(
   now: string,
 ): Promise<readonly Difference[] | undefined> {
   const { resolved: after, exit } = await clustersOf(call, now);
-  if (exit !== exitCodes.fine) return undefined;
+  if (exit !== exitCodes.success) return undefined;
   const before = await readOld(call, old);
   if (before === undefined) return undefined;
   const targets = await targetsFor(call, [...after, ...(before.resolved ?? [])], before.emitted);
   const name = call.value("cluster");
-  const resolved = chosen(after, name);
+  const resolved = selectClusters(after, name);
   const limits = targets.flatMap((target) => resolved.flatMap((one) => target.supports(one)));
   if (hasErrors(limits)) {
     await report(call.host, limits);
@@ -181,14 +181,14 @@ interface Old {
 async function readOld(call: Call, old: string): Promise<Old | undefined> {
   const { host } = call;
   const git = /^git:([^:]+):(.+)$/.exec(old);
-  if (git === null && host.kindBehind(old) === "directory")
+  if (git === null && host.kindFollowingLinks(old) === "directory")
     return { emitted: readFolder(host, old) };
   const [, ref = "", file = old] = git ?? [];
   // Errors that do not prevent a comparison are ignored.
   const isReported = (code: string) => phaseOf(code) < 2;
   const from = git === null ? host : createGitHost(host, ref);
   const { resolved, exit } = await clustersOf(call, file, isReported, from);
-  if (exit === exitCodes.fine) return { resolved };
+  if (exit === exitCodes.success) return { resolved };
   host.writeError(`milvusc: ${old} has errors\n`);
   return undefined;
 }
@@ -200,7 +200,7 @@ function readFolder(host: Host, folder: string): readonly Emitted[] {
     for (const name of host.list(host.paths.join(folder, place))) {
       const path = place + name;
       const full = host.paths.join(folder, path);
-      const kind = host.kindBehind(full);
+      const kind = host.kindFollowingLinks(full);
       if (kind === "directory" && depth < 2) walk(`${path}/`, depth + 1);
       if (kind !== "file" || !name.endsWith(".yaml")) continue;
       const reading = host.read(full);

@@ -7,9 +7,9 @@ import type { IrPath, Resolved } from "../../model/origins.ts";
 import type { Deployment } from "../../model/schema.ts";
 import { allValues, componentValues, type NamedValue, valuesAt } from "../../service/values.ts";
 import type { Span } from "../../text/source.ts";
-import { notOneOf } from "../arguments.ts";
+import { unknownName } from "../arguments.ts";
 import { type Call, type Command, exitCodes, rootOption, UsageError } from "../command.ts";
-import { chosen, clustersOf, styleOf } from "../compiler.ts";
+import { clustersOf, selectClusters, styleOf } from "../compiler.ts";
 import { topicList, topicNames, topicText } from "../explain-topic.ts";
 
 export const explain: Command = {
@@ -31,7 +31,7 @@ export const explain: Command = {
       "milvus, environment, storage, expose, network, authorization, tls, registry, host, " +
       "workload, config. A shorter path lists all values below it.",
   ],
-  operands: { least: 0, most: 4, offer: "topics", what: "NAME" },
+  operands: { least: 0, most: 4, choices: "topics", what: "NAME" },
   options: [rootOption],
   examples: {
     "show the form, settings and default of a statement": "milvusc explain storage",
@@ -41,24 +41,24 @@ export const explain: Command = {
       "milvusc explain cluster.mvs prod.querynode.memory",
     "list all values of a component": "milvusc explain cluster.mvs prod.querynode",
   },
-  run: explainThing,
+  run: explainOperands,
 };
 
-async function explainThing(call: Call): Promise<number> {
+async function explainOperands(call: Call): Promise<number> {
   const { host, operands } = call;
   const [first, path] = operands;
   const text = first === undefined ? topicList() : topicText(operands);
   if (text !== undefined) {
     host.writeOutput(text);
-    return exitCodes.fine;
+    return exitCodes.success;
   }
   if (path !== undefined) return await explainPath(call, first as string, path);
-  if (host.kindBehind(first as string) === "file" || first === "-")
+  if (host.kindFollowingLinks(first as string) === "file" || first === "-")
     throw new UsageError(
       "missing path of a value",
       `Use \`milvusc explain ${first} CLUSTER.COMPONENT.SETTING\`.`,
     );
-  throw notOneOf(
+  throw unknownName(
     "name",
     first as string,
     topicNames(),
@@ -70,20 +70,16 @@ async function explainPath(call: Call, file: string, path: string): Promise<numb
   const { host } = call;
   // Ignore errors of rules: values can be explained anyway.
   const { resolved, exit } = await clustersOf(call, file, (code) => phaseOf(code) < 2);
-  if (resolved.length > 0 || exit === exitCodes.fine)
+  if (resolved.length > 0 || exit === exitCodes.success)
     host.writeOutput(explainValue(resolved, path, styleOf(host, host.output)));
   return exit;
 }
 
 const depthLimit = 4;
 
-export function explainValue(
-  resolved: readonly Resolved[],
-  path: string,
-  style: PrettyStyle,
-): string {
+function explainValue(resolved: readonly Resolved[], path: string, style: PrettyStyle): string {
   const [cluster = "", ...rest] = path.split(".");
-  const [found] = chosen(resolved, cluster);
+  const [found] = selectClusters(resolved, cluster);
   const values = valuesAt(found.deployment, rest);
   if (values.length === 0) throw unknownPath(found.deployment, rest);
   const [only] = values;
@@ -105,11 +101,11 @@ function unknownPath(deployment: Deployment, [first = "", ...rest]: readonly str
   const owner = components.find(({ name, group }) => name === first || group === first);
   if (owner === undefined) {
     const heads = allValues(deployment).map(({ name }) => name.split(".")[0] as string);
-    return notOneOf("component or setting", first, [...new Set(heads), "config"]);
+    return unknownName("component or setting", first, [...new Set(heads), "config"]);
   }
   const settings = componentValues(owner, deployment);
   const known = settings.map(({ name }) => name.slice(owner.name.length + 1));
-  return notOneOf(`setting of ${owner.name}`, rest.join("."), known);
+  return unknownName(`setting of ${owner.name}`, rest.join("."), known);
 }
 
 function originText(resolved: Resolved, value: NamedValue, style: PrettyStyle): string {

@@ -14,7 +14,7 @@ import {
   rootOption,
   targetOption,
 } from "../command.ts";
-import { chosen, clustersOf, namedTargets } from "../compiler.ts";
+import { clustersOf, namedTargets, selectClusters } from "../compiler.ts";
 
 const formats = ["text", "svg", "mermaid", "dot", "json"] as const;
 
@@ -29,7 +29,7 @@ export const graph: Command = {
     "The first lines show the CPU, memory and disk of all containers together, except load balancers and jobs. " +
       "Containers without a limit can use more.",
   ],
-  operands: { least: 1, most: 1, offer: "files", what: "FILE" },
+  operands: { least: 1, most: 1, choices: "files", what: "FILE" },
   options: [
     { name: "cluster", value: "NAME", summary: "show only this cluster" },
     targetOption("also show connections that this target allows although nothing needs them"),
@@ -46,8 +46,8 @@ export const graph: Command = {
 async function showGraph(call: Call): Promise<number> {
   const [target] = namedTargets(call);
   const { resolved, diagnostics, exit } = await clustersOf(call, call.operands[0] as string);
-  if (resolved.length === 0 && exit !== exitCodes.fine) return exit;
-  const found = chosen(resolved, call.value("cluster"));
+  if (resolved.length === 0 && exit !== exitCodes.success) return exit;
+  const found = selectClusters(resolved, call.value("cluster"));
   const shown = found.map((one) => {
     return { ...one, deployment: deployedBy(target?.name, one.deployment) };
   });

@@ -16,7 +16,7 @@ import {
   targetsOption,
   UsageError,
 } from "../command.ts";
-import { chosen, exitOf, namedTargets, optionsOf, report } from "../compiler.ts";
+import { exitOf, namedTargets, optionsOf, report, selectClusters } from "../compiler.ts";
 import { Sources } from "../sources.ts";
 
 const formats = ["lines", "skopeo"] as const;
@@ -33,7 +33,7 @@ export const images: Command = {
     "The image of the Milvus operator is not in the list, because the operator is installed " +
       "separately.",
   ],
-  operands: { least: 1, most: Number.POSITIVE_INFINITY, offer: "files", what: "FILE" },
+  operands: { least: 1, most: Number.POSITIVE_INFINITY, choices: "files", what: "FILE" },
   options: [
     targetsOption("list only the images for this output format"),
     { name: "cluster", value: "NAME", summary: "list only the images of this cluster" },
@@ -41,7 +41,7 @@ export const images: Command = {
     {
       name: "format",
       value: "FORMAT",
-      offer: formats,
+      choices: formats,
       summary: "lines (the default), or skopeo: original images, as a file for `skopeo sync`",
     },
     rootOption,
@@ -70,13 +70,13 @@ async function listImages(call: Call): Promise<number> {
   const built = await compile(false);
   const errors = [...sources.diagnostics, ...built.diagnostics].filter(isError);
   await report(call.host, errors);
-  if (exitOf(errors) !== exitCodes.fine) return exitCodes.errors;
+  if (exitOf(errors) !== exitCodes.success) return exitCodes.errors;
   const used = await collect(call, built);
   if (!isSkopeo && !call.has("mirror")) return printLines(call, used.flatMap(imagesIn));
   const originals = await collect(call, await compile(true));
   if (!isSkopeo) return printPairs(call, originals, used);
   call.host.writeOutput(printYaml([skopeoList(originals.flatMap(imagesIn))]));
-  return exitCodes.fine;
+  return exitCodes.success;
 }
 
 interface Images {
@@ -92,7 +92,7 @@ function imagesIn({ images }: Images): readonly string[] {
 async function collect(call: Call, { resolved }: Built): Promise<readonly Images[]> {
   const named = namedTargets(call);
   const targets = await loadTargets(named.length === 0 ? targetEntries : named);
-  return chosen(resolved, call.value("cluster")).map((one) => {
+  return selectClusters(resolved, call.value("cluster")).map((one) => {
     const able = targets.filter((target) => !hasErrors(target.supports(one)));
     const images = able.flatMap((target) => [...imagesOf(one, target)]);
     return { deployment: one.deployment, images: new Set(images) };
@@ -105,7 +105,7 @@ function printLines({ host }: Call, lines: readonly string[]): number {
       .map((line) => `${line}\n`)
       .join(""),
   );
-  return exitCodes.fine;
+  return exitCodes.success;
 }
 
 function sorted(texts: readonly string[]): readonly string[] {

@@ -71,7 +71,7 @@ export const init: Command = {
     `Creates ${fileName} in the current folder, unless it exists. \`standalone\` runs Milvus in ` +
       "one process, `distributed` runs one process for each role.",
   ],
-  operands: { least: 0, most: 1, offer: Object.keys(initTexts), what: "kind" },
+  operands: { least: 0, most: 1, choices: Object.keys(initTexts), what: "kind" },
   options: [],
   examples: {
     "create a standalone cluster": "milvusc init",
@@ -92,5 +92,5 @@ function writeProgram({ host, operands: [kind = "standalone"] }: Call): number {
     `created ${fileName}. Next, run \`milvusc check ${fileName}\` and ` +
       `\`milvusc build ${fileName} --target compose --out .\`\n`,
   );
-  return exitCodes.fine;
+  return exitCodes.success;
 }

@@ -10,7 +10,7 @@ export const lsp: Command = {
       "it and speak the Language Server Protocol over standard input and output. " +
       "editors/README.md has the settings for Neovim, Helix and Emacs.",
   ],
-  operands: { least: 0, most: 0, offer: [], what: "nothing" },
+  operands: { least: 0, most: 0, choices: [], what: "nothing" },
   options: [{ name: "stdio", summary: "does nothing: some editors always pass it" }],
   examples: {
     "wait for an editor": "milvusc lsp",
@@ -21,5 +21,5 @@ export const lsp: Command = {
 async function start({ host }: Call): Promise<number> {
   const { serve } = await import("../lsp/server.ts");
   await serve(host);
-  return exitCodes.fine;
+  return exitCodes.success;
 }

@@ -1,8 +1,7 @@
 /** `milvusc upgrade`: the steps to another Milvus version. */
 import { targetEntries } from "../../../targets/index.ts";
 import type { Load } from "../../bind/load.ts";
-import { lines } from "../../catalog/lines.ts";
-import { compareVersions, lineName, lineNamed, readVersion } from "../../catalog/version.ts";
+import { compareVersions, lineName, lineNamed, lines, readVersion } from "../../catalog/version.ts";
 import { buildCommand } from "../../changes/shell.ts";
 import { type Diagnostic, isError } from "../../diagnostics/diagnostic.ts";
 import type { Target } from "../../emit/target.ts";
@@ -21,7 +20,7 @@ import {
   targetOption,
   UsageError,
 } from "../command.ts";
-import { chosen, namedTargets, report, styleOf } from "../compiler.ts";
+import { namedTargets, report, selectClusters, styleOf } from "../compiler.ts";
 import { Sources, standardInput } from "../sources.ts";
 import { unifiedDifference } from "../unified-diff.ts";
 
@@ -37,7 +36,7 @@ export const upgrade: Command = {
       "there is no supported way.",
     "The plan starts from the version in FILE, which must be the version that runs now.",
   ],
-  operands: { least: 1, most: 1, offer: "files", what: "FILE" },
+  operands: { least: 1, most: 1, choices: "files", what: "FILE" },
   options: [
     { name: "to", value: "X.Y.Z", summary: "the Milvus version that you want" },
     { name: "cluster", value: "NAME", summary: "the cluster to upgrade, if there are several" },
@@ -53,7 +52,7 @@ export const upgrade: Command = {
   run: printUpgrade,
 };
 
-export async function printUpgrade(call: Call): Promise<number> {
+async function printUpgrade(call: Call): Promise<number> {
   const { host, operands } = call;
   const to = wantedVersion(call.value("to"));
   if (operands.includes(standardInput)) throw new UsageError("cannot plan for standard input");
@@ -80,7 +79,7 @@ export async function printUpgrade(call: Call): Promise<number> {
     target: [target.name],
     out: ["."],
   });
-  const [cluster] = chosen(resolved, name);
+  const [cluster] = selectClusters(resolved, name);
   const plan =
     lineNamed(lineName(to)) === undefined
       ? unknownLine(to)
@@ -136,7 +135,7 @@ async function reportErrors({ host }: Call, all: readonly Diagnostic[]): Promise
 }
 
 function selectCluster(call: Call, resolved: readonly Resolved[]): Resolved {
-  const [cluster, ...others] = chosen(resolved, call.value("cluster"));
+  const [cluster, ...others] = selectClusters(resolved, call.value("cluster"));
   if (others.length === 0) return cluster;
   const names = resolved.map(({ deployment }) => deployment.name).join(", ");
   throw new UsageError("the file has several clusters", `Select one with --cluster: ${names}.`);
@@ -168,5 +167,5 @@ function print({ host, value }: Call, plan: Plan): number {
   if (format === "json") host.writeOutput(renderJson(plan));
   else if (format === "markdown") host.writeOutput(renderMarkdown(plan));
   else host.writeOutput(renderPretty(plan, styleOf(host, host.output)));
-  return exitCodes.fine;
+  return exitCodes.success;
 }

@@ -38,7 +38,8 @@ export class EditorFiles {
       realPath: (path) => host.realPath(inFolder(path)),
       list: (path) => host.list(inFolder(path)),
       kindOf: (path) => host.kindOf(inFolder(path)),
-      kindBehind: (path) => (textOf(path) === undefined ? host.kindBehind(inFolder(path)) : "file"),
+      kindFollowingLinks: (path) =>
+        textOf(path) === undefined ? host.kindFollowingLinks(inFolder(path)) : "file",
       read: (path) => {
         const text = textOf(path);
         return text === undefined ? host.read(inFolder(path)) : { kind: "text", text };

@@ -12,7 +12,7 @@ import { rangeOf } from "./files.ts";
  * The editor runs this command when somebody clicks the summary. It passes the URI of the program and the cluster's
  * name.
  */
-export const previewCommand = "milvusc.preview";
+const previewCommand = "milvusc.preview";
 
 export interface PreviewParams {
   readonly textDocument: { readonly uri: string };

@@ -4,7 +4,7 @@ import { groupBy } from "../../text/lists.ts";
 import type { SourceFile, Span } from "../../text/source.ts";
 import type { Severity } from "../diagnostic.ts";
 import { cellsOf, printable, widthOf } from "./cells.ts";
-import { fold, type PrettyStyle, paint, signsOf, type Tone } from "./style.ts";
+import { type PrettyStyle, paint, symbolsOf, type Tone, wrap } from "./style.ts";
 
 export interface Mark {
   readonly span: Span;
@@ -39,7 +39,7 @@ export function excerpt(
   gutter: number,
 ): string[] {
   const first = (marks[0] as Mark).span;
-  const signs = signsOf(style);
+  const signs = symbolsOf(style);
   const { start } = rangeOf(first);
   const name = printable(first.source.name.replace(/^-$/, "<stdin>"), style.ascii);
   const pad = " ".repeat(gutter);
@@ -74,7 +74,7 @@ export function gutterLine(
   head: string,
   text: string,
   tone: Tone = "quiet",
-  sign = signsOf(style).wall,
+  sign = symbolsOf(style).wall,
 ): string {
   const before = paint(style, tone, `${head.padStart(gutter)} ${sign}`);
   return text === "" ? before : `${before} ${text}`;
@@ -140,7 +140,7 @@ function underline(
   style: PrettyStyle,
   gutter: number,
 ): string[] {
-  const signs = signsOf(style);
+  const signs = symbolsOf(style);
   const tone = primary ? severity : "label";
   const line = (at: number, text: string) =>
     gutterLine(style, gutter, "", " ".repeat(at) + paint(style, tone, text));
@@ -151,11 +151,11 @@ function underline(
   const room = (style.columns ?? Number.POSITIVE_INFINITY) - gutter - 3;
   if (behind + widthOf(text) <= room) return [line(start, `${bar} ${text}`)];
   if (room - behind >= leastMessageColumns) {
-    const [first, ...rest] = fold(text, room - behind);
+    const [first, ...rest] = wrap(text, room - behind);
     return [line(start, `${bar} ${first}`), ...rest.map((words) => line(behind, words))];
   }
   const at = Math.max(0, Math.min(start, room - leastColumns));
-  return [line(start, bar), ...fold(text, room - at).map((words) => line(at, words))];
+  return [line(start, bar), ...wrap(text, room - at).map((words) => line(at, words))];
 }
 
 /** The visible part of a line, and the positions of marks in it. */
@@ -172,7 +172,7 @@ function windowOf(line: string, marks: readonly LineMark[], style: PrettyStyle, 
   const at = (unit: number) => edge(unit - skipped);
   const from = total <= room ? 0 : windowStart(marks, at, room, total);
   const to = total <= room ? total : from + room;
-  const { cut } = signsOf(style);
+  const { cut } = symbolsOf(style);
   // One column at each cropped end shows that text is missing.
   const first = from > 0 ? from + 1 : 0;
   const last = to < total ? to - 1 : total;

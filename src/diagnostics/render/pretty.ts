@@ -4,7 +4,7 @@ import type { Diagnostic } from "../diagnostic.ts";
 import { printable } from "./cells.ts";
 import { excerpt, gutterOf, type Mark } from "./excerpt.ts";
 import { limited, limits, omittedText, summaryText } from "./limit.ts";
-import { fold, type PrettyStyle, paint } from "./style.ts";
+import { type PrettyStyle, paint, wrap } from "./style.ts";
 import { breaksIn, suggestion } from "./suggestion.ts";
 
 export type { PrettyStyle } from "./style.ts";
@@ -73,7 +73,7 @@ function remark(
     const plain = printable(line, style.ascii);
     return style.columns === undefined
       ? [plain]
-      : fold(plain, Math.max(30, style.columns - indent));
+      : wrap(plain, Math.max(30, style.columns - indent));
   });
   return words.map((line, index) => (index === 0 ? head : " ".repeat(indent)) + line);
 }

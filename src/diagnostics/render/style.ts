@@ -26,7 +26,7 @@ export function paint(style: PrettyStyle, tone: Tone, text: string): string {
   return style.colour && text !== "" ? `\x1b[${codes[tone]}m${text}\x1b[0m` : text;
 }
 
-export interface Signs {
+export interface Symbols {
   readonly corner: string;
   readonly wall: string;
   readonly primary: string;
@@ -35,14 +35,14 @@ export interface Signs {
   readonly cut: string;
 }
 
-export function signsOf({ ascii }: PrettyStyle): Signs {
+export function symbolsOf({ ascii }: PrettyStyle): Symbols {
   return ascii
     ? { corner: "-->", wall: "|", primary: "^", label: "-", gap: ":", cut: "~" }
     : { corner: "┌─", wall: "│", primary: "━", label: "─", gap: "⋮", cut: "…" };
 }
 
 /** Wraps text at spaces to `width` columns. A longer word gets a separate line. */
-export function fold(text: string, width: number): string[] {
+export function wrap(text: string, width: number): string[] {
   const lines: string[] = [];
   let line = "";
   for (const word of text.split(" ")) {

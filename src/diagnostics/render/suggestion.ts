@@ -4,7 +4,7 @@ import { type SourceFile, textOf } from "../../text/source.ts";
 import type { Edit } from "../diagnostic.ts";
 import { applyEdits } from "../fix.ts";
 import { croppedText, gutterLine } from "./excerpt.ts";
-import { type PrettyStyle, signsOf } from "./style.ts";
+import { type PrettyStyle, symbolsOf } from "./style.ts";
 
 const shownLines = 6;
 
@@ -82,19 +82,19 @@ function changedLines(
   const kept = (isEmpty ? [] : lines).map((content, index) =>
     line(first + added + index, "+", content, index === 0 ? at : 0),
   );
-  const gone = goneLines(edits, source, first, last).map((number) =>
+  const gone = deletedLines(edits, source, first, last).map((number) =>
     line(number, "-", lineText(source, number), 0),
   );
   const all = [...kept, ...gone];
   if (all.length <= shownLines) return all;
   return [
     ...all.slice(0, shownLines),
-    gutterLine(style, gutter, "", signsOf(style).cut, "fix", "+"),
+    gutterLine(style, gutter, "", symbolsOf(style).cut, "fix", "+"),
   ];
 }
 
 /** Lines that the fix deletes completely. */
-function goneLines(
+function deletedLines(
   edits: readonly Edit[],
   source: SourceFile,
   first: number,

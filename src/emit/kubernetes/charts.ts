@@ -3,7 +3,7 @@ import { formatBytes } from "../../model/quantity.ts";
 import { publishedEndpoint } from "../../model/queries.ts";
 import { dockerHub, registryFor } from "../../model/registry.ts";
 import type { Component, Deployment, Variable } from "../../model/schema.ts";
-import { filled, type Yaml } from "../artifact.ts";
+import { nonEmpty, type Yaml } from "../artifact.ts";
 import type { Layout } from "./layout.ts";
 import { knownText } from "./text.ts";
 
@@ -27,12 +27,13 @@ export function splitImage(image: string): Image {
  * has these scripts, and is reported otherwise. By default, this is the chart's own image, from the `registry` of the
  * program.
  */
-export function scriptImage(
+export function bitnamiImage(
   component: Component | undefined,
   known: { readonly repository: unknown; readonly tag: unknown },
   deployment: Deployment,
 ) {
-  const written = component && fitsScripts(component) ? splitImage(component.image) : undefined;
+  const written =
+    component && hasBitnamiScripts(component) ? splitImage(component.image) : undefined;
   const repository = written?.repository ?? String(known.repository ?? "");
   // Bitnami's charts have a separate key for the registry.
   const [, upstream = dockerHub, name] =
@@ -46,23 +47,23 @@ export function scriptImage(
 
 /** The image of Milvus or Attu in the Milvus chart. */
 export function imageWithLogin({ image }: Component, { options }: Layout) {
-  return { ...splitImage(image), pullSecrets: filled(options.pullSecrets) };
+  return { ...splitImage(image), pullSecrets: nonEmpty(options.pullSecrets) };
 }
 
 /** Values that the charts of etcd, MinIO and Kafka have in common. */
 export function globalValues({ options }: Layout): Yaml {
-  const imagePullSecrets = filled(options.pullSecrets);
+  const imagePullSecrets = nonEmpty(options.pullSecrets);
   return imagePullSecrets && { imagePullSecrets };
 }
 
 /** Whether Bitnami's scripts can start the image, as the charts of etcd and Kafka do. Checks only its name. */
-export function fitsScripts({ image }: Pick<Component, "image">): boolean {
+export function hasBitnamiScripts({ image }: Pick<Component, "image">): boolean {
   return /(?:^|\/)(?:milvusdb|bitnami\w*)\/[^/]+$/.test(splitImage(image).repository);
 }
 
 /** The first persistent volume, in the form of the charts. */
 export function persistence({ volumes }: Component, { options }: Layout) {
-  const kept = volumes.find((volume) => volume.kept);
+  const kept = volumes.find((volume) => volume.persistent);
   return {
     enabled: kept !== undefined,
     size: kept && formatBytes(Math.round(kept.sizeBytes)),
@@ -117,7 +118,7 @@ export function zookeeperCount({ count }: Component): number {
 /** Variables of MinIO besides its login, which the chart passes in a Secret. */
 export function objectEnvironment({ variables, login }: Component): Yaml {
   const others = variables.filter(({ name }) => name !== login?.user && name !== login?.password);
-  return filled(new Map(others.map(({ name, value }) => [name, knownText(value) ?? ""])));
+  return nonEmpty(new Map(others.map(({ name, value }) => [name, knownText(value) ?? ""])));
 }
 
 /** Milvus roles as the operator calls them. The chart has similar names. */

@@ -3,14 +3,14 @@ import { componentLabel, metricLabels } from "../../model/monitoring.ts";
 import { longestPause } from "../../model/schedule.ts";
 import type { Component, Endpoint, MetricRule } from "../../model/schema.ts";
 import type { Yaml } from "../artifact.ts";
-import { boardText, ruleGroups } from "../settings-file.ts";
+import { dashboardJson, ruleGroups } from "../settings-file.ts";
 import type { Labels, Layout } from "./layout.ts";
-import { type KubernetesObject, limited, object } from "./objects.ts";
+import { type KubernetesObject, object, truncateName } from "./objects.ts";
 import { policyPort } from "./policy.ts";
 import { portName } from "./services.ts";
 
 /** Pods with metrics. */
-export interface MeteredPods {
+export interface MonitoredPods {
   /** The name of their PodMonitor. */
   readonly name: string;
   readonly component: Component;
@@ -26,7 +26,7 @@ export interface MeteredPods {
 export function monitoringObjects(
   layout: Layout,
   name: string,
-  pods: readonly MeteredPods[],
+  pods: readonly MonitoredPods[],
 ): readonly KubernetesObject[] {
   const { monitoring } = layout.deployment;
   if (monitoring === undefined) return [];
@@ -37,14 +37,14 @@ export function monitoringObjects(
   const rules = [...monitoring.rules, ...(schedules.rules.length === 0 ? [] : [schedules])];
   return [
     ...pods.flatMap((one) => podMonitor(one, layout, labels, cluster)),
-    object("PrometheusRule", limited(name, "-alerts"), layout, {
+    object("PrometheusRule", truncateName(name, "-alerts"), layout, {
       labels,
       spec: { groups: ruleGroups({ ...monitoring, rules }, cluster, known) },
     }),
-    object("ConfigMap", limited(name, "-board"), layout, {
+    object("ConfigMap", truncateName(name, "-board"), layout, {
       // The label and the unique file name are for the container that loads dashboards into Grafana.
       labels: { ...layout.labels, grafana_dashboard: "1" },
-      data: { [`${layout.namespace}-${name}.json`]: boardText(monitoring, cluster) },
+      data: { [`${layout.namespace}-${name}.json`]: dashboardJson(monitoring, cluster) },
     }),
   ];
 }
@@ -74,7 +74,7 @@ function scheduleRules({ deployment, namespace }: Layout): MetricRule[] {
 }
 
 function podMonitor(
-  { name, component, labels: matchLabels, otherPort }: MeteredPods,
+  { name, component, labels: matchLabels, otherPort }: MonitoredPods,
   layout: Layout,
   labels: Labels,
   cluster: { readonly namespace: string; readonly name: string },
@@ -124,13 +124,13 @@ export function scraperRules(
  * Prometheus only finds pods that declare a port. The pods of these charts do not always declare the one with their
  * metrics, but always the one named here.
  */
-export const declaredPorts: Readonly<Record<string, string>> = { etcd: "client", minio: "http" };
+const declaredPorts: Readonly<Record<string, string>> = { etcd: "client", minio: "http" };
 
 /** Like `monitoringObjects`, for pods that charts create. The names of the PodMonitors start with `prefix`. */
-export function chartMonitoring(layout: Layout, prefix: string, pods: readonly MeteredPods[]) {
+export function chartMonitoring(layout: Layout, prefix: string, pods: readonly MonitoredPods[]) {
   const named = pods.map((one) => ({
     ...one,
-    name: limited(`${prefix}-${one.name}`),
+    name: truncateName(`${prefix}-${one.name}`),
     otherPort: declaredPorts[one.component.product],
   }));
   return monitoringObjects(layout, prefix, named);

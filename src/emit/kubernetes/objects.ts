@@ -48,7 +48,7 @@ export const neverPruned = {
 const longest = 63;
 
 /** Shortens a name to the limit for all kinds of objects. */
-export function limited(name: string, suffix = ""): string {
+export function truncateName(name: string, suffix = ""): string {
   const room = longest - suffix.length;
   return `${name.slice(0, room).replace(/[^a-z0-9]+$/, "")}${suffix}`;
 }

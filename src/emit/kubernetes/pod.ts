@@ -65,16 +65,19 @@ export function quantities({ requirements }: Component) {
   const { cpu, memory, gpu } = requirements;
   return {
     requests: {
-      cpu: written(cpu.request, formatCpu),
-      memory: written(memory.request, formatBytes),
+      cpu: formatQuantity(cpu.request, formatCpu),
+      memory: formatQuantity(memory.request, formatBytes),
     },
-    limits: { cpu: written(cpu.limit, formatCpu), memory: written(memory.limit, formatBytes) },
+    limits: {
+      cpu: formatQuantity(cpu.limit, formatCpu),
+      memory: formatQuantity(memory.limit, formatBytes),
+    },
     // GPUs need only a limit: Kubernetes uses it as the request too.
     devices: gpu === undefined ? undefined : "count" in gpu ? gpu.count : gpu.devices.length,
   };
 }
 
-function written(amount: number | undefined, format: (amount: number) => string) {
+function formatQuantity(amount: number | undefined, format: (amount: number) => string) {
   return amount === undefined ? undefined : format(Math.max(1, Math.round(amount)));
 }
 

@@ -2,14 +2,14 @@
 import { isLoopback } from "../../model/queries.ts";
 import type { Component, Endpoint, External } from "../../model/schema.ts";
 import { uniqueBy } from "../../text/lists.ts";
-import { filled, noted, type Yaml } from "../artifact.ts";
+import { nonEmpty, noted, type Yaml } from "../artifact.ts";
 import { type Labels, type Layout, publicationsOf, routedEndpoints } from "./layout.ts";
 
 /**
  * Allows DNS to any address. DNS servers can be pods with various labels, caches on the node or link-local addresses,
  * and without DNS nothing starts. Those of OpenShift listen on 5353.
  */
-export const nameLookUps: Yaml = noted(
+export const dnsEgress: Yaml = noted(
   {
     ports: [53, 5353].flatMap((port) => [
       { port, protocol: "UDP" },
@@ -38,8 +38,8 @@ export function policySpec(
   return {
     podSelector: { matchLabels },
     policyTypes: ["Ingress", "Egress"],
-    ingress: filled(ingress),
-    egress: filled(egress),
+    ingress: nonEmpty(ingress),
+    egress: nonEmpty(egress),
   };
 }
 
@@ -77,7 +77,7 @@ export function cidrOf(host: string): string | undefined {
 }
 
 /** Egress rules to external services. NetworkPolicies do not support host names, so these allow any address. */
-export function waysOut({ name, addresses }: Omit<External, "tls">): readonly Yaml[] {
+export function externalEgress({ name, addresses }: Omit<External, "tls">): readonly Yaml[] {
   const distinct = uniqueBy(addresses, (one) => (cidrOf(one.host) === undefined ? one.port : one));
   return distinct.map(({ host, port }) => {
     const ports = [policyPort({ port, protocol: "tcp" })];
@@ -97,7 +97,7 @@ const proxyPorts: Readonly<Record<string, number>> = {
 };
 
 /** Egress rules to the proxies in `HTTP_PROXY` and `HTTPS_PROXY`. */
-export function waysToProxies({ variables }: Component): readonly Yaml[] {
+export function proxyEgress({ variables }: Component): readonly Yaml[] {
   const byAddress = new Map<string, Omit<External, "tls">>();
   for (const { name, value } of variables) {
     if (!/^https?_proxy$/i.test(name) || typeof value !== "string") continue;
@@ -108,7 +108,7 @@ export function waysToProxies({ variables }: Component): readonly Yaml[] {
     if (!byAddress.has(`${host}:${address.port}`))
       byAddress.set(`${host}:${address.port}`, { name, addresses: [address] });
   }
-  return [...byAddress.values()].flatMap(waysOut);
+  return [...byAddress.values()].flatMap(externalEgress);
 }
 
 const noAddress = { hostname: "", port: "", protocol: "" };

@@ -2,7 +2,7 @@
 import { formatBytes } from "../../model/quantity.ts";
 import { totalBytes } from "../../model/queries.ts";
 import type { Component } from "../../model/schema.ts";
-import { filled, type Yaml } from "../artifact.ts";
+import { nonEmpty, type Yaml } from "../artifact.ts";
 import { splitImage } from "./charts.ts";
 import type { Layout } from "./layout.ts";
 import { knownText } from "./text.ts";
@@ -28,7 +28,7 @@ export function pulsarImages({ image }: Component, { options }: Layout) {
   return {
     images: {
       ...Object.fromEntries(imageKeys.map((name) => [name, splitImage(image)])),
-      imagePullSecrets: filled(options.pullSecrets),
+      imagePullSecrets: nonEmpty(options.pullSecrets),
     },
     pulsar_metadata: { image: splitImage(image) },
   };
@@ -47,7 +47,7 @@ export function pulsarVolumes(
   smallest: number,
 ) {
   if (part === "broker") return undefined;
-  const bytes = totalBytes(component.volumes.filter(({ kept }) => kept));
+  const bytes = totalBytes(component.volumes.filter(({ persistent }) => persistent));
   const persistence = bytes > 0;
   const volume = (gibibytes: number) => ({
     size: formatBytes(Math.max(1, Math.floor(gibibytes)) * gibibyte),
@@ -97,7 +97,7 @@ export function pulsarSettings(part: PulsarPart, component: Component): Yaml {
   if (part === "broker")
     for (const key of quorums)
       if (!own.has(key)) own.set(key, String(Math.min(2, component.count)));
-  return filled(own);
+  return nonEmpty(own);
 }
 
 /** Whether a setting belongs to this process. */

@@ -1,11 +1,11 @@
 /** CronJobs for components with a schedule. Charts and the operator have none, so all Kubernetes targets write them. */
 import type { Component } from "../../model/schema.ts";
-import { filled, noted, type Yaml } from "../artifact.ts";
+import { nonEmpty, noted, type Yaml } from "../artifact.ts";
 import type { Labels, Layout } from "./layout.ts";
 import { type KubernetesObject, object } from "./objects.ts";
 import { container, exemptionAnnotations, exemptions, podSecurity } from "./pod.ts";
 import { imagePullSecrets, placement } from "./settings.ts";
-import { renderTexts, type Wording } from "./text.ts";
+import { type PartRenderer, renderTexts } from "./text.ts";
 import { podVolumes, resources } from "./volumes.ts";
 
 /**
@@ -38,7 +38,7 @@ export function cronJob(
   component: Component,
   layout: Layout,
   labels: Labels,
-  word: Wording,
+  word: PartRenderer,
 ): KubernetesObject {
   const { name, entrypoint = [], command = [], variables } = component;
   const { environment, render } = renderTexts(variables, word, [...entrypoint, ...command]);
@@ -55,13 +55,13 @@ export function cronJob(
     containers: [
       container(component, resources(component), {
         name,
-        command: filled(entrypoint.map(render)),
-        args: filled(command.map(render)),
-        env: filled(environment),
-        volumeMounts: filled(mounts),
+        command: nonEmpty(entrypoint.map(render)),
+        args: nonEmpty(command.map(render)),
+        env: nonEmpty(environment),
+        volumeMounts: nonEmpty(mounts),
       }),
     ],
-    volumes: filled(volumes),
+    volumes: nonEmpty(volumes),
   };
   const metadata = {
     labels: { ...labels, ...Object.fromEntries(added.labels ?? []) },

@@ -12,9 +12,9 @@ import {
   restEndpoint,
   routedEndpoints,
 } from "./layout.ts";
-import { type KubernetesObject, limited, object } from "./objects.ts";
+import { type KubernetesObject, object, truncateName } from "./objects.ts";
 import { cronJob, serviceAccount } from "./scheduled.ts";
-import type { Wording } from "./text.ts";
+import type { PartRenderer } from "./text.ts";
 
 export interface ServicePort {
   readonly endpoint: Endpoint;
@@ -158,7 +158,7 @@ interface Provided {
   /** Labels of the pods that accept connections for a component, or that run on a schedule. */
   readonly podLabels: (component: Component) => Labels | undefined;
   /** Writes references, such as the host name of a component, as text. */
-  readonly word: Wording;
+  readonly word: PartRenderer;
   readonly ingressAnnotations?: Labels;
 }
 
@@ -198,7 +198,7 @@ export function additionalObjects(layout: Layout, provided: Provided): readonly 
 }
 
 function exposedName({ name }: Component, { prefix }: Provided): string {
-  return limited(`${prefix}-${name}-exposed`);
+  return truncateName(`${prefix}-${name}-exposed`);
 }
 
 /** Ports that are published or used by an Ingress, and that no other Service has. */
@@ -235,14 +235,16 @@ function restIngress(layout: Layout, provided: Provided): readonly KubernetesObj
   if (host === undefined) return [];
   const route: Route = { host, protocol: "HTTP", ...restBackend(layout, provided) };
   const annotations = provided.ingressAnnotations ?? {};
-  return [ingressObject(limited(`${provided.service.name}-rest`), route, layout, { annotations })];
+  return [
+    ingressObject(truncateName(`${provided.service.name}-rest`), route, layout, { annotations }),
+  ];
 }
 
 function gatewayRoutes(layout: Layout, provided: Provided): readonly KubernetesObject[] {
   const { gateway } = layout.options;
   if (gateway === undefined) return [];
   const { service } = provided;
-  const name = (suffix: string) => limited(`${service.name}-${suffix}`);
+  const name = (suffix: string) => truncateName(`${service.name}-${suffix}`);
   const { host, rest } = gateway;
   const grpc = gatewayRoute(name("grpc"), { host, protocol: "GRPC", backend: service }, layout);
   if (rest === undefined) return [grpc];

@@ -1,7 +1,7 @@
 /** Reads the settings that all Kubernetes targets have in common from the IR. */
 import type { IrPath } from "../../model/origins.ts";
 import type { Component, Deployment, TargetSetting } from "../../model/schema.ts";
-import { filled, type Yaml } from "../artifact.ts";
+import { nonEmpty, type Yaml } from "../artifact.ts";
 
 interface IngressSettings {
   readonly host: string;
@@ -78,7 +78,7 @@ const serviceTypes: Readonly<Record<string, KubernetesSettings["serviceType"]>> 
 
 /** `imagePullSecrets` of a pod, a ServiceAccount or the operator's resource. */
 export function imagePullSecrets({ pullSecrets }: KubernetesSettings): Yaml {
-  return filled(pullSecrets.map((name) => ({ name })));
+  return nonEmpty(pullSecrets.map((name) => ({ name })));
 }
 
 /** The last argument of a setting: words such as `secret` come before it. */
@@ -139,7 +139,7 @@ export function placement(component: Component, settings: KubernetesSettings) {
   const tolerations = own.flatMap((one) => one.tolerations);
   return {
     nodeSelector: mapOf(own.flatMap(({ nodeLabels }) => nodeLabels)),
-    tolerations: filled(tolerations),
+    tolerations: nonEmpty(tolerations),
     annotations: metadataOf(component, settings, "pod", "annotations"),
     labels: metadataOf(component, settings, "pod", "labels"),
   };
@@ -161,7 +161,7 @@ export interface AddedMetadata {
 const fields: Readonly<Record<string, Field>> = { annotate: "annotations", label: "labels" };
 
 /** Reads `annotate` and `label` from the blocks of these targets, in this order. */
-export function readMetadata(
+function readMetadata(
   { targets, components }: Deployment,
   names: readonly string[],
 ): readonly AddedMetadata[] {

@@ -17,7 +17,7 @@ export interface PodField {
 }
 
 /** Writes a part of a template for one target: as text, or as a field of the pod. */
-export type Wording = (part: Exclude<TemplatePart, SecretPart>) => string | PodField;
+export type PartRenderer = (part: Exclude<TemplatePart, SecretPart>) => string | PodField;
 
 interface RenderedTexts {
   readonly environment: readonly Yaml[];
@@ -32,7 +32,7 @@ export function literal(text: string): string {
 /** Additional variables come first, because Kubernetes only replaces references to variables defined before. */
 export function renderTexts(
   variables: readonly Variable[],
-  word: Wording,
+  word: PartRenderer,
   others: readonly Template[] = [],
 ): RenderedTexts {
   const taken = new Set(variables.map(({ name }) => name));

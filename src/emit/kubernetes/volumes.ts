@@ -31,7 +31,7 @@ export function podVolumes(component: Component, layout: Layout): PodVolumes {
   const mounts: Yaml[] = [];
   for (const volume of component.volumes) {
     mounts.push({ name: volume.name, mountPath: volume.path });
-    if (volume.kept) claims.push(claim(volume, layout));
+    if (volume.persistent) claims.push(claim(volume, layout));
     else volumes.push(isScratchDisk(component) ? temporaryDisk(volume, layout) : folder(volume));
   }
   const seeds: NamedFolder[] = [];
@@ -74,7 +74,9 @@ const smallestRequest = "64Mi";
 /** Requests and limits of a container, including files on the node's disk. */
 export function resources(component: Component): Yaml {
   const { requests, limits, devices } = quantities(component);
-  const volumes = component.volumes.filter(({ kept }) => !kept && !isScratchDisk(component));
+  const volumes = component.volumes.filter(
+    ({ persistent }) => !persistent && !isScratchDisk(component),
+  );
   const temporary = logBytes + totalBytes([...writableFolders(component), ...volumes]);
   return {
     requests: { ...requests, "ephemeral-storage": smallestRequest },
@@ -106,7 +108,7 @@ function claim(volume: Volume, layout: Layout): Yaml {
 
 /** Whether pods need stable names: members, and replicas with persistent data. */
 export function isStateful({ identity, volumes }: Component): boolean {
-  return identity === "members" || volumes.some(({ kept }) => kept);
+  return identity === "members" || volumes.some(({ persistent }) => persistent);
 }
 
 export function configMapName({ secrets }: Deployment): string {
@@ -158,5 +160,5 @@ export function secretVolumes(
 
 /** Size of temporary volumes on the node's disk. */
 export function scratchBytes({ volumes }: Component): number {
-  return totalBytes(volumes.filter(({ kept }) => !kept));
+  return totalBytes(volumes.filter(({ persistent }) => !persistent));
 }

@@ -1,5 +1,5 @@
 /** One component in the picture: its name, count, ports, place in the start order and findings. */
-import type { RoleName } from "../../catalog/catalog.ts";
+import type { RoleName } from "../../catalog/lines.ts";
 import { roleNamed } from "../../catalog/roles.ts";
 import { type Diagnostic, isError } from "../../diagnostics/diagnostic.ts";
 import { isLoopback, isMilvus } from "../../model/queries.ts";

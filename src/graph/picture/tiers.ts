@@ -1,6 +1,6 @@
 /** Sorts the components of a deployment into the tiers of the picture. */
-import type { RoleName } from "../../catalog/catalog.ts";
 import { backupStore } from "../../catalog/components/backup.ts";
+import type { RoleName } from "../../catalog/lines.ts";
 import { receiverName } from "../../catalog/monitoring.ts";
 import { products } from "../../catalog/products.ts";
 import { roleNamed } from "../../catalog/roles.ts";

@@ -1,4 +1,4 @@
-import { keysOf, reducedKeyOf } from "../../catalog/configuration.ts";
+import { keyOfVariable, keysOf } from "../../catalog/configuration.ts";
 import { productNames } from "../../catalog/products.ts";
 import { plainText } from "../../catalog/variables.ts";
 import { lineName } from "../../catalog/version.ts";
@@ -7,7 +7,7 @@ import { milvusComponents } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
 /** Keys that the compiler itself sets with variables. Other rules check them. */
-const wired: readonly RegExp[] = [
+const managedKeys: readonly RegExp[] = [
   new RegExp(`^(?:${productNames.join("|")}|tls|mq|msgChannel)\\.`),
   /\.(?:port|enableActiveStandby)$/,
   /^common\.(?:security|storageType|chanNamePrefix)/,
@@ -40,8 +40,8 @@ export const configInVariable = defineRule({
         // The cheap check first: the table of keys is large, and most programs contain no variable.
         if (written(at) === undefined) continue;
         const keys = keysOf(lineName(milvusVersion));
-        const key = keys?.get(reducedKeyOf(variable, milvusVersion))?.name;
-        if (key === undefined || wired.some((one) => one.test(key))) continue;
+        const key = keys?.get(keyOfVariable(variable, milvusVersion))?.name;
+        if (key === undefined || managedKeys.some((one) => one.test(key))) continue;
         // `shadowed-config-key` reports this case.
         if (origins.get(["configuration", key]) !== undefined) continue;
         if (typeof value !== "string") continue;

@@ -1,4 +1,4 @@
-import { findKey, reducedKeyOf, reducedName } from "../../catalog/configuration.ts";
+import { findKey, keyOfVariable, normalizeKey } from "../../catalog/configuration.ts";
 import { objectPort } from "../../catalog/object-stores.ts";
 import { productOf } from "../../catalog/products.ts";
 import { portKeys, rootCoordPort } from "../../catalog/roles.ts";
@@ -9,9 +9,9 @@ import { addressText, dependencyOf, externalOf, milvusComponents } from "../quer
 import { defineRule, message } from "../rule.ts";
 
 /** Keys that a statement sets, with a function that tells whether a value agrees with the statement. */
-type Wiring = ReadonlyMap<string, Decision>;
+type ExpectedValues = ReadonlyMap<string, ExpectedValue>;
 
-interface Decision {
+interface ExpectedValue {
   /** The end of the message: what the variable contradicts, and the right value. */
   readonly conflict: () => string;
   readonly agrees: (value: Template) => boolean;
@@ -59,13 +59,13 @@ export const conflictingVariable = defineRule({
     right: "storage rocksmq; standalone { variables { MQ_TYPE rocksmq } }",
   },
   check({ deployment, report }) {
-    const wiring = wiringOf(deployment);
+    const wiring = expectedValues(deployment);
     // All roles have the same variables: check each once.
-    const decisions = new Map<string, Decision | undefined>();
+    const decisions = new Map<string, ExpectedValue | undefined>();
     for (const { name: component, variables } of milvusComponents(deployment))
       for (const { name: variable, value } of variables) {
         if (!decisions.has(variable))
-          decisions.set(variable, wiring.get(reducedKeyOf(variable, deployment.milvusVersion)));
+          decisions.set(variable, wiring.get(keyOfVariable(variable, deployment.milvusVersion)));
         const decided = decisions.get(variable);
         if (decided === undefined || decided.agrees(value)) continue;
         const { conflict, agrees: _, ...texts } = decided;
@@ -78,10 +78,10 @@ export const conflictingVariable = defineRule({
   },
 });
 
-function wiringOf(deployment: Deployment): Wiring {
+function expectedValues(deployment: Deployment): ExpectedValues {
   const { milvusVersion, authorization, dependencies } = deployment;
-  const wiring = new Map<string, Decision>();
-  const add = (key: string, decision: Decision) => wiring.set(reducedName(key), decision);
+  const wiring = new Map<string, ExpectedValue>();
+  const add = (key: string, decision: ExpectedValue) => wiring.set(normalizeKey(key), decision);
   const is = (key: string, expected: string, ...values: string[]) =>
     add(key, {
       conflict: () => `contradicts ${expected}`,

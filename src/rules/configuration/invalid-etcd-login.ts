@@ -1,5 +1,4 @@
-import { lines } from "../../catalog/lines.ts";
-import { hasFeature } from "../../catalog/version.ts";
+import { hasFeature, lines } from "../../catalog/version.ts";
 import { atKey, onVersion } from "../fixes.ts";
 import { dependencyOf, valueOfKey } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";

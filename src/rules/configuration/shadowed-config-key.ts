@@ -1,4 +1,4 @@
-import { reducedKeyOf, reducedName } from "../../catalog/configuration.ts";
+import { keyOfVariable, normalizeKey } from "../../catalog/configuration.ts";
 import { plainText } from "../../catalog/variables.ts";
 import type { IrPath, Origins } from "../../model/origins.ts";
 import type { Deployment, Template } from "../../model/schema.ts";
@@ -28,7 +28,7 @@ export const shadowedConfigKey = defineRule({
     const seen = new Set<string>();
     for (const { name: component, variables } of milvusComponents(deployment))
       for (const { name, value: text } of variables) {
-        const setting = settings.get(reducedKeyOf(name, deployment.milvusVersion));
+        const setting = settings.get(keyOfVariable(name, deployment.milvusVersion));
         if (setting === undefined || seen.has(setting.key) || isSame(setting, text)) continue;
         seen.add(setting.key);
         const { key, value } = setting;
@@ -81,9 +81,9 @@ function settingsOf(deployment: Deployment, origins: Origins): ReadonlyMap<strin
   const inFile = new Set(deployment.configuration.settings.map(({ key }) => key));
   for (const [path] of origins.entries()) {
     const key = path.slice(start.length);
-    if (path.startsWith(start) && !inFile.has(key)) settings.set(reducedName(key), { key });
+    if (path.startsWith(start) && !inFile.has(key)) settings.set(normalizeKey(key), { key });
   }
-  for (const one of readSettings(deployment)) settings.set(reducedName(one.key), one);
+  for (const one of readSettings(deployment)) settings.set(normalizeKey(one.key), one);
   return settings;
 }
 
@@ -102,8 +102,8 @@ function shown(value: unknown): string {
 
 /** Whether a variable of some process overrides the key with another value. */
 export function isShadowed(deployment: Deployment, key: string, value: string): boolean {
-  const reduced = reducedName(key);
-  const isKey = (name: string) => reducedKeyOf(name, deployment.milvusVersion) === reduced;
+  const reduced = normalizeKey(key);
+  const isKey = (name: string) => keyOfVariable(name, deployment.milvusVersion) === reduced;
   return milvusComponents(deployment).some(({ variables }) =>
     variables.some((one) => isKey(one.name) && plainText(one.value) !== value),
   );

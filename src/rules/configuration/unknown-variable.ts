@@ -1,6 +1,5 @@
-import { keysOf, reducedName } from "../../catalog/configuration.ts";
-import { lines } from "../../catalog/lines.ts";
-import { hasFeature, lineName, lineOf } from "../../catalog/version.ts";
+import { keysOf, normalizeKey } from "../../catalog/configuration.ts";
+import { hasFeature, lineName, lineOf, lines } from "../../catalog/version.ts";
 import { atVariable } from "../fixes.ts";
 import { milvusComponents } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
@@ -36,8 +35,8 @@ export const unknownVariable = defineRule({
 });
 
 function reasonFor(variable: string, version: string): string | undefined {
-  const isKey = (name: string) => keysOf(lineName(version))?.has(reducedName(name)) === true;
-  if (keysOfServer.includes(variable))
+  const isKey = (name: string) => keysOf(lineName(version))?.has(normalizeKey(name)) === true;
+  if (minioServerVariables.includes(variable))
     return "only the MinIO server reads it; use `credentials` for Milvus";
   // Milvus 2.2 still has configuration keys for these addresses, so there the variables are valid.
   if (addressesOfCoordinators.includes(variable.replaceAll("_", "")) && !isKey(variable))
@@ -45,9 +44,9 @@ function reasonFor(variable: string, version: string): string | undefined {
   const reader = lines.find(({ ownVariables }) => ownVariables.includes(variable));
   if (reader !== undefined && reader !== lineOf(version))
     return `only Milvus ${reader.name} reads it`;
-  const [, isOf26, name] = prefixed.exec(variable) ?? [];
+  const [, hasConfPrefix, name] = prefixed.exec(variable) ?? [];
   if (name === undefined || !isKey(name)) return undefined;
-  if (isOf26 === undefined) return `Milvus reads ${name}, without "MILVUS_"`;
+  if (hasConfPrefix === undefined) return `Milvus reads ${name}, without "MILVUS_"`;
   return hasFeature(version, "prefixedVariables")
     ? undefined
     : "the prefix MILVUS_CONF_ requires Milvus 2.6";
@@ -56,7 +55,7 @@ function reasonFor(variable: string, version: string): string | undefined {
 const prefixed = /^MILVUS_(CONF_)?(.+)/;
 
 /** Variables of the MinIO server and of Woodpecker. */
-export const keysOfServer = ["MINIO_ACCESS_KEY", "MINIO_SECRET_KEY"];
+export const minioServerVariables = ["MINIO_ACCESS_KEY", "MINIO_SECRET_KEY"];
 
 const addressesOfCoordinators = ["ROOT", "DATA", "QUERY", "INDEX"].map(
   (name) => `${name}COORDADDRESS`,

@@ -30,7 +30,7 @@ export const tlsPortMismatch = defineRule({
   check({ deployment, written, report }) {
     for (const external of deployment.externals) {
       const { name, tls } = external;
-      const wrong = portAtOdds(external);
+      const wrong = mismatchedPort(external);
       if (wrong === undefined) continue;
       const right = usualPorts(name)[tls ? "tls" : "plain"];
       const [is, other] = tls ? ["on", "off"] : ["off", "on"];
@@ -48,7 +48,7 @@ export const tlsPortMismatch = defineRule({
 });
 
 /** The port that does not match `tls`, if any. */
-export function portAtOdds({ name, tls, addresses }: External): number | undefined {
+export function mismatchedPort({ name, tls, addresses }: External): number | undefined {
   const wrong = usualPorts(name)[tls ? "plain" : "tls"];
   return addresses.find(({ port }) => port === wrong)?.port;
 }

@@ -4,7 +4,7 @@ import type { IrPath } from "../../model/origins.ts";
 import type { Connection, Deployment } from "../../model/schema.ts";
 import { type Span, textOf } from "../../text/source.ts";
 import { append } from "../fixes.ts";
-import { counted, cutNeeds, listed, networksOf, portsOf } from "../queries.ts";
+import { blockedConnections, counted, listed, networksOf, portsOf } from "../queries.ts";
 import { type DeploymentContext, defineRule, message } from "../rule.ts";
 
 const messages = {
@@ -27,13 +27,13 @@ export const blockedConnection = defineRule({
     right: "distributed < network one { members all } >",
   },
   check(context) {
-    let cut = cutNeeds(context.deployment);
+    let cut = blockedConnections(context.deployment);
     // One misplaced component breaks many connections: report it once.
     while (cut.length > 0) {
-      const center = mostCut(cut, context);
+      const center = mostBlocked(cut, context);
       const own = cut.filter(({ from, to }) => from === center || to === center);
-      reportCut(context, center, own);
-      cut = cut.filter((need) => !own.includes(need));
+      reportBlocked(context, center, own);
+      cut = cut.filter((connection) => !own.includes(connection));
     }
   },
 });
@@ -42,7 +42,7 @@ export const blockedConnection = defineRule({
  * The component with the most missing connections. If several have equally many, the one with the fewest neighbours, or
  * else the later one.
  */
-function mostCut(
+function mostBlocked(
   cut: readonly Connection[],
   { deployment, written }: DeploymentContext<typeof messages>,
 ): string {
@@ -51,16 +51,17 @@ function mostCut(
     for (const name of new Set([from, to])) counts.set(name, (counts.get(name) ?? 0) + 1);
   const networks = (name: string) =>
     deployment.networks.filter(({ members }) => members.includes(name));
-  const company = (name: string) =>
+  const neighbourCount = (name: string) =>
     networks(name).reduce((sum, { members }) => sum + members.length, 0);
   const start = (name: string) => written(["networks", networks(name)[0]?.name ?? ""])?.start ?? 0;
   const ranked = [...counts].sort(
-    ([a, misses], [b, others]) => others - misses || company(a) - company(b) || start(b) - start(a),
+    ([a, misses], [b, others]) =>
+      others - misses || neighbourCount(a) - neighbourCount(b) || start(b) - start(a),
   );
   return ranked[0]?.[0] ?? "";
 }
 
-function reportCut(
+function reportBlocked(
   { deployment, written, report }: DeploymentContext<typeof messages>,
   center: string,
   cut: readonly Connection[],
@@ -68,7 +69,8 @@ function reportCut(
   const [first] = cut;
   if (first === undefined) return;
   const networks = (name: string) => networksOf(deployment).get(name) ?? [];
-  const other = (need: Connection) => (need.from === center ? need.to : need.from);
+  const other = (connection: Connection) =>
+    connection.from === center ? connection.to : connection.from;
   const others = [...new Set(cut.map(other))];
   const [own = ""] = networks(center);
   const [theirs = ""] = networks(other(first));

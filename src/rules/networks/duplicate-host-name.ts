@@ -9,7 +9,7 @@ const messages = {
   component: message`${"component"} and ${"other"} both have the host name "${"name"}"`,
   external: message`${"component"} has the host name "${"name"}", which is also the address of external ${"other"}`,
   joined: message`clusters ${"names"} both have the host name "${"name"}" on network "${"network"}"`,
-  dialled: message`${"caller"} of "${"own"}" may connect to ${"name"} of "${"other"}", which is also on "${"network"}"`,
+  shared: message`${"caller"} of "${"own"}" may connect to ${"name"} of "${"other"}", which is also on "${"network"}"`,
 };
 
 type Report = RuleReport<typeof messages>;
@@ -78,7 +78,10 @@ function checkAliases(one: Resolved, report: Report): void {
       const holder = holders.get(name);
       const external = hosts.get(name);
       if (holder === undefined) holders.set(name, { component, path: at });
-      else if (holder.component !== component && meet(one.deployment, component, holder.component))
+      else if (
+        holder.component !== component &&
+        haveCommonPeer(one.deployment, component, holder.component)
+      )
         report("component", {
           ...place,
           params: { component: component.name, other: holder.component.name, name: alias },
@@ -94,7 +97,11 @@ function checkAliases(one: Resolved, report: Report): void {
 }
 
 /** Whether some component can see both: host names are per network in Docker, and global in Kubernetes. */
-function meet({ networks, targets }: Deployment, one: Component, other: Component): boolean {
+function haveCommonPeer(
+  { networks, targets }: Deployment,
+  one: Component,
+  other: Component,
+): boolean {
   if (Object.keys(targets).some(isKubernetes)) return true;
   const seen = (name: string) =>
     new Set(networks.filter(({ members }) => members.includes(name)).flatMap((net) => net.members));
@@ -161,7 +168,7 @@ function checkJoined({ network, earlier, later }: Pair, report: Report): void {
       const caller = callerOf(name, join);
       if (caller === undefined) continue;
       const [own, other] = [join.one.deployment.name, foreign.one.deployment.name];
-      report("dialled", {
+      report("shared", {
         ...place,
         at: later.path,
         component: component.name,
@@ -192,8 +199,8 @@ function checkJoined({ network, earlier, later }: Pair, report: Report): void {
 
 /** The component of this cluster that connects to the name and may resolve it on the joined network. */
 function callerOf(name: string, { one, members }: Joined): string | undefined {
-  const need = one.deployment.connections.find(
+  const connection = one.deployment.connections.find(
     ({ from, to }) => to === name && from !== to && members.some((member) => member.name === from),
   );
-  return need?.from;
+  return connection?.from;
 }

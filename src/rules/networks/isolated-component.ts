@@ -17,13 +17,13 @@ export const isolatedComponent = defineRule({
   },
   check({ deployment, written, report }) {
     const attached = networksOf(deployment);
-    const talking = new Set(deployment.connections.flatMap(({ from, to }) => [from, to]));
+    const connected = new Set(deployment.connections.flatMap(({ from, to }) => [from, to]));
     const network = [...deployment.networks].sort((a, b) => b.members.length - a.members.length)[0];
     const path = ["networks", network?.name ?? "", "members"] as const;
     const words = written(path);
     const listsAll = words !== undefined && !/\sexcept\s/.test(textOf(words));
     for (const { name, group } of deployment.components) {
-      if (attached.has(name) || !talking.has(name)) continue;
+      if (attached.has(name) || !connected.has(name)) continue;
       report("nowhere", {
         at: path,
         component: name,

@@ -46,7 +46,10 @@ export const proxiedPeers = defineRule({
       const known = exceptionsOf(component);
       if (known === undefined) continue;
       const left = proxied(component, deployment)
-        .map(({ proxy, peers }) => ({ proxy, peers: peers.filter((one) => !isKept(one, known)) }))
+        .map(({ proxy, peers }) => ({
+          proxy,
+          peers: peers.filter((one) => !bypassesProxy(one, known)),
+        }))
         .filter(({ peers }) => peers.length > 0);
       const [first] = left;
       if (first === undefined) continue;
@@ -113,8 +116,8 @@ function peersOf(
   const registered = appProtocol === "grpc" ? [{ name: milvus, addresses: privateRanges }] : [];
   for (const { from, to, endpoint } of deployment.connections) {
     const target = from === component.name ? componentsByName(deployment).get(to) : undefined;
-    const spoken = target?.endpoints.find(({ name }) => name === endpoint)?.appProtocol;
-    if (target === undefined || spoken !== appProtocol) continue;
+    const protocol = target?.endpoints.find(({ name }) => name === endpoint)?.appProtocol;
+    if (target === undefined || protocol !== appProtocol) continue;
     // It is unknown whether the client of Pulsar's web service uses a proxy.
     if (target.product !== "milvus" && target.product !== "pulsar")
       dependencies.set(to, { name: to, addresses: namesOf(target, component), component: to });
@@ -129,11 +132,11 @@ function namesOf({ name, count }: Component, { variables }: Component): readonly
   );
   if (!isEach) return [name];
   const members = Array.from({ length: count }, (_, member) => `${name}-${member}`);
-  return [...members, below(name)];
+  return [...members, headlessName(name)];
 }
 
 /** The headless Service: the parent domain of the members of a StatefulSet. */
-function below(name: string): string {
+function headlessName(name: string): string {
   return `${name}-headless`;
 }
 
@@ -160,12 +163,12 @@ const range = /^[\d.]+\/\d+$|^[\da-f:]+\/\d+$/;
 /** Loopback and link-local addresses. */
 const local = /^127\.|^169\.254\.|^::1\/|^fe80:/;
 
-function isKept({ component, addresses }: Peer, { entries }: Exceptions): boolean {
+function bypassesProxy({ component, addresses }: Peer, { entries }: Exceptions): boolean {
   if (entries.includes("*")) return true;
   if (component === undefined)
     return entries.some((entry) => range.test(entry) && !local.test(entry));
   const bare = entries.map((entry) => entry.replace(aroundName, ""));
-  const members = addresses.filter((name) => name !== below(component));
+  const members = addresses.filter((name) => name !== headlessName(component));
   if (members.every((name) => bare.includes(name))) return true;
   // Some targets add a prefix or suffix to the name.
   return bare.some((entry) => {

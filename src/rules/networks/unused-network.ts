@@ -1,6 +1,6 @@
 import type { Deployment } from "../../model/schema.ts";
 import { remove } from "../fixes.ts";
-import { cutNeeds } from "../queries.ts";
+import { blockedConnections } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
 export const unusedNetwork = defineRule({
@@ -19,7 +19,7 @@ export const unusedNetwork = defineRule({
   },
   check({ deployment, origins, report }) {
     // While connections are missing, it is unknown which networks are needed.
-    if (cutNeeds(deployment).length > 0) return;
+    if (blockedConnections(deployment).length > 0) return;
     const useful = usefulNames(deployment);
     for (const { name } of deployment.networks) {
       const at = ["networks", name] as const;
@@ -39,19 +39,19 @@ function usefulNames(deployment: Deployment): ReadonlySet<string | undefined> {
   const holding = (name: string) => bySize.filter(({ members }) => members.includes(name));
   // The networks through which a component can reach the outside. If all its networks are internal, another rule asks
   // to open one of them. It could be any, so all of them count.
-  const waysOut = (name: string) => {
+  const outboundNetworks = (name: string) => {
     const open = holding(name).filter(({ internal }) => !internal);
     return open.length > 0 ? open : holding(name);
   };
   // Any network with outbound access can reach an external service.
   const externals = new Set(deployment.externals.map(({ name }) => name));
-  const credited = [
+  const candidates = [
     ...connections.map(({ from, to }) =>
       externals.has(to)
-        ? waysOut(from)
+        ? outboundNetworks(from)
         : holding(from).filter(({ members }) => members.includes(to)),
     ),
-    ...publications.map(({ component }) => waysOut(component)),
+    ...publications.map(({ component }) => outboundNetworks(component)),
   ];
-  return new Set(credited.map(([largest]) => largest?.name));
+  return new Set(candidates.map(([largest]) => largest?.name));
 }

@@ -36,7 +36,7 @@ export const duplicateHostPort = defineWorkspaceRule({
       const host = one.deployment.host ?? `\n${machineOf(one) ?? index}`;
       for (const publication of one.deployment.publications) {
         const earlier = byHost.get(`${host}\n${publication.port}`) ?? [];
-        const clashes = earlier.filter((other) => meet(other.publication, publication));
+        const clashes = earlier.filter((other) => addressesOverlap(other.publication, publication));
         const clash = clashes.find((other) => other.one === one) ?? clashes[0];
         const pair = `${clash?.one.deployment.name} ${one.deployment.name}`;
         if (clash !== undefined && !perhaps.has(pair)) {
@@ -80,7 +80,7 @@ function machineOf({ deployment, origins }: Resolved): string | undefined {
   return isCompose ? origins.placeOf([]).source.name : undefined;
 }
 
-function meet(a: Publication, b: Publication): boolean {
+function addressesOverlap(a: Publication, b: Publication): boolean {
   return isEveryAddress(a) || isEveryAddress(b) || a.address === b.address;
 }
 

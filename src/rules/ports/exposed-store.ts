@@ -3,7 +3,7 @@ import { publicationPath } from "../../model/origins.ts";
 import { onLoopback } from "../fixes.ts";
 import { isOpen, loginKindOf, publishedComponent } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
-import { isSeveral } from "./shared-host-port.ts";
+import { needsSpecificMember } from "./shared-host-port.ts";
 
 export const exposedStore = defineRule({
   code: "exposed-store",
@@ -28,7 +28,7 @@ export const exposedStore = defineRule({
       const product = productOf(component.product);
       if (product === undefined || product.console === publication.endpoint) continue;
       // Several members cannot share a host port on any address: another rule reports that.
-      if (isSeveral(component, publication)) continue;
+      if (needsSpecificMember(component, publication)) continue;
       const kind = loginKindOf(component);
       report(kind, {
         at: publicationPath(publication),

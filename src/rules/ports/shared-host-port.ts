@@ -23,7 +23,7 @@ export const sharedHostPort = defineRule({
   check({ deployment, report }) {
     for (const publication of deployment.publications) {
       const component = publishedComponent(deployment, publication);
-      if (!isSeveral(component, publication)) continue;
+      if (!needsSpecificMember(component, publication)) continue;
       const { count, group, identity } = component;
       report("several", {
         at: publicationPath(publication),
@@ -35,7 +35,7 @@ export const sharedHostPort = defineRule({
 });
 
 /** Whether several members are behind the port and clients need a specific one. */
-export function isSeveral(component: Component, publication: Publication): boolean {
+export function needsSpecificMember(component: Component, publication: Publication): boolean {
   // A replicated standalone is the more serious mistake: another rule reports it.
   if (component.count === 1 || component.role === "standalone") return false;
   return !isInterchangeable(component, publication);
@@ -48,7 +48,7 @@ function isInterchangeable(component: Component, { endpoint }: Publication): boo
 }
 
 /** Whether the published ports allow several members of this product or role. */
-export function mayBeSeveral(deployment: Deployment, group: string): boolean {
+export function mayHaveReplicas(deployment: Deployment, group: string): boolean {
   return deployment.publications.every((publication) => {
     const component = publishedComponent(deployment, publication);
     return component.group !== group || isInterchangeable(component, publication);

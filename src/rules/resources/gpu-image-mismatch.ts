@@ -9,7 +9,7 @@ import { gpuUsers } from "./unused-gpu.ts";
 const ending = "-gpu";
 
 /** The image with the tag for a machine with or without a GPU. */
-export function withEnding(image: string, hasGpu: boolean): string {
+export function withGpuSuffix(image: string, hasGpu: boolean): string {
   const plain = image.endsWith(ending) ? image.slice(0, -ending.length) : image;
   return hasGpu ? `${plain}${ending}` : plain;
 }
@@ -44,7 +44,7 @@ export const gpuImageMismatch = defineRule({
       report(hasGpu ? "plain" : "surplus", {
         at: ["components", name, "image"],
         params: { image, role },
-        fixes: [write(`image "${withEnding(image, hasGpu)}"`)],
+        fixes: [write(`image "${withGpuSuffix(image, hasGpu)}"`)],
         ...(!hasGpu && { why: "The image expects a GPU driver on the machine." }),
       });
     }

@@ -1,4 +1,4 @@
-import type { RoleName } from "../../catalog/catalog.ts";
+import type { RoleName } from "../../catalog/lines.ts";
 import { smallestRoleSizes } from "../../catalog/sizing/roles.ts";
 import { write } from "../fixes.ts";
 import { formatAmount, milvusComponents, sizePath } from "../queries.ts";

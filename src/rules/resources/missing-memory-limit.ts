@@ -1,4 +1,4 @@
-import type { RoleName } from "../../catalog/catalog.ts";
+import type { RoleName } from "../../catalog/lines.ts";
 import { productOf } from "../../catalog/products.ts";
 import { isIdle } from "../../catalog/roles.ts";
 import { smallestFootprint } from "../../catalog/sizing/footprint.ts";
@@ -75,8 +75,8 @@ function publishedMemoryBytes(
     // Roles that this version does not have, or that do nothing in it, need no size.
     const line = lineOf(milvusVersion);
     const name = role as RoleName;
-    const isAtWork = line.roles[mode].includes(name) && !isIdle(name, line);
-    return isAtWork ? smallestRoleSizes(name).memoryBytes : undefined;
+    const isActive = line.roles[mode].includes(name) && !isIdle(name, line);
+    return isActive ? smallestRoleSizes(name).memoryBytes : undefined;
   }
   const kind = dependencies.find((dependency) => dependency.product === product)?.kind;
   // Other object stores have no published sizes.

@@ -2,7 +2,7 @@ import { type Sizing, sizeWorkload } from "../../catalog/sizing/roles.ts";
 import type { Fix } from "../../diagnostics/diagnostic.ts";
 import type { Component, Deployment } from "../../model/schema.ts";
 import { type FixMaker, fixAt, write } from "../fixes.ts";
-import { mayBeSeveral } from "../ports/shared-host-port.ts";
+import { mayHaveReplicas } from "../ports/shared-host-port.ts";
 import { formatAmount, milvusComponents, sizePath, totalBytes } from "../queries.ts";
 import { type DeploymentContext, defineRule, message } from "../rule.ts";
 import { memoryWhenIdle } from "./insufficient-memory.ts";
@@ -36,7 +36,7 @@ export const workloadExceedsMemory = defineRule({
       // A workload that no standalone can handle is reported by another rule.
       if (role === "standalone" && sizing.scale.standalone === "is-too-small") continue;
       const see = [{ at: ["workload"] as const, message: "the workload" }];
-      const memory = scarceMemory(sizing, component);
+      const memory = memoryIfTooSmall(sizing, component);
       if (memory !== undefined) {
         const params = { role: count > 1 ? `${role} x${count}` : role, because };
         // Report at the memory if it is written, otherwise at the role.
@@ -70,14 +70,14 @@ export const workloadExceedsMemory = defineRule({
 /** Whether all replicas together have too little memory for the workload. */
 export function lacksMemory(deployment: Deployment, component: Component): boolean {
   const sizing = sizingOf(deployment);
-  return sizing !== undefined && scarceMemory(sizing, component) !== undefined;
+  return sizing !== undefined && memoryIfTooSmall(sizing, component) !== undefined;
 }
 
 /**
  * The memory that each process has, if all of them together have too little for the workload. Undefined if a process
  * has too little to start at all: the rule `insufficient-memory` reports that.
  */
-function scarceMemory({ footprint }: Sizing, component: Component): number | undefined {
+function memoryIfTooSmall({ footprint }: Sizing, component: Component): number | undefined {
   const { role, count, requirements } = component;
   if (role !== "querynode" && role !== "standalone") return undefined;
   const { limit, request } = requirements.memory;
@@ -100,9 +100,12 @@ function fixesFor(
   const larger = `memory ${Math.ceil(loadingBytes / count / 2 ** 30)}Gi`;
   const needed = Math.ceil(loadingBytes / memory);
   // Do not suggest a dozen replicas to somebody who planned two.
-  const isOfUse = needed <= 4 * count && role !== "standalone" && mayBeSeveral(deployment, group);
+  const isReasonable =
+    needed <= 4 * count && role !== "standalone" && mayHaveReplicas(deployment, group);
   return [
     write(larger),
-    ...(isOfUse ? fixAt(written(["components", name, "count"]), write(`${role} x${needed}`)) : []),
+    ...(isReasonable
+      ? fixAt(written(["components", name, "count"]), write(`${role} x${needed}`))
+      : []),
   ];
 }

@@ -28,7 +28,7 @@ export const plaintextCredentials = defineRule({
     right: `${standalone}; standalone { memory 8Gi } >`,
   },
   check({ deployment, origins, place, written, report }) {
-    for (const { kind, product, password } of loginsInClear(deployment)) {
+    for (const { kind, product, password } of plaintextLogins(deployment)) {
       const at = ["dependencies", kind, "credentials"] as const;
       const secret = `${deployment.name}-${product}`;
       const setting = `credentials secret "${secret}"`;
@@ -56,7 +56,7 @@ export const plaintextCredentials = defineRule({
 });
 
 /** Passwords in plain text: those that deployed stores accept, and those that Milvus uses for external services. */
-function loginsInClear(deployment: Deployment) {
+function plaintextLogins(deployment: Deployment) {
   return deployment.dependencies.flatMap(({ kind, product }) => {
     const sent = literalOf(clientLogin(deployment, kind)?.password.value);
     const store = componentsByName(deployment).get(product);

@@ -1,6 +1,6 @@
 import { findKey } from "../../catalog/configuration.ts";
 import type { Deployment } from "../../model/schema.ts";
-import { keysOfServer } from "../configuration/unknown-variable.ts";
+import { minioServerVariables } from "../configuration/unknown-variable.ts";
 import { standalone } from "../examples.ts";
 import { externalOf, isSecretName, literalOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
@@ -54,7 +54,10 @@ export const secretInVariable = defineRule({
     const { components, dependencies } = deployment;
     // Leave out variables with logins, which other rules check.
     const logins = [...components, ...dependencies].flatMap(({ login }) => login ?? []);
-    const known = new Set([...keysOfServer, ...logins.flatMap((login) => Object.values(login))]);
+    const known = new Set([
+      ...minioServerVariables,
+      ...logins.flatMap((login) => Object.values(login)),
+    ]);
     for (const component of components)
       for (const { name, value } of component.variables) {
         const at = ["components", component.name, "variables", name] as const;

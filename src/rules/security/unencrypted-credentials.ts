@@ -1,4 +1,4 @@
-import { portAtOdds } from "../dependencies/tls-port-mismatch.ts";
+import { mismatchedPort } from "../dependencies/tls-port-mismatch.ts";
 import { withoutStores } from "../examples.ts";
 import { externalOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
@@ -26,7 +26,7 @@ export const unencryptedCredentials = defineRule({
       if (login === undefined || external === undefined || external.tls) continue;
       // If the port requires TLS, this unencrypted connection fails before Milvus sends the login. The rule
       // `tls-port-mismatch` reports that.
-      if (portAtOdds(external) !== undefined) continue;
+      if (mismatchedPort(external) !== undefined) continue;
       report("clear", { at: ["dependencies", kind], params: { external: external.name } });
     }
   },

@@ -8,7 +8,7 @@ import { defineWorkspaceRule, message } from "../rule.ts";
 import { isSamePlace } from "./sharing.ts";
 
 /** Names that must be unique within a namespace. */
-interface Owned {
+interface ClaimedName {
   readonly one: Resolved;
   readonly variant: "namespace" | "release" | "resource" | "alias";
   readonly namespace: string;
@@ -50,15 +50,15 @@ cluster b standalone < milvus 2.6.27; target k8s { namespace team } >`,
 cluster b standalone < milvus 2.6.27; target k8s { namespace b-vectors } >`,
   },
   check({ resolved, report }) {
-    const owners = new Map<string, Owned[]>();
+    const owners = new Map<string, ClaimedName[]>();
     for (const one of resolved) {
-      const said = new Set<Resolved>();
-      for (const later of ownedBy(one)) {
+      const reported = new Set<Resolved>();
+      for (const later of namesClaimedBy(one)) {
         const earlier = takenBefore(owners, later);
         // Report each pair of clusters once.
-        if (earlier === undefined || said.has(earlier.one)) continue;
-        said.add(earlier.one);
-        const [place, other] = [placeOfOwned(later), placeOfOwned(earlier)];
+        if (earlier === undefined || reported.has(earlier.one)) continue;
+        reported.add(earlier.one);
+        const [place, other] = [placeOfName(later), placeOfName(earlier)];
         const isShared = isSamePlace(place, other);
         report(later.variant, {
           at: isShared ? [] : place,
@@ -88,9 +88,9 @@ function helpFor(what: string): string {
 }
 
 /** The names that a deployment uses in each of its Kubernetes formats. */
-function ownedBy(one: Resolved): readonly Owned[] {
+function namesClaimedBy(one: Resolved): readonly ClaimedName[] {
   const { name: cluster, targets, components } = one.deployment;
-  return formats.flatMap(({ format, variant, setting }): Owned[] => {
+  return formats.flatMap(({ format, variant, setting }): ClaimedName[] => {
     const own = targets[format];
     if (own === undefined) return [];
     const namespace =
@@ -127,25 +127,28 @@ function writtenText(
 }
 
 /** The first cluster that already uses the name. */
-function takenBefore(owners: Map<string, Owned[]>, later: Owned): Owned | undefined {
+function takenBefore(
+  owners: Map<string, ClaimedName[]>,
+  later: ClaimedName,
+): ClaimedName | undefined {
   const key = `${later.variant}\n${later.namespace}\n${later.name}`;
   const known = owners.get(key) ?? [];
   owners.set(key, known);
   known.push(later);
-  return known.find(({ one }) => mayMeet(one.deployment, later.one.deployment));
+  return known.find(({ one }) => mayShareKubernetes(one.deployment, later.one.deployment));
 }
 
 /**
  * Whether both can run on one Kubernetes cluster. Clusters with the same name are variants of one cluster for different
  * places, so they never run together.
  */
-function mayMeet(one: Deployment, other: Deployment): boolean {
+function mayShareKubernetes(one: Deployment, other: Deployment): boolean {
   if (one.name === other.name) return false;
   return one.host === undefined || other.host === undefined || one.host === other.host;
 }
 
 /** The place where the name is written, or the cluster that the name comes from. */
-function placeOfOwned({ one, paths }: Owned): Span {
+function placeOfName({ one, paths }: ClaimedName): Span {
   return one.origins.placeOf(paths.find((path) => one.origins.get(path)?.kind === "written") ?? []);
 }
 
@@ -153,11 +156,11 @@ function placeOfOwned({ one, paths }: Owned): Span {
  * Suggests the cluster's name, unless that is the conflicting name. If the text is inherited, the fix goes into the
  * cluster's own body.
  */
-function ownName(later: Owned, candidates: readonly Owned[]): readonly Fix[] {
+function ownName(later: ClaimedName, candidates: readonly ClaimedName[]): readonly Fix[] {
   const { variant, name: taken, setting, one } = later;
   for (const owned of candidates) {
     const { name } = owned.one.deployment;
-    const words = placeOfOwned(owned);
+    const words = placeOfName(owned);
     if (name === taken || !textOf(words).startsWith(`${setting} `)) continue;
     return write(`${setting} ${name}`)(words);
   }

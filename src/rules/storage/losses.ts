@@ -28,21 +28,22 @@ export function lossesOf(deployment: Deployment): readonly Loss[] {
   const losses = new Map<string, Loss>();
   for (const { name, group, product, volumes } of deployment.components) {
     const what = contentOf(product);
-    if (what !== undefined && volumes.some((volume) => !volume.kept) && !losses.has(group))
+    if (what !== undefined && volumes.some((volume) => !volume.persistent) && !losses.has(group))
       losses.set(group, { component: name, group, what });
   }
-  const held = deployment.dependencies
+  const stored = deployment.dependencies
     .filter(({ product }) => productOf(product)?.inside === "disk")
     .map(({ kind }) => contents[kind]);
   for (const { name, group, role, volumes } of milvusComponents(deployment)) {
-    if (role !== "standalone" || volumes.some((volume) => volume.kept)) continue;
-    if (held.length > 0) losses.set(group, { component: name, group, what: held.join(", and ") });
+    if (role !== "standalone" || volumes.some((volume) => volume.persistent)) continue;
+    if (stored.length > 0)
+      losses.set(group, { component: name, group, what: stored.join(", and ") });
   }
   return [...losses.values()];
 }
 
 /** Components that store data, with or without a disk. */
-export function keepersOf({ components }: Deployment): readonly string[] {
+export function statefulGroups({ components }: Deployment): readonly string[] {
   const groups = components.filter(({ product }) => contentOf(product) !== undefined);
   return [...new Set(groups.map(({ group }) => group))];
 }

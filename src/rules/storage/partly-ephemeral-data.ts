@@ -1,7 +1,7 @@
 import { remove } from "../fixes.ts";
 import { listed } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
-import { keepersOf, lossesOf } from "./losses.ts";
+import { lossesOf, statefulGroups } from "./losses.ts";
 
 export const partlyEphemeralData = defineRule({
   code: "partly-ephemeral-data",
@@ -21,7 +21,7 @@ export const partlyEphemeralData = defineRule({
   check({ deployment, report }) {
     const lost = lossesOf(deployment);
     const groups = lost.map(({ group }) => group);
-    const kept = keepersOf(deployment).filter((group) => !groups.includes(group));
+    const kept = statefulGroups(deployment).filter((group) => !groups.includes(group));
     if (kept.length === 0) return;
     for (const { group, component } of lost) {
       report("half", {

@@ -1,5 +1,5 @@
 import { defineWorkspaceRule, message } from "../rule.ts";
-import { bucketOf, objectPrefix, sharedServices, toldApart } from "./sharing.ts";
+import { bucketOf, objectPrefix, placeOfSharing, sharedServices } from "./sharing.ts";
 
 export const sharedBucket = defineWorkspaceRule({
   code: "shared-bucket",
@@ -26,7 +26,7 @@ cluster two standalone < milvus 2.5.27; external s3 "s3:9000" { bucket "other" }
     for (const shared of clashes) {
       const { names, later } = shared;
       report("same", {
-        ...toldApart(shared, "root-path", "bucket"),
+        ...placeOfSharing(shared, "root-path", "bucket"),
         params: {
           names,
           prefix: objectPrefix(later.deployment),

@@ -1,5 +1,5 @@
 import { defineWorkspaceRule, message } from "../rule.ts";
-import { channelPrefix, haveSameRootPath, sharedServices, toldApart } from "./sharing.ts";
+import { channelPrefix, haveSameRootPath, placeOfSharing, sharedServices } from "./sharing.ts";
 
 const one = 'cluster one distributed < milvus 2.5.27; external kafka "k:9092" >\n';
 
@@ -35,7 +35,7 @@ cluster two distributed < milvus 2.5.27; external kafka "k:9092" >`,
       const { names, later, address, kind } = shared;
       if (reported.has(later)) continue;
       report("same", {
-        ...toldApart(shared, "root-path"),
+        ...placeOfSharing(shared, "root-path"),
         params: { names, kind, address },
       });
     }

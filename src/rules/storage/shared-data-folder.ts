@@ -2,7 +2,7 @@ import type { IrPath, Resolved } from "../../model/origins.ts";
 import { defineWorkspaceRule, message } from "../rule.ts";
 
 /** Where a component stores its data. */
-interface Held {
+interface DataLocation {
   readonly one: Resolved;
   readonly component: string;
   /** The path of the statement, and the folder or volume as written. */
@@ -29,32 +29,32 @@ export const sharedDataFolder = defineWorkspaceRule({
     right: 'target compose { data etcd "./etcd"; data minio "./minio" }',
   },
   check({ resolved, report }) {
-    const byPlace = new Map<string, Held>();
+    const byPlace = new Map<string, DataLocation>();
     for (const [index, one] of resolved.entries()) {
       const reported = new Set<string>();
-      for (const held of placesOf(one)) {
+      for (const stored of placesOf(one)) {
         // Relative paths depend on the output folder. All others mean the same place for every cluster on the machine.
         const { host } = one.deployment;
-        const isMachines = host !== undefined && !held.place.startsWith(".");
-        const key = `${isMachines ? host : `\n${index}`}\n${held.place}`;
+        const isMachineWide = host !== undefined && !stored.place.startsWith(".");
+        const key = `${isMachineWide ? host : `\n${index}`}\n${stored.place}`;
         const earlier = byPlace.get(key);
         if (earlier === undefined) {
-          byPlace.set(key, held);
+          byPlace.set(key, stored);
           continue;
         }
         // Report a statement once, even if it applies to several components.
-        const path = held.path.join("/");
+        const path = stored.path.join("/");
         if (reported.has(path)) continue;
         reported.add(path);
         const isOwn = earlier.one === one;
-        const nameOf = ({ component, one: { deployment } }: Held) =>
+        const nameOf = ({ component, one: { deployment } }: DataLocation) =>
           isOwn ? component : `${component} of "${deployment.name}"`;
         report("same", {
-          at: held.path,
+          at: stored.path,
           in: one,
-          component: held.component,
+          component: stored.component,
           see: [{ at: earlier.path, in: earlier.one, message: "also used here" }],
-          params: { later: nameOf(held), earlier: nameOf(earlier), place: held.written },
+          params: { later: nameOf(stored), earlier: nameOf(earlier), place: stored.written },
         });
       }
     }
@@ -62,13 +62,13 @@ export const sharedDataFolder = defineWorkspaceRule({
 });
 
 /** Folders and volumes of components. If several statements name a component, the one with the fewest names applies. */
-function placesOf(one: Resolved): readonly Held[] {
+function placesOf(one: Resolved): readonly DataLocation[] {
   const { targets, components } = one.deployment;
   const places = (targets.compose ?? []).flatMap(({ arguments: { place, component } }) =>
     Array.isArray(component) ? [{ place, names: component }] : [],
   );
   const narrowest = [...places].sort((a, b) => a.names.length - b.names.length);
-  const keepers = components.filter(({ volumes }) => volumes.some(({ kept }) => kept));
+  const keepers = components.filter(({ volumes }) => volumes.some(({ persistent }) => persistent));
   return places.flatMap((statement) => {
     const { place: written, names } = statement;
     // A value from the environment differs between machines.

@@ -1,5 +1,5 @@
 import { defineWorkspaceRule, message } from "../rule.ts";
-import { haveSameRootPath, metadataPrefix, sharedServices, toldApart } from "./sharing.ts";
+import { haveSameRootPath, metadataPrefix, placeOfSharing, sharedServices } from "./sharing.ts";
 
 export const sharedRootPath = defineWorkspaceRule({
   code: "shared-root-path",
@@ -24,7 +24,7 @@ cluster two standalone < milvus 2.5.27; external etcd "e:2379" { root-path "two"
     for (const shared of clashes) {
       const { names, later, address } = shared;
       report("same", {
-        ...toldApart(shared, "root-path"),
+        ...placeOfSharing(shared, "root-path"),
         params: { names, prefix: metadataPrefix(later.deployment), address },
       });
     }

@@ -2,7 +2,7 @@ import { hasFeature } from "../../catalog/version.ts";
 import type { Deployment } from "../../model/schema.ts";
 import { dependencyOf } from "../queries.ts";
 import { defineWorkspaceRule, message } from "../rule.ts";
-import { haveSameRootPath, sharedServices, toldApart } from "./sharing.ts";
+import { haveSameRootPath, placeOfSharing, sharedServices } from "./sharing.ts";
 
 export const sharedWoodpeckerEtcd = defineWorkspaceRule({
   code: "shared-woodpecker-etcd",
@@ -32,7 +32,7 @@ cluster two standalone < milvus 2.6.27; storage woodpecker; external etcd "f:237
     for (const shared of clashes) {
       const { names, address } = shared;
       report("same", {
-        ...toldApart(shared),
+        ...placeOfSharing(shared),
         params: { names, address },
         // A different root path does not help, because Woodpecker ignores it.
         fixes: [],

@@ -45,7 +45,7 @@ export function sharedServices(
  * Reports a shared service at the first of `settings` that is written, and suggests a separate `root-path`. If both
  * clusters inherit the same text, the place is the later cluster's name, and the fix adds to that cluster's body.
  */
-export function toldApart(
+export function placeOfSharing(
   { earlier, later, kind }: Shared,
   ...settings: readonly string[]
 ): Required<Pick<RulePlace, "at" | "in" | "see" | "fixes">> {

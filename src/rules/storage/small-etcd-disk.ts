@@ -24,8 +24,8 @@ export const smallEtcdDisk = defineRule({
       if (component.product !== "etcd") continue;
       const quota = Number(literalOf(variableOf(component, "ETCD_QUOTA_BACKEND_BYTES")));
       const quotaBytes = quota > 0 ? quota : ownQuota;
-      for (const { sizeBytes, kept } of component.volumes) {
-        if (!kept || sizeBytes >= quotaBytes) continue;
+      for (const { sizeBytes, persistent } of component.volumes) {
+        if (!persistent || sizeBytes >= quotaBytes) continue;
         report("small", {
           at: ["components", component.group, "volumes"],
           component: component.name,

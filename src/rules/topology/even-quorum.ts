@@ -1,6 +1,6 @@
 import { productOf } from "../../catalog/products.ts";
 import { write } from "../fixes.ts";
-import { firstPart } from "../queries.ts";
+import { firstComponent } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
 export const evenQuorum = defineRule({
@@ -25,7 +25,7 @@ export const evenQuorum = defineRule({
       if (voters === undefined || members === 0 || members % 2 === 1) continue;
       const place = {
         at: ["dependencies", kind] as const,
-        component: firstPart(deployment, dependency),
+        component: firstComponent(deployment, dependency),
         fixes: [members + 1, members - 1].map((count) => write(`${product}(${count})`)),
       };
       if (members === 2) report("two", { ...place, params: { voters } });

@@ -1,4 +1,4 @@
-import type { RoleName } from "../../catalog/catalog.ts";
+import type { RoleName } from "../../catalog/lines.ts";
 import { lineOf } from "../../catalog/version.ts";
 import { fixAt, remove } from "../fixes.ts";
 import { laterFirst, listed, milvusComponents } from "../queries.ts";

@@ -3,8 +3,8 @@ import type { Dependency } from "../../model/schema.ts";
 import { textOf } from "../../text/source.ts";
 import { distributed } from "../examples.ts";
 import { addStatements, edit, replaced } from "../fixes.ts";
-import { mayBeSeveral } from "../ports/shared-host-port.ts";
-import { firstPart, listed } from "../queries.ts";
+import { mayHaveReplicas } from "../ports/shared-host-port.ts";
+import { firstComponent, listed } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
 const ifRunning = "If the cluster already runs, `build --out` prints how to copy its data.";
@@ -47,16 +47,16 @@ export const singleMember = defineRule({
       );
       report(kind, {
         at,
-        component: firstPart(deployment, dependency),
+        component: firstComponent(deployment, dependency),
         params: { product },
-        fixes: mayBeSeveral(deployment, product) ? [replace] : [],
+        fixes: mayHaveReplicas(deployment, product) ? [replace] : [],
       });
     }
     const [first, other] = unwritten;
     if (first === undefined) return;
     const items = unwritten.map(({ kind, product }) => `${product}(${safeMembers[kind]})`);
     const statement = `storage ${items.join(", ")}`;
-    const isFree = unwritten.every(({ product }) => mayBeSeveral(deployment, product));
+    const isFree = unwritten.every(({ product }) => mayHaveReplicas(deployment, product));
     report(other === undefined ? first.kind : "several", {
       at: [],
       params: { product: first.product, products: listed(unwritten.map(({ product }) => product)) },

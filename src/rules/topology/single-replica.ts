@@ -1,7 +1,7 @@
 import { lineOf } from "../../catalog/version.ts";
 import { distributed } from "../examples.ts";
 import { addStatements, write } from "../fixes.ts";
-import { mayBeSeveral } from "../ports/shared-host-port.ts";
+import { mayHaveReplicas } from "../ports/shared-host-port.ts";
 import { listed, milvusComponents } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
@@ -48,7 +48,7 @@ export const singleReplica = defineRule({
     for (const { name, role, what } of single) {
       const at = ["components", name] as const;
       if (written(at) === undefined) continue;
-      const fixes = mayBeSeveral(deployment, name) ? [write(`${role} x2`)] : [];
+      const fixes = mayHaveReplicas(deployment, name) ? [write(`${role} x2`)] : [];
       report("single", { at, params: { role, what }, fixes });
     }
     const unwritten = single.filter(({ name }) => written(["components", name]) === undefined);
@@ -57,7 +57,7 @@ export const singleReplica = defineRule({
     if (first === undefined) return;
     const names = unwritten.map(({ role }) => role);
     const statements = names.map((role) => `${role} x2`);
-    const mayScale = names.every((name) => mayBeSeveral(deployment, name));
+    const mayScale = names.every((name) => mayHaveReplicas(deployment, name));
     report(other === undefined ? "single" : "several", {
       at: ["components", first.role],
       params: { ...first, roles: listed(names) },

@@ -42,14 +42,14 @@ export const chartVersionMismatch = defineRule({
       return;
     }
     const { name: line, charts, roles } = lineOf(deployment.milvusVersion);
-    const { first, last, hasLaterOnes = false } = charts;
+    const { first, last, supportsNewerCharts = false } = charts;
     const params = { chart, line, first, last };
     const fixes = [write(`chart ${last}`)];
     const isOld = compareVersions(chart, first) < 0;
     const hasStreaming = roles.distributed.includes("streamingnode");
     if (hasStreaming && compareVersions(chart, firstWithStreaming) < 0)
       report("old", { at, params, fixes });
-    else if (isOld || (!hasLaterOnes && compareVersions(chart, last) > 0))
+    else if (isOld || (!supportsNewerCharts && compareVersions(chart, last) > 0))
       report("other", { at, params, fixes, severity: "warning" });
   },
 });

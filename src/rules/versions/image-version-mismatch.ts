@@ -1,7 +1,7 @@
 import { compareVersions } from "../../catalog/version.ts";
 import { write } from "../fixes.ts";
 import { imageVersion, milvusComponents } from "../queries.ts";
-import { withEnding } from "../resources/gpu-image-mismatch.ts";
+import { withGpuSuffix } from "../resources/gpu-image-mismatch.ts";
 import { gpuUsers } from "../resources/unused-gpu.ts";
 import { defineRule, message } from "../rule.ts";
 
@@ -29,7 +29,7 @@ export const imageVersionMismatch = defineRule({
         at: ["components", name, "image"],
         params: { role, found, version },
         see: [{ at: ["milvusVersion"], message: `${version} here` }],
-        fixes: [write(`image "${hasGpu ? withEnding(corrected, true) : corrected}"`)],
+        fixes: [write(`image "${hasGpu ? withGpuSuffix(corrected, true) : corrected}"`)],
       });
     }
   },

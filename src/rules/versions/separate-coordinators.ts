@@ -1,6 +1,5 @@
-import { lines } from "../../catalog/lines.ts";
 import { separateCoordinators as separateIn } from "../../catalog/roles.ts";
-import { lineOf } from "../../catalog/version.ts";
+import { lineOf, lines } from "../../catalog/version.ts";
 import { listed, milvusComponents } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 

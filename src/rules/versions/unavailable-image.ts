@@ -1,5 +1,5 @@
 import { imageOf, isReleaseAtLeast, releaseOf } from "../../catalog/images.ts";
-import { lines } from "../../catalog/lines.ts";
+import { lines } from "../../catalog/version.ts";
 import type { Severity } from "../../diagnostics/diagnostic.ts";
 import { write } from "../fixes.ts";
 import { defineRule, message } from "../rule.ts";

@@ -1,5 +1,4 @@
-import { lines } from "../../catalog/lines.ts";
-import { hasFeature, isAtLeast } from "../../catalog/version.ts";
+import { hasFeature, isAtLeast, lines } from "../../catalog/version.ts";
 import { defineRule, message } from "../rule.ts";
 
 const to = 'to s3 "s3.example.com:443" { bucket "dumps" }';

@@ -14,7 +14,7 @@ export const unsupportedQueue = defineRule({
     "milvus-io/milvus internal/util/dependency/factory.go @2.4.0, " +
     "internal/util/streamingutil/util/wal_selector.go @2.6.0",
   messages: {
-    unsupported: message`a ${"mode"} Milvus ${"line"} does not support ${"queue"}, only ${"legal"}`,
+    unsupported: message`a ${"mode"} Milvus ${"line"} does not support ${"queue"}, only ${"supported"}`,
   },
   examples: {
     wrong: "distributed < milvus 2.5.27; storage rocksmq >",
@@ -23,13 +23,18 @@ export const unsupportedQueue = defineRule({
   check({ deployment, report }) {
     const { milvusVersion, mode } = deployment;
     const queue = dependencyOf(deployment, "queue");
-    const legal = queuesOf(milvusVersion, mode);
+    const supported = queuesOf(milvusVersion, mode);
     // The number of woodpecker members is checked by another rule.
-    if (legal.includes(queue.product)) return;
+    if (supported.includes(queue.product)) return;
     report("unsupported", {
       at: ["dependencies", "queue"],
-      params: { queue: queue.product, line: lineName(milvusVersion), mode, legal: listed(legal) },
-      fixes: legal.flatMap((name) => rename(name)),
+      params: {
+        queue: queue.product,
+        line: lineName(milvusVersion),
+        mode,
+        supported: listed(supported),
+      },
+      fixes: supported.flatMap((name) => rename(name)),
     });
   },
 });

@@ -1,5 +1,4 @@
-import { lines } from "../../catalog/lines.ts";
-import { lineOf } from "../../catalog/version.ts";
+import { lineOf, lines } from "../../catalog/version.ts";
 import type { Span } from "../../text/source.ts";
 import { edit, type FixMaker, removedTogether, renamed } from "../fixes.ts";
 import { isRole, listed, milvusComponents } from "../queries.ts";

@@ -66,7 +66,7 @@ describe("attach", () => {
       ],
       publications: [],
     });
-    expect(placed(deployment).torn.map(({ name }) => name)).toEqual(["proxy"]);
+    expect(placed(deployment).unattachable.map(({ name }) => name)).toEqual(["proxy"]);
     expect(placed(deployment).networksOf.get("proxy")).toEqual(["frontend", "backend"]);
   });
 

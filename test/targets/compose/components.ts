@@ -43,7 +43,7 @@ export function endpoint(
 }
 
 export function data(path: string, gigabytes = 10): Volume {
-  return { name: "data", path, sizeBytes: gigabytes * gibi, kept: true };
+  return { name: "data", path, sizeBytes: gigabytes * gibi, persistent: true };
 }
 
 const milvusHealth: Health = {

@@ -33,7 +33,7 @@ export function extended(draft: Partial<Deployment> = {}): Deployment {
     milvus("mixcoord", wiring, process),
     milvus("querynode", wiring, {
       ...process,
-      volumes: [{ name: "cache", path: "/var/lib/milvus", sizeBytes: gibi, kept: false }],
+      volumes: [{ name: "cache", path: "/var/lib/milvus", sizeBytes: gibi, persistent: false }],
       requirements: { cpu: { limit: 8000 }, memory: { limit: 1_500_000_000 }, gpu: { count: 2 } },
       spread: "zone",
     }),

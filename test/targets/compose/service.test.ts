@@ -173,7 +173,7 @@ describe("volumes", () => {
     const { services, volumes } = of([], {
       components: [
         component("worker", { image: "x", identity: "replicas", count: 2, volumes: [kept] }),
-        component("loose", { image: "x", volumes: [{ ...kept, kept: false }] }),
+        component("loose", { image: "x", volumes: [{ ...kept, persistent: false }] }),
         component("two", { image: "x", count: 2, volumes: [data("/data"), kept] }),
       ],
       publications: [],

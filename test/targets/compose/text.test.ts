@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import type { Template } from "../../../src/model/schema.ts";
 import { layOut } from "../../../targets/compose/layout.ts";
-import { isHoldable, literal, renderText } from "../../../targets/compose/text.ts";
+import { isValidDefault, literal, renderText } from "../../../targets/compose/text.ts";
 import { each, host, self } from "./components.ts";
 import { distributed, standalone } from "./deployments.ts";
 
@@ -36,5 +36,5 @@ test("values from the user", () => {
   );
   expect(render([{ kind: "environment", variable: "A" }])).toBe("$" + "{A:?set it in .env}");
   expect(render([{ kind: "environment", variable: "A", default: "$b" }])).toBe("$" + "{A:-$$b}");
-  expect(["a", "a{", "}", "a\nb"].map(isHoldable)).toEqual([true, false, false, false]);
+  expect(["a", "a{", "}", "a\nb"].map(isValidDefault)).toEqual([true, false, false, false]);
 });

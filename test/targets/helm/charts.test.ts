@@ -1,8 +1,8 @@
 /** The table of chart keys: the compact form equals its source, and queries answer like the chart. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { chartFor, chartNamed, isRead } from "../../../src/catalog/charts/index.ts";
-import { lines } from "../../../src/catalog/lines.ts";
+import { chartFor, chartNamed, isKnownChart } from "../../../src/catalog/charts/index.ts";
+import { lines } from "../../../src/catalog/version.ts";
 
 const folder = new URL("../../../src/catalog/", import.meta.url);
 const generated = new URL("generated/chart-table.ts", folder);
@@ -28,7 +28,7 @@ describe("the chart of a Milvus version", () => {
     for (const { name, newest } of lines) {
       const chart = chartNamed(chartFor(newest));
       const isNewer = chart.keysOf === chartNamed("999.0.0").keysOf;
-      expect(isRead(chart) || isNewer, name).toBe(true);
+      expect(isKnownChart(chart) || isNewer, name).toBe(true);
     }
   });
 

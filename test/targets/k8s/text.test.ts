@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { layOut } from "../../../src/emit/kubernetes/layout.ts";
 import { literal, renderTexts } from "../../../src/emit/kubernetes/text.ts";
 import type { Component, Template, TemplatePart } from "../../../src/model/schema.ts";
-import { wording } from "../../../targets/k8s/names.ts";
+import { partRenderer } from "../../../targets/k8s/names.ts";
 import { resolveText } from "./manifests.ts";
 
 /** Expands `$(NAME)` as Kubernetes does, byte by byte (third_party/forked/golang/expansion). */
@@ -49,7 +49,7 @@ const etcd = layout.componentByName.get("etcd") as Component;
 const kafka = layout.componentByName.get("kafka") as Component;
 
 function rendered(value: Template, component?: Component) {
-  return renderTexts([{ name: "VALUE", value }], wording(layout, component)).environment;
+  return renderTexts([{ name: "VALUE", value }], partRenderer(layout, component)).environment;
 }
 
 test("any literal text survives the expansion", () => {

@@ -24,7 +24,7 @@ export const otherTargets = {
 };
 
 /** Help for names that are not statements in this language. */
-export const notStatements = {
+export const statementHints = {
   mode: "Write the mode after the name: `cluster NAME distributed <`.",
   name: "Write the name after `cluster`: `cluster NAME distributed <`.",
   replicas: "Write the number of replicas after the role: `querynode x2`.",
@@ -43,7 +43,7 @@ const variables = 'Set environment variables with `variables { NAME "VALUE" }`.'
 const places = 'Remove it, or set a folder with `target compose { data all "./volumes" }`.';
 
 /** Help for names that are not settings of roles and dependencies. */
-export const elsewhere = {
+export const settingHints = {
   resources: sizes,
   limits: sizes,
   requests: sizes,
@@ -72,7 +72,7 @@ const login =
 const addresses = 'Write addresses after the product: `external s3 "HOST:PORT" { … }`.';
 
 /** Help for names that are not settings of `external`. */
-export const elsewhereOfExternals = {
+export const externalHints = {
   user: login,
   username: login,
   password: login,

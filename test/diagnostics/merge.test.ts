@@ -1,7 +1,7 @@
 /** The same mistake in many places of a file is one diagnostic, with a fix for all places. */
 import { expect, test } from "vitest";
-import { joinAlike } from "../../src/diagnostics/alike.ts";
 import { sortDiagnostics } from "../../src/diagnostics/diagnostic.ts";
+import { mergeSimilar } from "../../src/diagnostics/merge.ts";
 import { renderPretty } from "../../src/diagnostics/render/pretty.ts";
 import { parse } from "../../src/syntax/parse.ts";
 import { applyFix, safeFixOf } from "../support/fixes.ts";
@@ -17,7 +17,7 @@ test("characters of another language are one mistake, shown once for each kind",
     ">",
   ].join("\n");
   const { source } = marked(program);
-  const [found, ...others] = joinAlike(sortDiagnostics(parse(source).diagnostics));
+  const [found, ...others] = mergeSimilar(sortDiagnostics(parse(source).diagnostics));
   expect(others).toEqual([]);
   const { primary, labels = [] } = found ?? {};
   const places = [...(primary ? [primary] : []), ...labels.map(({ span }) => span)];
@@ -30,17 +30,20 @@ test("characters of another language are one mistake, shown once for each kind",
 test("other mistakes, other files and mistakes without a safe fix stay separate", () => {
   const text = "cluster a < host ./b; host ./c; host 'd; registry \"e; attu ) >";
   const files = ["a.mvs", "b.mvs"].flatMap((name) => parse({ name, text }).diagnostics);
-  expect(joinAlike(files)).toEqual(files);
+  expect(mergeSimilar(files)).toEqual(files);
   const quotes = ["a.mvs", "b.mvs"].flatMap(
     (name) => parse({ name, text: "cluster a < host 'b'; host 'c' >" }).diagnostics,
   );
-  expect(joinAlike(quotes).map(({ primary }) => primary.source.name)).toEqual(["a.mvs", "b.mvs"]);
+  expect(mergeSimilar(quotes).map(({ primary }) => primary.source.name)).toEqual([
+    "a.mvs",
+    "b.mvs",
+  ]);
 });
 
 test("a fix with very many places shows the first ones", () => {
   for (const end of [" ", "\n"]) {
     const text = `cluster a <${`b: 1;${end}`.repeat(4000)}>`;
-    const found = joinAlike(parse({ name: "a.mvs", text }).diagnostics);
+    const found = mergeSimilar(parse({ name: "a.mvs", text }).diagnostics);
     const shown = renderPretty(found, { colour: false, ascii: false });
     expect(shown).toContain("(4000 places)");
     expect(shown.split("\n").length).toBeLessThan(50);

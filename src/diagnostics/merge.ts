@@ -12,7 +12,7 @@ const joinedCodes = ["invalid-body", "unquoted-text", "missing-separator", "inva
  * line. Expects sorted diagnostics. The joined diagnostic is at the first place, has a label for each different fix,
  * and its own fix changes all places.
  */
-export function joinAlike(diagnostics: readonly Diagnostic[]): Diagnostic[] {
+export function mergeSimilar(diagnostics: readonly Diagnostic[]): Diagnostic[] {
   const groups = new Map<string, Diagnostic[]>();
   const firsts = diagnostics.filter((diagnostic) => {
     const kind = joinedKind(diagnostic);
