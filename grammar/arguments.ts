@@ -1,7 +1,4 @@
-/**
- * The types that arguments of statements can have, each with its description for messages ("expected …") and for the
- * language reference. src/bind/evaluate.ts reads the values.
- */
+/** Argument types, with the descriptions used in messages and the reference. src/bind/evaluate.ts parses them. */
 export const argumentTypes = {
   amount: "a count such as 3000 or 50M",
   bucket: "a bucket name of 3 to 63 lower-case letters, digits, `-` and `.`",

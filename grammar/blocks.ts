@@ -3,10 +3,7 @@ import { type Entries, entry, memberForms, orEnv } from "./entry.ts";
 
 const clusterName = { default: "the name of the cluster" };
 
-/**
- * Arguments of `annotate` and `label`: the kind of Kubernetes object (default: the Service), the component that the
- * object belongs to, the key and the value.
- */
+/** The arguments of `annotate` and `label`: `[KIND] COMPONENT KEY VALUE`. KIND defaults to `service`. */
 function forObject<const T extends "text" | "label-value">(value: T) {
   const pair = `COMPONENT:member KEY:label-key VALUE:${value}` as const;
   return `KIND:object-kind ${pair} | ${pair}` as const;
@@ -72,7 +69,7 @@ const kubernetes: Entries = {
   ),
 };
 
-/** The names are also the values of `--target` and the names of the folders in targets/. */
+/** Settings by target. Each key is also a value of `--target` and a folder in targets/. */
 export const targetBlocks = {
   compose: entry("settings for Docker Compose", "", {
     example: 'target compose { project demo; data all "./volumes" }',

@@ -2,7 +2,7 @@
 import { argumentTypes } from "./arguments.ts";
 import { describeForm, type Entries, type Entry } from "./entry.ts";
 
-/** How to write an entry. Examples: `expose WHAT off` and `expose WHAT PORT`, `querynode [REPLICAS] { … }`. */
+/** Returns the usage lines of a statement or setting, such as `querynode [REPLICAS] { … }`. */
 export function usageOf(name: string, entry: Entry): string[] {
   const { forms, settings, settingsBy, open, list } = entry;
   const texts = forms.map(describeForm);
@@ -15,7 +15,7 @@ export function usageOf(name: string, entry: Entry): string[] {
   return usage.map((text) => `${name} ${text}`.trimEnd() + block + more);
 }
 
-/** The arguments of all forms, with descriptions. */
+/** Returns each argument of a statement once, such as `["VERSION", "a version such as 2.6.27"]`. */
 export function argumentsOf({ forms }: Entry): [name: string, description: string][] {
   const types = new Map<string, string>();
   for (const part of forms.flat())
@@ -23,7 +23,7 @@ export function argumentsOf({ forms }: Entry): [name: string, description: strin
   return [...types];
 }
 
-/** The settings that the block of an entry can contain. If it accepts any name, the only key is NAME or KEY. */
+/** Returns the settings allowed in the entry's block. Free-form blocks get one placeholder, NAME or KEY. */
 export function settingsOf({ settings, settingsBy, open }: Entry): Entries {
   if (open) return { [open.keyword === "variable" ? "NAME" : "KEY"]: open };
   return settings ?? settingsBy ?? {};

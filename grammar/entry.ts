@@ -7,7 +7,7 @@ import type { ArgumentType } from "./arguments.ts";
 export interface Argument {
   readonly name: string;
   readonly type: ArgumentType;
-  /** The argument takes one or more values, up to the next fixed word of the form. */
+  /** Takes one or more values, up to the next fixed word, like MEMBERS in `MEMBERS… except`. */
   readonly many?: true;
 }
 
@@ -19,49 +19,43 @@ export interface Entry {
   readonly summary: string;
   /** Allowed arguments; the first form that matches is used. */
   readonly forms: readonly Form[];
-  /** The default: arguments in backticks, which tests compare with what the compiler uses, or a description. */
+  /** The default, for the documentation. If it is in backticks, tests compare it with the compiler's real default. */
   readonly default?: string;
   /** An example, which tests compile. */
   readonly example?: string;
-  /** How to change the value while the cluster runs, in steps: for passwords, keys and certificates. */
+  /** Steps for changing a password, key or certificate in a running cluster. */
   readonly change?: readonly string[];
-  /** `items`: each list item is a separate statement. `values`: the list is one argument. */
+  /**
+   * Allows a comma-separated list. With `items`, each item counts as its own statement (`storage etcd, minio`). With
+   * `values`, the whole list is one argument (`members proxy, attu`).
+   */
   readonly list?: "items" | "values";
   readonly settings?: Entries;
-  /** The settings depend on the first argument, which must be one of these names. */
+  /** Settings by first argument: `target compose { … }` and `target helm { … }` allow different settings. */
   readonly settingsBy?: Entries;
-  /** Set if settings may have any name, as in `config`. All of them then have the form of this entry. */
+  /** For free-form blocks such as `config`: settings may have any name, and this entry describes them all. */
   readonly open?: Entry;
-  /**
-   * For entries that can have many names: whether the name is a role, an environment variable or a key of milvus.yaml.
-   */
+  /** For entries without a fixed name: what the name is (a role, an environment variable or a milvus.yaml key). */
   readonly keyword?: "role" | "variable" | "configuration";
-  /**
-   * The statement may be repeated if these arguments have other values. Without `keyBy`, it can only be written once.
-   */
+  /** The arguments that identify a repeatable statement: `["name"]` allows one `network` per name. */
   readonly keyBy?: readonly string[];
-  /**
-   * `adds`: if the statement is repeated in one cluster, the settings are combined. By default, repeating it is an
-   * error.
-   */
+  /** Repeating the statement in one cluster merges the settings. Without this option, repeating it is an error. */
   readonly twice?: "adds";
   /**
-   * What a statement of a child cluster does with the parent's: `merges` combines their settings, and `replaces-all`
-   * replaces all statements with the same keyword. By default, it replaces the parent's statement.
+   * How a child cluster overrides this statement. By default, it replaces the parent's matching statement. `merges`
+   * merges their settings instead. `replaces-all` drops all of the parent's statements with this keyword.
    */
   readonly child?: "merges" | "replaces-all";
 }
 
 export type Entries = Readonly<Record<string, Entry>>;
 
-/**
- * The value of a key that the table itself has. Undefined for names that every object inherits, such as `constructor`.
- */
+/** Like `table[key]`, but ignores inherited properties such as `constructor`. */
 export function own<T>(table: Readonly<Record<string, T>>, key: string): T | undefined {
   return Object.hasOwn(table, key) ? table[key] : undefined;
 }
 
-/** Makes `entry()` accept only argument types that exist. */
+/** Makes a misspelled argument type in `entry()`, such as `"TIME:duraton"`, a compile error. */
 type Checked<T extends string> = T extends `${infer Word} ${infer Rest}`
   ? `${Checked<Word>} ${Checked<Rest>}`
   : T extends `${string}:${infer Type}`
@@ -71,8 +65,8 @@ type Checked<T extends string> = T extends `${infer Word} ${infer Rest}`
     : T;
 
 /**
- * Creates an entry. `|` separates the forms, and `NAME:type` is an argument, with `…` for one or more values:
- * `"off | devices IDS:text… | COUNT:positive"`.
+ * Defines a statement or setting. Example of `forms`: `"off | devices IDS:text… | COUNT:positive"`.
+ * `|` separates alternatives, `NAME:type` is an argument, and `…` means one or more values.
  */
 export function entry<const T extends string>(
   summary: string,
@@ -92,7 +86,7 @@ function readForm(text: string): Form {
   });
 }
 
-/** Forms of a value that may also come from an environment variable: `env NAME`, `env NAME "default"`, `VALUE`. */
+/** Lets a setting accept `env NAME` or `env NAME "default"` in place of a literal value. */
 export function orEnv(value: string, before = ""): string {
   const variable = `${before} env VARIABLE:variable`;
   return `${variable} DEFAULT:text | ${variable} | ${before} ${value}`;
@@ -101,7 +95,7 @@ export function orEnv(value: string, before = ""): string {
 /** A list of components, optionally with exceptions. */
 export const memberForms = "MEMBERS:member… except EXCEPT:member… | MEMBERS:member…";
 
-/** A form as text: `on`, `secret SECRET`, `MEMBERS…`. */
+/** Formats a form for display, such as `secret SECRET` or `MEMBERS…`. */
 export function describeForm(form: Form): string {
   const words = form.map((part) =>
     typeof part === "string" ? part : part.name.toUpperCase() + (part.many ? "…" : ""),

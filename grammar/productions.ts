@@ -20,9 +20,7 @@ import {
 } from "./tokens.ts";
 
 export class MvsParser extends CstParser {
-  /**
-   * test/grammar.test.ts validates the grammar, so the compiler does not need to at each start.
-   */
+  /** Skips grammar validation by default to start faster. test/grammar.test.ts runs the validation. */
   constructor({ skipValidations } = { skipValidations: true }) {
     super(tokenTypes, { maxLookahead: 2, skipValidations, recoveryEnabled: false });
     this.performSelfAnalysis();

@@ -14,15 +14,13 @@ export type Scope =
 export interface TokenDeclaration {
   readonly type: TokenType;
   readonly scope?: Scope;
-  /**
-   * Not part of the language: the token exists to report a common mistake.
-   */
+  /** True if the token is not part of the language and only exists to report a common mistake. */
   readonly mistake: boolean;
 }
 
 const declarations: TokenDeclaration[] = [];
 
-/** If `line_breaks` is not set, chevrotain analyses each pattern, which delays every start. */
+/** Always sets `line_breaks`. Without it, chevrotain analyses each pattern, which slows down startup. */
 const create = (config: ITokenConfig) => createToken({ line_breaks: false, ...config });
 
 function token(config: ITokenConfig, scope?: Scope): TokenType {
@@ -38,9 +36,8 @@ function mistaken(config: ITokenConfig): TokenType {
 }
 
 /**
- * Chevrotain cannot compute the first characters of patterns such as `[^…]`, so this list means "any character".
- * Its table has one slot for each character below 256, and one for each 255 characters above, so one character for each
- * slot is enough.
+ * A `start_chars_hint` that means "any character", for patterns such as `[^…]` that chevrotain cannot analyse. Its
+ * lookup table groups character codes from 256 up into buckets of 255, so one code per bucket is enough.
  */
 const anyStart = [
   ...Array.from({ length: 256 }, (_, code) => code),
@@ -50,7 +47,7 @@ const anyStart = [
 /** `:` or `=` between a name and its value, as in other languages. */
 const sign = "(?::=?|=>?)(?![^\\s\"'\\[{<])";
 
-/** Lookahead for the end of a word. It makes `a=b` one invalid text, not the word `a` and an unexpected `=b`. */
+/** Lookahead for the end of a word. It makes `a=b` a single invalid token instead of `a` followed by `=b`. */
 const wordEnd = `(?!(?!${sign})[^\\s\\uFEFF<>{}()[\\];,"'/]|\\/(?![/*]))`;
 
 export const WhiteSpace = token({
@@ -66,8 +63,7 @@ export const LineComment = token(
 export const BlockComment = token(
   {
     name: "BlockComment",
-    // V8 needs stack space for each repetition of the group. With one repetition for each character, a long comment
-    // would overflow the stack.
+    // Do not unroll this pattern with `[^*]*` inside the group: long comments then overflow V8's regex stack.
     pattern: /\/\*(?:[^*]|\*+[^*/])*\*+\//,
     line_breaks: true,
     group: "comments",
@@ -129,9 +125,9 @@ export const Word = token({
   ),
   start_chars_hint: [..."ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789._-["],
 });
-/** A bracket around a list, as in other languages. `[::1]:9091` is a word. */
+/** A square bracket, as in the invalid list `[a, b]`. The IPv6 address `[::1]:9091` is lexed as a Word instead. */
 export const Bracket = mistaken({ name: "Bracket", pattern: /[[\]]/ });
-/** `cluster` and `import` are reserved, so that recovery can find a missing `>`. */
+/** `cluster` and `import` are reserved words, so that error recovery can detect a missing `>` before them. */
 export const Cluster = token(
   {
     name: "Cluster",

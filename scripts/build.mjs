@@ -1,4 +1,4 @@
-/** Builds dist/: the program with its start script, the public API with its types, and the licences of libraries. */
+/** Builds dist/: the CLI with its launcher, the public API with its types, and the third-party licences. */
 import { execFileSync } from "node:child_process";
 import { chmodSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
@@ -47,7 +47,7 @@ await build({
   entryPoints: ["src/index.ts"],
   outdir: api,
   format: "esm",
-  // Fails if the API imports a module of Node.
+  // Makes the build fail if the API imports a Node built-in.
   platform: "browser",
   target: "es2023",
 });
@@ -57,7 +57,7 @@ execFileSync(process.execPath, ["node_modules/typescript/bin/tsc", "-p", "script
 writeTypes(`${types}/src/index.d.ts`);
 rmSync(types, { recursive: true });
 
-/** Copies the types that `index.d.ts` needs. All others would need types of libraries, which users do not have. */
+/** Copies a .d.ts file and its imports. The remaining .d.ts files need library types that users do not have. */
 function writeTypes(file, written = new Set()) {
   if (written.has(file)) return;
   written.add(file);

@@ -1,4 +1,4 @@
-/** What all bundles have in common: options of esbuild, and the licences of the libraries in them. */
+/** Shared by all bundles: esbuild options and third-party licence notices. */
 import { readdirSync, readFileSync } from "node:fs";
 
 export const shared = {
@@ -7,11 +7,11 @@ export const shared = {
   legalComments: "none",
   metafile: true,
   loader: { ".ejs": "text" },
-  // The Node build of yaml is CommonJS, so esbuild could not remove unused code from it.
+  // Use yaml's browser build: its Node build is CommonJS, which esbuild cannot tree-shake.
   alias: { yaml: "./node_modules/yaml/browser/index.js" },
 };
 
-/** Only `milvusc explain` and tests need the examples of rules. */
+/** Strips the examples from rules. Only `milvusc explain` and the tests need them. */
 export const withoutExamples = {
   name: "without-examples",
   setup({ onLoad }) {

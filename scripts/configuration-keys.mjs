@@ -1,7 +1,7 @@
 /**
- * Updates a table of configuration keys in src/catalog/config/ from the sources of Milvus. It adds new keys, and
- * writes for each key which patches of the line read it, its defaults, the unit of a duration that is written as a
- * number, and whether a text is a size, a list or JSON. Everything else stays as it is, such as `replacedBy`.
+ * Updates a table of configuration keys in src/catalog/config/ from the Milvus sources. Adds new keys, and records
+ * for each key the patch releases that read it, its defaults, and its duration unit or format (size, list, JSON).
+ * Other fields, such as `replacedBy`, are left unchanged.
  *
  *     node scripts/configuration-keys.mjs 2.6.19=REPOSITORY:COMMIT [2.6.5=REPOSITORY:COMMIT] [2.6.22=FOLDER]
  *     UPDATE=1 npx vitest run test/catalog/configuration.test.ts
@@ -16,9 +16,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "yaml";
 
-/**
- * The unit of the numbers that each of these Milvus methods reads. `written`: the value contains its unit, as in `10s`.
- */
+/** The duration unit that each Milvus getter assumes. `written` means that the value includes its unit: `10s`. */
 const unitByReader = {
   "GetAsDurationByParse()": "written",
   "GetAsDuration(time.Second)": "s",
@@ -27,7 +25,7 @@ const unitByReader = {
   "GetAsDuration(time.Hour)": "h",
 };
 
-/** The types of keys whose text must have a certain form, by the Milvus method that reads them. */
+/** The format that each Milvus getter expects of a string value. */
 const typeByReader = {
   "GetAsSize()": "size",
   "GetAsJSONMap()": "json",
@@ -98,7 +96,7 @@ function releaseIn(version, folder) {
   const files = readdirSync(folder, { recursive: true }).filter(isCode);
   const text = files.map((name) => readFileSync(join(folder, name), "utf8")).join("\n");
   const code = readCode(text, text);
-  // Code outside this folder may read further keys. They are taken from `main`, the newest release in the repository.
+  // The Go module is only part of Milvus. Take the remaining keys from `main`, the repository's newest release.
   const others = [...main.names].filter((name) => !main.defaults.has(name));
   return { version, ...code, names: new Set([...code.names, ...others]) };
 }
@@ -108,8 +106,8 @@ function isCode(name) {
 }
 
 /**
- * Finds parameters such as `p.GCInterval = ParamItem{ Key: "dataCoord.gc.interval", DefaultValue: "3600" }`, and all
- * quoted names.
+ * Scans Go code for quoted names, and for parameter definitions such as
+ * `p.GCInterval = ParamItem{ Key: "dataCoord.gc.interval", DefaultValue: "3600" }`.
  */
 function readCode(text, quoted) {
   const parameters = text.split(/\nfunc /).flatMap((part) => {
@@ -125,13 +123,13 @@ function readCode(text, quoted) {
   const names = [...quoted.matchAll(/"(\.?[A-Za-z][\w./]*)"/g)].map(([, name]) => name);
   return {
     parameters,
-    // Lines such as `DataCoordCfg dataCoordConfig`.
+    // Maps struct fields to their types, from lines such as `DataCoordCfg dataCoordConfig`.
     owners: new Map(
       [...text.matchAll(/^\t(\w+) +(\w+)$/gm)].map(([, field, type]) => [field, type]),
     ),
     defaults: new Map(parameters.map(({ name, value }) => [reduced(name), value])),
     names: new Set(names.map(reduced)),
-    // The end of keys such as `Key: p.Domain + ".grpc.serverMaxSendSize"`.
+    // Suffixes of computed keys, as in `Key: p.Domain + ".grpc.serverMaxSendSize"`.
     endings: [...text.matchAll(/\+ "(\..+?)"/g)].map(([, name]) => reduced(name)),
     prefixes: [...text.matchAll(/KeyPrefix:\s+"(.+?)"/g)].map(([, name]) => reduced(name)),
   };
@@ -146,10 +144,7 @@ function reads({ names, endings, prefixes }, name) {
   );
 }
 
-/**
- * How the code reads each key, the most frequent way first. For `DataCoordCfg.GCInterval.GetAsDuration(time.Second)`,
- * this is `GetAsDuration(time.Second)`.
- */
+/** Maps each key to the getters that Milvus calls on it, such as `GetAsDuration(time.Second)`, most used first. */
 function readersOf({ parameters, owners }) {
   const call = "\\w+\\.\\w+\\.GetAs\\w+\\([^()]*\\)";
   const uses = git(repository, "grep", "-hoE", call, head, "--", "*.go");
@@ -157,7 +152,7 @@ function readersOf({ parameters, owners }) {
   for (const [, variable, field, how] of uses.matchAll(/(\w+)\.(\w+)\.(GetAs\w+\(.*\))/g)) {
     const named = parameters.filter((one) => one.field === field);
     const own = named.filter(({ owner }) => owner === owners.get(variable));
-    // If the type of the variable is unknown, the call only counts if a single key has a field of this name.
+    // If the variable's type is unknown, count the call only if the field name is unambiguous.
     const found = own.length > 0 || named.length > 1 ? own : named;
     for (const { name } of found) {
       const ofKey = counts.get(reduced(name)) ?? new Map();
@@ -192,7 +187,7 @@ function typeOf(text = "") {
 function entryOf(name, { since, until: _, earlier: __, unit: ___, unread: ____, ...key }) {
   const reading = releases.filter((release) => reads(release, name));
   const [first, last] = [reading[0], reading.at(-1)];
-  // No release that was read here has the key. `since` can still be right, if it comes from release notes.
+  // No scanned release reads this key. Keep an existing `since`, which may come from the release notes.
   if (first === undefined)
     return since === undefined ? { ...key, unread: true } : { ...key, since };
   const history = historyOf(name, key, reading);
@@ -210,14 +205,14 @@ function entryOf(name, { since, until: _, earlier: __, unit: ___, unread: ____, 
   };
 }
 
-/** Each default, with the last patch that has it. */
+/** Lists how a key's default changed, as pairs of [last version with that default, default]. */
 function historyOf(name, { type }, reading) {
   const history = [];
   let code;
   for (const { version, shipped, defaults } of reading) {
     const before = code;
     code = defaults.get(reduced(name));
-    // A release without a milvus.yaml keeps the value of the release before it, unless the default in the code changed.
+    // Without a milvus.yaml, keep the previous release's value unless the default in the code changed.
     const value =
       shipped?.get(reduced(name)) ??
       (shipped || code !== before ? typed(code, type) : history.at(-1)?.[1]);
@@ -249,7 +244,7 @@ function reduced(name) {
     .replace(/[/_.]/g, "");
 }
 
-/** JSON with one key in each line. */
+/** Formats the table as JSON, one configuration key per line. */
 function formatted({ keys: entries, ...head }) {
   const lines = entries.map(([name, key]) => {
     const parts = Object.entries(key).map(

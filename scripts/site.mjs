@@ -1,19 +1,14 @@
-/**
- * Builds the playground for any web server, in site/ or the given folder. Targets are separate files, which load when
- * somebody needs them.
- */
+/** Builds the playground as a static site, in site/ or the given folder. Targets are loaded on demand. */
 import { copyFileSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import ejs from "ejs";
 import { build } from "esbuild";
 import { notices, shared, withoutExamples } from "./bundle.mjs";
 
-/**
- * Compiles templates now, because the Content-Security-Policy of some servers forbids pages to compile code from texts.
- */
+/** Precompiles the ejs templates, because a server's Content-Security-Policy may forbid `eval`. */
 const compiledTemplates = {
   name: "compiled-templates",
   setup({ onLoad }) {
-    // The options are those in src/emit/template.ts.
+    // Same options as in src/emit/template.ts.
     const options = { strict: true, _with: false, localsName: "it", compileDebug: false };
     onLoad({ filter: /\.ejs$/ }, ({ path }) => {
       const template = new ejs.Template(readFileSync(path, "utf8"), options);
@@ -26,7 +21,7 @@ const compiledTemplates = {
   },
 };
 
-/** The compiler reads only its version from package.json, but esbuild would bundle the whole file. */
+/** Reduces package.json to `version`, the only field that the compiler reads. esbuild would bundle all of it. */
 const onlyVersion = {
   name: "only-version",
   setup({ onLoad }) {
@@ -38,7 +33,7 @@ const onlyVersion = {
 };
 
 const [folder = "site"] = process.argv.slice(2);
-// A given folder may also contain other files, so only site/ is emptied.
+// Clean only the default folder, site/. A folder passed as an argument may contain unrelated files.
 if (folder === "site") rmSync(folder, { recursive: true, force: true });
 const { metafile } = await build({
   ...shared,

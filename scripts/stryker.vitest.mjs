@@ -1,6 +1,6 @@
 /**
- * Only runs the tests that check each rule separately. Tests that run all rules would have to run again for every
- * mutation.
+ * Vitest configuration for mutation testing. It includes only per-rule tests, because a test that runs all rules would
+ * be repeated for every mutant.
  */
 export const config = {
   test: { include: ["test/rules/{alone,suggested,rendered,silent}.test.ts"], isolate: false },

@@ -58,7 +58,7 @@ mkdirSync("dist", { recursive: true });
 writeFileSync(path, archive);
 process.stdout.write(`${path}\n`);
 
-/** The type of each file by its extension, which the format requires. */
+/** The MIME type of each file extension, as the VSIX format requires. */
 function contentTypes() {
   const types = {
     js: "application/javascript",
@@ -79,7 +79,7 @@ ${lines.join("\n")}
 `;
 }
 
-/** What marketplaces read. VS Code itself reads package.json. */
+/** The manifest for extension marketplaces. VS Code itself reads package.json. */
 function packageManifest() {
   const { name, publisher, displayName, categories, keywords, engines } = manifest;
   return `<?xml version="1.0" encoding="utf-8"?>

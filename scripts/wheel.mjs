@@ -1,6 +1,6 @@
 /**
- * Builds a Python wheel whose command `milvusc` needs no Node: dist/program.js in an executable of Bun. It is for this
- * platform, or for those in the arguments: `npm run wheel -- linux-aarch64 darwin-aarch64`.
+ * Builds a Python wheel that runs without Node, by compiling dist/program.js into a Bun executable.
+ * Builds for the current platform, unless you name others: `npm run wheel -- linux-aarch64 darwin-aarch64`.
  */
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
@@ -10,7 +10,7 @@ import { join, resolve } from "node:path";
 
 const bunVersion = "1.4.5";
 
-/** For each platform of Bun, the tag in the name of its wheel: the oldest system that this version of Bun supports. */
+/** Maps Bun platforms to wheel tags. Each tag names the oldest OS that this Bun version supports. */
 const tags = {
   "linux-x64": "manylinux_2_17_x86_64",
   "linux-aarch64": "manylinux_2_17_aarch64",
@@ -103,9 +103,9 @@ function compile(platform, outfile) {
     `--target=bun-${platform}`,
     `--compile-executable-path=${bunFor(platform)}`,
     "--bytecode",
-    // Most runs end before compiling functions pays off: with Bun's default, `check` takes 50 % longer.
+    // Delay JIT compilation, since most runs are too short to benefit. With Bun's default, `check` takes 50 % longer.
     "--compile-jit-policy=20",
-    // Otherwise, files in the current folder could change how milvusc works, or run their own code.
+    // A .env or bunfig.toml in the current folder must not be able to change milvusc's behaviour or run code.
     "--no-compile-autoload-dotenv",
     "--no-compile-autoload-bunfig",
   ];

@@ -17,7 +17,7 @@ export interface Code {
   readonly group: string;
   /** The highest severity in any environment. */
   readonly severity: Severity;
-  /** Severity by environment, if it differs. */
+  /** Set only if the severity depends on the environment. */
   readonly severities?: Readonly<Record<Environment, Severity | "off">>;
   readonly summary: string;
   readonly why: string | undefined;
@@ -43,7 +43,7 @@ const afterRules: readonly Group[] = [
   ["changes to a running cluster", changeCodes],
 ];
 
-/** In the order of the phases; rules by category. */
+/** Returns all codes, ordered by compiler phase. Rules are grouped by category. */
 export function allCodes(): Code[] {
   return [
     ...beforeRules.flatMap(fromGroup),
@@ -55,8 +55,8 @@ export function allCodes(): Code[] {
 let names: readonly string[] | undefined;
 
 /**
- * The names of all codes. This is faster than `allCodes`, because every run needs them. Always returns the same list,
- * so that it can be the key of a cache.
+ * Returns only the names of the codes. Every run needs them, so this avoids the slower `allCodes`.
+ * The result is always the same array, so it can serve as a cache key.
  */
 export function knownCodes(): readonly string[] {
   const codes = ([, table]: Group) => Object.keys(table);

@@ -27,11 +27,11 @@ import type { FileKeysReader, SourceFile } from "./text/source.ts";
 /** Inputs of `resolve`. The compiler does not access files itself. */
 export interface ResolvePlan {
   readonly load: Load;
-  /** All diagnostic codes, to check `allow`. */
+  /** All diagnostic codes, for validating `allow CODE` statements. */
   readonly knownCodes: readonly string[];
   /** Reads the keys of a Milvus configuration file. Only needed for programs with `config file`. */
   readonly readKeys?: FileKeysReader | undefined;
-  /** See `DeployPlan`. */
+  /** Ignores `registry` statements, so that images keep their original registry. */
   readonly withoutRegistry?: boolean | undefined;
   /** Called with the number of finished files. */
   readonly onProgress?: ((done: number) => void) | undefined;
@@ -46,7 +46,7 @@ export interface Resolution {
 const deployments = createCache<ReturnType<typeof deploy>>();
 const limitsOf = createCache<readonly Diagnostic[]>();
 
-/** Resolves all files to deployments. Files that several others import are read once. */
+/** Resolves all files to deployments. Shared imports are parsed only once. */
 export function resolve(sources: readonly SourceFile[], plan: ResolvePlan): Resolution {
   const log = createCollector();
   const files: FileCache = new Map();
@@ -69,9 +69,9 @@ export function resolve(sources: readonly SourceFile[], plan: ResolvePlan): Reso
 
 export interface CheckPlan {
   readonly rules: readonly Rule[];
-  /** The targets to check a deployment for: those in `target` blocks or on the command line. */
+  /** Returns the targets that must support a deployment, from its `target` blocks or the command line. */
   readonly targets: (deployment: Deployment) => readonly Target[];
-  /** Checks as if `environment` were set to this. */
+  /** Checks every cluster as if it had this `environment`. */
   readonly checkAs?: Deployment["environment"] | undefined;
 }
 

@@ -50,9 +50,9 @@ export type {
 export const version: string = packageJson.version;
 
 export interface CheckOptions {
-  /** Files that programs import: texts by path, or a function that finds them. */
+  /** The files that programs can import: a map from path to content, or a function that loads a file. */
   readonly files?: Readonly<Record<string, string>> | Load;
-  /** Checks as if `environment` were set to this. */
+  /** Checks every cluster as if it had this `environment`. */
   readonly environment?: "development" | "test" | "production" | undefined;
   /**
    * Also reports settings that these output formats do not support: `compose`, `k8s`, `helm` or `operator`. `check` and
@@ -69,7 +69,7 @@ export interface BuildOptions extends CheckOptions {
   readonly targets: readonly string[];
   /** Generates files only for this cluster. */
   readonly cluster?: string | undefined;
-  /** `stream`: one text for each cluster and target, to pipe into `kubectl` or `docker compose`. Default: `files`. */
+  /** `stream` returns one text per cluster and target, to pipe into `kubectl` or `docker compose`. Default: `files`. */
   readonly form?: "stream" | "files" | undefined;
   /** @internal */
   readonly sourceOf?: ((resolved: Resolved) => string) | undefined;
@@ -87,7 +87,7 @@ export interface Built {
   readonly resolved: readonly Resolved[];
 }
 
-/** Parses a program. The document is complete even if there are errors. */
+/** Parses a program. Returns a well-formed syntax tree even if there are errors. */
 export function parse(source: SourceFile): {
   readonly document: Document;
   readonly diagnostics: readonly Diagnostic[];
@@ -131,7 +131,7 @@ export async function fix(
 }
 
 /**
- * Loads everything that any program may need, for callers that change programs and compile them again.
+ * Preloads all targets and the YAML reader, and returns a synchronous compile function for repeated use.
  * @internal
  */
 export async function createCompiler(options: CheckOptions) {
@@ -156,7 +156,7 @@ export async function build(sources: readonly SourceFile[], options: BuildOption
   return { files: outputs.flatMap(({ files }) => files), outputs, diagnostics, resolved };
 }
 
-/** Prints diagnostics for people, or in a format for other programs. */
+/** Formats diagnostics as terminal text, JSON, SARIF or GitHub annotations. */
 export async function render(
   diagnostics: readonly Diagnostic[],
   as: "pretty" | "json" | "sarif" | "github" = "pretty",
@@ -177,7 +177,7 @@ export async function render(
 }
 
 interface Plan extends CheckOptions {
-  /** Also checks for targets that `targets` does not name, if the program has a `target` block for them. */
+  /** In addition to `targets`, checks every target for which the program has a `target` block. */
   readonly withBlocks?: boolean;
   readonly withoutRegistry?: boolean | undefined;
 }
@@ -185,7 +185,7 @@ interface Plan extends CheckOptions {
 let readYamlKeys: FileKeysReader | undefined;
 
 /**
- * Loads targets and the YAML reader only if the programs need them, because loading them slows down the start.
+ * Resolves and checks programs. Targets and the YAML reader are loaded on demand to keep startup fast.
  * @internal
  */
 export async function compile(sources: readonly SourceFile[], plan: Plan): Promise<Checked> {
@@ -214,7 +214,7 @@ function checkFor(targets: readonly Target[], resolution: Resolution, plan: Plan
   });
 }
 
-/** Whether to report what the target does not support in this deployment. */
+/** Whether the deployment should be checked against this target. */
 function isFor({ name }: TargetSummary, deployment: Deployment, plan: Plan): boolean {
   const { targets = [], cluster = deployment.name, withBlocks } = plan;
   const isNamed = targets.includes(name) || (withBlocks && Object.hasOwn(deployment.targets, name));
@@ -226,7 +226,7 @@ export function loadTargets(entries: readonly TargetEntry[]): Promise<Target[]> 
   return Promise.all(entries.map((entry) => entry.load()));
 }
 
-/** `sources` and `imports` replace files of the same name, because a fix may have changed their text. */
+/** Resolves programs. `sources` and `imports` take precedence over `files`, because a fix may have changed them. */
 function resolveAll(
   sources: readonly SourceFile[],
   { files = {}, targets = [], onProgress, withoutRegistry }: Plan,
@@ -255,7 +255,7 @@ function resolveAll(
   });
 }
 
-/** `../base.mvs`, imported from `clusters/prod.mvs`, is `base.mvs`. */
+/** Resolves an import path: `pathFrom("clusters/prod.mvs", "../base.mvs")` returns `base.mvs`. */
 function pathFrom(from: string, file: string): string {
   const path = from.split("/").slice(0, -1);
   for (const part of file.split("/"))

@@ -15,7 +15,7 @@ export interface Production {
   readonly is: Expression;
 }
 
-/** The rules of the parser, as chevrotain describes them. */
+/** A parser rule, as serialized by chevrotain. */
 export type SerializedProduction = ISerializedGast & {
   readonly name?: string;
   readonly label?: string;
@@ -49,7 +49,7 @@ function toExpression(node: SerializedProduction): Expression {
     case "RepetitionMandatory":
       return { kind: "some", part: sequence(node.definition ?? []) };
     default:
-      // For example, productions.ts does not use chevrotain's `MANY_SEP`, because it does not allow a trailing `;`.
+      // productions.ts needs no other node types. It avoids `MANY_SEP`, for example, which rejects a trailing `;`.
       throw new Error(`productions.ts uses ${node.type}, which derived grammars do not support`);
   }
 }
@@ -59,7 +59,7 @@ function sequence(nodes: readonly SerializedProduction[]): Expression {
   return parts.length === 1 ? (parts[0] as Expression) : { kind: "sequence", parts };
 }
 
-/** The fixed text of a token such as `{` or `cluster`, which is its label in chevrotain. Undefined for other tokens. */
+/** Returns the fixed text of a token, such as `{` for LeftBrace. Undefined if the text varies, as for Word. */
 function literalOf(name: string): string | undefined {
   const declared = tokenDeclarations.find(({ type }) => type.name === name);
   return declared?.type.LABEL?.replace(/^"(.*)"$/, "$1");

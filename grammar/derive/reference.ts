@@ -25,10 +25,7 @@ export function deriveReference(): string {
   ].join("\n");
 }
 
-/**
- * Lists the settings of each entry, then the settings within them. Settings that several statements share are listed
- * once.
- */
+/** Returns one section per block of settings, including nested blocks. Shared blocks are listed only once. */
 function sections(entries: Entries, path: string, listed: Set<Entry>): string[] {
   return Object.entries(entries).flatMap(([name, entry]) => {
     const settings = settingsOf(entry);
@@ -45,7 +42,7 @@ function sections(entries: Entries, path: string, listed: Set<Entry>): string[] 
   });
 }
 
-/** How to change values while the cluster runs, for all settings that need several steps. */
+/** Lists the steps for changing each password, key or certificate in a running cluster. */
 function changes(entries: Entries, path: string): string[] {
   return Object.entries(entries).flatMap(([name, entry]) => {
     const own = `${path} ${name}`.trim();

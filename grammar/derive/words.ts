@@ -2,7 +2,7 @@
 import type { Entries } from "../entry.ts";
 import { modes, roleStatement, statements } from "../vocabulary.ts";
 
-/** Keywords in the head of a cluster. */
+/** Keywords between `cluster NAME` and `<`. */
 export const headWords: readonly string[] = [...modes, "extends"];
 
 /** Fixed words in the arguments of statements, such as `on`, `secret` or `except`. Numbers are left out. */

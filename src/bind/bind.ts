@@ -51,8 +51,8 @@ function bindEntries(report: BindReport, entries: readonly ast.Entry[], scope: S
 }
 
 /**
- * Returns several entries for `storage etcd, minio` and none for an unknown name. `open` is a stack of the entries that
- * follow: the next one is at its end.
+ * Binds one statement or setting. `storage etcd, minio` yields two results, and an unknown name yields none.
+ * `open` is the stack of entries still to bind, with the next entry on top.
  */
 function bindEntry(
   report: BindReport,
@@ -118,7 +118,7 @@ function bindGroup(
   return { key: keyOf(bound), ...bound };
 }
 
-/** Undefined if no form fits, which is then reported. */
+/** Returns the form that matches the arguments. Reports an error if none matches. */
 function matchingForm(
   report: BindReport,
   written: ast.Entry,
@@ -128,7 +128,7 @@ function matchingForm(
   const match = matchForms(entry, group.values);
   if (match.kind === "fits") return match;
   reportWrongArguments(report, written, entry, group, match);
-  // `allow CODE` without a reason still suppresses the warning: one mistake gives one diagnostic.
+  // Let `allow CODE` suppress its warning even if the reason is missing, so that the user sees only one diagnostic.
   const isAllow = match.kind === "missing" && entry === statements.allow;
   if (!isAllow || group.values.length !== 1) return undefined;
   return { form: [{ name: "code", type: "code" }], args: new Map([["code", group.values]]) };
@@ -143,7 +143,7 @@ function bindBlock(
   const { open, settingsBy, list } = entry;
   const name = written.name.text;
   const word = first?.text.text ?? "";
-  // `storage` does not support this product, so its settings cannot be checked.
+  // Skip the block of a product that `storage` does not support, because its settings cannot be checked.
   const isForeign = entry === statements.storage && isUndeployable(word);
   if (block === undefined || isForeign) return new Map();
   const entries = (settingsBy ? own(settingsBy, word) : entry)?.settings;
@@ -184,7 +184,7 @@ function evaluate(
   return { value: read, text, quoted, span: value.span };
 }
 
-/** Merges the blocks of a repeated statement where the vocabulary allows that, and reports it otherwise. */
+/** Adds a statement to the body. A duplicate is reported, unless the vocabulary allows merging the two blocks. */
 function add(report: BindReport, body: Map<string, Bound>, bound: Bound): void {
   const earlier = body.get(bound.key);
   if (earlier === undefined) body.set(bound.key, bound);

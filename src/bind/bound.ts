@@ -1,4 +1,4 @@
-/** The statements of a cluster after binding. Each has its entry in the vocabulary, evaluated values and spans. */
+/** Types and accessors for bound statements, whose names have been looked up and whose values have been parsed. */
 import { type Entries, type Entry, type Form, own } from "../../grammar/entry.ts";
 import type * as ast from "../syntax/ast.ts";
 import type { Span } from "../text/source.ts";
@@ -8,9 +8,9 @@ export interface Scope {
   readonly entries: Entries;
   /** Names of `entries`. */
   readonly known: readonly string[];
-  /** If set, all other names are allowed too, as in `config` and `variables`. */
+  /** Set if the block allows any name, as `config` and `variables` do. */
   readonly open?: Entry | undefined;
-  /** Name of the statement with the block; undefined for a cluster's body. */
+  /** The statement that owns the block, such as `proxy` in `proxy { … }`. Undefined for a cluster's body. */
   readonly owner?: string;
   readonly ownerEntry?: ast.Entry;
 }
@@ -19,7 +19,7 @@ export function lookUp({ entries, open }: Scope, name: string): Entry | undefine
   return open ?? own(entries, name);
 }
 
-/** A value, evaluated by the type of its argument (see evaluate.ts). */
+/** A parsed argument value (see evaluate.ts). */
 export type Value =
   | string
   | number
@@ -44,15 +44,15 @@ export interface Bound extends Statement {
 
 /** A statement or setting with its evaluated values. */
 export interface Statement {
-  /** Name in the vocabulary; `role` for every role. */
+  /** The kind of statement, such as `storage`. All Milvus roles share the keyword `role`. */
   readonly keyword: string;
-  /** Name as written: of a role, a setting or a configuration key. */
+  /** The name as written, such as `querynode` or `proxy.maxNameLength`. */
   readonly name: string;
   readonly nameSpan: Span;
   /** Name and arguments, without the block. */
   readonly words: Span;
   readonly entry: Entry;
-  /** The one of the entry's forms that the written values match. Empty if there are no values. */
+  /** The form in `entry.forms` that the arguments matched. Empty if there are no arguments. */
   readonly form: Form;
   readonly args: ReadonlyMap<string, readonly BoundValue[]>;
   readonly settings: Body;
@@ -68,12 +68,12 @@ export function bodyOf(entries: Map<string, Bound>, invalid: ReadonlyMap<string,
   return invalid.size === 0 ? entries : Object.assign(entries, { invalid });
 }
 
-/** An invalid entry does not count as missing: it has already been reported, and one mistake gives one diagnostic. */
+/** Whether an entry is missing. An invalid entry counts as present, so that it does not cause a second error. */
 export function lacks(body: Body, name: string): boolean {
   return !body.has(name) && body.invalid?.has(name) !== true;
 }
 
-/** Whether this keyword is among the values, such as `off`, `internal` or `secret`. */
+/** Whether the arguments include a fixed word, such as `off` in `disk off`. */
 export function hasWord(bound: Statement | undefined, word: string): boolean {
   return bound?.form.includes(word) ?? false;
 }
@@ -108,12 +108,12 @@ export function kindOf<K extends Kinds["kind"]>(
     : undefined;
 }
 
-/** The keyword among the values of a setting, such as `always` in `restart always`. */
+/** Returns the first fixed word of the arguments, such as `always` in `restart always`. */
 export function wordOf(bound: Statement | undefined): string | undefined {
   return bound?.form.find((part) => typeof part === "string") as string | undefined;
 }
 
-/** The product that `storage` or `external` names. Empty for other statements. */
+/** Returns `etcd` for `storage etcd` or `external etcd …`, and an empty string for other statements. */
 export function productName(bound: Statement): string {
   return argumentOf(bound, bound.keyword === "external" ? "kind" : "product")?.text ?? "";
 }

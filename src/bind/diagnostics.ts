@@ -1,4 +1,4 @@
-/** Errors in names, types and references. Checks of the IR are rules, in `src/rules`. */
+/** Diagnostic codes for wrong names, types and references. Checks of the resolved deployment are in src/rules. */
 import { defineCodes, message, type Report } from "../diagnostics/define.ts";
 
 export type BindReport = Report<typeof bindCodes>;

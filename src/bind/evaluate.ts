@@ -1,4 +1,4 @@
-/** Evaluates written values by argument type. */
+/** Parses and validates argument values, with one reader per argument type. */
 import type { ArgumentType } from "../../grammar/arguments.ts";
 import { parseAmount, parseBytes, parseCpu, parseDuration } from "../model/quantity.ts";
 import { longestPause } from "../model/schedule.ts";
@@ -6,9 +6,9 @@ import type * as ast from "../syntax/ast.ts";
 import type { Value } from "./bound.ts";
 
 interface Reader {
-  /** Undefined for an invalid text. */
+  /** Returns undefined if the text is invalid. */
   readonly read: (text: string, value: ast.Value) => Value | undefined;
-  /** The correction of an invalid text, if there is exactly one. */
+  /** Suggests a correction if it is unambiguous, such as `30s` for the duration `30`. */
   readonly meant?: (text: string) => string | undefined;
 }
 
@@ -37,7 +37,7 @@ export function isHostName(text: string): boolean {
   return subdomain.test(text);
 }
 
-/** Kinds of objects that the formats for Kubernetes write, in lower case as in `kubectl get`. */
+/** The object kinds that the Kubernetes targets generate, in lower case as in `kubectl get`. */
 const objectKinds = new Set(
   (
     "configmap cronjob deployment grpcroute httproute ingress job namespace networkpolicy pod poddisruptionbudget " +
@@ -135,7 +135,7 @@ export function isName(text: string): boolean {
   return types.name.read(text, {} as ast.Value) !== undefined;
 }
 
-/** Whether a size such as `512` has no unit. It would mean 512 bytes, so the user has forgotten the unit. */
+/** Detects a forgotten unit: a size such as `512` would mean 512 bytes. */
 function isBareNumber(text: string): boolean {
   return /^\d{1,6}$/.test(text);
 }
@@ -204,7 +204,7 @@ function binaryUnit(text: string): string | undefined {
   return `${count}${unit.toUpperCase()}i`;
 }
 
-/** Control characters other than tabs do not reach a container unchanged. */
+/** Detects control characters other than tab. They would not reach a container unchanged. */
 function hasControl(text: string): boolean {
   // biome-ignore lint/suspicious/noControlCharactersInRegex: this function searches for them
   return /[\u0000-\u0008\u000A-\u001F\u007F]/.test(text);

@@ -1,4 +1,4 @@
-/** Matches values against the forms of an entry; without a match, tells which argument is missing or wrong. */
+/** Matches a statement's arguments against its allowed forms, and finds the missing or wrong argument. */
 import { type Argument, describeForm, type Entry, type Form } from "../../grammar/entry.ts";
 import type * as ast from "../syntax/ast.ts";
 
@@ -75,12 +75,12 @@ function isWord(value: ast.Value, word: string): boolean {
   return value.text.text === word && !value.text.quoted && value.members === undefined;
 }
 
-/** The arguments for messages: `on or off`, `VERSION`. */
+/** Describes the allowed arguments for an error message, such as "on or off". */
 export function describeForms(entry: Entry): string {
   return [...new Set(entry.forms.map(describeForm))].filter((text) => text !== "").join(" or ");
 }
 
-/** Whole statements for messages: `network NAME internal`, `network NAME`. */
+/** Describes the allowed statements for an error message, such as "`network NAME internal` or `network NAME`". */
 export function describeUsages(name: string, entry: Entry): string {
   const block = entry.settings || entry.open ? " { … }" : "";
   const texts = entry.forms.map(describeForm).map((text) => `${name} ${text || block}`.trimEnd());

@@ -1,6 +1,6 @@
-/** Words of Compose, Helm and Kubernetes, and how to write the same in this language. */
+/** Hints for users who write Compose, Helm or Kubernetes terms in a .mvs file. */
 
-/** Names that users of other tools may write, with the statement that has the same purpose here. */
+/** Maps names from other tools to the equivalent statement. */
 export const otherNames = {
   version: "milvus",
   dependencies: "storage",
@@ -12,7 +12,7 @@ export const otherNames = {
   env: "environment",
 };
 
-/** Other names of targets, with the name that `--target` and `target` accept. */
+/** Maps likely guesses at a target name to the real name. */
 export const otherTargets = {
   docker: "compose",
   "docker-compose": "compose",
@@ -23,7 +23,7 @@ export const otherTargets = {
   chart: "helm",
 };
 
-/** Help for names that are not statements in this language. */
+/** Help texts for names that users mistake for statements. */
 export const statementHints = {
   mode: "Write the mode after the name: `cluster NAME distributed <`.",
   name: "Write the name after `cluster`: `cluster NAME distributed <`.",
@@ -42,7 +42,7 @@ const publishing = "Publish ports with a statement of the cluster: `expose clien
 const variables = 'Set environment variables with `variables { NAME "VALUE" }`.';
 const places = 'Remove it, or set a folder with `target compose { data all "./volumes" }`.';
 
-/** Help for names that are not settings of roles and dependencies. */
+/** Help texts for names that users mistake for settings of a role or dependency. */
 export const settingHints = {
   resources: sizes,
   limits: sizes,
@@ -71,7 +71,7 @@ const login =
   "or `credentials { access-key env U; secret-key env P }`.";
 const addresses = 'Write addresses after the product: `external s3 "HOST:PORT" { … }`.';
 
-/** Help for names that are not settings of `external`. */
+/** Help texts for names that users mistake for settings of `external`. */
 export const externalHints = {
   user: login,
   username: login,

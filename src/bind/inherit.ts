@@ -12,7 +12,7 @@ import {
   textOf,
 } from "./bound.ts";
 
-/** Entries with the same key are duplicates within one body. In a child, such an entry overrides that of the parent. */
+/** Returns the key used to detect duplicate statements and to match a child's statement with its parent's. */
 export function keyOf(bound: Statement): string {
   switch (bound.keyword) {
     case "role":
@@ -35,13 +35,14 @@ export function keyOf(bound: Statement): string {
   }
 }
 
-/** A cluster has one dependency of each kind, so all products of a kind share a key. */
+/** Products of the same kind, such as Kafka and Pulsar, share a key because a cluster can have only one of them. */
 function dependencyKey(product: string): string {
   return `dependency:${productOf(product)?.kind ?? product}`;
 }
 
 /**
- * `client`, `proxy` and `standalone` all mean the client endpoint. Names of other components mean their first endpoint.
+ * Normalizes the endpoint of an `expose` statement, so that different spellings get the same key. `proxy` and
+ * `standalone` become `client`. Any other component defaults to its first endpoint.
  */
 function exposedKey(bound: Statement): string {
   const what = kindOf("endpoint-name", argumentOf(bound, "what"));
@@ -52,7 +53,7 @@ function exposedKey(bound: Statement): string {
   return `${what.component}.${endpoint}`;
 }
 
-/** The child's statements override the parent's and keep their position; new ones follow. */
+/** Merges a child's body into its parent's. Overridden statements keep their position, and new ones are appended. */
 export function inherit(parent: Body, child: Body): Body {
   const replaced = new Set(
     [...child.values()]
@@ -67,7 +68,7 @@ export function inherit(parent: Body, child: Body): Body {
   return bodyOf(body, new Map([...(parent.invalid ?? []), ...(child.invalid ?? [])]));
 }
 
-/** Arguments are replaced and settings merged; a different product replaces the whole statement. */
+/** Overrides one statement. Settings are merged only if the vocabulary allows it and the product is the same. */
 function inheritOne(parent: Bound, child: Bound): Bound {
   const isSame = parent.keyword === child.keyword && productName(parent) === productName(child);
   if (child.entry.child !== "merges" || !isSame) return child;

@@ -11,7 +11,7 @@ import { parseParts } from "../syntax/parse.ts";
 import type { SourceFile } from "../text/source.ts";
 import { type BindReport, bindCodes } from "./diagnostics.ts";
 
-/** Reads an imported file. The host resolves its name and checks the root folder. */
+/** Reads an imported file. The implementation resolves the path and rejects files outside the root folder. */
 export type Load = (file: string, from: SourceFile) => SourceFile | LoadProblem;
 
 export interface LoadProblem {
@@ -28,12 +28,12 @@ export interface LoadedFile {
 /** Loaded files by source name, shared by all files of one run. */
 export type FileCache = Map<string, LoadedFile>;
 
-/** The longest chain of imports. */
+/** The maximum depth of nested imports. */
 const depthLimit = 64;
 
 /**
- * Loads a file, which may be given in parts, and its imports. Syntax errors of imported files are reported in those
- * files, once, with a label at the import.
+ * Loads a file and its imports. Editors may pass the file split into several `parts`.
+ * A syntax error in an imported file is reported once, with an "imported here" label.
  */
 export function load(
   parts: readonly SourceFile[],
@@ -109,7 +109,7 @@ export function reportUnreadable(
 const outsideHelp =
   "Imports may only read files in the root folder. `--root DIR` selects another one.";
 
-/** Completes `import "base"` if `base.mvs` exists. */
+/** Offers to change `import "base"` to `import "base.mvs"` if that file exists. */
 function withExtension({ file }: ast.Import, source: SourceFile, read: Load): readonly Fix[] {
   const meant = `${file.text}.mvs`;
   if (file.text.endsWith(".mvs") || "problem" in read(meant, source)) return [];
@@ -122,7 +122,7 @@ export function withImportLabel(diagnostic: Diagnostic, statement: ast.Import): 
   return { ...diagnostic, labels: [...diagnostic.labels, label] };
 }
 
-/** The file and everything it imports, directly or not, each once; `via` is the import in this file. */
+/** Lists the file and its transitive imports. `via` is the `import` statement in `file` that leads to each one. */
 export function visibleFiles(file: LoadedFile): { file: LoadedFile; via?: ast.Import }[] {
   const seen = new Set<LoadedFile>();
   const visible: { file: LoadedFile; via?: ast.Import }[] = [];

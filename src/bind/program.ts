@@ -19,11 +19,11 @@ export interface BoundCluster {
   readonly nameSpan: Span;
   readonly document: ast.Document;
   readonly mode?: "standalone" | "distributed";
-  /** Span of the mode, in the head of this cluster or of a parent. */
+  /** Where `standalone` or `distributed` is written, which may be in a parent cluster. */
   readonly modeSpan?: Span;
   /**
-   * Each cluster has its own object, which stays the same until the cluster or a parent changes. Later steps cache
-   * their results by it.
+   * Later steps use this object as a cache key. It is unique to the cluster, and is replaced only when the cluster or a
+   * parent changes.
    */
   readonly body: Body;
 }
@@ -36,7 +36,7 @@ interface Declared {
 /** Bound bodies by cluster, shared by all files of one run so that errors are reported once. */
 export type BodyCache = Map<ast.Cluster, Body>;
 
-/** Returns the clusters declared in this file, in order. Imported ones are only bound as parents. */
+/** Returns the clusters declared in this file, in order. Imported clusters only serve as parents. */
 export function bindProgram(file: LoadedFile, cache: BodyCache): Result<readonly BoundCluster[]> {
   const log = createCollector();
   const report = createReport(bindCodes, log.add);
@@ -54,7 +54,7 @@ export function bindProgram(file: LoadedFile, cache: BodyCache): Result<readonly
   const hierarchy: Hierarchy = { byName: declared.byName, bodies: cache, merged: new Map() };
   const clusters = file.document.clusters.flatMap((cluster): BoundCluster[] => {
     const { name, parent, span } = cluster;
-    // The parent may be in a file that could not be read, which has been reported.
+    // Do not report an unknown parent after a failed import: the parent may be in that file.
     if (parent !== undefined && isWhole && !declared.byName.has(parent.text))
       reportUnknownParent(report, cluster, parent, declared.byName);
     const merged = mergeParents(cluster, hierarchy, report);
@@ -116,7 +116,7 @@ function checkName(name: ast.Text, report: BindReport): void {
   else report("invalid-name", "form", { at: span, params: { found: text, why } });
 }
 
-/** The body of a cluster, merged with those of its parents, and the nearest mode. */
+/** A cluster's body and mode after inheritance. */
 interface Merged {
   readonly body: Body;
   readonly mode: ast.Text | undefined;
@@ -125,15 +125,12 @@ interface Merged {
 interface Hierarchy {
   readonly byName: ReadonlyMap<string, Declared>;
   readonly bodies: ReadonlyMap<ast.Cluster, Body>;
-  /** Finished clusters. Undefined if a parent is unknown or part of a cycle. */
+  /** The clusters merged so far. The value is undefined if a parent is unknown or part of a cycle. */
   readonly merged: Map<ast.Cluster, Merged | undefined>;
 }
 
 const noBody: Body = new Map();
-/**
- * Keeps the merged body of a cluster until the cluster or a parent changes, so that later steps can reuse their
- * results.
- */
+/** Memoized `inherit`: unchanged clusters keep the same body object, so later steps can reuse cached results. */
 const inheritOnce = once((parent: Body) => once((child: Body) => inherit(parent, child)));
 
 /**
@@ -169,7 +166,7 @@ function mergeParents(
   return known;
 }
 
-/** Reports a cycle at its first cluster in the text. */
+/** Reports an `extends` cycle once, at the cluster that comes first in the source. */
 function reportCycle(members: readonly ast.Cluster[], report: BindReport): void {
   const first = members.reduce((a, b) => (placeKey(b) < placeKey(a) ? b : a));
   const start = members.indexOf(first);
@@ -196,7 +193,7 @@ function reportUnknownParent(
   parent: ast.Text,
   byName: ReadonlyMap<string, Declared>,
 ): void {
-  // With thousands of clusters, this search would take longer than everything else.
+  // Skip the spelling suggestion in huge programs, where it would dominate the compile time.
   const found = byName.size > 1000 ? undefined : suggest(parent.text, [...byName.keys()]);
   // Suggesting the cluster itself or one of its children would create a cycle.
   const near = found !== undefined && leadsTo(cluster, found.name, byName) ? undefined : found;
@@ -208,7 +205,7 @@ function reportUnknownParent(
   });
 }
 
-/** Whether `name` is the cluster or extends it, directly or not. */
+/** Whether the cluster called `name` is `cluster` itself or one of its descendants. */
 function leadsTo(
   cluster: ast.Cluster,
   name: string,

@@ -1,4 +1,4 @@
-/** Diagnostics of binding for wrong names, values and arguments, with a fix where the intention is clear. */
+/** Reports wrong names, values and arguments, with a fix where the intention is clear. */
 import { argumentTypes } from "../../grammar/arguments.ts";
 import { argumentsOf } from "../../grammar/describe.ts";
 import { type Argument, type Entry, own } from "../../grammar/entry.ts";
@@ -16,7 +16,7 @@ import { isName, types } from "./evaluate.ts";
 import { describeForms, describeUsages, type matchForms } from "./forms.ts";
 import { externalHints, otherNames, otherTargets, settingHints, statementHints } from "./hints.ts";
 
-/** One item of a statement: its values and block. */
+/** The arguments and block of one statement, such as `minio(4) { … }` in `storage etcd, minio(4) { … }`. */
 export interface Group {
   readonly values: readonly ast.Value[];
   readonly block?: ast.Block | undefined;
@@ -70,7 +70,7 @@ export function reportWrongValue(
     });
 }
 
-/** `querynode(4)` becomes `querynode x4`: the new word needs a space before it. */
+/** Returns a space if a replacement would touch the previous word, as in `querynode(4)` → `querynode x4`. */
 function gapBefore({ source, start }: Span): string {
   return /[\w"]/.test(source.text[start - 1] ?? "") ? " " : "";
 }
@@ -121,15 +121,15 @@ export function reportUnknownTarget(
 /** Cached, because a file can contain many unknown names. */
 const knownHere = once((names: readonly string[]) => `Known here: ${names.join(", ")}.`);
 
-/** The statement for a word of another tool: `ports` means `expose`. */
+/** Translates a name from another tool, such as `ports` to `expose`. Other names are returned unchanged. */
 export function intendedName(text: string, { owner }: Scope): string {
   return (owner === undefined ? own(otherNames, text) : undefined) ?? text;
 }
 
-/** Help for a word that other tools use here and that is written elsewhere in this language. */
+/** Returns the help text for a name from another tool, such as Compose's `depends_on`. */
 function helpForForeignName(text: string, { owner, known }: Scope): string | undefined {
   if (owner === undefined) return own(statementHints, text);
-  // Only roles and dependencies have sizes.
+  // A block that allows `memory` configures a component, such as a role or dependency.
   if (known.includes("memory")) return own(settingHints, text);
   return owner === "external" ? own(externalHints, text) : undefined;
 }
@@ -138,7 +138,7 @@ function before({ source, start }: Span): Span {
   return spanOf(source, start, start);
 }
 
-/** `proxy { http { port 8080 } }` must be `proxy.http.port 8080`. */
+/** Reports nested keys: `proxy { http { port 8080 } }` must be `proxy.http.port 8080`. Returns true if reported. */
 export function reportSection(report: BindReport, written: ast.Entry): boolean {
   const block = written.items[0]?.block;
   if (block === undefined || written.items.some(({ values }) => values.length > 0)) return false;
@@ -154,18 +154,18 @@ export function reportSection(report: BindReport, written: ast.Entry): boolean {
   return true;
 }
 
-/** Every key below `prefix`, with its value. */
+/** Flattens nested keys: `http { port 8080 }` becomes `["http.port 8080"]`. */
 function keysWithin({ name, items, span }: ast.Entry, prefix: string): readonly string[] {
   const path = `${prefix}${name.text}`;
   const [first] = items;
   if (first?.block !== undefined && first.values.length === 0)
     return first.block.entries.flatMap((entry) => keysWithin(entry, `${path}.`));
-  // A `:` after the name has already been reported.
+  // Drop a `:` or `=` after the name. It has already been reported as `unexpected-sign`.
   const rest = span.source.text.slice(name.span.end, span.end).replace(/^\s*[:=]+\s*/, " ");
   return [`${path}${rest}`];
 }
 
-/** `querynode { replicas 3 }` must be `querynode x3`. */
+/** Reports `querynode { replicas 3 }` and suggests `querynode x3`. */
 function reportReplicas(
   report: BindReport,
   written: ast.Entry,
@@ -262,7 +262,7 @@ export function reportWrongArguments(
   });
 }
 
-/** `querynode x2 memory 8Gi`: settings without `{ }`, starting at the first setting name. */
+/** Detects settings without braces, as in `querynode x2 memory 8Gi`, and returns a fix that adds the braces. */
 function settingsOutside(
   entry: Entry,
   { values, block }: Group,
@@ -283,7 +283,7 @@ function settingsOutside(
   return { at: first.span, name: first.text.text, fixes };
 }
 
-/** `REASON is a string.` */
+/** Returns a help sentence such as "REASON is a string." */
 function describeArguments(entry: Entry): string {
   const descriptions = argumentsOf(entry).map(([name, description]) => `${name} is ${description}`);
   return descriptions.length === 0 ? "" : `${descriptions.join(", ")}.`;

@@ -1,6 +1,6 @@
 /**
- * Corrects missing `,` and `;`, and a `,` in place of a `;`. In such places, only the name of the next statement shows
- * where a statement ends.
+ * Recovers from a missing or wrong `,` or `;`. The parser cannot do this: in `proxy x2 querynode x2`, only the
+ * vocabulary shows that `querynode` starts a new statement.
  */
 import type { Entry } from "../../grammar/entry.ts";
 import { componentNames, productNames } from "../catalog/products.ts";
@@ -12,8 +12,8 @@ import type { BindReport } from "./diagnostics.ts";
 import { matchForms } from "./forms.ts";
 
 /**
- * Reads `storage etcd minio`, `storage { etcd; minio }`, and `storage etcd` with `minio` on the next line as the
- * list `storage etcd, minio`. Removes its items from `following`.
+ * Reports a malformed list such as `storage etcd minio` or `storage { etcd; minio }`, and reads it as
+ * `storage etcd, minio`. Items on later lines were parsed as statements, so they are popped from `following`.
  */
 export function gatherItems(
   report: BindReport,
@@ -58,7 +58,7 @@ export function gatherItems(
   return { ...written, name: { ...written.name, text: name }, items, span };
 }
 
-/** Turns `minio(4) { … }` and `minio 4`, parsed as entries, into list items. */
+/** Converts a misparsed statement, such as `minio(4) { … }` or `minio 4`, into a list item. */
 function itemOf({ name, items: [first], span }: ast.Entry): ast.Item {
   const count = /^(?:x?(\d+)|\((\d+)\))$/.exec(first?.values[0]?.text.text ?? "");
   const members =
@@ -72,22 +72,16 @@ function printItem({ values, block }: ast.Item): string {
   return [...words, ...(block === undefined ? [] : [textOf(block.span)])].join(" ");
 }
 
-/**
- * Only this many values are compared with the forms of an entry, to save time with very long lists. That is enough,
- * because forms without a list have fewer values.
- */
+/** Caps the number of values to match, so that long lists stay fast. Only lists can have more values than this. */
 const longestForm = 20;
 
-/**
- * Splits `proxy x2 querynode x2` and `milvus 2.6.27, attu`. A known name begins the next entry if the values before it
- * are complete and it cannot be one of them.
- */
+/** Splits statements that lack a `;` between them, such as `proxy x2 querynode x2` or `milvus 2.6.27, attu`. */
 export function splitAtNames(report: BindReport, written: ast.Entry, scope: Scope): ast.Entry[] {
   const entries: ast.Entry[] = [];
   let { name } = written;
   let items: ast.Item[] = [];
   let entry = lookUp(scope, name.text);
-  /** The values of the entry so far. If each item of the list is a separate statement, only the values of this item. */
+  /** The arguments read so far. Reset for each item of a list such as `storage etcd, minio`. */
   let taken: ast.Value[] = [];
   const end = (): ast.Entry => {
     const span = joinSpans(name.span, items.at(-1)?.span ?? name.span);
@@ -135,8 +129,8 @@ function itemFrom(item: ast.Item, first: number): ast.Item | undefined {
 }
 
 /**
- * Whether a known name, the first of `behind`, starts the next entry. After a `,`, it always does. Otherwise, the
- * values `before` it must be complete, and the name cannot be one more value.
+ * Whether the current statement ends before `behind[0]`, which is a known statement name. After a `,`, it always does.
+ * Without a `,`, it ends if `before` is a valid argument list and appending `behind` would make it invalid.
  */
 function isComplete(
   entry: Entry,

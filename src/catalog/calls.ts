@@ -45,8 +45,8 @@ export const querycoordToProxy: Call = {
 };
 
 /**
- * Milvus 2.2, where indexcoord is a separate server. Most of these connections are general knowledge and were not
- * checked in the source. Only the one for dropping indexes was (milvus-io/milvus internal/rootcoord/broker.go of 2.2).
+ * Milvus 2.2, where indexcoord is a separate server. Only "drops indexes" was verified in the source (milvus-io/milvus
+ * internal/rootcoord/broker.go of 2.2). The other connections are based on general knowledge.
  */
 export const indexcoordCalls: readonly Call[] = [
   { from: "rootcoord", to: "indexcoord", why: "drops indexes" },

@@ -19,10 +19,7 @@ import type { MilvusLine, Mode, RoleName } from "./lines.ts";
 /** Kinds of dependency. Every cluster has exactly one of each. */
 export type DependencyKind = "metadata" | "objects" | "queue";
 
-/**
- * The names of two Secrets: `secret` contains a certificate and its key, and `authority` contains the certificate of
- * the authority that signed the certificates of the other side.
- */
+/** Two Secret names. `secret` holds a certificate and its key, `authority` the CA certificate to verify peers. */
 export interface Certificate {
   readonly secret: string;
   readonly authority: string;
@@ -42,35 +39,32 @@ export interface ClusterContext {
   /** Password of the user `root`, if set. */
   readonly rootPassword?: Variable["value"] | undefined;
   readonly tls: Deployment["tls"];
-  /** The certificate that Milvus shows to its clients, and the authority that signed theirs. */
+  /** Milvus' server certificate, and the CA for client certificates. */
   readonly certificate?: Certificate | undefined;
   readonly workload?: Workload | undefined;
   readonly monitor?: Monitor | undefined;
-  /** Only known when backups are planned, after everything else. */
+  /** Only set while planning the backup component, which is planned last. */
   readonly backup?: BackupChoice | undefined;
 }
 
 export interface Monitor {
-  /** The URL that gets the alerts. */
+  /** The URL that alerts are sent to. */
   readonly alert?: Template | undefined;
-  /** The components that are monitored. Only known when Prometheus is planned. */
+  /** The components to scrape. Only set while planning the monitoring components. */
   readonly components?: readonly PlannedComponent[];
 }
 
-/** What the program says about backups, and the settings of Milvus that backups also need. */
+/** The settings of the `backup` statement, plus the Milvus settings that milvus-backup needs. */
 export interface BackupChoice {
   readonly schedule: string;
   readonly keep?: number | undefined;
   readonly store: ExternalChoice;
   readonly credentials?: Credentials | undefined;
-  /** An alias of Milvus, if it has one: its certificate may be valid only for this host name. */
+  /** The host alias to reach Milvus by, because its TLS certificate may be valid only for that name. */
   readonly alias?: string | undefined;
   /** Where Milvus stores its objects. */
   readonly names: Pick<DataNames, "bucket" | "objectPrefix">;
-  /**
-   * The configuration of Milvus, so that backups use the same object store. The keys are names as `normalizeKey`
-   * returns them.
-   */
+  /** Milvus' configuration, keyed by `normalizeKey(name)`. Tells milvus-backup how to reach Milvus' object store. */
   readonly values: ReadonlyMap<string, Template>;
 }
 
@@ -92,7 +86,7 @@ export interface ExternalChoice {
     readonly scheme?: string | undefined;
   }[];
   readonly tls: boolean;
-  /** The certificate that Milvus shows to a service that requires one. */
+  /** The client certificate that Milvus presents, if the service requires one. */
   readonly certificate?: Certificate | undefined;
   /** The value for `kafka.saslMechanisms` in milvus.yaml. */
   readonly saslMechanism?: string | undefined;
@@ -108,7 +102,7 @@ export interface Credentials {
   readonly password: Variable["value"];
 }
 
-/** Sizes of one replica or member: written values, and defaults for the rest. */
+/** The resources of one replica or member, with defaults filled in. */
 export interface Sizes {
   readonly requirements: Requirements;
   readonly diskBytes?: number | undefined;
@@ -125,7 +119,7 @@ export interface DefaultSizes {
   readonly source: string;
 }
 
-/** Sizes of one process for a workload, and the calculation in words. */
+/** The resources that one process needs for a workload. `because` explains the calculation to the user. */
 export interface Sized {
   readonly cpuMillicores: number;
   readonly memoryBytes: number;
@@ -155,7 +149,7 @@ export interface OutsideAddress {
   readonly port: number;
 }
 
-/** A number of members with which a dependency keeps working if one of them fails. */
+/** How many members each kind of dependency needs to survive the loss of one. */
 export const safeMembers: Readonly<Record<DependencyKind, number>> = {
   metadata: 3,
   objects: 4,
@@ -169,11 +163,11 @@ export interface Use {
   readonly count: number;
 }
 
-/** How `external` uses a product. */
+/** What an `external` statement accepts for a product. */
 export interface ExternalUse {
-  /** Its settings, in addition to `root-path` and `tls`. */
+  /** The allowed settings, in addition to `root-path` and `tls`. */
   readonly settings: readonly string[];
-  /** Help that says how to set a login, for products that do not support the setting `credentials`. */
+  /** Help text on how to configure a login. Shown if `credentials` is used but the product does not support it. */
   readonly login?: string;
   /** Addresses may start with `SCHEME://`, or with `SCHEME+ssl://` for TLS. */
   readonly scheme?: string;
@@ -181,22 +175,19 @@ export interface ExternalUse {
   readonly ports?: { readonly plain: number; readonly tls: number };
 }
 
-/**
- * The names of environment variables that have the same purpose in several products, but different names. Rules check
- * their values in programs.
- */
+/** A product's own names for the environment variables that rules check. */
 export interface KnownVariables {
   /** The size of the largest message, in bytes. */
   readonly messageLimit?: string;
-  /** Java's memory options. The first one that is set applies. */
+  /** Variables with JVM memory options, highest precedence first. */
   readonly javaMemory?: readonly string[];
   /** The addresses that clients are told to connect to. */
   readonly advertised?: readonly string[];
-  /** Variables that set how many copies of the data are stored, and the component whose members store them. */
+  /** `names` are the variables that set replication factors. `storedBy` is the component that holds the copies. */
   readonly copies?: { readonly names: readonly string[]; readonly storedBy: string };
 }
 
-/** Keys that decide where Milvus finds its data in a dependency, with the defaults in milvus.yaml. */
+/** The milvus.yaml keys that determine where data is stored, each with its default value. */
 export type DataKeys = Readonly<Record<string, string>>;
 
 /** A dependency or console that a program can name. All are in components/. */
@@ -206,22 +197,22 @@ export interface Product {
   readonly summary: string;
   readonly source: string;
   /**
-   * Set if the product can run inside the Milvus process, which it does if the program gives no number of members. Its
-   * data is then on the disk of Milvus or in the object store.
+   * Where the product stores its data when embedded in Milvus: on Milvus' disk or in the object store. Undefined if it
+   * cannot be embedded. `storage woodpecker` is embedded, `storage woodpecker(3)` is not.
    */
   readonly inside?: "disk" | "objects";
-  /** Whether Milvus can use the product with this version, mode and number of members. Recommendations do not count. */
+  /** Whether the product works with this Milvus version, mode and member count, even if that is not recommended. */
   readonly supports: (use: Use) => boolean;
   /** Smallest and largest number of members. `supports` excludes invalid numbers between them. */
   readonly members: { readonly least: number; readonly most: number };
-  /** How messages name the members that vote. The rule `even-quorum` checks how many there are. */
+  /** What the rule `even-quorum` calls the voting members in its message, such as "etcd members". */
   readonly voters?: string;
   /** How many members can fail while clients keep working. Undefined if the product has at most one member. */
   readonly survives?: (members: number) => number;
   readonly defaultSizes: (count: number) => DefaultSizes;
   /**
-   * The size of one process for a workload. If the product has several kinds of processes, this size is enough for each
-   * of them. Undefined if nobody has published a rule for it.
+   * Sizes one process for a workload. Products with several kinds of process, such as Pulsar, return a size that fits
+   * every kind. Undefined if no sizing guidance is published.
    */
   readonly sizeFor?: (footprint: Footprint, mode: Mode) => Sized;
   /** Components, jobs, and connections between them. Empty for products that run inside Milvus. */
@@ -237,27 +228,27 @@ export interface Product {
     readonly endpoints: readonly string[];
   };
   /**
-   * Adds the external address to an exposed member, for products that send clients the address to connect to (Kafka).
-   * The member's endpoint `outside` is then published instead of the one in `expose`.
+   * Adds a listener for clients outside the cluster. Needed by Kafka, whose brokers tell clients which address to use.
+   * `expose` then publishes the new endpoint, named `outside`.
    */
   readonly advertise?: (component: PlannedComponent, outside: OutsideAddress) => PlannedComponent;
   /** The default user and password in the documentation of the product, if it has any. */
   readonly wellKnownCredentials?: Credentials;
   /** Undefined if `external` does not accept the product. */
   readonly external?: ExternalUse;
-  /** Can only be used in `external`: a cloud service. */
+  /** True for cloud services, which milvusc cannot deploy. */
   readonly externalOnly?: boolean;
   /** Endpoints that `expose` accepts, the default one first. */
   readonly exposable?: readonly string[];
-  /** The exposable endpoint for administration. The others give access to data. */
+  /** The endpoint in `exposable` that serves the admin interface. The other endpoints serve data. */
   readonly console?: string;
-  /** Other images that support the same settings as the one with the product's name. */
+  /** Names of compatible images that accept the same settings, such as `pulsar-all` for `pulsar`. */
   readonly otherImages?: readonly string[];
-  /** The oldest release of the product that was published or tested with a Milvus version, from Milvus 2.2 on. */
+  /** The oldest release of the product that Milvus 2.2 or later was shipped or tested with. */
   readonly oldest?: { readonly release: string; readonly source: string };
   /** Keys of milvus.yaml that are set by selecting this product. */
   readonly managedKeys: readonly string[];
-  /** The key in `decides` that contains the address. */
+  /** The key in `managedKeys` that holds the product's address. */
   readonly addressKey?: string;
   /** Keys that turn on TLS or a login for the connection. */
   readonly securityKeys?: readonly string[];
@@ -270,7 +261,7 @@ export interface Role {
   readonly name: RoleName;
   readonly summary: string;
   readonly kind: "standalone" | "coordinator" | "worker" | "access";
-  /** The port on which other roles connect, if it is the same in all versions. */
+  /** The port that other roles connect to. Undefined if it depends on the Milvus version. */
   readonly port?: number;
 }
 

@@ -1,4 +1,4 @@
-/** Keys of milvus.yaml by Milvus line: their types and defaults, and which of them statements set. */
+/** The keys of milvus.yaml in each Milvus line: their types, their defaults, and which ones milvusc sets itself. */
 import type { Variable } from "../model/schema.ts";
 import type { ClusterContext } from "./catalog.ts";
 import { configurationTable } from "./generated/configuration-table.ts";
@@ -15,7 +15,7 @@ export const keyTypes = [
   "map",
   /** Bytes, with an optional unit: `64m`. */
   "size",
-  /** A text that is a JSON object. */
+  /** A string that contains a JSON object. */
   "json",
 ] as const;
 export type KeyType = (typeof keyTypes)[number];
@@ -29,27 +29,25 @@ export interface ConfigurationKey {
   readonly type: KeyType;
   /** The default of the newest patch. Undefined if milvus.yaml has none. */
   readonly default?: Default;
-  /** Defaults of earlier patches, by the last patch that has them, oldest first. */
+  /** Previous defaults, oldest first. Each is keyed by the last patch that used it. */
   readonly earlier?: Readonly<Record<string, Default>>;
-  /** The first patch of the line that reads the key. Undefined: the oldest. */
+  /** The first patch that reads the key. Defaults to the line's oldest patch. */
   readonly since?: string;
-  /** The last patch that reads the key. Undefined: the newest. */
+  /** The last patch that reads the key. Undefined if the newest patch still reads it. */
   readonly until?: string;
   /** The key is in milvus.yaml, but no patch of the line reads it. */
   readonly unread?: true;
-  /** The unit of a duration that is written as a number. `written`: the value must contain its unit, as in `10s`. */
+  /** The implied unit of a duration. `written` means that the value must include its unit, as in `10s`. */
   readonly unit?: (typeof units)[number];
   /** The newer name of this key, if it was renamed. */
   readonly replacedBy?: string;
 }
 
 /**
- * A key, for all minor versions of Milvus in which it is the same. `lineBits` has one bit for each of them (2.2 is 1).
- * `type` and `unit` are indexes into the lists above. `patches` says, by minor version, what differs between patches.
- *
- * The table is stored as a JSON string: loading 90 KB of string takes almost no time at startup, but an object literal
- * takes 1 ms, and a table for each minor version takes 9 ms (Node 20, bundled). Parsing takes about 3 ms, once, and
- * only for programs with a `config` block.
+ * A key's definition, shared by the Milvus minor versions in the bit mask `lineBits` (2.2 is the lowest bit).
+ * `type` and `unit` index `keyTypes` and `units`. `patches` holds patch-level differences, by minor version.
+ * The table is a 90 KB JSON string, which costs almost nothing at startup. An object literal takes 1 ms, and one table
+ * per minor version 9 ms (Node 20, bundled). The string is parsed on first use, in about 3 ms.
  */
 export type TableEntry = readonly [
   lineBits: number,
@@ -65,7 +63,7 @@ export type Table = Readonly<Record<string, readonly TableEntry[]>>;
 let table: Table | undefined;
 const keysByLine = new Map<string, ReadonlyMap<string, ConfigurationKey>>();
 
-/** The configuration keys of a line, by the names that `normalizeKey` returns. Undefined for an unknown line. */
+/** The configuration keys of a line such as `2.6`, keyed by `normalizeKey(name)`. Undefined for an unknown line. */
 export function keysOf(line: string): ReadonlyMap<string, ConfigurationKey> | undefined {
   const index = lines.findIndex(({ name }) => name === line);
   if (index === -1) return undefined;
@@ -113,17 +111,17 @@ export function environmentName(key: string): string {
 }
 
 /**
- * The variable that sets a key of `config`. Usually, its name is in upper case and has `_` for each dot, as in
- * `ETCD_ENDPOINTS`. But Milvus recognizes keys inside a map, such as `credential.apikey1.apikey`, by their prefix
- * `credential.`, with the dot. So their variables are named like the key itself, in lower case. Only names that start
- * with `knowhere.` keep their case (pkg/config/manager.go, config.go @2.6.22).
+ * The environment variable for a `config` key: usually `ETCD_ENDPOINTS` for `etcd.endpoints`.
+ * Keys inside a map, such as `credential.apikey1.apikey`, keep their dots, because Milvus finds them by the prefix
+ * `credential.`. Such keys are lowercased unless they start with `knowhere.` (pkg/config/manager.go, config.go
+ * @2.6.22).
  */
 export function variableName(version: string, key: string): string {
   if (mapAbove(keysOf(lineName(version)), key) === undefined) return environmentName(key);
   return key.startsWith("knowhere.") ? key : key.toLowerCase();
 }
 
-/** The key that a variable sets, as `normalizeKey` returns it. Newer releases also accept the prefix `MILVUS_CONF_`. */
+/** The normalized key that an environment variable sets. Strips `MILVUS_CONF_` if the release accepts that prefix. */
 export function keyOfVariable(variable: string, milvusVersion: string): string {
   const isPrefixed = hasFeature(milvusVersion, "prefixedVariables");
   return normalizeKey(isPrefixed ? variable.replace(/^MILVUS_CONF_/, "") : variable);
@@ -131,7 +129,7 @@ export function keyOfVariable(variable: string, milvusVersion: string): string {
 
 export interface FoundKey {
   readonly key: ConfigurationKey;
-  /** The name is inside a key of type `map`, such as `kafka.consumer.client.id`. */
+  /** True if the name is an entry of a `map` key, as in `kafka.consumer.client.id`. `key` is then the map. */
   readonly isWithin: boolean;
 }
 
@@ -149,7 +147,7 @@ export function findKey(version: string, written: string): FoundKey | undefined 
   return above && { key: above, isWithin: true };
 }
 
-/** The largest number of parts, separated by dots, that a known key has. */
+/** The maximum number of dot-separated segments in a known key. */
 const mostParts = 8;
 
 function mapAbove(
@@ -175,7 +173,6 @@ export function keyNames(line: string): readonly string[] {
   return [...(keysOf(line)?.values() ?? [])].map(({ name }) => name);
 }
 
-/** Whether a release reads the key. */
 export function isReadBy(version: string, key: ConfigurationKey): boolean {
   const { since = version, until = version, unread = false } = key;
   return !unread && isAtLeast(version, since) && isAtLeast(until, version);
@@ -189,10 +186,10 @@ export function durationForm({ unit, default: value }: ConfigurationKey): Durati
 }
 type DurationForm = "number" | "with unit" | "either";
 
-/** A key that is set by a statement. Another value for it in `config` is an error. */
+/** A key that a statement such as `tls` controls. Setting it to a different value in `config` is an error. */
 export interface ManagedKey {
   readonly key: string;
-  /** The statement that sets the key. Diagnostics mark it if it is in the program. */
+  /** The statement that sets the key. Diagnostics point to it if the program contains it. */
   readonly statement: string;
   /** What to do instead of setting the key. */
   readonly help: string;
@@ -241,7 +238,7 @@ const always: readonly ManagedKey[] = [
   { key: "etcd.use.embed", statement: "storage", help: stores },
 ];
 
-/** All configuration keys that the statements of this cluster set, by the names that `normalizeKey` returns. */
+/** The configuration keys that this cluster's statements control, keyed by `normalizeKey(name)`. */
 export function managedKeysOf(context: ClusterContext): ReadonlyMap<string, ManagedKey> {
   const chosen = [context.metadata, context.objects, context.queue].flatMap(
     ({ product, external }) =>
@@ -274,7 +271,7 @@ export function managedKeysOf(context: ClusterContext): ReadonlyMap<string, Mana
   return new Map([...always, ...conditional, ...chosen].map((one) => [normalizeKey(one.key), one]));
 }
 
-/** The variable that sets this key, if the component has one. Its value overrides configuration files. */
+/** Finds the environment variable that sets the key `written`. Such a variable overrides configuration files. */
 export function variableFor(written: string, variables: readonly Variable[]): Variable | undefined {
   const name = normalizeKey(written);
   return variables.find((variable) => normalizeKey(variable.name) === name);

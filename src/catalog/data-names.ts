@@ -11,13 +11,11 @@ export interface Configured {
   readonly configuration: Configuration;
 }
 
-/**
- * All values that the cluster sets, by the names that `normalizeKey` returns. Variables override a configuration file.
- */
+/** The cluster's configuration values, keyed by `normalizeKey(name)`. Environment variables override the file. */
 export function valuesByKey(cluster: Configured): ReadonlyMap<string, Template> {
   const { configuration, components, milvusVersion } = cluster;
   const values = new Map<string, Template>();
-  // All roles have the same variables, so each name is only read once.
+  // Roles share most of their variables, so process each name only once.
   const seen = new Set<string>();
   for (const { product, variables } of components)
     for (const { name, value } of product === "milvus" ? variables : []) {
@@ -34,18 +32,18 @@ export function valuesByKey(cluster: Configured): ReadonlyMap<string, Template> 
 }
 
 /**
- * Keys that decide where data is for all products of a kind, with the defaults of Milvus. Some products have further
- * ones in `dataKeys`.
+ * More keys that determine where data is stored, with Milvus' defaults. Product-specific keys are in
+ * `Product.dataKeys`.
  */
 const otherKeys: Partial<Record<Dependency["kind"], DataKeys>> = {
-  // The counters for IDs and timestamps are below `kvSubPath`.
+  // Milvus stores its ID and timestamp counters under `kvSubPath`.
   metadata: { "etcd.metaSubPath": "meta", "etcd.kvSubPath": "kv", "metastore.type": "etcd" },
   queue: { "msgChannel.chanNamePrefix.rootCoordDml": "rootcoord-dml" },
 };
 
 /**
- * Defaults are those of Milvus (configs/milvus.yaml). The Helm chart and the operator have others, so targets write all
- * names explicitly: otherwise, switching to another target would show an empty Milvus.
+ * Returns the bucket and prefixes, with Milvus' defaults (configs/milvus.yaml). Targets must set them all explicitly:
+ * the Helm chart and the operator have different defaults, so switching targets would hide the existing data.
  */
 export function dataNamesOf(
   cluster: Configured,

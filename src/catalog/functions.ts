@@ -1,7 +1,4 @@
-/**
- * Embedding and rerank functions. Milvus itself calls the services that provide them, such as OpenAI, so it needs
- * connections to them.
- */
+/** Finds the embedding and rerank providers, such as OpenAI, that Milvus needs to connect to. */
 import type { Connection, External } from "../model/schema.ts";
 import { normalizeKey } from "./configuration.ts";
 import { type Configured, valuesByKey } from "./data-names.ts";
@@ -9,8 +6,8 @@ import { plainText } from "./variables.ts";
 import { hasFeature } from "./version.ts";
 
 /**
- * The host of each provider if no `url` is set. `*` replaces a region or project (milvus-io/milvus
- * internal/util/function @2.6.15). `tei` and `vllm` have no fixed address: the schema of the collection contains it.
+ * The default host of each provider. `*` stands for a region or project (milvus-io/milvus internal/util/function
+ * @2.6.15). `tei` and `vllm` are omitted, because their address is set in the collection schema.
  */
 const hosts: Readonly<Record<string, string>> = {
   azure_openai: "*.openai.azure.com",
@@ -28,7 +25,7 @@ const hosts: Readonly<Record<string, string>> = {
 
 const sections = ["function.textEmbedding.providers", "function.rerank.model.providers"];
 
-/** These roles call functions when data is written, searched and imported. */
+/** The roles that call embedding and rerank providers during inserts, searches and imports. */
 const callers = ["standalone", "proxy", "datanode"];
 
 export interface Provider {
@@ -42,7 +39,7 @@ export interface Provider {
 export function functionProviders(cluster: Configured): readonly Provider[] {
   if (!hasFeature(cluster.milvusVersion, "functions")) return [];
   const values = valuesByKey(cluster);
-  // Returns early, because most clusters set no such key or variable.
+  // Fast path: most clusters have no `function.*` key or `MILVUS_*` variable.
   if (![...values.keys()].some((key) => /^(?:function|milvus)/.test(key))) return [];
   const roles = cluster.components.filter(
     ({ product, role }) => product === "milvus" && callers.includes(role),

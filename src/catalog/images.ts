@@ -18,7 +18,7 @@ export const upstreams: readonly string[] = [
   ),
 ].sort();
 
-/** The default image for a Milvus line. Throws if there is none: `supports` excludes those lines earlier. */
+/** The default image for a Milvus line. Throws for a line without one, which `Product.supports` should exclude. */
 export function imageOf(name: ImageName, line: string): string {
   const pins = images[name];
   const pin = pins?.[line] ?? pins?.all;

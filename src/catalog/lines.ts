@@ -1,21 +1,16 @@
-/**
- * What the files in versions/ state about a Milvus line. A line is a minor version, such as 2.6, with all its patches.
- */
+/** Types for the files in versions/. A "line" is a minor version of Milvus, such as 2.6, with all its patches. */
 import type { Deployment } from "../model/schema.ts";
 
 /** A connection that a role opens, to another role or a dependency. All roles also connect to the metadata store. */
 export interface Call {
   readonly from: RoleName;
   readonly to: RoleName | "objects" | "queue";
-  /** The endpoint of the target role. Undefined for the one that other roles usually connect to. */
+  /** The endpoint on the target role. Defaults to `internalEndpoint(to)`. */
   readonly endpoint?: string;
   readonly why: string;
 }
 
-/**
- * Something that only newer releases of Milvus support. The files in versions/ say from which release on, with the
- * source.
- */
+/** A feature that only some Milvus releases have. The files in versions/ give its first release and a source. */
 export type Feature =
   | "alwaysStandby"
   | "azure"
@@ -53,20 +48,20 @@ export interface MilvusLine {
   /** The last patch for which the table of configuration keys is complete. */
   readonly keysKnownUpTo: string;
   readonly charts: Charts;
-  /** Undefined for the oldest line: Milvus 2.1 stores its metadata in another form. */
+  /** How to upgrade to this line. Undefined for 2.2, because Milvus 2.1 uses a different metadata format. */
   readonly upgrade?: Upgrade;
-  /** For each vulnerability that the line has or had, the first patch without it. `none` if no patch fixes it. */
+  /** The first patch that fixes each vulnerability of this line, or `none` if it is unfixed. */
   readonly fixes: Readonly<Partial<Record<AdvisoryId, string>>>;
   /** Roles that a cluster can use, by mode, in the usual start order. */
   readonly roles: Readonly<Record<Mode, readonly RoleName[]>>;
   /** Default roles, for clusters that set none. */
   readonly defaultRoles: Readonly<Record<Mode, readonly RoleName[]>>;
-  /** Roles whose work another role has taken over. If they are still in `roles`, they can be started but do nothing. */
+  /** Maps each obsolete role to its replacement. An obsolete role still listed in `roles` starts but does nothing. */
   readonly successors: Readonly<Partial<Record<RoleName, RoleName>>>;
   readonly defaultQueue: Readonly<Record<Mode, string>>;
   /** Connections inside a distributed cluster. A standalone only connects to its dependencies. */
   readonly calls: readonly Call[];
-  /** Variables that no other line reads, and that set no configuration key. */
+  /** Environment variables that only this line reads. They do not correspond to configuration keys. */
   readonly ownVariables: readonly string[];
   /** The user of the image; undefined for root. */
   readonly imageUser?: { readonly uid: number; readonly gid: number };
@@ -76,7 +71,7 @@ export interface MilvusLine {
 
 /** Versions of the Milvus Helm chart for a line (zilliztech/milvus-helm gh-pages:index.yaml). */
 export interface Charts {
-  /** The first chart that can deploy the line, and the last one made for it. */
+  /** `first` is the oldest chart that can deploy this Milvus line, and `last` the newest chart made for it. */
   readonly first: string;
   readonly last: string;
   /** The chart that milvusc uses if the program names none. */
@@ -90,7 +85,7 @@ export interface Upgrade {
   /** The oldest version that can be upgraded directly. */
   readonly from: string;
   readonly source: string;
-  /** Roles that must already run before the upgrade, instead of the roles that they replace. */
+  /** Roles that the cluster must switch to before the upgrade, such as `mixcoord` for 2.6. */
   readonly needs?: readonly RoleName[];
   /** Roles that start before the others. */
   readonly first?: readonly RoleName[];
@@ -98,7 +93,7 @@ export interface Upgrade {
   readonly coversComposeClusters: boolean;
   /** The oldest Milvus operator that supports the upgrade. */
   readonly operator: string;
-  /** The Helm chart that Milvus tested the upgrade with. Undefined: the one of the line. */
+  /** The Helm chart version that Milvus tested the upgrade with. Defaults to `charts.used`. */
   readonly chart?: string;
 }
 

@@ -12,8 +12,8 @@ import { hasFeature } from "./version.ts";
 export const tlsFolder = "/milvus/tls";
 
 /**
- * The variables of a role. If several of them set the same key, only the first is kept, so connections to dependencies
- * have priority.
+ * The environment variables of a role. If two set the same key, the first wins, so the connection settings for
+ * dependencies take precedence.
  */
 export function milvusVariables(
   context: ClusterContext,
@@ -42,8 +42,8 @@ function variableForKey(key: string, value: Template): Variable {
 }
 
 /**
- * These variables are the same for every role: each role checks the queue settings at startup, even if it does not use
- * the queue.
+ * The connection settings for all dependencies. Every role gets all of them, because even roles that do not use the
+ * queue check its settings at startup.
  */
 function clientVariables(context: ClusterContext): readonly Variable[] {
   return [context.metadata, context.objects, context.queue].flatMap((chosen) =>
@@ -52,9 +52,9 @@ function clientVariables(context: ClusterContext): readonly Variable[] {
 }
 
 /**
- * Clusters that share an external queue need different channel names, so the root path becomes the prefix of these
- * names. Milvus also uses the prefix to distinguish clusters in gRPC (milvus-io/milvus#6363). Without a root path,
- * Milvus' default prefix stays: a new prefix would make the data of a running cluster invisible.
+ * Prefixes channel names with the root path, so that clusters can share an external queue. Milvus also uses the prefix
+ * to tell clusters apart in gRPC (milvus-io/milvus#6363). Without a root path, keeps Milvus' default, because a new
+ * prefix would hide the data of a running cluster.
  */
 function naming(context: ClusterContext): readonly Variable[] {
   const { queue, metadata, milvusVersion } = context;
@@ -67,15 +67,15 @@ function naming(context: ClusterContext): readonly Variable[] {
     : [variableForKey("common.chanNamePrefix.cluster", prefix), current];
 }
 
-/** Always set, because the default changed within 2.6 and the Helm chart uses another one (configs/milvus.yaml). */
+/** Pins `rootCoord.port`: its default changed within 2.6 (configs/milvus.yaml) and differs in the Helm chart. */
 function ports(context: ClusterContext, role: RoleName): readonly Variable[] {
   if (role !== "rootcoord" && role !== "mixcoord") return [];
   return [variableForKey("rootCoord.port", String(rootCoordPort(context.milvusVersion)))];
 }
 
 /**
- * A replicated coordinator only works if all coordinators enable standby (milvus-io/milvus#28063, #33421). The key for
- * mixcoord exists from 2.6.0.
+ * Enables standby on all coordinators if any has several replicas, as Milvus requires (milvus-io/milvus#28063, #33421).
+ * The key for mixcoord was added in 2.6.0.
  */
 function standby(
   context: ClusterContext,
@@ -92,9 +92,9 @@ function standby(
 }
 
 /**
- * Query nodes only load indexes to disk if `queryNode.enableDisk` is set (false from 2.3 on, configs/milvus.yaml), and
- * index nodes only build them if `indexNode.enableDisk` is set. Both assume that they can use the whole file system,
- * unless LOCAL_STORAGE_SIZE limits them, in GiB (pkg/util/paramtable).
+ * Configures on-disk indexes. Loading them needs `queryNode.enableDisk` (off by default since 2.3,
+ * configs/milvus.yaml), and building them needs `indexNode.enableDisk`. LOCAL_STORAGE_SIZE (in GiB) keeps a node from
+ * assuming that it has the whole file system (pkg/util/paramtable).
  */
 function localDisk(context: ClusterContext, { name, sizes }: PlannedRole): readonly Variable[] {
   const index = context.workload?.index.name.toLowerCase() ?? "";
@@ -111,13 +111,13 @@ function localDisk(context: ClusterContext, { name, sizes }: PlannedRole): reado
     (name === "indexnode" || name === "standalone")
   )
     variables.push(variableForKey("indexNode.enableDisk", "true"));
-  // The disk of a standalone is also used for the log, embedded etcd and local objects.
+  // A standalone gets no limit, because its disk also holds the log, embedded etcd and local objects.
   if (limited && gibibytes > 0 && name !== "standalone")
     variables.push({ name: "LOCAL_STORAGE_SIZE", value: String(gibibytes) });
   return variables;
 }
 
-/** Only the coordinator that creates the user `root` on first start needs the password. */
+/** Enables authorization. The root password only goes to the role that creates the user `root` on first start. */
 function logins(context: ClusterContext, role: RoleName): readonly Variable[] {
   if (!context.authorization) return [];
   const enabled = variableForKey("common.security.authorizationEnabled", "true");
@@ -141,7 +141,7 @@ function encryption(context: ClusterContext, role: RoleName): readonly Variable[
   ];
   if (context.tls === "mutual")
     variables.push(variableForKey("tls.caPemPath", `${tlsFolder}/ca.crt`));
-  // Versions without the key serve REST on the metrics port, which has no TLS.
+  // Versions without `proxy.http.port` serve REST on the metrics port, without TLS.
   if (hasFeature(context.milvusVersion, "restPort"))
     variables.push(variableForKey("proxy.http.port", String(restPort)));
   return variables;

@@ -43,16 +43,16 @@ export function planMilvus(context: ClusterContext, roles: readonly PlannedRole[
     components: roles.map((role) => componentOf(context, role, roles)),
     jobs: [],
     connections,
-    // Roles only wait for deployed dependencies that they connect to, because a waiting container has the same network
-    // access as the role. They need not wait for other roles: Milvus retries those connections practically forever
-    // (internal/util/componentutil @2.4.0), but exits if a dependency is missing.
+    // Roles wait for dependencies, because Milvus exits if one is missing. They do not wait for each other, because
+    // Milvus retries those connections almost forever (internal/util/componentutil @2.4.0). A role waits only for
+    // dependencies that it connects to, since the waiting container has the same network access as the role.
     startDependencies: waitsFor(toDependencies),
   };
 }
 
 /**
- * Default sizes of a role without a workload. There is no memory request, because Milvus would not start on a machine
- * with less memory. In production, a rule asks for a limit.
+ * A role's sizes if the program has no `workload`. Requests no memory, so that Milvus also starts on small machines. In
+ * production, the rule `missing-memory-limit` asks for a limit.
  */
 export function defaultRoleSizes(role: RoleName): DefaultSizes {
   return {
@@ -79,7 +79,7 @@ function componentOf(
     product: "milvus",
     role: name,
     group: name,
-    // Only a standalone has persistent data. The disks of other roles only have copies, which can be loaded again.
+    // Only a standalone has persistent data. Other roles use their disks as caches.
     identity: name === "standalone" ? "members" : "replicas",
     count,
     image: milvusImage(version, sizes.requirements.gpu !== undefined),
@@ -101,9 +101,9 @@ function componentOf(
 }
 
 /**
- * Only the image's user and group may execute the programs (mode 774: build/docker/milvus/ubuntu22.04/Dockerfile
- * @2.6.19 root, @3.0.0 milvus 999). Segments are stored below localStorage.path. Other files go to /tmp/milvus if /run
- * is not writable (cmd/milvus/util.go).
+ * Runs Milvus with the image's group, because the binaries have mode 774 (build/docker/milvus/ubuntu22.04/Dockerfile:
+ * owner root @2.6.19, milvus 999 @3.0.0). Milvus writes segments under localStorage.path, and other files to
+ * /tmp/milvus if /run is read-only (cmd/milvus/util.go).
  */
 function confinementOf(
   { line: { imageUser: user } }: ClusterContext,
@@ -125,13 +125,12 @@ function confinementOf(
 }
 
 /**
- * Reports Milvus as unhealthy after 90 s, as milvus-io/milvus deployments/docker/standalone/docker-compose.yml does (3
- * x 30 s). The interval is 10 s, as in zilliztech/milvus-helm values.yaml (readinessProbe.periodSeconds): Docker runs
- * the first check after one interval, so 30 s would delay `up --wait`. `start_interval` would also solve this, but
- * Docker before 25 rejects it.
- *
- * `/healthz` is not used for liveness: it fails when a dependency is slow, and restarting Milvus then makes things
- * worse (removed in zilliztech/milvus-helm 4.2.38).
+ * Milvus counts as unhealthy after 90 s, as in milvus-io/milvus deployments/docker/standalone/docker-compose.yml.
+ * That file checks every 30 s, which delays `up --wait`, because Docker waits one interval before the first check.
+ * This checks every 10 s, like zilliztech/milvus-helm values.yaml (readinessProbe.periodSeconds).
+ * `start_interval` would also avoid the delay, but Docker before 25 rejects it.
+ * Liveness does not use `/healthz`: it fails when a dependency is slow, and restarting Milvus then makes things worse
+ * (removed in zilliztech/milvus-helm 4.2.38).
  */
 function healthOf(milvusVersion: string): Health {
   return {
@@ -159,7 +158,7 @@ function volumesOf(role: RoleName, sizes: Sizes): Volume[] {
   ];
 }
 
-/** Only some roles show a certificate to clients, but all of them connect to etcd. */
+/** The certificates to mount. Client-facing roles get the server certificate, and all roles get the one for etcd. */
 function secretFilesOf(context: ClusterContext, role: RoleName): PlannedComponent["secretFiles"] {
   const { certificate, tls, metadata } = context;
   const shown = servesTls(context, role)
@@ -181,11 +180,10 @@ function certificateFiles(
 }
 
 /**
- * How long a process may take to stop before it is killed. Milvus itself gives up after 5 s (coordinators), 30 s
- * (proxy) or 1800 s (others): keys `gracefulStopTimeout` of configs/milvus.yaml. Nothing is lost if it is killed
- * earlier, because Milvus replays the log. Workers get enough time to hand over their memory at 100 MB/s, so that
- * searches are not interrupted. The time must not depend on the number of replicas: otherwise, adding a replica would
- * restart all others.
+ * The shutdown grace period. Workers get enough time to hand over their memory at 100 MB/s, so that searches are not
+ * interrupted. Milvus' own timeouts are 5 s for coordinators, 30 s for proxies and 1800 s for other roles
+ * (`gracefulStopTimeout` in configs/milvus.yaml). Killing it sooner loses nothing, because it replays the log.
+ * The period must not depend on the replica count, or adding a replica would restart all others.
  */
 function stopSeconds({ name, sizes }: PlannedRole): number {
   switch (roleNamed(name).kind) {
@@ -211,10 +209,7 @@ function isExclusive(context: ClusterContext, { name, count }: PlannedRole): boo
   return count === 1 && !hasFeature(context.milvusVersion, "alwaysStandby");
 }
 
-/**
- * The roles that a component runs. Up to Milvus 2.5, `mixcoord` runs all separate coordinators. Later versions have no
- * separate ones.
- */
+/** The roles inside a component. Up to Milvus 2.5, `mixcoord` bundles rootcoord, datacoord and so on. */
 function runs({ line }: ClusterContext, component: RoleName): readonly RoleName[] {
   const separate = component === "mixcoord" ? separateCoordinators(line) : [];
   return separate.length > 0 ? separate : [component];
@@ -249,7 +244,7 @@ function connectionsFor(
   const target = roles.find(({ name }) => runs(context, name).includes(to));
   if (target === undefined) return [];
   const endpoints = endpointsOf(target.name, context.milvusVersion, false);
-  // In some Milvus versions, a role still starts but does nothing. Then it does not have this endpoint.
+  // Skip connections to idle roles, such as indexcoord in 2.3 to 2.5, which start but do not open this port.
   const isServed = endpoints.some(({ name }) => name === endpoint);
   return isServed ? [{ from, to: target.name, endpoint, why }] : [];
 }

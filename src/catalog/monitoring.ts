@@ -21,7 +21,7 @@ export function monitoringOf(
   };
 }
 
-/** A process that does not run has no metrics, so the rules must know how many there should be. */
+/** Records the expected and the running number of processes, because a process that is down reports no metrics. */
 function processCounts(components: readonly Component[]): MetricRule[] {
   const expected = components.filter(hasMetrics).map(({ name, count }) => ({
     record: "cluster:processes:expected",
@@ -36,7 +36,7 @@ function hasMetrics({ endpoints }: Pick<Component, "endpoints">): boolean {
   return endpoints.some(({ metrics }) => metrics !== undefined);
 }
 
-/** The service that gets the alerts, as far as its URL is known. */
+/** The external service that receives alerts. Its host is `*` if the URL is unknown at compile time. */
 export function alertReceiver(alert: Template | undefined): External | undefined {
   if (alert === undefined) return undefined;
   const url = urlOf(alert);
@@ -47,7 +47,7 @@ export function alertReceiver(alert: Template | undefined): External | undefined
 
 export const receiverName = "alerts";
 
-/** The URL in a text. Undefined for an environment variable without a default. */
+/** Parses a template as a URL. For an environment variable, parses its default value, if any. */
 export function urlOf(text: Template): URL | undefined {
   const [part] = typeof text === "string" ? [text] : text;
   const known = typeof part === "object" && part.kind === "environment" ? part.default : part;

@@ -19,7 +19,7 @@ export function objectLogin({ objects: { product, credentials } }: ClusterContex
 /** The default user and password in MinIO's documentation. */
 const minioCredentials: Credentials = { user: "minioadmin", password: "minioadmin" };
 
-/** Keys of milvus.yaml that are always set. Region and root path are only set if the program has them. */
+/** The milvus.yaml keys that every object store sets. Excludes region and root path, which are optional. */
 export const objectKeys = [
   "common.storageType",
   "minio.accessKeyID",
@@ -34,9 +34,8 @@ export function storageType({ milvusVersion }: ClusterContext): Variable {
 }
 
 /**
- * The address includes the port, and the port is also set separately: woodpecker reads the host from `minio.address`
- * and the port from `minio.port` (milvus-io/milvus pkg/streaming/walimpls/impls/wp/builder.go @2.6.19). The address
- * must not have a scheme.
+ * Sets the port twice: in `minio.address`, and in `minio.port`, where Woodpecker reads it (milvus-io/milvus
+ * pkg/streaming/walimpls/impls/wp/builder.go @2.6.19). The address must not have a scheme.
  */
 function clientVariables(context: ClusterContext, component: string): Variable[] {
   const { user, password } = objectLogin(context);
@@ -51,8 +50,8 @@ function clientVariables(context: ClusterContext, component: string): Variable[]
 }
 
 /**
- * Without a region, the SDK queries the metadata service of a cloud, which a deployed object store does not have
- * (milvus-io/milvus #41232; deployments/docker/standalone/docker-compose.yml @2.4.0). `config` can set another region.
+ * Without a region, the SDK queries a cloud metadata service, which a self-hosted store lacks (milvus-io/milvus #41232;
+ * deployments/docker/standalone/docker-compose.yml @2.4.0). `config` can set another region.
  */
 export const defaultRegion = variable("MINIO_REGION", "us-east-1");
 
@@ -60,13 +59,13 @@ type Common = "kind" | "defaultSizes" | "plan" | "clientVariables" | "managedKey
 
 interface ObjectServer extends Omit<Product, Common> {
   readonly name: ImageName;
-  /** The health checks, and the settings for drives and login. */
+  /** Returns the product-specific part of the component: health checks, drives and login. */
   readonly process: (
     context: ClusterContext,
     count: number,
     image: string,
   ) => Pick<PlannedComponent, "health"> & Partial<PlannedComponent>;
-  /** The path with its metrics, if it has any. */
+  /** The HTTP path of the Prometheus metrics, if any. */
   readonly metrics?: string;
 }
 
@@ -114,7 +113,7 @@ export function objectServer({ name, process, metrics, ...own }: ObjectServer): 
   };
 }
 
-/** `[8, 4]`: in a set of 8 or more drives, the capacity of 4 is used for parity. */
+/** `[8, 4]` means that an erasure set of 8 or more drives has 4 parity drives. */
 const parities = [
   [8, 4],
   [6, 3],
@@ -122,14 +121,14 @@ const parities = [
   [2, 1],
 ] as const;
 
-/** The number of drives whose capacity is used for parity. Larger stores consist of several sets of up to 16 drives. */
+/** The total number of parity drives across all erasure sets. */
 export function parityOf(drives: number): number {
   const sets = setsOf(drives);
   const parity = parities.find(([size]) => drives / sets >= size)?.[1] ?? 0;
   return parity * sets;
 }
 
-/** The number of sets that the drives are divided into. Each has up to 16 drives. */
+/** The number of erasure sets. Each has up to 16 drives. */
 function setsOf(drives: number): number {
   return Math.ceil(drives / 16);
 }

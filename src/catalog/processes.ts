@@ -22,14 +22,14 @@ export const mebibyte = 2 ** 20;
 export const gibibyte = 2 ** 30;
 
 /**
- * Only a memory limit: if the machine has fewer resources than a request or a CPU limit, the container does not start.
- * In production, a rule asks for sizes.
+ * Sets only a memory limit, because a request or a CPU limit keeps the container from starting on a smaller machine. In
+ * production, the rule `missing-memory-limit` asks for explicit sizes.
  */
 export function atMost(memoryBytes: number): Requirements {
   return { cpu: {}, memory: { limit: memoryBytes } };
 }
 
-/** A volume with the written disk size, or else the default size. */
+/** The `data` volume. Its size is the `disk` setting, or else the product's default. */
 export function volume(path: string, sizes: Sizes, defaults: DefaultSizes): Volume {
   const sizeBytes = sizes.diskBytes ?? defaults.diskBytes ?? 0;
   return { name: "data", path, sizeBytes, persistent: !sizes.isDiskOff };
@@ -54,7 +54,7 @@ type Essential =
   | "stopSeconds";
 type Own = Pick<PlannedComponent, Essential> & Partial<PlannedComponent>;
 
-/** A component of a dependency. By default, it has the name of its product, and each member has its own data. */
+/** Fills in the defaults for a component other than Milvus. */
 export function plannedProcess(own: Own): PlannedComponent {
   const { product = own.name } = own;
   return {
@@ -83,7 +83,7 @@ export function planOf(
   return { components: [component], jobs: [], connections, startDependencies: [] };
 }
 
-/** For products without separate processes. */
+/** Defaults for products that have no container of their own: embedded products and cloud services. */
 export const withoutProcess = {
   members: { least: 0, most: 0 },
   defaultSizes: () => ({
@@ -136,7 +136,6 @@ export function tcpEndpoint(
   return { name, port, protocol: "tcp", appProtocol };
 }
 
-/** An endpoint with metrics for Prometheus. */
 export function metricsEndpoint(name: string, port: number, path = "/metrics"): Endpoint {
   return { ...tcpEndpoint(name, port, "http"), metrics: path };
 }
@@ -160,8 +159,8 @@ export function peerConnections(
 }
 
 /**
- * Connections from a component to a dependency. There are none if the dependency runs inside Milvus. An external
- * service has no endpoints, and its kind, such as `s3`, is its name.
+ * The connections from a component to a dependency. Empty if the dependency runs inside Milvus. A connection to an
+ * external service names only its kind, such as `s3`, and no endpoint.
  */
 export function connectionsTo(
   from: string,
@@ -191,7 +190,7 @@ export function wait(
 
 type Folder = NonNullable<Confinement["writable"]>[number];
 
-/** Higher than any user id of the host or the images, as Kubernetes linters require. */
+/** A user and group ID above those of the host and the images, as Kubernetes linters require. */
 const ownId = 10001;
 
 /**
@@ -204,7 +203,7 @@ export function emptyFolder(path: string, sizeBytes = gibibyte): Folder {
   return { path, sizeBytes, seeded: false };
 }
 
-/** A folder for settings that are written at startup. It contains the files from the image. */
+/** A writable folder that starts with the image's files. Used for settings that a process rewrites at startup. */
 export function seededFolder(path: string, sizeBytes = 64 * mebibyte): Folder {
   return { path, sizeBytes, seeded: true };
 }

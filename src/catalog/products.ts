@@ -15,7 +15,7 @@ import { woodpecker } from "./components/woodpecker.ts";
 import type { Mode } from "./lines.ts";
 import { roles } from "./roles.ts";
 
-/** In the order of suggestions. */
+/** Suggestions list the products in this order. */
 export const products: readonly Product[] = [
   etcd,
   embeddedEtcd,
@@ -50,13 +50,13 @@ export const roleNames: readonly string[] = roles.map(({ name }) => name);
 
 export const productNames: readonly string[] = products.map(({ name }) => name);
 
-/** Names of roles and products. Their statements are valid without a block. */
+/** All role and product names. In a program, each may appear without a `{ … }` block. */
 export const componentNames: readonly string[] = [...roleNames, ...productNames];
 
 /** Products that can only be used in `external`. */
 const externalNames = new Set(products.filter((one) => one.externalOnly).map(({ name }) => name));
 
-/** Whether `storage` cannot deploy it: an external-only product, or an unknown name. */
+/** Whether `name` is unknown or an external-only product, so that `storage` cannot deploy it. */
 export function isUndeployable(name: string): boolean {
   return externalNames.has(name) || !productNames.includes(name);
 }

@@ -46,7 +46,7 @@ export const ports = {
   election: 3888,
 } as const;
 
-/** The only folder that the image's user owns: on a new volume mounted elsewhere, Pulsar could not write. */
+/** The mount path for volumes. The image's user owns only this folder and cannot write to a new volume elsewhere. */
 const dataPath = "/pulsar/data";
 
 /** Large enough for the largest message of Milvus (zilliztech/milvus-helm values.yaml, pulsarv3.broker). */
@@ -86,7 +86,7 @@ export function isAtLeast210(image: string): boolean {
   return isReleaseAtLeast(releaseOf(image), "2.10");
 }
 
-/** The common part of all processes. */
+/** Builds a Pulsar component from the shared settings and the role-specific ones in `own`. */
 function processOf(
   { count, sizes: { requirements }, image }: Request,
   role: keyof typeof names,
@@ -136,8 +136,8 @@ function smallCaches(memoryBytes: number): Variable[] {
 }
 
 /**
- * The image's entry point does not apply settings: they must be written to the configuration file before the process
- * starts.
+ * Writes the environment variables into the configuration file, then starts the process. The image's entry point does
+ * not do this.
  */
 function startWith(configuration: string, process: string): Template[] {
   const apply = `bin/apply-config-from-env.py conf/${configuration}`;
@@ -162,9 +162,9 @@ export function standaloneOf(request: Request): PlannedComponent {
     ...broker,
     command: startWith("standalone.conf", "standalone -nss -nfw"),
     variables: [
-      // Otherwise, Pulsar redirects clients to localhost.
+      // Without an advertised address, Pulsar redirects clients to localhost.
       variable("advertisedAddress", [ownHost]),
-      // With the prefix, the image also adds settings that are missing in the configuration file.
+      // `PULSAR_PREFIX_` makes the image add a setting even if the configuration file does not list it.
       variable("PULSAR_PREFIX_maxMessageSize", maxMessageSize),
       variable("PULSAR_PREFIX_nettyMaxFrameSizeBytes", maxFrameSize),
       ...retention.map(([key, value]) => variable(`PULSAR_PREFIX_${key}`, value)),
@@ -179,9 +179,9 @@ export const zookeepers = each(names.zookeeper, ownHost, `:${ports.zookeeper}`);
 export const metadataStore: Template = text("zk:", zookeepers);
 
 /**
- * ZooKeeper finds its own number by its short name in the list of members, so the host name must equal the member name.
- * Its disk always has the smallest size of milvus-io/milvus.io src/utils/sizingTool.ts, because `disk` in the program
- * sets the disk for ledgers.
+ * The host name must equal the member name, because ZooKeeper derives its ID from that name's position in the member
+ * list. The `disk` setting applies to the bookies' ledgers, so ZooKeeper gets a fixed disk size: the smallest in
+ * milvus-io/milvus.io src/utils/sizingTool.ts.
  */
 export function zookeeperOf(request: Request): PlannedComponent {
   const sizes = { ...request.sizes, diskBytes: 30 * gibibyte };
@@ -241,9 +241,9 @@ export function bookieOf(request: Request): PlannedComponent {
 }
 
 /**
- * After this time, the topics of a failed broker move to another one. Pulsar's default of 30 s (conf/broker.conf)
- * equals the send timeout of the Milvus client, so creating a collection failed after one broker had failed (measured
- * with 2.3.5: "message send timeout").
+ * How long until another broker takes over the topics of a failed one. Pulsar's default of 30 s (conf/broker.conf) is
+ * too long, because Milvus' send timeout is also 30 s: creating a collection failed with "message send timeout" after a
+ * broker was lost (measured with 2.3.5).
  */
 const sessionMilliseconds = "10000";
 
@@ -260,7 +260,7 @@ export function brokerOf(request: Request): PlannedComponent {
         variable("configurationStoreServers", [zookeepers]),
         variable("zooKeeperSessionTimeoutMillis", sessionMilliseconds),
       ];
-  // Two copies of every entry, both written before it is acknowledged, as in the Helm chart. With one bookie, one copy.
+  // As in the Helm chart, each entry is written to two bookies (if there are two) before it is acknowledged.
   const copies = String(Math.min(2, count));
   return processOf(request, "broker", {
     ...broker,

@@ -58,7 +58,7 @@ export function roleNamed(name: RoleName): Role {
   return roles.find((role) => role.name === name) as Role;
 }
 
-/** Keys with the ports of roles. Milvus ignores the case of keys. A mixcoord has the port of rootcoord. */
+/** Port keys such as `proxy.port`, which Milvus matches case-insensitively. mixcoord uses `rootcoord.port`. */
 export const portKeys: readonly string[] = roles
   .filter(({ name }) => name !== "standalone" && name !== "mixcoord")
   .map(({ name }) => `${name}.port`);
@@ -68,7 +68,7 @@ export function rootCoordPort(version: string): number {
   return hasFeature(version, "lowCoordinatorPort") ? 22125 : 53100;
 }
 
-/** Can only be changed by METRICS_PORT, which is not needed in a container. */
+/** Milvus' default. Only METRICS_PORT changes it, and in a container there is no need to. */
 export const metricsPort = 9091;
 
 /** The gRPC port for clients. Without TLS, REST uses it too. */
@@ -80,7 +80,7 @@ export const clientPort = 19530;
  */
 export const restPort = 8080;
 
-/** The name of the endpoint at which other roles connect to a role. */
+/** The name of the endpoint that `role` serves to other roles. */
 export function internalEndpoint(role: string): string {
   return role === "proxy" ? "internal" : role;
 }
@@ -107,7 +107,7 @@ export function endpointsOf(
   ];
 }
 
-/** The roles in a process that other roles connect to. The process opens one port for each of them. */
+/** The internal gRPC servers that a role's process runs, named by role. Each has its own port. */
 function serversOf(role: RoleName, line: MilvusLine): readonly RoleName[] {
   const separate = separateCoordinators(line);
   if (role === "standalone") return [];

@@ -1,4 +1,4 @@
-/** Helpers for arguments and variables. They can contain host names, which only targets know. */
+/** Builds command arguments and environment variables, with host name placeholders that targets fill in. */
 import type { Template, TemplatePart, Variable } from "../model/schema.ts";
 import type { ClusterContext } from "./catalog.ts";
 import { hasFeature } from "./version.ts";
@@ -45,13 +45,13 @@ export function optional(name: string, value: Template | undefined): Variable[] 
   return value === undefined ? [] : [variable(name, value)];
 }
 
-/** The text with `…` for parts that only the target knows. */
+/** Renders a template as a string, with `…` for each placeholder. */
 export function plainText(text: Template): string {
   if (typeof text === "string") return text;
   return text.map((part) => (typeof part === "string" ? part : "…")).join("");
 }
 
-/** Variables of Milvus with the user and password of its dependencies. */
+/** The environment variables from which Milvus reads the credentials for each dependency. */
 export const clientLogins = {
   metadata: { user: "ETCD_AUTH_USER_NAME", password: "ETCD_AUTH_PASSWORD" },
   objects: { user: "MINIO_ACCESS_KEY_ID", password: "MINIO_SECRET_ACCESS_KEY" },
@@ -59,10 +59,10 @@ export const clientLogins = {
 } as const;
 
 /**
- * `mq.type` is always set if it exists, because the meaning of `default` differs between releases (milvus-io/milvus
- * internal/util/streamingutil/util/wal_selector.go). Without it, Milvus uses the first queue with an address, in the
- * order RocksMQ, Pulsar, Kafka. By default, RocksMQ and Pulsar have one, so the addresses of queues before the selected
- * one are cleared (milvus-io/milvus internal/util/dependency/factory.go @2.2.16).
+ * Selects the message queue. Sets `mq.type` explicitly, because the meaning of `default` varies between releases
+ * (milvus-io/milvus internal/util/streamingutil/util/wal_selector.go).
+ * Milvus 2.2 lacks that key and picks the first of RocksMQ, Pulsar and Kafka that has an address. So for 2.2, this
+ * clears the default addresses of the queues that would win (internal/util/dependency/factory.go @2.2.16).
  */
 export function queueVariables({ milvusVersion, mode }: ClusterContext, queue: string): Variable[] {
   if (hasFeature(milvusVersion, "queueType")) return [variable("MQ_TYPE", queue)];

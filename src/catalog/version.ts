@@ -1,4 +1,4 @@
-/** Parses and compares Milvus versions, and answers questions about them. */
+/** Parses and compares Milvus versions, and looks up their features and vulnerabilities. */
 import { type AdvisoryId, advisories, type Feature, type MilvusLine } from "./lines.ts";
 import { line22 } from "./versions/2.2.ts";
 import { line23 } from "./versions/2.3.ts";
@@ -23,7 +23,7 @@ export interface ReadVersion {
    * - `floating`: `latest`, `master` or `nightly`, which change over time
    */
   readonly kind: "version" | "prefix" | "short" | "prerelease" | "image" | "floating" | "form";
-  /** The releases that may be meant, the newest first. */
+  /** The releases that the user may have meant, newest first. */
   readonly releases: readonly string[];
 }
 
@@ -34,7 +34,7 @@ export function readVersion(text: string): ReadVersion {
     const [, prefix, version, rest] = release as unknown as [string, string, string, string];
     const releases = [version];
     if (rest === "") return { kind: prefix === "" ? "version" : "prefix", releases };
-    // Image tags for other hardware have such a suffix. Programs set `gpu` on a role instead.
+    // A hardware suffix makes this an image tag, not a version. Programs set `gpu` on a role instead.
     if (/^-(?:gpu|arm64|amd64)/.test(rest)) return { kind: "image", releases };
     return /^[-.+]?[a-z]/i.test(rest)
       ? { kind: "prerelease", releases }
@@ -84,12 +84,11 @@ export function lineNamed(name: string): MilvusLine | undefined {
   return lines.find((line) => line.name === name);
 }
 
-/** The line of a deployment's version. Versions of unknown lines are rejected earlier. */
+/** The release line of a version. Assumes a supported version: `readMilvusVersion` rejects all others. */
 export function lineOf(version: string): MilvusLine {
   return lineNamed(lineName(version)) as MilvusLine;
 }
 
-/** Whether a release has a feature. */
 export function hasFeature(version: string, feature: Feature): boolean {
   const first = lineOf(version).features[feature];
   return first !== undefined && isAtLeast(version, first);

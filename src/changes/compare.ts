@@ -1,6 +1,4 @@
-/**
- * Compares two sets of emitted files of one cluster and target, to find out what the change does to a running cluster.
- */
+/** Compares the old and new output files of a cluster, to predict the effect on the running cluster. */
 import type { Emitted } from "../emit/emitted.ts";
 import { compareViews } from "./comparison.ts";
 import { viewCompose } from "./formats/compose.ts";
@@ -33,7 +31,7 @@ export const changeKinds: readonly ChangeKind[] = [
 export interface Compared {
   /** The worst change first. */
   readonly changes: readonly Change[];
-  /** The commands that make the change without losing data, if any is at risk. */
+  /** Commands that apply the change without losing data. Only set if data is at risk. */
   readonly procedure?: Procedure;
 }
 

@@ -1,15 +1,15 @@
-/** Two views side by side, with the differences that several kinds of changes need. */
+/** Computes the differences between the old and the new `View`, for the checks in kinds/. */
 import { productOf, roleNames } from "../catalog/products.ts";
 import { differences, isSame, type View, type Workload } from "./view.ts";
 
 export interface Comparison {
   readonly before: View;
   readonly after: View;
-  /** Whether the new files start another project, namespace or release, so that the running one is not changed. */
+  /** Whether the project, namespace or release changed. The new files then leave the running cluster untouched. */
   readonly isElsewhere: boolean;
-  /** Components whose containers change, by name. */
+  /** The components whose containers change. */
   readonly components: readonly ComponentChange[];
-  /** The parts of the `Data:` lines in the file headers that differ. */
+  /** The stores that changed, according to the `Data:` line in the file headers. */
   readonly stores: readonly StoreChange[];
 }
 
@@ -17,9 +17,9 @@ export interface ComponentChange {
   readonly name: string;
   readonly before: readonly Workload[];
   readonly after: readonly Workload[];
-  /** Earlier workloads whose containers are replaced or stopped. */
+  /** The workloads in `before` whose containers are replaced or stopped. */
   readonly replaced: readonly Workload[];
-  /** The differences between their definitions, in a few words. */
+  /** Short labels for what changed, such as `image` or `memory`. */
   readonly what: readonly string[];
   /** Whether clients can do without the component: a console, or a task that runs once. */
   readonly isOptional: boolean;
@@ -39,7 +39,7 @@ export interface Store {
   readonly product: string;
   /** The number of members. Undefined if the store is external or runs inside Milvus. */
   readonly members?: number;
-  /** The rest of the text, which names the data: `/by-dev`. */
+  /** The text after the product and member count, which locates the data: `/by-dev`. */
   readonly names: string;
 }
 
@@ -79,7 +79,7 @@ function compareComponent(name: string, before: View, after: View): readonly Com
   ];
 }
 
-/** What messages call the sections of a definition. If a path contains several sections, the first one is named. */
+/** Maps YAML keys to their labels in messages. If several keys in a path match, the outermost wins. */
 const sections: Readonly<Record<string, string>> = {
   initContainers: "init containers",
   affinity: "placement",
@@ -105,10 +105,9 @@ const sections: Readonly<Record<string, string>> = {
 };
 const variables = ["environment", "env", "extraEnv", "extraEnvVars"];
 
-/** What differs, in a word: `LOG_LEVEL`, `memory`, `image`. */
+/** Returns a short label for a changed path, such as `LOG_LEVEL`, `memory` or `image`. */
 function wordOf(path: readonly string[]): string {
-  // Init containers have the same image and resources as the main container. So a change of these is not called a
-  // change of init containers.
+  // Init containers copy the main container's image and resources, so do not label those changes "init containers".
   const isCopy = path.includes("image") || path.includes("resources");
   for (const [index, level] of path.entries()) {
     if (level === "initContainers" && isCopy) continue;
@@ -137,9 +136,7 @@ export function storesOf(data: string): readonly Store[] {
   });
 }
 
-/**
- * Whether a component stores data that exists nowhere else. Roles of a distributed Milvus can load their data again.
- */
+/** Whether a component holds the only copy of some data. Distributed Milvus roles do not: they can reload theirs. */
 export function holdsData(component: string, { emitted }: View): boolean {
   if (!roleNames.includes(component)) return productOf(component)?.kind !== "console";
   if (component !== "standalone") return false;
@@ -153,12 +150,11 @@ export function holdsData(component: string, { emitted }: View): boolean {
   );
 }
 
-/** `etcd-0, etcd-1`. */
 export function namesOf(workloads: readonly Workload[]): string {
   return workloads.map(({ name }) => name).join(", ");
 }
 
-/** Whether the cluster checks at startup that the new files use the same data. */
+/** Whether the files include `data-check`, which keeps Milvus from starting if its data location has changed. */
 export function checksData({ workloads, others }: View): boolean {
   const names = [...workloads.map(({ name }) => name), ...Object.keys(others)];
   return names.some((name) => /^(?:ConfigMap )?data-check/.test(name));

@@ -1,4 +1,4 @@
-/** What `build --out` reports about files that are already in use. `check` does not know these files. */
+/** Diagnostics that `build --out` reports when it replaces earlier output. `check` never sees that output. */
 import { defineCodes, message } from "../diagnostics/define.ts";
 
 export const changeCodes = defineCodes({

@@ -1,4 +1,4 @@
-/** The types of changes. A kind of change is one value, like a rule: what it does to a running cluster, and why. */
+/** Types for changes. Like a rule, a `ChangeKind` bundles a check with its explanation and an example. */
 import type { IrPath } from "../model/origins.ts";
 import type { Comparison } from "./comparison.ts";
 
@@ -6,7 +6,7 @@ import type { Comparison } from "./comparison.ts";
 export const ranks = ["nothing", "restart", "outage", "refused", "data"] as const;
 export type Rank = (typeof ranks)[number];
 
-/** A deployment before and after the change: statements, or a whole cluster if it starts with `cluster`. */
+/** Source text before and after a change. The leading `cluster NAME` is optional. */
 export interface ChangeExample {
   readonly target: string;
   readonly before: string;
@@ -30,15 +30,15 @@ export interface Found {
   /** The name of the Compose service, the Kubernetes object or the section of Helm values. */
   readonly object: string;
   readonly message: string;
-  /** Replaces the `why` of the kind of change with a more specific reason. */
+  /** Overrides `ChangeKind.why` with a more specific reason. */
   readonly why?: string;
   /** A sentence to add to `why`. */
   readonly note?: string;
   /** How to avoid the effect. */
   readonly help?: string;
   /**
-   * Paths of the IR that may have caused the change, the most likely first. If the last part of a path is empty or ends
-   * with a dot or a colon, the path is a prefix: it stands for the first value below it that is written in the program.
+   * IR paths that may have caused the change, most likely first. A path whose last part is empty or ends in `.` or `:`
+   * is a prefix: `["configuration", "etcd."]` matches the first `etcd.*` key that the program sets.
    */
   readonly causes: readonly IrPath[];
   /** The product whose data is at risk, as written in `allow … for`. */

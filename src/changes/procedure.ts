@@ -1,4 +1,4 @@
-/** Commands that move the data of a Compose project. They were run as printed: test/live/README.md. */
+/** Generates the commands that move a Compose project's data. They were tested as printed: see test/live/README.md. */
 import { roleNames } from "../catalog/products.ts";
 import { type Comparison, checksData, holdsData, type StoreChange } from "./comparison.ts";
 import {
@@ -18,9 +18,7 @@ import type { View, Workload } from "./view.ts";
 export interface Procedure {
   readonly title: string;
   readonly commands: Commands;
-  /**
-   * The command that makes the cluster accept the new place of its data. Without this command, Milvus does not start.
-   */
+  /** The command that confirms the new data location. Milvus does not start until it has been run. */
   readonly accept?: string;
 }
 
@@ -37,7 +35,7 @@ const copying =
 const restoring =
   "This data cannot be copied directly. Move the collections into a new cluster with a backup:";
 
-/** The commands for all moved data together, because Milvus must not start before all of it is moved. */
+/** Builds a single procedure for all stores, because Milvus must not start until all data has moved. */
 export function procedureFor(comparison: Comparison, rebuild: Rebuild): Procedure {
   const accept = acceptance(comparison);
   const more = accept === undefined ? {} : { accept };
@@ -61,7 +59,7 @@ function copyAll(comparison: Comparison, rebuild: Rebuild): Commands | undefined
   if (after.emitted.target !== "compose" || (isElsewhere && stores.length > 0)) return undefined;
   // Without the `Data:` line, it is unknown whether the stores stay the same.
   if (before.emitted.data === undefined) return undefined;
-  // A store with `disk off` has no volume that a new project could get.
+  // A store with `disk off` has no volume to copy to the new project.
   if (isElsewhere && before.emitted.data.includes("disk-off")) return undefined;
   const copies = [...stores.map((store) => copyStore(comparison, store)), copyVolumes(comparison)];
   if (copies.includes(undefined)) return undefined;
@@ -78,8 +76,8 @@ function copyAll(comparison: Comparison, rebuild: Rebuild): Commands | undefined
 }
 
 /**
- * Before anything stops, the printed commands check that the cluster runs from the old file and that they overwrite no
- * data. Both checks fail if somebody already started the new files and the data check refused them.
+ * Commands that rebuild compose.yaml, after checking that the cluster runs from the old file and that no data would be
+ * overwritten. Both checks fail if the new files were already started and `data-check` refused them.
  */
 function replaceFiles({ before, after }: Comparison, { files, options, out }: Rebuild): Commands {
   const folderOf = ({ emitted }: View) =>
@@ -89,7 +87,7 @@ function replaceFiles({ before, after }: Comparison, { files, options, out }: Re
   const kept = shellWord(`${folderOf(before)}compose.old.yaml`);
   const old = mountsOf(before).map(({ volume }) => volume);
   const fresh = mountsOf(after).flatMap(({ volume }) => (old.includes(volume) ? [] : volume));
-  // A variable can contain either.
+  // A source such as `${DATA}` may be a volume or a folder, so it goes into both lists.
   const volumes = fresh.filter((name) => !/^[./~]/.test(name)).map(composeWord);
   const folders = fresh
     .filter((name) => /^[./~$]/.test(name))
@@ -123,7 +121,7 @@ function isDataCheck({ name }: Workload): boolean {
   return name.startsWith("data-check");
 }
 
-/** The command after which the data check accepts the new place of the data. */
+/** The command that resets `data-check`, so that it accepts the new data location. */
 function acceptance({ before, after, stores }: Comparison): string | undefined {
   if (stores.length === 0 || !checksData(before)) return undefined;
   const check = after.workloads.find(isDataCheck);
@@ -133,7 +131,7 @@ function acceptance({ before, after, stores }: Comparison): string | undefined {
 
 function copyStore(comparison: Comparison, change: StoreChange): Commands | undefined {
   const { before: old, after: now } = change;
-  // Only the number of members may differ. If the names of the data differ too, copying it is not enough.
+  // Copying only handles a change in member count, not a different product, bucket or prefix.
   if (old.product !== now.product || old.names !== now.names) return undefined;
   const of = ({ workloads }: View) =>
     workloads.filter(({ component, isTask }) => component === old.product && isTask !== true);
@@ -180,7 +178,7 @@ function copyObjects(from: Workload, to: readonly Workload[]): Commands {
   ];
 }
 
-/** Copies the volumes and folders that are at another place in the new files, except those that `copyStore` copies. */
+/** Copies the volumes and folders whose location changed, except those that `copyStore` handles. */
 function copyVolumes({ before, after, stores }: Comparison): Commands | undefined {
   const services = new Set<string>();
   const copies: string[] = [];
@@ -189,7 +187,7 @@ function copyVolumes({ before, after, stores }: Comparison): Commands | undefine
     const next = mountsOf(after).find((one) => one.service === service && one.path === path);
     if (next === undefined && holdsData(component, before)) return undefined;
     if (next === undefined || next.volume === volume) continue;
-    // If two stores swap their places, the first copy would overwrite the other store.
+    // Give up if the destination is in use: if two stores swap volumes, the first copy would overwrite the other store.
     if (mountsOf(before).some((one) => one.volume === next.volume)) return undefined;
     services.add(`$P-${service}-1`);
     copies.push(`copy ${mountSource(volume, after)} ${mountSource(next.volume, after)}`);

@@ -1,4 +1,4 @@
-/** Prints changes for people, for programs and for pull requests. */
+/** Renders changes as terminal text, JSON or Markdown. */
 import { type PrettyStyle, paint, type Tone, wrap } from "../diagnostics/render/style.ts";
 import { rangeOf } from "../text/lines.ts";
 import { groupBy } from "../text/lists.ts";
@@ -11,10 +11,10 @@ export interface Difference extends Compared {
   readonly cluster: string;
   readonly target: string;
   readonly rank: Rank;
-  /** Why there is no comparison. */
+  /** Why nothing was compared, for example because the cluster is new. */
   readonly note?: string;
   readonly placeOf: (change: Change) => Span | undefined;
-  /** The reason of the `allow` that accepts a change. */
+  /** Returns the reason given in the `allow` that accepts a change, if any. */
   readonly reasonFor: (change: Change) => string | undefined;
 }
 
@@ -114,7 +114,7 @@ interface Line {
   readonly remarks: readonly string[];
 }
 
-/** The lines for each rank, the worst rank first. Changes with the same message for several objects share a line. */
+/** Groups the output lines by rank, worst first. Objects with the same message share a line. */
 function byRank(one: Difference): readonly (readonly [Rank, readonly Line[]])[] {
   return ranks.toReversed().flatMap((rank) => {
     const own = one.changes.filter((change) => change.rank === rank);
@@ -140,7 +140,7 @@ function lineOf(group: readonly Change[], one: Difference): Line {
   };
 }
 
-/** Escapes texts from programs, so that they do not become markup. */
+/** Escapes Markdown characters, because messages can contain user input. */
 function escaped(text: string): string {
   return text.replace(/[<>*_[\]|\\]/g, "\\$&");
 }

@@ -1,4 +1,4 @@
-/** Connects changes with the program: the words that cause them, and the `allow` that accepts them. */
+/** Turns changes into diagnostics, and finds the statement that causes each change and the `allow` that accepts it. */
 import { createReport, diagnosticOf } from "../diagnostics/define.ts";
 import type { Diagnostic } from "../diagnostics/diagnostic.ts";
 import type { Resolved } from "../model/origins.ts";
@@ -9,7 +9,7 @@ import type { Span } from "../text/source.ts";
 import { changeCodes } from "./diagnostics.ts";
 import type { Change, Rank } from "./kind.ts";
 
-/** The words of the program that cause a change, if they are known. */
+/** The source span that caused a change, if known. */
 export function causeOf({ causes }: Change, { origins }: Resolved): Span | undefined {
   for (const cause of causes) {
     const path = cause.join("/");
@@ -21,7 +21,7 @@ export function causeOf({ causes }: Change, { origins }: Resolved): Span | undef
   return undefined;
 }
 
-/** The `allow` that accepts the loss of the data. */
+/** Finds the `allow data-left-behind` that covers a change. */
 export function allowanceFor(change: Change, about: Resolved): Allowance | undefined {
   if (change.rank !== "data") return undefined;
   const names = namesFor(change, about);
@@ -31,7 +31,7 @@ export function allowanceFor(change: Change, about: Resolved): Allowance | undef
   );
 }
 
-/** The components that hold the data: those of the store, or Milvus itself if the store is inside. */
+/** The components that hold a store's data. For an embedded store, that is the Milvus standalone. */
 function namesFor({ store }: Change, { deployment }: Resolved): readonly string[] {
   const { components, dependencies } = deployment;
   const isInside = dependencies.some((one) => one.product === store && one.placement === "inside");
@@ -41,13 +41,13 @@ function namesFor({ store }: Change, { deployment }: Resolved): readonly string[
 }
 
 /**
- * What `build --out` reports: an error for each store whose data would be left behind. If there is none, one warning
- * for everything that would be rejected, and one for all outages.
+ * Returns the diagnostics for `build --out`: one error per store whose data would be left behind. If there are no
+ * errors, returns one warning for all refused changes and one for all outages.
  */
 export function diagnose(changes: readonly Change[], about: Resolved): readonly Diagnostic[] {
   const used = new Set<Allowance>();
   const errors = errorsFor(changes, about, used);
-  // With an error, the files are not written, so nothing else can happen to the cluster.
+  // An error keeps the files from being written, so warnings about applying them are pointless.
   const warnings = errors.length > 0 ? [] : warningsFor(changes, about);
   const shown = warnings.filter(({ code }) => {
     const allowance = about.deployment.allowances.find((one) => one.code === code);
@@ -106,7 +106,7 @@ function warningsFor(changes: readonly Change[], about: Resolved): readonly Diag
   return found;
 }
 
-/** Several changes often have the same reason. */
+/** Joins sentences without duplicates, because changes often share a reason. */
 function joined(sentences: readonly string[]): string {
   return [...new Set(sentences)].filter((one) => one !== "").join(" ");
 }
@@ -126,7 +126,7 @@ function acceptance(change: Change, about: Resolved) {
   return accept(about.origins.placeOf([]));
 }
 
-/** `etcd, minio: image changed; standalone: memory changed`. */
+/** Summarizes changes on one line: `etcd, minio: image changed; standalone: memory changed`. */
 export function summarize(changes: readonly Change[]): string {
   const objects = new Map<string, string[]>();
   for (const { message, object } of changes)

@@ -5,21 +5,21 @@ import { fieldsOf, type View } from "./view.ts";
 /** Lines for a shell. */
 export type Commands = readonly string[];
 
-/** A terminal runs all pasted lines, even after one has failed. This subshell stops at that line. */
+/** Wraps commands in a `set -e` subshell, because a terminal keeps running pasted lines after one fails. */
 export function untilFailure(commands: Commands): Commands {
   return commands.length < 2 ? commands : ["(set -e", ...commands, ")"];
 }
 
 const plainWord = /^[\w.:/-]+$/;
 
-/** Quotes a text, such as a file name, if the shell would change it. */
+/** Quotes a string for the shell if it contains special characters. */
 export function shellWord(text: string): string {
   return plainWord.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`;
 }
 
 export type BuildOptions = Readonly<Record<string, readonly string[]>>;
 
-/** `milvusc build` with these files, and with each option once for each of its values. */
+/** Formats a `milvusc build` command. An option with several values is repeated. */
 export function buildCommand(files: readonly string[], options: BuildOptions): string {
   const words = Object.entries(options).flatMap(([name, values]) =>
     values.flatMap((value) => [`--${name}`, value]),
@@ -27,13 +27,13 @@ export function buildCommand(files: readonly string[], options: BuildOptions): s
   return `milvusc build ${[...files, ...words].map(shellWord).join(" ")}`;
 }
 
-/** Quotes a value of a Compose file. The shell replaces `${NAME}` as Compose does, and `$$` is a dollar sign. */
+/** Quotes a Compose value for the shell. As in Compose, `${NAME}` is expanded and `$$` is a literal dollar sign. */
 export function composeWord(text: string): string {
   if (plainWord.test(text)) return text;
   return `"${text.replace(/\$\$|["`\\]/g, (special) => `\\${special[0]}`)}"`;
 }
 
-/** A volume or folder for `docker run -v`, which needs absolute paths. The command runs beside the files of `view`. */
+/** Formats a source for `docker run -v`, which needs absolute paths. Assumes `$PWD` is the Compose file's folder. */
 export function mountSource(volume: string, { emitted: { folder } }: View): string {
   if (!volume.startsWith(".")) return composeWord(volume.replace(/^~/, "$HOME"));
   const path = volume.startsWith(`./${folder}`)
@@ -43,8 +43,8 @@ export function mountSource(volume: string, { emitted: { folder } }: View): stri
 }
 
 /**
- * Stops unless the variables in the names of projects and volumes are set. Compose also reads them from `.env`, but the
- * shell does not: with their defaults, it would copy other data.
+ * Commands that fail if a variable in a project or volume name is unset. Unlike Compose, the shell does not read
+ * `.env`, so it would fall back to the defaults and copy the wrong data.
  */
 export function requireVariables(...views: readonly View[]): Commands {
   const names = views
@@ -73,7 +73,7 @@ export function mountsOf({ workloads }: View): readonly Mount[] {
     .filter(({ volume }) => volume !== "");
 }
 
-/** The image of Milvus has a shell and `cp`, and is already on the machine. */
+/** Helper containers use the Milvus image, because it has a shell and `cp` and is already pulled. */
 export function toolImage({ workloads }: View): string {
   const milvus = workloads.find(({ component }) => roleNames.includes(component));
   return composeWord(String(fieldsOf(milvus?.definition).image));

@@ -1,12 +1,9 @@
-/**
- * What runs in a cluster after emitted files are applied, in the same form for all formats. Each kind of change
- * compares two such views.
- */
+/** Defines `View`, a format-independent description of what the emitted files deploy. */
 import type { Emitted } from "../emit/emitted.ts";
 
 export interface View {
   readonly emitted: Emitted;
-  /** What separates the data of this deployment from others: the Compose project, the namespace, the release. */
+  /** The Compose project, namespace or release, which keeps this deployment's data apart from others. */
   readonly place: string;
   readonly workloads: readonly Workload[];
   /** Addresses at which external clients reach the cluster. */
@@ -17,14 +14,14 @@ export interface View {
   readonly others: Readonly<Record<string, unknown>>;
 }
 
-/** Containers with the same definition: a service, a Deployment, a section of Helm values. */
+/** A group of identical containers: a Compose service, a Deployment, or a section of Helm values. */
 export interface Workload {
-  /** The name in this format. */
+  /** The name in the emitted files, such as `etcd-0` or `StatefulSet etcd`. */
   readonly name: string;
   /** The component of the program: `etcd` for a service `etcd-0`. */
   readonly component: string;
   readonly count: number;
-  /** If this differs, the containers are replaced. */
+  /** Any change to this value replaces the containers. */
   readonly definition: unknown;
   /** Whether containers are replaced one after the other, so that the others still serve. */
   readonly isRolling: boolean;
@@ -32,7 +29,7 @@ export interface Workload {
   readonly isTask?: boolean;
   /** Fields that cannot be changed. */
   readonly fixed?: unknown;
-  /** Persistent storage by mount path: what `docker run -v` accepts, or the name of the claims. */
+  /** Maps each mount path to its Docker volume, host folder or PVC name. */
   readonly volumes: Readonly<Record<string, string>>;
 }
 
@@ -46,12 +43,11 @@ export function listOf(value: unknown): readonly unknown[] {
   return Array.isArray(value) ? value : [];
 }
 
-/** A copy of the fields without the named ones. */
 export function without(fields: Fields, ...names: readonly string[]): Fields {
   return Object.fromEntries(Object.entries(fields).filter(([name]) => !names.includes(name)));
 }
 
-/** Whether two values print the same, apart from the order of keys. */
+/** Deep equality, ignoring the order of keys. */
 export function isSame(one: unknown, other: unknown): boolean {
   if (one === other) return true;
   if (typeof one !== "object" || typeof other !== "object" || one === null || other === null)
@@ -66,17 +62,14 @@ export function isSame(one: unknown, other: unknown): boolean {
   );
 }
 
-/**
- * Paths of the innermost values that differ, such as `environment.LOG_LEVEL`. List items appear by name if they have
- * one.
- */
+/** Returns the paths of all differing leaves, such as `environment.LOG_LEVEL`. List items are matched by `name`. */
 export function differences(
   one: unknown,
   other: unknown,
   path: readonly string[] = [],
 ): string[][] {
   if (isSame(one, other)) return [];
-  // If only one side has a section, compare it with an empty one, so that the paths name what the section contains.
+  // Treat a missing section as empty, so that each key of an added or removed section gets its own path.
   const [before, after] = [byName(one ?? {}), byName(other ?? {})];
   if (before === undefined || after === undefined) return [[...path]];
   return [...new Set([...Object.keys(before), ...Object.keys(after)])].flatMap((name) =>
@@ -84,7 +77,7 @@ export function differences(
   );
 }
 
-/** An object, or a list with a name for each item. Undefined for other values. */
+/** Converts a list to an object keyed by item `name` or index. Objects pass through, and scalars give undefined. */
 function byName(value: unknown): Fields | undefined {
   if (!Array.isArray(value))
     return typeof value === "object" && value !== null ? fieldsOf(value) : undefined;

@@ -4,7 +4,7 @@ import { suggest } from "../diagnostics/suggest.ts";
 import type { Host } from "../host/host.ts";
 import { type Call, type Choices, type Command, type Option, UsageError } from "./command.ts";
 
-/** Undefined if the command line asks for help. */
+/** Returns undefined if the arguments include `--help` or `-h`. */
 export function parseArguments(
   command: Command,
   args: readonly string[],
@@ -17,7 +17,7 @@ export function parseArguments(
     args: [...args],
     options: { ...Object.fromEntries(types), help: { type: "boolean", short: "h" } },
     allowPositionals: true,
-    // With `strict`, Node reports unknown options itself, and suggests no similar name.
+    // Strict mode would make Node report unknown options itself, without suggesting a similar name.
     strict: false,
     tokens: true,
   });
@@ -39,7 +39,7 @@ export function parseArguments(
   };
 }
 
-/** The error for an unknown name, with the nearest known one. */
+/** Creates the error for an unknown name. Its help suggests a similar name, or falls back to `list`. */
 export function unknownName(
   what: string,
   word: string,
@@ -82,7 +82,7 @@ function checkOperands({ name, operands, usage }: Command, given: readonly strin
   for (const word of given) checkChoice(operands.what, word, operands.choices);
 }
 
-/** Rejects a word that is not in the list of valid words, if the option or operand has such a list. */
+/** Throws if `choices` is a list that does not contain `word`. */
 function checkChoice(what: string, word: string, choices: Choices | undefined): void {
   if (typeof choices === "object" && !choices.includes(word))
     throw unknownName(what, word, choices);

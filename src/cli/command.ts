@@ -1,14 +1,14 @@
-/** Types of commands. Argument parsing, help texts and completion all read the same command objects. */
+/** Types and shared options of commands. Argument parsing, help and completion all read the same `Command` objects. */
 import { environments } from "../../grammar/vocabulary.ts";
 import type { Host } from "../host/host.ts";
 
-/** What shell completion suggests for a value or an operand. If this is a list, only the words in it are valid. */
+/** What shell completion suggests for an option value or operand. An array also restricts the valid values. */
 export type Choices = "files" | "folders" | "targets" | "topics" | readonly string[];
 
 export interface Option {
   /** Without the dashes. */
   readonly name: string;
-  /** Placeholder of the value in help texts, such as `DIR`; undefined for a switch. */
+  /** The value's placeholder in help texts, such as `DIR`. Undefined for a flag. */
   readonly value?: string;
   /** May be repeated. */
   readonly many?: true;
@@ -19,7 +19,7 @@ export interface Option {
 export interface Command {
   readonly name: string;
   readonly summary: string;
-  /** Arguments after `milvusc NAME`, one string for each form. */
+  /** The usage lines, without the leading `milvusc NAME`. */
   readonly usage: readonly string[];
   /** Paragraphs of the help text. */
   readonly about: readonly string[];
@@ -31,7 +31,7 @@ export interface Command {
     readonly what: string;
   };
   readonly options: readonly Option[];
-  /** What each example does, and its command line. */
+  /** Maps the description of each example to its command line. */
   readonly examples: Readonly<Record<string, string>>;
   /** Returns the exit code. */
   readonly run: (call: Call) => Promise<number> | number;
@@ -46,7 +46,6 @@ export interface Call {
   values(option: string): readonly string[];
 }
 
-/** Options of several commands. */
 export const rootOption: Option = {
   name: "root",
   value: "DIR",

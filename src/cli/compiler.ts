@@ -1,4 +1,4 @@
-/** Connects commands with the public API: passes their options, and prints the diagnostics. */
+/** Glue between the commands and the public API: converts options and prints diagnostics. */
 import { targetEntries } from "../../targets/index.ts";
 import type { Diagnostic } from "../diagnostics/diagnostic.ts";
 import type { PrettyStyle } from "../diagnostics/render/style.ts";
@@ -30,8 +30,8 @@ export function namedTargets(call: Call): TargetEntry[] {
 }
 
 /**
- * The clusters of a file, for commands that show them. Errors are reported, but the command continues, because its
- * output may show the cause.
+ * Compiles a file for commands that display clusters. Prints any errors but still returns the clusters, because seeing
+ * them may reveal the cause.
  */
 export async function clustersOf(
   call: Call,
@@ -49,7 +49,7 @@ export async function clustersOf(
   return { resolved, diagnostics, exit: exitOf(errors) };
 }
 
-/** The clusters with this name, or all of them. Throws if there is none. */
+/** Returns the clusters called `name`, or all clusters if `name` is undefined. Throws if none match. */
 export function selectClusters(
   resolved: readonly Resolved[],
   name: string | undefined,
@@ -69,7 +69,7 @@ export const templateHelp =
 export const formats = ["pretty", "json", "sarif", "github"] as const;
 export type Format = (typeof formats)[number];
 
-/** `pretty` goes to standard error, formats for programs to standard output. */
+/** Prints diagnostics: `pretty` to standard error, machine-readable formats to standard output. */
 export async function report(
   host: Host,
   diagnostics: readonly Diagnostic[],

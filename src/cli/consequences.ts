@@ -1,4 +1,4 @@
-/** Reports what happens to running clusters if the files of a build replace those of an earlier one. */
+/** Reports how running clusters are affected when a build replaces the files of an earlier build. */
 import { compareEmitted } from "../changes/compare.ts";
 import type { Rebuild } from "../changes/procedure.ts";
 import { diagnose, summarize } from "../changes/report.ts";
@@ -67,7 +67,7 @@ function earlierOutputs(states: readonly FileState[], run: Run): Earlier {
   return { emitted: readEmitted(own.filter(isOriginal)), removed };
 }
 
-/** The files that this output replaces: those of the same cluster, or of one that was renamed. */
+/** Finds the earlier files that this output replaces, even if the cluster has been renamed since. */
 function earlierOf(
   { resolved, target, place }: Output,
   { emitted, removed }: Earlier,
@@ -78,7 +78,7 @@ function earlierOf(
   const isHere = ({ folder }: Emitted) => folder === place;
   const gone = ofTarget.filter(({ cluster }) => removed.has(cluster));
   const fresh = names.filter((name) => !ofTarget.some(({ cluster }) => cluster === name));
-  // As for `diff`, a cluster was renamed if one name is gone and one is new.
+  // Like `milvusc diff`, assume a rename if exactly one cluster name disappeared and exactly one appeared.
   const renamed = gone.length === 1 && fresh.length === 1 ? gone[0] : gone.find(isHere);
   return own.find(isHere) ?? own[0] ?? renamed;
 }

@@ -8,7 +8,7 @@ import { wrap } from "../diagnostics/render/style.ts";
 import { unknownName } from "./arguments.ts";
 import { block, page, table } from "./help.ts";
 
-/** All statements by name. A role or dependency is described by the statement that it is written in. */
+/** Maps each topic to the statement that documents it: `etcd`, for example, maps to `storage`. */
 const topics: Readonly<Record<string, readonly [name: string, entry: Entry]>> = {
   ...Object.fromEntries(
     productNames.map((name) => {
@@ -53,7 +53,7 @@ export function topicText(words: readonly string[]): string | undefined {
   for (const word of rest) {
     if (entry === undefined) return undefined;
     const settings = settingsOf(entry);
-    // `target compose` is a statement with its argument, but `storage cpu` is a setting.
+    // The usage line keeps the statement before an argument (`target compose`), but not before a setting (`cpu`).
     usage = entry.settingsBy ? `${title} ${word}` : word;
     title += ` ${word}`;
     entry = own(settings, word);

@@ -1,4 +1,4 @@
-/** Help texts, generated from the command objects, and the layout that other texts for the terminal share. */
+/** Generates help texts from the command objects. Also has layout helpers for other terminal output. */
 import { wrap } from "../diagnostics/render/style.ts";
 import type { Command } from "./command.ts";
 
@@ -38,12 +38,12 @@ export function overview(commands: readonly Command[]): string {
   ]);
 }
 
-/** Separates sections by empty lines, and omits empty ones. */
+/** Joins the non-empty sections with blank lines. */
 export function page(sections: readonly string[]): string {
   return `${sections.filter((section) => section !== "").join("\n\n")}\n`;
 }
 
-/** An indented list below a title; empty without lines. */
+/** Indents the lines under a title. Returns "" if there are no lines. */
 export function block(title: string, lines: readonly string[]): string {
   if (lines.length === 0) return "";
   return `${title}:\n${lines.map((line) => (line === "" ? "" : `  ${line}`)).join("\n")}`;

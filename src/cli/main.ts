@@ -2,5 +2,5 @@
 import { createNodeHost } from "../host/node.ts";
 import { run } from "./run.ts";
 
-// All output has been written, and `exit` saves the time of a regular Node shutdown.
+// Exit immediately, which is faster than a normal Node shutdown. All output has already been written.
 run(process.argv.slice(2), createNodeHost()).then((code) => process.exit(code));

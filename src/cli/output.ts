@@ -11,9 +11,9 @@ export interface Run {
   /** The paths of the programs, as they are written in the file headers. */
   readonly sources: readonly string[];
   readonly targets: readonly string[];
-  /** All clusters of the sources. */
+  /** The names of all clusters in the source files. */
   readonly names: readonly string[];
-  /** Clusters selected with `--cluster`; undefined for all, including those removed from the sources. */
+  /** The clusters selected with `--cluster`. Undefined selects all, even clusters since deleted from the sources. */
   readonly clusters: readonly string[] | undefined;
 }
 
@@ -21,18 +21,18 @@ export interface FileState {
   /** Relative to the output folder, as are all paths here. */
   readonly path: string;
   /**
-   * `kept`: no longer emitted, but edited or copied by the user. `refused`: milvusc must not replace what is at this
-   * path.
+   * `kept`: the file is obsolete, but stays because the user edited or copied it.
+   * `refused`: milvusc must not overwrite this path.
    */
   readonly state: "new" | "changed" | "unchanged" | "removed" | "kept" | "refused";
-  /** The current text. Undefined if there is none or it cannot be read, for example of a broken link. */
+  /** The text on disk. Undefined if the file is missing or unreadable, such as a broken symlink. */
   readonly before: string | undefined;
-  /** The emitted text; undefined for files of earlier runs. */
+  /** The text to write. Undefined if this run no longer emits the file. */
   readonly after: string | undefined;
   readonly reason?: string | undefined;
 }
 
-/** `force` also overwrites edited and foreign files, but never writes outside the folder through a link. */
+/** With `force`, edited and hand-written files may be overwritten. Symlinks out of the folder are never followed. */
 export function compareWithDisk(host: Host, folder: string, run: Run, force: boolean): FileState[] {
   const outside = new Map<string, boolean>();
   const realRoot = host.realPath(folder);
@@ -57,8 +57,8 @@ export function compareWithDisk(host: Host, folder: string, run: Run, force: boo
 }
 
 /**
- * The reason not to write to a path, if any. The caller passes no `file` if `--force` is set: then any file or link may
- * be replaced.
+ * Returns why the path must not be overwritten, or undefined if it may be. With `--force`, `file` is undefined and any
+ * file or symlink may be replaced.
  */
 function reasonToRefuse(
   kind: EntryKind,
@@ -90,7 +90,7 @@ function purposeOf({ source, target, cluster }: FileHeader): string {
   return `cluster ${cluster} of ${source}, target ${target}`;
 }
 
-/** How a file changed after milvusc wrote it. */
+/** Describes what the user did to a generated file: copied or edited it. Undefined if it is untouched. */
 function changeOf(mark: FileHeader, path: string): string | undefined {
   if (mark.path !== path) return `it is a copy of ${mark.path}`;
   return mark.isEdited ? "it was edited after milvusc wrote it" : undefined;
@@ -105,7 +105,7 @@ function leadsOutside(host: Host, realRoot: string | undefined, folder: string):
   }
 }
 
-/** Files that earlier runs wrote for the same sources, targets and clusters, and that this run does not emit. */
+/** Finds obsolete files: written by an earlier run for the same sources, targets and clusters, but not by this run. */
 function earlierFiles(host: Host, folder: string, run: Run): FileState[] {
   const emitted = new Set(run.files.map(({ path }) => path));
   const isOfRun = ({ source, target, cluster }: FileHeader) =>
@@ -143,7 +143,7 @@ function places(host: Host, folder: string, { targets, clusters }: Run): string[
   return ["", ...[...outer, ...inner.filter(isTarget)].map((path) => `${path}/`)];
 }
 
-/** Paths relative to the output folder, with `/`. Links are skipped. */
+/** Lists the files or folders in `place`, as `/`-separated paths relative to the output folder. Skips symlinks. */
 function entriesOf(
   host: Host,
   folder: string,

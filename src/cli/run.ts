@@ -36,7 +36,7 @@ async function dispatch(words: readonly string[], host: Host): Promise<number> {
   return call === undefined ? await help("help", [first], host) : await command.run(call);
 }
 
-/** Prints help. Without any command, that is an error and goes to standard error. */
+/** Prints help. Running `milvusc` without arguments is a usage error, so the help then goes to standard error. */
 async function help(
   word: string | undefined,
   [name]: readonly string[],

@@ -1,7 +1,4 @@
-/**
- * Reads the files of the command line and their imports, each once. Imports outside the root folder
- * are refused.
- */
+/** Reads the files named on the command line and their imports, each once. Refuses imports outside the root folder. */
 import { createReport } from "../diagnostics/define.ts";
 import type { Diagnostic } from "../diagnostics/diagnostic.ts";
 import type { Host, Reading } from "../host/host.ts";
@@ -70,7 +67,7 @@ export class Sources {
     return this.#keep(name, path, root, reading.text);
   };
 
-  /** The file of a source; undefined for standard input. */
+  /** Returns the path of a source on disk, or undefined for standard input. */
   pathOf({ name }: SourceFile): string | undefined {
     return name === standardInput ? undefined : this.#placeByName.get(name)?.path;
   }
@@ -91,7 +88,7 @@ export class Sources {
       const isFolder = this.#host.kindOf(path) === "directory";
       if (isFolder ? skippedFolders.has(name) : !name.endsWith(".mvs")) return [];
       const kind = this.#host.kindFollowingLinks(path);
-      // Decoding changes a name that is not valid UTF-8, so the file cannot be found by the decoded name.
+      // Invalid UTF-8 in a file name is decoded as U+FFFD, so the file seems not to exist.
       if (kind === "nothing" && name.includes("\ufffd")) this.#reportName(path, isFolder);
       if (kind === "directory" && isFolder) return this.#walk(path);
       return kind === "file" ? [path] : [];
@@ -133,7 +130,7 @@ export class Sources {
     return isPipe ? this.#host.readInput(path) : this.#host.read(path);
   }
 
-  /** The root folder: `--root`, else the current folder if it contains the file, else the folder of the file. */
+  /** Returns the root for imports. The default is the current folder, or the file's folder if the file is elsewhere. */
   #rootOf(path: string): string {
     if (this.#root !== undefined) return this.#root;
     const here = this.#host.realPath(this.#host.cwd) ?? this.#host.cwd;

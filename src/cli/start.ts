@@ -1,9 +1,9 @@
 #!/usr/bin/env node
 /**
- * Starts program.js with the V8 code cache of an earlier run. Compiling it again would take as long as a check.
+ * Starts program.js with the V8 code cache of an earlier run, because recompiling takes as long as `milvusc check`.
  *
- * V8 crashes on a damaged cache and on one of another Node build (nodejs/node#62781). So each executable has a
- * separate cache, with a checksum over program and cache. Without a cache, milvusc works but starts slower.
+ * V8 crashes if the cache is damaged or from another Node build (nodejs/node#62781). So each Node executable gets its
+ * own cache, with a checksum over program and cache. Without a cache, milvusc just starts more slowly.
  */
 import {
   accessSync,
@@ -22,14 +22,14 @@ import { Script } from "node:vm";
 import { crc32 } from "node:zlib";
 
 /**
- * Save the cache again if this run compiled at least this many more bytes. V8 only compiles functions that are called,
- * and the run that saved the cache may have been only `--help`.
+ * The cache is rewritten when the compiled code has grown by more than this many bytes. V8 compiles only the functions
+ * that get called, so a cache saved by `--help` covers very little.
  */
 const worthSaving = 50_000;
 
 const filename = join(__dirname, "program.js");
 const program = readFileSync(filename);
-// Builds of the same version can differ, for example for another C library.
+// The file size distinguishes builds of the same Node version, such as those for different C libraries.
 const executable = `${process.version}-${process.arch}-${statSync(process.execPath).size}`;
 const folder = findFolder();
 const file = folder && join(folder, `milvusc-${executable}.cache`);
@@ -46,7 +46,7 @@ process.on("exit", () => {
 });
 script.runInThisContext()(require);
 
-/** A cache file has a checksum, the size of all code at the end of the run that saved it, and the code. */
+/** File layout: checksum (4 bytes), V8's bytecode size at the time of saving (4 bytes), cached code. */
 function read(path: string): { size: number; code: Buffer } | undefined {
   try {
     const content = readFileSync(path);
@@ -75,13 +75,13 @@ function checksum(content: Buffer): number {
   return crc32(content, crc32(program, crc32(executable)));
 }
 
-/** The folder of the program, or else the cache folder of the user. */
+/** Chooses where to keep the cache: next to program.js if that folder is private, else in the user's cache folder. */
 function findFolder(): string | undefined {
   if (isPrivate(__dirname)) return __dirname;
   const { XDG_CACHE_HOME = "" } = process.env;
   const isSet = isAbsolute(XDG_CACHE_HOME);
   const parent = isSet ? XDG_CACHE_HOME : homedir();
-  // With `sudo`, HOME may belong to another user, who could not remove files of root there.
+  // Under `sudo`, HOME may belong to another user. Do not leave root-owned files that this user cannot delete.
   if (!isPrivate(parent)) return undefined;
   const own = join(parent, isSet ? "milvusc" : ".cache/milvusc");
   try {
@@ -92,7 +92,7 @@ function findFolder(): string | undefined {
   return isPrivate(own) ? own : undefined;
 }
 
-/** Whether only this user can write there. Another user could otherwise run code through the cache. */
+/** Whether only the current user can write to `path`. Anyone who can write the cache can inject code. */
 function isPrivate(path: string): boolean {
   try {
     accessSync(path, constants.W_OK);

@@ -1,7 +1,7 @@
-/** Unified differences between two texts, as `diff -u` prints them and `patch` applies them. */
+/** Creates unified diffs, the format of `diff -u` and `patch`. */
 import { FILE_HEADERS_ONLY, formatPatch, type StructuredPatch, structuredPatch } from "diff";
 
-/** With more edits than this, the text is shown as replaced: a minimal difference would take too long. */
+/** Beyond this many edits, a minimal diff takes too long, so the whole text is shown as replaced. */
 const editLimit = 400;
 
 /** Returns "" for equal texts. */
@@ -20,7 +20,7 @@ export function unifiedDifference(
       structuredPatch(beforeName, afterName, before, ""),
       structuredPatch(beforeName, afterName, "", after),
     );
-  // Show a changed line ending, or both lines would look the same.
+  // Print carriage returns as `\r`, so that a change of line endings is visible.
   return formatPatch(patch, FILE_HEADERS_ONLY).replace(/^([-+].*)\r$/gm, "$1\\r");
 }
 

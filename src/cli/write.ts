@@ -1,12 +1,9 @@
-/**
- * Writes files through temporary files that are then renamed, so that no file is ever incomplete,
- * even if the process is killed.
- */
+/** Writes files atomically, by renaming temporary files. Even a killed process leaves no half-written file. */
 import { type Host, HostError } from "../host/host.ts";
 
 export interface Change {
   readonly path: string;
-  /** Text when the file was read. A file that was changed since then is not overwritten. */
+  /** The text that was read earlier. If the file has changed since then, it is not overwritten. */
   readonly before: string | undefined;
   /** Undefined to remove the file. */
   readonly after: string | undefined;
@@ -22,7 +19,7 @@ export function writeAll(host: Host, changes: readonly Change[]): void {
         temporaries.set(change, host.writeTemporary(change.path, change.after));
     for (const change of changes) {
       const now = contentOf(host, change.path);
-      // Another run may have written the same text.
+      // Finding the new text already on disk is not a conflict: another run may have written it.
       if (now !== change.before && now !== change.after)
         throw new HostError(`${change.path}: changed by another program, not overwritten`);
       const temporary = temporaries.get(change);
@@ -44,7 +41,7 @@ export function contentOf(host: Host, path: string): string | undefined {
   return reading.kind === "text" || reading.kind === "binary" ? reading.text : undefined;
 }
 
-/** Ignores errors, because the first error is the one to report. */
+/** Cleans up after a failed write. Ignores file system errors, which would hide the original error. */
 function removeQuietly(host: Host, path: string): void {
   try {
     host.removeFile(path);

@@ -16,10 +16,7 @@ import { type DeployContext, requireSetting } from "./context.ts";
 import { memberNames } from "./networks.ts";
 import { valueText } from "./secrets.ts";
 
-/**
- * The settings of each `target` block. Names of products, and words such as `all`, are replaced by the names of the
- * components that they stand for.
- */
+/** The settings of each `target` block, with product names and `all` expanded to component names. */
 export function targetSettings(
   context: DeployContext,
   components: readonly Component[],
@@ -54,8 +51,8 @@ function settingsOf(
 }
 
 /**
- * The arguments of a setting by name. A fixed word such as `load-balancer` becomes the argument `choice`, and `env
- * NAME` becomes a reference.
+ * A setting's arguments by name. A keyword such as `load-balancer` is stored under `choice`.
+ * `env NAME` is stored as a reference to that environment variable.
  */
 function argumentsOf(
   context: DeployContext,
@@ -76,7 +73,7 @@ function argumentsOf(
     }
   }
   const [reference] = form.includes("env") ? valueText(setting) : [];
-  // `env NAME` stands for the value of an argument. Only the last form, which has no `env`, names this argument.
+  // `env NAME` replaces an argument. Take that argument's name from the last syntax form, which has no `env`.
   for (const part of entry.forms.at(-1) ?? [])
     if (typeof part === "object" && part.type !== "member" && typeof reference === "object")
       result[part.name] = reference as TargetSetting["arguments"][string];
@@ -105,8 +102,8 @@ export function allowances(
       const named = valuesOf(bound, "component");
       const members = memberNames(context, components, named);
       const reason = textOf(bound, "reason") ?? "";
-      // Without a component, `allow` applies to the whole cluster. It also does if all named components are unknown:
-      // that is an error already, and the warning that the user meant to allow would distract from it.
+      // An `allow` without components applies to the whole cluster. So does an `allow` with only unknown components, so
+      // that the warning it was meant to silence does not distract from the `unknown-component` error.
       const all = members.length === 0 ? [{}] : members.map((component) => ({ component }));
       return all.map((one) => {
         const allowance = { code: code.text, ...one, reason };

@@ -37,7 +37,7 @@ export function readConfigFiles(
       });
     else lists.push(read.keys);
   }
-  // Returns the list of a single file itself and no copy, so that editors can reuse the deployment from the last run.
+  // For a single file, return its list without copying, so that editors can reuse the cached deployment.
   const [only = noKeys] = lists;
   return { value: lists.length > 1 ? lists.flat() : only, diagnostics: log.diagnostics };
 }

@@ -1,4 +1,4 @@
-/** The form that Milvus needs for the value of a configuration key, and its correction. */
+/** Parses configuration values by the type of their key, and suggests fixes for invalid ones. */
 import { type ConfigurationKey, durationForm, type KeyType } from "../catalog/configuration.ts";
 import { writeFix } from "../diagnostics/define.ts";
 import type { Fix } from "../diagnostics/diagnostic.ts";
@@ -6,7 +6,7 @@ import { parseDuration } from "../model/quantity.ts";
 import type { Scalar } from "../model/schema.ts";
 import type { Span } from "../text/source.ts";
 
-/** Undefined if Milvus could not read the text. */
+/** Parses `text` as the key's type. Returns undefined if Milvus could not parse it. */
 export function readScalar(key: ConfigurationKey, text: string): Scalar | undefined {
   switch (key.type) {
     case "bool":
@@ -26,7 +26,7 @@ export function readScalar(key: ConfigurationKey, text: string): Scalar | undefi
   }
 }
 
-/** Undefined if a unit is missing or must not be there: Milvus would read such a duration as 0 or use the default. */
+/** Rejects `10` if the key needs `10s`, and vice versa: Milvus would read the value as 0 or use the default. */
 function readDuration(key: ConfigurationKey, text: string): Scalar | undefined {
   const form = durationForm(key);
   if (/^-?\d+(?:\.\d+)?$/.test(text))
@@ -35,7 +35,7 @@ function readDuration(key: ConfigurationKey, text: string): Scalar | undefined {
   return hasUnit && form !== "number" ? text : undefined;
 }
 
-/** Milvus ignores any other text, or exits at startup. */
+/** Values of type `json` must be objects. Anything else is ignored by Milvus or makes it exit at startup. */
 function isJsonObject(text: string): boolean {
   try {
     return isMap(JSON.parse(text));
@@ -78,7 +78,7 @@ export function expectationOf(key: ConfigurationKey): string {
     : `a number of ${unitNames[unit]}`;
 }
 
-/** The same value in the form that the key needs, where that is certain. */
+/** Suggests a fix for a value in the wrong format, such as `yes` → `true`. A fix that guesses a unit is unsafe. */
 export function correctedForm(key: ConfigurationKey, found: string, at: Span): Fix[] {
   const text = formOf[key.type]?.(found, key);
   if (text !== undefined) return [writeFix(at, text)];
@@ -100,7 +100,7 @@ const formOf: Readonly<Partial<Record<KeyType, Form>>> = {
     if (seconds === undefined || unit === undefined || unit === "written") return undefined;
     return String(Math.round((seconds / unitSeconds[unit]) * 1000) / 1000);
   },
-  // Milvus reads `64Mi` and `1.5g` as 0.
+  // Converts `64Mi` to `64m` and `1.5g` to `1536m`. Milvus would read both originals as 0.
   size: (found) => {
     const [, count, unit = ""] = /^(\d+(?:\.\d+)?) ?([kmgt])i?b?$/i.exec(found) ?? [];
     const bytes = Number(count) * 1024 ** (1 + "kmgt".indexOf(unit.toLowerCase()));

@@ -34,7 +34,7 @@ import { settingSecret } from "./secrets.ts";
 
 export interface Configured {
   readonly configuration: Configuration;
-  /** Settings passed as environment variables: secrets, and before Milvus 2.4.1 all of them. */
+  /** Settings passed as environment variables: `secret` and `env` values, or all settings before Milvus 2.4.1. */
   readonly variables: readonly Variable[];
 }
 
@@ -100,9 +100,7 @@ export function configure(
   };
 }
 
-/**
- * From 2.4.1 on, Milvus reads this file, which overrides milvus.yaml. In earlier releases, only variables override it.
- */
+/** Overrides milvus.yaml in Milvus 2.4.1 and later. Earlier releases need environment variables instead. */
 const settingsFile = "/milvus/configs/user.yaml";
 
 function textOfValue(value: Setting["value"] | Template): string {
@@ -116,7 +114,7 @@ function isReference(value: Setting["value"] | Template): boolean {
   );
 }
 
-/** Reports a key that a statement already sets. If the value is the same, it is only redundant. */
+/** Reports a `config` key that a statement already sets, unless both values are the same. */
 function reportManagedKey(
   { report, cluster }: DeployContext,
   { statement, help }: ManagedKey,
@@ -143,14 +141,14 @@ function reportManagedKey(
   });
 }
 
-/** The statement that sets the key: `tls`, or the `rocksmq` item of `storage rocksmq`. */
+/** Finds the statement that sets a managed key, given a description such as `tls` or `storage rocksmq`. */
 function ownerOf(statement: string, body: Body): Bound | undefined {
   const [keyword = "", product] = statement.split(" ");
   if (keyword !== "storage" && keyword !== "external") return body.get(keyword);
   return entriesOf(body, keyword).find((one) => productName(one) === product);
 }
 
-/** The value of a key; undefined if it is invalid, which is then reported. */
+/** Reads the value of a `config` key. If the value is invalid, reports an error and returns undefined. */
 function readSetting(
   context: DeployContext,
   key: ConfigurationKey,

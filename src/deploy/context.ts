@@ -22,14 +22,14 @@ export interface DeployContext {
   readonly cluster: BoundCluster;
   readonly report: Report<typeof bindCodes>;
   readonly record: Origins;
-  /** By name. */
+  /** The Secrets referenced so far, by name. */
   readonly secrets: Map<string, Secret>;
   readonly mode: Mode;
   /** `environment` decides how strict the rules are. Nothing that is deployed may depend on it. */
   readonly environment: Deployment["environment"];
   readonly milvusVersion: string;
   readonly line: MilvusLine;
-  /** The registry for all images first, then those that replace only one registry. */
+  /** Sorted by `upstream`, so the catch-all registry comes first. */
   readonly registries: Deployment["registries"];
 }
 
@@ -69,7 +69,7 @@ export function createContext(
   };
 }
 
-/** The written version, or the default if it is missing or invalid. Reports an invalid one. */
+/** Returns the version in the `milvus` statement, or the default. Reports and replaces an invalid version. */
 function readMilvusVersion(report: DeployContext["report"], bound: Bound | undefined): string {
   const written = argumentOf(bound, "version");
   if (written === undefined) return stableVersion;
@@ -104,8 +104,8 @@ function registriesOf({ body }: BoundCluster, record: Origins): Deployment["regi
 }
 
 /**
- * Reports a missing setting, unless the block has an invalid one or a name that may be a misspelling of it: that has
- * already been reported.
+ * Reports a required setting that is missing from a block. Stays silent if the setting is present but invalid, or if
+ * the block has an unknown setting (possibly a typo). Both cases already have an error.
  */
 export function requireSetting(
   { report }: DeployContext,

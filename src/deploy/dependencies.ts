@@ -47,7 +47,7 @@ export function selectDependencies(context: DeployContext): readonly BoundDepend
   });
 }
 
-/** The default product of this kind. `attempt` is an invalid statement for it, if there is one. */
+/** Selects the default product for a dependency. `attempt` is the user's invalid statement, if any. */
 function byDefault(
   { cluster: { body }, line, mode, record }: DeployContext,
   kind: DependencyKind,
@@ -91,7 +91,7 @@ function deployedDependency(
   return { product, count: countOf(product, members) };
 }
 
-/** The written number of members, else one; none for products inside Milvus. */
+/** The member count defaults to 1, or to 0 for products that run inside Milvus. */
 function countOf(product: Product, written: number | undefined): number {
   return written ?? (product.inside ? 0 : 1);
 }
@@ -110,7 +110,7 @@ function externalDependency(
   return { product, count: 0, external };
 }
 
-/** Reads the addresses and settings of `external`, or of `to` in `backup`. `name` is the service's name in the IR. */
+/** Reads an external service from `external …` or `backup { to … }`. `name` is the service's name in the IR. */
 export function readExternal(
   context: DeployContext,
   product: Product,
@@ -162,7 +162,7 @@ function endpointOf(
   return [];
 }
 
-/** Reports unknown products. Because they have no kind, `keyOf` gives each of them a key of its own in the body. */
+/** Reports `storage` and `external` statements with an unknown product. These have no kind to look them up by. */
 function reportUnknownProducts(context: DeployContext): void {
   const { cluster, report } = context;
   for (const [key, bound] of cluster.body) {
@@ -198,8 +198,8 @@ function reportUnknownProducts(context: DeployContext): void {
 }
 
 /**
- * Replaces the product by `s3`. The fix adds `credentials`, because Milvus would otherwise use the identity of the
- * cloud machine.
+ * A fix that turns `external minio` and similar into `external s3`. Adds `credentials` to a statement without settings,
+ * because Milvus would otherwise log in with the machine's cloud identity.
  */
 function asS3({ cluster }: DeployContext, { words, settings }: Bound, kind: Span): Fix {
   const isWhole = settings.has("bucket") && settings.has("credentials");
@@ -225,12 +225,12 @@ export function toDependency({ kind, selected }: BoundDependency): Dependency {
   };
 }
 
-/** Settings of every `external`. */
+/** Settings that `external` accepts for every product. */
 const everywhere = ["root-path", "tls"];
 
 /** Reports settings that have no effect for this product. */
 function reportUnusedSettings(context: DeployContext, product: Product, bound: Bound): void {
-  // Only etcd accepts a certificate of Milvus. For others, the settings in `tls` have no effect.
+  // Only etcd supports a client certificate. For other products, also report the settings inside `tls { … }`.
   const shown = product.kind === "metadata" ? undefined : bound.settings.get("tls")?.settings;
   for (const setting of [...bound.settings.values(), ...(shown?.values() ?? [])]) {
     const help = helpIfUnused(context, product, bound, setting.name);

@@ -40,13 +40,13 @@ import { mergeSizes, planWorkload, type SizedWorkload, sizedProduct, sizedRole }
 export interface DeployPlan {
   /** Codes that `allow` may name. */
   readonly knownCodes: readonly string[];
-  /** Keys of the files that `config file` names. */
+  /** The keys read from the files in `config file` statements. */
   readonly fileKeys: readonly FileKey[];
-  /** Ignores `registry`, to find out where images come from originally. */
+  /** Ignores `registry` statements, so that images keep their upstream names. */
   readonly withoutRegistry?: boolean | undefined;
 }
 
-/** Returns no deployment for a template: a cluster without a mode, written or inherited. */
+/** Returns no deployment for a template, which is a cluster that neither declares nor inherits a mode. */
 export function deploy(written: BoundCluster, plan: DeployPlan): Result<Resolved | undefined> {
   const diagnostics: Diagnostic[] = [];
   const cluster = plan.withoutRegistry ? withoutRegistry(written) : written;
@@ -158,9 +158,7 @@ function clusterContextOf(
   };
 }
 
-/**
- * Plans dependencies first, then Milvus and consoles. Monitoring is last, because it reads the metrics of all of them.
- */
+/** Plans dependencies, then Milvus and consoles. Monitoring comes last, because it scrapes all of them. */
 function planAll(
   context: DeployContext,
   clusterContext: ClusterContext,
@@ -208,10 +206,7 @@ function planProduct(
   return product.plan(clusterContext, count, sizes);
 }
 
-/**
- * Applies the settings of the program to a planned component. `statement` is the one that names the component, if there
- * is one.
- */
+/** Applies the user's settings to a planned component. `statement` is the component's own statement, if any. */
 function finish(
   context: DeployContext,
   planned: PlannedComponent,
@@ -221,7 +216,7 @@ function finish(
   const { record, mode, line, milvusVersion } = context;
   const source = `part of every ${mode} cluster of Milvus ${line.name} (${line.source})`;
   record.writtenOr(["components", planned.name], statement?.words, source);
-  // The default region is a variable and would override `minio.region` in the configuration file.
+  // If the user configured `minio.region`, drop the default MINIO_REGION variable, which would override it.
   const hasRegion = record.get(["configuration", "minio.region"]) !== undefined;
   const own = planned.variables.filter((one) => !hasRegion || one !== defaultRegion);
   const advertised = advertise(context, { ...planned, variables: own });
@@ -229,8 +224,8 @@ function finish(
 }
 
 /**
- * Records which words of the program make Milvus connect to a provider of embeddings or reranking, such as OpenAI. No
- * statement names these providers, so the words are the configuration key or variable that sets up the provider.
+ * Records the origin of an embedding or rerank provider, such as OpenAI. Providers have no statement of their own, so
+ * the origin is the configuration key or variable that enables them.
  */
 function recordProvider(
   { record }: DeployContext,
@@ -260,9 +255,9 @@ function externalOf(name: string, external: ExternalChoice | undefined): Deploym
 }
 
 /**
- * Adds settings of `config` that are passed as variables to every Milvus component. If a component already has a
- * variable for the same key, the setting is not added: with both, their order would decide which one Milvus uses. The
- * rule `shadowed-config-key` reports such settings.
+ * Adds the environment variables from `config` to a Milvus component. Skips keys that the component already has a
+ * variable for, because Milvus' choice between the two would depend on their order. The rule `shadowed-config-key`
+ * reports the skipped keys.
  */
 function withVariables(
   component: Component,

@@ -1,4 +1,4 @@
-/** Finds the known configuration key for a written name, or reports the name with the most similar key. */
+/** Looks up configuration keys, and suggests similar keys for unknown names. */
 import type { Bound } from "../bind/bound.ts";
 import { type ConfigurationKey, findKey, keyNames } from "../catalog/configuration.ts";
 import { compareVersions, lines } from "../catalog/version.ts";
@@ -8,7 +8,7 @@ import { groupBy } from "../text/lists.ts";
 import type { Span } from "../text/source.ts";
 import type { DeployContext } from "./context.ts";
 
-/** The configuration key that a written name means. Undefined if there is none, which is reported. */
+/** Looks up a configuration key. An unknown key is an error, or a warning if a recent patch may have added it. */
 export function knownKey(
   context: DeployContext,
   written: string,
@@ -38,8 +38,8 @@ export function knownKey(
 }
 
 /**
- * Whether Milvus may have a key that the table lacks. This is possible if the patch is newer than the table, or if the
- * table is incomplete for it. In the second case, a name that is similar to a known key counts as misspelt.
+ * Whether an unknown key may be new rather than wrong. Always true for patches newer than `line.newest`.
+ * For other patches after `line.keysKnownUpTo`, true unless the key looks like a typo.
  */
 function maybeNew({ line, milvusVersion }: DeployContext, typo: Suggestion | undefined): boolean {
   if (compareVersions(milvusVersion, line.newest) > 0) return true;
@@ -53,7 +53,7 @@ function sectionHelp(section: string, line: string): string {
   return `It is a section: write its keys, ${shown.join(", ")}${within.length > 3 ? ", …" : "."}`;
 }
 
-/** Says which lines have the key, or which key is similar. */
+/** Help text for an unknown key: names the Milvus versions that have it, or else a similar key. */
 function keyHelp(written: string, near: string | undefined): string {
   const others = lines.filter(({ name }) => findKey(name, written)?.isWithin === false);
   const names = others.map(({ name }) => name);
@@ -64,16 +64,16 @@ function keyHelp(written: string, near: string | undefined): string {
 }
 
 interface KeyIndex {
-  /** Names with keys below them, such as `proxy.http`. */
+  /** Prefixes of keys, such as `proxy.http`. */
   readonly sections: Set<string>;
-  /** Names split at the dots, by section: `proxy` has `["proxy", "http", "port"]` and others. */
+  /** Keys split into segments and grouped by the first: `proxy` → `[["proxy", "http", "port"], …]`. */
   readonly bySection: Map<string, string[][]>;
   readonly byLastPart: Map<string, string[]>;
 }
 
 const indexByLine = new Map<string, KeyIndex>();
 
-/** Built once per line: a configuration file may have thousands of unknown keys. */
+/** Cached per Milvus release line, because a configuration file may have thousands of unknown keys. */
 function keyIndex(line: string): KeyIndex {
   const known = indexByLine.get(line);
   if (known !== undefined) return known;
@@ -97,7 +97,7 @@ function lastPart(name: string): string {
   return name.slice(name.lastIndexOf(".") + 1).toLowerCase();
 }
 
-/** The most similar key: each part of it must be similar to the same part of the name. */
+/** Finds the known key closest to `written`. Every dot-separated segment must be similar. */
 function misspeltKey(written: string, { bySection }: KeyIndex): Suggestion | undefined {
   const parts = written.split(".");
   const isNear = (part: string, index: number) =>
@@ -115,7 +115,7 @@ function misspeltKey(written: string, { bySection }: KeyIndex): Suggestion | und
   );
 }
 
-/** The key with the same last part, if there is only one. */
+/** Suggests the key that ends in the same segment as `written`, if exactly one does. */
 function keyEndingAlike(written: string, { byLastPart }: KeyIndex): Suggestion | undefined {
   const [same, other] = byLastPart.get(lastPart(written)) ?? [];
   return same === undefined || other !== undefined ? undefined : { name: same, only: false };

@@ -1,4 +1,4 @@
-/** `network` statements, and the networks of a cluster without them. */
+/** Builds a cluster's networks from its `network` statements, or from defaults. */
 import {
   type Bound,
   type BoundValue,
@@ -17,10 +17,10 @@ import { compareText } from "../text/lists.ts";
 import { type DeployContext, requireSetting } from "./context.ts";
 
 /**
- * Returns the networks of the program. Without `network` statements, `backend` is internal and has all components, and
- * `frontend` has those that publish a port or connect to an external service. Milvus roles are in `frontend` only if
- * they publish a port, because most can join only one network in Compose. If such a role connects to an external
- * service, the Compose target makes `backend` non-internal instead.
+ * Returns the declared networks, or two defaults. `backend` is internal and contains all components. `frontend`
+ * contains those that publish a port or connect to an external service.
+ * Exception: an external connection does not put a Milvus role in `frontend`, because most roles can join only one
+ * network in Compose. The Compose target makes `backend` non-internal instead.
  */
 export function planNetworks(
   context: DeployContext,
@@ -31,7 +31,7 @@ export function planNetworks(
   const { body } = context.cluster;
   const written = entriesOf(body, "network");
   const networks = written.map((bound) => readNetwork(context, components, bound));
-  // With an invalid network the members are unknown: use the defaults, to report no further mistakes.
+  // If any `network` is invalid, its members are unknown. Use the default networks to avoid follow-up errors.
   const isWhole =
     lacks(body, "network") && written.every(({ settings }) => settings.invalid === undefined);
   if (networks.length > 0 && isWhole) return networks.sort((a, b) => compareText(a.name, b.name));
@@ -76,7 +76,7 @@ function readNetwork(
   };
 }
 
-/** Names of components in deployment order; the name of a product means all its components. */
+/** Expands `included` minus `excluded` to component names, in deployment order. A product means all its components. */
 export function memberNames(
   context: DeployContext,
   components: readonly Component[],
@@ -100,7 +100,7 @@ function groupOf(
   return group.map(({ name }) => name);
 }
 
-/** The statements that add optional components to a cluster. */
+/** Maps each optional component to the statement that adds it. */
 const adding: ReadonlyMap<string, string> = new Map([
   ["attu", "attu"],
   ["backup", "backup"],
@@ -108,7 +108,7 @@ const adding: ReadonlyMap<string, string> = new Map([
   ["prometheus", "monitor"],
 ]);
 
-/** Reports an unknown component. `other`: a valid word that is not a component, such as `all`. */
+/** Reports an unknown component. `other` is an extra keyword that may be suggested, such as `all`. */
 export function reportUnknownComponent(
   { report }: DeployContext,
   components: readonly Component[],

@@ -19,7 +19,7 @@ export function monitorOf({ cluster: { body }, record }: DeployContext): Monitor
   return { alert: alert && valueText(alert) };
 }
 
-/** Alertmanager is only needed to send alerts. Without a receiver, Prometheus and Grafana show them. */
+/** The monitoring components to deploy. Alertmanager is only needed if `alert` names a receiver. */
 export function monitorNames(monitor: Monitor | undefined): readonly string[] {
   if (monitor === undefined) return [];
   return ["prometheus", "grafana", ...(monitor.alert === undefined ? [] : ["alertmanager"])];

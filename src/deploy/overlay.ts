@@ -7,7 +7,7 @@ import { redirected } from "../model/registry.ts";
 import type { Component } from "../model/schema.ts";
 import type { DeployContext } from "./context.ts";
 
-/** The final component. `bound` is its role or dependency statement, if there is one. */
+/** Returns the component with the user's settings applied. `bound` is the component's statement, if any. */
 export function overlay(
   context: DeployContext,
   planned: PlannedComponent,
@@ -58,12 +58,12 @@ export function overlay(
       maxFile: numberIn(logging, "max-file", "count"),
     },
     restart: (wordOf(restart) ?? "unless-stopped") as Component["restart"],
-    // A custom image may need more capabilities, for example to change its user at the start.
+    // A custom image keeps the default capabilities, which it may need, for example to switch users at startup.
     capabilities: image === undefined ? planned.capabilities : undefined,
   };
 }
 
-/** The number that the setting has in the first block that contains it. */
+/** Reads a numeric setting from the first of `blocks` that has it. */
 function numberIn(
   blocks: readonly (Bound | undefined)[],
   setting: string,
@@ -73,7 +73,7 @@ function numberIn(
   return numbers.find((one) => one !== undefined);
 }
 
-/** Whether clients of the product connect to this component. Only then does it get the aliases of the product. */
+/** Whether clients connect to this component, such as Pulsar's broker. Only these components get aliases. */
 function acceptsClients({ name, group, endpoints }: PlannedComponent): boolean {
   const [first] = exposableEndpoints(group);
   return name === group || first === undefined || endpoints.some((one) => one.name === first);

@@ -13,8 +13,8 @@ import type { DeployContext } from "./context.ts";
 import { reportUnknownComponent } from "./networks.ts";
 
 /**
- * Clients of a message broker connect to the address that the broker tells them. If the broker is published, this must
- * be an address outside the cluster: the one in `expose`, else the name in `host`, else 127.0.0.1.
+ * Makes an exposed broker advertise an address that clients outside the cluster can reach. Uses the address in
+ * `expose`, falling back to the `host` statement and then to 127.0.0.1.
  */
 export function advertise(
   { cluster: { body } }: DeployContext,
@@ -25,7 +25,7 @@ export function advertise(
   const outside = kindOf("host-port", argumentOf(bound, "port"));
   if (product?.advertise === undefined || outside === undefined) return component;
   const { address = "0.0.0.0", port } = outside;
-  // `host` accepts any text; only a valid host name can be an address.
+  // The `host` statement accepts any text, so use it only if it is a valid host name.
   const name = textOf(body.get("host"), "host") ?? "";
   const own = isHostName(name) ? name : "127.0.0.1";
   const host = /^(?:0\.0\.0\.0|\[::\])$/.test(address) ? own : address;

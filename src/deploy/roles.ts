@@ -12,7 +12,7 @@ export interface BoundRole {
 
 const separateCoordinators = ["rootcoord", "datacoord", "querycoord"];
 
-/** The default roles of the version, and the written ones. `sized` has the replicas for the workload. */
+/** Merges the version's default roles with those in the program. `sized` has replica counts for the workload. */
 export function selectRoles(context: DeployContext, sized: Sizing["roles"]): readonly BoundRole[] {
   const written = new Map<string, Bound>();
   for (const bound of context.cluster.body.values())
@@ -38,8 +38,8 @@ export function selectRoles(context: DeployContext, sized: Sizing["roles"]): rea
 }
 
 /**
- * If the program has one separate coordinator, the cluster gets all of them. A rule reports `mixcoord` beside a
- * separate coordinator.
+ * The default roles. Naming one separate coordinator, such as `rootcoord`, brings in the others. The rule
+ * `mixed-coordinators` reports programs that also name `mixcoord`.
  */
 function defaultNames(
   { line, mode }: DeployContext,
@@ -56,7 +56,7 @@ function defaultNames(
   return [...coordinators, ...defaults.filter((name) => !isCoordinator(name))];
 }
 
-/** Reports a role of the other mode, with a label at the mode. */
+/** Whether a role is valid in the cluster's mode. Reports `wrong-mode` if not. */
 function belongs({ cluster, mode, report }: DeployContext, bound: Bound): boolean {
   const isStandalone = bound.name === "standalone";
   if (isStandalone === (mode === "standalone")) return true;

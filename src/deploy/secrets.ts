@@ -1,4 +1,4 @@
-/** The Secrets of a deployment, with the names in the program. */
+/** Reads credentials and certificates, and collects the Secrets that they refer to. */
 import { argumentOf, type Bound, hasWord, textOf } from "../bind/bound.ts";
 import type {
   Certificate,
@@ -11,14 +11,14 @@ import { type DeployContext, requireSetting } from "./context.ts";
 
 type Keys = Secret["keys"];
 
-/** Adds keys to a secret, which several statements may name. */
+/** Registers a Secret. If several statements name the same Secret, their keys are merged. */
 function addSecret({ secrets }: DeployContext, name: string, purpose: string, keys: Keys): void {
   const earlier = secrets.get(name);
   const all = new Map([...(earlier?.keys ?? []), ...keys].map((one) => [one.key, one]));
   secrets.set(name, { name, purpose: earlier?.purpose ?? purpose, keys: [...all.values()] });
 }
 
-/** User and password of a dependency; undefined without a login or with the identity of the cloud machine. */
+/** The credentials for a dependency. Undefined if it needs no login or uses the machine's cloud identity. */
 export function credentialsOf(
   context: DeployContext,
   kind: DependencyKind,
@@ -41,7 +41,7 @@ export function credentialsOf(
     : credentialsIn(context, selected, written);
 }
 
-/** The user and password in a setting `credentials`. */
+/** Reads the user and password from a `credentials` setting. */
 export function credentialsIn(
   context: DeployContext,
   { product, external }: Pick<SelectedDependency, "product" | "external">,
@@ -56,10 +56,10 @@ export function credentialsIn(
     return user && password && { user: valueText(user), password: valueText(password) };
   }
   const name = textOf(setting, "secret") ?? "";
-  // `keys` sets other names, because one Secret may contain the user and password of several products.
+  // `keys` overrides the default key names, so that one Secret can hold the credentials of several products.
   const user = textOf(settings.get("keys"), "user") ?? "accesskey";
   const password = textOf(settings.get("keys"), "password") ?? "secretkey";
-  // A server that milvusc deploys does not start with a shorter user or password. An existing service may have one.
+  // Mention the minimum length only for servers that milvusc deploys, which refuse to start with shorter values.
   const ofLength = (least: number) =>
     external === undefined ? `, at least ${least} characters` : "";
   const { userLength, passwordLength } = shortestCredentials;
@@ -75,9 +75,8 @@ export function credentialsIn(
 }
 
 /**
- * Limits of MinIO, its fork and RustFS (minio/minio internal/auth/credentials.go
- * @RELEASE.2023-03-20T20-16-18Z, @RELEASE.2024-12-18T13-15-44Z; rustfs/rustfs
- * crates/policy/src/auth/credentials.rs).
+ * Minimum lengths in MinIO, Silo and RustFS (minio/minio internal/auth/credentials.go @RELEASE.2023-03-20T20-16-18Z,
+ * @RELEASE.2024-12-18T13-15-44Z; rustfs/rustfs crates/policy/src/auth/credentials.rs).
  */
 const shortestCredentials = { userLength: 3, passwordLength: 8 } as const;
 
@@ -96,7 +95,7 @@ export function valueText(bound: Bound): Template {
 export function rootPassword(context: DeployContext): Template | undefined {
   const authorization = context.cluster.body.get("authorization");
   const root = authorization?.settings.get("root");
-  // A child may switch off authorization that its parent has switched on.
+  // A cluster with `authorization off` may still inherit a `root` setting from its parent. Ignore it.
   if (root === undefined || hasWord(authorization, "off")) return undefined;
   context.record.written(["authorization", "root"], root.words);
   if (!hasWord(root, "secret")) return valueText(root);
@@ -124,8 +123,8 @@ const purposes = {
 } as const;
 
 /**
- * The certificate that Milvus shows. The authority that signed the certificates of the other side is in the same Secret
- * or in a separate one.
+ * Reads the certificate of a `tls` block and registers its Secrets. Without `ca`, the CA certificate is expected in the
+ * same Secret.
  */
 export function certificateOf(
   context: DeployContext,

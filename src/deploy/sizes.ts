@@ -103,7 +103,7 @@ export function sizedProduct(
   return sizeFor?.(planned.sizing.footprint, mode);
 }
 
-/** A written size overrides that of the workload, which overrides the default. */
+/** Explicit sizes override those derived from `workload`, which override the defaults. */
 export function mergeSizes(
   { record }: DeployContext,
   component: string,

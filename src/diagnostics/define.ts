@@ -1,7 +1,4 @@
-/**
- * Diagnostic codes are defined once, with their texts and examples. Code that reports them only supplies the
- * parameters.
- */
+/** Helpers for defining diagnostic codes with their messages and examples, and for reporting them with fixes. */
 import { type Span, textOf } from "../text/source.ts";
 import type { Diagnostic, Fix, Label, Severity } from "./diagnostic.ts";
 import type { Suggestion } from "./suggest.ts";
@@ -21,7 +18,7 @@ export type WithParams<M> = keyof Params<M> extends never
   ? unknown
   : { readonly params: Params<M> };
 
-/** A message with named parameters. A misspelled or missing one is a type error. */
+/** Template tag for a message with named parameters. A misspelled or missing parameter is a type error. */
 export function message<const K extends readonly string[]>(
   parts: TemplateStringsArray,
   ...keys: K
@@ -46,13 +43,13 @@ export interface CodeDefinition {
   /** One line that describes the defect, for the list of all codes. */
   readonly summary: string;
   readonly why?: string;
-  /** Like `why`, but only shown by `explain`, because the message is clear without it. */
+  /** Like `why`, but shown only by `milvusc explain`. Use it if the message is clear on its own. */
   readonly background?: string;
   readonly help?: string;
-  /** The source of the fact that the rule is based on. */
+  /** A reference that backs up the check. */
   readonly source?: string;
   readonly messages: Readonly<Record<string, Message>>;
-  /** Programs that `explain` shows. Tests check both. */
+  /** Example programs for `milvusc explain`. Tests compile both. */
   readonly examples: { readonly wrong: string; readonly right: string };
 }
 
@@ -139,7 +136,7 @@ function unsafeIfCommentLost(fix: Fix): Fix {
   return fix.safe && isLost ? { ...fix, safe: false } : fix;
 }
 
-/** Counts comments. The `//` of a URL is not one, whether quoted or not. */
+/** Counts the comments in a text, ignoring strings and the `//` in URLs. */
 function commentCount(text: string): number {
   if (!/\/[/*]/.test(text)) return 0;
   const bare = text.replace(/"(?:\\.|[^"\\\n])*"/g, '""');

@@ -4,7 +4,7 @@ import { type Span, spanInFile } from "../text/source.ts";
 
 export type Severity = "error" | "warning" | "note";
 
-/** An additional place that explains the message. */
+/** A secondary source location with a note, such as "imported here". */
 export interface Label {
   readonly span: Span;
   readonly message: string;
@@ -15,7 +15,7 @@ export interface Edit {
   readonly text: string;
 }
 
-/** A change that fixes the problem. `safe`: there is only one correct fix, so `--fix` may apply it. */
+/** A change that fixes the problem. It is `safe` if it is the only correct fix, so that `--fix` may apply it. */
 export interface Fix {
   readonly title: string;
   readonly safe: boolean;
@@ -29,7 +29,7 @@ export interface Diagnostic {
   /** Lower case, one line, no full stop. */
   readonly message: string;
   readonly primary: Span;
-  /** The text at the primary place, if the message alone is not clear. */
+  /** Text shown next to the underlined `primary` span. */
   readonly primaryLabel?: string | undefined;
   readonly labels: readonly Label[];
   /** Full sentences: `why` is what would happen at run time, `help` is what to do. */
@@ -77,7 +77,7 @@ export function isError({ severity }: Diagnostic): boolean {
 
 const severityRank: Record<Severity, number> = { error: 0, warning: 1, note: 2 };
 
-/** Editors check a file in parts. This converts positions in a part to positions in the whole file. */
+/** Converts spans to offsets in the whole file. Needed because editors compile a file in separate parts. */
 export function inFiles(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
   if (diagnostics.every(({ primary }) => primary.source.within === undefined)) return diagnostics;
   const moved = <T extends { readonly span: Span }>(one: T): T => ({
@@ -92,9 +92,7 @@ export function inFiles(diagnostics: readonly Diagnostic[]): readonly Diagnostic
   }));
 }
 
-/**
- * Sorts by file (in order of first appearance), position, severity and code, so that the order of rules has no effect.
- */
+/** Sorts by file, position, severity and code, so that the output does not depend on the order of the rules. */
 export function sortDiagnostics(diagnostics: readonly Diagnostic[]): Diagnostic[] {
   const fileOrder = new Map<unknown, number>();
   for (const { primary } of diagnostics)
@@ -113,8 +111,8 @@ export function sortDiagnostics(diagnostics: readonly Diagnostic[]): Diagnostic[
 }
 
 /**
- * Removes repeated diagnostics from a sorted list: clusters with the same parent report the same problem in the parent.
- * The most severe diagnostic stays.
+ * Removes duplicates from a sorted list, keeping the most severe. Duplicates occur when several clusters inherit the
+ * same mistake from a parent.
  */
 export function withoutRepeats(diagnostics: readonly Diagnostic[]): Diagnostic[] {
   const seen = new Set<string>();

@@ -4,24 +4,24 @@ import type { SourceFile } from "../text/source.ts";
 import { type Diagnostic, type Edit, type Fix, isError } from "./diagnostic.ts";
 
 export interface FixPlan {
-  /** Checks changed texts. The files keep their order. */
+  /** Compiles the sources and returns their diagnostics. The sources are always passed in their original order. */
   readonly check: (sources: readonly SourceFile[]) => readonly Diagnostic[];
   /**
-   * The phase that reports a diagnostic, counted from 0. An error in one phase can hide errors in later phases, so a
-   * fix is not rejected if it reveals such errors. Undefined if all diagnostics are in one phase.
+   * Returns the compiler phase of a diagnostic (default: 0). Fixing an error can uncover errors of later phases, and
+   * those are not blamed on the fix.
    */
   readonly phase?: (diagnostic: Diagnostic) => number;
 }
 
 export interface Fixed {
-  /** One source for each input; the same object if it is unchanged. */
+  /** The fixed sources, in input order. An unchanged source is returned as the same object. */
   readonly sources: readonly SourceFile[];
   readonly diagnostics: readonly Diagnostic[];
   /** The number of applied fixes. */
   readonly count: number;
 }
 
-/** A fix can reveal further problems, which the next round fixes. This limits the rounds. */
+/** The maximum number of rounds of fixing. Several may be needed, because a fix can reveal further problems. */
 const roundLimit = 10;
 /** Limits how often the whole program is compiled. */
 const checkLimit = 30;
@@ -77,7 +77,7 @@ function compatible(diagnostics: readonly Diagnostic[], sources: readonly Source
   return fixes;
 }
 
-/** For each error, the last fix before it in the text, which may have caused it. */
+/** Guesses which fixes caused the errors: each error is blamed on the nearest fix before it in the text. */
 function causesOf(errors: readonly Diagnostic[], fixes: readonly Fix[]): ReadonlySet<Fix> {
   const edits = fixes
     .flatMap((fix) => fix.edits.map(({ span, text }) => ({ span, text, fix })))
@@ -102,7 +102,7 @@ function causesOf(errors: readonly Diagnostic[], fixes: readonly Fix[]): Readonl
   );
 }
 
-/** Applies edits to the sources that they are in. Unchanged sources stay the same objects. */
+/** Applies each edit to its source file. A source without edits is returned as the same object. */
 export function changeSources(
   sources: readonly SourceFile[],
   edits: readonly Edit[],
@@ -135,7 +135,7 @@ function keyOf({ primary, code, message }: Diagnostic): string {
   return `${primary.source.name}\n${code}\n${message}`;
 }
 
-/** Applies edits to a text. They must not overlap. `offset` is the position of `text` in their source. */
+/** Applies non-overlapping edits. If `text` is a slice of the source file, `offset` is where the slice starts. */
 export function applyEdits(text: string, edits: readonly Edit[], offset = 0): string {
   let result = "";
   let end = 0;

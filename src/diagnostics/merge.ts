@@ -1,16 +1,15 @@
-/** Joins diagnostics for the same mistake throughout a file. */
+/** Merges the diagnostics for a mistake that is repeated throughout a file. */
 import type { Diagnostic } from "./diagnostic.ts";
 
 /**
- * For these codes, diagnostics with the same fix are joined. For `unexpected-sign`, all are joined, because they
- * usually occur together.
+ * Diagnostics with these codes are merged if their fixes have the same title. `unexpected-sign` diagnostics are merged
+ * even if their fixes differ, because they usually occur together.
  */
 const joinedCodes = ["invalid-body", "unquoted-text", "missing-separator", "invalid-comment"];
 
 /**
- * Joins diagnostics for the same mistake. Otherwise, a file pasted from another language would give an error for each
- * line. Expects sorted diagnostics. The joined diagnostic is at the first place, has a label for each different fix,
- * and its own fix changes all places.
+ * Merges repeats of a mistake into the first diagnostic, with one fix for all occurrences. Without this, text pasted
+ * from another language would cause an error on every line. The input must be sorted.
  */
 export function mergeSimilar(diagnostics: readonly Diagnostic[]): Diagnostic[] {
   const groups = new Map<string, Diagnostic[]>();
@@ -26,7 +25,7 @@ export function mergeSimilar(diagnostics: readonly Diagnostic[]): Diagnostic[] {
   return firsts.map((first) => joined(groupByFirst.get(first) ?? [first]));
 }
 
-/** Diagnostics are joined if this returns the same text for them. Undefined for diagnostics that are never joined. */
+/** Returns the key by which diagnostics are grouped, or undefined if this diagnostic must stay separate. */
 function joinedKind({ code, fixes: [fix], primary }: Diagnostic): string | undefined {
   if (fix?.safe !== true) return undefined;
   if (joinedCodes.includes(code)) return `${code} ${fix.title} ${primary.source.name}`;

@@ -3,7 +3,7 @@ import { compareText } from "../text/lists.ts";
 
 export interface Suggestion {
   readonly name: string;
-  /** True if no other name is within two edits of the word: then the fix is safe. */
+  /** True if this is the only similar name and is at most two edits away, which makes the fix safe. */
   readonly only: boolean;
 }
 
@@ -14,10 +14,10 @@ export function suggest(word: string, names: readonly string[]): Suggestion | un
   const letters = lettersOf(lower);
   const near: { name: string; distance: number }[] = [];
   for (const name of names) {
-    // A file may hold a hundred thousand unknown words, so most names must be skipped quickly.
+    // Rule out most names with cheap checks first: a file may contain 100,000 unknown words.
     if (Math.abs(name.length - word.length) > limit) continue;
     const other = name.toLowerCase();
-    // One edit changes at most two of the letters that occur in a word.
+    // One edit flips at most two bits of the letter mask, so names whose masks differ too much cannot match.
     if (bitCount(letters ^ lettersOf(other)) > 2 * limit) continue;
     const distance = editDistance(lower, other, limit);
     if (distance <= limit && !near.some((one) => one.name === name)) near.push({ name, distance });
@@ -28,7 +28,7 @@ export function suggest(word: string, names: readonly string[]): Suggestion | un
   return { name: best.name, only: near.length === 1 && best.distance <= 2 };
 }
 
-/** A bit for each letter that occurs. */
+/** Returns a bit mask of the letters in the word. */
 function lettersOf(word: string): number {
   let letters = 0;
   for (let index = 0; index < word.length; index += 1)
@@ -51,8 +51,8 @@ function shortened(word: string, names: readonly string[]): Suggestion | undefin
 }
 
 /**
- * Optimal string alignment distance: swapping two adjacent letters is one edit. Returns `limit + 1` if it is larger
- * than `limit`. Only cells that can stay within the limit are filled.
+ * Edit distance, counting a swap of adjacent letters as one edit (optimal string alignment). The result is capped at
+ * `limit + 1`, so only a band around the diagonal of the matrix is computed.
  */
 function editDistance(a: string, b: string, limit: number): number {
   const far = limit + 1;

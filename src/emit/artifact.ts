@@ -1,6 +1,6 @@
 /** Output of a target before printing: YAML data or plain text. */
 
-/** Formatting of a YAML value. `plain` removes it, so that tests can compare values. */
+/** Comments and formatting for a YAML value. `plain()` strips them, so that values can be compared. */
 export interface Notes {
   /** Comment lines above the key. */
   readonly before?: string;
@@ -14,9 +14,9 @@ export interface Notes {
   readonly quote?: true;
   /** Anchor `&name`, so that other maps can merge this one. */
   readonly anchor?: string;
-  /** Merges the map with this anchor, `<<: *name`. */
+  /** Prints `<<: *name`, which merges the anchored map into this one. */
   readonly merge?: string;
-  /** Comes from the merged map, so it is not printed. */
+  /** The value is inherited through `<<`, so it is not printed. */
   readonly merged?: true;
 }
 
@@ -29,7 +29,7 @@ export class Noted {
   }
 }
 
-/** Keys keep their order, and `undefined` omits a key. Objects would reorder integer-like keys, so use a Map. */
+/** Keys keep their order, and `undefined` omits a key. Use a Map for integer-like keys, which objects reorder. */
 export type Yaml =
   | string
   | number
@@ -45,12 +45,12 @@ export function noted(value: Yaml, notes: Notes): Noted {
   return new Noted(value, notes);
 }
 
-/** Undefined for an empty list or map, which omits its key. */
+/** Turns an empty list or map into undefined, so that its key is left out of the YAML. */
 export function nonEmpty<T extends readonly unknown[] | ReadonlyMap<string, unknown>>(value: T) {
   return ("size" in value ? value.size : value.length) === 0 ? undefined : value;
 }
 
-/** The value without its notes. */
+/** Converts to plain objects and arrays, without comments or formatting. */
 export function plain(value: Yaml): unknown {
   if (value instanceof Noted) return plain(value.value);
   if (Array.isArray(value)) return value.map(plain);
@@ -70,7 +70,7 @@ export type Artifact =
   | {
       readonly kind: "yaml";
       readonly path: string;
-      /** Comment lines at the top, without `#`. The hash line is added when it is printed. */
+      /** Comment lines at the top of the file, without `#`. `printArtifact` adds the hash line. */
       readonly header: readonly string[];
       readonly documents: readonly Yaml[];
     }
@@ -78,18 +78,18 @@ export type Artifact =
       readonly kind: "text";
       readonly path: string;
       readonly header: readonly string[];
-      /** Starts a comment line in this format. */
+      /** The line comment marker, such as `#`. */
       readonly comment: string;
       readonly text: string;
     };
 
 export interface OutputFile {
-  /** Relative, with `/`. */
+  /** Relative to the output folder, with forward slashes. */
   readonly path: string;
   readonly text: string;
 }
 
-/** Starts the header line that says where the data of the cluster is (model/data-line.ts). */
+/** Prefix of the header line that records where the cluster's data is stored (model/data-line.ts). */
 export const dataTitle = "Data:   ";
 
 export function yamlFile(

@@ -1,4 +1,4 @@
-/** Emitted files as data: what src/changes compares. They come from a target, or from the disk. */
+/** Emitted files as plain data, for src/changes to compare. They are either freshly generated or read from disk. */
 import { dataLine } from "../model/data-line.ts";
 import type { Resolved } from "../model/origins.ts";
 import { dataTitle, type OutputFile, plain } from "./artifact.ts";
@@ -11,7 +11,7 @@ export interface Emitted {
   readonly target: string;
   readonly cluster: string;
   readonly milvusVersion: string;
-  /** Where the files are in the output folder, such as `dev/compose/`: relative paths in them begin there. */
+  /** Subfolder of the output folder, such as `dev/compose/`. Relative paths in the files are resolved against it. */
   readonly folder: string;
   /** Where the data of the cluster is (see model/data-line.ts). Undefined in files from older releases of milvusc. */
   readonly data?: string;
@@ -20,7 +20,7 @@ export interface Emitted {
   readonly documents: readonly unknown[];
 }
 
-/** The files of a deployment, without printing them. */
+/** Generates a deployment's files as data, without printing them. */
 export function emittedFor(resolved: Resolved, target: Target, folder = ""): Emitted {
   const { name, milvusVersion } = resolved.deployment;
   const artifacts = target.emit(resolved);
@@ -36,14 +36,14 @@ export function emittedFor(resolved: Resolved, target: Target, folder = ""): Emi
 }
 
 /**
- * Whether milvusc wrote this file here. No cluster runs from a copy such as compose.old.yaml. The path in the header is
- * longer if the output folder was a parent of this one.
+ * Whether the file is still where milvusc wrote it. No cluster runs from a copy such as compose.old.yaml.
+ * The header may record a longer path, such as `dev/compose.yaml`, if the build wrote to a parent folder.
  */
 export function isOriginal({ path, text }: OutputFile): boolean {
   return `/${readHeader(text)?.path ?? ""}`.endsWith(`/${path}`);
 }
 
-/** Files that milvusc wrote earlier, by cluster and target. Ignores files that something else wrote. */
+/** Parses earlier milvusc output and groups it by cluster and target. Skips files without a milvusc header. */
 export function readEmitted(files: readonly OutputFile[]): readonly Emitted[] {
   const groups = new Map<string, Emitted>();
   for (const { path, text } of files) {
@@ -78,7 +78,7 @@ export function imagesOf(resolved: Resolved, target: Target): ReadonlySet<string
   return new Set([...imagesIn(documents), ...imagesIn(target.chartImages?.(resolved) ?? [])]);
 }
 
-/** Below these keys, users and products choose the names, so `image` is not the image of a container there. */
+/** Maps with free-form keys. An `image` key inside them is not a container image. */
 const freeKeys = new Set(
   "annotations config configData environment labels nodeSelector podAnnotations".split(" "),
 );
@@ -86,7 +86,7 @@ const freeKeys = new Set(
 function imagesIn(value: unknown): readonly string[] {
   if (typeof value !== "object" || value === null) return [];
   const { image, registry, repository, tag } = value as Readonly<Record<string, unknown>>;
-  // Values of charts have the parts of an image under separate keys.
+  // Helm values split an image into `registry`, `repository` and `tag`.
   if (typeof repository === "string" && tag !== undefined)
     return [`${registry === undefined ? "" : `${registry}/`}${repository}:${tag}`];
   const inner = Object.entries(value).flatMap(([key, one]) =>

@@ -10,8 +10,8 @@ export function allowedLines({ allowances }: Deployment): readonly string[] {
 }
 
 /**
- * Explains how to restore a backup into a new cluster. `command` restores the backup BACKUP. `settings` are target
- * settings that the new cluster needs so that it does not overwrite this one.
+ * Header lines on restoring a backup into a new cluster. `command` has the placeholder BACKUP for the backup's name.
+ * `settings` go into the new cluster's `target` block, to keep it from overwriting the old cluster.
  */
 export function restoreLines(
   { name, file }: Deployment,

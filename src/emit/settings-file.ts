@@ -6,7 +6,7 @@ import type { Yaml } from "./artifact.ts";
 import { printYaml } from "./yaml.ts";
 
 interface Context {
-  /** Writes a text for the format of the target. */
+  /** Renders a template in the target's syntax. */
   readonly render: (text: Template) => string;
   readonly monitoring: Monitoring | undefined;
   readonly cluster: MonitoredCluster;
@@ -38,8 +38,8 @@ function isTemplate(data: Data): data is { template: Template } {
 type Tree = Map<string, Tree | Yaml>;
 
 /**
- * `a.b.c` becomes nested maps, in the order of the settings. Sections that differ only in case become one, because
- * Milvus 2.4 ignores the settings of `querynode` if there is also `queryNode`.
+ * Turns dotted keys into nested maps, keeping their order. Sections that differ only in case are merged, because Milvus
+ * 2.4 ignores `querynode` if `queryNode` is also present.
  */
 export function nestSettings(settings: Configuration["settings"]): Yaml {
   const root: Tree = new Map();
@@ -69,7 +69,7 @@ export interface MonitoredCluster {
   readonly namespace?: string;
 }
 
-/** The groups of rules for Prometheus. With `known`, rules about other components are left out. */
+/** Prometheus rule groups. If `known` is given, drops the rules for components that are not in it. */
 export function ruleGroups(
   { rules: groups }: Monitoring,
   cluster: MonitoredCluster,
@@ -89,7 +89,7 @@ export function ruleGroups(
   }));
 }
 
-/** The dashboard as JSON. It is in one line, because only Grafana reads it. */
+/** The dashboard as single-line JSON, since only Grafana reads it. */
 export function dashboardJson({ board }: Monitoring, cluster: MonitoredCluster): string {
   return JSON.stringify(board, (_key, value) =>
     typeof value === "string" ? substitute(value, cluster) : value,

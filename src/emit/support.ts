@@ -1,4 +1,4 @@
-/** Reports what a format cannot express. Each target has one diagnostic code for it, with a message for each limit. */
+/** Helpers for reporting unsupported settings. Each target has one diagnostic code, with a message per limitation. */
 import { type CodeTable, createReport, type Params, type Report } from "../diagnostics/define.ts";
 import { createCollector, type Diagnostic, type Severity } from "../diagnostics/diagnostic.ts";
 import type { IrPath, Resolved } from "../model/origins.ts";
@@ -8,7 +8,7 @@ import { uniqueBy } from "../text/lists.ts";
 
 type ReportLimit<M> = <V extends keyof M & string>(
   variant: V,
-  /** Paths in the IR. The first one is the reported place. */
+  /** Where to report, as IR paths. The first is the primary location. */
   at: IrPath | readonly IrPath[],
   ...details: keyof Params<M[V]> extends never
     ? [params?: Params<M[V]>, help?: string]
@@ -16,7 +16,7 @@ type ReportLimit<M> = <V extends keyof M & string>(
 ) => void;
 
 export interface Limits<T extends CodeTable> {
-  /** Reports an error: the cluster would not be as described. */
+  /** Reports an error: the deployed cluster would not match the program. */
   readonly unsupported: ReportLimit<T[keyof T]["messages"]>;
   /** Reports a note: the cluster works without the setting. */
   readonly ignored: ReportLimit<T[keyof T]["messages"]>;
@@ -57,15 +57,14 @@ interface EnvironmentUse {
   readonly at: IrPath;
 }
 
-/** The first use of each of the user's environment variables, among the uses that `isWanted` accepts. */
+/** Finds the first use of each `env NAME` variable in the program, ignoring uses that fail `isWanted`. */
 export function environmentUses(
   { components, jobs, targets }: Deployment,
   target: string,
   { origins }: Resolved,
   isWanted: (use: EnvironmentUse) => boolean = () => true,
 ): readonly EnvironmentUse[] {
-  // Milvus gets some keys of `config` as variables. Diagnostics about such a variable must point to the key in the
-  // program.
+  // Some variables are derived from `config` keys. Point diagnostics at the key, which is what the user wrote.
   const placeOf = (path: IrPath): IrPath => {
     const origin = origins.get(path);
     return (origin?.kind === "derived" ? origin.from[0] : undefined) ?? path;

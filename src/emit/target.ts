@@ -1,4 +1,4 @@
-/** The interface of targets, and functions for names that all targets need. */
+/** The `Target` interface, and helpers that all targets use. */
 import type { CodeTable } from "../diagnostics/define.ts";
 import type { Diagnostic } from "../diagnostics/diagnostic.ts";
 import type { Resolved } from "../model/origins.ts";
@@ -10,14 +10,14 @@ export type Form = "stream" | "files";
 
 /** Description of a target, available without loading it. */
 export interface TargetSummary {
-  /** Used for `--target`, `target NAME { … }` and the folder. */
+  /** The name in `--target NAME` and `target NAME { … }`. Also names the output subfolder. */
   readonly name: string;
   readonly summary: string;
   /** Diagnostics that `supports` may report. */
   readonly codes: CodeTable;
   /**
-   * `reachable`: the target allows connections between all components on a common network. Undefined: it allows only
-   * those that components need.
+   * Set if the target lets any two components on a shared network connect. By default, a target allows only the
+   * connections that components need.
    */
   readonly opens?: "reachable";
 }
@@ -31,15 +31,15 @@ export interface Target extends TargetSummary {
   /** Reports settings of the deployment that the target does not support. */
   supports(input: Resolved): readonly Diagnostic[];
   /**
-   * Returns the main artifact first. For a stream, only this one is written. Must not fail for a deployment without
-   * errors from rules and `supports`. Default form: files.
+   * Generates the output, main artifact first. `form` defaults to "files"; with "stream", only the main artifact is
+   * written. Must not throw once the deployment has passed the rules and `supports`.
    */
   emit(input: Resolved, form?: Form): readonly Artifact[];
-  /** Images that a chart selects and that are in no emitted file: `{ repository, tag }`. */
+  /** Default images of charts, which the emitted files do not mention, as `{ repository, tag }`. */
   chartImages?(input: Resolved): readonly Yaml[];
 }
 
-/** The first name of `name`, `name-2`, `name-3`, … that is not in `taken`. Adds it there. */
+/** Returns the first free name among `name`, `name-2`, `name-3`, … and adds it to `taken`. */
 export function takeName(name: string, taken: Set<string>, glue = "-"): string {
   let free = name;
   for (let next = 2; taken.has(free); next += 1) free = `${name}${glue}${next}`;
@@ -47,7 +47,7 @@ export function takeName(name: string, taken: Set<string>, glue = "-"): string {
   return free;
 }
 
-/** The text of an `each` part, repeated for all members. */
+/** Renders an `each` part once per member and joins the results: `etcd-0:2379,etcd-1:2379`. */
 export function repeatedText(
   { text, separator }: Extract<TemplatePart, { kind: "each" }>,
   members: readonly { readonly name: string; readonly host: string }[],

@@ -6,15 +6,15 @@ import { invariant } from "../diagnostics/diagnostic.ts";
 export type Escape = (text: string) => string;
 
 /**
- * Renders a template with `view` as `it`. All values are escaped with `escapeValue`. A misspelt property throws
- * instead of writing an empty text.
+ * Renders a template, which accesses `view` through the variable `it`. All values pass through `escapeValue`.
+ * A misspelt property throws instead of rendering as an empty string.
  */
 export function renderTemplate(template: string, view: object, escapeValue: Escape): string {
   const fill = ejs.compile(template, {
     strict: true,
     _with: false,
     localsName: "it",
-    // With `compileDebug`, ejs adds template lines to error messages and passes them to `escapeValue`.
+    // If enabled, ejs would add template lines to error messages and call `escapeValue` while doing so.
     compileDebug: false,
     escape: (value) => {
       invariant(

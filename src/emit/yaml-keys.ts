@@ -1,4 +1,4 @@
-/** Reads YAML files: an existing Milvus configuration as dotted keys with spans, and emitted files as data. */
+/** Parses YAML: Milvus configuration files into dotted keys with source spans, and emitted files into plain data. */
 import {
   isMap,
   isScalar,
@@ -14,7 +14,7 @@ import type { FileKey, FileKeysReader, SourceFile, Span } from "../text/source.t
 
 /** Uses YAML 1.1 like Milvus (gopkg.in/yaml.v2), where `yes` is true and `0123` is 83. */
 export const readYamlKeys: FileKeysReader = once((source: SourceFile) => {
-  // The library compares each key with all others, which takes minutes for a long file.
+  // The library's `uniqueKeys` check is quadratic and takes minutes on a long file. `repeatedKey` replaces it.
   const document = parseDocument(source.text, { version: "1.1", uniqueKeys: false });
   const [error] = document.errors;
   if (error !== undefined) return { problem: firstLine(error.message), at: error.pos[0] };
@@ -38,7 +38,7 @@ function keysOf(source: SourceFile, map: YAMLMap, path: readonly string[]): File
   });
 }
 
-/** The first pair with the same key as another one of its map. */
+/** Finds the first duplicate key in any map of the document. */
 function repeatedKey(contents: Node | null): Pair | undefined {
   let repeated: Pair | undefined;
   visit(contents, {
@@ -77,7 +77,7 @@ function firstLine(text: string): string {
   return (text.split("\n")[0] ?? text).replace(/ at line \d+, column \d+:?$/, "").trim();
 }
 
-/** All documents of an emitted file. A file with syntax errors has none, because nothing can use it. */
+/** Parses all documents of a YAML file. Returns none after a syntax error, since such a file cannot be deployed. */
 export function readYaml(text: string): readonly unknown[] {
   const documents = parseAllDocuments(text, { merge: true });
   if (!Array.isArray(documents) || documents.some(({ errors }) => errors.length > 0)) return [];

@@ -1,6 +1,6 @@
 /**
- * Prints YAML that all common parsers read the same way, for YAML 1.1 and 1.2. Docker Compose and the libraries of
- * Python and Go differ in which texts need quotes, so a text is only unquoted if that is safe for all of them.
+ * Prints YAML that all common 1.1 and 1.2 parsers read the same way. Docker Compose, Python and Go disagree about which
+ * strings need quotes, so a string is quoted if any of them needs it.
  */
 import { Noted, type Notes, type Yaml } from "./artifact.ts";
 
@@ -32,7 +32,7 @@ function printBare(value: Bare, notes: Notes, indent: string, after: string): st
   if (isPrimitive(value)) return printPrimitive(value, notes, indent, after);
   const start = notes.merge === undefined ? "" : `\n${indent}<<: *${notes.merge}`;
   const block = notes.flow ? "" : start + printBlock(value, indent);
-  // After a block, the comment would seem to belong to the next key, so it comes first.
+  // Put the trailing comment on the key's line. Below a block, it would seem to belong to the next key.
   return block === "" ? ` ${printFlow(value)}${after}` : after + block;
 }
 
@@ -44,7 +44,7 @@ function printItems(items: List, indent: string): string {
   let text = "";
   for (const value of items) {
     const printed = printValue(value, indent + step);
-    // The first line of a block follows the dash.
+    // Start a nested block on the same line as the dash: `- name: x`.
     const behind = printed.startsWith("\n") ? ` ${printed.trimStart()}` : printed;
     text += `${printAbove(value, indent, text === "")}\n${indent}-${behind}`;
   }
@@ -57,7 +57,7 @@ function printEntries(entries: Entries, indent: string): string {
     const value = valueAt(entries, name);
     if (value === undefined || (value instanceof Noted && value.notes.merged)) continue;
     const key = printKey(name);
-    // YAML allows at most 1,024 characters before the colon of a simple key.
+    // YAML limits ordinary keys to 1,024 characters, so long keys use the explicit `? key` form.
     const start = key.length > 1000 ? `? ${key}\n${indent}` : key;
     text += `${printAbove(value, indent, text === "")}\n${indent}${start}:`;
     text += printValue(value, indent + step);
@@ -65,7 +65,7 @@ function printEntries(entries: Entries, indent: string): string {
   return text;
 }
 
-/** Prints the comment above a value, with a blank line before it except for the first value. */
+/** Prints the blank line (`gap`) and comment (`before`) above an entry. The first entry never gets a blank line. */
 function printAbove(value: Yaml, indent: string, isFirst: boolean): string {
   if (!(value instanceof Noted)) return "";
   const { gap, before } = value.notes;
@@ -73,7 +73,7 @@ function printAbove(value: Yaml, indent: string, isFirst: boolean): string {
   return (gap && !isFirst ? "\n" : "") + comments.join("");
 }
 
-/** Prints `[a, b]` or `{a: b}`, without comments of inner values. */
+/** Prints `[a, b]` or `{a: b}`. Comments on the items are dropped. */
 function printFlow(collection: List | Entries): string {
   if (isList(collection)) return `[${collection.map(printInFlow).join(", ")}]`;
   const entries = namesOf(collection).flatMap((name) => {
@@ -93,7 +93,7 @@ function printKey(name: string): string {
   return printOnLine(name, noNotes);
 }
 
-/** Prints a scalar that is also valid between brackets. */
+/** Prints a scalar so that it is safe as a key or inside `[…]` and `{…}`. */
 function printOnLine(value: Primitive, { quote }: Notes): string {
   if (typeof value !== "string") return printAtom(value);
   return !quote && isPlain(value) && !/[:,[\]{}]/.test(value) ? value : printQuoted(value);
@@ -112,29 +112,27 @@ function printAtom(value: Exclude<Primitive, string>): string {
   return String(value).replace(/^(-?\d+)e/, "$1.0e");
 }
 
-/** Names, paths, options and sentences that all parsers read as text without quotes. */
+/** Names, paths, flags and sentences that are safe without quotes. */
 const plainText = /^(?:[A-Za-z/$_]|--?[A-Za-z]|\.\/)(?:[ -~]*[!-9;-~])?$/;
-/** Quantities, durations, versions and addresses that all parsers read as text without quotes. */
+/** Strings that start with a digit but are safe without quotes, such as `8Gi`, `1m30s` and `10.0.0.1`. */
 const plainQuantity = /^\d+(?:[KMG]i|[gms]|m\d+s|\.\d+\.\d+[\w./-]*)$/;
-/** Words that YAML 1.1 reads as another type. Some parsers read `e1` as a number. */
+/** Words that YAML 1.1 reads as booleans or null. Also `e1`, which some parsers read as a number. */
 const reservedWord = /^(?:y|n|yes|no|on|off|true|false|null|e-?\d+)$/i;
 
-/** Whether all parsers read the text unchanged without quotes, outside of brackets. */
+/** Whether the string is safe without quotes in block style. */
 function isPlain(text: string): boolean {
   if (plainQuantity.test(text)) return true;
   return plainText.test(text) && !/: | #/.test(text) && !reservedWord.test(text);
 }
 
-/**
- * Characters that some parsers read as a line break, a byte order mark or an error, and halves of surrogate pairs.
- */
+/** Characters that some parsers reject, or read as a line break or byte order mark. */
 const needsEscape = /[\u007f-\u00a0\u2028\u2029\ufeff\ufffe\uffff]/g;
 const loneSurrogate = /\p{Surrogate}/gu;
 
-/** Prints a JSON string, which is valid YAML if further characters are escaped. */
+/** Quotes a string. JSON strings are valid YAML once the `needsEscape` characters are escaped too. */
 function printQuoted(text: string): string {
   const whole = text.replace(loneSurrogate, "\ufffd");
-  // Single quotes need no escapes, so they are easier to read for texts with `"` or `\`.
+  // Prefer single quotes for strings with `"` or `\`, which then need no escapes.
   if (/^[ -&(-~]*$/.test(whole) && /["\\]/.test(whole)) return `'${whole}'`;
   return JSON.stringify(whole).replace(needsEscape, escapeCharacter);
 }
@@ -187,7 +185,7 @@ function comment(text: string): string {
   return `#${commentLine(text)}`;
 }
 
-/** Escapes a comment, so that no parser sees a line break in it. */
+/** Returns the text to print after `#`. Replaces characters that a parser could read as a line break. */
 export function commentLine(text: string): string {
   return ` ${text.replace(unprintable, " ").replace(loneSurrogate, "\ufffd")}`.trimEnd();
 }

@@ -9,7 +9,7 @@ import { type Amount, formatCores, rangeText } from "../model/size.ts";
 import type { Comparison, Summary } from "./comparison.ts";
 import { type Unit, units } from "./losses.ts";
 
-/** A cell has one line for each item of a list. */
+/** The lines of a table cell, one per list item. */
 type Cell = readonly string[];
 type Row = readonly [title: string, one: Cell, other: Cell];
 
@@ -57,7 +57,7 @@ function amountText(amount: Amount, format: (amount: number) => string): string 
   return amount.unlimited === 0 ? text : `${text}, and ${amount.unlimited} without a limit`;
 }
 
-/** Rounds down to two digits, so that the cluster can hold as many vectors as the table says. */
+/** Rounds down to two significant digits, so that the table never overstates the capacity. */
 function vectorsText({ vectors }: Summary): string {
   if (vectors === null) return "depends on the machine: no memory limit";
   const unit = 10 ** Math.max(0, String(vectors).length - 2);
@@ -96,7 +96,7 @@ function dependencyText(one: Summary["dependencies"][number]): string {
 
 const gap = "  ";
 
-/** Long cells are wrapped. Without a terminal, lines have at most 100 columns. */
+/** Renders the table as plain text, wrapping long cells to fit into `columns`. */
 export function comparisonText(comparison: Comparison, columns = 100): string {
   const rows: readonly Row[] = [
     ["", [comparison.clusters[0].name], [comparison.clusters[1].name]],
@@ -134,7 +134,7 @@ export function comparisonMarkdown(comparison: Comparison): string {
   return [line(["", escaped(one.name), escaped(other.name)]), "|---|---|---|\n", ...rows].join("");
 }
 
-/** Escapes texts from programs, so that they do not become markup. */
+/** Escapes user-supplied text for a Markdown table cell. */
 function escaped(text: string): string {
   return text.replace(/[<>*_[\]|\\`]/g, "\\$&").replace(/\s+/g, " ");
 }

@@ -9,7 +9,7 @@ import { compareText } from "../text/lists.ts";
 import { type Loss, lossOf, type Unit } from "./losses.ts";
 
 export interface Summary {
-  /** The name of the cluster. If both clusters have the same name, this is the operand of the command instead. */
+  /** The cluster name. If both names are the same, the CLI argument is used instead, such as `old.mvs#prod`. */
   readonly name: string;
   readonly mode: Deployment["mode"];
   readonly milvusVersion: string;
@@ -24,10 +24,10 @@ export interface Summary {
 }
 
 export interface Comparison {
-  /** The dimensions and the index of the vectors that are counted. */
+  /** The dimensions and index type assumed when calculating how many vectors fit. */
   readonly shape: Shape;
   readonly clusters: readonly [Summary, Summary];
-  /** Keys with different values. Undefined: not set. */
+  /** The configuration keys that differ. A value is undefined if that cluster does not set the key. */
   readonly configuration: readonly {
     readonly key: string;
     readonly values: readonly [string | undefined, string | undefined];

@@ -24,10 +24,7 @@ function clusterLines(drawing: Drawing, prefix: string): string[] {
   const id = (name: string) => quote(prefix + name);
   const node = (vertex: Vertex) => `  ${id(vertex.name)} [${attributes(vertex, drawing)}];`;
   const boxId = ({ title }: Box) => `cluster_${prefix}${title}`;
-  /**
-   * DOT only connects vertices: an arrow to a box ends at a vertex in it, and `lhead` or `ltail` cuts it off at the
-   * box.
-   */
+  /** DOT cannot connect boxes, so use a vertex inside the box and clip the arrow with `lhead` or `ltail`. */
   const arrow = (from: string, to: string, style: readonly string[]) => {
     const [tail, head] = [boxes.get(from), boxes.get(to)];
     const all = [

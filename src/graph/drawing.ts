@@ -1,6 +1,6 @@
 /**
- * Simplifies a graph so that its picture is readable: processes of one product share a box, ports are shown once, and a
- * connection that all processes in a box need is one arrow.
+ * Simplifies a graph for DOT and Mermaid diagrams. Groups each product's processes in a box, shows ports only once, and
+ * merges the arrows that a whole box has in common.
  */
 import { compareText, groupBy } from "../text/lists.ts";
 import { edgesOf, type Graph, type Vertex } from "./graph.ts";
@@ -12,7 +12,7 @@ export interface Box {
   readonly vertices: readonly Vertex[];
 }
 
-/** `from` and `to` are vertices, or boxes if all vertices in them are meant. */
+/** `from` and `to` each name a vertex or a box. A box stands for all the vertices in it. */
 export interface Arrow {
   readonly from: string;
   readonly to: string;
@@ -22,17 +22,17 @@ export interface Arrow {
 export interface Drawing {
   /** Boxes and single vertices, in the order of the graph. A group with only one vertex has no box. */
   readonly parts: readonly (Box | Vertex)[];
-  /** The label of each vertex as lines: name and count, ports, ports between its members. */
+  /** The label lines of each vertex: its name and count, its incoming ports, and the ports used between its members. */
   readonly texts: ReadonlyMap<string, readonly string[]>;
   readonly entrances: readonly { readonly to: string; readonly label: string }[];
   readonly connections: readonly Arrow[];
   /** Connections that the target allows although they are not needed. They have no direction. */
   readonly opened: readonly Arrow[];
-  /** Replaces `opened` if there are too many to draw. */
+  /** A note shown instead of the `opened` arrows if there are too many to draw. */
   readonly remark: string | undefined;
 }
 
-/** Draws at most this many unneeded connections: with more, the needed ones are hard to see. */
+/** The maximum number of unneeded connections to draw. More would obscure the needed ones. */
 const drawnPairs = 10;
 
 export function isBox(part: Box | Vertex): part is Box {
@@ -81,7 +81,7 @@ function partsOf({ vertices }: Graph): (Box | Vertex)[] {
   );
 }
 
-/** Ports that all connections to a vertex have in common. They are shown in the vertex instead of at each arrow. */
+/** Finds the vertices whose incoming edges all use the same ports. These ports label the vertex, not each arrow. */
 function sharedPorts(edges: readonly { to: string; ports: number[] }[]): Map<string, number[]> {
   const byTarget = [...groupBy(edges, ({ to }) => to)];
   return new Map(
@@ -110,7 +110,7 @@ function ownText(own: readonly number[], ports: readonly number[] | undefined): 
     : `between members ${own.join(", ")}`;
 }
 
-/** Merges arrows that all vertices of a box have in common: first arrows from the box, then arrows to it. */
+/** If all vertices in a box have the same arrow, draws it once for the box. Outgoing arrows are merged first. */
 function merged(arrows: readonly Arrow[], boxes: readonly Box[]): Arrow[] {
   const fromBoxes = boxes.reduce((all, box) => mergeEnd(all, box, "from", "to"), [...arrows]);
   return boxes.reduce((all, box) => mergeEnd(all, box, "to", "from"), fromBoxes);

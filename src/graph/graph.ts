@@ -10,7 +10,7 @@ import type { Deployment, Connection as Needed, Network, Publication } from "../
 import { type ClusterSize, sizeOf } from "../model/size.ts";
 import { compareText, groupBy } from "../text/lists.ts";
 
-/** Like `Target.opens`: a target allows all connections on shared networks, or only the needed ones. */
+/** What a target allows: any connection within a network (`reachable`), or only the needed ones. See `Target.opens`. */
 export type Opens = "reachable" | "connections";
 
 export interface Vertex {
@@ -42,7 +42,7 @@ export interface Graph {
   readonly connections: readonly Connection[];
   readonly outside: readonly Entrance[];
   readonly networks: readonly Network[];
-  /** Pairs that can connect with this target although neither needs the other. */
+  /** `opensBeyond` lists the connections that the target allows but the cluster does not need. */
   readonly target?:
     | { readonly name: string; readonly opensBeyond: readonly [string, string][] }
     | undefined;

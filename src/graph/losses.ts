@@ -8,7 +8,7 @@ export const units = ["process", "machine", "zone"] as const;
 export type Unit = (typeof units)[number];
 
 export interface Loss {
-  /** Components without a spare process: if one is lost, the cluster waits until it runs again. */
+  /** Components without redundancy: losing one process causes an outage until it is back. */
   readonly irreplaceable: readonly string[];
   /** Components that survive the loss of one process, but may lose too many if a whole machine or zone is lost. */
   readonly together: readonly string[];

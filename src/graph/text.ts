@@ -55,7 +55,7 @@ function networkLine({ name, internal, members }: Graph["networks"][number]): st
   return `${name}${kind}: ${members.join(", ")}`;
 }
 
-/** Pairs that the target connects although neither needs the other. */
+/** Lists the connections that the target allows but the cluster does not need. */
 function targetSection({ name, opensBeyond }: NonNullable<Graph["target"]>): string {
   const title = `Also allowed by ${name}, but not needed`;
   const lines = [...groupBy(opensBeyond, ([first]) => first)].map(([first, pairs]) => {

@@ -1,4 +1,4 @@
-/** The files of a Git commit, as a host whose files cannot be changed. */
+/** A `Host` that reads files from a Git commit instead of the working tree. */
 import { type Host, HostError, type Reading } from "./host.ts";
 
 /** Reads files from the commit `ref`. All other operations use the real host. */
@@ -15,7 +15,7 @@ export function createGitHost(host: Host, ref: string): Host {
         : `Git has no commit, branch or tag "${ref}" here. Run \`git fetch\` if it exists elsewhere.`,
     );
   const commit = verified.output.trim();
-  // Uses the real host as prototype, because a copy would run the getters that detect the terminal.
+  // Inherit from the real host: spreading it would run its slow getters that detect the terminal.
   return Object.assign(Object.create(host) as Host, {
     read: (path: string) => readFrom(host, commit, ref, path),
     realPath: (path: string) => path,

@@ -1,6 +1,6 @@
-/** The interface to the machine that the command line uses: files, terminal and time. */
+/** The interface through which the CLI accesses files, the terminal, Git and the clock. */
 
-/** The result of reading a file. A file that cannot be read is not an exception, because its name may be misspelled. */
+/** The result of reading a file. Failures are returned, not thrown, because a misspelled name is to be expected. */
 export type Reading =
   | { readonly kind: "text"; readonly text: string }
   /** Not UTF-8. `text` has replacement characters, and `offset` is the position of the first invalid byte in it. */
@@ -11,7 +11,7 @@ export type Reading =
 
 export type EntryKind = "file" | "directory" | "link" | "other" | "nothing";
 
-/** A file operation that the system refused. Not a bug in milvusc, so it ends with a message and exit code 1. */
+/** A failed I/O operation. This is not a bug in milvusc, so the CLI prints the message and exits with code 1. */
 export class HostError extends Error {
   override readonly name = "HostError";
 }
@@ -21,7 +21,7 @@ export interface Terminal {
   readonly columns?: number | undefined;
 }
 
-/** The functions of node:path that milvusc uses, so that path separators depend on the host. */
+/** The subset of node:path that milvusc uses. The host provides it, and so decides on the path separator. */
 export interface Paths {
   resolve(...parts: string[]): string;
   join(...parts: string[]): string;
@@ -40,7 +40,7 @@ export interface GitResult {
 export interface Host {
   readonly cwd: string;
   readonly paths: Paths;
-  /** A getter in the real host, because detecting the terminal is slow: it takes as long as a whole `check`. */
+  /** The real host computes this lazily, because detecting the terminal takes as long as a whole `milvusc check`. */
   readonly output: Terminal;
   readonly errors: Terminal;
   /** Whether the terminal supports UTF-8. */
@@ -51,20 +51,19 @@ export interface Host {
   /** Replaces control characters if the output is a terminal. */
   writeOutput(text: string): void;
   writeError(text: string): void;
-  /** Shows a line that the next call replaces. An empty line removes it. */
+  /** Shows a progress line, replacing the previous one. Pass "" to clear it. */
   showProgress(line: string): void;
   /** Milliseconds since an arbitrary start. */
   now(): number;
 
-  /** Reads standard input, or a pipe from the command line, as in `check <(…)`. */
+  /** Reads standard input, or the pipe at `path`, as in `milvusc check <(…)`. */
   readInput(path?: string): Reading;
-  /** Reads a regular file. Others, such as devices, may be endless. */
+  /** Reads regular files only, because reading a device or pipe might never end. */
   read(path: string): Reading;
-  /** Does not follow a link. */
+  /** Does not follow symlinks. */
   kindOf(path: string): EntryKind;
-  /** Follows links. */
   kindFollowingLinks(path: string): EntryKind;
-  /** The path after following all links; undefined if nothing is there. */
+  /** Resolves all symlinks. Returns undefined if the path does not exist. */
   realPath(path: string): string | undefined;
   /** The sorted names in a folder. */
   list(path: string): readonly string[];
@@ -73,11 +72,11 @@ export interface Host {
   runGit(words: readonly string[], input: string): GitResult | undefined;
 
   /**
-   * Writes a temporary file, to be renamed to `path`, and returns its path. It is in the same folder, has a unique
-   * name, and has the owner and permissions of the existing file. Creates missing folders.
+   * Writes a uniquely named temporary file next to `path` and returns its path, for a later `rename`. Copies the owner
+   * and permissions of the file at `path`, if any. Creates missing folders.
    */
   writeTemporary(path: string, text: string): string;
-  /** Replaces an existing file. */
+  /** Overwrites `to` if it exists. */
   rename(from: string, to: string): void;
   removeFile(path: string): void;
   removeEmptyFolder(path: string): void;

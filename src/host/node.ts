@@ -1,7 +1,4 @@
-/**
- * The real machine. All operations are synchronous: milvusc cannot continue without its files, and promises slow down
- * the start.
- */
+/** The `Host` for Node. I/O is synchronous: milvusc must wait for its files anyway, and async I/O delays startup. */
 import * as fs from "node:fs";
 import * as path from "node:path";
 import {
@@ -13,7 +10,7 @@ import {
   type Terminal,
 } from "./host.ts";
 
-/** The largest file that is read. Sources have at most 4 MiB, but emitted files, which are also read, may be larger. */
+/** The maximum file size to read. Sources are limited to 4 MiB, but emitted files are read too and can be larger. */
 const readLimit = 64 * 1024 * 1024;
 const chunkBytes = 64 * 1024;
 
@@ -22,7 +19,7 @@ export function createNodeHost(): Host {
   const errors = createStream(2);
   const toStream = (write: (text: string) => void, descriptor: 1 | 2) => (text: string) => {
     const shown = forTerminal(text);
-    // Only detect the terminal if there is something to replace: that takes time.
+    // Detecting a terminal is slow, so skip it unless the text has characters to replace.
     write(shown === text || !terminalOf(descriptor).isTerminal ? text : shown);
   };
   return {
@@ -41,7 +38,7 @@ export function createNodeHost(): Host {
     writeOutput: toStream(output, 1),
     writeError: toStream(errors, 2),
     showProgress: (line) => errors(`\r\x1b[K${line}`),
-    // Not `performance`, because Node loads it on first use.
+    // Avoids `performance.now()`, which would make Node load another module.
     now: () => Number(process.hrtime.bigint()) / 1e6,
     readInput: (file) => reading(() => (file === undefined ? readStream(0) : readPipe(file))),
     read: (file) => reading(() => readFile(file)),
@@ -67,8 +64,8 @@ export function createNodeHost(): Host {
 const own = new Set(["\n", "\t"]);
 
 /**
- * Replaces characters that would move the cursor, reorder the line or be invisible. Colours are kept, and so are
- * joiners between letters, which some scripts need.
+ * Replaces characters that move the cursor, reorder text or are invisible. Keeps colour codes, and the zero-width
+ * joiners that some writing systems need.
  */
 export function forTerminal(text: string): string {
   if (/^[\n\x20-\x7e]*$/.test(text)) return text;
@@ -116,13 +113,13 @@ function isUtf8Locale(): boolean {
 }
 
 function runGit(words: readonly string[], input: string): GitResult | undefined {
-  // Loaded only here, because it slows down the start.
+  // Loaded lazily, because importing this module slows down startup.
   const { spawnSync } = process.getBuiltinModule("node:child_process");
   const { status, stdout, stderr, error } = spawnSync("git", words, {
     input,
     encoding: "utf8",
     maxBuffer: readLimit,
-    // milvusc compares Git's messages with English texts.
+    // Force English messages, because git.ts matches on their text.
     env: { ...process.env, LC_ALL: "C" },
   });
   if (error !== undefined && codeOf(error) === "ENOENT") return undefined;
@@ -130,7 +127,7 @@ function runGit(words: readonly string[], input: string): GitResult | undefined 
   return { status: status ?? 1, output: stdout, errors: stderr };
 }
 
-/** Writes the whole text synchronously, also to a pipe. A closed pipe is not an error, for example with `head`. */
+/** Returns a function that writes text synchronously. It ignores a closed pipe, as in `milvusc … | head`. */
 function createStream(descriptor: number): (text: string) => void {
   let isClosed = false;
   return (text) => {
@@ -148,7 +145,7 @@ function createStream(descriptor: number): (text: string) => void {
   };
 }
 
-/** Waits a millisecond for the other end of a full or empty pipe. */
+/** Sleeps for a millisecond, so that the process at the other end of a pipe can catch up. */
 function pause(): void {
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1);
 }
@@ -182,11 +179,11 @@ function readPipe(file: string): Bytes {
   }
 }
 
-/** Reads to the end or up to the limit. If the length is known, usually in one call. */
+/** Reads until end of file or `readLimit`. With a known `length`, one system call is usually enough. */
 function readStream(descriptor: number, length?: number): Bytes {
   const chunks: Buffer[] = [];
   let total = 0;
-  // One more byte than expected: a full buffer means that the file has grown.
+  // Request one extra byte, to notice if the file has grown.
   for (let size = (length ?? chunkBytes) + 1; total <= readLimit; size = chunkBytes) {
     const chunk = Buffer.allocUnsafe(size);
     const count = readChunk(descriptor, chunk);
@@ -217,7 +214,7 @@ function reading(read: () => Bytes): Reading {
     const { bytes, total } = read();
     if (total > readLimit) return { kind: "large", bytes: total };
     const text = bytes.toString("utf8");
-    // Replacement characters can be part of the file: it is UTF-8 if encoding the text again gives the same bytes.
+    // U+FFFD marks invalid UTF-8, unless the file really contains that character. Re-encode the text to find out.
     if (!text.includes("\ufffd") || Buffer.from(text, "utf8").equals(bytes))
       return { kind: "text", text };
     return { kind: "binary", text, offset: firstDifference(text, bytes) };
@@ -235,12 +232,12 @@ function firstDifference(text: string, bytes: Buffer): number {
   return 0;
 }
 
-/** Without this option, Node creates an error for each missing file, which takes longer than the check itself. */
+/** Makes `stat` return undefined for a missing file. Creating an error would take longer than the lookup itself. */
 const allowMissing = { throwIfNoEntry: false } as const;
 
 /**
- * Finds an entry whose name is not UTF-8. Node cannot open it by its name, but the list of its folder says whether it
- * is a file or a folder.
+ * Finds a file or folder whose name is not valid UTF-8. `stat` fails on such a name, but the listing of the parent
+ * folder still gives its type.
  */
 function undecodable(file: string): fs.Dirent | undefined {
   if (!file.includes("\ufffd")) return undefined;
@@ -265,9 +262,9 @@ function writeTemporary(file: string, text: string): string {
   fs.mkdirSync(folder, { recursive: true });
   const found = fs.lstatSync(file, allowMissing);
   const old = found?.isFile() ? found : undefined;
-  // Renaming only needs permissions for the folder, so it would replace a read-only file.
+  // Refuse read-only files explicitly. A rename would replace them, since it needs only write access to the folder.
   if (old !== undefined && (old.mode & 0o200) === 0) throw new HostError("it is read-only");
-  // The process id alone is not unique: containers that share a folder can have the same ones.
+  // The PID alone is not unique: processes in two containers can share both a folder and a PID.
   const unique = `${process.pid}-${process.hrtime.bigint().toString(36)}`;
   const temporary = path.join(folder, `.milvusc-${unique}.tmp`);
   try {
@@ -288,7 +285,7 @@ function keepOwnerAndMode(file: string, { uid, gid, mode }: fs.Stats): void {
     } catch {
       throw new HostError("its owner and group would change");
     }
-  // The umask may have removed permissions, and changing the owner resets some.
+  // Restore the mode, because both the umask and `chown` can clear permission bits.
   if (made.mode !== mode) fs.chmodSync(file, mode);
 }
 

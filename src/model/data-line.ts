@@ -1,7 +1,7 @@
 /**
- * One line with the places of the cluster's data, such as `etcd(1)/by-dev minio(1)/a-bucket/files rocksmq`. If it
- * changes, Milvus does not find its earlier data. Clusters store the line, so its text must stay the same for the same
- * data.
+ * The "data line" summarizes where a cluster stores its data: `etcd(1)/by-dev minio(1)/a-bucket/files rocksmq`.
+ * A changed line means that Milvus will not find its existing data.
+ * Keep the format stable, because deployed clusters store this line.
  */
 import { externalOf } from "./queries.ts";
 import type { Dependency, Deployment, Template, TemplatePart } from "./schema.ts";
@@ -15,7 +15,7 @@ export function dataLine(deployment: Deployment): string {
     .join(" ");
 }
 
-/** Escapes white space, which separates the stores in the line, and characters that comments cannot contain. */
+/** Percent-encodes whitespace (the separator between stores) and control characters (invalid in comments). */
 function visible(text: string): string {
   return text.replace(/[\s\p{C}]/gu, (character) => {
     const code = (character.codePointAt(0) as number).toString(16).toUpperCase();
@@ -23,7 +23,7 @@ function visible(text: string): string {
   });
 }
 
-/** The data line without addresses of external stores: with a new address, a store still has the same data. */
+/** The data line without the addresses of external stores, since a store keeps its data when its address changes. */
 export function storedData(deployment: Deployment): string {
   return dataLine(deployment).replace(/@[^/ ]+/g, "");
 }
@@ -33,18 +33,18 @@ export function hasOwnData({ dependencies }: Deployment): boolean {
   return dependencies.some(({ placement }) => placement !== "external");
 }
 
-/** A store in the line, such as `etcd(3)`, `rocksmq` or `s3@s3.example.com:443`. */
+/** Formats one store for the data line: `etcd(3)`, `rocksmq` or `s3@s3.example.com:443`. */
 function storeOf(deployment: Deployment, dependency: Dependency): string {
   const { kind, product, placement, members } = dependency;
   if (placement === "external") {
-    // The other addresses belong to members of the same store, which can be added and removed.
+    // Use only the first address. The rest are members of the same store, which may come and go.
     const address = externalOf(deployment, kind)?.addresses[0];
     if (address === undefined) return product;
     // The port of a queue is left out, because it changes when TLS is switched on.
     return `${product}@${address.host}${kind === "queue" ? "" : `:${address.port}`}`;
   }
   const details = [
-    // The number of members is part of the name: with another number, the store starts empty or refuses to start.
+    // Include the member count: if it changes, the store starts empty or refuses to start.
     ...(placement === "deployed" ? [String(members)] : []),
     ...(isDiskOff(deployment, dependency) ? ["disk-off"] : []),
   ];
@@ -53,7 +53,7 @@ function storeOf(deployment: Deployment, dependency: Dependency): string {
 
 /** Whether the data is lost with the container, because `disk` is off. */
 function isDiskOff({ components }: Deployment, { product, placement }: Dependency): boolean {
-  // Inside Milvus, Woodpecker writes to the object store.
+  // Embedded Woodpecker writes to the object store, so it needs no disk.
   if (placement === "inside" && product === "woodpecker") return false;
   const owner = placement === "inside" ? "milvus" : product;
   const owners = components.filter((component) => component.product === owner);
@@ -64,7 +64,7 @@ function namesOf({ dataNames }: Deployment, { kind, placement }: Dependency): re
   const { metadataPrefix, bucket, objectPrefix, channelPrefix } = dataNames;
   const others = (dataNames.others ?? []).flatMap((one) => (one.kind === kind ? [one.value] : []));
   if (kind === "metadata") return [metadataPrefix, ...others];
-  // Local objects are not in a bucket.
+  // `storage local` has no bucket.
   if (kind === "objects")
     return placement === "inside" ? others : [bucket, objectPrefix, ...others];
   const isUsual = others.length === 0 && textOf(channelPrefix) === textOf(metadataPrefix);
@@ -76,7 +76,7 @@ function textOf(template: Template): string {
   return template.map((part) => (typeof part === "string" ? part : nameOf(part))).join("");
 }
 
-/** A value that is only known where the cluster runs is represented by its name. */
+/** A placeholder for a value that is only known at run time: `$VARIABLE` or `$secret.key`. */
 function nameOf(part: TemplatePart): string {
   if (part.kind === "environment") return `$${part.variable}`;
   return part.kind === "secret" ? `$${part.secret}.${part.key}` : `$${part.kind}`;

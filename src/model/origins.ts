@@ -12,15 +12,15 @@ import type {
   Requirements,
 } from "./schema.ts";
 
-/** The end of a path to a value of a component. */
+/** The part of an `IrPath` after the component's name, such as `["requirements", "memory"]`. */
 export type ComponentValue =
   | readonly [value?: keyof Component]
   | readonly [value: "requirements", of: keyof Requirements]
   | readonly [value: "aliases" | "variables", of: string];
 
 /**
- * The path of a value in a deployment, such as `["components", "querynode", "requirements", "memory"]`. Entries of
- * lists have their name instead of an index.
+ * The path of a value in a deployment, such as `["components", "querynode", "requirements", "memory"]`. List items are
+ * addressed by name, not by index.
  */
 export type IrPath =
   | readonly [section?: keyof Deployment]
@@ -62,30 +62,28 @@ export class Origins {
     this.#byPath.set(path.join("/"), origin);
   }
 
-  /** Records that a value is written at `span`, if there is one. */
+  /** Records `span` as the origin of a value. Does nothing if `span` is undefined. */
   written(path: IrPath, span: Span | undefined): void {
     if (span !== undefined) this.set(path, { kind: "written", span });
   }
 
-  /**
-   * Records that a value is written at `span`. If `span` is undefined, the value is a default, which `source` explains.
-   */
+  /** Records `span` as the origin of a value. Without a span, records a default that comes from `source`. */
   writtenOr(path: IrPath, span: Span | undefined, source: string): void {
     this.set(path, span === undefined ? { kind: "default", source } : { kind: "written", span });
   }
 
-  /** The origin of exactly this value. */
+  /** The origin of the value at `path`. Does not fall back to parent paths. */
   get(path: IrPath): Origin | undefined {
     return this.#byPath.get(path.join("/"));
   }
 
-  /** Where exactly this value is written. Undefined for defaults and derived values. */
+  /** Where the user wrote the value at `path`. Undefined for defaults and derived values. */
   spanOf(path: IrPath): Span | undefined {
     const origin = this.get(path);
     return origin?.kind === "written" ? origin.span : undefined;
   }
 
-  /** The place in the program to report for a value: where it is written, or else the nearest parent. */
+  /** The span to show in a diagnostic. If the user did not write the value, falls back to its parent paths. */
   placeOf(path: IrPath): Span {
     for (let { length } = path; length >= 0; length -= 1) {
       const origin = this.#byPath.get(path.slice(0, length).join("/"));

@@ -76,7 +76,7 @@ export function parseAmount(text: string): number | undefined {
   return Number.isSafeInteger(amount) && amount > 0 ? amount : undefined;
 }
 
-/** Amounts as people write them: `4Gi`, `1.5Gi`. */
+/** Formats bytes for display, with rounding: `4Gi`, `1.5Gi`. */
 export function formatAmount(bytes: number): string {
   const gib = bytes / 2 ** 30;
   return gib >= 1 ? `${Math.round(gib * 10) / 10}Gi` : `${Math.round(bytes / 2 ** 20)}Mi`;

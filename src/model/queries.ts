@@ -53,7 +53,7 @@ export function isKubernetes(target: string): boolean {
   return kubernetesTargets.includes(target);
 }
 
-/** What a target deploys. Without a target, everything. */
+/** The part of the deployment that `target` deploys. Returns all of it if no target is given. */
 export function deployedBy(target: string | undefined, whole: Deployment): Deployment {
   return target !== undefined && isKubernetes(target) ? onKubernetes(whole) : whole;
 }
@@ -77,7 +77,7 @@ export interface Login {
   readonly password: Variable;
 }
 
-/** The user and password in the variables of a component. */
+/** Looks up the two variables of a component that hold a user name and a password. */
 export function loginIn(
   { variables }: Component,
   names: LoginVariables | undefined,
@@ -101,16 +101,16 @@ export function publishedEndpoint(deployment: Deployment, publication: Publicati
 }
 
 /**
- * Whether a load balancer serves a published port. It does for the Milvus roles of a distributed cluster: their
- * replicas can be added and removed, and each replica joins only one network (targets/compose/attachment.ts). Other
- * components have a load balancer if they have several members.
+ * Whether a published port is behind a load balancer. Milvus roles in a distributed cluster always get one, because
+ * their replicas come and go and each joins only one network (targets/compose/attachment.ts). Other components get one
+ * if they have several members.
  */
 export function isBalanced(deployment: Deployment, { component: name }: Publication): boolean {
   const component = componentsByName(deployment).get(name) as Component;
   return isMilvus(component) ? deployment.mode === "distributed" : component.count > 1;
 }
 
-/** The ports that a connection uses: that of the endpoint, or all ports of the external service. */
+/** The destination ports of a connection. For an external service, returns the ports of all its addresses. */
 export function portsOf(
   { components, externals }: Deployment,
   { to, endpoint }: Connection,
@@ -122,7 +122,7 @@ export function portsOf(
   return [...new Set(found.map(({ port }) => port))];
 }
 
-/** The names of the networks of each component. */
+/** Maps each component name to the networks it belongs to. */
 export const networksOf = once(
   ({ networks }: Deployment): ReadonlyMap<string, readonly string[]> => {
     const byComponent = new Map<string, string[]>();
@@ -136,14 +136,14 @@ export const networksOf = once(
   },
 );
 
-/** Whether two components can connect to each other, because a network has both as members. */
+/** Whether two components are on the same network and can therefore reach each other. */
 export function shareNetwork(deployment: Deployment, one: string, other: string): boolean {
   const networks = networksOf(deployment);
   const theirs = networks.get(other);
   return networks.get(one)?.some((name) => theirs?.includes(name)) ?? false;
 }
 
-/** Sorted pairs of different components with a common network. */
+/** All pairs of components that share a network, sorted by name. */
 export function reachablePairs(deployment: Deployment): [string, string][] {
   const names = deployment.components.map(({ name }) => name).sort(compareText);
   return names.flatMap((one, index) =>
@@ -154,7 +154,7 @@ export function reachablePairs(deployment: Deployment): [string, string][] {
   );
 }
 
-/** Connections between components with a common network, and those to external services. */
+/** All connections except those between components that share no network. */
 export const allowedConnections = once((deployment: Deployment): readonly Connection[] =>
   deployment.connections.filter(
     ({ from, to }) => !componentsByName(deployment).has(to) || shareNetwork(deployment, from, to),
@@ -210,7 +210,6 @@ export function addressText({ host, port }: External["addresses"][number]): stri
   return `${host}:${port}`;
 }
 
-/** The total size of volumes or folders. */
 export function totalBytes(volumes: readonly { readonly sizeBytes: number }[]): number {
   return volumes.reduce((total, { sizeBytes }) => total + Math.round(sizeBytes), 0);
 }

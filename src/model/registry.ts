@@ -1,9 +1,9 @@
-/** The `registry` statements of a program replace the registries from which default images are pulled. */
+/** Applies `registry` statements, which redirect default images to another registry, such as a mirror. */
 import type { Deployment } from "./schema.ts";
 
 type Registries = Pick<Deployment, "registries">;
 
-/** The registry of images whose name contains none. */
+/** The default registry for image names without a host. */
 export const dockerHub = "docker.io";
 
 /** Splits the name of an image into its registry, if it has one, and the rest. */
@@ -13,7 +13,7 @@ export function splitRegistry(image: string): readonly [host: string | undefined
   return hasHost ? [first, rest.join("/")] : [undefined, image];
 }
 
-/** The registry in the program that replaces `upstream`. */
+/** The registry to use instead of `upstream`. Falls back to the catch-all `registry` statement. */
 export function registryFor(upstream: string, { registries }: Registries): string | undefined {
   const find = (wanted?: string) => registries.find((one) => one.upstream === wanted);
   return (find(upstream) ?? find())?.registry;

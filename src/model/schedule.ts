@@ -1,6 +1,6 @@
-/** Times at which something runs, in the format of cron. */
+/** Parses cron schedules and calculates the longest gap between runs. */
 
-/** The allowed numbers of each field. `names` are other ways to write them, starting with the smallest number. */
+/** The range of each cron field. `names` are aliases for the numbers from `least` up: `jan` is 1, `sun` is 0. */
 const fields = [
   { least: 0, most: 59 },
   { least: 0, most: 23 },
@@ -17,7 +17,7 @@ type Times = readonly [
   weekdays: ReadonlySet<number>,
 ];
 
-/** Reads `0 2 * * *`. Undefined if it is invalid. */
+/** Parses a cron schedule such as `0 2 * * *`. Returns undefined if it is invalid. */
 function readTimes(text: string): Times | undefined {
   const parts = text.trim().toLowerCase().split(/\s+/);
   const times = parts.map((part, index) => readField(part, fields[index]));
@@ -69,8 +69,8 @@ function longestGap(sorted: readonly number[]): number {
 const monthLengths = [31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
 
 /**
- * The days from 2024 to 2031 on which a schedule runs, counted from 1 January 2024. These years have two leap days, so
- * a schedule for 29 February runs twice in them.
+ * The days on which a schedule runs, as offsets from 1 January 2024. Covers eight years, so that even a schedule for 29
+ * February runs twice.
  */
 function daysOf(times: Times): readonly number[] {
   const days: number[] = [];
@@ -85,9 +85,7 @@ function daysOf(times: Times): readonly number[] {
   return days;
 }
 
-/**
- * If a schedule limits both the day of the month and the weekday, it runs when either of them matches (man 5 crontab).
- */
+/** If both day of month and weekday are restricted, cron runs when either matches (man 5 crontab). */
 function runsOn(
   month: number,
   day: number,

@@ -1,4 +1,4 @@
-/** The part of the IR (schema.ts) for texts and settings files that depend on where a component runs. */
+/** IR types (see schema.ts) for templates and settings files, whose placeholders each target fills in. */
 import * as z from "zod/mini";
 
 export const Name = z.string().check(z.minLength(1));
@@ -42,7 +42,7 @@ export const TemplatePart = z.discriminatedUnion("kind", [
 /** A string, or a list of strings and parts. Strings reach the process unchanged, so targets must escape them. */
 export const Template = z.union([z.string(), z.array(z.union([z.string(), TemplatePart]))]);
 
-/** Structured data for a settings file. `{ template }` is a text with references. */
+/** The content of a settings file. `{ template }` marks a string with placeholders. */
 export type Data =
   | z.infer<typeof Scalar>
   | { template: z.infer<typeof Template> }
@@ -60,7 +60,7 @@ export const Data: z.ZodMiniType<Data> = z.lazy(() =>
 /** A settings file, mounted read-only. Files whose name ends with `.json` are JSON, all others YAML. */
 export const SettingsFile = z.strictObject({
   path: Name,
-  /** `rules` and `board` stand for the alert rules and the dashboard in `monitoring`. */
+  /** `rules` and `board` are placeholders for the alert rules and the dashboard in `Deployment.monitoring`. */
   content: z.union([z.enum(["rules", "board"]), z.record(z.string(), Data)]),
 });
 

@@ -30,7 +30,7 @@ export const Endpoint = z.strictObject({
   appProtocol: z.enum(["grpc", "http", "other"]),
   /** Only used between members of the same component. */
   peers: z.optional(z.boolean()),
-  /** The path with metrics for Prometheus, if it has any. */
+  /** The HTTP path of the Prometheus metrics, if this port serves any. */
   metrics: z.optional(Name),
 });
 
@@ -44,11 +44,11 @@ export const Check = z.discriminatedUnion("kind", [
 ]);
 
 export const Health = z.strictObject({
-  /** The component is ready: components that wait for it may start. */
+  /** The readiness check. Once it passes, dependent components may start. */
   ready: Check,
-  /** A check equivalent to `ready` that works inside the container, for targets that run checks there. */
+  /** The readiness check for targets that run checks inside the container, such as Compose. */
   inside: Check,
-  /** The process is alive. If this check fails, the process is restarted. */
+  /** The liveness check. If it fails, the process is restarted. */
   alive: Check,
   intervalSeconds: Seconds,
   timeoutSeconds: Seconds,
@@ -88,15 +88,15 @@ export const Confinement = z.strictObject({
   /** Additional groups that give access to files in the image. */
   groups: z.array(z.int()),
   /**
-   * Folders outside the volumes that the process writes to. `seeded`: the folder must contain the files from the image.
-   * Undefined if the folders are unknown: then the image must stay writable.
+   * Folders that the process writes to, apart from its volumes. A `seeded` folder starts with the image's files.
+   * Undefined means that the folders are unknown, so the root file system must stay writable.
    */
   writable: z.optional(
     z.array(z.strictObject({ path: Name, sizeBytes: Bytes, seeded: z.boolean() })),
   ),
 });
 
-/** The names of the variables with a user and a password. */
+/** The names of the environment variables that hold a user name and a password. */
 const LoginVariables = z.strictObject({ user: Name, password: Name });
 
 /** A key of a secret, mounted as a file. */
@@ -108,23 +108,23 @@ export const Component = z.strictObject({
   product: Name,
   /** The Milvus role, or the kind of process for products that have several. */
   role: Name,
-  /** The name of the component in `members` and `expose`. All processes of a product share the product's name. */
+  /** The name used in `members` and `expose`: for example, `pulsar` for all of Pulsar's components. */
   group: Name,
   /** `replicas` are interchangeable. `members` each have a name, a number and separate data. */
   identity: z.enum(["replicas", "members"]),
   count: Count,
   image: Name,
   /**
-   * The numeric user and group of the image, if it is known not to run as root. `followsRoot`: earlier releases ran as
-   * root, so existing data may not be writable for this user.
+   * The image's user, if known to be non-root. `followsRoot` means that earlier releases ran as root, so this user may
+   * be unable to write to existing data.
    */
   user: z.optional(
     z.strictObject({ uid: z.int(), gid: z.int(), followsRoot: z.optional(z.literal(true)) }),
   ),
   confinement: Confinement,
   /**
-   * The Linux capabilities that the image's user needs. The container gets no others, and its processes cannot gain
-   * any. Undefined if this was not tested: the container then keeps the default capabilities.
+   * The Linux capabilities to keep. All others are dropped, and privilege escalation is disabled.
+   * Undefined for untested images, which keep the default capabilities.
    */
   capabilities: z.optional(z.array(Name)),
   /** A shell in the image that can open TCP connections through `/dev/tcp`, if there is one. */
@@ -132,13 +132,13 @@ export const Component = z.strictObject({
   /** Replaces the image's entry point. If undefined, the image's entry point runs `command`. */
   entrypoint: z.optional(z.array(Template)),
   command: z.optional(z.array(Template)),
-  /** Connections and settings, in the order in which they are written to files. Names are unique. */
+  /** Environment variables, in output order. Names are unique. */
   variables: z.array(Variable),
-  /** The variables with the user and password that clients of this component need. */
+  /** The variables that set the user name and password that this component accepts. */
   login: z.optional(LoginVariables),
   secretFiles: z.array(SecretFile),
   files: z.optional(z.array(SettingsFile)),
-  /** If a statement only names the component, it means the first endpoint. */
+  /** The first endpoint is the default for statements that name only the component. */
   endpoints: z.array(Endpoint),
   health: Health,
   volumes: z.array(Volume),
@@ -151,17 +151,17 @@ export const Component = z.strictObject({
   restart: z.enum(["always", "unless-stopped", "on-failure", "no"]),
   /** Needs an init process that reaps child processes. */
   needsInit: z.boolean(),
-  /** Docker's default seccomp profile must be disabled for it. */
+  /** Whether the container must run without Docker's default seccomp profile. */
   unconfined: z.boolean(),
   /**
-   * When a backup component runs, in the format of cron. It makes a backup and exits. With the variable
-   * `RESTORE=CLUSTER/BACKUP`, it restores that backup instead, and with arguments, it passes them to milvus-backup.
-   * Undefined for components that run all the time.
+   * The cron schedule of the backup component. Undefined for long-running components.
+   * Each run makes a backup and exits. If `RESTORE=CLUSTER/BACKUP` is set, it restores that backup instead.
+   * If given arguments, it passes them to milvus-backup.
    */
   schedule: z.optional(Name),
   /** Only one process may run at a time, so an update must stop the old one first. */
   exclusive: z.boolean(),
-  /** Only targets for a single machine deploy this component, because Kubernetes clusters usually have it already. */
+  /** Skipped on Kubernetes, which usually has this component (Prometheus, for example) already. */
   hostOnly: z.optional(z.literal(true)),
 });
 
@@ -206,7 +206,7 @@ export const DataNames = z.strictObject({
   objectPrefix: Template,
   /** The prefix of channel names in the message queue. */
   channelPrefix: Template,
-  /** Other names that decide where data is, such as `etcd.metaSubPath`. Defaults of Milvus are left out. */
+  /** Other settings that affect where data is stored, such as `etcd.metaSubPath`. Omits default values. */
   others: z.optional(z.array(z.strictObject({ kind: DependencyKind, value: Template }))),
 });
 
@@ -258,7 +258,7 @@ export const Secret = z.strictObject({
 });
 
 export const Configuration = z.strictObject({
-  /** The path at which Milvus reads the settings. If undefined, they are passed as environment variables. */
+  /** The path of the settings file in the container. If undefined, the settings become environment variables. */
   file: z.optional(Name),
   /** Dotted keys of milvus.yaml, sorted. */
   settings: z.array(
@@ -266,7 +266,7 @@ export const Configuration = z.strictObject({
   ),
 });
 
-/** A rule for Prometheus, in its format. */
+/** A Prometheus alerting or recording rule. */
 export const MetricRule = z.strictObject({
   alert: z.optional(Name),
   record: z.optional(Name),
@@ -277,16 +277,16 @@ export const MetricRule = z.strictObject({
 });
 
 /**
- * How the cluster is monitored. In expressions, targets replace `$cluster` with labels that select the metrics of this
- * cluster, and `$name` with its name.
+ * Monitoring settings. In PromQL expressions, targets replace `$cluster` with the cluster's label matchers and `$name`
+ * with the cluster's name.
  */
 export const Monitoring = z.strictObject({
-  /** The namespace of the Prometheus that reads the metrics on Kubernetes. */
+  /** The Kubernetes namespace of the Prometheus that scrapes the cluster. */
   namespace: Name,
-  /** The labels that this Prometheus requires on the rules and monitors that it reads. */
+  /** The labels by which Prometheus selects its rule and monitor resources. */
   labels: z.record(Name, z.string()),
   rules: z.array(z.strictObject({ name: Name, rules: z.array(MetricRule) })),
-  /** A dashboard of Grafana, in its format. */
+  /** A Grafana dashboard, as JSON. */
   board: z.record(z.string(), z.json()),
 });
 
@@ -328,10 +328,7 @@ export const Deployment = z.strictObject({
   mode: z.enum(["standalone", "distributed"]),
   environment: z.enum(["development", "test", "production"]),
   milvusVersion: Name,
-  /**
-   * Registries for default images. Each replaces the original registry `upstream`. One without `upstream` replaces all
-   * registries that no other entry replaces.
-   */
+  /** Mirrors for default images: `registry` replaces `upstream`. An entry without `upstream` is the catch-all. */
   registries: z.array(z.strictObject({ upstream: z.optional(Name), registry: Name })),
   host: z.optional(Name),
   /** Dependencies first, then Milvus, then consoles. */
@@ -353,12 +350,12 @@ export const Deployment = z.strictObject({
   configuration: Configuration,
   workload: z.optional(Workload),
   monitoring: z.optional(Monitoring),
-  /** Where the backups of the cluster are, in the external service `backups`. */
+  /** The location of the backups in the external object store named `backups`. */
   backup: z.optional(z.strictObject({ bucket: Name, folder: Name })),
   allowances: z.array(Allowance),
-  /** The image of a load balancer that a target may add. It is not a component. */
+  /** The image for load balancers. Targets add these themselves, so they are not in `components`. */
   balancerImage: Name,
-  /** Settings by target, in the order of the program. */
+  /** The settings of each `target` block, in source order. */
   targets: z.record(Name, z.array(TargetSetting)),
 });
 

@@ -4,9 +4,9 @@ import { totalBytes } from "./queries.ts";
 import type { Deployment } from "./schema.ts";
 
 export interface Amount {
-  /** The sum of the requests. A limit without a request counts as both, as in Kubernetes. */
+  /** The sum of the requests. As in Kubernetes, a missing request defaults to the limit. */
   readonly request: number;
-  /** The sum of the limits, and of requests without a limit. */
+  /** The sum of the limits. A container without a limit contributes its request. */
   readonly limit: number;
   /** The number of containers without a limit. */
   readonly unlimited: number;

@@ -1,24 +1,24 @@
-/** Keeps the examples of rules short. The constants are beginnings of production clusters that break no other rule. */
+/** Shorthands for rule examples. Each constant is the opening part of an otherwise valid production cluster. */
 import { stableVersion } from "../catalog/version.ts";
 
 const stores = 'storage woodpecker, minio { memory 4Gi; credentials secret "minio" }';
 const login = 'authorization on { root secret "root" }';
 
-/** Without `authorization` and a memory size for Milvus. */
+/** Leaves out `authorization` and the `memory` of Milvus. */
 export const withoutLogin = `cluster a standalone < milvus 2.6.27; environment production; ${stores}`;
 
-/** Without a memory size for Milvus. */
+/** Leaves out the `memory` of Milvus. */
 export const standalone = `${withoutLogin}; ${login}`;
 
-/** Without the stores, the queue and a memory size for Milvus. */
+/** Leaves out `storage` and the `memory` of Milvus. */
 export const withoutStores = `cluster a standalone < milvus 2.6.27; environment production; ${login}`;
 
-/** Without the stores. The workload decides the sizes of all processes. */
+/** Leaves out `storage`. The `workload` sizes all processes. */
 export const distributed =
   `cluster a distributed < milvus 2.6.27; environment production; ${login}; ` +
   "workload { vectors 1M; dim 768 }";
 
-/** Completes an example that has no `cluster NAME`, no version or no mode. */
+/** Expands an example into a full program, adding the cluster name, mode and version where missing. */
 export function programOf(example: string): string {
   if (example.startsWith("cluster ")) return example;
   const [, mode = "standalone", statements = example] =

@@ -1,4 +1,4 @@
-/** Functions that answer questions about a deployment, for rules. Includes those in src/model/queries.ts. */
+/** Deployment queries shared by rules. Also re-exports src/model/queries.ts. */
 import { findKey, isReadBy, normalizeKey } from "../catalog/configuration.ts";
 import { valuesByKey } from "../catalog/data-names.ts";
 import { releaseOf } from "../catalog/images.ts";
@@ -36,8 +36,8 @@ export const milvusComponents = once(({ components }: Deployment): readonly Comp
 );
 
 /**
- * Connections that Milvus needs and no network provides. Components without any network, and those that do not exist,
- * are reported by other rules.
+ * Required connections between components that share no network. Skips external services, and components that are on no
+ * network at all (`isolated-component` reports those).
  */
 export const blockedConnections = once((deployment: Deployment): readonly Connection[] => {
   const attached = networksOf(deployment);
@@ -71,7 +71,7 @@ export function isOpen(publication: Publication): boolean {
 }
 
 /**
- * Whether ports are published on a host, as Docker does. A Kubernetes Service has a separate address, so its ports
+ * Whether ports are published on a host, as with Docker. On Kubernetes, each Service has its own address, so ports
  * cannot conflict.
  */
 export function runsOnHost({ targets, host }: Deployment): boolean {
@@ -87,7 +87,7 @@ export function componentsOf(
   return components.filter((component) => component.product === product);
 }
 
-/** How a statement names a component: `querynode`, `storage minio(4)`. */
+/** The statement that declares a component, such as `querynode` or `storage minio(4)`. */
 export function statementOf({ dependencies }: Deployment, group: string): string {
   const dependency = dependencies.find(({ product }) => product === group);
   if (dependency === undefined) return group;
@@ -100,7 +100,7 @@ export function firstComponent(deployment: Deployment, dependency: Dependency): 
   return componentsOf(deployment, dependency)[0]?.name ?? dependency.product;
 }
 
-/** The text, if everybody who reads the file can read it: a literal, or the default of an environment variable. */
+/** Returns the value if it is visible in the source: a literal, or the default of an environment variable. */
 export function literalOf(text: Template | undefined): string | undefined {
   if (text === undefined || typeof text === "string") return text;
   const [part] = text;
@@ -118,7 +118,7 @@ export function variableOf(component: Component, name: string): Template | undef
   return variablesOf(component).get(name);
 }
 
-/** Whether a component requires a login, and whether the password is readable in the file. */
+/** Classifies a component's login: "known" means that the password is visible in the file. */
 export function loginKindOf(component: Component): "loginless" | "known" | "login" {
   const login = loginIn(component, component.login);
   if (login === undefined) return "loginless";
@@ -137,17 +137,17 @@ export function imageVersion(image: string): string | undefined {
   return /^\d+\.\d+\.\d+(?=$|-)/.exec(releaseOf(image))?.[0];
 }
 
-/** `"b" and "a"`: the names of two clusters. */
+/** Formats two cluster names for a message: `"b" and "a"`. */
 export function bothNames(later: Resolved, earlier: Resolved): string {
   return `"${later.deployment.name}" and "${earlier.deployment.name}"`;
 }
 
-/** The path of a size in the IR. Sizes of a product are written once for all its components. */
+/** The IR path of a resource setting. Uses `group`, because all components of a product share the setting. */
 export function sizePath({ group }: Component, what: "cpu" | "memory" | "gpu"): IrPath {
   return ["components", group, "requirements", what];
 }
 
-/** Puts the conflicting place that comes later in the text first, because that is the one to report. */
+/** Returns the two paths in reverse source order, because a conflict is reported at the later one. */
 export function laterFirst(
   written: (path: IrPath) => Span | undefined,
   one: IrPath,
@@ -158,7 +158,7 @@ export function laterFirst(
   return isSwapped ? [one, other] : [other, one];
 }
 
-/** The value that the cluster sets for a key, in a file or by a variable. */
+/** The value of a Milvus configuration key, whether set in a file or by an environment variable. */
 export function valueOfKey(deployment: Deployment, key: string): string | undefined {
   const value = valuesOf(deployment).get(normalizeKey(key));
   return value === undefined ? undefined : plainText(value);
@@ -166,7 +166,7 @@ export function valueOfKey(deployment: Deployment, key: string): string | undefi
 
 const valuesOf = once(valuesByKey);
 
-/** Settings that this Milvus version reads. Another rule reports the others, because they have no effect. */
+/** The `config` settings that this Milvus version reads. `unavailable-config-key` reports the rest. */
 export const readSettings = once(
   ({ milvusVersion, configuration }: Deployment): Deployment["configuration"]["settings"] =>
     configuration.settings.filter(({ key }) => {

@@ -1,4 +1,4 @@
-/** A rule checks the IR. One value holds everything that a reader, a test and the documentation need. */
+/** Types and helpers for defining rules. A rule bundles a check of the IR with its messages, docs and examples. */
 import {
   type CodeDefinition,
   diagnosticOf,
@@ -20,17 +20,17 @@ type Messages = CodeDefinition["messages"];
 interface RuleDefinition<M extends Messages> {
   /** Names the defect, in kebab-case; the file has the same name. */
   readonly code: string;
-  /** By environment if it differs; `off` if the rule does not apply. */
+  /** One severity, or one per environment. `off` disables the rule in that environment. */
   readonly severity: Severity | Readonly<Record<Environment, Severity | "off">>;
   readonly summary: string;
   readonly why: string;
   readonly help: string;
-  /** Where the fact is documented: repository and path, page or issue. */
+  /** The evidence for the rule: a file in a repository, a web page or an issue. */
   readonly source: string;
   readonly messages: M;
   /**
-   * Shown by `milvusc explain`. Each is a whole program, the statements of a standalone cluster, or `distributed < …
-   * >`. Further cases are in test/rules/cases/.
+   * Shown by `milvusc explain`. An example is a whole program, the body of a standalone cluster, or
+   * `distributed < … >`. More test cases are in test/rules/cases/.
    */
   readonly examples: CodeDefinition["examples"];
 }
@@ -38,12 +38,12 @@ interface RuleDefinition<M extends Messages> {
 /** Where to report: a path in the IR, or a span that is already known. */
 export interface RulePlace extends Omit<Place, "at" | "see" | "fixes"> {
   readonly at: IrPath | Span;
-  /** The deployment that the path belongs to; by default the one that is checked. */
+  /** The deployment that `at` refers to. Defaults to the deployment being checked. */
   readonly in?: Resolved;
   /** The component that the diagnostic is about, if the path does not contain it. */
   readonly component?: string;
   readonly see?: readonly { at: IrPath | Span; in?: Resolved; message: string }[];
-  /** A function gets the words that are written for `at`. It is not called for defaults and derived values. */
+  /** A `FixMaker` is called with the span of `at`. It is skipped if the value is a default or derived. */
   readonly fixes?: readonly (Fix | FixMaker)[];
 }
 
@@ -54,9 +54,9 @@ export type RuleReport<M extends Messages> = <V extends keyof M & string>(
 
 export interface DeploymentContext<M extends Messages> extends Resolved {
   readonly report: RuleReport<M>;
-  /** The source text written for exactly this path; undefined for defaults and derived values. */
+  /** Returns the span that sets exactly this path, or undefined for a default or derived value. */
   readonly written: (path: IrPath) => Span | undefined;
-  /** Like `written`, but for defaults and derived values it returns the nearest statement around them. */
+  /** Like `written`, but falls back to the nearest enclosing statement. */
   readonly place: (path: IrPath) => Span;
 }
 
@@ -150,7 +150,7 @@ function createRuleReport<M extends Messages>(
   };
 }
 
-/** The component that a path names, if the path leads to a component or a published port. */
+/** Extracts the component name from a path under `components` or `publications`. */
 function componentOf(at: IrPath | Span): string | undefined {
   if ("source" in at) return undefined;
   const [section, name] = at;

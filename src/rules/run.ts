@@ -9,7 +9,7 @@ import type { Span } from "../text/source.ts";
 import { remove } from "./fixes.ts";
 import type { Finding, Rule } from "./rule.ts";
 
-/** Only the run as a whole, and no single rule, knows whether an `allow` is used. */
+/** `unused-allow` is not a rule, because it can only be checked after all rules have run. */
 export const ruleCodes = defineCodes({
   "unused-allow": {
     severity: "warning",
@@ -30,15 +30,15 @@ export interface RulePlan {
   readonly checkAs?: Deployment["environment"] | undefined;
   /** Diagnostics about settings that the output formats do not support. */
   readonly limits: readonly Finding[];
-  /** Codes that no rule reports, but a comparison with earlier files does. `allow` may name them, too. */
+  /** Codes that src/changes reports, such as `data-left-behind`. An `allow` for them is not flagged as unused here. */
   readonly otherCodes?: readonly string[];
 }
 
 const findingsOf = createCache<readonly Finding[]>();
 
 /**
- * Returns the earlier diagnostics and those of the rules. Rules report nothing at a place that already has an error, so
- * that one mistake gives one diagnostic.
+ * Runs the rules and appends their diagnostics to `earlier`. Drops findings at spans that already have an error, so
+ * that one mistake yields one diagnostic.
  */
 export function runRules(
   resolved: readonly Resolved[],
@@ -47,7 +47,7 @@ export function runRules(
 ): Diagnostic[] {
   const single = rules.filter(({ compares }) => !compares);
   const comparing = rules.filter(({ compares }) => compares);
-  // All rules check one deployment before the next, because it stays in the processor's cache.
+  // Run all rules on one deployment before moving to the next, so that its data stays in the CPU cache.
   const byRules = [
     ...resolved.flatMap((one) => {
       const run = () => single.flatMap((rule) => rule.run([one], checkAs));
@@ -82,8 +82,8 @@ function suppresses({ code, component }: Allowance, diagnostic: Diagnostic): boo
 }
 
 /**
- * Reports each `allow` that suppressed nothing, if its code was checked. One `allow` may have created several
- * allowances: `for pulsar` creates one for each component of Pulsar.
+ * Reports each `allow` that suppressed nothing, for the codes that `isChecked` accepts. `allow … for pulsar` expands to
+ * one allowance per Pulsar component, and counts as used if any of them is.
  */
 export function unusedAllowances(
   { deployment, origins }: Resolved,
@@ -108,7 +108,7 @@ export function unusedAllowances(
   return diagnostics;
 }
 
-/** Returns a function that says whether a place has one of these errors. */
+/** Returns a predicate that tests whether a span overlaps an error in `diagnostics`. */
 function errorPlaces(diagnostics: readonly Diagnostic[]): (span: Span) => boolean {
   const errors = diagnostics.filter(isError);
   return overlapsAny(errors.map(({ primary }) => primary));

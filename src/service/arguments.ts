@@ -1,9 +1,9 @@
-/** Which arguments can be written at a place of a statement. */
+/** Determines which arguments are valid at each position in a statement. */
 import type { Argument, Form } from "../../grammar/entry.ts";
 import type * as ast from "../syntax/ast.ts";
 import type { Level } from "./place.ts";
 
-/** What a word of a statement can be, given the words before it: an argument or a fixed word. */
+/** Returns the arguments and keywords that are valid in place of `text`, given the words before it. */
 export function argumentsAt(level: Level, text: ast.Text): (Argument | string)[] {
   const before = wordsBefore(level, text);
   const parts = (level.entry?.forms ?? []).flatMap((form) =>
@@ -14,13 +14,13 @@ export function argumentsAt(level: Level, text: ast.Text): (Argument | string)[]
 
 /** The words of the statement before `text`. */
 export function wordsBefore({ written, entry, item }: Level, text: ast.Text): string[] {
-  // If a statement is a list of items, each item has its own arguments.
+  // In a list such as `storage etcd, minio`, only the words of the current item count.
   const items = entry?.list === "items" && item !== undefined ? [item] : written.items;
   const texts = items.flatMap(({ values }) => values.map((value) => value.text));
   return texts.slice(0, texts.indexOf(text)).map((one) => one.text);
 }
 
-/** The positions in a form that may follow the given words. None if the words do not match the form. */
+/** Matches `words` against the start of `form`, and returns the indexes that can come next. Empty on a mismatch. */
 export function positionsAfter(form: Form, words: readonly string[]): number[] {
   let positions = [0];
   for (const word of words)

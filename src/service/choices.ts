@@ -1,4 +1,4 @@
-/** Values to suggest at a place: all values of a type, or examples if there are too many. */
+/** Suggests values for an argument: all valid values, or examples if there are too many. */
 import { argumentTypes } from "../../grammar/arguments.ts";
 import type { Argument } from "../../grammar/entry.ts";
 import { type Product, safeMembers } from "../catalog/catalog.ts";
@@ -57,7 +57,7 @@ export function choicesFor(
       return plain(["client", ...endpoints]);
     }
     case "code": {
-      // Codes of diagnostics in this program come first.
+      // List the codes that are currently reported for this program first.
       const found = new Set(diagnostics.map(({ code }) => code));
       return allCodes()
         .filter(({ severity, severities }) => severity !== "error" || severities !== undefined)
@@ -69,7 +69,7 @@ export function choicesFor(
   }
 }
 
-/** Products that `storage` can still add to a cluster with these statements. A cluster has one product of each kind. */
+/** Returns the products that `storage` can still add. A cluster has only one of each kind, such as one queue. */
 export function freeProducts(statements: readonly ast.Entry[]): Product[] {
   const written = statements
     .filter(({ name }) => name.text === "storage")
@@ -79,7 +79,7 @@ export function freeProducts(statements: readonly ast.Entry[]): Product[] {
   );
 }
 
-/** The default products come first. Each is offered with enough members to survive a failure, then with one. */
+/** Suggests products for `storage`, defaults first. The fault-tolerant `etcd(3)` comes before plain `etcd`. */
 function productsFor({ siblings }: Place, deployment: Deployment | undefined): Choice[] {
   const { milvusVersion: version = stableVersion, mode = "distributed" } = deployment ?? {};
   const isDefault = ({ name }: Product) =>
@@ -95,7 +95,7 @@ function productsFor({ siblings }: Place, deployment: Deployment | undefined): C
   });
 }
 
-/** The default of a setting, and the value in the example of its statement: `dim 768` for `workload`. */
+/** Suggests a setting's default and its value in the statement's example, such as 768 for `dim` in `workload`. */
 function valuesIn({ levels }: Place): string[] {
   const [outer] = levels;
   const { written, entry } = levels.at(-1) ?? {};
@@ -105,13 +105,13 @@ function valuesIn({ levels }: Place): string[] {
   return [standard, value].filter((one) => one !== undefined);
 }
 
-/** The examples in the description of the type: `a port such as 19530 or 127.0.0.1:19530`. */
+/** Extracts the examples from a type description like "a port such as 19530 or 127.0.0.1:19530". */
 function examplesOf({ type }: Argument): string[] {
   const [, examples = ""] = / such as (.*)$/.exec(argumentTypes[type]) ?? [];
   return examples.split(/, | or /).filter((one) => one !== "");
 }
 
-/** Suggests the names that fixes use: `"prod-minio"` for the credentials of MinIO in the cluster `prod`. */
+/** Suggests the same Secret names as quick fixes do: `"prod-minio"` for MinIO's credentials in the cluster `prod`. */
 function secretNames({ name }: Argument, { levels, cluster }: Place): string[] {
   const [setting, around] = levels.toReversed();
   if (name !== "secret" || cluster?.name === undefined || around === undefined) return [];

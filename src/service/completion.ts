@@ -107,7 +107,7 @@ function values(analysis: Analysis, place: Place): Suggestion[] {
   return [...new Map([...found, ...block].map((one) => [one.label, one])).values()];
 }
 
-/** The settings that may follow what is written. */
+/** Suggests `{ }` if the arguments are complete and the statement accepts a block of settings. */
 function blockAfter(level: Level, text: ast.Text): Suggestion[] {
   const { entry, item } = level;
   if (entry === undefined || item === undefined) return [];
@@ -120,7 +120,7 @@ function blockAfter(level: Level, text: ast.Text): Suggestion[] {
   return [{ label: "{ }", kind: "keyword", detail, snippet: "{ $0 }" }];
 }
 
-/** What most clusters need, in the order in which people write it. */
+/** The most common statements, in the order people usually write them. They are suggested first. */
 const usual = "milvus environment storage workload role expose authorization tls target".split(" ");
 
 function rankOf([name, { keyword }]: readonly [string, Entry]): number {
@@ -156,7 +156,7 @@ function names(analysis: Analysis, place: Place): Suggestion[] {
   });
 }
 
-/** The statements after the cursor, which the parser has not seen: it only gets the text before the cursor. */
+/** Returns the cluster's statements after the cursor. `Place` only covers the text before the cursor. */
 function statementsAfter(analysis: Analysis, { levels, cluster, text }: Place): ast.Entry[] {
   if (levels.length !== 1) return [];
   const { clusters } = analysis.document;
@@ -164,7 +164,7 @@ function statementsAfter(analysis: Analysis, { levels, cluster, text }: Place): 
   return whole?.entries.filter(({ name }) => name.span.start > text.span.start) ?? [];
 }
 
-/** Inserts a space or a block after a name that needs arguments or settings. */
+/** Appends a space to a name that takes arguments, or `{ }` to a name that needs a block. */
 function snippetFor(name: string, { forms, example }: Entry): Pick<Suggestion, "snippet"> {
   if (forms.some((form) => form.length > 0)) return { snippet: `${name} ` };
   return example?.startsWith(`${name};`) ? {} : { snippet: `${name} { $0 }` };

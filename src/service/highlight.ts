@@ -1,4 +1,4 @@
-/** The meaning of each word, for editors that colour words by meaning. */
+/** Classifies each word for semantic highlighting. */
 import type { ArgumentType } from "../../grammar/arguments.ts";
 import type { Argument } from "../../grammar/entry.ts";
 import type * as ast from "../syntax/ast.ts";
@@ -32,18 +32,18 @@ const nameTypes: ReadonlySet<ArgumentType> = new Set([
   "endpoint-name",
 ]);
 
-/** Unknown words get no colour, so that they look different. */
+/** Leaves unknown words uncoloured, so that they stand out. */
 export function highlights({ document }: Analysis): Highlight[] {
   const found: Highlight[] = [];
   const add = (span: Span, meaning: Meaning | undefined) => {
-    // The parser inserts missing words. They are empty, so there is nothing to colour.
+    // Skip empty spans, which belong to words inserted by error recovery.
     if (meaning !== undefined && span.start < span.end)
       found.push({ span: spanInFile(span), meaning });
   };
   for (const { span } of document.comments)
     for (const { index, 0: line } of textOf(span).matchAll(/[^\r\n]+/g))
       add(spanOf(span.source, span.start + index, span.start + index + line.length), "comment");
-  // These words have no node in the syntax tree.
+  // `cluster`, `import` and `extends` have no AST nodes of their own, so search for them in the text.
   const addWord = ({ source, start, end }: Span, word: RegExp) => {
     const found = word.exec(source.text.slice(start, end));
     if (found !== null)

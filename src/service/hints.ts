@@ -1,4 +1,4 @@
-/** Inlay hints: values that apply although they are not written. */
+/** Inlay hints: show the default and derived values that the program does not spell out. */
 import type { Resolved } from "../model/origins.ts";
 import type * as ast from "../syntax/ast.ts";
 import { type Span, spanInFile, spanOf } from "../text/source.ts";
@@ -9,7 +9,7 @@ import { clusterValues, componentValues, type NamedValue } from "./values.ts";
 export interface Hint {
   /** Where the text appears. This span is always empty. */
   readonly span: Span;
-  /** In the syntax of the language. */
+  /** In `.mvs` syntax, such as `cpu 2; memory 8Gi`. */
   readonly text: string;
   /** Markdown: where the values come from. */
   readonly reason: string;
@@ -27,7 +27,7 @@ export function hints(analysis: Analysis, start: number, end: number): Hint[] {
   });
 }
 
-/** After the `<`: the stores that the cluster has by default. */
+/** Shows the default `storage` products after the cluster's opening `<`. */
 function clusterHint({ body }: ast.Cluster, resolved: Resolved): Hint | undefined {
   const stores = defaultsAmong(clusterValues(resolved.deployment), resolved).filter(({ name }) =>
     name.startsWith("storage."),
@@ -36,7 +36,7 @@ function clusterHint({ body }: ast.Cluster, resolved: Resolved): Hint | undefine
   return hintAt({ ...body, end: body.start + 1 }, text, stores, resolved);
 }
 
-/** After roles and products at the end of a line: their sizes. */
+/** Shows the default CPU, memory and disk after each role or product that ends a line. */
 function componentHints({ entries }: ast.Cluster, resolved: Resolved): (Hint | undefined)[] {
   return entries.flatMap(({ name, items, span }) => {
     if (name.text !== "storage") return hintOf(name.text, span, resolved);
@@ -46,7 +46,7 @@ function componentHints({ entries }: ast.Cluster, resolved: Resolved): (Hint | u
 
 function hintOf(name: string | undefined, span: Span, resolved: Resolved): Hint | undefined {
   const { deployment } = resolved;
-  // The processes of Pulsar have different sizes, so there is no single size to show.
+  // Skip products with several components, such as Pulsar: they have no single size to show.
   const [component, ...others] = deployment.components.filter(({ group }) => group === name);
   if (component === undefined || others.length > 0) return undefined;
   const { source, end } = spanInFile(span);

@@ -31,7 +31,7 @@ export function hover(analysis: Analysis, offset: number): Hover | undefined {
   return text === "" ? undefined : { span: spanInFile(place.text.span), text };
 }
 
-/** The deployment of the cluster around a place. */
+/** Returns the deployment of the cluster that contains the place. */
 export function resolvedAt(
   { resolved }: Analysis,
   { cluster }: Pick<Place, "cluster">,
@@ -80,7 +80,7 @@ function valueList(resolved: Resolved, place: Place): string {
   return describeValues(resolved, settings.length > 0 ? settings : values);
 }
 
-/** A list of names and values. Values with the same origin share an item, and built-in defaults are at the end. */
+/** Renders values as a Markdown list, with one item per origin. Built-in defaults come last. */
 export function describeValues(resolved: Resolved, values: readonly NamedValue[]): string {
   const groups = groupBy(values, (value) => originOf(resolved, value));
   const textOf = ({ name, text }: NamedValue) => `\`${name}\` = \`${text}\``;
@@ -91,7 +91,7 @@ export function describeValues(resolved: Resolved, values: readonly NamedValue[]
   return [...items, ...builtIn].map((item) => `- ${item}`).join("\n");
 }
 
-/** The values that a word sets. A setting without its own value shows the values of the statement around it. */
+/** Returns the values that the hovered word sets. Falls back to the values of the enclosing statement. */
 function valuesOf(deployment: Deployment, { kind, levels }: Place): NamedValue[] {
   if (kind === "cluster") return clusterValues(deployment);
   if (kind === "mode") return valuesAt(deployment, ["mode"]);
@@ -114,7 +114,7 @@ function originOf({ origins }: Resolved, { path, source }: NamedValue): string |
       return `written in ${span.source.name}, line ${positionAt(span.source, span.start).line}`;
     }
     case "default":
-      // Leaves out the files that document the default. `milvusc explain` shows them.
+      // Strip the trailing source reference in parentheses. `milvusc explain` still shows it.
       return `default: ${origin.source.replace(/ \([^()]*\/[^()]*(?:\([^()]*\)[^()]*)*\)$/, "")}`;
     case "derived":
       return `derived: ${origin.because}`;

@@ -8,7 +8,7 @@ import { resolvedAt } from "./hover.ts";
 import { type Place, placeAt } from "./place.ts";
 import type { Analysis } from "./program.ts";
 
-/** The declaration of the cluster, the imported file, or the statement of the component at a position. */
+/** Go to definition, for a cluster name, a file name or a component name. */
 export function definition(analysis: Analysis, offset: number): Span | undefined {
   const place = placeAt(analysis, offset);
   if (place === undefined) return undefined;
@@ -26,7 +26,7 @@ export interface FileLink {
   readonly file: SourceFile;
 }
 
-/** The files that a program names: imports and Milvus configuration. */
+/** Returns links to the files named by `import` and `config file`. */
 export function links({ document, load: read, file }: Analysis): FileLink[] {
   const configured = document.clusters
     .flatMap(({ entries }) => entries)
@@ -40,7 +40,7 @@ export function links({ document, load: read, file }: Analysis): FileLink[] {
   });
 }
 
-/** The statement of the component that an argument names, such as `querynode` or `minio.console`. */
+/** Finds the statement that defines the component in an argument such as `querynode` or `minio.console`. */
 function componentAt(analysis: Analysis, place: Place): Span | undefined {
   const resolved = resolvedAt(analysis, place);
   const [name] = place.text.text.split(".");
@@ -58,7 +58,7 @@ export function nameAt(analysis: Analysis, offset: number): Span | undefined {
   return isCluster ? spanInFile(place.text.span) : undefined;
 }
 
-/** All places with the name of the cluster at a position. `others` are the programs that may import this one. */
+/** Finds all occurrences of the cluster name at `offset`. Also searches `others`, which may import this program. */
 export function references(
   analysis: Analysis,
   offset: number,
@@ -101,7 +101,7 @@ function loadFile({ load: read }: Analysis, parts: readonly SourceFile[]): Loade
   return load(parts, read, new Map()).value;
 }
 
-/** The first cluster with this name, as in src/bind/program.ts. */
+/** Finds where a cluster is declared. If the name is declared twice, the first wins, as in src/bind/program.ts. */
 function declarationOf(file: LoadedFile, name: string): Span | undefined {
   const clusters = visibleFiles(file)
     .reverse()

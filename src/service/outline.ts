@@ -1,4 +1,4 @@
-/** The structure of programs: their clusters and statements, and what can be folded. */
+/** Document outline, cluster search and folding ranges for editors. */
 import type * as ast from "../syntax/ast.ts";
 import { parse } from "../syntax/parse.ts";
 import { lineStarts, placeAt } from "../text/lines.ts";
@@ -33,7 +33,7 @@ export function clustersIn(files: readonly SourceFile[], letters: string): Span[
     .map(({ span }) => spanInFile(span));
 }
 
-/** Clusters, blocks and comments of several lines. The line with the closing bracket stays visible. */
+/** Folding ranges for multi-line clusters, blocks and comments. The line with the closing bracket stays visible. */
 export function folds({ document }: Analysis): Span[] {
   const blocks = document.clusters.flatMap(({ body, entries }) => [body, ...blocksIn(entries)]);
   const spans = [

@@ -1,4 +1,4 @@
-/** Cuts a program into parts of one cluster each, so that a change only affects the part that it is in. */
+/** Splits a program into one part per cluster, so that the results for unedited parts can be reused. */
 import { lex } from "../syntax/lex.ts";
 import { once } from "../text/once.ts";
 import type { SourceFile } from "../text/source.ts";
@@ -7,7 +7,7 @@ interface Part extends SourceFile {
   readonly within: { file: SourceFile; start: number };
 }
 
-/** Longer texts stay in one part, because the limits for whole files could apply to them. */
+/** Longer files are not split, because they might exceed the size limits, which apply to the whole file. */
 const longestText = 500_000;
 
 /** The beginning of a cluster at the start of a line: `cluster NAME … <`. */
@@ -17,8 +17,8 @@ export class Parts {
   #known = new Map<string, Part[]>();
 
   /**
-   * Splits a file at its clusters. A part with the same text as in the last call stays the same object, so that its
-   * results can be reused. Only its position changes, so spans from earlier calls now refer to the new file.
+   * Splits a file at its clusters. Unchanged parts keep their object identity, so that cached results stay valid. Their
+   * positions are updated in place, so spans from earlier calls now point into the new file.
    */
   of(file: SourceFile): readonly SourceFile[] {
     if (file.text.length > longestText) return [file];
@@ -41,10 +41,7 @@ export class Parts {
   }
 }
 
-/**
- * Cuts before a cluster only if the text above it ends with a complete cluster. With fewer cuts, the analysis is
- * slower, but never wrong.
- */
+/** Cuts before a cluster only if the preceding cluster is closed. A missed cut costs time, but not correctness. */
 function cut(text: string, partOf: (start: number, end?: number) => Part): Part[] {
   const [, ...heads] = [...text.matchAll(clusterHead)].map(({ index }) => index);
   const parts: Part[] = [];

@@ -6,23 +6,23 @@ import { parse } from "../syntax/parse.ts";
 import { type SourceFile, type Span, spanInFile, spanOf } from "../text/source.ts";
 import type { Analysis } from "./program.ts";
 
-/** A statement or setting around a position. */
+/** A statement or setting that encloses the position. */
 export interface Level {
   readonly written: ast.Entry;
-  /** Undefined for an unknown name. */
+  /** The definition in the vocabulary. Undefined for an unknown name. */
   readonly entry: Entry | undefined;
   /** The item that contains the position. Undefined if the position is in the name of the statement or setting. */
   readonly item?: ast.Item;
 }
 
-/** `setting` is the name of a statement or setting, `value` one of its arguments. */
+/** A word and its context. `kind` is `setting` for the name of a statement or setting, and `value` for an argument. */
 export interface Place {
   readonly kind: "import" | "cluster" | "mode" | "parent" | "setting" | "value";
   readonly text: ast.Text;
   readonly cluster?: ast.Cluster | undefined;
   /** The statement and the nested settings around the position, the outermost first. */
   readonly levels: readonly Level[];
-  /** What can be written beside the innermost setting. */
+  /** The statements or settings allowed in the enclosing block. */
   readonly scope: Scope;
   readonly siblings: readonly ast.Entry[];
 }
@@ -57,15 +57,13 @@ export function wordBefore(
     /^(?:[^"\r\n]*"[^"\r\n]*")*[^"\r\n]*("[^"\r\n]*)$/m.exec(text.slice(0, end)) ?? [];
   const [word = ""] = /[\w.-]*$/.exec(text.slice(0, end)) ?? [];
   const start = end - (quoted ?? word).length;
-  // Editors write the closing quote too.
+  // Include the closing quote, which editors insert automatically.
   const isClosed = quoted !== undefined && text[end] === '"';
   const span = spanOf(part, start, isClosed ? end + 1 : end);
   return { span: spanInFile(span), before: { name, text: text.slice(0, start) } };
 }
 
-/**
- * The place of a word that somebody types directly after this text. To find it, this adds a word and parses the result.
- */
+/** Returns the place of the next word to be typed after `before`, by appending a dummy word and parsing the result. */
 export function placeAfter(before: SourceFile): Place | undefined {
   const written = { ...before, text: `${before.text}x` };
   return placeIn(parse(written).value, written, written.text.length);
@@ -77,7 +75,7 @@ function placeIn(document: ast.Document, source: SourceFile, offset: number): Pl
   return placesIn(document, touches).next().value;
 }
 
-/** The places of all words in the spans that `isAsked` accepts, in order. */
+/** Yields a `Place` for each word, in order. Skips nodes whose span `isAsked` rejects. */
 export function* placesIn(
   { parts }: ast.Document,
   isAsked: (span: Span) => boolean,

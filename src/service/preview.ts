@@ -14,7 +14,7 @@ export interface ClusterSummary {
   readonly cluster: string;
   /** The cluster's name where it is declared, possibly in an imported file. */
   readonly span: Span;
-  /** `12 components, 1 port open`. */
+  /** For example, "12 components, 1 port open". */
   readonly text: string;
 }
 
@@ -34,8 +34,8 @@ export function clusterSummaries({ resolved }: Analysis): ClusterSummary[] {
 }
 
 /**
- * The picture of a cluster as SVG, with marks for its problems. Its attributes `data-component` contain names that can
- * be passed to `statementOf`. Undefined if the program has no such cluster, or too many errors in it.
+ * Draws a cluster as SVG, with badges for its problems. Returns undefined if the cluster is unknown or has too many
+ * errors. The values of the `data-component` attributes can be passed to `statementOf`.
  */
 export function pictureFor(
   { resolved, diagnostics }: Analysis,
@@ -46,9 +46,7 @@ export function pictureFor(
   return shown && pictureSvg([pictureOf(shown, { diagnostics })], theme);
 }
 
-/**
- * The words in the program that define a component of the picture. For a default component, the name of its cluster.
- */
+/** Finds the statement that defines a component. For a component added by default, returns the cluster name's span. */
 export function statementOf(
   { resolved }: Analysis,
   cluster: string,
@@ -62,7 +60,7 @@ export function statementOf(
   return spanInFile(shown.origins.placeOf([section, owner]));
 }
 
-/** The files of a cluster for one target. None if there are errors, such as settings that it does not support. */
+/** Builds a cluster for one target. `files` is empty if there are errors, such as unsupported settings. */
 export async function filesFor(
   { parts, load }: Analysis,
   cluster: string,

@@ -9,15 +9,15 @@ import type { SourceFile } from "../text/source.ts";
 import { Parts } from "./parts.ts";
 
 /**
- * Spans in `document` and `resolved` count from the start of a part of the file: `spanInFile` converts them. They are
- * valid only until the next analysis, which moves the parts.
+ * Spans in `document` and `resolved` are relative to one of the `parts`: convert them with `spanInFile`. They are valid
+ * only until the next analysis, which moves the parts.
  */
 export interface Analysis {
   readonly file: SourceFile;
-  /** The file in parts, in order. */
+  /** The file split at its clusters, in source order. */
   readonly parts: readonly SourceFile[];
   readonly document: Document;
-  /** Deployments of all clusters that have one. */
+  /** The deployments of the clusters. Templates have no deployment. */
   readonly resolved: readonly Resolved[];
   /** The same diagnostics as those of `check`. Their spans refer to whole files, not to parts. */
   readonly diagnostics: readonly Diagnostic[];
@@ -41,16 +41,16 @@ export class Program {
   }
 
   /**
-   * Answers a question about the program. If `file` is the same object as in the last call, it is not analysed again:
-   * pass a new object if the text or an imported file has changed. Questions are answered one by one, because a new
-   * analysis changes where the parts of the file start, and the previous answer may still need the old positions.
+   * Calls `answer` with the analysis of `file`. The analysis is cached by object identity, so pass a new `file` object
+   * whenever the text or an import changes. Calls are queued, because a new analysis would move the spans that a
+   * running `answer` may still be using.
    */
   ask<T>(file: SourceFile, answer: (analysis: Analysis) => T | Promise<T>): Promise<T> {
     const answered = this.#last.then(async () => {
       if (this.#analysis?.file !== file) this.#analysis = await this.#analyse(file);
       return answer(this.#analysis);
     });
-    // A failed question must not stop the next ones.
+    // A failed call must not block the calls queued behind it.
     this.#last = answered.catch(() => undefined);
     return answered;
   }
@@ -61,8 +61,8 @@ export class Program {
       compile(parts, { files: load, targets, withBlocks: true });
     let parts = this.#parts.of(file);
     let { resolved, diagnostics } = await check(parts);
-    // A part exceeds a limit, and the other parts were analysed. But `milvusc check` reads nothing of such a file, so
-    // check the file as a whole to report the same.
+    // If one part is too large, recheck the file unsplit. This matches `milvusc check`, which rejects the whole file
+    // instead of analysing the other parts.
     if (parts.length > 1 && diagnostics.some(({ code }) => code === "file-too-large")) {
       parts = [file];
       ({ resolved, diagnostics } = await check(parts));

@@ -9,13 +9,13 @@ export interface NamedValue {
   /** Without the cluster: `querynode.memory`. */
   readonly name: string;
   readonly path: IrPath;
-  /** The value in the syntax of the language. */
+  /** The value in `.mvs` syntax. */
   readonly text: string;
-  /** Origin of a value that is not part of the IR. */
+  /** Where the value comes from if it is not in the IR, such as a default of milvus.yaml. */
   readonly source?: string;
 }
 
-/** Values that a deployment does not have are undefined. */
+/** `text` is undefined if the deployment has no such value. */
 type Row = readonly [name: string, path: IrPath, text: string | undefined];
 
 function fromRows(rows: readonly Row[]): NamedValue[] {
@@ -56,7 +56,7 @@ export function componentValues(component: Component, deployment: Deployment): N
   const { name, group, requirements, health, logging, endpoints, identity, schedule } = component;
   const runsAlways = schedule === undefined;
   const row = (setting: string, text: string | undefined, ...path: ComponentValue): Row => {
-    // Sizes are written once for all processes of a product.
+    // All components of a product share their size settings, so the origin is recorded under the group's name.
     const owner = path[0] === "requirements" || path[0] === "volumes" ? group : name;
     return [`${name}.${setting}`, ["components", owner, ...path], text];
   };
@@ -84,7 +84,7 @@ export function componentValues(component: Component, deployment: Deployment): N
   ]);
 }
 
-/** The path with the origin of a component's count. For a dependency, it is recorded there, not at the component. */
+/** Returns the IR path for the origin of a count. For a product such as etcd, the path is under `dependencies`. */
 function countPath({ name, group }: Component, { dependencies }: Deployment): IrPath {
   const dependency = dependencies.find(({ product }) => product === group);
   return dependency === undefined
@@ -93,8 +93,8 @@ function countPath({ name, group }: Component, { dependencies }: Deployment): Ir
 }
 
 /**
- * All configuration keys below `key`. A key that is not set has the default of milvus.yaml, and an unknown key has no
- * value.
+ * Returns the configuration values set at or below `key`. If there are none, returns the key's default from
+ * milvus.yaml, or an empty list for an unknown key.
  */
 function configurationValues(deployment: Deployment, key: string): NamedValue[] {
   const { settings } = deployment.configuration;
@@ -187,7 +187,7 @@ function textOf(text: Template): string {
   return text.map((part) => (typeof part === "string" ? part : partText(part))).join("");
 }
 
-/** A placeholder for parts that are only known where the component runs. */
+/** Returns a placeholder, such as `<members of etcd>`, for a value that depends on where the component runs. */
 function partText(part: TemplatePart): string {
   switch (part.kind) {
     case "self":

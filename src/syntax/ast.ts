@@ -1,9 +1,7 @@
-/**
- * The syntax tree of a source file: generic statements whose names and values have spans.
- */
+/** The syntax tree of a source file. All statements have the same shape here; src/bind gives them their meaning. */
 import type { SourceFile, Span } from "../text/source.ts";
 
-/** A word or a quoted text; `text` has no quotes and escapes. */
+/** A word or a quoted string. `text` is its value, with quotes removed and escapes resolved. */
 export interface Text {
   readonly kind: "text";
   readonly span: Span;
@@ -11,7 +9,7 @@ export interface Text {
   readonly quoted: boolean;
 }
 
-/** A text, and the number in parentheses if there is one, as in `minio(4)`. */
+/** An argument with an optional member count, such as `etcd` or `minio(4)`. */
 export interface Value {
   readonly kind: "value";
   readonly span: Span;
@@ -44,7 +42,7 @@ export interface Block {
 export interface Cluster {
   readonly kind: "cluster";
   readonly span: Span;
-  /** Undefined if it is missing, which has been reported. */
+  /** Undefined only after a syntax error. */
   readonly name?: Text;
   readonly mode?: Text;
   readonly parent?: Text;

@@ -77,7 +77,7 @@ function buildCluster(context: Context, node: CstNode): ast.Cluster {
 
 type Head = Pick<ast.Cluster, "name" | "mode" | "parent">;
 
-/** Reads the words between `cluster` and `<`: NAME [standalone, distributed] [extends NAME]. */
+/** Reads the words between `cluster` and `<`: `NAME [standalone | distributed] [extends NAME]`. */
 function buildHead({ report }: Context, keyword: Span, words: readonly ast.Text[]): Head {
   const head: { name?: ast.Text; mode?: ast.Text; parent?: ast.Text } = {};
   const [name, ...rest] = words;
@@ -187,7 +187,7 @@ function nodes(parent: CstNode, name: string): CstNode[] {
   return (parent.children[name] as CstNode[] | undefined) ?? [];
 }
 
-/** The elements of a list that may be missing. */
+/** Returns the children of an optional list node, such as each `item` of `items`. */
 function elements(parent: CstNode, list: string, name: string): CstNode[] {
   const [found] = nodes(parent, list);
   return found === undefined ? [] : nodes(found, name);
@@ -199,7 +199,7 @@ function only(parent: CstNode, name: string): CstNode {
   return child;
 }
 
-/** From one token to another, such as a pair of brackets. */
+/** Returns the span from token `first` to token `last`, such as from `{` to `}`. */
 function between({ source }: Context, node: CstNode, first: string, last: string): Span {
   return joinSpans(tokenSpan(source, token(node, first)), tokenSpan(source, token(node, last)));
 }

@@ -12,13 +12,13 @@ import { lex, type Tokens } from "./lex.ts";
 import { recover } from "./recover.ts";
 
 /**
- * Creates smaller nodes. Chevrotain creates children without a prototype, which V8 stores as hash tables. For
- * a long file, that takes most of the time and memory of parsing.
+ * A parser with smaller tree nodes. Chevrotain's `children` objects have no prototype, so V8 stores them as hash
+ * tables. In a long file, those tables take most of the parsing time and memory.
  */
 class LeanParser extends MvsParser {
   declare readonly CST_STACK: CstNode[];
 
-  /** Overrides an internal method of chevrotain. test/syntax/limits.test.ts notices if it is renamed. */
+  /** Overrides a chevrotain internal. test/syntax/limits.test.ts fails if chevrotain renames the method. */
   cstInvocationStateUpdate(name: string): void {
     this.CST_STACK.push({ name, children: {} });
   }
@@ -42,7 +42,7 @@ export function parse(source: SourceFile): Result<Document> {
   return parseParts([source]);
 }
 
-/** Parses a file that is given in parts. */
+/** Parses the parts of one file into a single document. Editors split files so that unchanged parts stay cached. */
 export function parseParts(parts: readonly SourceFile[]): Result<Document> {
   const log = createCollector();
   const value = joined(parts.map((part) => log.take(parsePart(part))));
@@ -62,14 +62,14 @@ function joined(documents: readonly Document[]): Document {
   };
 }
 
-/** Also returns tokens and CST, for `--emit tokens` and `--emit cst`. */
+/** Parses a file and also returns its tokens and CST, for `--emit tokens` and `--emit cst`. */
 export function parseSyntax(source: SourceFile): Result<Syntax> {
   const log = createCollector();
   const tokens = log.take(lex(source));
   parser.input = log.take(recover(source, tokens));
   const cst = parser.document();
   const [error] = parser.errors;
-  // Otherwise, the parser would keep the tokens in memory until the next file.
+  // Release the tokens, which the shared parser would keep in memory until the next file.
   parser.input = [];
   invariant(error === undefined, `syntax error after recovery: ${error?.message}`);
   const document = log.take(build(source, cst, tokens.comments));

@@ -1,4 +1,4 @@
-/** Recovery outside of bodies: the head `cluster NAME [MODE] [extends NAME]`, and tokens between clusters. */
+/** Error recovery for cluster heads (`cluster NAME [MODE] [extends NAME]`) and for stray tokens between clusters. */
 import type { IToken } from "chevrotain";
 import { Cluster, Less, Semicolon, Sign, Text, Word } from "../../grammar/tokens.ts";
 import { modes } from "../../grammar/vocabulary.ts";
@@ -19,7 +19,7 @@ interface Head {
   readonly index: number;
 }
 
-/** `from` is the index of the token after `cluster`. */
+/** Reads a cluster's head, up to its opening bracket. `from` is the index of the token after `cluster`. */
 export function readHead(
   reporter: Reporter,
   input: readonly IToken[],
@@ -28,13 +28,13 @@ export function readHead(
 ): Head {
   const opensBody = (token: IToken, next: IToken | undefined) =>
     opens(token) || opensLines(token, next, keyword.startColumn as number);
-  // In `cluster prod cluster <` the second `cluster` has no name, so it belongs to the head.
+  // In `cluster prod cluster <`, the second `cluster` has no name, so it does not start a new cluster.
   const ends = (index: number) =>
     endsHead(input[index]) && !(index > from && isNameless(input[index], input[index + 1]));
   let end = from;
   while (!ends(end) && !opensBody(input[end] as IToken, input[end + 1])) end += 1;
   const opener = ends(end) ? undefined : input[end];
-  // Without an opening bracket, the body starts after a complete head.
+  // If the `<` is missing, assume that the body starts right after `NAME [MODE] [extends NAME]`.
   if (opener === undefined) end = from + headLength(input.slice(from, Math.min(end, from + 4)));
   const words: IToken[] = [];
   for (const token of input.slice(from, end)) {
@@ -42,7 +42,7 @@ export function readHead(
     else if (!isTextual(token)) words.push(retyped(token, Word));
     else words.push(...readTexts(reporter, token, { atName: false }).filter(isText));
   }
-  // The grammar requires a word; build.ts reports the empty name.
+  // The grammar requires a name, so insert an empty one. build.ts reports it as missing.
   if (words.length === 0) words.push(synthetic(Text, keyword));
   const last = words.at(-1) as IToken;
   const { source } = reporter;
@@ -63,7 +63,7 @@ function isNameless(token: IToken | undefined, next: IToken | undefined): boolea
   return token?.tokenType === Cluster && next !== undefined && opens(next);
 }
 
-/** How many of the words belong to the head: NAME [standalone, distributed] [extends NAME]. */
+/** Counts the leading words that match `NAME [standalone | distributed] [extends NAME]`. */
 function headLength(words: readonly IToken[]): number {
   let count = Math.min(1, words.length);
   if ((modes as readonly (string | undefined)[]).includes(words[count]?.image)) count += 1;
@@ -71,13 +71,13 @@ function headLength(words: readonly IToken[]): number {
   return Math.min(count, words.length);
 }
 
-/** Whether a `:` is followed by indented lines without `-`, which are a block, as in YAML. */
+/** Whether a `:` starts a YAML-style block: the next line is indented and is not a `-` list item. */
 export function opensLines(sign: IToken, next: IToken | undefined, column: number): boolean {
   const isInside = sign.tokenType === Sign && isTextual(next) && isBelow(next, sign);
   return isInside && next.image !== "-" && (next.startColumn as number) > column;
 }
 
-/** Corrects `clustre NAME` and `imprt NAME`. Short words such as `port` are not corrected to `import`. */
+/** Returns the keyword meant by `clustre NAME` or `imprt NAME`. Ignores short words such as `port`. */
 export function misspelt(input: readonly IToken[], index: number): string | undefined {
   const token = input[index];
   const isWord = token?.tokenType === Word && token.image.length > 4;
@@ -85,15 +85,15 @@ export function misspelt(input: readonly IToken[], index: number): string | unde
   return suggest(token.image, ["cluster", "import"])?.name;
 }
 
-/** Whether the token is a second closing bracket after a cluster. */
+/** Whether the token is an extra closing bracket, like the last `>` in `cluster a < … > >`. */
 export function isSurplus(input: readonly IToken[], index: number): boolean {
   const token = input[index];
   return token !== undefined && closes(token) && isDeclaration(input[index + 1]);
 }
 
 /**
- * Skips unexpected statements and their blocks. Returns the index of the next `cluster` or `import`, even if misspelt,
- * or of the next surplus bracket.
+ * Skips stray statements outside a cluster. Returns the index at which to resume: the next `cluster` or `import` (even
+ * if misspelt), or an extra closing bracket.
  */
 export function strayEnd(input: readonly IToken[], from: number): number {
   let depth = 0;

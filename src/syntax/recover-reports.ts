@@ -1,4 +1,4 @@
-/** Diagnostics and fixes for wrong signs and brackets. */
+/** Diagnostics and fixes for wrong punctuation, brackets and keywords. */
 import type { IToken } from "chevrotain";
 import { Sign } from "../../grammar/tokens.ts";
 import { type Report, safeFix, unsafeFix, writeFix } from "../diagnostics/define.ts";
@@ -15,7 +15,7 @@ export interface Reporter {
 }
 
 export interface Opening {
-  /** `<`, `{`, or a `:` before indented lines; an empty token if the opening bracket is missing. */
+  /** The opening `<` or `{`, or the `:` of a YAML-style block. An empty token if the bracket is missing. */
   readonly opener: IToken;
   readonly isBody: boolean;
   /** Span for reporting a wrong opening bracket. */
@@ -25,7 +25,7 @@ export interface Opening {
 const depthLimit = 64;
 const errorLimit = 10_000;
 
-/** Whether the file exceeds a limit, which is then reported. */
+/** Reports `file-too-large` and returns true if blocks are nested too deeply or there are too many errors. */
 export function reportLimits(
   { report }: Reporter,
   open: readonly Opening[],
@@ -52,7 +52,7 @@ export function reportStray({ source, report }: Reporter, token: IToken): void {
   });
 }
 
-/** A misspelt `cluster` or `import`. */
+/** Reports a misspelt `cluster` or `import`. */
 export function reportMisspelt({ source, report }: Reporter, token: IToken, name: string): void {
   const at = tokenSpan(source, token);
   const fixes = [writeFix(at, name)];
@@ -85,7 +85,7 @@ export function reportSign({ source, report }: Reporter, token: IToken, name: IT
   const [before, after] = [isBlank(at.start - 1), isBlank(at.end)];
   const span = before && after ? { ...at, start: at.start - 1 } : at;
   const edits = [{ span, text: before || after ? "" : " " }];
-  // A line that starts with a quote continues the line above, so the fix also removes the quotes around the name.
+  // Also unquote the name in `"cpu": 2`. A line that starts with a quote would continue the previous statement.
   const bare = /^"([\w.-]+)"$/.exec(name.image)?.[1];
   if (bare !== undefined) edits.push({ span: tokenSpan(source, name), text: printText(bare) });
   const params = { name: bare ?? name.image, sign: token.image };
@@ -96,7 +96,7 @@ export function reportSign({ source, report }: Reporter, token: IToken, name: IT
   });
 }
 
-/** Reports a `,` that separates no values. */
+/** Reports a stray `,`. The fix removes it, or replaces it with `;` if `isEnd` is set. */
 export function reportComma({ source, report }: Reporter, token: IToken, isEnd: boolean): void {
   const at = tokenSpan(source, token);
   const fixes = [isEnd ? writeFix(at, ";") : safeFix("remove the `,`", { span: at, text: "" })];
@@ -119,7 +119,7 @@ export function reportBracket(
   report("unexpected-sign", "list", { at, fixes });
 }
 
-/** Reports `- etcd`, given the tokens around the `-`. Within a list, the fix replaces the `-` by `separator`. */
+/** Reports a YAML-style list item such as `- etcd`. The fix replaces the `-` with `separator`, if given. */
 export function reportItem(
   { source, report }: Reporter,
   [before, dash, next]: readonly [IToken, IToken, IToken],
@@ -136,7 +136,7 @@ export function reportItem(
   });
 }
 
-/** Reports `storage` with `etcd, minio` on the next line. */
+/** Reports a list that starts on the line below its statement name, such as `etcd, minio` below `storage`. */
 export function reportBelow({ source, report }: Reporter, name: IToken, first: IToken): void {
   const span = spanOf(source, endOf(name), first.startOffset);
   const fixes = isBlank(span) ? [safeFix("write it on one line", { span, text: " " })] : [];
@@ -147,7 +147,7 @@ export function reportBelow({ source, report }: Reporter, name: IToken, first: I
   });
 }
 
-/** Reports wrong or missing brackets of one body or block together, with a fix for both ends. */
+/** Reports wrong or missing brackets around a body or block. One diagnostic and one fix cover both brackets. */
 export function reportBrackets(
   { source, report }: Reporter,
   { opener, isBody, at }: Opening,

@@ -1,4 +1,4 @@
-/** Corrects wrong or missing quotes, and variables as in a shell, such as `$NAME`. */
+/** Error recovery for wrong or missing quotes, and for shell-style variables such as `$NAME`. */
 import type { IToken } from "chevrotain";
 import {
   BareText,
@@ -14,22 +14,22 @@ import { tokenSpan } from "./lex.ts";
 import type { Reporter } from "./recover-reports.ts";
 import { asLiteral, part, quoted, retyped, shortened } from "./tokens.ts";
 
-/** The position of a text. */
+/** The context in which a word or string appears. */
 interface Place {
-  /** A statement or setting begins here. */
+  /** True if the token is the first of a statement or setting. */
   readonly atName: boolean;
-  /** Name of the statement around it. */
+  /** The name of the enclosing statement. */
   readonly statement?: string | undefined;
 }
 
 const textTypes = [Word, Text, BareText, ForeignText, UnterminatedText, Variable];
 
-/** Whether the token is a text, including invalid forms of one. */
+/** Whether the token is a word or string, even a malformed one such as `'abc'` or `$NAME`. */
 export function isTextual(token: IToken | undefined): token is IToken {
   return token !== undefined && textTypes.includes(token.tokenType);
 }
 
-/** Corrects an invalid text to the tokens that were meant. */
+/** Reports a malformed word or string and returns the corrected tokens. Valid tokens pass through unchanged. */
 export function readTexts(reporter: Reporter, token: IToken, place: Place): IToken[] {
   switch (token.tokenType) {
     case ForeignText:
@@ -75,7 +75,7 @@ function unterminated({ source, report }: Reporter, token: IToken): IToken[] {
   return [retyped(token, Text, text)];
 }
 
-/** Corrects `${NAME}`, `${NAME:-default}` and `$NAME`, as in shells and Compose, to `env NAME`. */
+/** Corrects the shell syntax `$NAME` or `${NAME}` to `env NAME`, and `${NAME:-x}` to `env NAME "x"`. */
 function variable({ source, report }: Reporter, token: IToken): IToken[] {
   const [, name = "", fallback] =
     /^\$\{?(\w+)(?::?-(.*))?\}?$/.exec(token.image.replace("}", "")) ?? [];
@@ -92,7 +92,7 @@ function variable({ source, report }: Reporter, token: IToken): IToken[] {
   return fallback ? [...output, retyped(end, Text, quoted(fallback))] : output;
 }
 
-/** Splits `a=b` at the start of a statement, and `=b`, into name, sign and value. Quotes everything else. */
+/** Recovers unquoted text with special characters: splits `cpu=2` or `=2` at the sign, and quotes anything else. */
 function bareText(reporter: Reporter, token: IToken, place: Place): IToken[] {
   const [, name = "", sign = "", rest = ""] = /^([\w.-]*)([:=]+)(.+)$/s.exec(token.image) ?? [];
   if (sign !== "" && (place.atName || name === "")) {
@@ -107,8 +107,8 @@ function bareText(reporter: Reporter, token: IToken, place: Place): IToken[] {
   }
   const port = /^localhost:(\d+)$/i.exec(token.image)?.[1];
   if (port !== undefined) return replaced(reporter, token, "localhost", `127.0.0.1:${port}`);
-  // Quotes would not correct `expose client 8080:19530`. So this passes the text on, and binding reports the container
-  // port.
+  // Do not suggest quotes for `expose client 8080:19530`. The real mistake is the container port, which src/bind
+  // reports as `invalid-value`.
   const isPublished = place.statement === "expose" && /^[\d.]+(?::\d+)+$/.test(token.image);
   if (isPublished) return [retyped(token, Text, quoted(token.image))];
   return replaced(reporter, token, "bare", token.image);

@@ -1,10 +1,9 @@
 /**
  * Corrects the tokens of a file so that the grammar accepts them, and reports each correction once.
  *
- * The recovery of a generic parser skips tokens after an error, and its messages are about tokens.
- * This language has few brackets and two separators, so the open brackets and the previous token
- * are enough to correct each token. The grammar has no productions for errors, and one run reports
- * all of them.
+ * A parser's built-in recovery skips input after an error, and its messages only name tokens. This language is simple
+ * enough to correct each token from the open brackets and the previous token alone. As a result, the grammar needs no
+ * error productions, and one run reports all syntax errors.
  */
 import type { IToken } from "chevrotain";
 import {
@@ -62,19 +61,19 @@ export function recover(source: SourceFile, tokens: Tokens): Result<IToken[]> {
   return new Recovery(source, tokens).run();
 }
 
-/** What was read last. `list` is a `,`: a value must follow, even on the next line. */
+/** The part of a statement that was read last. `list` means after a `,`, where a value must follow. */
 type State = "start" | "name" | "values" | "block" | "list";
 
 interface Open extends Opening {
-  /** Column where its line starts. */
+  /** The indentation column of the line that opens the block. */
   readonly column: number;
-  /** No bracket closes it, so it ends before the next line that is not indented deeper. */
+  /** True if the block has no closing bracket and ends by indentation, as in YAML. */
   readonly isByLines: boolean;
-  /** Input position of its start, for reading it again. */
+  /** The index of the block's first token, for backtracking. */
   readonly index: number;
   readonly outputCount: number;
   readonly diagnosticCount: number;
-  /** Only for a misplaced block, which is read but not kept: the state to return to after it. */
+  /** Set for a misplaced block, which is read and then discarded. Holds the state to restore afterwards. */
   readonly dropped?: State | undefined;
 }
 
@@ -92,7 +91,7 @@ class Recovery implements Reporter {
   #state: State = "start";
   /** Name of the statement or setting that is being read. */
   #name: IToken | undefined;
-  /** Start columns of the current line and of the line with `#name`. */
+  /** The indentation of the current line, and of the line on which the current statement starts. */
   #column = 0;
   #nameColumn = 0;
 
@@ -149,7 +148,7 @@ class Recovery implements Reporter {
 
   #import(token: IToken): void {
     const file = this.#peek();
-    // A word on a later line begins another statement, unless it is the name of an imported file.
+    // A word on a later line only counts as the file name if it ends in `.mvs`.
     const isOther = file?.tokenType === Word && isBelow(file, token) && !/\.mvs$/.test(file.image);
     if (!isTextual(file) || isOther) {
       this.report("unexpected-declaration", "import", {
@@ -185,7 +184,7 @@ class Recovery implements Reporter {
     else this.#text(token);
   }
 
-  /** Surplus semicolons are allowed and dropped. */
+  /** Ends the current statement with a `;`. Extra semicolons are dropped silently. */
   #separate(token = synthetic(Semicolon, this.#last())): void {
     if (this.#state !== "start") this.#output.push(retyped(token, Semicolon));
     this.#state = "start";
@@ -216,7 +215,7 @@ class Recovery implements Reporter {
     }
   }
 
-  /** Whether this text starts a statement. On a new line it does if it is unquoted or a `:` or `=` follows. */
+  /** Whether the token starts a statement. On a new line, `cpu` and `"cpu":` do, but `"cpu"` does not. */
   #begins({ tokenType }: IToken, isNew: boolean): boolean {
     if (this.#state === "start" || this.#state === "block") return true;
     const isNamed = this.#peek()?.tokenType === Sign;
@@ -224,7 +223,7 @@ class Recovery implements Reporter {
     return isNew && (isNamed || tokenType !== Text);
   }
 
-  /** Whether this starts a list on the line after its name: `storage`, then `etcd, minio`. */
+  /** Detects and reports a list that starts one line too late, such as `etcd, minio` indented below `storage`. */
   #isBelowItsName(token: IToken, isNew: boolean): boolean {
     const isList = this.#state === "name" && isNew && this.#peek()?.tokenType === Comma;
     if (!isList || token.tokenType !== Word || this.#column <= this.#nameColumn) return false;
@@ -232,7 +231,7 @@ class Recovery implements Reporter {
     return true;
   }
 
-  /** Corrects list items such as `- etcd`, as in YAML. */
+  /** Corrects a YAML-style list item such as `- etcd`. */
   #item(dash: IToken, next: IToken): void {
     const isFurther = this.#state === "values" || this.#state === "block";
     const separator = this.#state === "start" ? undefined : isFurther ? ", " : " ";
@@ -254,7 +253,7 @@ class Recovery implements Reporter {
     if (this.#state === "name") this.#separate();
   }
 
-  /** Corrects `cpu: 2, memory: 8Gi`. The `,` does not continue the list, because another setting follows. */
+  /** Reports and drops a `,` between two settings, as in `cpu: 2, memory: 8Gi`. */
   #endList(): void {
     const comma = this.#output.pop() as IToken;
     reportComma(this, comma, !isBelow(this.#input[this.#index - 1], comma));
@@ -283,7 +282,7 @@ class Recovery implements Reporter {
       this.#output.push(token, count, closer);
       this.#index += 2;
     } else if (isCount && this.#state === "name") {
-      // `querynode(4)`: kept as an argument, so that binding can suggest `querynode x4`.
+      // Keep the `(4)` of `querynode(4)` as an argument, so that src/bind can suggest `querynode x4`.
       const image = this.source.text.slice(token.startOffset, endOf(closer));
       this.#output.push(tokenIn(token, Text, image, token.startOffset, `(${count.image})`));
       this.#state = "values";
@@ -299,8 +298,8 @@ class Recovery implements Reporter {
   }
 
   /**
-   * Inside a cluster, `cluster` and `import` follow a missing `>`, are in the wrong place, or are values without
-   * quotes.
+   * Handles `cluster` or `import` inside a cluster body. There are three possible mistakes: a missing `>`, a misplaced
+   * import, or a value that needs quotes.
    */
   #keyword(token: IToken): void {
     const isName = this.#begins(token, isBelow(token, this.#input[this.#index - 2]));
@@ -345,7 +344,7 @@ class Recovery implements Reporter {
     this.#state = "start";
   }
 
-  /** Accepts a closing bracket of the wrong kind if the rest of the cluster matches. */
+  /** Handles `}` or `>`. The wrong kind is accepted where the intent is clear, as in `cluster a < … }`. */
   #closer(token: IToken, open: Open): void {
     const isEnd = isDeclaration(this.#peek());
     const isPair = token.image === (open.opener.image === "{" ? "}" : ">");
@@ -361,11 +360,11 @@ class Recovery implements Reporter {
     }
   }
 
-  /** Closes the last open bracket; without a token, the closing bracket is missing. */
+  /** Closes the innermost block or body. `token` is undefined if the closing bracket is missing. */
   #close(token?: IToken): void {
     const open = this.#open.pop() as Open;
     if (token === undefined && !open.isBody && !open.isByLines) {
-      // Read the block again, and end it by indentation.
+      // The `}` is missing. Backtrack and reread the block, this time using indentation to find its end.
       this.#unclosed.add(open.opener);
       this.#index = open.index;
       this.#column = open.column;
@@ -374,11 +373,11 @@ class Recovery implements Reporter {
       this.#push(open.opener, open.at, false, open.dropped);
       return;
     }
-    // The `,` would continue the list on the next line, but the block has ended.
+    // Report and drop a trailing `,` at the end of the block.
     if (this.#state === "list" && this.#last().tokenType === Comma)
       reportComma(this, this.#output.pop() as IToken, false);
     if (token !== undefined || !this.#isCut || this.#index < this.#input.length) {
-      // On a single line it is unclear after which setting the block ends.
+      // The fix is unsafe for a one-liner such as `proxy { cpu 2; attu`, where the `}` could go in several places.
       const isClear =
         open.isBody ||
         token !== undefined ||

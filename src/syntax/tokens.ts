@@ -1,4 +1,4 @@
-/** Helpers for recovery: changes tokens and creates missing ones. */
+/** Helpers that error recovery uses to inspect, change and create tokens. */
 import type { IToken, TokenType } from "chevrotain";
 import {
   Cluster,
@@ -12,8 +12,8 @@ import {
 } from "../../grammar/tokens.ts";
 
 /**
- * Makes a token on the line of another one. `payload` is the corrected text. A copy with `...` would take twice the
- * memory, and a file full of mistakes needs a million tokens.
+ * Creates a token on the same line as the token `line`. `payload` is the corrected text.
+ * Avoids object spread, which would double the memory: a file full of mistakes needs a million tokens.
  */
 export function tokenIn(
   line: IToken,
@@ -33,7 +33,7 @@ export function tokenIn(
   };
 }
 
-/** Changes the type of a token, and its text to `payload`. `image` stays the source text, for correct offsets. */
+/** Changes a token's type. Corrected text goes into `payload`, because offsets rely on the original `image`. */
 export function retyped(token: IToken, tokenType: TokenType, payload?: string): IToken {
   if (token.tokenType === tokenType && payload === undefined) return token;
   return tokenIn(token, tokenType, token.image, token.startOffset, payload ?? token.payload);
@@ -50,7 +50,7 @@ export function part(token: IToken, start: number, end: number): IToken {
   return tokenIn(token, token.tokenType, image, token.startOffset + start, token.payload);
 }
 
-/** Creates a missing token: empty, directly after `before`. */
+/** Creates a zero-length token directly after `before`, to stand in for a missing token. */
 export function synthetic(tokenType: TokenType, before: IToken): IToken {
   return tokenIn(before, tokenType, "", endOf(before));
 }
@@ -59,7 +59,7 @@ export function isText(token: IToken | undefined): token is IToken {
   return token?.tokenType === Word || token?.tokenType === Text;
 }
 
-/** Whether a declaration or the end of the file follows. */
+/** Whether the token is `cluster`, `import` or the end of the file (undefined). */
 export function isDeclaration(token: IToken | undefined): boolean {
   return token === undefined || token.tokenType === Cluster || token.tokenType === Import;
 }
@@ -68,12 +68,12 @@ export function endOf(token: IToken): number {
   return token.startOffset + token.image.length;
 }
 
-/** Whether the token is on a later line than the one before it. */
+/** Whether `token` is on a later line than `before`. */
 export function isBelow(token: IToken | undefined, before: IToken | undefined): boolean {
   return (token?.startLine ?? 0) > (before?.startLine ?? 0);
 }
 
-/** A token in quotes for messages, shortened. */
+/** Quotes and truncates a token for an error message. */
 export function describe({ image }: IToken): string {
   return image.startsWith('"') && image.length <= 22 ? image : shortened(image, 20);
 }

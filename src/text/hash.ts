@@ -1,9 +1,6 @@
 /** A fast hash of a text, to detect changes. It is not cryptographically secure. */
 
-/**
- * Returns 64 bits as 16 hexadecimal digits: two multiplicative hashes of the UTF-8 bytes, four at a time, mixed at the
- * end.
- */
+/** Returns a 64-bit hash as 16 hex digits. Combines two multiplicative hashes of the UTF-8 bytes. */
 export function contentHash(text: string): string {
   const bytes = new TextEncoder().encode(text);
   const padded = new Uint8Array((bytes.length + 3) & ~3);
@@ -15,7 +12,7 @@ export function contentHash(text: string): string {
     const word = words.getInt32(at, true);
     one = Math.imul(one ^ word, 2654435761);
     other = Math.imul(other ^ word, 1597334677);
-    // Moves the high bits down: multiplication alone would lose them.
+    // Rotate left, because multiplication alone never carries high bits into low bits.
     one = (one << 15) | (one >>> 17);
     other = (other << 13) | (other >>> 19);
   }

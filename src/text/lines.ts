@@ -2,7 +2,7 @@
 import { once } from "./once.ts";
 import type { SourceFile, Span } from "./source.ts";
 
-/** Both start at 1. Columns count code points, without the byte order mark. */
+/** Line and column are 1-based. Columns count code points and ignore the byte order mark. */
 export interface Position {
   readonly line: number;
   readonly column: number;
@@ -40,7 +40,7 @@ export function positionAt(source: SourceFile, offset: number): Position {
   return { line, column: unit - countBelow(ends, offset) + countBelow(ends, start) + 1 };
 }
 
-/** The line (from 1) and the position within it in UTF-16 code units (from 0). */
+/** Converts an offset to a 1-based line and a 0-based column in UTF-16 code units. */
 export function placeAt(source: SourceFile, offset: number): { line: number; unit: number } {
   const starts = lineStarts(source);
   const line = countBelow(starts, offset + 1);
@@ -75,11 +75,11 @@ export function countBelow(numbers: readonly number[], limit: number): number {
 }
 
 /**
- * Returns a function that says whether a span overlaps any of these. It uses binary search, because a file may have
+ * Returns a predicate that tests whether a span overlaps any of `spans`. Uses binary search, because a file may have
  * thousands of diagnostics.
  */
 export function overlapsAny(spans: readonly Span[]): (span: Span) => boolean {
-  // For each start, the furthest end of that span and of all spans before it.
+  // The spans are sorted by start. `furthestEnds[i]` is the largest end among spans 0 to i.
   const bySource = new Map<SourceFile, { starts: number[]; furthestEnds: number[] }>();
   for (const { source, start, end } of spans.toSorted((a, b) => a.start - b.start)) {
     const index = bySource.get(source) ?? { starts: [], furthestEnds: [] };

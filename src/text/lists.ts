@@ -1,4 +1,4 @@
-/** Groups, sorts and counts lists, and writes them as words. */
+/** Helpers to group, sort and deduplicate lists, and to format them for messages. */
 
 /** Groups items. The groups are in the order of their first items. Node 20 has no `Map.groupBy`. */
 export function groupBy<T, K>(items: Iterable<T>, keyOf: (item: T) => K): Map<K, T[]> {

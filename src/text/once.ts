@@ -1,4 +1,4 @@
-/** Calls `answer` only once for each object, and keeps the result as long as the object is in use. */
+/** Memoizes `answer` by object identity. A result is cached until its object is garbage-collected. */
 export function once<About extends object, T>(answer: (about: About) => T): (about: About) => T {
   const answers = new WeakMap<About, { readonly value: T }>();
   return (about) => {
@@ -11,8 +11,8 @@ export function once<About extends object, T>(answer: (about: About) => T): (abo
 }
 
 /**
- * Like `once`, for results that depend on several objects: a result is kept as long as all of them are in use. Pass the
- * object that lives longest first.
+ * Like `once`, but keyed by several objects. A result is cached until any of them is garbage-collected. List the
+ * longest-lived object first.
  */
 export function createCache<T>(): (about: readonly object[], answer: () => T) => T {
   type Table = WeakMap<object, { readonly value?: T; readonly table?: Table }>;

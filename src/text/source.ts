@@ -5,8 +5,8 @@ export interface SourceFile {
   readonly name: string;
   readonly text: string;
   /**
-   * Set if this is only a part of a file, such as one cluster in an editor: the whole file, and the offset at which the
-   * part starts. Both change when the user edits another part. Then this part does not have to be parsed again.
+   * Set if this text is a slice of a larger file, such as one cluster in an editor. Edits elsewhere in the file only
+   * change `file` and `start`, so the slice need not be parsed again.
    */
   readonly within?: { readonly file: SourceFile; readonly start: number } | undefined;
 }
@@ -32,7 +32,7 @@ export function joinSpans(first: Span, last: Span): Span {
   };
 }
 
-/** For a span in a part of a file, the same place in the file. */
+/** Converts a span in a slice of a file (see `SourceFile.within`) to a span in the whole file. */
 export function spanInFile(span: Span): Span {
   const { within } = span.source;
   if (within === undefined) return span;
@@ -44,7 +44,7 @@ export function textOf(span: Span): string {
   return span.source.text.slice(span.start, span.end);
 }
 
-/** A key of an existing Milvus configuration file, with its span there. */
+/** A key read from a Milvus configuration file. `span` is its position in that file. */
 export interface FileKey {
   readonly key: string;
   readonly value: unknown;

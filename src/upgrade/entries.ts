@@ -6,7 +6,7 @@ import type * as ast from "../syntax/ast.ts";
 import { parse } from "../syntax/parse.ts";
 import { type SourceFile, type Span, spanOf, textOf } from "../text/source.ts";
 
-/** A cluster and those that it extends, the nearest first. Skips sources that are not programs. */
+/** Returns a cluster and its ancestors, nearest first. Skips sources that are not programs. */
 export function familyOf(sources: readonly SourceFile[], name: string): readonly ast.Cluster[] {
   const programs = sources.filter((source) => source.name === "-" || /\.mvs$/.test(source.name));
   const all = programs.flatMap((source) => parse(source).value.clusters);
@@ -20,7 +20,7 @@ export function familyOf(sources: readonly SourceFile[], name: string): readonly
   return family;
 }
 
-/** The innermost statement or setting around a place. */
+/** The innermost statement or setting that contains a span. */
 export function entryAt(place: Span): ast.Entry | undefined {
   const isAround = ({ span }: { readonly span: Span }) =>
     span.start <= place.start && place.end <= span.end;
@@ -44,7 +44,7 @@ export function removeEntry(entry: ast.Entry): readonly Edit[] {
   return removal(wordsOf(entry), componentNames);
 }
 
-/** Removes a name from a list such as `members proxy, indexnode`, or the whole statement if it is not in a list. */
+/** Removes a name from a list such as `members proxy, indexnode`. Removes the statement if it has only that name. */
 export function removeName(place: Span): readonly Edit[] {
   const entry = entryAt(place);
   if (entry === undefined) return [];

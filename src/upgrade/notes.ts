@@ -1,4 +1,4 @@
-/** The special steps and requirements of this upgrade, in sentences. */
+/** Writes the notes in an upgrade plan: prerequisites, manual steps and side effects. */
 import { findKey } from "../catalog/configuration.ts";
 import { releaseOf } from "../catalog/images.ts";
 import { lineName, lineOf, lines } from "../catalog/version.ts";
@@ -9,7 +9,7 @@ import { dependencyOf, listed, milvusComponents } from "../rules/queries.ts";
 import { platforms } from "./platforms/index.ts";
 import type { Stop } from "./stops.ts";
 
-/** External stores, such as `s3 at s3.example.com`. They are not copied. */
+/** Lists the external services, such as `s3 at s3.example.com`. The upgrade does not copy their data. */
 export function externalStores({ deployment }: Resolved) {
   return deployment.externals.map(({ name, addresses }) => ({
     where: `${name} at ${addresses[0]?.host}`,
@@ -43,7 +43,7 @@ export function changeNotes(
   ];
 }
 
-/** Whether the documentation of Milvus covers this upgrade, and its requirements. */
+/** Warns if the Milvus documentation does not cover this upgrade, and names the required operator version. */
 function documentationNote(
   before: Deployment,
   after: Deployment,
@@ -69,12 +69,10 @@ function documentationNote(
   ];
 }
 
-/**
- * Says which roles are new or replace others, as in `mixcoord does the work of rootcoord, datacoord and querycoord.`
- */
+/** Describes which roles are new, and which replace others (for example, mixcoord replaces rootcoord). */
 function roleNotes(before: Deployment, after: Deployment): readonly string[] {
   const [old, now] = [before, after].map((one) => milvusComponents(one).map(({ role }) => role));
-  // From all versions: to prepare an upgrade to 2.6, mixcoord already replaces rootcoord in 2.5.
+  // Search all versions, because mixcoord replaces rootcoord while still on 2.5, in preparation for 2.6.
   const successors = lines.flatMap((line) => Object.entries(line.successors));
   const gone = (old ?? []).filter((role) => !now?.includes(role));
   return (now ?? []).flatMap((role) => {
@@ -88,7 +86,7 @@ function roleNotes(before: Deployment, after: Deployment): readonly string[] {
   });
 }
 
-/** Says which stores and other products get a new release. */
+/** Lists the images that change, apart from Milvus itself. */
 function imageNotes(before: Deployment, after: Deployment): readonly string[] {
   const moved = after.components.flatMap(({ name, group, product, image }) => {
     const old = before.components.find((one) => one.name === name);
@@ -107,7 +105,7 @@ function ownerNotes(before: Deployment, after: Deployment, target: string): read
   return [`Milvus no longer runs as root. ${by} its data to the user ${user.uid}.`];
 }
 
-/** Keys that were removed from the program. Renamed ones still have their value. */
+/** Lists the `config` keys that the upgrade removes. Skips renamed keys, which keep their value. */
 function keyNotes(before: Deployment, after: Deployment): readonly string[] {
   const left = after.configuration.settings.map(({ key }) => key);
   const isRenamed = (key: string) =>

@@ -17,24 +17,24 @@ export interface Request {
   /** The program first, then its imports. */
   readonly sources: readonly SourceFile[];
   readonly cluster: Resolved;
-  /** A version of a known line. */
+  /** The version to upgrade to. Its release line, such as 2.6, must be in the catalog. */
   readonly to: string;
   readonly target: Target;
-  /** Compiles `sources`, which must have no errors, and each changed version of them. */
+  /** Called for `sources` and after each rewrite. The original sources must compile without errors. */
   readonly compile: Compile;
 }
 
 export interface Plan {
   readonly cluster: string;
   readonly target: string;
-  /** The name of the target in sentences. */
+  /** The target's display name, such as "Docker Compose". */
   readonly platform: string;
-  /** From the current version to the wanted one. */
+  /** All versions on the upgrade path, including the current one. */
   readonly versions: readonly string[];
   readonly steps: readonly Step[];
 }
 
-/** Why there is no supported way. */
+/** Explains why the upgrade cannot be planned. */
 export interface Refusal {
   readonly reason: string;
   readonly help?: string;
@@ -55,7 +55,7 @@ export function planUpgrade(request: Request, tools: Tools): Plan | Refusal {
   };
 }
 
-/** The cluster as it runs now, and then at each version of the upgrade. */
+/** Returns the cluster's current state, followed by its state after each upgrade step. */
 export function planStops(request: Request): readonly Stop[] | Refusal {
   const { cluster, to, target } = request;
   const { milvusVersion: from } = cluster.deployment;
@@ -70,7 +70,7 @@ export function planStops(request: Request): readonly Stop[] | Refusal {
     };
   const unsupported = findUnsupported(cluster, path);
   if (unsupported !== undefined) return unsupported;
-  // If the next version requires it, the cluster first replaces its separate coordinators in the current version.
+  // If separate coordinators must first be merged into mixcoord, add a step that stays on the current version.
   const versions = isMergedFor(cluster, path[0] as string) ? path : [from, ...path];
   const stops: Stop[] = [stopAt(request.sources, cluster, target, [])];
   for (const [index, version] of versions.entries()) {
@@ -82,8 +82,8 @@ export function planStops(request: Request): readonly Stop[] | Refusal {
 }
 
 /**
- * The versions to upgrade to, one after the other; the last one is `to`. Undefined if the upgrade is not possible, for
- * example because `to` is older. Both versions must be of known lines.
+ * Returns the versions to install in order, ending with `to`. Undefined if there is no path, as for a downgrade. The
+ * release lines of both versions must be in the catalog.
  */
 export function upgradePath(from: string, to: string): readonly string[] | undefined {
   if (compareVersions(from, to) >= 0) return undefined;
@@ -104,7 +104,7 @@ function stopAt(
   return { sources, resolved, view: viewOf(emittedFor(resolved, target)), reasons };
 }
 
-/** The queue and the stores are not changed, so each version must support them. */
+/** An upgrade keeps the queue and the stores, so refuse it if any version on the path does not support them. */
 function findUnsupported({ deployment }: Resolved, path: readonly string[]): Refusal | undefined {
   const { mode, dependencies } = deployment;
   for (const version of path)

@@ -23,7 +23,7 @@ interface Part {
   readonly code?: { readonly kind: "sh" | "diff"; readonly lines: readonly string[] };
 }
 
-/** A step in the order of reading: changes and commands, then how to check it and go back. */
+/** Splits a step into its printed parts, in display order. */
 function partsOf({ notes, edits, commands, effect, check, back }: Step): readonly Part[] {
   const action = (label: string, { text, commands: lines }: Action): readonly Part[] =>
     text === "" ? [] : [{ label, text, ...(lines.length === 0 ? {} : { code: shell(lines) }) }];

@@ -1,4 +1,4 @@
-/** Changes the text of a program so that a cluster gets another Milvus version. */
+/** Rewrites a program's source text to move a cluster to another Milvus version. */
 import { findKey, isReadBy } from "../catalog/configuration.ts";
 import type { RoleName } from "../catalog/lines.ts";
 import type { Diagnostic, Edit } from "../diagnostics/diagnostic.ts";
@@ -14,13 +14,13 @@ export type Compile = (sources: readonly SourceFile[]) => {
   readonly diagnostics: readonly Diagnostic[];
 };
 
-/** For each replaced role, the role that replaces it. */
+/** Maps each obsolete role to its replacement. */
 export type Successors = Readonly<Partial<Record<RoleName, RoleName>>>;
 
 export interface Wanted {
   readonly version: string;
   readonly successors: Successors;
-  /** Statements to add, found by comparing the cluster before and after the change of the version. */
+  /** Returns statements that pin defaults which the new version would change, such as the message queue. */
   readonly keep: (before: Resolved, after: Resolved) => readonly Kept[];
 }
 
@@ -33,7 +33,7 @@ export interface Kept {
   readonly why: string;
 }
 
-/** The changed files. `errors` are those that only the user can solve. */
+/** The rewritten sources, and the errors that the user must fix by hand. */
 export interface Rewritten {
   readonly sources: readonly SourceFile[];
   /** Why statements were added. */
@@ -54,7 +54,7 @@ export function rewrite(
   );
   let current = changeSources(sources, versionEdits(about, others, wanted.version));
   const reasons: string[] = [];
-  // In two rounds, because the image of a store is only known after the program names the store.
+  // Two passes: the first pins the stores, and only then can the second see whether their images change.
   for (const _ of ["store", "image"]) {
     const moved = clusterIn(compile(current).resolved, about);
     if (moved === undefined) continue;
@@ -63,8 +63,8 @@ export function rewrite(
     reasons.push(...kept.map(({ why }) => why).filter((why) => !reasons.includes(why)));
   }
   current = changeSources(current, roleEdits(current, about.deployment.name, wanted.successors));
-  // Errors are fixed first, so that a fix for a warning cannot prevent that. `attempt` 1 uses the second-best fix for
-  // errors that remain. For example, a role is replaced by its successor, or removed if the successor already exists.
+  // Fix errors before warnings, whose fixes could get in the way. Attempt 1 tries the second-best fix on remaining
+  // errors: for example, removing a role whose successor already exists, instead of renaming it.
   for (const [severity, attempt] of [
     ["error", 0],
     ["error", 1],
@@ -93,7 +93,7 @@ function keyOf({ severity, code, message }: Diagnostic): string {
   return `${severity} ${code} ${message}`;
 }
 
-/** Changes the written version. If other clusters or files inherit it, a new statement is added instead. */
+/** Updates the `milvus` statement. If it is imported or shared with other clusters, adds an override instead. */
 function versionEdits(
   { deployment, origins }: Resolved,
   others: readonly Resolved[],
@@ -127,7 +127,7 @@ function writtenAt(origins: Origins, path: IrPath): Span | undefined {
   return origin?.kind === "written" ? origin.span : undefined;
 }
 
-/** Gives the settings of one replaced role to its successor, if that has none, and removes the other replaced roles. */
+/** Renames each obsolete role's statement to its successor, or removes it if the successor already has a statement. */
 function roleEdits(
   sources: readonly SourceFile[],
   cluster: string,
@@ -152,7 +152,7 @@ function roleEdits(
   ];
 }
 
-/** Edits that solve an error in the new version, the best first. There are none if the user must decide. */
+/** Returns alternative fixes for a diagnostic caused by the upgrade, best first. Empty if the user must decide. */
 function remedies(
   diagnostic: Diagnostic,
   { deployment }: Resolved,
@@ -189,7 +189,7 @@ function remedies(
 
 const configurationCodes = ["invalid-config", "unavailable-config-key", "deprecated-config-key"];
 
-/** Codes whose fixes only adapt the program to the new version. */
+/** Codes whose fixes are applied automatically, because they only adapt the program to the new version. */
 const fixableCodes = [
   "image-version-mismatch",
   "chart-version-mismatch",

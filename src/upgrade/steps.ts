@@ -9,7 +9,7 @@ import { platforms } from "./platforms/index.ts";
 import type { Platform } from "./platforms/platform.ts";
 import type { Stop } from "./stops.ts";
 
-/** Something to run, and what it does or shows. */
+/** Shell commands with a description. */
 export interface Action {
   readonly text: string;
   readonly commands: Commands;
@@ -17,26 +17,26 @@ export interface Action {
 
 export interface Step {
   readonly title: string;
-  /** What is special about it, in sentences. */
+  /** Remarks to print before the edits and commands. */
   readonly notes: readonly string[];
-  /** Unified differences of the files of the program. */
+  /** Changes to the source files, as unified diffs. */
   readonly edits: readonly { readonly file: string; readonly difference: string }[];
   readonly commands: Commands;
-  /** How long it takes, and what clients notice. */
+  /** How long the step takes, and what clients notice. */
   readonly effect: string;
   readonly check: Action;
   readonly back: Action;
 }
 
-/** Functions that only the command line has. */
+/** Supplied by the CLI. */
 export interface Tools {
-  /** The command that writes the files of the cluster. */
+  /** The `milvusc build` command line for this cluster. */
   readonly build: string;
-  /** The unified difference of two texts of a file. */
+  /** Returns a unified diff between two versions of a file. */
   readonly difference: (before: string, after: string, file: string) => string;
 }
 
-/** `stops`: the cluster as it runs now, and then at each version of the upgrade. */
+/** Builds the steps of the plan. `stops` starts with the running cluster, followed by one entry per upgrade. */
 export function stepsFor(stops: readonly Stop[], tools: Tools): readonly Step[] {
   const [running, ...others] = stops as [Stop, ...Stop[]];
   const platform = platforms[running.view.emitted.target] as Platform;
@@ -54,7 +54,7 @@ export function stepsFor(stops: readonly Stop[], tools: Tools): readonly Step[] 
   ];
 }
 
-/** If an earlier step has the same way back, refers to that step. */
+/** Replaces repeated rollback instructions with "As in step N." */
 function shortened(step: Step, steps: readonly Step[], from: number, index: number): Step {
   const same = steps.findIndex(
     ({ back }, at) => at >= from && at < index && isSame(back, step.back),
@@ -64,7 +64,7 @@ function shortened(step: Step, steps: readonly Step[], from: number, index: numb
 
 interface Way extends Tools {
   readonly running: Stop;
-  /** The name of the copy. */
+  /** The name of the data copy used for rollback. */
   readonly copy: string;
   readonly platform: Platform;
   /** Whether the deployment stores any data itself, and not only in external stores. */

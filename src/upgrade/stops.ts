@@ -20,7 +20,7 @@ export interface Stop {
   readonly reasons: readonly string[];
 }
 
-/** Roles that a version no longer has, and those that must be replaced before the next version. */
+/** The role replacements to make at `version`, including those that prepare the upgrade to `next`. */
 export function successorsAt(version: string, next: string | undefined): Successors {
   const now = lineOf(version).successors;
   if (next === undefined || lineName(next) === lineName(version)) return now;
@@ -29,7 +29,7 @@ export function successorsAt(version: string, next: string | undefined): Success
   return { ...now, ...Object.fromEntries(early) };
 }
 
-/** Whether the cluster runs no role that must be replaced before an upgrade to this version. */
+/** Whether the cluster can upgrade to `to` without first replacing roles, such as separate coordinators. */
 export function isMergedFor({ deployment }: Resolved, to: string): boolean {
   const { milvusVersion } = deployment;
   const successors = successorsAt(milvusVersion, to);
@@ -41,8 +41,8 @@ export function isMergedFor({ deployment }: Resolved, to: string): boolean {
 }
 
 /**
- * Statements that keep what the new version would change by default: the message queue, and releases of stores if newer
- * ones may not read the existing data.
+ * Returns statements that pin defaults which the new version would change. They keep the message queue, and hold back
+ * new major releases of stores, which may not read the existing data.
  */
 export function keptFrom(before: Resolved, after: Resolved, target: string): readonly Kept[] {
   const { deployment } = before;
@@ -77,9 +77,7 @@ function majorOf(component: Component | undefined): string | undefined {
   return component && releaseOf(component.image).split(".")[0];
 }
 
-/**
- * Keeps the image of a console if the new version would change it to a major release that the chart does not support.
- */
+/** Pins a console's image if the upgrade would change its major version, which the Helm chart does not support. */
 function consoleFrom({ deployment }: Resolved, after: Resolved): readonly Kept[] {
   return deployment.components.flatMap((component) => {
     const { name, product, image } = component;
@@ -97,7 +95,7 @@ function consoleFrom({ deployment }: Resolved, after: Resolved): readonly Kept[]
   });
 }
 
-/** Selects the chart that Milvus tested the upgrade with, if there is one, or keeps a newer chart. */
+/** Pins the chart version that Milvus tested this upgrade with, unless the current chart is newer. */
 function chartFrom(
   { deployment: before }: Resolved,
   { deployment: after }: Resolved,

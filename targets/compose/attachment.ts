@@ -1,6 +1,6 @@
 /**
- * Attaches containers to networks. Each replica registers one address, and the other components connect to that
- * address. So replicas with a registered address join only one network, and a balancer represents them on the others.
+ * Decides which networks each container joins. A Milvus replica registers a single address for its peers to use, so it
+ * joins only one network. On its other networks, the load balancer stands in for it.
  */
 import { takeName } from "../../src/emit/target.ts";
 import { componentsByName, isBalanced, publishedEndpoint } from "../../src/model/queries.ts";
@@ -22,22 +22,22 @@ interface Joined extends Network {
 export interface Served {
   readonly component: Component;
   readonly endpoint: Endpoint;
-  /** The published port. Undefined if the endpoint only serves other networks. */
+  /** The port published on the host. Undefined if the endpoint is served only to Docker networks. */
   readonly outside?: Publication;
 }
 
 export interface Attachments {
-  /** Networks of a component's containers, in the order of the file. */
+  /** The networks that each component's containers join, in declaration order. */
   readonly networksOf: ReadonlyMap<string, readonly string[]>;
-  /** Components that the program puts on several networks, but whose containers join only one of them. */
+  /** Components restricted to one network, although the program lists them in several. */
   readonly pinned: ReadonlySet<string>;
-  /** Components whose connections need more than one network, although they can join only one. That is an error. */
+  /** Components that may join only one network, but need several to reach their peers. Reported as an error. */
   readonly unattachable: readonly Component[];
   readonly joined: readonly Joined[];
-  /** Networks that cannot be internal, because this component connects to an external service. */
+  /** Internal networks that must allow outbound traffic, each with the external connection that requires it. */
   readonly opened: ReadonlyMap<string, { readonly component: string; readonly external: string }>;
   readonly served: readonly Served[];
-  /** Networks of the balancer, with the components that are reachable there only through it. */
+  /** Maps each of the balancer's networks to the components that it stands in for on that network. */
   readonly balancerNetworks: ReadonlyMap<string, readonly Component[]>;
 }
 
@@ -75,20 +75,17 @@ export function attach(deployment: Deployment, options: Options): Attachments {
   };
 }
 
-/**
- * For each group of replicas that connect to each other, finds one network that contains all of them, and every other
- * component that they connect to or that connects to them.
- */
+/** For each group of interconnected replicas, picks one network that contains the group and all its peers. */
 function chooseNetworks(deployment: Deployment, networksOf: NetworksOf) {
   const onlyNetworkOf = new Map<string, string>();
   const unattachable: Component[] = [];
-  // The address that a standalone registers is used only by itself.
+  // In standalone mode, no other container uses the address that Milvus registers.
   if (deployment.mode !== "distributed") return { onlyNetworkOf, unattachable };
   const { called, peersOf } = findPeers(deployment);
   const preferred = [...deployment.networks].sort(
     (a, b) => Number(b.internal) - Number(a.internal),
   );
-  // Ignore components without any network: a rule reports them.
+  // Ignore components that are on no network: `isolated-component` reports them.
   const attached = new Set(deployment.networks.flatMap(({ members }) => members));
   const done = new Set<string>();
   for (const name of called) {
@@ -110,8 +107,8 @@ function chooseNetworks(deployment: Deployment, networksOf: NetworksOf) {
 }
 
 /**
- * The replicas that others connect to directly, and the components that must share a network with them. Balanced
- * endpoints are left out: the balancer is on all these networks and connects to every replica.
+ * `called` lists the replica components that receive connections. `peersOf` returns a component's direct peers.
+ * Connections through the balancer do not count as direct, because the balancer bridges networks.
  */
 function findPeers(deployment: Deployment) {
   const byName = componentsByName(deployment);
@@ -131,7 +128,7 @@ function findPeers(deployment: Deployment) {
   };
 }
 
-/** Finds internal networks with a component that must connect to an external service and has no other network. */
+/** Finds internal networks that would cut a component off from an external service. */
 function findOpened({ networks, externals, connections }: Deployment, networksOf: NetworksOf) {
   const isInternal = (name: string) => networks.some((one) => one.name === name && one.internal);
   const opened = new Map<string, { component: string; external: string }>();
@@ -145,8 +142,8 @@ function findOpened({ networks, externals, connections }: Deployment, networksOf
 }
 
 /**
- * The endpoints that the balancer serves: published ones, and those of `absent` components. Their containers are not on
- * the existing Docker networks that the program joins, so clients there can only reach them through the balancer.
+ * Lists the endpoints that the balancer serves: load-balanced published ports, and endpoints of `absent` components. A
+ * component is absent if a `join` setting names it, but its containers cannot join that network themselves.
  */
 function findServed(deployment: Deployment, absent: readonly Component[]): readonly Served[] {
   const served = deployment.publications
@@ -165,8 +162,8 @@ function findServed(deployment: Deployment, absent: readonly Component[]): reado
 }
 
 /**
- * Whether this endpoint may be meant for clients on another project's network. This is assumed of the first endpoint of
- * each component, and of endpoints that no component of this cluster uses.
+ * Guesses whether clients in another Compose project need this endpoint. True for a component's first endpoint, and for
+ * endpoints that the cluster does not use itself.
  */
 function isForOthers(
   { connections }: Deployment,
@@ -177,10 +174,7 @@ function isForOthers(
   return endpoint === endpoints[0] || !(endpoint.peers || isUsed);
 }
 
-/**
- * The balancer joins every network that the program gives to a component that it serves. The component itself may join
- * only one of them.
- */
+/** Puts the balancer on every network that lists a component it serves, even if the component cannot join it. */
 function placeBalancer(
   { connections }: Deployment,
   served: readonly Served[],
@@ -188,7 +182,7 @@ function placeBalancer(
   networksOf: NetworksOf,
 ): Attachments["balancerNetworks"] {
   const components = [...new Set(served.map(({ component }) => component))];
-  // Whether a component on this network connects to the served component and shares no other network with it.
+  // Whether `network` has a caller that cannot reach this component directly.
   const isCalledFrom = (network: string, { name }: Component) =>
     connections.some(({ from, to }) => {
       const theirs = networksOf.get(from) ?? [];

@@ -16,7 +16,7 @@ import { literal } from "./text.ts";
 /** Path in the official image: docker-library/haproxy, 3.0/alpine/Dockerfile. */
 const configurationFile = "/usr/local/etc/haproxy/haproxy.cfg";
 
-/** Number of replicas up to which `--scale` needs no new configuration. */
+/** Minimum number of HAProxy server slots, so that `--scale` works up to this count without a rebuild. */
 const spareSlots = 10;
 
 interface Frontend {
@@ -48,7 +48,7 @@ export function balancer(layout: Layout): Balancer | undefined {
   const fields = fieldsOf({
     image: literal(deployment.balancerImage),
     restart: options.restart ?? first.restart,
-    // HAProxy does not run as root, but in a container, any user may open ports below 1024.
+    // HAProxy needs no capabilities: in a container, even a non-root user may bind ports below 1024.
     ...privileges({ capabilities: [] }),
     configs: [{ source: name, target: configurationFile }],
     ports: nonEmpty(ports),
@@ -79,7 +79,7 @@ export function balancer(layout: Layout): Balancer | undefined {
   };
 }
 
-/** If a component has not started after this time, Docker reports it as unhealthy. */
+/** How long a component may take to start before Docker marks it unhealthy. */
 function secondsToStart({ health }: Component): number {
   return health.startSeconds + health.intervalSeconds * health.retries;
 }
@@ -89,7 +89,7 @@ function balancerComment(components: readonly Component[]): string {
   return `Forwards the published ports of ${names} to all their replicas.`;
 }
 
-/** Listens on the port of the endpoint if possible, because other components connect to that port. */
+/** Picks the balancer's listening ports. Prefers each endpoint's own port, which other components expect. */
 function listen(all: readonly Served[]): readonly Frontend[] {
   const taken = new Set<number>();
   return all.map((served) => {
@@ -127,7 +127,7 @@ function configuration(
   return renderTemplate(haproxyTemplate, { fronts: view, healthPort }, haproxyWord);
 }
 
-/** Health check over the network. A check that runs a command in the container becomes a TCP check. */
+/** Converts a health check for HAProxy. Command checks become TCP checks. */
 function checkOf(check: Check, port: number): { readonly port: number; readonly path: string } {
   if (check.kind === "http") return { port: check.port, path: check.path };
   return { port: check.kind === "tcp" ? check.port : port, path: "" };

@@ -50,7 +50,7 @@ function withJobs({
   return all;
 }
 
-/** Files whose content is inside the Compose file. Only some Milvus versions read a configuration file. */
+/** The top-level `configs`, with inline content. Includes Milvus' configuration file if this version reads one. */
 function configs(layout: Layout, front: ReturnType<typeof balancer>): Yaml {
   const { components, configuration } = layout.deployment;
   const { file, settings } = configuration;

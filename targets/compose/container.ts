@@ -4,7 +4,7 @@ import { formatDuration } from "../../src/model/quantity.ts";
 import type { Check, Component, Health, Requirements } from "../../src/model/schema.ts";
 import { literal } from "./text.ts";
 
-/** Compose's units are powers of 1024, even `k`, `m` and `g`. Other sizes are written in bytes. */
+/** In Compose, `k`, `m` and `g` are powers of 1024. Sizes that do not divide evenly are written in bytes. */
 const units: readonly (readonly [string, number])[] = [
   ["g", 2 ** 30],
   ["m", 2 ** 20],

@@ -3,7 +3,7 @@ import { takeName } from "../../src/emit/target.ts";
 import { hasOwnData } from "../../src/model/data-line.ts";
 import type { Component, Deployment, Volume } from "../../src/model/schema.ts";
 
-/** Whether each member becomes a service, because it has separate data and a name. Replicas are one service. */
+/** Whether the component gets one service per member (`etcd-0`, `etcd-1`, …). Replicas share a single service. */
 export function isSplit(component: Component): boolean {
   return component.identity === "members" && component.count > 1;
 }
@@ -31,7 +31,7 @@ export function volumeName(component: Component, volume: Volume, member: number)
   return `${component.name}${isMain ? "" : `-${volume.name}`}${number}`;
 }
 
-/** A free name for an additional service, different from all host names of components. */
+/** Picks a name for a helper service that collides with no component, alias or job. */
 export function ownName(wanted: string, deployment: Deployment): string {
   const taken = new Set(deployment.jobs.map(({ name }) => name));
   for (const component of deployment.components)
@@ -40,14 +40,12 @@ export function ownName(wanted: string, deployment: Deployment): string {
   return takeName(wanted, taken);
 }
 
-/**
- * The name of the service that checks where the data is, and of its volume. Undefined if this cluster stores no data.
- */
+/** Name of the `data-check` service and its volume. Undefined if all stores are external. */
 export function dataCheckName(deployment: Deployment): string | undefined {
   return hasOwnData(deployment) ? ownName("data-check", deployment) : undefined;
 }
 
-/** Name of a file in `configs`, from the last part of its path. */
+/** A file's key under `configs`, derived from its base name. */
 export function configName(path: string): string {
   return path.slice(path.lastIndexOf("/") + 1).replace(/[^a-zA-Z0-9._-]/g, "-") || "file";
 }

@@ -1,4 +1,4 @@
-/** Networks of the file and of services, and published ports. */
+/** Top-level networks, per-service networks and published ports. */
 import { nonEmpty, noted, type Yaml } from "../../src/emit/artifact.ts";
 import { publishedEndpoint } from "../../src/model/queries.ts";
 import type { Component, Publication } from "../../src/model/schema.ts";
@@ -40,7 +40,7 @@ export function networkDeclarations({ deployment, attachments }: Layout): Yaml {
   return nonEmpty(declared);
 }
 
-/** The networks of a service. All members have the component's name as alias, which Docker resolves to running ones. */
+/** A service's `networks`. `etcd-0`, `etcd-1`, … share the alias `etcd`, which resolves to the running members. */
 export function serviceNetworks(component: Component, { attachments }: Layout): Yaml {
   const names = attachments.networksOf.get(component.name) ?? [];
   const aliases = [...(isSplit(component) ? [component.name] : []), ...component.aliases];
@@ -52,7 +52,7 @@ export function serviceNetworks(component: Component, { attachments }: Layout): 
     : networks;
 }
 
-/** The host name of the replicas themselves. On some networks, the balancer has the name of the component. */
+/** The host name that bypasses the balancer: `NAME-replicas` if the balancer uses NAME as an alias, else NAME. */
 export function replicasHost(component: Component, { balancerNetworks }: Attachments): string {
   const isRepresented = [...balancerNetworks.values()].some((all) => all.includes(component));
   return isRepresented ? `${component.name}-replicas` : component.name;
@@ -89,7 +89,7 @@ export function directPorts(component: Component, layout: Layout): Yaml {
   return nonEmpty(ports);
 }
 
-/** Quoted, because YAML 1.1 reads `22:22` as a number. */
+/** An entry of `ports`. Always quoted, because YAML 1.1 reads `22:22` as a number. */
 export function publishedPort(
   { address, port }: { readonly address?: Publication["address"]; readonly port: number },
   inside: number,

@@ -1,7 +1,7 @@
 /** Reads the settings of `target compose { … }` from the IR. */
 import type { Component, TargetSetting, TemplatePart } from "../../src/model/schema.ts";
 
-/** A text that may contain an environment variable. */
+/** A name or path, given literally or as an environment variable. */
 export type Place = string | Extract<TemplatePart, { kind: "environment" }>;
 
 /** The volume or folder for the data of some components. */
@@ -14,9 +14,7 @@ export interface Options {
   readonly project: Place | undefined;
   /** Folder for all volumes. */
   readonly folder: Place | undefined;
-  /**
-   * Volumes or folders of single components or groups. If several apply, the last one is the most specific and is used.
-   */
+  /** `data` settings for individual components or groups, most specific last. The last match wins. */
   readonly places: readonly DataPlace[];
   readonly joins: readonly { readonly network: Place; readonly members: readonly string[] }[];
   readonly restart: string | undefined;
@@ -34,8 +32,8 @@ export function readOptions(
     if (place === undefined) return [];
     const words = readWords(setting.arguments.component);
     const members = readMembers(words, components);
-    // The IR replaces `all` by the names of all components. With only one component, `all` and its name look the same
-    // in the IR, and are treated as the name.
+    // The IR expands `all` to the list of all components, so treat a full list as `all`. If there is only one
+    // component, the list is ambiguous and counts as that component's name.
     const isAll =
       words.length === 0 ||
       words.includes(everything) ||
@@ -61,12 +59,12 @@ export function readOptions(
   };
 }
 
-/** The volume or folder written for this component. */
+/** The most specific `data` setting for this component, not counting `data all`. */
 export function placeOf(component: Component, options: Options): DataPlace | undefined {
   return options.places.findLast(({ members }) => members.includes(component.name));
 }
 
-/** Components with this name or group, or all of them for `all`. */
+/** Expands component names, group names and `all` into component names. */
 function readMembers(words: readonly string[], components: readonly Component[]): string[] {
   return components
     .filter(({ name, group }) =>
@@ -80,7 +78,7 @@ function readWords(argument: TargetSetting["arguments"][string] | undefined): re
   return Array.isArray(argument) ? argument : [];
 }
 
-/** A literal value, or a variable for `env NAME ["default"]`. */
+/** Reads an argument that is either a literal or `env NAME ["default"]`. */
 function readPlace(setting: TargetSetting | undefined, argument: string): Place | undefined {
   const value = setting?.arguments[argument];
   if (typeof value === "string") return value;

@@ -1,4 +1,4 @@
-/** Services for containers of components and for jobs. */
+/** Builds the Compose services for components, jobs and one-off helpers. */
 import { nonEmpty, noted, type Yaml } from "../../src/emit/artifact.ts";
 import { settingsText } from "../../src/emit/settings-file.ts";
 import { storedData } from "../../src/model/data-line.ts";
@@ -22,8 +22,8 @@ import { literal, type Member, renderText, secretMounts } from "./text.ts";
 import { helperMount, mountsToChown, volumes } from "./volume.ts";
 
 /**
- * The longest `stop_grace_period` in seconds. In other formats, some Milvus roles have more time, to hand over their
- * work to other replicas. Compose stops all replicas at once.
+ * Upper limit for `stop_grace_period`, in seconds. Other targets give some Milvus roles longer to hand their work over
+ * to other replicas. That would not help in Compose, which stops all replicas at once.
  */
 const longestStop = 60;
 
@@ -84,7 +84,7 @@ function memberService(
   });
 }
 
-/** A label with a hash of the configuration: Compose does not replace a container if only its `configs` change. */
+/** A label with a hash of the configuration. Without it, Compose would keep the old container when `configs` change. */
 function configurationLabel(component: Component, layout: Layout): Yaml {
   const { file, settings } = layout.deployment.configuration;
   const { files } = component;
@@ -132,10 +132,7 @@ export function jobService(job: Job, layout: Layout): Service {
   };
 }
 
-/**
- * The components whose dependencies this one waits for. Replicas of one product start together: each waits until the
- * dependencies of all of them are ready.
- */
+/** The components that start together with this one, such as all Milvus roles. They share one `depends_on` list. */
 function startedWith(component: Component, { deployment }: Layout): readonly string[] {
   if (component.identity === "members") return [component.name];
   return deployment.components
@@ -143,7 +140,7 @@ function startedWith(component: Component, { deployment }: Layout): readonly str
     .map(({ name }) => name);
 }
 
-/** `depends_on`. Waiting for a component with members means waiting for each member. */
+/** Builds `depends_on`. A dependency on `etcd(3)` expands to `etcd-0`, `etcd-1` and `etcd-2`. */
 function dependsOn(
   names: readonly string[],
   { deployment, componentByName }: Layout,
@@ -159,7 +156,7 @@ function dependsOn(
         waitFor(wait.until === "ready" ? "service_healthy" : "service_completed_successfully"),
       );
   const check = own.length === 0 ? dataCheckName(deployment) : undefined;
-  // Services that wait for nothing else wait for the data check. All others start after them.
+  // Only services without dependencies wait for the data check. All others start after those services anyway.
   if (check !== undefined) conditions.set(check, waitFor("service_completed_successfully"));
   return nonEmpty(conditions);
 }
@@ -203,8 +200,8 @@ function ownerService(component: Component, layout: Layout): Service | undefined
 }
 
 /**
- * The file `is` in the volume of this service records which data the cluster uses. If it is missing or empty, the
- * script accepts the data and writes the file again: stopping a healthy cluster would be an outage.
+ * Fails if $DATA differs from the data location recorded in /data/is. If nothing is recorded yet, it records $DATA and
+ * succeeds, because failing could take down a healthy cluster.
  */
 const script = (name: string) => `is=$(cat /data/is 2>/dev/null)
 [ -n "$is" ] || { is=$DATA; echo "$is" >/data/new; mv /data/new /data/is; }
@@ -216,12 +213,12 @@ echo "If the data was copied: docker compose run --rm ${name} 'rm -f /data/is'"
 exit 1
 `;
 
-/** A service that stops the start if this file uses other data than the cluster did before. */
+/** A service that blocks startup if the cluster's data location has changed since the last run. */
 export function dataCheck(context: Layout): readonly Service[] {
   const { deployment } = context;
   const name = dataCheckName(deployment);
   if (name === undefined) return [];
-  // This image is already used, and has a shell.
+  // Reuse the Milvus image: it is pulled anyway and has a shell.
   const { image } = deployment.components.find(isMilvus) as Component;
   const service: Service = {
     name,

@@ -14,11 +14,11 @@ export interface Service {
   readonly fields: Fields;
   /** Comment above the service. */
   readonly before?: string;
-  /** Services of the same group share a block. */
+  /** Services in the same group share one `x-GROUP` block of common fields. */
   readonly group?: string;
 }
 
-/** Common blocks by key, and the services that merge them. */
+/** The `x-…` blocks of common fields, and the services that merge them. */
 export interface Shared {
   readonly blocks: ReadonlyMap<string, Yaml>;
   readonly services: ReadonlyMap<string, Yaml>;
@@ -44,13 +44,13 @@ export function share(all: readonly Service[]): Shared {
 
 interface Merged {
   readonly block: Yaml;
-  /** Services with all their fields. Fields that the block contains are marked, so that they are not printed again. */
+  /** The services, with inherited fields marked `merged` so that they are not printed again. */
   readonly services: readonly Yaml[];
 }
 
 /**
- * Creates a block that each of the services merges (`<<`). It has the keys that all services have, with their most
- * frequent values. A YAML merge replaces maps as a whole, so environments that differ get a separate block.
+ * Extracts the keys that all services have into an anchored block, using each key's most frequent value.
+ * YAML's `<<` merge is shallow, so `environment` gets its own anchor if it differs between the services.
  */
 function merge(name: string, services: readonly Fields[]): Merged | undefined {
   const environments = services.map((service) => service.get("environment"));

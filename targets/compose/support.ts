@@ -45,7 +45,7 @@ const losses: readonly Loss[] = [
   },
 ];
 
-/** Reports only written settings, of the component or its product. */
+/** Reports settings that Compose ignores, but only if the user wrote them. */
 function checkLosses({ deployment }: Layout, { ignored, isWritten }: ComposeLimits): void {
   for (const { variant, path, isLost } of losses) {
     const found = deployment.components.filter(isLost).flatMap(({ name, group }) => {
@@ -65,9 +65,9 @@ function checkNetworks(
 ): void {
   for (const [network, { component, external }] of attachments.opened)
     ignored("opened", ["networks", network], { network, component, external });
-  // Report only the first component: the other components of its product have the same cause.
+  // Report only the first component, since the other roles fail for the same reason.
   const torn = attachments.unattachable[0]?.name;
-  // If components share no network at all, a rule has reported that.
+  // If two components share no network at all, `blocked-connection` or `isolated-component` reports it.
   if (torn === undefined || allowedConnections(deployment).length < deployment.connections.length)
     return;
   const home = deployment.networks.find(({ members }) => members.includes(torn));

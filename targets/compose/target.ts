@@ -41,7 +41,7 @@ function example(used: readonly UserVariable[]): Artifact[] {
   ];
 }
 
-/** Escape function for `.env.example`: texts are comments or names, so only line breaks matter. */
+/** Escapes a value for `.env.example`. Values end up in comments or names, so only line breaks matter. */
 function oneLine(text: string): string {
   return text.replace(/[\p{Cc}\u2028\u2029]+/gu, " ");
 }
@@ -52,7 +52,7 @@ function composeHeader(layout: Layout, content: Yaml): readonly string[] {
   const readers = deployment.components.filter(({ secretFiles }) => secretFiles.length > 0);
   const written = plain(content);
   return [
-    // Older versions reject `content` (docs.docker.com/reference/compose-file/configs).
+    // Older versions reject inline `content` in `configs` (docs.docker.com/reference/compose-file/configs).
     ...(hasConfigs(written) ? ["Needs Docker Compose 2.23.1 or later."] : []),
     ...(needsValues ? ["Before the first start: cp .env.example .env, and set the values."] : []),
     ...(needsLogin(deployment) ? ["Before the first start: docker login, for your registry."] : []),
@@ -83,11 +83,11 @@ function backupLines(deployment: Deployment): readonly string[] {
   });
 }
 
-/** Settings for a second cluster, whose containers and data would otherwise replace those of this one. */
+/** `project` and `data` settings that keep a restored cluster from overwriting the original. */
 function otherPlaces({ name: cluster, targets, components }: Deployment): readonly string[] {
   return (targets.compose ?? []).flatMap(({ name, arguments: { component, place } }) => {
     if (name === "project") return [`project ${cluster}-new`];
-    // These folders are beside the Compose file, and the second cluster has its Compose file in another folder.
+    // A `./` path needs no override, because the new cluster's Compose file is in another folder.
     if (name !== "data" || (typeof place === "string" && place.startsWith("./"))) return [];
     const members = Array.isArray(component) ? component : [];
     return members.length === components.length
@@ -96,12 +96,12 @@ function otherPlaces({ name: cluster, targets, components }: Deployment): readon
   });
 }
 
-/** Whether the images need a login. Only Kubernetes formats have a setting for it, but Compose uses the same images. */
+/** Whether `docker login` is needed. Inferred from `pull-secret` in a Kubernetes target, which has the same images. */
 function needsLogin({ targets }: Deployment): boolean {
   return Object.values(targets).some((block) => block.some(({ name }) => name === "pull-secret"));
 }
 
-/** Says who must be able to read the secret files: Compose does not change their owner, and images have other users. */
+/** A header line naming the user who must be able to read the secret files. Compose does not change their owner. */
 function secretFilesLine(readers: readonly Component[]): string {
   const [user] = readers.flatMap((one) => (one.user === undefined ? [] : [one.user.uid]));
   const line = "Put the secret files into ./secrets";

@@ -1,4 +1,4 @@
-/** Writes texts for Compose: inserts host names, escapes `$`, and reads secrets from `.env` or from files. */
+/** Renders IR templates for Compose: inserts host names, escapes `$`, and refers to secrets in `.env` or files. */
 import { invariant } from "../../src/diagnostics/diagnostic.ts";
 import { nonEmpty, type Yaml } from "../../src/emit/artifact.ts";
 import { repeatedText, takeName } from "../../src/emit/target.ts";
@@ -7,7 +7,7 @@ import type { Component, Deployment, Template, TemplatePart } from "../../src/mo
 import { ellipsisName, serviceName, variableName } from "./names.ts";
 import type { Options, Place } from "./options.ts";
 
-/** The container that gets a text. */
+/** The container that a template is rendered for. */
 export interface Member {
   readonly name: string;
   readonly number: number;
@@ -23,12 +23,12 @@ export function literal(text: string): string {
   return text.replaceAll("$", "$$$$");
 }
 
-/** A required variable. `.env.example` describes it. */
+/** A variable reference that makes Compose fail if the variable is unset. `.env.example` lists these variables. */
 export function required(variable: string): string {
   return `\${${variable}:?set it in .env}`;
 }
 
-/** Whether Compose allows this default. Braces and line breaks cannot be escaped, and `supports` reports them. */
+/** Whether the text can be the default in `${NAME:-default}`. Compose cannot escape braces or line breaks there. */
 export function isValidDefault(fallback: string): boolean {
   return !/[{}\r\n]/.test(fallback);
 }
@@ -85,11 +85,11 @@ export interface UserVariable {
 
 export interface SecretVariables {
   nameOf(secret: string, key: string): string;
-  /** Without duplicates, in order of first use. */
+  /** All variables in the Compose file, in order of first use. */
   readonly used: readonly UserVariable[];
 }
 
-/** Assigns a variable to every secret value. Variable names written in the program take precedence. */
+/** Assigns an environment variable to each secret key, avoiding names that the program already uses. */
 export function nameSecretVariables(deployment: Deployment, options: Options): SecretVariables {
   const parts = userParts(deployment, options);
   const taken = new Set(
@@ -111,13 +111,13 @@ export function nameSecretVariables(deployment: Deployment, options: Options): S
         ? { name: nameOf(part.secret, part.key), hint: hintOf(deployment, part) }
         : environmentVariable(part);
     const before = used.get(variable.name);
-    // A variable is required if one use has no default.
+    // A variable is required if any of its uses has no default.
     if (before === undefined || before.fallback !== undefined) used.set(variable.name, variable);
   }
   return { nameOf, used: [...used.values()] };
 }
 
-/** Path of a secret file: a folder with the name of the secret, next to the Compose file. */
+/** The Compose name and host path of a secret file. */
 function secretFileSource(secret: string, key: string) {
   const word = (text: string) => text.replace(/[^a-zA-Z0-9._-]/g, "-");
   return { name: `${word(secret)}-${word(key)}`, file: `./secrets/${secret}/${key}` };

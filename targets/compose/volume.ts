@@ -1,4 +1,4 @@
-/** Data volumes: named volumes, or the folders and volumes that the setting `data` names. */
+/** Data volumes: named volumes by default, or the folders and volumes given in `data` settings. */
 import { nonEmpty, noted, type Yaml } from "../../src/emit/artifact.ts";
 import type { Component, Deployment, Volume } from "../../src/model/schema.ts";
 import type { Layout } from "./layout.ts";
@@ -22,17 +22,14 @@ export function volumes(component: Component, member: number, all: Layout): Yaml
   return nonEmpty(mounts);
 }
 
-/**
- * The data folders, of all members, that may not belong to the image's user yet. A separate container mounts each at
- * `/NAME` and changes the owner.
- */
+/** Mounts for the `chown` helper container, keyed by path: all data that the image's user may not own yet. */
 export function mountsToChown(component: Component, context: Layout): ReadonlyMap<string, Yaml> {
   const mounts = new Map<string, Yaml>();
   if (component.user === undefined || isAnonymous(component)) return mounts;
   for (const member of serviceNames(component).keys())
     for (const volume of component.volumes.filter(({ persistent }) => persistent)) {
       const mount = mountOf(component, volume, member, context);
-      // A new volume gets the owner of the folder in the image; a new folder on the host belongs to root.
+      // A new named volume inherits its owner from the image, whereas a new host folder belongs to root.
       if (mount.folder === undefined && !component.user.followsRoot) continue;
       mounts.set(`/${mount.name}`, mountYaml(mount, `/${mount.name}`));
     }
@@ -57,7 +54,7 @@ export function volumeDeclarations(context: Layout): Yaml {
   return nonEmpty(declared);
 }
 
-/** Whether Docker creates an anonymous volume for each container: replicas cannot share one, and have no names. */
+/** Whether to use anonymous volumes. Replicas must not share a volume, and cannot each be given a named one. */
 function isAnonymous(component: Component): boolean {
   return component.identity === "replicas" && component.count > 1;
 }
@@ -71,7 +68,7 @@ function ownMount(component: Component, mount: Mount): Yaml {
 
 function mountYaml({ name, folder }: Pick<Mount, "name" | "folder">, target: string): Yaml {
   if (folder === undefined) return `${name}:${target}`;
-  // The short form does not work for paths with a colon or without a leading `.`, `/` or `~`.
+  // The short syntax needs a path that starts with `.`, `/` or `~` and has no colon.
   return /^[./~]/.test(folder) && !folder.includes(":")
     ? `${folder}:${target}`
     : { type: "bind", source: folder, target, bind: { create_host_path: true } };
@@ -96,12 +93,12 @@ function mountOf(
   return { name, path, ...sharedFolder(name, options) };
 }
 
-/** The folder for this volume, if `data all` names one. */
+/** With `data all "FOLDER"`, each volume is stored in FOLDER/NAME. */
 function sharedFolder(name: string, { folder }: Options): Pick<Mount, "folder"> {
   return folder === undefined ? {} : { folder: `${trimSlash(asFolder(folder))}/${name}` };
 }
 
-/** The volume of a helper service, next to the volumes of the components. */
+/** Mounts a helper service's volume. Like other volumes, it follows `data all`. */
 export function helperMount(name: string, path: string, { options }: Layout): Yaml {
   return mountYaml({ name, ...sharedFolder(name, options) }, path);
 }
@@ -115,7 +112,7 @@ function countVolumes(deployment: Deployment, names: readonly string[]): number 
     }, 0);
 }
 
-/** Whether this is a folder. Like Compose, checks the first character. A variable without default is a folder. */
+/** Tells folders from volume names as Compose does. A variable without a default counts as a folder. */
 function isFolder(place: Place): boolean {
   const text = typeof place === "string" ? place : (place.default ?? ".");
   return /^[./~]/.test(text);

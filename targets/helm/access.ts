@@ -1,4 +1,4 @@
-/** The Services and Ingresses for clients: those that the chart supports, and additional objects for the others. */
+/** Services and Ingresses for clients: chart values where possible, separate objects for the rest. */
 import { noted, type Yaml } from "../../src/emit/artifact.ts";
 import type { Labels } from "../../src/emit/kubernetes/layout.ts";
 import type { KubernetesObject } from "../../src/emit/kubernetes/objects.ts";
@@ -52,7 +52,7 @@ function redirection({ options }: Layout): Labels {
   return { [`${nginx}/ssl-redirect`]: String(options.ingress?.tls !== undefined) };
 }
 
-/** Services and Ingresses that the chart does not support. */
+/** Services, routes and CronJobs that the chart cannot create. */
 export function additional(layout: Layout): readonly KubernetesObject[] {
   const { client, release, fullName } = layout;
   return additionalObjects(layout, {

@@ -10,10 +10,10 @@ export type Slot =
   /** A Milvus role. All roles have sections with the same keys. */
   | { readonly kind: "role"; readonly section: string; readonly label: string }
   | StoreSlot
-  /** Processes of Pulsar. The chart cannot run a Pulsar standalone, so that becomes several processes. */
+  /** Pulsar. The chart has no standalone Pulsar, so one component may map to several processes. */
   | { readonly kind: "messages"; readonly parts: readonly PulsarPart[] };
 
-/** The `kind` of slot for each product except Milvus and Pulsar. The product's name is also the name of its section. */
+/** Maps each product, except Milvus and Pulsar, to its slot kind. The keys are also section names in the values. */
 const stores = {
   etcd: "metadata",
   minio: "objects",
@@ -57,8 +57,8 @@ export const pulsarSections = ["pulsar", "pulsarv3"] as const;
 export type PulsarSection = (typeof pulsarSections)[number];
 
 /**
- * The subchart to use. The newer one has other volumes, so a cluster that keeps its Pulsar 2 image also keeps the older
- * subchart (milvus-io/web-content v2.6.x/site/en/adminGuide/use-pulsar-v2.md).
+ * Picks the Pulsar subchart. A cluster with a Pulsar 2 image stays on the older subchart, because the newer one uses
+ * different volumes (milvus-io/web-content v2.6.x/site/en/adminGuide/use-pulsar-v2.md).
  */
 export function pulsarSection(chart: Chart, components: readonly Component[]): PulsarSection {
   const [older, newer] = pulsarSections;
@@ -91,14 +91,14 @@ export const externalSections: Readonly<Record<string, string>> = {
   kafka: "externalKafka",
 };
 
-/** In a distributed cluster, this queue runs inside Milvus, but its section must still be enabled. */
+/** A distributed cluster that uses Woodpecker must enable this section, even if Woodpecker runs inside Milvus. */
 export const woodpeckerSection = "woodpecker";
 
 /** Keys that the chart's MinIO requires in its Secret (minio templates/_helpers.tpl). */
 export const objectKeys = { user: "accesskey", password: "secretkey" } as const;
 
 const longestName = 63;
-/** Longest name of a StatefulSet: its pods have a label of this name and a hash, with at most 63 characters. */
+/** Maximum length of a StatefulSet name. Its pods get the label value `NAME-HASH`, which must fit in 63 characters. */
 export const longestStatefulName = 52;
 /** Longest name of a Helm release. */
 export const longestRelease = 53;
@@ -108,7 +108,7 @@ export function fullName(release: string): string {
   return release.includes("milvus") ? release : cut(`${release}-milvus`);
 }
 
-/** Name of a sub-chart's objects. A release name that already contains the part is not extended. */
+/** Name of a subchart's objects: `RELEASE-PART`, or just the release name if it already contains `part`. */
 export function partName(release: string, part: string): string {
   return release.includes(part) ? cut(release) : cut(`${release}-${part}`);
 }
@@ -118,8 +118,8 @@ function cut(name: string): string {
 }
 
 /**
- * With a release name that starts with `minio`, Kubernetes adds `MINIO_…` variables for its Services to every pod.
- * Milvus reads `MINIO_PORT` as a setting, and MinIO stops at unknown variables (zilliztech/milvus-helm #99).
+ * Release names must not start with this, or Kubernetes injects `MINIO_…` Service variables into every pod. Milvus
+ * reads `MINIO_PORT` as a setting, and MinIO exits on unknown variables (zilliztech/milvus-helm #99).
  */
 export const reservedPrefix = "minio";
 
@@ -135,7 +135,7 @@ export const pulsarProcesses = [
   "proxy",
 ] as const;
 
-/** Pods of the Pulsar charts by their label `component`. Pods of Jobs have only the label `job-name`. */
+/** The `component` labels of Pulsar's pods. Job pods (`isTask`) have only a `job-name` label. */
 export const pulsarLabels: readonly {
   readonly label: string;
   readonly part?: PulsarPart;

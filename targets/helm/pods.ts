@@ -15,7 +15,7 @@ import {
 export interface Pods {
   readonly name: string;
   readonly labels: Readonly<Record<string, string>>;
-  /** Undefined for pods without a component in the program. */
+  /** Undefined for pods that the chart adds on its own, such as Pulsar's proxy. */
   readonly component?: Component;
 }
 
@@ -30,7 +30,7 @@ export interface PodPlan {
   readonly calls: readonly Call[];
 }
 
-/** Computed once for a layout, because every policy needs it. */
+/** Lists all pods and their connections. Cached, because every NetworkPolicy needs the result. */
 export const planPods = once((layout: Layout): PodPlan => {
   const kinds = ["role", "metadata", "objects", "log", "console"] as const;
   const own = kinds.flatMap((kind) =>

@@ -1,4 +1,4 @@
-/** Description of the target and the settings that it does not support, available without loading it. */
+/** The target's name and diagnostics. Kept separate, so that they are available without loading the target. */
 import { defineCodes, message } from "../../src/diagnostics/define.ts";
 import type { TargetSummary } from "../../src/emit/target.ts";
 

@@ -34,7 +34,7 @@ export const helm: Target = {
   emit: (input, form: Form = "files"): readonly Artifact[] => {
     const layout = layoutOf(input.deployment);
     const header = `Apply in addition to the release ${layout.release}: kubectl apply -f ${policiesFile}`;
-    // Only the values go to standard output. The other file is then only mentioned, so it needs no content.
+    // Only the values go to standard output, so skip building the second file's content.
     const objects = form === "stream" ? [] : withMetadata(extraObjects(layout), layout);
     return [
       yamlFile(valuesFile, valuesHeader(layout), [values(layout)]),
@@ -52,7 +52,7 @@ function valuesHeader(layout: Layout): readonly string[] {
   const [alias = ""] = chartName.split("/");
   return [
     `Once:   helm repo add ${alias} ${chartRepository}`,
-    // Milvus documents `--reset-then-reuse-values`, but with it, a setting that is removed from the file would stay.
+    // The Milvus docs use `--reset-then-reuse-values`, but that would keep settings that were removed from the file.
     `Start:  helm upgrade --install ${release} ${chartName} --version ${chart.version} ` +
       `--namespace ${namespace} --create-namespace --reset-values -f ${valuesFile}`,
     `Also:   kubectl apply -f ${policiesFile} (NetworkPolicies and other objects that the chart does not support)`,

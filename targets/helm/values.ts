@@ -1,4 +1,4 @@
-/** All values, ordered for readers: switches, then Milvus, then dependencies. */
+/** Assembles values.yaml in reading order: `enabled` flags, then Milvus, then dependencies. */
 import { invariant } from "../../src/diagnostics/diagnostic.ts";
 import { Noted, noted, type Yaml } from "../../src/emit/artifact.ts";
 import { dependencyOf } from "../../src/model/queries.ts";
@@ -35,7 +35,7 @@ export const desired = once((layout: Layout): readonly Entry[] =>
   ].flatMap((values) => entriesOf(values)),
 );
 
-/** The keys of nested objects. Lists, maps and values with comments are written as a whole. */
+/** Flattens nested objects into path/value entries. Arrays, Maps and `Noted` values count as leaves. */
 function entriesOf(value: Yaml, path: readonly string[] = []): readonly Entry[] {
   const isWhole = value instanceof Noted || value instanceof Map || Array.isArray(value);
   if (isWhole || typeof value !== "object" || value === null)
@@ -66,7 +66,7 @@ export function values(layout: Layout): Yaml {
   return new Map(sections);
 }
 
-/** Writes all switches, even with default values, because `helm upgrade` may reuse earlier values. */
+/** Sets every on/off flag explicitly, even to its default, because `helm upgrade` may reuse earlier values. */
 export function switches(layout: Layout): readonly Yaml[] {
   const { deployment, chart, slots } = layout;
   const isCluster = deployment.mode === "distributed";
@@ -76,9 +76,8 @@ export function switches(layout: Layout): readonly Yaml[] {
     slots.map(({ slot }) => (slot.kind === "messages" ? layout.pulsar : slot.section)),
   );
   const isLogDeployed = used.has(woodpeckerSection);
-  // In a cluster, `woodpecker.enabled` selects the queue, and `streaming.woodpecker.embedded` decides where it runs. A
-  // standalone selects the queue with `standalone.messageQueue`: with `woodpecker.enabled`, the chart would write the
-  // section `mq` of Milvus' configuration twice.
+  // In distributed mode, `woodpecker.enabled` selects the queue, even if it is embedded in Milvus. Standalone mode uses
+  // `standalone.messageQueue` instead. Setting both would duplicate the `mq` section in Milvus' configuration.
   if (isCluster && queue.placement === "inside" && queue.product === woodpeckerSection)
     used.add(woodpeckerSection);
   return [
@@ -99,7 +98,7 @@ export function switches(layout: Layout): readonly Yaml[] {
     {
       // The template reads this key even if MinIO is off (templates/config.tpl).
       [objectSection]: { tls: { enabled: false } },
-      // Always written, because the chart's default differs between versions: an upgrade could lose messages.
+      // Name the queue explicitly. The default differs between chart versions, so an upgrade could lose messages.
       [standaloneSection]: { messageQueue: isCluster ? undefined : queue.product },
       customConfigMap: chart.defaultOf("customConfigMap") === undefined ? undefined : "",
       log: { persistence: { enabled: false } },

@@ -1,4 +1,4 @@
-/** Values that the sections of all processes have: resources, placement and environment variables. */
+/** Values common to all workloads: resources, placement and environment variables. */
 import { noted, type Yaml } from "../../src/emit/artifact.ts";
 import type { Labels } from "../../src/emit/kubernetes/layout.ts";
 import {
@@ -14,7 +14,7 @@ import type { Component, Variable } from "../../src/model/schema.ts";
 import type { Layout, Placed } from "./layout.ts";
 import { partName } from "./names.ts";
 
-/** Requests and limits. If one is not set, `null` removes the chart's default. */
+/** Requests and limits. Unset amounts become `null` where that is needed to remove a chart default. */
 export function resources(component: Component, path: readonly string[], { chart }: Layout) {
   const { requests, limits, devices } = quantities(component);
   const disk = scratchBytes(component);
@@ -50,7 +50,7 @@ export function spread(
   return { affinity: { podAntiAffinity: noted(podAntiAffinity(component.spread, labels), {}) } };
 }
 
-/** Entries of a list such as `extraEnv`. */
+/** Renders variables for a list such as `extraEnv`. */
 export function environment(variables: readonly Variable[], layout: Layout): readonly Yaml[] {
   return renderTexts(variables, partRenderer(layout)).environment;
 }
@@ -92,7 +92,7 @@ function hostOf(component: string, layout: Layout): string {
   }
 }
 
-/** Host names of the members, or the Service if they have none. */
+/** Per-pod host names for etcd and Woodpecker. For other components, just the Service name. */
 function memberHosts(component: string, layout: Layout): readonly string[] {
   const placed = placedAs(component, layout);
   const host = hostOf(component, layout);

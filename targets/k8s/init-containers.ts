@@ -10,10 +10,7 @@ import { isMilvus } from "../../src/model/queries.ts";
 import type { Component, Endpoint, Job, StartDependency } from "../../src/model/schema.ts";
 import { ownerOf, partRenderer } from "./names.ts";
 
-/**
- * Waits until each Service accepts a connection. A Service only forwards to ready pods, so one of them is ready then.
- * Bash opens the connection through /dev/tcp.
- */
+/** Waits until each Service accepts a TCP connection (via Bash's /dev/tcp), which means that it has a ready pod. */
 const waitForPorts = `for at in "$@"; do
   until timeout 3 bash -c 'exec 3<>"/dev/tcp/\${0%:*}/\${0##*:}"' "$at" 2>/dev/null; do
     echo "waiting for $at"
@@ -58,7 +55,7 @@ export function waitContainers(
   return [...forPorts, ...forJobs.flatMap((job) => waitForJob(job, layout, frame))];
 }
 
-/** The endpoints to wait for. None if the pod may not connect to the component. */
+/** The endpoint to poll for a start dependency. Empty if the waiting pod is not allowed to connect to it. */
 export function waitedEndpoints(
   wait: StartDependency,
   waiting: Component | Job,
@@ -74,7 +71,7 @@ export function waitedEndpoints(
     .slice(0, 1);
 }
 
-/** Waits with a command that checks the result of the job, because pods cannot ask the Kubernetes API. */
+/** An init container that polls the job's `done` command. Pods have no API access to read the Job's status. */
 function waitForJob(job: Job, layout: Layout, { resources, folders }: Frame): readonly Yaml[] {
   const owner = ownerOf(job, layout);
   if (owner.shell === undefined) return [];
@@ -97,7 +94,7 @@ function waitForJob(job: Job, layout: Layout, { resources, folders }: Frame): re
 
 const checkName = "data-check";
 
-/** If the ConfigMap is missing, the script accepts any data: stopping a healthy cluster would be an outage. */
+/** Fails if the data location changed. Passes if the ConfigMap is missing, so as not to stop a healthy cluster. */
 const checkScript = `[ "\${RECORDED:-$DATA}" = "$DATA" ] && exit 0
 echo "Milvus would start without its data, which is in: $RECORDED. This pod uses: $DATA."
 echo "To go back, apply the old manifests."

@@ -22,7 +22,7 @@ export function networkPolicies(layout: Layout): readonly KubernetesObject[] {
   const names = new Set(pods.map(({ name }) => name));
   const podSelector = noted({}, { flow: true });
   return [
-    // Denies all connections in the namespace, which only this cluster uses.
+    // Deny all traffic in the namespace. This assumes that nothing else runs in it.
     object("NetworkPolicy", takeName("default-deny", names), layout, {
       spec: { podSelector, policyTypes: ["Ingress", "Egress"] },
     }),
@@ -33,7 +33,7 @@ export function networkPolicies(layout: Layout): readonly KubernetesObject[] {
   ];
 }
 
-/** A job may open the same connections as its component, and accepts none. */
+/** The NetworkPolicy of a component or job. A job gets its component's egress rules and no ingress. */
 function policy(one: Component | Job, layout: Layout): KubernetesObject {
   const ingress = "component" in one ? [] : ingressRules(one, layout);
   const egress = egressRules(ownerOf(one, layout), layout);

@@ -46,7 +46,7 @@ export function objects(layout: Layout): readonly KubernetesObject[] {
 /** The strictest Pod Security level, which all components support. */
 export const securityLevel = "restricted";
 
-/** The namespace, with the Pod Security level of everything in it. */
+/** The Namespace, labelled to enforce the Pod Security level. */
 export function namespaceObject({ namespace, labels }: Layout): KubernetesObject {
   const levels = {
     "pod-security.kubernetes.io/enforce": securityLevel,
@@ -68,10 +68,7 @@ function configMap(layout: Layout): readonly KubernetesObject[] {
   return [object("ConfigMap", configMapName(layout.deployment), layout, { data })];
 }
 
-/**
- * Draining nodes stops only one member at a time. A single pod has no budget, because that would prevent its node from
- * being drained.
- */
+/** Lets node drains evict one pod at a time. A single pod gets no budget, so that its node can still be drained. */
 function disruptionBudget(component: Component, layout: Layout): readonly KubernetesObject[] {
   if (component.count < 2) return [];
   return [
@@ -108,8 +105,8 @@ export function workload(component: Component, layout: Layout): KubernetesObject
 }
 
 /**
- * A finished Job cannot be changed. It is deleted after this time, so that the manifests can be applied again. Then the
- * job runs once more, which does no harm.
+ * Finished Jobs are deleted after this time. Jobs are immutable, so a leftover Job could make the next `apply` fail.
+ * Each later `apply` reruns the job, which is harmless.
  */
 const ttlSeconds = 600;
 
@@ -129,9 +126,9 @@ function jobWorkload(job: Job, layout: Layout): KubernetesObject {
 }
 
 /**
- * Fields that only StatefulSets have. Members that connect to each other must start in parallel. `Parallel` also lets
- * Kubernetes replace pods that never became ready. Otherwise, a pod with wrong settings stays until somebody deletes
- * it, even if the settings are corrected.
+ * Fields that only StatefulSets have. Members that connect to each other need `Parallel` to start.
+ * Milvus uses `Parallel` too, so that Kubernetes replaces a pod that never became ready. With the default policy, a
+ * misconfigured pod stays until it is deleted by hand, even after the settings are fixed.
  */
 function statefulFields(component: Component, claims: readonly Yaml[], { connections }: Layout) {
   const first = firstOrdinal(component);

@@ -1,6 +1,4 @@
-/**
- * Services of components, headless Services of members, and the Ingresses and routes for clients outside the cluster.
- */
+/** Services, headless Services, and the Ingresses and Gateway routes for external clients. */
 import type { Yaml } from "../../src/emit/artifact.ts";
 import { type Layout, restEndpoint, routedEndpoints } from "../../src/emit/kubernetes/layout.ts";
 import { type KubernetesObject, object, truncateName } from "../../src/emit/kubernetes/objects.ts";
@@ -33,8 +31,8 @@ interface PortGroup {
 }
 
 /**
- * Ports by Service. A client port with external access has a separate Service, so that the other ports are not
- * accessible.
+ * Groups a component's ports into Services. A LoadBalancer or NodePort Service gets only the client port, so that the
+ * other ports stay private.
  */
 function portGroups(component: Component, layout: Layout): readonly PortGroup[] {
   const ports = usedPorts(component, layout);
@@ -62,10 +60,7 @@ export function services(component: Component, layout: Layout): readonly Kuberne
   ];
 }
 
-/**
- * Ports that others reach by the component's name. Milvus roles are reached by the addresses that they register
- * instead.
- */
+/** The ports that need a Service. Traffic between Milvus roles needs none: it uses their registered addresses. */
 function usedPorts(component: Component, layout: Layout): readonly ServicePort[] {
   const { connections, client, deployment } = layout;
   const { components, jobs, startDependencies } = deployment;
@@ -92,8 +87,8 @@ function usedPorts(component: Component, layout: Layout): readonly ServicePort[]
 }
 
 /**
- * The REST port behind an Ingress or a Gateway. The protocol of the gRPC port would make them use HTTP/2 without TLS,
- * which Milvus does not support for REST before 2.6.18.
+ * An extra Service port for REST behind an Ingress or Gateway. The gRPC port cannot be reused: it is marked as h2c
+ * (HTTP/2 without TLS), which Milvus does not support for REST before 2.6.18.
  */
 const restPort = once((layout: Layout): ServicePort | undefined => {
   const { client, options, deployment } = layout;
@@ -104,7 +99,7 @@ const restPort = once((layout: Layout): ServicePort | undefined => {
   return { endpoint, port: [8080, 8081, 8082].find((one) => !taken.includes(one)) ?? 8083 };
 });
 
-/** Whether commands or variables of the caller, or of its jobs, contain the name of the component. */
+/** Whether the caller or one of its jobs refers to this component in a command or variable. */
 function isNamedBy(caller: string, { name }: Component, { components, jobs }: Deployment): boolean {
   return [...components, ...jobs]
     .filter((one) => ("component" in one ? one.component : one.name) === caller)
@@ -144,7 +139,7 @@ function portList(ports: readonly ServicePort[], nodePort?: number): Yaml {
   });
 }
 
-/** Also publishes members that are not ready, because members must find each other to become ready. */
+/** The headless Service. It includes unready pods, because members must find each other to become ready. */
 function headless(component: Component, layout: Layout): KubernetesObject {
   const ports = portList(everyPort(component));
   return object("Service", headlessName(component), layout, {
@@ -158,7 +153,7 @@ function headless(component: Component, layout: Layout): KubernetesObject {
   });
 }
 
-/** Ingresses and routes of a Gateway, for gRPC and REST. */
+/** Ingresses and Gateway routes for gRPC and REST. */
 export function routes(layout: Layout): readonly KubernetesObject[] {
   const { client, options } = layout;
   const { component, endpoint } = client;

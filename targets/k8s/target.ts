@@ -41,8 +41,8 @@ function checkSupport(input: Resolved): readonly Diagnostic[] {
 }
 
 /**
- * The header on standard output. It has commands that create the namespace, because the manifests there do not contain
- * it: applying it could change the labels of an existing one.
+ * The header for standard output, with commands to create the namespace. The stream has no Namespace object, because
+ * applying it could change the labels of an existing namespace.
  */
 function streamHeader(layout: Layout): readonly string[] {
   const { namespace, deployment } = layout;

@@ -3,7 +3,7 @@ import { roleFields } from "../../src/emit/kubernetes/charts.ts";
 import { isMilvus } from "../../src/model/queries.ts";
 import type { Component, Dependency } from "../../src/model/schema.ts";
 
-/** The field of a role in `spec.components`. The operator cannot run other components there. */
+/** A Milvus role's field in `spec.components`. Undefined for other components. */
 export function fieldOf(component: Component): string | undefined {
   return isMilvus(component) ? roleFields[component.role] : undefined;
 }
@@ -41,7 +41,7 @@ export const storageTypes: Readonly<Record<string, string>> = {
   azure: "Azure",
 };
 
-/** Whether the operator creates a volume for this message queue inside Milvus. */
+/** Whether this is an embedded queue that the operator can create a volume for. */
 export function keepsQueue({ product, placement }: Dependency): boolean {
   return placement === "inside" && dependencyFields[product] !== undefined;
 }
@@ -82,7 +82,7 @@ export const removedKeys: readonly string[] = [
   "etcd.endpoints",
 ];
 
-/** Whether the chart starts the image with scripts that the image must contain. */
+/** Whether the product's chart needs an image with Bitnami's start scripts. */
 export function needsBitnamiScripts(product: string): boolean {
   const chart = chartOf(product);
   return chart === "etcd" || chart === "kafka";
@@ -96,13 +96,13 @@ export function isKafka(product: string): boolean {
   return chartOf(product) === "kafka";
 }
 
-/** For each variable that contains the port of a dependency, the kind of that dependency. */
+/** Maps port variables to the kind of dependency that they refer to. */
 export const dependencyPorts: Readonly<Record<string, Dependency["kind"]>> = {
   MINIO_PORT: "objects",
   PULSAR_WEBPORT: "queue",
 };
 
-/** Labels of pods from the operator's charts. Each chart is a release with the name of the resource as prefix. */
+/** Pod labels of a dependency. The operator installs each dependency as a Helm release named `RESOURCE-CHART`. */
 export function releaseLabels(
   { product }: Component,
   resource: string,

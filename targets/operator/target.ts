@@ -62,7 +62,7 @@ function resourceHeader(layout: Layout): readonly string[] {
   ];
 }
 
-/** Additional Services and Ingresses, if there are any. */
+/** services.yaml, if any objects are needed besides the Milvus resource. */
 function extraFile(layout: Layout): readonly Artifact[] {
   const documents = withMetadata(additional(layout), layout);
   if (documents.length === 0) return [];

@@ -3,8 +3,8 @@ import { chartTable } from "../generated/chart-table.ts";
 import { compareVersions, hasFeature, lineOf } from "../version.ts";
 
 /**
- * A node in the tree of chart values: a default (string, number or boolean; `[]` for a list; null if unknown), defaults
- * that differ by chart version (under `@`), or child keys. `*` among the child keys means that any key is allowed.
+ * A node in the tree of chart values. A leaf is a default value: a scalar, `[]` for a list, or null if unknown.
+ * A branch has two special keys: `@` lists defaults by chart version, and `*` allows arbitrary child keys.
  */
 type Node = string | number | boolean | null | readonly [] | Branch;
 interface Branch {
@@ -17,7 +17,7 @@ interface Table {
   readonly source: string;
   /** Chart versions with the Milvus version of each, the oldest first. */
   readonly charts: readonly (readonly [chart: string, milvus: string])[];
-  /** The subcharts by their key. Each entry applies from a chart version on. */
+  /** Subcharts by their key in the values. Each entry applies to chart version `from` and later. */
   readonly dependencies: readonly (readonly [
     from: string,
     parts: Readonly<Record<string, string>>,
@@ -53,11 +53,11 @@ export function chartFor(milvusVersion: string): string {
 
 export interface Chart {
   readonly version: string;
-  /** The chart version whose values are used for checks: this one, or the newest known one before it. */
+  /** The chart version used to check values: `version` if it is known, or else the closest older known version. */
   readonly keysOf: string;
   /** Whether a template uses this key or one of its parents. */
   readonly reads: (...path: readonly string[]) => boolean;
-  /** Whether the default is a map. Helm then only accepts a map, even if Kubernetes has a list there. */
+  /** Whether the default is a map. If so, Helm accepts only a map, even where Kubernetes expects a list. */
   readonly isMap: (...path: readonly string[]) => boolean;
   /** The default, if it is a string, number or boolean. */
   readonly defaultOf: (...path: readonly string[]) => string | number | boolean | undefined;
@@ -89,7 +89,7 @@ export function isKnownChart({ version, keysOf }: Chart): boolean {
   return version === keysOf;
 }
 
-/** Finds the node at a path; undefined if no template uses it. */
+/** Returns a path lookup for one chart version. The lookup returns undefined for paths that no template uses. */
 function finder(chart: string): (path: readonly string[]) => Node | undefined {
   const { keys, dependencies, parts } = read();
   const uses = dependencies.findLast(([from]) => compareVersions(from, chart) <= 0)?.[1] ?? {};

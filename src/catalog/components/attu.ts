@@ -22,7 +22,7 @@ import { host, text, variable } from "../variables.ts";
 const name = "attu";
 const webPort = 3000;
 
-/** The images have Node but no curl. Any answer below 500 is healthy; the health check sets the time limit. */
+/** Uses Node, since the images lack curl. Any status below 500 passes. Relies on the health check's timeout. */
 const insideCheck: Check = {
   kind: "exec",
   command: [
@@ -53,8 +53,8 @@ function plan(context: ClusterContext, count: number, sizes: Sizes): Plan {
     // Attu 3 stores connections and logins in a file. Earlier releases have no persistent data.
     identity: isVersion3 ? "members" : "replicas",
     ...(isVersion3 ? { user: { uid: 1000, gid: 1000 } } : {}),
-    // Up to 2.x, Attu writes its settings to the folder of the web page at startup. The group root may write there, so
-    // any user works (zilliztech/attu Dockerfile @2.5). For 3.x it is not published which folders Attu writes to.
+    // Attu 2.x writes its settings to /app/build at startup, which any user in group root may do (zilliztech/attu
+    // Dockerfile @2.5). The folders that 3.x writes to are undocumented.
     confinement: isVersion3
       ? { uid: 1000, gid: 1000, groups: [] }
       : { ...confined(seededFolder("/app/build", 256 * mebibyte)), groups: [0] },

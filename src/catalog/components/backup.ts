@@ -1,4 +1,4 @@
-/** milvus-backup: copies all collections to another object store at regular times. */
+/** milvus-backup: copies all collections to another object store on a schedule. */
 import { accessRole } from "../../model/queries.ts";
 import type { Check, Template, Variable } from "../../model/schema.ts";
 import type {
@@ -38,8 +38,8 @@ const defaultSizes = (): DefaultSizes => ({
 });
 
 /**
- * Either part can be missing. Azure needs the account name as `user` even if the machine has an identity and no
- * password.
+ * Both fields are optional: with a machine identity there is no password, but Azure still needs the account name as
+ * `user`.
  */
 interface Login {
   readonly user?: Template | undefined;
@@ -56,12 +56,12 @@ interface Storage {
   readonly rootPath: Template;
 }
 
-/** The object store of Milvus, from the values that Milvus reads. */
+/** Describes Milvus' own object store, based on Milvus' configuration. */
 function ownStorage({ values, names }: BackupChoice): Storage {
   const value = (key: string, otherwise: string) => values.get(normalizeKey(key)) ?? otherwise;
   return {
     provider: String(value("minio.cloudProvider", "minio")),
-    // `minio.address` also contains the port.
+    // Strip the port from `minio.address`.
     address: [value("minio.address", "")]
       .flat()
       .map((part) => (typeof part === "string" ? part.replace(/:\d+$/, "") : part)),
@@ -92,7 +92,7 @@ function otherStorage({ store }: BackupChoice, cluster: string): Storage {
 
 type Options = readonly (readonly [key: string, value: Template])[];
 
-/** Returns all keys: for a missing one, milvus-backup would use the value of Milvus' own object store. */
+/** Sets every key explicitly, because milvus-backup fills in missing keys from Milvus' own object store. */
 function storageOptions(section: string, storage: Storage, { password }: Login): Options {
   const [withLogin, without] =
     storage.provider === "azure" ? ["sharedKey", "default"] : ["static", "iam"];
@@ -179,9 +179,8 @@ function plan(context: ClusterContext, count: number, sizes: Sizes): Plan {
     ["milvus.management.endpoint", text("http://", host(role), `:${metricsPort}`)],
     ...storageOptions("milvus", own, ownLogin),
     ...storageOptions("backup", other, otherLogin),
-    // By default, milvus-backup lets the object store copy the files if both sides are in the same store. That needs a
-    // login that can read the files of Milvus and write backups. With different logins, milvus-backup copies the files
-    // itself.
+    // Within one store, milvus-backup defaults to server-side copies, which need one login with access to both sides.
+    // If the logins differ, stream the files through milvus-backup instead.
     ...(hasSameLogin ? [] : [["transfer.mode", "streaming"] as const]),
   ];
   const users = authorization && hasFeature(milvusVersion, "userBackup") ? " --rbac" : "";
@@ -203,7 +202,7 @@ function plan(context: ClusterContext, count: number, sizes: Sizes): Plan {
         : []),
       ...loginVariables("MILVUS", own, ownLogin),
       ...loginVariables("BACKUP", other, otherLogin),
-      // milvus-backup trusts this certificate in addition to public authorities.
+      // Makes milvus-backup trust Milvus' certificate in addition to the public CAs.
       ...(certificate === undefined ? [] : [variable("SSL_CERT_DIR", certificates)]),
     ],
     secretFiles:
@@ -211,7 +210,7 @@ function plan(context: ClusterContext, count: number, sizes: Sizes): Plan {
         ? []
         : [{ secret: certificate.secret, key: "tls.crt", path: `${certificates}/tls.crt` }],
     endpoints: [],
-    // A backup ends by itself, so its health is not checked.
+    // A dummy check that always passes, because a backup runs to completion.
     health: health({ ready: always, alive: always }, 0),
     requirements: sizes.requirements,
     stopSeconds: 10,

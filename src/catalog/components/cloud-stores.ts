@@ -1,4 +1,4 @@
-/** Object stores of clouds, and others with the same protocol. milvusc does not deploy them. */
+/** Cloud object stores and S3-compatible services. milvusc connects to them but does not deploy them. */
 import type { Variable } from "../../model/schema.ts";
 import type { ClusterContext, Product } from "../catalog.ts";
 import { objectKeys, storageType } from "../object-stores.ts";
@@ -71,14 +71,14 @@ export const s3 = cloudStore("aws", {
 export const gcs = cloudStore("gcp", {
   name: "gcs",
   summary: "Google Cloud Storage",
-  // Not `gcpnative` (2.4.1): it only accepts a JSON key, neither access keys nor an identity.
+  // Uses the provider `gcp`, because `gcpnative` (2.4.1) accepts only a JSON key, not access keys or an identity.
   source: "milvus-io/milvus configs/milvus.yaml (minio.cloudProvider: gcp)",
   addressKey: "minio.address",
 });
 
 /**
- * Splits the host name of an Azure store. Milvus needs it without `ACCOUNT.blob.`, which it adds itself, and gets the
- * account name as access key.
+ * Splits an Azure host name of the form `ACCOUNT.blob.ADDRESS`. Milvus takes the account as its access key and adds the
+ * prefix to the address itself.
  */
 export function withoutAccount(host: string): Address {
   const [, account, address] = /^([^.]+)\.blob\.(.+)$/.exec(host) ?? [];

@@ -76,7 +76,7 @@ function command(cluster: string, count: number): Template[] {
     `--listen-peer-urls=http://0.0.0.0:${peerPort}`,
     text("--initial-advertise-peer-urls=http://", ownHost, `:${peerPort}`),
     text("--initial-cluster=", each(name, ownName, "=http://", ownHost, `:${peerPort}`)),
-    // etcd ignores this if it already has data, so it can stay for later starts.
+    // Safe on restarts: etcd ignores this flag once it has data.
     "--initial-cluster-state=new",
     `--initial-cluster-token=${cluster}`,
   ];
@@ -109,7 +109,7 @@ function plan(context: ClusterContext, count: number, sizes: Sizes): Plan {
     name,
     count,
     image,
-    // A static program that any user may execute (etcd-io/etcd Dockerfile-release).
+    // etcd is a static binary that any user may execute (etcd-io/etcd Dockerfile-release).
     confinement: { ...confined(), writable: [] },
     capabilities: fileCapabilities,
     command: command(context.cluster, count),
@@ -151,7 +151,7 @@ function clientVariables(
     variable("ETCD_ENDPOINTS", external.endpoints.map(addressText).join(",")),
     ...optional("ETCD_ROOT_PATH", external.rootPath),
     ...(external.tls ? encryption : []),
-    // Enabled only with credentials: Milvus panics if etcd requires a login and the credentials are empty (#32365).
+    // Enable auth if there are credentials. Milvus panics if etcd requires a login and they are empty (#32365).
     ...(credentials === undefined
       ? []
       : [

@@ -5,8 +5,8 @@ import { queueVariables, variable } from "../variables.ts";
 import { hasFeature } from "../version.ts";
 
 /**
- * Products that store data on the disk of Milvus. Other processes cannot read it, so a distributed cluster cannot use
- * them.
+ * Defaults for products that store data on Milvus' own disk. They only work in standalone mode, because other processes
+ * cannot read that disk.
  */
 const insideMilvus = {
   ...withoutProcess,

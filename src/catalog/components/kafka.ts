@@ -46,14 +46,14 @@ const controllerPort = 9093;
 const outsidePort = 9094;
 const volumePath = "/var/lib/kafka/data";
 
-/** The other half of the memory is for the page cache, which Kafka depends on. */
+/** Half of the memory goes to the heap. The rest is left for the page cache, which Kafka relies on. */
 const heapShare = 0.5;
 
 const base64 = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
 /**
- * An id of 16 bytes in 22 characters. It depends only on the cluster name, because it must never change and all members
- * need the same one.
+ * Kafka's cluster ID: 16 bytes as 22 base64 characters. Derived only from the cluster name, because it must be
+ * identical on all members and never change.
  */
 export function clusterId(cluster: string): string {
   const bits = [1, 2, 3, 4]
@@ -105,9 +105,9 @@ function variables(cluster: string, count: number, memoryBytes: number): Variabl
 }
 
 /**
- * A broker opens its client port only after the controller has accepted it (apache/kafka
- * core/src/main/scala/kafka/server/BrokerServer.scala). The controller port is open from the start. Kafka's command
- * line tools start a Java process for each check, which is too slow on machines with few cores.
+ * Readiness checks the client port, which opens only after the controller has accepted the broker (apache/kafka
+ * core/src/main/scala/kafka/server/BrokerServer.scala). Liveness checks the controller port, which opens at startup.
+ * Kafka's CLI tools would start a JVM for each check, which is too slow on machines with few cores.
  */
 const kafkaHealth: Component["health"] = health(
   { ready: { kind: "tcp", port: brokerPort }, alive: { kind: "tcp", port: controllerPort } },
@@ -145,7 +145,7 @@ function plan(context: ClusterContext, count: number, sizes: Sizes): Plan {
   return planOf(component, ["broker", "controller"], why);
 }
 
-/** Adds a listener with the external address: brokers send clients the address to connect to. */
+/** Adds a listener that advertises the external address, since clients connect to whatever a broker advertises. */
 function advertise(component: PlannedComponent, outside: OutsideAddress): PlannedComponent {
   const additions: Readonly<Record<string, string>> = {
     KAFKA_LISTENERS: `,OUTSIDE://:${outsidePort}`,
@@ -179,7 +179,7 @@ function clientVariables(
   ];
 }
 
-/** Milvus 2.2 and the first patches of 2.3 ignore the protocol if no user is set (kafka_client.go @2.3.0). */
+/** Milvus 2.2 and early 2.3 ignore KAFKA_SECURITY_PROTOCOL unless a user is set (kafka_client.go @2.3.0). */
 function security(
   { tls, saslMechanism = "PLAIN" }: ExternalChoice,
   credentials: SelectedDependency["credentials"],
@@ -203,7 +203,7 @@ export const kafka: Product = {
   supports: () => true,
   members: { least: 1, most: 9 },
   voters: "controllers of kafka",
-  // Three or more members keep three copies of each message, of which two must be written. So one member can fail.
+  // With 3 or more members, each message has 3 replicas and a write needs 2 of them, so one member can fail.
   survives: (members) => (members >= 3 ? 1 : 0),
   defaultSizes,
   sizeFor: (footprint) => {

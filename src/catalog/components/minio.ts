@@ -1,4 +1,4 @@
-/** MinIO: the object store used in the development of Milvus. */
+/** MinIO: the object store that Milvus is developed against. */
 import type { Check } from "../../model/schema.ts";
 import type { ClusterContext, PlannedComponent, Product } from "../catalog.ts";
 import { isReleaseAtLeast, releaseOf } from "../images.ts";
@@ -8,14 +8,14 @@ import { formatGib, isAtLeastMillions, processSize } from "../sizing/footprint.t
 import { variable } from "../variables.ts";
 
 const login = { user: "MINIO_ROOT_USER", password: "MINIO_ROOT_PASSWORD" };
-/** The path of the metrics. Each member returns those of all members. */
+/** Every member serves the metrics of the whole MinIO cluster at this path. */
 export const minioMetrics = "/minio/v2/metrics/cluster";
 
 const livePath = "/minio/health/live";
 const curl = ["curl", "-f", `http://localhost:${objectPort}${livePath}`];
 export const checkWithCurl: Check = { kind: "exec", command: curl };
 
-/** The check for a MinIO release: each image has curl or `mc`, but some have curl only on one architecture. */
+/** Picks the health check for an image. Falls back to `mc` for releases that lack curl on some architectures. */
 export function checkByRelease(image: string): Check {
   const release = releaseOf(image);
   const hasCurl =
@@ -54,7 +54,7 @@ export function minioProcess(
     variables: [
       variable(login.user, user),
       variable(login.password, password),
-      // By default, MinIO only returns metrics to requests with a token that it has created itself.
+      // Lets Prometheus scrape without a token. By default, MinIO requires a token that it issued itself.
       ...(context.monitor === undefined ? [] : [variable("MINIO_PROMETHEUS_AUTH_TYPE", "public")]),
     ],
     login,

@@ -26,7 +26,6 @@ interface Server {
   readonly memoryBytes: number;
   readonly diskBytes?: number;
   readonly ready: string;
-  /** The user of the image. */
   readonly user: NonNullable<PlannedComponent["user"]>;
   readonly process: (
     context: ClusterContext,
@@ -89,8 +88,7 @@ export const prometheus = server({
     command: [
       "--config.file=/etc/prometheus/prometheus.yml",
       "--storage.tsdb.path=/prometheus",
-      // Above this size, Prometheus deletes the oldest data. The rest of the disk is for data that is not compressed
-      // yet.
+      // Prometheus deletes the oldest data above this size. The rest of the disk holds not yet compressed data.
       "--storage.tsdb.retention.size=8GB",
     ],
     variables: [],
@@ -112,7 +110,6 @@ export const prometheus = server({
   ],
 });
 
-/** All endpoints with metrics. */
 function monitored(monitor: ClusterContext["monitor"]) {
   return (monitor?.components ?? []).flatMap(({ name, endpoints }) =>
     endpoints.flatMap((endpoint) => {
@@ -124,7 +121,7 @@ function monitored(monitor: ClusterContext["monitor"]) {
 
 type Settings = Exclude<SettingsFile["content"], string>;
 
-/** Prometheus finds the replicas of a component through DNS, so they can be added and removed. */
+/** The Prometheus configuration. Uses DNS discovery, so that added and removed replicas are picked up. */
 function scraping({ cluster, monitor }: ClusterContext): Settings {
   const all = monitored(monitor);
   const byName = { source_labels: ["__meta_dns_name"] };
@@ -187,14 +184,13 @@ export const grafana = server({
   // The user's group is root, which may write to the folders of the image.
   user: { uid: 472, gid: 0 },
   process: () => ({
-    // Everybody who can reach the port sees the dashboards, and nobody can change anything. So there is no password.
+    // No password: anyone who can reach the port gets read-only access to the dashboards.
     variables: [
       variable("GF_AUTH_ANONYMOUS_ENABLED", "true"),
       variable("GF_AUTH_DISABLE_LOGIN_FORM", "true"),
       variable("GF_SECURITY_DISABLE_INITIAL_ADMIN_CREATION", "true"),
       variable("GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH", boardFile),
-      // Without access to the internet, Grafana would wait for these downloads and lose plugins that its image
-      // contains.
+      // Disables downloads. Offline, Grafana would wait for them and lose the plugins bundled in its image.
       variable("GF_PLUGINS_PREINSTALL_DISABLED", "true"),
       variable("GF_ANALYTICS_CHECK_FOR_UPDATES", "false"),
       variable("GF_ANALYTICS_CHECK_FOR_PLUGIN_UPDATES", "false"),
@@ -233,8 +229,8 @@ export const grafana = server({
 });
 
 /**
- * Chat services by host name. They do not understand the general webhooks of Alertmanager, which has its own settings
- * for each of them (prometheus.io/docs/alerting/latest).
+ * Chat services, recognized by host name. They do not accept Alertmanager's generic webhook format, so each needs its
+ * own receiver type (prometheus.io/docs/alerting/latest).
  */
 const chats = [
   { host: /^hooks\.slack\.com$/, kind: "slack_configs", key: "api_url" },
@@ -257,7 +253,7 @@ export const alertmanager = server({
     command: [
       "--config.file=/etc/alertmanager/alertmanager.yml",
       "--storage.path=/alertmanager",
-      // Empty, because a single Alertmanager needs no port for other members.
+      // An empty address disables clustering, which a single Alertmanager does not need.
       "--cluster.listen-address=",
     ],
     variables: [],

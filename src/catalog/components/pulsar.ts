@@ -1,4 +1,4 @@
-/** Pulsar: a single process for one member, a cluster of ZooKeeper, bookies and brokers for several. */
+/** `pulsar` runs as a single process. `pulsar(3)` runs as a cluster of ZooKeeper, bookies and brokers. */
 import { addressText } from "../../model/queries.ts";
 import type { Job, Template, Variable } from "../../model/schema.ts";
 import type { ClusterContext, Plan, Product, SelectedDependency, Sizes } from "../catalog.ts";
@@ -95,12 +95,12 @@ function plan(context: ClusterContext, count: number, sizes: Sizes): Plan {
 }
 
 /**
- * An address with a port must start with `pulsar://`. It contains the host name that all brokers share, not a list of
- * brokers: Milvus derives the address of the web service from it, and from a list it would derive an invalid one. Then
- * DataCoord of 2.3 and 2.4.0 could not delete the subscriptions of failed data nodes, so Pulsar would never delete
- * their messages, and proxies from 2.5 on would report an unhealthy queue (milvus-io/milvus
- * pkg/util/paramtable/service_param.go, internal/datacoord/channel_manager.go @2.3.0,
- * pkg/mq/msgstream/msgstream_util.go @2.5.27, @2.6.19; measured with 2.3.5).
+ * Points Milvus at the brokers' shared host name. An address with a port must start with `pulsar://`.
+ * Do not list the brokers instead: Milvus would derive an invalid web service URL from the list. As a result,
+ * - DataCoord 2.3 and 2.4.0 could not unsubscribe failed data nodes, so Pulsar would keep their messages forever;
+ * - proxies of 2.5 and later would report an unhealthy queue.
+ * Sources: milvus-io/milvus pkg/util/paramtable/service_param.go, internal/datacoord/channel_manager.go @2.3.0,
+ * pkg/mq/msgstream/msgstream_util.go @2.5.27, @2.6.19; measured with 2.3.5.
  */
 function clientVariables(
   context: ClusterContext,
@@ -138,10 +138,10 @@ export const pulsar: Product = {
   supports: () => true,
   members: { least: 1, most: 7 },
   voters: "ZooKeeper members of pulsar",
-  // Each message has two copies, and both must be written. So one of three members can fail.
+  // Each write needs two bookies, so with three or more members, one can fail.
   survives: (members) => (members >= 3 ? 1 : 0),
   defaultSizes,
-  // One size that is enough for each process: bookies need the most memory, and ledgers or ZooKeeper the largest disk.
+  // All processes get the same size: enough memory for a bookie, and enough disk for the ledgers or ZooKeeper.
   sizeFor: (footprint) => {
     const ledgers = Math.ceil(footprint.rawBytes / gibibyte);
     const isLarge = isAtLeastMillions(footprint, 100);
@@ -169,7 +169,7 @@ export const pulsar: Product = {
   dataKeys: { "pulsar.tenant": "public", "pulsar.namespace": "default" },
   variables: {
     messageLimit: "PULSAR_PREFIX_maxMessageSize",
-    // If a bookie has both variables, the first one counts.
+    // On a bookie, BOOKIE_MEM overrides PULSAR_MEM.
     javaMemory: ["BOOKIE_MEM", "PULSAR_MEM"],
     advertised: ["advertisedAddress", "PULSAR_PREFIX_advertisedAddress"],
     copies: { names: copiesOfEntries, storedBy: names.bookie },

@@ -47,7 +47,7 @@ export const rustfs: Product = objectServer({
       30,
     ),
   }),
-  // From RustFS's Compose file for clusters. Members authenticate to each other with a secret that they derive from the
-  // user and password, but they refuse to derive it from the built-in ones.
+  // Taken from RustFS's Compose file for clusters. RustFS's built-in credentials do not work in a cluster: members
+  // refuse to derive their shared authentication secret from them.
   wellKnownCredentials: { user: "rustfsadmin-local", password: "rustfssecret-local" },
 });

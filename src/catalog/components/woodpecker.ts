@@ -42,8 +42,8 @@ const defaultSizes = (): DefaultSizes => ({
 });
 
 /**
- * Woodpecker's variables for the object store. Unlike in Milvus, host and port are separate, and the login has other
- * names.
+ * Connects Woodpecker to the object store. Its variables differ from Milvus': the address has no port, and the
+ * credentials have different names.
  */
 function objectStore(context: ClusterContext): Variable[] {
   const { product, external } = context.objects;
@@ -142,7 +142,7 @@ export const woodpecker: Product = {
       ? hasFeature(version, "woodpecker")
       : count >= 3 && mode === "distributed" && hasFeature(version, "woodpeckerService"),
   members: { least: 3, most: 32 },
-  // Each new part of the log is written to three members, so three must remain.
+  // Each new log segment is written to three members, so three must stay up.
   survives: (members) => members - 3,
   defaultSizes,
   plan,

@@ -16,13 +16,12 @@ export const defaultShape: Shape = {
   scalarBytes: 0,
 };
 
-/** Undefined if the process that searches has no memory size, or if no rule covers the index. */
+/** Returns undefined if the query node (or standalone) has no memory size, or the index has no sizing formula. */
 export function vectorsThatFit(deployment: Deployment, shape: Shape): number | undefined {
   const [empty, full] = [0, 1e9].map((vectors) => needsOf(deployment, { ...shape, vectors }));
   const room = capacityOf(deployment, shape);
   if (empty === undefined || full === undefined || room === undefined) return undefined;
-  // The needs grow linearly with the number of vectors, so those for 0 and 1e9 vectors are enough to calculate how many
-  // fit.
+  // Resource use is linear in the number of vectors, so interpolate between the values for 0 and 1e9 vectors.
   const counts = room.map((bytes, index) => {
     const [least = 0, most = 0] = [empty[index], full[index]];
     return most === least ? Number.POSITIVE_INFINITY : ((bytes - least) / (most - least)) * 1e9;
@@ -30,7 +29,7 @@ export function vectorsThatFit(deployment: Deployment, shape: Shape): number | u
   return Math.max(0, Math.floor(Math.min(...counts)));
 }
 
-/** What the vectors need, in the same order as the result of `capacityOf`. */
+/** The bytes that a workload needs of each resource, in the same order as in `capacityOf`. */
 function needsOf({ milvusVersion }: Deployment, workload: Workload): number[] | undefined {
   const footprint = footprintOf(workload, milvusVersion);
   if (footprint === undefined) return undefined;
@@ -39,8 +38,8 @@ function needsOf({ milvusVersion }: Deployment, workload: Workload): number[] | 
 }
 
 /**
- * What the cluster has: memory and disk of the processes that search, disk of the object store, and the largest
- * workload that a standalone supports.
+ * Returns four capacities in bytes: query memory, query disk, object store disk, and the raw data limit of a
+ * standalone.
  */
 function capacityOf({ components, dependencies, mode }: Deployment, shape: Shape) {
   const searching = components.find(

@@ -5,7 +5,7 @@ import { findKey } from "../configuration.ts";
 import { gibibyte as gib } from "../processes.ts";
 import { diskIndexes, indexKindOf } from "./indexes.ts";
 
-/** With one decimal, which is enough to compare a size with a threshold. */
+/** Formats bytes as GiB with one decimal, which is precise enough to compare a size with a threshold. */
 export function formatGib(bytes: number): string {
   return `${Math.round((bytes / gib) * 10) / 10}Gi`;
 }
@@ -16,9 +16,8 @@ export function rawBytes({ vectors, dimensions, scalarBytes }: Workload): number
 }
 
 /**
- * Loading needs memory for the index and two segments, plus 15 %. Indexes on disk need no memory for segments. Scalars
- * count in full, because the program does not say whether they are mapped from disk (sizingTool.ts,
- * memoryAndDiskCalculator).
+ * Estimates memory as (index + two segments) * 1.15 + scalars (sizingTool.ts, memoryAndDiskCalculator). On-disk indexes
+ * omit the segments. Scalars count in full, because the program does not say whether they are memory-mapped.
  */
 export function footprintOf(workload: Workload, version: string): Footprint | undefined {
   const { vectors, dimensions, scalarBytes, index } = workload;
@@ -48,7 +47,7 @@ export function formatCount(count: number): string {
   return String(count);
 }
 
-/** Converts a limit of the sizing tool to bytes. The tool counts in millions of vectors with 768 dimensions. */
+/** Converts the Milvus sizing tool's unit, millions of 768-dimensional vectors, to bytes. */
 export function millionsOf768(millions: number): number {
   return millions * 1e6 * 768 * 4;
 }
@@ -61,8 +60,8 @@ export const smallestFootprint: Footprint = {
 };
 
 /**
- * The size of one process of a dependency. The numbers that callers pass are from `dependencyCalculator` of the sizing
- * tool, which counts 1024³ bytes as 1 GB.
+ * Builds the size of one dependency process. Callers take their numbers from `dependencyCalculator` in the Milvus
+ * sizing tool, where "GB" means GiB.
  */
 export function processSize(
   { rawBytes: raw }: Footprint,

@@ -67,7 +67,7 @@ export const indexKinds: readonly IndexKind[] = [
   {
     name: "ivf_rabitq",
     parameters: [nlist, refine],
-    // One bit for each dimension, plus the copy for refinement with `refine` bits.
+    // Each dimension takes 1 bit, plus `refine` bits for the refinement copy.
     size: (input) =>
       inMemory((vectorBytes(input) * (1 + number(input.parameters, refine))) / 32 + centres(input)),
   },

@@ -15,12 +15,12 @@ export interface RoleSize extends Sized {
 
 export interface Sizing {
   readonly footprint: Footprint;
-  /** Sizes for all roles that this mode can have, including roles that the cluster does not have. */
+  /** Sizes for every role available in this mode, whether or not the cluster uses it. */
   readonly roles: readonly RoleSize[];
   readonly scale: Scale;
 }
 
-/** Undefined if indexes.ts does not have the index. `version` is a line or a release. */
+/** Returns undefined for an unknown index type. `version` may be a line (`2.6`) or a release (`2.6.27`). */
 export function sizeWorkload(workload: Workload, version: string, mode: Mode): Sizing | undefined {
   const footprint = footprintOf(workload, version);
   if (footprint === undefined) return undefined;
@@ -45,8 +45,8 @@ interface Row {
 const writers: Size = [1, 2, 8];
 
 /**
- * Sizes by the memory that loading the vectors needs: the first row with a higher `belowGib` is used (sizingTool.ts,
- * generateFixedQueryNodeConfig). consts/sizing.ts has the same numbers for 2.5.
+ * Role sizes by the memory needed to load the vectors. The first row whose `belowGib` exceeds that memory applies
+ * (sizingTool.ts, generateFixedQueryNodeConfig). consts/sizing.ts has the same numbers for 2.5.
  */
 const rows: readonly (readonly [belowGib: number, sizes: Row])[] = [
   [8, { querynode: [1, 2, 8], access: [1, 1, 4], builders: [1, 2, 8], writers }],
@@ -58,10 +58,7 @@ const rows: readonly (readonly [belowGib: number, sizes: Row])[] = [
   [96, { querynode: [6, 4, 16], access: [1, 2, 8], builders: [4, 4, 16], writers }],
 ];
 
-/**
- * The sizes for this amount of memory. From 96 GiB on, the number of query nodes is calculated
- * (clusterNodesConfigCalculator).
- */
+/** Looks up role sizes in `rows`. For 96 GiB or more, calculates them instead (clusterNodesConfigCalculator). */
 export function rowFor(loadingGib: number): Row {
   const small = rows.find(([belowGib]) => loadingGib < belowGib);
   if (small !== undefined) return small[1];
@@ -86,8 +83,8 @@ export function streamingnodeSize(queryCores: number): Size {
 }
 
 /**
- * The size of one of three separate coordinators. No published rule covers them, so they share the size of one
- * mixcoord, rounded up to half cores and whole GiB.
+ * Gives a separate coordinator a third of a mixcoord's size, rounded up to half cores and whole GiB. No sizing guidance
+ * is published for separate coordinators.
  */
 function coordinatorShare([count, cores, memoryGib]: Size): Size {
   return [count, Math.ceil((cores / 3) * 2) / 2, Math.ceil(memoryGib / 3)];
@@ -145,16 +142,14 @@ function nodeSize([count, cores, memoryGib]: Size): Omit<RoleSize, "role" | "bec
 }
 
 /**
- * 8 or 16 GiB, then in steps of 32 GiB, with one core for each 4 GiB (sizingToolCommon.ts,
+ * Rounds up to 8 GiB, 16 GiB or a multiple of 32 GiB. A standalone gets one core per 4 GiB (sizingToolCommon.ts,
  * standaloneNodeConfigCalculator).
  */
 export function standaloneMemoryGib(loadingGib: number): number {
   return loadingGib <= 8 ? 8 : loadingGib <= 16 ? 16 : Math.ceil(loadingGib / 32) * 32;
 }
 
-/**
- * The disk holds the index, plus the default disk size of a standalone in the Helm chart (values.yaml 5.0.19: 50Gi).
- */
+/** The disk size is the on-disk index plus 50Gi, the Helm chart's default for a standalone (values.yaml 5.0.19). */
 function standaloneSize({ loadingBytes, diskBytes, because }: Footprint): RoleSize {
   const memoryGib = standaloneMemoryGib(loadingBytes / gib);
   return {
@@ -165,27 +160,25 @@ function standaloneSize({ loadingBytes, diskBytes, because }: Footprint): RoleSi
   };
 }
 
-/** Whether a standalone and the sizing rules are suitable for a workload. */
+/** How a workload compares with the limits of standalone mode and of the sizing rules. */
 export interface Scale {
   readonly standalone: "suits" | "distributed-is-recommended" | "is-too-small";
   /** The workload is larger than the sizing rules cover. */
   readonly isBeyondRules: boolean;
-  /** The limit that is exceeded, as a clause; empty if there is none. */
+  /** Describes the exceeded limit, for use in a message. Empty if no limit is exceeded. */
   readonly because: string;
 }
 
-/**
- * The largest recommended and the largest possible data of a standalone, in millions of vectors with 768 dimensions.
- */
+/** The recommended limit and the hard limit for a standalone, in millions of 768-dimensional vectors. */
 export function standaloneLimits({ index }: Pick<Workload, "index">) {
   const isOnDisk = indexKindOf(index.name)?.name === "diskann";
   return isOnDisk ? { recommended: 50, largest: 500 } : { recommended: 10, largest: 100 };
 }
 
 /**
- * Compares the size of the data with limits in millions of vectors with 768 dimensions. Above 10, a distributed cluster
- * is recommended, and above 100, a standalone is too small (50 and 500 with DISKANN). Above 1000, the sizing rules do
- * not apply (parts/sizingCommon/formSection.tsx).
+ * Classifies a workload by its size in 768-dimensional vectors (parts/sizingCommon/formSection.tsx).
+ * Above 10M (DISKANN: 50M), a distributed cluster is recommended. Above 100M (DISKANN: 500M), it is required.
+ * Above 1000M, the sizing rules no longer apply.
  */
 export function scaleOf(workload: Workload): Scale {
   const { recommended, largest } = standaloneLimits(workload);

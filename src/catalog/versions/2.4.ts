@@ -11,7 +11,7 @@ export const line24: MilvusLine = {
   oldest: "2.4.0",
   newest: "2.4.24",
   keysKnownUpTo: "2.4.24",
-  // Charts 4.2.21 to 4.2.29 swap the keys for Pulsar 2 and 3 (README.md of the chart), so an earlier one is used.
+  // Uses 4.2.20, because charts 4.2.21 to 4.2.29 swap the keys for Pulsar 2 and 3 (README.md of the chart).
   charts: { first: "4.1.29", last: "4.2.25", used: "4.2.20" },
   upgrade: {
     from: "2.2.0",
@@ -26,15 +26,15 @@ export const line24: MilvusLine = {
     embeddedEtcdFile: "2.4.0",
     // milvus-io/milvus#31668: no patch of 2.3 reads `etcd.auth` (pkg/util/paramtable/service_param.go @2.3.22).
     etcdLogin: "2.4.0",
-    // Some patches of 2.3 also have the storage type `remote`, but `minio` works in all of them
+    // The storage type `remote`. Only some 2.3 patches have it, so 2.3 uses `minio`, which always works
     // (internal/storage/factory.go).
     remoteStorage: "2.4.0",
     // Backups can be restored into this line: zilliztech/milvus-backup README.md.
     restore: "2.4.0",
     // Added the key `common.security.defaultRootPassword` (configs/milvus.yaml).
     rootPassword: "2.4.7",
-    // user.yaml overrides milvus.yaml: 6055a897130, pkg/util/paramtable/base_table.go. In earlier releases, only
-    // variables do.
+    // user.yaml overrides milvus.yaml: 6055a897130, pkg/util/paramtable/base_table.go. Earlier releases only support
+    // overrides through environment variables.
     settingsFile: "2.4.1",
     // Users and roles can be part of backups: zilliztech/milvus-backup docs/user_guide/rbac.md.
     userBackup: "2.4.10",

@@ -25,13 +25,12 @@ export const line25: MilvusLine = {
     distributed: ["mixcoord", "proxy", "querynode", "datanode", "indexnode"],
   },
   calls: [...separateCalls, querycoordToProxy],
-  // Programs may set this variable to try the streaming nodes of 2.5. milvusc never sets it: they are experimental and
-  // exit at startup.
+  // Users may set this variable to try streaming nodes. milvusc never sets it, because in 2.5 these nodes are
+  // experimental and exit at startup.
   ownVariables: ["MILVUS_STREAMING_SERVICE_ENABLED"],
   features: {
     ...line24.features,
-    // `msgChannel.chanNamePrefix` replaces `common.chanNamePrefix`. Which of them Milvus 2.4 reads depends on the
-    // patch.
+    // `msgChannel.chanNamePrefix` replaces `common.chanNamePrefix`. In 2.4, the key depends on the patch.
     channelSection: "2.5.0",
   },
 };

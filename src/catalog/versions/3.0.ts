@@ -11,7 +11,7 @@ export const line30: MilvusLine = {
   oldest: "3.0.0",
   newest: "3.0.6",
   keysKnownUpTo: "3.0.0",
-  // Only the release notes of these charts were read (zilliztech/milvus-helm PR #316).
+  // These chart versions are based on release notes only (zilliztech/milvus-helm PR #316).
   charts: { first: "5.0.22", last: "5.0.33", used: "5.0.33", supportsNewerCharts: true },
   upgrade: {
     // Milvus tested the upgrade with 2.6.20.
@@ -26,14 +26,14 @@ export const line30: MilvusLine = {
     "GHSA-gg6q-4562-83ww": "3.0.3",
     "GHSA-6hp9-pxpj-9f64": "3.0.4",
   },
-  // The user was added in commit 7cb76515239, which is not in 2.6.19.
+  // The image has had a non-root user since commit 7cb76515239, which is not in 2.6.19.
   imageUser: { uid: 999, gid: 999 },
   features: {
     ...line26.features,
     // Backups can be restored from this patch on: milvus-io/milvus-docs#3658.
     restore: "3.0.1",
-    // Woodpecker always uses the root path in etcd (milvus-io/milvus PR #50201). Late patches of 2.6 use it only if
-    // etcd has no metadata under the old, fixed prefix.
+    // Woodpecker always keeps its metadata under the etcd root path (milvus-io/milvus PR #50201). Late 2.6 patches keep
+    // using the old, fixed prefix if metadata already exists there.
     woodpeckerRootPath: "3.0.0",
     // Woodpecker can run as a separate service: pkg/streaming/walimpls/impls/wp/builder.go.
     woodpeckerService: "3.0.0",

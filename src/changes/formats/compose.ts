@@ -32,14 +32,14 @@ function variablesIn(file: Fields): ReadonlySet<string> {
 }
 
 function workload(name: string, service: Fields, file: Fields, folder: string): Workload {
-  // Files of earlier releases of milvusc have `replicas`.
+  // Earlier milvusc releases wrote `deploy.replicas` instead of `scale`.
   const replicas = service.scale ?? fieldsOf(service.deploy).replicas;
   return {
     name,
     component: name.replace(/-\d+$/, ""),
     count: typeof replicas === "number" ? replicas : 1,
-    // Ignores what Compose ignores when it decides whether to recreate a service (docker/compose pkg/compose/hash.go
-    // @5.3.1). Release 2.24 also compares `depends_on`.
+    // Omit the fields that do not make Compose recreate a service (docker/compose pkg/compose/hash.go @5.3.1). Compose
+    // 2.24 differs: it also compares `depends_on`.
     definition: {
       ...without(service, "deploy", "depends_on", "scale"),
       ...(service.deploy === undefined
@@ -49,7 +49,7 @@ function workload(name: string, service: Fields, file: Fields, folder: string): 
     },
     // All replicas of a service are recreated at the same time.
     isRolling: false,
-    // Tasks do not restart. With `target compose { restart no }`, servers do not either, but they have a health check.
+    // Tasks have `restart: no`. Servers can have that too, but they also have a health check.
     isTask: service.restart === "no" && service.healthcheck === undefined,
     volumes: Object.fromEntries(
       listOf(service.volumes)
@@ -59,7 +59,7 @@ function workload(name: string, service: Fields, file: Fields, folder: string): 
   };
 }
 
-/** Compose reads relative paths from the folder of its file. This includes a path that is the default of a variable. */
+/** Rebases a relative path from the Compose file's folder to the output folder, also in `${DATA:-./data}`. */
 function fromOutputFolder(source: string, folder: string): string {
   return source.replace(/^\..*|(?<=^\$\{\w+:-)\.[^}]*/, (relative) => {
     const path: string[] = [];
@@ -74,7 +74,7 @@ function networksOf({ networks }: Fields): readonly string[] {
   return Array.isArray(networks) ? networks.map(String) : Object.keys(fieldsOf(networks));
 }
 
-/** Mount path and source. Compose puts the project's name before that of a volume, unless the volume sets `name`. */
+/** Parses a mount. Compose prefixes a volume's name with the project name, unless the volume sets `name`. */
 function mountOf(mount: unknown, file: Fields): readonly [path: string, source: string] {
   if (typeof mount !== "string") {
     const { source, target } = fieldsOf(mount);
@@ -87,7 +87,7 @@ function mountOf(mount: unknown, file: Fields): readonly [path: string, source: 
   return [path, String(fieldsOf(volumes[source]).name ?? `${file.name}_${source}`)];
 }
 
-/** `127.0.0.1:19530`, without the port inside the container. */
+/** The host side of a port mapping, such as `127.0.0.1:19530`. */
 function addressOf(port: unknown): string {
   const text = typeof port === "string" ? port : String(fieldsOf(port).published);
   return text.replace(/:\d+(?:\/\w+)?$/, "");

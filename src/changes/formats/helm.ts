@@ -1,6 +1,6 @@
 /**
- * Reads values of the chart and resources of the operator, section by section. The chart and the operator decide which
- * objects they become.
+ * Builds a `View` from Helm values or the operator's resource. It works on their sections, because the actual
+ * Kubernetes objects are created later, by the chart or the operator.
  */
 import { productNames, roleNames } from "../../catalog/products.ts";
 import type { Emitted } from "../../emit/emitted.ts";
@@ -84,7 +84,7 @@ function isObject(document: unknown): boolean {
   return Object.hasOwn(fieldsOf(document), "apiVersion");
 }
 
-/** `queryNode` and `queryCoordinator` are roles. */
+/** Whether a section configures a Milvus role, such as `queryNode` or `queryCoordinator`. */
 function isRole(section: string): boolean {
   return roleNames.includes(componentOf(section));
 }
@@ -93,7 +93,7 @@ function componentOf(section: string): string {
   return section.toLowerCase().replace("coordinator", "coord");
 }
 
-/** `minio` and `pulsarv3` are sections of products. */
+/** Whether a section configures a product, such as `minio` or `pulsarv3`. */
 function isProduct(section: string): boolean {
   return productNames.includes(productOf(section));
 }
@@ -121,13 +121,13 @@ function storeOf(name: string, component: string, section: Fields): Workload {
     count,
     definition: without(section, "replicaCount", "replicas"),
     isRolling: count > 2,
-    // The claim templates of StatefulSets contain sizes, and Kubernetes does not allow changes there.
+    // Storage settings end up in a StatefulSet's `volumeClaimTemplates`, which are immutable.
     fixed: storageIn(section),
     volumes: volumesOf(name, section),
   };
 }
 
-/** Charts name the claims after the section, so `pulsar` and `pulsarv3` have different ones. */
+/** Identifies a volume by its section, because charts name PVCs after it: `pulsar` and `pulsarv3` do not share PVCs. */
 function volumesOf(name: string, section: Fields): Readonly<Record<string, string>> {
   const isPersistent =
     fieldsOf(section.persistence).enabled === true ||
@@ -135,7 +135,7 @@ function volumesOf(name: string, section: Fields): Readonly<Record<string, strin
   return isPersistent ? { data: name } : {};
 }
 
-/** The parts of a section that are below a key named `persistence` or `volumes`. */
+/** Keeps only the `persistence` and `volumes` subtrees of a section, at any depth. */
 function storageIn(section: Fields): Fields {
   return Object.fromEntries(
     Object.entries(section).flatMap(([name, value]) => {

@@ -33,7 +33,7 @@ export function viewKubernetes(emitted: Emitted): View {
   };
 }
 
-/** The parts of a view that do not depend on workloads. Helm and the operator use this for their additional objects. */
+/** Builds the non-workload parts of a view. Also used for the extra manifests of the Helm and operator targets. */
 export function objectsView(
   objects: readonly Fields[],
 ): Pick<View, "addresses" | "required" | "others"> {
@@ -72,18 +72,18 @@ function workload(object: Fields): Workload {
     component: String(labels["app.kubernetes.io/component"] ?? name),
     count,
     definition: template,
-    // A StatefulSet replaces one pod after the other. With two members, the one that is left has no majority.
+    // A StatefulSet replaces pods one at a time, so it needs at least three members to keep a quorum.
     isRolling:
       object.kind === "StatefulSet" ? count > 2 : fieldsOf(spec.strategy).type === "RollingUpdate",
     ...(isTask ? { isTask } : {}),
-    // Any field of a Job may change: Kubernetes deletes a finished Job after some minutes, and the next `kubectl apply`
+    // Jobs have no fixed fields: Kubernetes deletes a finished Job after a few minutes, and the next `kubectl apply`
     // creates a new one.
     ...(isTask ? {} : { fixed: without(spec, ...changeable) }),
     volumes: volumesOf(name, spec, template),
   };
 }
 
-/** Claims by mount path. They are named after the StatefulSet, so the number of members does not change these names. */
+/** Maps mount paths to PVC names. The names omit the pod ordinal, so scaling does not change them. */
 function volumesOf(name: string, spec: Fields, template: Fields): Readonly<Record<string, string>> {
   const claims = listOf(spec.volumeClaimTemplates).map(
     (claim) => fieldsOf(fieldsOf(claim).metadata).name,

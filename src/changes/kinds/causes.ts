@@ -2,7 +2,7 @@
 import type { IrPath } from "../../model/origins.ts";
 import type { View } from "../view.ts";
 
-/** Which paths of the IR set a value, by its key in the emitted files. Paths can be incomplete, as in `Found`. */
+/** Maps a changed key in the output to the IR paths that can set it. Paths may be prefixes: see `Found.causes`. */
 const pathsByWord: readonly (readonly [
   word: RegExp,
   paths: (name: string) => readonly IrPath[],
@@ -43,7 +43,7 @@ export function causesOf(component: string, what: readonly string[]): readonly I
   return [...found, ["components", component]];
 }
 
-/** The values of a setting in all files. */
+/** Returns the distinct values of a setting across all emitted files, joined by commas. */
 export function settingsOf({ emitted }: View, name: RegExp): string {
   const all = JSON.stringify(emitted.documents);
   const values = all.matchAll(new RegExp(`${name.source}[^\\w]+(?:value[^\\w]+)?(\\w+)`, "gi"));

@@ -51,7 +51,7 @@ function findStores(
   });
 }
 
-/** `storage kafka(3)`. */
+/** The statement that declares a store, such as `storage kafka(3)`. */
 function statementOf({ product, members = 1 }: Store): string {
   return `storage ${product}${members > 1 ? `(${members})` : ""}`;
 }
@@ -70,7 +70,7 @@ const movedMetadata = defineChange({
   },
   find: (comparison) =>
     findStores(comparison, "metadata", () => {
-      // Milvus 2.4 made the search for unused files less frequent.
+      // Since Milvus 2.4, the garbage collector scans for orphaned files less often.
       const isLate = isAtLeast(comparison.after.emitted.milvusVersion || "2.4.0", "2.4.0");
       return {
         why:
@@ -97,7 +97,7 @@ const movedObjects = defineChange({
   find: (comparison) => findStores(comparison, "objects"),
 });
 
-/** Compares the queue in files of an earlier milvusc. They have no `Data:` line, but their variables name the queue. */
+/** Detects a queue change from `MQ_TYPE`, for files from older milvusc releases that have no `Data:` line. */
 function queueWithoutLine({ before, after, isElsewhere }: Comparison): readonly Found[] {
   if (isElsewhere || before.emitted.data !== undefined) return [];
   const old = settingsOf(before, /MQ_TYPE/);
@@ -149,7 +149,7 @@ const movedVolume = defineChange({
   find({ before, after, stores, isElsewhere }) {
     if (isElsewhere) return [];
     const [from, to] = [before.emitted.milvusVersion, after.emitted.milvusVersion];
-    // With another Milvus version, Helm may use another chart for a store.
+    // With Helm, changing the Milvus version can switch a store to a different chart, and so to a new volume.
     const isUpgrade = after.emitted.target === "helm" && from !== to;
     const help = `Write \`milvus ${from}\` again. \`milvusc upgrade FILE --to ${to}\` keeps the volume.`;
     const explained = new Set(stores.map((one) => one.before.product));

@@ -59,7 +59,7 @@ const removedComponent = defineChange({
   find: (comparison) => removed(comparison, { isOptional: false }),
 });
 
-/** The optional components, or the necessary ones, that the new files no longer contain. */
+/** Finds components that are missing from the new files. `isOptional` selects optional or required components. */
 export function removed(
   { components, after }: Comparison,
   { isOptional }: Pick<ComponentChange, "isOptional">,
@@ -73,7 +73,7 @@ export function removed(
   }));
 }
 
-/** The command that deletes what the new files no longer contain. */
+/** Returns help on how to delete a component that is no longer in the files. */
 function removalOf(target: string, place: string, names: string): string {
   if (!isKubernetes(target))
     return "To remove the old component, add `--remove-orphans` to `docker compose up`.";
@@ -202,7 +202,7 @@ const movedSegments = defineChange({
     scaled(comparison).filter(({ object }) => object.toLowerCase().includes("querynode")),
 });
 
-/** Milvus roles whose number of replicas changes. Stores are left out: the `Data:` line has their number of members. */
+/** Finds Milvus roles whose replica count changes. Member counts of stores are compared in data.ts. */
 export function scaled({ components }: Comparison): readonly Found[] {
   return components
     .filter(({ name }) => roleNames.includes(name))

@@ -27,7 +27,7 @@ const immutableField = defineChange({
     comparison.isElsewhere ? [] : [...changedRecords(comparison), ...changedFields(comparison)],
 });
 
-/** Kubernetes rejects each change of an object with `immutable`. */
+/** Kubernetes rejects changes to an object that has `immutable: true`. */
 export function isImmutable(object: unknown): boolean {
   return fieldsOf(object).immutable === true;
 }

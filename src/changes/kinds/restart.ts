@@ -21,7 +21,7 @@ const rollingRestart = defineChange({
     const restarted = components.filter(
       (one) => one.after.length > 0 && one.replaced.length > 0 && !isInterrupted(one),
     );
-    // Tasks use the image or settings of another component, so they change whenever that component changes.
+    // Tasks change along with the component whose image or settings they use. List them only if nothing else changed.
     const isTask = ({ after }: (typeof components)[number]) => after.every((one) => one.isTask);
     const isAlone = components.every(isTask);
     return restarted.filter((one) => isAlone || !isTask(one)).map(describe);

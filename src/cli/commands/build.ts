@@ -134,7 +134,7 @@ export async function emit(
   };
   const states = compareWithDisk(host, folder, run, call.has("force"));
   if (call.has("check")) return compare(host, folder, states);
-  // An `allow` that is left over would also accept the next change, so it is reported even if no file changes.
+  // Report a leftover `allow data-left-behind` even if no file changes, because it would let the next change through.
   const acceptsLoss = resolved.some(({ deployment }) =>
     deployment.allowances.some(({ code }) => code === "data-left-behind"),
   );
@@ -145,7 +145,7 @@ export async function emit(
   return write(host, folder, states);
 }
 
-/** Whether this build replaces files from which a cluster is possibly already running. */
+/** Whether this build replaces files that a running cluster may have been started from. */
 function replacesFiles(states: readonly FileState[]): boolean {
   const has = (...some: FileState["state"][]) => states.some(({ state }) => some.includes(state));
   return has("changed", "removed", "refused") || (has("new") && has("kept"));
@@ -240,7 +240,7 @@ function write(host: Host, folder: string, states: readonly FileState[]): number
   return exitCodes.success;
 }
 
-/** Removes the parent folders of a removed file, until one is not empty or cannot be removed. */
+/** Removes the folders that deleting `file` left empty, up to but not including `root`. */
 function removeEmptied(host: Host, root: string, file: string): void {
   const { dirname } = host.paths;
   try {

@@ -72,8 +72,8 @@ async function checkFiles(call: Call): Promise<number> {
 }
 
 /**
- * Marks fixes in imported files as unsafe. The output promises that `--fix` applies all safe fixes, but it only changes
- * the files that the command line names.
+ * Marks fixes in imported files as unsafe, so that the output does not promise that `--fix` applies them. `--fix`
+ * changes only the files named on the command line.
  */
 function withApplicableFixes(
   diagnostics: readonly Diagnostic[],

@@ -1,4 +1,4 @@
-/** `milvusc diff`: what a change does to a cluster that runs. */
+/** `milvusc diff`: shows what a change would do to a running cluster. */
 import { targetEntries } from "../../../targets/index.ts";
 import { compareEmitted, worstRank } from "../../changes/compare.ts";
 import { isAtLeastRank, type Rank, ranks } from "../../changes/kind.ts";
@@ -92,7 +92,7 @@ async function diffFiles(call: Call): Promise<number> {
   return isBad ? exitCodes.errors : exitCodes.success;
 }
 
-/** Reports the errors of both programs. Returns undefined if there are any. */
+/** Compares the old and new versions. If either has errors, prints them and returns undefined. */
 export async function compareFiles(
   call: Call,
   old: string,
@@ -112,7 +112,7 @@ export async function compareFiles(
   }
   const rebuildOf = ({ folder, cluster, target }: Emitted, name: string): Rebuild => ({
     files: [now],
-    // The new files must get the same subfolders as the old ones.
+    // Choose `build` options that put the new files in the same subfolders as the old files.
     options: {
       root: call.values("root"),
       cluster: after.length > 1 && !folder.startsWith(`${cluster}/`) ? [name] : [],
@@ -149,7 +149,7 @@ const nothing = {
   reasonFor: () => undefined,
 } as const;
 
-/** Clusters by name. If one name is gone and one is new, the cluster was renamed. */
+/** Maps each cluster name to its earlier files. Exactly one removed name plus one new name counts as a rename. */
 function pairClusters(
   earlier: readonly Emitted[],
   all: readonly Resolved[],
@@ -184,7 +184,7 @@ async function readOld(call: Call, old: string): Promise<Old | undefined> {
   if (git === null && host.kindFollowingLinks(old) === "directory")
     return { emitted: readFolder(host, old) };
   const [, ref = "", file = old] = git ?? [];
-  // Errors that do not prevent a comparison are ignored.
+  // Report only syntax and binding errors. Rule violations in the old version do not prevent a comparison.
   const isReported = (code: string) => phaseOf(code) < 2;
   const from = git === null ? host : createGitHost(host, ref);
   const { resolved, exit } = await clustersOf(call, file, isReported, from);
@@ -193,7 +193,7 @@ async function readOld(call: Call, old: string): Promise<Old | undefined> {
   return undefined;
 }
 
-/** Reads the files that `build --out` wrote. They are in the folder itself, or in folders for clusters and targets. */
+/** Reads the files that `build --out` wrote, including those in subfolders for clusters and targets. */
 function readFolder(host: Host, folder: string): readonly Emitted[] {
   const files: OutputFile[] = [];
   const walk = (place: string, depth: number) => {
@@ -208,13 +208,13 @@ function readFolder(host: Host, folder: string): readonly Emitted[] {
     }
   };
   walk("", 0);
-  // Files from standard output can have any name.
+  // Ignore copies such as compose.old.yaml, unless there is no original: output saved with `>` can have any name.
   const emitted = readEmitted(files.some(isOriginal) ? files.filter(isOriginal) : files);
   if (emitted.length > 0) return emitted;
   throw new UsageError(`milvusc wrote no files in ${folder}`, "Build into it with --out first.");
 }
 
-/** Targets of `--target`, else those that the programs or the folder use, else Docker Compose. */
+/** Loads the targets named by `--target`. Defaults to those that the folder or the programs use, then to Compose. */
 function targetsFor(
   call: Call,
   resolved: readonly Resolved[],

@@ -68,7 +68,7 @@ async function explainOperands(call: Call): Promise<number> {
 
 async function explainPath(call: Call, file: string, path: string): Promise<number> {
   const { host } = call;
-  // Ignore errors of rules: values can be explained anyway.
+  // Report only syntax and binding errors. Values can be explained even if they violate a rule.
   const { resolved, exit } = await clustersOf(call, file, (code) => phaseOf(code) < 2);
   if (resolved.length > 0 || exit === exitCodes.success)
     host.writeOutput(explainValue(resolved, path, styleOf(host, host.output)));
@@ -146,7 +146,7 @@ function lines(span: Span, style: PrettyStyle): string[] {
   return excerpt([{ span, message: "", primary: true }], "note", style, gutterOf([span]));
 }
 
-/** One line for each value, with the kind of its origin. */
+/** Lists one value per line, marked as written, default or derived. */
 function listText(resolved: Resolved, cluster: string, values: readonly NamedValue[]): string {
   const names = values.map(({ name }) => `${cluster}.${name}`);
   const width = Math.max(...names.map((name) => name.length));

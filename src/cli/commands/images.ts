@@ -88,7 +88,7 @@ function imagesIn({ images }: Images): readonly string[] {
   return [...images];
 }
 
-/** The images of each selected cluster. Formats that cannot deploy a cluster are left out. */
+/** Collects the images of each selected cluster, skipping targets that do not support the cluster. */
 async function collect(call: Call, { resolved }: Built): Promise<readonly Images[]> {
   const named = namedTargets(call);
   const targets = await loadTargets(named.length === 0 ? targetEntries : named);
@@ -112,7 +112,7 @@ function sorted(texts: readonly string[]): readonly string[] {
   return [...new Set(texts)].sort(compareText);
 }
 
-/** Prints each original image with its copy in the user's registry. Images written in the program have no copy. */
+/** Prints each original image next to its mirror in the user's registry. Explicitly set images have no mirror. */
 function printPairs(call: Call, originals: readonly Images[], used: readonly Images[]): number {
   const pairs = used.flatMap(({ deployment, images: own }, index) =>
     [...(originals[index]?.images ?? [])].flatMap((original) => {
@@ -128,8 +128,8 @@ function printPairs(call: Call, originals: readonly Images[], used: readonly Ima
 }
 
 /**
- * Prints a list for `skopeo sync`: `REGISTRY: { images: { REPOSITORY: [TAG] } }` (containers/skopeo
- * docs/skopeo-sync.1.md).
+ * Builds the input for `skopeo sync`: `REGISTRY: { images: { REPOSITORY: [TAG] } }`.
+ * Source: containers/skopeo docs/skopeo-sync.1.md.
  */
 function skopeoList(images: readonly string[]): Yaml {
   const parts = sorted(images).map((image) => {

@@ -1,4 +1,4 @@
-/** `milvusc init`: writes a first program with comments. */
+/** `milvusc init`: writes a commented starter program. */
 import { type Call, type Command, exitCodes } from "../command.ts";
 import { writeAll } from "../write.ts";
 
@@ -21,8 +21,8 @@ const more = `  // Remove the \`//\` before a statement to use it.
   // config { quotaAndLimits.dml.enabled true }`;
 
 /**
- * Programs that run on a laptop unchanged, with further statements as comments. Only explanations start with a capital
- * letter, so that a test can tell them from statements.
+ * Starter programs that run on a laptop as they are. Begin explanatory comments with a capital letter: that is how a
+ * test tells them from commented-out statements.
  */
 export const initTexts = {
   standalone: `// Milvus in one process, with etcd and MinIO.

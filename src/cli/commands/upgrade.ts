@@ -1,4 +1,4 @@
-/** `milvusc upgrade`: the steps to another Milvus version. */
+/** `milvusc upgrade`: prints the steps for upgrading to another Milvus version. */
 import { targetEntries } from "../../../targets/index.ts";
 import type { Load } from "../../bind/load.ts";
 import { compareVersions, lineName, lineNamed, lines, readVersion } from "../../catalog/version.ts";
@@ -87,7 +87,7 @@ async function printUpgrade(call: Call): Promise<number> {
   return "reason" in plan ? await refuse(call, plan) : print(call, plan);
 }
 
-/** Checks the first source as `check --target` does. The other sources replace the files that it imports. */
+/** Returns a function that checks `sources[0]` like `check --target`. The other sources override its imported files. */
 async function compilerFor(files: Load, targets: readonly string[]): Promise<Compile> {
   const compile = await createCompiler({ files, targets });
   return (sources) => compile(sources.slice(0, 1), sources.slice(1));

@@ -25,7 +25,7 @@ const itemKinds = {
   cluster: CompletionItemKind.Reference,
 } as const;
 
-/** The standard types of words, for which editor themes have colours. */
+/** Maps each meaning to a standard LSP token type, because editor themes have colours for these. */
 const tokenTypes: Readonly<Record<Meaning, string>> = {
   keyword: "keyword",
   cluster: "class",
@@ -49,11 +49,11 @@ export function completionList(analysis: Analysis, offset: number) {
     sortText: String(index).padStart(4, "0"),
     textEdit: { range, newText: one.snippet ?? one.label },
     insertTextFormat: one.snippet ? InsertTextFormat.Snippet : InsertTextFormat.PlainText,
-    // Unlike `detail`, VS Code shows the description of all items, not only of the selected one.
+    // Repeat `detail` as `description`: VS Code shows that for every item, but `detail` only for the selected item.
     ...(one.detail && { detail: one.detail, labelDetails: { description: one.detail } }),
     ...(one.documentation && { documentation: markdown(one.documentation) }),
   }));
-  // Makes the editor ask again after each letter, because other names may match then.
+  // `isIncomplete` makes the editor ask again after each keystroke, when different names may match.
   return { isIncomplete: true, items };
 }
 

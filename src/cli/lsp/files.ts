@@ -12,7 +12,7 @@ interface Opened {
   readonly path: string;
   readonly document: TextDocument;
   readonly program: Program;
-  /** Undefined after a change in any file, because this program may import the changed file. */
+  /** The cached source. Cleared whenever any file changes, because this program may import that file. */
   file: SourceFile | undefined;
 }
 
@@ -25,9 +25,7 @@ export class EditorFiles {
   readonly #known = new Map<string, SourceFile>();
   #sources: Sources;
 
-  /**
-   * `folder` is the one that is open in the editor. Imports from outside are refused, as if `check` ran in that folder.
-   */
+  /** `folder` is the editor's workspace folder. Imports are restricted as if `milvusc check` ran in it. */
   constructor(host: Host, folder: string | undefined) {
     const cwd = folder ?? host.cwd;
     const inFolder = (path: string) => host.paths.resolve(cwd, path);
@@ -66,13 +64,13 @@ export class EditorFiles {
     this.refresh();
   }
 
-  /** Reads all files again when they are needed. */
+  /** Drops the cached sources, so that files are read again on next use. */
   refresh(): void {
     this.#sources = new Sources(this.#host, undefined);
     for (const opened of this.#openedByUri.values()) opened.file = undefined;
   }
 
-  /** Undefined if the editor has not opened the file. */
+  /** Calls `answer` with the file's analysis. Returns undefined if the file is not open in the editor. */
   async ask<T>(
     uri: string,
     answer: (analysis: Analysis) => T | Promise<T>,
@@ -83,7 +81,7 @@ export class EditorFiles {
     return opened.file && (await opened.program.ask(opened.file, answer));
   }
 
-  /** All programs in the folder. */
+  /** All `.mvs` files in the workspace folder. */
   programs(): SourceFile[] {
     try {
       return this.#sources.open(["."]);
@@ -102,7 +100,7 @@ export class EditorFiles {
     return [...this.#openedByUri.values()].find((opened) => opened.path === path);
   }
 
-  /** A text that is not saved yet, such as `untitled:Untitled-1`, is treated as a file in the open folder. */
+  /** An unsaved document, such as `untitled:Untitled-1`, is treated as a file in the workspace folder. */
   #pathOf(uri: string): string {
     const { paths, cwd } = this.#host;
     const path = uri.startsWith("file:")

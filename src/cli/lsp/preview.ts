@@ -8,17 +8,14 @@ import { clusterSummaries, filesFor, pictureFor } from "../../service/preview.ts
 import type { Analysis } from "../../service/program.ts";
 import { rangeOf } from "./files.ts";
 
-/**
- * The editor runs this command when somebody clicks the summary. It passes the URI of the program and the cluster's
- * name.
- */
+/** The editor command that runs when the user clicks a summary. Its arguments are the file URI and cluster name. */
 const previewCommand = "milvusc.preview";
 
 export interface PreviewParams {
   readonly textDocument: { readonly uri: string };
-  /** The cluster to show. Without it, or if the program has no such cluster, the first one is shown. */
+  /** The cluster to show. Falls back to the first cluster if the name is missing or unknown. */
   readonly cluster?: string | undefined;
-  /** By default, the target that the cluster has settings for. */
+  /** Defaults to the cluster's first `target` block, or to Compose if it has none. */
   readonly target?: string | undefined;
   readonly theme: Theme;
 }
@@ -36,9 +33,9 @@ export interface Preview {
   readonly target: string;
   /** SVG. Undefined if the cluster has too many errors. */
   readonly picture: string | undefined;
-  /** None if there are errors. */
+  /** Empty if there are errors. */
   readonly files: readonly OutputFile[];
-  /** The messages of all errors, also about settings that the target does not support. */
+  /** All error messages, including those for settings that the target does not support. */
   readonly errors: readonly string[];
 }
 

@@ -1,4 +1,4 @@
-/** The language server: translates between the protocol of editors (LSP) and src/service. */
+/** The language server: exposes src/service through the Language Server Protocol (LSP). */
 import { fileURLToPath } from "node:url";
 import {
   type CodeAction,
@@ -52,8 +52,8 @@ const capabilities: ServerCapabilities = {
   documentFormattingProvider: true,
   documentSymbolProvider: true,
   workspaceSymbolProvider: true,
-  // Without trigger characters, editors show this help only on request. Otherwise it would cover the lines above, and
-  // completion already shows what can follow.
+  // No trigger characters, so signature help appears only on request. An automatic popup would cover the lines above,
+  // and completion already shows what can follow.
   signatureHelpProvider: {},
   documentLinkProvider: {},
   foldingRangeProvider: true,
@@ -78,7 +78,7 @@ interface AskedAbout extends Asked {
   readonly range: { readonly start: Position; readonly end: Position };
 }
 
-/** Answers until the editor ends the connection. */
+/** Serves requests until the editor ends the connection. */
 export function serve(host: Host, input = process.stdin, output = process.stdout): Promise<void> {
   const connection = createConnection(input, output);
   const documents = new TextDocuments(TextDocument);
@@ -187,7 +187,7 @@ class Server {
     );
   }
 
-  /** Answers requests for previews, which the extension of VS Code shows in a panel. */
+  /** Handles the requests for the preview panel of the VS Code extension. */
   #listenForPreviews(): void {
     const connection = this.#connection;
     connection.onCodeLens((asked) =>
@@ -227,18 +227,18 @@ class Server {
     );
   }
 
-  /** Checks all programs after the current messages, so that changes that arrive together are checked once. */
+  /** Schedules a check of all open programs. It is deferred so that a burst of changes triggers only one check. */
   #check(): void {
     if (this.#isWaiting) return;
     this.#isWaiting = true;
     setImmediate(() => {
       this.#isWaiting = false;
-      // Editors keep a log of this output.
+      // Editors show standard error in their logs.
       this.#publish().catch((error) => this.#host.writeError(`milvusc: ${error}\n`));
     });
   }
 
-  /** Checks all open programs, because they may import the changed one. */
+  /** Publishes diagnostics for all open programs, because any of them may import the changed file. */
   async #publish(): Promise<void> {
     for (const uri of this.#files.uris) {
       const diagnostics = await this.#files.ask(uri, (analysis) =>

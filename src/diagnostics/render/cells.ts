@@ -1,4 +1,4 @@
-/** The width of texts on a terminal, and replacements for characters that are unsafe there. */
+/** Measures text in terminal columns, and replaces characters that are unsafe to print. */
 
 /** The printed form of a code point, and its width in columns. */
 export interface Cell {
@@ -27,18 +27,13 @@ const wideRanges = [
 
 const emoji = /^\p{Emoji_Presentation}$/u;
 const combining = /^[\p{Mn}\p{Me}\u200b-\u200d\u1160-\u11ff]$/u;
-/**
- * Characters that would move the cursor, reorder the line or be invisible: a source file must not control the terminal.
- */
+/** Characters that are invisible, move the cursor or reorder text. A source file must not control the terminal. */
 const control = /^[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]$/u;
 
 const tabStop = 4;
 const secondHalf: Cell = { text: "", width: 0 };
 
-/**
- * The cells of a line, one for each UTF-16 code unit. Tabs become spaces. With `ascii`, other characters are printed as
- * `\u{…}`.
- */
+/** Returns one cell per UTF-16 code unit. Tabs become spaces. With `ascii`, non-ASCII characters become `\u{…}`. */
 export function cellsOf(line: string, ascii: boolean): Cell[] {
   const cells: Cell[] = [];
   let column = 0;

@@ -1,4 +1,4 @@
-/** Renders source lines with underlined ranges: one block of a diagnostic. */
+/** Renders the source excerpt of a diagnostic: numbered lines with underlined ranges. */
 import { lineText, placeAt, rangeOf } from "../../text/lines.ts";
 import { groupBy } from "../../text/lists.ts";
 import type { SourceFile, Span } from "../../text/source.ts";
@@ -12,10 +12,7 @@ export interface Mark {
   readonly primary: boolean;
 }
 
-/**
- * A mark within one line. For a mark over several lines, its first or last line. Positions are UTF-16 code units from
- * 0.
- */
+/** An underlined range within one line. `start` and `end` are zero-based UTF-16 offsets. */
 interface LineMark {
   readonly line: number;
   readonly start: number;
@@ -24,14 +21,12 @@ interface LineMark {
   readonly primary: boolean;
 }
 
-/** Longer lines are cropped around their marks, if the width of the terminal is unknown. */
+/** Used if the terminal width is unknown. Longer source lines are cropped. */
 const defaultColumns = 120;
 const leastColumns = 40;
 const leastMessageColumns = 24;
 
-/**
- * Renders marks of one source. The first mark is the position in the heading. `gutter` is the width of line numbers.
- */
+/** Renders an excerpt of one file, headed by the position of the first mark. `gutter` is the line number width. */
 export function excerpt(
   marks: readonly Mark[],
   severity: Severity,
@@ -59,7 +54,7 @@ export function excerpt(
   return lines;
 }
 
-/** The width of the largest line number among the marks, after a fix that adds lines. */
+/** Returns the width of the line number column. `added` is the number of lines that a fix inserts. */
 export function gutterOf(spans: readonly Span[], added = 0): number {
   return spans.reduce((width, span) => {
     const { start, end } = rangeOf(span);
@@ -158,7 +153,7 @@ function underline(
   return [line(start, bar), ...wrap(text, room - at).map((words) => line(at, words))];
 }
 
-/** The visible part of a line, and the positions of marks in it. */
+/** Crops a line to the terminal width. Returns the visible text and a function that locates a mark in it. */
 function windowOf(line: string, marks: readonly LineMark[], style: PrettyStyle, gutter: number) {
   const room = Math.max(style.columns ?? defaultColumns, leastColumns) - gutter - 3;
   // A single line can contain a whole file, so only the part near the main mark is processed.
@@ -173,7 +168,7 @@ function windowOf(line: string, marks: readonly LineMark[], style: PrettyStyle, 
   const from = total <= room ? 0 : windowStart(marks, at, room, total);
   const to = total <= room ? total : from + room;
   const { cut } = symbolsOf(style);
-  // One column at each cropped end shows that text is missing.
+  // Reserve one column for the `…` at each cropped end.
   const first = from > 0 ? from + 1 : 0;
   const last = to < total ? to - 1 : total;
   const text = cells
@@ -181,7 +176,7 @@ function windowOf(line: string, marks: readonly LineMark[], style: PrettyStyle, 
     .map((cell) => cell.text)
     .join("");
   const left = cells.findIndex((_, index) => edge(index) >= first);
-  // A wide character at the cropped end leaves one empty column, which must not shift the marks.
+  // If cropping cuts a double-width character in half, pad with a space to keep the underlines aligned.
   const hole = from > 0 && left >= 0 ? edge(left) - first : 0;
   const place = ({ start, end }: LineMark) => {
     const begin = Math.min(Math.max(at(start), from), Math.max(from, to - 1)) - from;
@@ -198,7 +193,10 @@ function mainMark(marks: readonly LineMark[]): LineMark | undefined {
   return marks.find(({ primary }) => primary) ?? marks[0];
 }
 
-/** Leaves a third of the free space to the left of the marks. If not all of them fit, only the main one counts. */
+/**
+ * Returns the first visible column of a cropped line. If all marks fit, a third of the spare width goes to their left.
+ * If not, the visible part starts just before the main mark.
+ */
 function windowStart(
   marks: readonly LineMark[],
   at: (cell: number) => number,

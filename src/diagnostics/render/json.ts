@@ -9,7 +9,6 @@ export function renderJson(diagnostics: readonly Diagnostic[]): string {
   const report = {
     version: 1,
     diagnostics: shown.map(diagnosticJson),
-    // Only present if diagnostics are omitted.
     ...(omittedCount === 0 ? {} : { omitted: omittedCount }),
   };
   return `${JSON.stringify(report, null, 2)}\n`;

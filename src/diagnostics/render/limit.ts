@@ -25,12 +25,11 @@ export function limited(diagnostics: readonly Diagnostic[], limit: number): Limi
   };
 }
 
-/** Such as `23 more are not shown`. */
 export function omittedText(count: number): string {
   return `${count} more ${count === 1 ? "is" : "are"} not shown`;
 }
 
-/** Such as `2 errors, 1 warning`; empty if there are none. */
+/** Returns a summary such as `2 errors, 1 warning`, or an empty string if there are no diagnostics. */
 export function summaryText(diagnostics: readonly Diagnostic[]): string {
   const bySeverity = groupBy(diagnostics, ({ severity }) => severity);
   const texts = severities.flatMap((severity) => {

@@ -1,4 +1,4 @@
-/** Renders diagnostics for people: the message, the source lines with the places underlined, and the help. */
+/** Renders diagnostics for the terminal: the message, the underlined source lines and the help. */
 import { groupBy } from "../../text/lists.ts";
 import type { Diagnostic } from "../diagnostic.ts";
 import { printable } from "./cells.ts";
@@ -9,7 +9,7 @@ import { breaksIn, suggestion } from "./suggestion.ts";
 
 export type { PrettyStyle } from "./style.ts";
 
-/** Shows at most this many changes of one fix: the first ones are enough to understand it. */
+/** The maximum number of edits to preview per fix. That is enough to understand the fix. */
 const shownEdits = 30;
 
 /** Renders all diagnostics, sorted, with a summary at the end. Empty if there are none. */
@@ -49,7 +49,7 @@ export function renderDiagnostic(diagnostic: Diagnostic, style: PrettyStyle): st
   return lines.map((line) => `${line}\n`).join("");
 }
 
-/** Groups the marks by source: first the source of the primary place, then others in the order of the labels. */
+/** Groups the underlined spans by file, starting with the file of the primary span. */
 function marksBySource({ primary, primaryLabel, labels }: Diagnostic): Mark[][] {
   const marks = [
     { span: primary, message: primaryLabel ?? "", primary: true },

@@ -4,9 +4,9 @@ import { widthOf } from "./cells.ts";
 
 export interface PrettyStyle {
   readonly colour: boolean;
-  /** Whether the terminal does not support UTF-8. Then all characters that are not ASCII are escaped. */
+  /** Escapes all non-ASCII characters, for terminals without UTF-8 support. */
   readonly ascii: boolean;
-  /** Undefined if the output is not a terminal: then text is not wrapped. */
+  /** The terminal width. Undefined if the output is not a terminal, which turns off wrapping. */
   readonly columns?: number | undefined;
 }
 

@@ -1,4 +1,4 @@
-/** Shows the source lines as they are after a fix. */
+/** Previews a fix by showing the changed source lines. */
 import { lineStarts, lineText, placeAt, rangeOf } from "../../text/lines.ts";
 import { type SourceFile, textOf } from "../../text/source.ts";
 import type { Edit } from "../diagnostic.ts";
@@ -8,7 +8,7 @@ import { type PrettyStyle, symbolsOf } from "./style.ts";
 
 const shownLines = 6;
 
-/** Only shows edits in `source`. For other files, the title of the fix must be enough. */
+/** Renders the lines that a fix changes in `source`. Edits to other files are not shown. */
 export function suggestion(
   edits: readonly Edit[],
   source: SourceFile,
@@ -53,7 +53,10 @@ function groupByLines(edits: readonly Edit[]): Edit[][] {
   return groups;
 }
 
-/** New lines have the numbers of the fixed file: earlier edits have added `added` lines. Deleted lines keep theirs. */
+/**
+ * Renders edits as `+` and `-` lines. The `+` line numbers are shifted by `added`, the number of lines that earlier
+ * edits inserted. The `-` lines keep their original numbers.
+ */
 function changedLines(
   edits: readonly Edit[],
   source: SourceFile,

@@ -1,4 +1,4 @@
-/** Values of Helm charts: the Milvus chart and the operator deploy dependencies with the same charts. */
+/** Helm values for dependencies. The Milvus chart and the operator deploy them with the same subcharts. */
 import { formatBytes } from "../../model/quantity.ts";
 import { publishedEndpoint } from "../../model/queries.ts";
 import { dockerHub, registryFor } from "../../model/registry.ts";
@@ -17,15 +17,14 @@ export function splitImage(image: string): Image {
   if (colon !== null)
     return { repository: name.slice(0, colon.index), tag: image.slice(colon.index + 1) };
   if (at === -1) return { repository: image, tag: "latest" };
-  // Charts join both parts to `repository:tag`, so a digest can be split as if it had a tag.
+  // Split `name@sha256:abc` at the colon. The chart joins the halves again as `repository:tag`.
   const digest = image.lastIndexOf(":");
   return { repository: image.slice(0, digest), tag: image.slice(digest + 1) };
 }
 
 /**
- * The image for a chart that starts its containers with Bitnami's scripts. An image in the program is only used if it
- * has these scripts, and is reported otherwise. By default, this is the chart's own image, from the `registry` of the
- * program.
+ * Picks the image for a Bitnami chart. Uses the component's image if it has Bitnami's start scripts. Falls back to the
+ * chart's default (`known`), pulled from the program's `registry`. `supports` reports unsuitable custom images.
  */
 export function bitnamiImage(
   component: Component | undefined,
@@ -45,7 +44,7 @@ export function bitnamiImage(
   };
 }
 
-/** The image of Milvus or Attu in the Milvus chart. */
+/** The `image` values for Milvus or Attu, including pull secrets. */
 export function imageWithLogin({ image }: Component, { options }: Layout) {
   return { ...splitImage(image), pullSecrets: nonEmpty(options.pullSecrets) };
 }
@@ -56,12 +55,12 @@ export function globalValues({ options }: Layout): Yaml {
   return imagePullSecrets && { imagePullSecrets };
 }
 
-/** Whether Bitnami's scripts can start the image, as the charts of etcd and Kafka do. Checks only its name. */
+/** Guesses from its name whether an image has Bitnami's start scripts, which the etcd and Kafka charts need. */
 export function hasBitnamiScripts({ image }: Pick<Component, "image">): boolean {
   return /(?:^|\/)(?:milvusdb|bitnami\w*)\/[^/]+$/.test(splitImage(image).repository);
 }
 
-/** The first persistent volume, in the form of the charts. */
+/** A chart's `persistence` values, taken from the component's first persistent volume. */
 export function persistence({ volumes }: Component, { options }: Layout) {
   const kept = volumes.find((volume) => volume.persistent);
   return {
@@ -71,7 +70,7 @@ export function persistence({ volumes }: Component, { options }: Layout) {
   };
 }
 
-/** Sets the port of the MinIO console, only if it is published. */
+/** Returns MinIO's `--console-address` argument if the console is published. */
 export function consoleArguments(
   { command = [], name }: Component,
   { deployment }: Layout,
@@ -84,7 +83,7 @@ export function consoleArguments(
   return isPublished ? [`${flag} ${address}`] : undefined;
 }
 
-/** Values of a chart that has its own keys for some variables. */
+/** Converts the variables listed in `keys` to chart values: `KAFKA_HEAP_OPTS` becomes `heapOpts`. */
 export function valuesByKey(
   keys: Readonly<Record<string, string>>,
   variables: readonly Variable[],
@@ -101,7 +100,7 @@ export function numberOrText(text: string): number | string {
   return /^\d+$/.test(text) ? Number(text) : text;
 }
 
-/** Keys of Kafka's chart by variable. */
+/** Maps environment variables to keys of the Kafka chart. */
 export const kafkaKeys: Readonly<Record<string, string>> = {
   KAFKA_HEAP_OPTS: "heapOpts",
   KAFKA_DEFAULT_REPLICATION_FACTOR: "defaultReplicationFactor",
@@ -115,13 +114,13 @@ export function zookeeperCount({ count }: Component): number {
   return count - (count % 2 === 0 ? 1 : 0);
 }
 
-/** Variables of MinIO besides its login, which the chart passes in a Secret. */
+/** MinIO's environment variables, except the credentials, which the chart passes in a Secret. */
 export function objectEnvironment({ variables, login }: Component): Yaml {
   const others = variables.filter(({ name }) => name !== login?.user && name !== login?.password);
   return nonEmpty(new Map(others.map(({ name, value }) => [name, knownText(value) ?? ""])));
 }
 
-/** Milvus roles as the operator calls them. The chart has similar names. */
+/** The operator's field name for each Milvus role. The Helm chart's section names are derived from these. */
 export const roleFields: Readonly<Record<string, string>> = {
   standalone: "standalone",
   proxy: "proxy",

@@ -7,7 +7,7 @@ import type { Layout } from "./layout.ts";
 export const changeLine =
   "Change: run `milvusc diff` first. Nothing else warns you if Milvus would not find its data.";
 
-/** The preparations for the first start, the allowed warnings, and the commands to see the result. */
+/** Header lines that list required Secrets, suppressed warnings, backup commands and a status command. */
 export function instructions(layout: Layout, what = "pods"): readonly string[] {
   const { deployment, namespace, options } = layout;
   return [
@@ -34,7 +34,7 @@ function backupLines({ deployment, target, namespace }: Layout): readonly string
   });
 }
 
-/** `docker login` has stored the password, so the command does not contain it. */
+/** Instructions for creating a pull secret. They reuse `docker login`, to keep the password out of the command. */
 function loginLines(name: string, namespace: string): readonly string[] {
   return [
     `Required: Secret ${name} (login of the registry). Run \`docker login\` for the registry, then:`,

@@ -1,4 +1,4 @@
-/** Data that all parts of the output need, for all Kubernetes targets, and queries about a deployment. */
+/** The `Layout`: precomputed facts about a deployment that all Kubernetes targets use. */
 import { invariant } from "../../diagnostics/diagnostic.ts";
 import {
   allowedConnections,
@@ -20,12 +20,12 @@ export interface Layout {
   readonly target: string;
   readonly options: KubernetesSettings;
   readonly namespace: string;
-  /** Labels of objects for the whole cluster. */
+  /** Labels for objects that belong to no particular component. */
   readonly labels: Labels;
   readonly componentByName: ReadonlyMap<string, Component>;
-  /** Connections allowed by a common network, and those to external services. */
+  /** Connections between components that share a network, plus connections to external services. */
   readonly connections: readonly Connection[];
-  /** The component that applications connect to, with its endpoint, to which `service` and `ingress` apply. */
+  /** The component and endpoint that applications connect to. The `service` and `ingress` settings apply to it. */
   readonly client: Client;
 }
 
@@ -44,7 +44,7 @@ export function layOut(whole: Deployment, target: string): Layout {
   };
 }
 
-/** The endpoint for REST, if it has a separate port. */
+/** Name of the REST endpoint, which exists only if REST has its own port. */
 export const restEndpoint = "rest";
 
 interface Client {
@@ -73,7 +73,7 @@ export function publicationsOf(
   return deployment.publications.filter(({ component }) => component === name);
 }
 
-/** Endpoints used by an Ingress or a Gateway, published or not. */
+/** Endpoints that an Ingress or a Gateway forwards to, whether or not they are published. */
 export function routedEndpoints({ client, options }: Layout): readonly Endpoint[] {
   const { ingress, gateway } = options;
   if (ingress === undefined && gateway === undefined) return [];
@@ -84,7 +84,7 @@ export function routedEndpoints({ client, options }: Layout): readonly Endpoint[
 
 export type Labels = Readonly<Record<string, string>>;
 
-/** Labels of objects for the whole cluster. */
+/** Labels for objects that belong to no particular component. */
 export function clusterLabels(instance: string): Labels {
   return {
     "app.kubernetes.io/instance": instance,

@@ -9,20 +9,19 @@ import { type KubernetesObject, object, truncateName } from "./objects.ts";
 import { policyPort } from "./policy.ts";
 import { portName } from "./services.ts";
 
-/** Pods with metrics. */
 export interface MonitoredPods {
-  /** The name of their PodMonitor. */
+  /** Name of the PodMonitor. */
   readonly name: string;
   readonly component: Component;
   readonly labels: Labels;
   /**
-   * Any port that the pods declare. Only set if they do not declare the metrics port: a PodMonitor finds pods by a
-   * declared port, and a relabeling then replaces the number.
+   * A stand-in for a metrics port that the pods might not declare. A PodMonitor can select only declared ports, so it
+   * selects this one, and a relabeling swaps in the metrics port.
    */
   readonly otherPort?: string | undefined;
 }
 
-/** `name`: the name of the cluster. The names of the objects start with it. */
+/** Creates the PodMonitors, the alert rules `NAME-alerts` and the dashboard `NAME-board`. */
 export function monitoringObjects(
   layout: Layout,
   name: string,
@@ -42,7 +41,7 @@ export function monitoringObjects(
       spec: { groups: ruleGroups({ ...monitoring, rules }, cluster, known) },
     }),
     object("ConfigMap", truncateName(name, "-board"), layout, {
-      // The label and the unique file name are for the container that loads dashboards into Grafana.
+      // Grafana's dashboard sidecar needs this label and a unique file name.
       labels: { ...layout.labels, grafana_dashboard: "1" },
       data: { [`${layout.namespace}-${name}.json`]: dashboardJson(monitoring, cluster) },
     }),
@@ -61,7 +60,7 @@ function scheduleRules({ deployment, namespace }: Layout): MetricRule[] {
     return [
       {
         alert: "MilvusJobOverdue",
-        // Allows 25 % more, because runs do not always take the same time.
+        // Allow 25 % slack, because run times vary.
         expr: `time() - max(${last}) > 1.25 * ${longestPause(schedule)}`,
         labels: { severity: "critical" },
         annotations: {
@@ -121,8 +120,8 @@ export function scraperRules(
 }
 
 /**
- * Prometheus only finds pods that declare a port. The pods of these charts do not always declare the one with their
- * metrics, but always the one named here.
+ * A port that each product's chart always declares on its pods. Prometheus finds pods only by a declared port, and
+ * these charts do not always declare the metrics port.
  */
 const declaredPorts: Readonly<Record<string, string>> = { etcd: "client", minio: "http" };
 

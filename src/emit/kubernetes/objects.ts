@@ -1,4 +1,4 @@
-/** Objects of the Kubernetes API, with names and labels that it accepts. */
+/** Helpers that create Kubernetes objects with valid names and labels. */
 import type { Yaml } from "../artifact.ts";
 import type { Layout } from "./layout.ts";
 import type { AddedMetadata, Field } from "./settings.ts";
@@ -27,7 +27,7 @@ const apiVersions = {
   StatefulSet: "apps/v1",
 } as const;
 
-/** An object in the namespace. Without `labels`, it has those of the whole cluster. */
+/** Creates an object in the cluster's namespace. `labels` defaults to `layout.labels`. */
 export function object(
   kind: keyof typeof apiVersions,
   name: string,
@@ -38,7 +38,7 @@ export function object(
   return { apiVersion: apiVersions[kind], kind, metadata, ...fields };
 }
 
-/** Argo CD and Flux delete objects that are no longer in the repository, except those with these annotations. */
+/** Annotations that stop Argo CD and Flux from deleting an object when it is removed from the repository. */
 export const neverPruned = {
   "argocd.argoproj.io/sync-options": "Prune=false,Delete=false",
   "kustomize.toolkit.fluxcd.io/prune": "disabled",
@@ -47,7 +47,7 @@ export const neverPruned = {
 /** Limit for Service names and label values. */
 const longest = 63;
 
-/** Shortens a name to the limit for all kinds of objects. */
+/** Appends `suffix`, shortening `name` so that the result fits in 63 characters. */
 export function truncateName(name: string, suffix = ""): string {
   const room = longest - suffix.length;
   return `${name.slice(0, room).replace(/[^a-z0-9]+$/, "")}${suffix}`;
@@ -61,7 +61,7 @@ export function labelValue(text: string): string {
     .replace(/^[^A-Za-z0-9]+|[^A-Za-z0-9]+$/g, "");
 }
 
-/** Adds annotations and labels to the objects. */
+/** Applies the program's `annotate` and `label` settings to the objects. */
 export function withMetadata(
   objects: readonly KubernetesObject[],
   layout: Layout,
@@ -81,8 +81,8 @@ export function withMetadata(
 }
 
 /**
- * Whether an annotation or label is for this object. One for `all` components also applies to objects of the whole
- * cluster, such as the Namespace.
+ * Whether an `annotate` or `label` setting applies to this object. Objects that belong to no component, such as the
+ * Namespace, match only settings for `all`.
  */
 export function isAbout(
   { kind, components }: AddedMetadata,
@@ -98,6 +98,6 @@ export function isAbout(
     (componentByName.has(name) ? name : undefined);
   if (owner === undefined)
     return deployment.components.every(({ name: one }) => components.includes(one));
-  // A component can have several Services, but external clients only use the one with its name.
+  // If a component has several Services, match only the client-facing one, which has the component's name.
   return components.includes(owner) && (kind !== "service" || name === owner);
 }

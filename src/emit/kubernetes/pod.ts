@@ -4,12 +4,12 @@ import type { Check, Component, Health } from "../../model/schema.ts";
 import { noted, type Yaml } from "../artifact.ts";
 import type { Labels } from "./layout.ts";
 
-/** Longest interval of readiness checks, so that a failed pod soon gets no more connections. */
+/** Maximum period of readiness probes, so that traffic to a failed pod stops quickly. */
 const readinessSeconds = 10;
 
 /**
- * The startup probe allows the same time as Docker: `start`, then `retries` failures. Liveness and readiness use
- * different checks, because a failed dependency makes a pod unready, and restarting the pod would not help.
+ * The startup probe waits as long as Docker would: the start period plus `retries` failures. Liveness and readiness use
+ * different checks: a failed dependency should make a pod unready, but a restart would not help.
  */
 export function probes(health: Health) {
   const { startSeconds, intervalSeconds, timeoutSeconds, retries } = health;
@@ -87,8 +87,8 @@ export const topologyKeys = {
 } as const;
 
 /**
- * A pod that cannot be spread must wait. Otherwise, its disk would be created in the zone of another member and stay
- * there, so both members would always fail together.
+ * Spreads pods strictly (`DoNotSchedule`). With a soft constraint, two members could get their disks in the same zone.
+ * Disks do not move, so those members would always fail together.
  */
 export function spread({ spread: over }: Component, matchLabels: Labels): Yaml {
   if (over === undefined) return undefined;
@@ -108,7 +108,7 @@ export function podAntiAffinity(over: keyof typeof topologyKeys, matchLabels: La
   return { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, podAffinityTerm }] };
 }
 
-/** Linters report user IDs below this, because they may belong to users of the node. */
+/** Linters flag lower user IDs, because they may collide with users on the node. */
 const highId = 10_000;
 
 export function podSecurity({ confinement: { uid, gid, groups } }: Component): Yaml {
@@ -126,7 +126,7 @@ export function podSecurity({ confinement: { uid, gid, groups } }: Component): Y
   };
 }
 
-/** A container with the image and the restrictions of a component. */
+/** Creates a container with the component's image and security context. */
 export function container(
   { image, confinement }: Component,
   resources: Yaml,
@@ -135,7 +135,7 @@ export function container(
   return {
     name,
     image,
-    // Images are pinned, so a pod can start again while the registry cannot be reached.
+    // Lets pods restart while the registry is down. This is safe because images are pinned.
     imagePullPolicy: "IfNotPresent",
     command,
     args,
@@ -158,7 +158,7 @@ interface Exemption {
   readonly reason: string;
 }
 
-/** Linter findings that are suppressed, with the reason. */
+/** The kube-score and kube-linter checks to suppress for a component, each with a reason. */
 export function exemptions({ confinement }: Component): readonly Exemption[] {
   const { uid, gid, writable } = confinement;
   const found: Exemption[] = [];
@@ -176,7 +176,7 @@ export function exemptions({ confinement }: Component): readonly Exemption[] {
   return found;
 }
 
-/** Annotations that suppress findings of both linters. */
+/** Annotations that suppress kube-score and kube-linter findings. */
 export function exemptionAnnotations(all: readonly Exemption[]): Yaml {
   if (all.length === 0) return undefined;
   const annotations: Record<string, Yaml> = {

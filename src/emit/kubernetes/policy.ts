@@ -6,8 +6,8 @@ import { nonEmpty, noted, type Yaml } from "../artifact.ts";
 import { type Labels, type Layout, publicationsOf, routedEndpoints } from "./layout.ts";
 
 /**
- * Allows DNS to any address. DNS servers can be pods with various labels, caches on the node or link-local addresses,
- * and without DNS nothing starts. Those of OpenShift listen on 5353.
+ * Allows DNS to any address, since nothing starts without it. The server could be a pod with unknown labels, a
+ * node-local cache or a link-local address. Port 5353 is for OpenShift.
  */
 export const dnsEgress: Yaml = noted(
   {
@@ -44,8 +44,8 @@ export function policySpec(
 }
 
 /**
- * Who may connect to a port besides the components that need it. A port that is published with a loopback address is
- * open only in the namespace and to port forwarding.
+ * Who may connect to a port, besides the components that depend on it. Publishing on a loopback address opens the port
+ * only to the namespace and to `kubectl port-forward`.
  */
 export function openTo(
   component: Component,
@@ -76,7 +76,7 @@ export function cidrOf(host: string): string | undefined {
   return bare.includes(":") ? `${bare}/128` : undefined;
 }
 
-/** Egress rules to external services. NetworkPolicies do not support host names, so these allow any address. */
+/** Egress rules for an external service. Policies cannot match host names, so for those only the port is checked. */
 export function externalEgress({ name, addresses }: Omit<External, "tls">): readonly Yaml[] {
   const distinct = uniqueBy(addresses, (one) => (cidrOf(one.host) === undefined ? one.port : one));
   return distinct.map(({ host, port }) => {

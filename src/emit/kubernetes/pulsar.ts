@@ -1,4 +1,4 @@
-/** Values of the Pulsar charts. They always run separate processes, with a proxy for the brokers. */
+/** Values for the Pulsar charts, which always run ZooKeeper, bookies, brokers and a proxy as separate pods. */
 import { formatBytes } from "../../model/quantity.ts";
 import { totalBytes } from "../../model/queries.ts";
 import type { Component } from "../../model/schema.ts";
@@ -16,12 +16,12 @@ const partsByRole: Readonly<Record<string, readonly PulsarPart[]>> = {
   standalone: ["zookeeper", "bookkeeper", "broker"],
 };
 
-/** Processes in the chart for a component of Pulsar. */
+/** The chart's processes that correspond to this Pulsar component. */
 export function pulsarParts({ role }: Component): readonly PulsarPart[] {
   return partsByRole[role] ?? [];
 }
 
-/** Keys of the chart values that each have a separate image. */
+/** Keys under `images` in the chart's values, one per process. */
 const imageKeys = ["zookeeper", "bookie", "autorecovery", "broker", "proxy"] as const;
 
 export function pulsarImages({ image }: Component, { options }: Layout) {
@@ -37,8 +37,8 @@ export function pulsarImages({ image }: Component, { options }: Layout) {
 const gibibyte = 2 ** 30;
 
 /**
- * Volumes of a process. Brokers have none, and the volume of a bookie is divided into journal and ledgers. `smallest`
- * is the size of ZooKeeper's volume in GiB if the program has none for it.
+ * Volume values for a Pulsar process. A bookie's disk is split into journal and ledgers.
+ * `smallest` is the minimum disk size, in GiB, from which ZooKeeper's volume is calculated.
  */
 export function pulsarVolumes(
   part: PulsarPart,
@@ -55,12 +55,12 @@ export function pulsarVolumes(
   });
   if (part === "bookkeeper") {
     const total = Math.max(2, Math.floor(bytes / gibibyte));
-    // One part in five is for the journal, because its data is deleted after it is written to ledgers.
+    // The journal gets only a fifth, because its entries are deleted once they are written to the ledgers.
     const journal = Math.max(1, Math.floor(total / 5));
     return { persistence, journal: volume(journal), ledgers: volume(total - journal) };
   }
   const total = Math.max(smallest, Math.floor(bytes / gibibyte));
-  // If all processes share the volume, one part in four is for ZooKeeper, which stores only metadata.
+  // ZooKeeper stores only metadata, so it gets a quarter of a standalone Pulsar's disk size.
   return { persistence, data: volume(pulsarParts(component).length > 1 ? total / 4 : total) };
 }
 
@@ -100,7 +100,7 @@ export function pulsarSettings(part: PulsarPart, component: Component): Yaml {
   return nonEmpty(own);
 }
 
-/** Whether a setting belongs to this process. */
+/** Whether a setting of standalone Pulsar applies to this process of the chart. */
 function concerns(part: PulsarPart, key: string): boolean {
   const isFrame = key.startsWith("netty");
   if (key === "PULSAR_MEM") return true;

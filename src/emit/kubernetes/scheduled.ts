@@ -1,4 +1,4 @@
-/** CronJobs for components with a schedule. Charts and the operator have none, so all Kubernetes targets write them. */
+/** CronJobs for scheduled components. All Kubernetes targets emit them, since the chart and the operator do not. */
 import type { Component } from "../../model/schema.ts";
 import { nonEmpty, noted, type Yaml } from "../artifact.ts";
 import type { Labels, Layout } from "./layout.ts";
@@ -8,10 +8,7 @@ import { imagePullSecrets, placement } from "./settings.ts";
 import { type PartRenderer, renderTexts } from "./text.ts";
 import { podVolumes, resources } from "./volumes.ts";
 
-/**
- * Labels of a CronJob's pods, for the Helm chart and the operator. The pods that these create themselves have other
- * labels.
- */
+/** Pod labels for CronJobs in the Helm and operator targets. They match no pod of the chart or the operator. */
 export function scheduledLabels({ name }: Component, instance: string): Labels {
   return {
     "app.kubernetes.io/name": name,

@@ -1,6 +1,6 @@
 /**
- * Creates Services, Ingresses and Gateway routes. A chart or an operator creates some of them itself: for these
- * targets, `additionalObjects` returns the rest.
+ * Creates Services, Ingresses and Gateway routes. For the Helm and operator targets, `additionalObjects` returns only
+ * those that the chart or the operator does not create.
  */
 import { componentsByName, publishedEndpoint } from "../../model/queries.ts";
 import type { Component, Endpoint } from "../../model/schema.ts";
@@ -28,7 +28,7 @@ export function publishedPorts(component: Component, layout: Layout): readonly S
   }));
 }
 
-/** `spec.ports` of a Service. The first port can have a node port. */
+/** `spec.ports` of a Service. `nodePort` applies to the first port only. */
 export function servicePorts(ports: readonly ServicePort[], nodePort?: number) {
   const taken = new Set<string>();
   return ports.map(({ endpoint, port }, index) => ({
@@ -56,8 +56,8 @@ export function isServiceName(name: string): boolean {
 }
 
 /**
- * The aliases for which this component gets a Service. If several components of a product have the same alias, the one
- * that other components connect to gets it.
+ * The component's aliases that become Services. If several components share an alias, it goes to the one that other
+ * products connect to, such as Pulsar's broker.
  */
 export function ownAliases(
   component: Component,
@@ -103,12 +103,12 @@ export function ingressAnnotations(
     };
   return {
     [`${nginx}/backend-protocol`]: isSecure ? `${protocol}S` : protocol,
-    // By default, requests over 1 MiB are rejected, which is too little for vectors.
+    // nginx's default limit of 1 MiB per request is too small for vectors.
     [`${nginx}/proxy-body-size`]: "64m",
   };
 }
 
-/** An Ingress for one host name, because an Ingress has one protocol for all its host names. */
+/** Creates an Ingress for a single host name. gRPC and REST cannot share one, as the protocol is set per Ingress. */
 export function ingressObject(
   name: string,
   route: Route,
@@ -129,7 +129,7 @@ export function ingressObject(
   });
 }
 
-/** A route of the Gateway API for one host name. The Gateway has the certificate. */
+/** Creates a Gateway API route for one host name. TLS is configured on the Gateway, not here. */
 export function gatewayRoute(
   name: string,
   { host, protocol, backend }: Omit<Route, "endpoint">,
@@ -155,16 +155,14 @@ interface Provided {
   readonly service: Route["backend"];
   /** Whether a Service of the chart or operator already has this published port. */
   readonly isServed: (component: Component, port: ServicePort) => boolean;
-  /** Labels of the pods that accept connections for a component, or that run on a schedule. */
+  /** Returns the labels of the pods behind a component's Service, or of its CronJob's pods. */
   readonly podLabels: (component: Component) => Labels | undefined;
   /** Writes references, such as the host name of a component, as text. */
   readonly word: PartRenderer;
   readonly ingressAnnotations?: Labels;
 }
 
-/**
- * Services for aliases and further published ports, an Ingress for REST, and CronJobs for components with a schedule.
- */
+/** Creates what the chart or operator does not: extra Services, the REST Ingress, Gateway routes and CronJobs. */
 export function additionalObjects(layout: Layout, provided: Provided): readonly KubernetesObject[] {
   const services = layout.deployment.components.flatMap((component) => {
     const service = (name: string, ports: readonly ServicePort[]) => {
@@ -201,7 +199,7 @@ function exposedName({ name }: Component, { prefix }: Provided): string {
   return truncateName(`${prefix}-${name}-exposed`);
 }
 
-/** Ports that are published or used by an Ingress, and that no other Service has. */
+/** Published or routed ports that are missing from the Services of the chart or operator. */
 function additionalPorts(
   component: Component,
   layout: Layout,
@@ -216,7 +214,7 @@ function additionalPorts(
   return ports;
 }
 
-/** The endpoint for REST, and the Service that has it. */
+/** The endpoint and Service that REST requests are forwarded to. */
 function restBackend(layout: Layout, provided: Provided): Pick<Route, "endpoint" | "backend"> {
   const { client } = layout;
   const apart = additionalPorts(client.component, layout, provided).find(

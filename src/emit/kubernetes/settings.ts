@@ -17,7 +17,7 @@ export interface GatewaySettings {
   readonly host: string;
   /** Host name for REST. */
   readonly rest: string | undefined;
-  /** The Gateway. */
+  /** The Gateway that the routes attach to. */
   readonly parent: { readonly name: string; readonly namespace: string | undefined };
 }
 
@@ -39,15 +39,15 @@ export interface KubernetesSettings {
   readonly gateway: GatewaySettings | undefined;
   readonly placements: readonly Placement[];
   readonly metadata: readonly AddedMetadata[];
-  /** Secrets with logins of registries. */
+  /** Names of the Secrets that hold registry credentials. */
   readonly pullSecrets: readonly string[];
   /** The value of a setting with one argument, such as `namespace` or `release`. */
   readonly textOf: (setting: string) => string | undefined;
 }
 
 /**
- * Settings of `target NAME { … }`, with those of `target k8s { … }` as defaults. If a setting is repeated, the last one
- * is used, except for those that are about one component.
+ * Reads `target NAME { … }`, using `target k8s { … }` for defaults. If a setting is repeated, the last one wins. Only
+ * `place`, `annotate`, `label` and `pull-secret` accumulate.
  */
 export function readSettings(deployment: Deployment, target: string): KubernetesSettings {
   const names = [...new Set(["k8s", target])];
@@ -81,7 +81,7 @@ export function imagePullSecrets({ pullSecrets }: KubernetesSettings): Yaml {
   return nonEmpty(pullSecrets.map((name) => ({ name })));
 }
 
-/** The last argument of a setting: words such as `secret` come before it. */
+/** Returns a setting's last argument, such as NAME in `tls secret NAME`. */
 function textOf(setting: TargetSetting | undefined): string | undefined {
   const value = Object.values(setting?.arguments ?? {}).at(-1);
   return typeof value === "string" ? value : undefined;
@@ -154,13 +154,13 @@ export interface AddedMetadata {
   readonly components: readonly string[];
   readonly key: string;
   readonly value: string;
-  /** The paths in the IR at which the origin of the statement may be recorded. */
+  /** IR paths to try when a diagnostic needs the setting's source location. */
   readonly at: readonly IrPath[];
 }
 
 const fields: Readonly<Record<string, Field>> = { annotate: "annotations", label: "labels" };
 
-/** Reads `annotate` and `label` from the blocks of these targets, in this order. */
+/** Reads the `annotate` and `label` settings of each target in `names`, in order. */
 function readMetadata(
   { targets, components }: Deployment,
   names: readonly string[],
@@ -194,9 +194,7 @@ function readOne(
   };
 }
 
-/**
- * The annotations or labels, depending on `field`, for a component's objects of one kind. Undefined if there are none.
- */
+/** The user's annotations or labels for a component's objects of one kind. Undefined if there are none. */
 export function metadataOf(
   { name }: Component,
   { metadata }: { readonly metadata: readonly AddedMetadata[] },

@@ -1,4 +1,4 @@
-/** Reports settings that no Kubernetes format supports, for all targets that use Kubernetes. */
+/** Reports settings that Kubernetes does not support. Shared by the k8s, Helm and operator targets. */
 import { defineCodes, message } from "../../diagnostics/define.ts";
 import type { Diagnostic } from "../../diagnostics/diagnostic.ts";
 import type { Resolved } from "../../model/origins.ts";
@@ -11,7 +11,7 @@ import { cidrOf } from "./policy.ts";
 import { isServiceName } from "./services.ts";
 import type { AddedMetadata } from "./settings.ts";
 
-/** One code for all Kubernetes formats, so that each limit is reported once. */
+/** All Kubernetes targets share this diagnostic code, so that each problem is reported only once. */
 export const sharedCodes = defineCodes({
   "unsupported-by-kubernetes": {
     severity: "error",
@@ -113,7 +113,7 @@ interface Annotatable {
   readonly hasPodField: (field: AddedMetadata["field"], component: Component) => boolean;
 }
 
-/** Reports annotations and labels for which there is no object, and labels that would replace other ones. */
+/** Reports `annotate` and `label` settings that match no object, and labels under `app.kubernetes.io/`. */
 function checkMetadata(
   layout: Layout,
   { emitted, hasPodField }: Annotatable,
@@ -122,7 +122,7 @@ function checkMetadata(
   const { unsupported, ignored, isWritten } = limits;
   const { target, client, options } = layout;
   const { metadata } = options;
-  // The chart and the operator create these objects for clients, and have fields for their metadata.
+  // The chart and the operator create the client Service and Ingress, and accept metadata for both.
   const provided = target === "k8s" ? [] : ["service", options.ingress && "ingress"];
   const objects = metadata.length === 0 ? [] : emitted();
   for (const added of metadata) {
@@ -167,7 +167,7 @@ function checkComponents({ components }: Deployment, { unsupported, ignored }: S
   }
 }
 
-/** Reports settings for the cluster's own monitoring, which is not deployed on Kubernetes. */
+/** Reports settings for the built-in monitoring stack, which is not deployed on Kubernetes. */
 function checkMonitors(whole: Deployment, deployed: Deployment, { ignored }: SharedLimits): void {
   for (const { component, endpoint } of whole.publications)
     if (!componentsByName(deployed).has(component))

@@ -1,6 +1,6 @@
 /**
- * Turns templates of the IR into texts for pods: escapes `$` and refers to Secrets. The target provides host names and
- * all other values.
+ * Renders IR templates for pod specs. This file handles `$` escaping and Secret references. Each target supplies the
+ * rest, such as host names, through a `PartRenderer`.
  */
 import { partsOf } from "../../model/queries.ts";
 import type { Template, TemplatePart, Variable } from "../../model/schema.ts";
@@ -9,14 +9,14 @@ import { takeName } from "../target.ts";
 
 type SecretPart = Extract<TemplatePart, { kind: "secret" }>;
 
-/** A value that is only known in the running pod. An additional variable contains it. */
+/** A value known only at run time, such as the pod's IP. It is passed through a helper environment variable. */
 export interface PodField {
   readonly name: string;
   readonly source: Yaml;
   readonly suffix?: string;
 }
 
-/** Writes a part of a template for one target: as text, or as a field of the pod. */
+/** Resolves one reference in a template, such as a host name, to a string or a run-time value. */
 export type PartRenderer = (part: Exclude<TemplatePart, SecretPart>) => string | PodField;
 
 interface RenderedTexts {
@@ -29,7 +29,7 @@ export function literal(text: string): string {
   return /\$(?:[($]|\P{ASCII})/u.test(text) ? text.replaceAll("$", "$$$$") : text;
 }
 
-/** Additional variables come first, because Kubernetes only replaces references to variables defined before. */
+/** Builds a container's `env`. Helper variables come first, because `$(NAME)` can only refer to earlier entries. */
 export function renderTexts(
   variables: readonly Variable[],
   word: PartRenderer,
@@ -70,7 +70,7 @@ export function onlySecret(value: Template): SecretPart | undefined {
   return isAlone ? only : undefined;
 }
 
-/** The text; undefined if a part is only known at run time. */
+/** Returns the template as a string, or undefined if it contains a reference such as a secret or a host name. */
 export function knownText(value: Template): string | undefined {
   if (typeof value === "string") return value;
   return value.every((part) => typeof part === "string") ? value.join("") : undefined;

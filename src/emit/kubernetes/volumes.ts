@@ -14,9 +14,9 @@ interface PodVolumes {
   readonly claims: readonly Yaml[];
   readonly volumes: readonly Yaml[];
   readonly mounts: readonly Yaml[];
-  /** Folders that must be filled with the files of the image before the start. */
+  /** Folders to fill with the image's files before the container starts. */
   readonly seeds: readonly NamedFolder[];
-  /** Empty folders outside the volumes of the component. */
+  /** Writable folders that start empty. */
   readonly folders: readonly NamedFolder[];
 }
 
@@ -60,18 +60,18 @@ export function podVolumes(component: Component, layout: Layout): PodVolumes {
   return { claims, volumes, mounts, seeds, folders };
 }
 
-/** Writable folders outside volumes. They are mounted because the image is read-only. */
+/** Folders that the process writes to outside its volumes. They need mounts, because the image is read-only. */
 function writableFolders({ confinement, volumes }: Component): readonly Folder[] {
   const isCovered = (path: string) =>
     volumes.some((volume) => path === volume.path || path.startsWith(`${volume.path}/`));
   return (confinement.writable ?? []).filter(({ path }) => !isCovered(path));
 }
 
-/** Space for logs, which count towards the limit for temporary files. */
+/** Allowance for container logs, which count towards the `ephemeral-storage` limit. */
 const logBytes = 2 ** 30;
 const smallestRequest = "64Mi";
 
-/** Requests and limits of a container, including files on the node's disk. */
+/** A container's requests and limits, including ephemeral storage. */
 export function resources(component: Component): Yaml {
   const { requests, limits, devices } = quantities(component);
   const volumes = component.volumes.filter(
@@ -88,7 +88,7 @@ export function resources(component: Component): Yaml {
   };
 }
 
-/** Whether temporary volumes get separate disks instead of the node's. Those of replicas do: they may be large. */
+/** Whether temporary volumes get their own disk instead of an emptyDir. Replicas' volumes do: they can be large. */
 function isScratchDisk({ identity }: Component): boolean {
   return identity === "replicas";
 }
@@ -106,7 +106,7 @@ function claim(volume: Volume, layout: Layout): Yaml {
   };
 }
 
-/** Whether pods need stable names: members, and replicas with persistent data. */
+/** Whether the component needs a StatefulSet, because its pods have stable names or persistent data. */
 export function isStateful({ identity, volumes }: Component): boolean {
   return identity === "members" || volumes.some(({ persistent }) => persistent);
 }
@@ -131,7 +131,7 @@ export function temporaryDisk(volume: Volume, layout: Layout): Yaml {
   );
 }
 
-/** Volumes `secrets-N` with their mounts, one for each folder with secret files. */
+/** Creates one volume (`secrets-N`) and one mount for each folder that holds secret files. */
 export function secretVolumes(
   files: Component["secretFiles"],
   { first = 1, defaultMode }: { readonly first?: number; readonly defaultMode?: Yaml } = {},

@@ -7,7 +7,7 @@ import { column, fitted, fontSizes, row, type Shape, type Tone, textOf } from ".
 import type { Store, Tiers } from "./tiers.ts";
 
 export interface Card {
-  /** The components and jobs that the card shows, or the external service. */
+  /** The names of the components, jobs or external services on this card. */
   readonly names: readonly string[];
   readonly leastWidth: number;
   readonly isExternal: boolean;
@@ -26,7 +26,7 @@ export interface Cards {
 export const cardHeight = 60;
 const margin = 18;
 const gap = 24;
-/** From a card's left edge to the middle of its first circle. Lines between cards are aligned with these circles. */
+/** The distance from a card's left edge to the centre of its start-order circle. Vertical lines align with it. */
 export const firstLane = margin + 11;
 
 export function cardsOf(subject: Subject, tiers: Tiers): Cards {
@@ -60,7 +60,7 @@ function roleCard(
 function storeCard(subject: Subject, { kind: tone, name, purposes, members }: Store): Card {
   const isAlone = members.length === 1;
   const stage = (member: string) => subject.stages.get(member) ?? 0;
-  // Show the process first that starts last: it depends on the others, and Milvus connects to it.
+  // Sort in reverse start order. The last process to start depends on the others and is the one Milvus connects to.
   const sorted = [...members].sort((a, b) => stage(b) - stage(a) || compareText(a, b));
   const cells = sorted.map((member) => {
     const label = isAlone ? member : member.replace(`${name}-`, "");
@@ -106,7 +106,7 @@ function cardOf(
     "end",
   );
   const middle = ({ height }: Shape) => (cardHeight - height) / 2;
-  // The whole card reacts to the mouse if it shows one component.
+  // If the card shows a single component, make the whole card its hover and click target.
   const [only] = cells.length === 1 ? cells : [];
   const meaning = only && { component: only.component, title: only.title };
   const inner = only ? { ...only, component: undefined, x: 0, y: 0 } : content;

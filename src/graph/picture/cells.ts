@@ -8,7 +8,7 @@ import { type Entrance, type Graph, graphOf } from "../graph.ts";
 import type { Findings } from "./findings.ts";
 import { around, column, fontSizes, row, type Shape, type Tone, textOf } from "./shapes.ts";
 
-/** The data for the shapes of a picture. */
+/** Everything needed to draw one cluster. */
 export interface Subject {
   readonly deployment: Deployment;
   readonly graph: Graph;
@@ -31,11 +31,11 @@ export function subjectOf(
 
 export const entranceHeight = 32;
 
-/** More members than this are shown as a number. */
+/** Up to this many members are drawn as blocks. Larger counts appear as text, such as `×9`. */
 const drawnMembers = 8;
 
 export interface CellStyle {
-  /** In the tier `top`, published ports are drawn above the component, not in it. In `store`, its members are drawn. */
+  /** A `top` cell omits its published ports, which are drawn above it. A `store` cell shows its members as blocks. */
   readonly tier: "top" | "role" | "store";
   readonly tone: Tone;
   readonly label?: string;
@@ -65,7 +65,7 @@ export function cellOf(
   return { ...row(10, shapes), component: name, title: titleOf(subject, name, component) };
 }
 
-/** The ports that other components connect to. If there are none, the first port of the component. */
+/** The caption lists the ports that other components connect to, or falls back to the component's first port. */
 function captionOf({ deployment, graph }: Subject, name: string, tier: CellStyle["tier"]): string {
   const component = deployment.components.find((one) => one.name === name);
   if (component === undefined) return "runs once";
@@ -96,7 +96,7 @@ function blocksOf(count: number, tone: Tone): Shape {
   );
 }
 
-/** A published port. Green ones can only be reached from the same machine. */
+/** Draws a published port as a pill, which is green if the port is bound to a loopback address. */
 export function entranceOf(entrance: Entrance, endpoint?: string): Shape {
   const { address, port } = entrance;
   const place = address === undefined ? `:${port}` : `${address}:${port}`;
@@ -121,7 +121,7 @@ export function reachOf(local: boolean): string {
   return local ? "open to this machine only" : "open to other machines";
 }
 
-/** One mark for all findings: their number, and the colour of the most severe. */
+/** Draws one badge for all findings. It shows their count, in the colour of the highest severity. */
 export function markOf(found: readonly Diagnostic[] = []): Shape[] {
   if (found.length === 0) return [];
   const tone = found.some(isError) ? "error" : "warning";
@@ -142,7 +142,7 @@ function titleOf({ deployment, graph }: Subject, name: string, component?: Compo
   ].join("\n");
 }
 
-/** Omits the versions in parentheses, because the picture is about one version. */
+/** Returns the role's summary without its trailing note about Milvus versions, since a picture shows one version. */
 export function summaryOf({ role }: Component): string {
   return roleNamed(role as RoleName).summary.replace(/ \(.*\)$/, "");
 }

@@ -52,9 +52,7 @@ const dark: Colours = {
   },
 };
 
-/**
- * Each rule begins with the class of the theme, because the styles of an SVG apply to the whole page that contains it.
- */
+/** Scopes every CSS rule to the theme's class, because the styles of an inline SVG apply to the whole page. */
 export function styleSheet(theme: Theme): string {
   const first = rulesOf(theme, theme === "dark" ? dark : light);
   if (theme !== "auto") return first;

@@ -1,4 +1,4 @@
-/** The lines of a picture: one for each pair of cards that connect, with the reasons as its title. */
+/** Draws one line for each pair of connected cards. Its tooltip says why they connect. */
 import type { Connection } from "../graph.ts";
 import { firstLane } from "./cards.ts";
 import type { Subject } from "./cells.ts";
@@ -34,7 +34,7 @@ export function linesOf(subject: Subject, layout: Layout): Line[] {
     ),
     ...top.flatMap((one) => lanes(links([one], stores), one.shape.x + firstLane)),
     ...workers.flatMap((one) => parallel(links([one], stores), centerOf(one.shape))),
-    // The rightmost lanes belong to stores that need each other.
+    // Lines from one store to another run furthest to the right.
     ...lanes(betweenStores, right - space.lane * betweenStores.length),
     ...coordinators.flatMap((one) => {
       const used = links([one], stores);
@@ -62,13 +62,13 @@ function parallel(links: readonly Link[], middle: number): Line[] {
   return lanes(links, middle - ((links.length - 1) * space.lane) / 2);
 }
 
-/** From the lower edge of one card to the upper edge of the other. */
+/** Draws a line from the bottom of the upper card to the top of the lower card. */
 function vertical(link: Link, x: number): Line {
   const { one, other } = link;
   return lineOf(link, { x, y: one.shape.y + one.shape.height }, { x, y: other.shape.y });
 }
 
-/** A line between cards of one tier. If it must pass `skipped` cards, it is lower, so that lines do not cross. */
+/** Connects two cards in the same tier. The line moves down for each card it skips, so that lines do not overlap. */
 function horizontal(link: Link, skipped: number): Line {
   const [left, right] = [link.one.shape, link.other.shape];
   const top = Math.max(left.y, right.y);

@@ -9,7 +9,7 @@ import { spanInFile } from "../../text/source.ts";
 /** Errors and warnings by component. Those about the whole cluster have the key `undefined`. */
 export type Findings = ReadonlyMap<string | undefined, readonly Diagnostic[]>;
 
-/** `diagnostics` can also be about other clusters: those are ignored. */
+/** Groups this cluster's errors and warnings by component. Ignores diagnostics about other clusters. */
 export function findingsIn(
   { deployment, origins }: Resolved,
   diagnostics: readonly Diagnostic[],
@@ -38,7 +38,7 @@ export function findingsIn(
   );
 }
 
-/** The component that a value of the deployment belongs to. */
+/** Returns the component that an IR path belongs to: `proxy` for `components/proxy/count`. */
 function componentAt({ components, dependencies }: Deployment, path: string): string | undefined {
   const [section, name = ""] = path.split("/");
   if (section === "components") return name;

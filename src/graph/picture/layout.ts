@@ -1,7 +1,7 @@
 /**
- * Places the tiers of a deployment below each other: entrances, access, coordinators, workers, stores. Workers have
- * columns, all other cards are as wide as the picture. So each connection between tiers is one vertical line, which
- * passes behind the cards between its ends.
+ * Stacks the tiers from top to bottom: published ports, access, coordinators, workers, stores. Workers sit side by
+ * side, while the other cards stretch across the picture. Every connection between tiers can therefore be a straight
+ * vertical line, passing behind any cards in its way.
  */
 import type { Network } from "../../model/schema.ts";
 import { type Card, type Cards, cardHeight, firstLane } from "./cards.ts";
@@ -13,14 +13,14 @@ import { row, type Shape } from "./shapes.ts";
 export const space = {
   /** Around the picture. */
   edge: 24,
-  /** From the upper edge to what is below the title. */
+  /** The height of the title area, including the top margin. */
   header: 71,
   /** Between the border of a network and the cards in it. */
   network: 34,
   /** Between tiers, where lines are visible. */
   tier: 46,
   store: 18,
-  /** The height of a network, so that its name fits. */
+  /** The minimum height of a network's box, so that its rotated name fits. */
   leastNetwork: 82,
   card: 34,
   /** Between parallel lines. */
@@ -88,7 +88,7 @@ export function layoutOf(subject: Subject, cards: Cards): Layout {
 
 type LowerTiers = Pick<Layout, "coordinators" | "workers" | "stores" | "bottom">;
 
-/** The tiers below the access tier, which ends at `y`. External stores are below the inner network. */
+/** Stacks the coordinators, workers and stores downwards from `y`. External stores go below the inner network's box. */
 function stacked(
   columns: Columns,
   y: number,
@@ -124,7 +124,7 @@ function bottomOf(placed: readonly Placed[]): number {
   return Math.max(0, ...placed.map(({ shape }) => shape.y + shape.height));
 }
 
-/** Puts cards that are in both network zones across the border between the zones. */
+/** Places the cards of the top tier. A card that belongs to both network zones straddles their border. */
 function topTier(
   columns: readonly Column[],
   zones: Zones,
@@ -170,8 +170,7 @@ interface Columns {
 /** The tier that needs the most space decides the width of the picture. */
 function columnsOf(subject: Subject, cards: Cards): Columns {
   const { access, consoles, coordinators, workers, stores } = cards;
-  // Lines from the access tier to stores are to the left of all other roles. Lines from coordinators to stores are to
-  // the right of the workers.
+  // Reserve space for the lines to the stores: on the left for the access tier, on the right for the coordinators.
   const before = lanesWidth(subject, access, stores);
   const after = lanesWidth(subject, [...coordinators, ...stores], stores);
   const workerWidth = Math.max(0, ...workers.map(({ leastWidth }) => leastWidth));
@@ -199,7 +198,7 @@ function columnsOf(subject: Subject, cards: Cards): Columns {
   };
 }
 
-/** The space for one line from each caller to each store that it uses. */
+/** The width needed for the parallel lines from `callers` to the stores that they use. */
 function lanesWidth({ graph }: Subject, callers: readonly Card[], stores: readonly Card[]): number {
   const isLinked = (one: Card, other: Card) =>
     one !== other &&
@@ -208,7 +207,7 @@ function lanesWidth({ graph }: Subject, callers: readonly Card[], stores: readon
   return firstLane + space.lane * lines.length;
 }
 
-/** Columns of the same width. */
+/** Divides `width` into equal columns, one per card. */
 function spread(cards: readonly Card[], left: number, width: number): Column[] {
   const each = (width - (cards.length - 1) * space.card) / cards.length;
   return cards.map((card, index) => ({ card, x: left + index * (each + space.card), width: each }));

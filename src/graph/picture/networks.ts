@@ -1,11 +1,11 @@
-/** The networks of a picture: an inner one with most components, and the others above it, where clients enter. */
+/** Draws networks as two zones: the largest network is the inner zone, and client-facing networks go above it. */
 import type { Deployment, Network } from "../../model/schema.ts";
 import { fitted, fontSizes, type Shape, textOf, textWidth } from "./shapes.ts";
 
 export interface Zones {
   /** The network with the most components. Empty if the cluster has no networks. */
   readonly inner: readonly Network[];
-  /** The other networks that contain a component which clients connect to. They are drawn above the inner one. */
+  /** The other networks that contain a client-facing component. They are drawn above the inner network. */
   readonly outer: readonly Network[];
 }
 
@@ -15,10 +15,7 @@ export function zonesOf({ networks }: Deployment, topNames: readonly string[]): 
   return { inner: sorted.slice(0, 1), outer: sorted.slice(1).filter(hasTop) };
 }
 
-/**
- * Returns 0 for a card across the border between the zones, 1 for one in the inner zone and -1 for one in the outer
- * zone.
- */
+/** Returns where a card goes: -1 in the outer zone, 1 in the inner zone, 0 on the border between them. */
 export function sideOf({ inner, outer }: Zones, name: string): -1 | 0 | 1 {
   if (outer.length === 0) return 0;
   const isIn = (networks: readonly Network[]) =>
@@ -27,7 +24,7 @@ export function sideOf({ inner, outer }: Zones, name: string): -1 | 0 | 1 {
   return isIn(outer) ? 0 : 1;
 }
 
-/** A box around one or more networks, with their names along the left border, where no lines are. */
+/** Draws the box for one or more networks. Their names run along the left border, clear of any lines. */
 export function zoneShape(
   networks: readonly Network[],
   area: Pick<Shape, "x" | "y" | "width" | "height">,

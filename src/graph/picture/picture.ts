@@ -1,4 +1,4 @@
-/** The picture of a deployment, as a value: title, tiers, lines and an explanation of its signs. */
+/** Builds the picture of a deployment as plain data: title, tiers, lines and legend. */
 import type { Diagnostic } from "../../diagnostics/diagnostic.ts";
 import type { Resolved } from "../../model/origins.ts";
 import type { Deployment } from "../../model/schema.ts";
@@ -22,7 +22,7 @@ import {
 import { tiersOf } from "./tiers.ts";
 
 export interface PictureOptions {
-  /** Errors and warnings are marks at their components. Those about other clusters are ignored. */
+  /** Errors and warnings to show as badges on the components. Diagnostics about other clusters are ignored. */
   readonly diagnostics?: readonly Diagnostic[];
   /** If set, the picture also shows how many unneeded connections this target allows. */
   readonly target?: Parameters<typeof graphOf>[1];
@@ -81,7 +81,7 @@ function headerOf({ deployment, findings }: Subject, width: number): Shape {
   ]);
 }
 
-/** A load balancer that the target adds in front of a component. */
+/** Draws a "balancer" label below each published port that goes through a load balancer. */
 function balancersOf({ entrances }: Layout): Shape[] {
   return entrances
     .filter(({ isBalanced }) => isBalanced)
@@ -95,7 +95,7 @@ function balancersOf({ entrances }: Layout): Shape[] {
     });
 }
 
-/** Explains the signs that the picture has. */
+/** Draws the legend, with only the symbols that the picture uses. */
 function footerOf({ graph }: Subject, { width }: Layout): Shape {
   const reaches = new Set(graph.outside.map(isLocal));
   const signs = [
@@ -119,7 +119,7 @@ function dotOf(tone: Tone): Shape {
   return { ...row(0, []), look: "pill", tone, width: 18, height: 12 };
 }
 
-/** What the picture shows, for people who cannot see it. */
+/** Describes the picture for screen readers. */
 function descriptionOf({ graph }: Subject): string {
   const components = graph.vertices
     .filter(({ kind }) => kind === "component")

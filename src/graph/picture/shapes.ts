@@ -1,9 +1,9 @@
 /**
- * The parts of a picture as plain values, so that tests can measure them. Shapes contain others, at positions relative
- * to their own. `row` and `column` arrange shapes by their sizes, so neighbours never overlap.
+ * The parts of a picture as plain data, so that tests can measure them. Shapes nest, and each position is relative to
+ * the parent shape. `row` and `column` arrange shapes by their sizes, so neighbours never overlap.
  */
 
-/** What a colour means. `inverse` is for text on coloured shapes. */
+/** Semantic colour names. `inverse` is for text on coloured shapes. */
 export type Tone =
   | "ink"
   | "inverse"
@@ -48,12 +48,9 @@ export interface Shape {
   readonly bold?: boolean;
   /** A short text after the main one, in its own colour. */
   readonly suffix?: { readonly text: string; readonly tone: Tone };
-  /**
-   * Where the text is within its area, which is wider than most fonts need. `up` turns the text: it reads from bottom
-   * to top.
-   */
+  /** Aligns the text in its box, which is wider than most fonts need. `up` rotates it to read from bottom to top. */
   readonly align?: "start" | "middle" | "end" | "up";
-  /** The name of the component or job that it shows. */
+  /** The name of the component or job that this shape shows. */
   readonly component?: string | undefined;
   /** For tooltips and screen readers. */
   readonly title?: string | undefined;
@@ -82,7 +79,7 @@ export interface Picture {
   readonly description: string;
   readonly width: number;
   readonly height: number;
-  /** In the order in which they are painted. */
+  /** Painted first, followed by `lines` and then `shapes`. */
   readonly networks: readonly Shape[];
   readonly lines: readonly Line[];
   readonly shapes: readonly Shape[];
@@ -90,7 +87,7 @@ export interface Picture {
 
 export const fontSizes = { title: 20, name: 16, small: 13 } as const;
 
-/** The widths of characters in DejaVu Sans, the widest of the usual fonts, relative to the font size. */
+/** Estimates a character's width in em. Based on DejaVu Sans, the widest of the common fonts. */
 function widthOf(character: string): number {
   if (/[ijlrtfIJ .,:;'|/\\()[\]!-]/.test(character)) return 0.45;
   if (/[a-ln-vx-z0-9$?*_`"{}]/.test(character)) return 0.645;
@@ -126,7 +123,7 @@ export function textOf(
   };
 }
 
-/** Shortens a text that users choose, such as the name of a network. */
+/** Truncates text with "…" to fit `width`. Used for user-supplied text, such as network names. */
 export function fitted(text: string, width: number, size: number, bold = false): string {
   if (textWidth(text, size, bold) <= width) return text;
   let start = "";
@@ -141,7 +138,7 @@ function group(shapes: readonly Shape[], width = 0, height = 0): Shape {
   return { look: "group", tone: "ink", x: 0, y: 0, width, height, shapes };
 }
 
-/** Places shapes side by side, with their middles on one line. */
+/** Places shapes side by side, centred vertically. */
 export function row(gap: number, shapes: readonly Shape[]): Shape {
   const height = Math.max(0, ...shapes.map((shape) => shape.height));
   let x = -gap;
@@ -153,7 +150,7 @@ export function row(gap: number, shapes: readonly Shape[]): Shape {
   return group(placed, Math.max(0, x), height);
 }
 
-/** Places shapes below each other, aligned at the left or right edge. */
+/** Stacks shapes vertically, aligned left or right. */
 export function column(
   gap: number,
   shapes: readonly Shape[],
@@ -170,7 +167,7 @@ export function column(
   return group(placed, width, Math.max(0, y));
 }
 
-/** A shape around others, with a margin. */
+/** Wraps `inner` in a new shape, with a margin on each side. */
 export function around(
   inner: Shape,
   margin: { readonly x: number; readonly y: number },

@@ -1,15 +1,13 @@
 /**
- * Prints pictures as SVG, without scripts, fonts or links, so that they also work as images in a page. If the SVG is
- * part of a page, `data-component` says which component an element shows.
+ * Prints pictures as SVG without scripts, fonts or links, so that they also work in an `<img>`. A page that inlines the
+ * SVG can find the element of each component by its `data-component` attribute.
  */
 import { styleSheet, type Theme } from "./colours.ts";
 import { type Line, type Look, type Picture, type Point, type Shape, suffixGap } from "./shapes.ts";
 
 type Attributes = Readonly<Record<string, string | number | undefined>>;
 
-/**
- * Makes one image of all pictures, below each other. Each card and each connection has its own line in the SVG text.
- */
+/** Stacks the pictures in one SVG image. Each card and connection gets its own line of SVG source. */
 export function pictureSvg(pictures: readonly Picture[], theme: Theme = "auto"): string {
   const width = Math.max(...pictures.map((picture) => picture.width));
   const height = pictures.reduce((sum, picture) => sum + picture.height, 0);
@@ -82,7 +80,7 @@ function shapeOf(shape: Shape, offset: Point = { x: 0, y: 0 }): string {
   const area = { x, y, width, height };
   const parts = [
     ...(title ? [element("title", {}, [escaped(title)])] : []),
-    // Also makes the space between the texts of a component react to the mouse.
+    // A component without an outline gets a transparent rectangle, so that gaps between its labels react to the mouse.
     element("rect", {
       ...area,
       ...(outline ?? { fill: "transparent" }),
@@ -97,7 +95,7 @@ function shapeOf(shape: Shape, offset: Point = { x: 0, y: 0 }): string {
 
 function textOf({ tone, align = "start", suffix, ...shape }: Shape, x: number, y: number): string {
   const { width, height, text = "", size, bold } = shape;
-  // Puts capital letters in the middle of the line.
+  // The baseline as a fraction of the line height, chosen to centre capital letters vertically.
   const baseline = 0.78;
   const anchor = align === "up" ? "middle" : align;
   const shift = { start: 0, middle: width / 2, end: width }[anchor];
@@ -124,7 +122,7 @@ function lineOf({ from, to, tone, ends, isWide, title }: Line): string {
   const back = { x: -forth.x, y: -forth.y };
   const first = ends[0] === "arrow" ? along(from, forth, size) : from;
   const last = ends[1] === "arrow" ? along(to, back, size) : to;
-  // Screen readers skip the lines, because the titles of components list the connections, too.
+  // Hide lines from screen readers, because each component's title already lists its connections.
   return element("g", { class: tone, "aria-hidden": "true" }, [
     element("title", {}, [escaped(title)]),
     element("path", {
@@ -149,7 +147,7 @@ function arrowOf(at: Point, back: Point, size: number): string {
   return element("path", { d: `M${corners.map(pointText).join("L")}z`, fill: "currentColor" });
 }
 
-/** Dots are on the border of a card. */
+/** Draws the dots where a line meets the border of a card. */
 function dotsOf({ from, to, tone, ends }: Line): string[] {
   return [from, to]
     .filter((_, index) => ends[index] === "dot")
@@ -187,7 +185,7 @@ const entities: Readonly<Record<string, string>> = {
   '"': "&quot;",
 };
 
-/** Control characters, which XML cannot contain. Messages may quote them from a program. */
+/** Characters that XML forbids, such as control characters. A diagnostic may quote them from the user's file. */
 const forbidden = /[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu;
 
 function escaped(text: string): string {

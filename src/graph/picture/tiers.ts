@@ -8,16 +8,13 @@ import { isMilvus } from "../../model/queries.ts";
 import type { Component, Dependency, Deployment } from "../../model/schema.ts";
 import { groupBy } from "../../text/lists.ts";
 
-/**
- * What one card below the Milvus roles shows: a product that stores data, services that Milvus calls, or the
- * monitoring.
- */
+/** A card below the Milvus roles. It shows a data store, external services, or the monitoring components. */
 export interface Store {
   readonly kind: Dependency["kind"] | "service";
   readonly name: string;
   readonly isExternal: boolean;
   readonly purposes: readonly string[];
-  /** Names of its components and jobs, or of external services. */
+  /** The names of the components, jobs or external services on this card. */
   readonly members: readonly string[];
 }
 
@@ -91,7 +88,7 @@ function storesOf(
   };
 }
 
-/** Prometheus and what belongs to it. They share one card. */
+/** One card for Prometheus and the other monitoring components. */
 function monitoringOf(monitors: readonly Component[]): Store {
   return {
     kind: "service",

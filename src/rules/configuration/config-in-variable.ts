@@ -6,7 +6,7 @@ import { edit, isWithin, prefixed, removed, withStatements } from "../fixes.ts";
 import { milvusComponents } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
-/** Keys that the compiler itself sets with variables. Other rules check them. */
+/** Keys that milvusc itself sets through variables. They are left to rules such as `conflicting-variable`. */
 const managedKeys: readonly RegExp[] = [
   new RegExp(`^(?:${productNames.join("|")}|tls|mq|msgChannel)\\.`),
   /\.(?:port|enableActiveStandby)$/,
@@ -37,12 +37,12 @@ export const configInVariable = defineRule({
     for (const { name: component, variables } of milvusComponents(deployment))
       for (const { name: variable, value } of variables) {
         const at = ["components", component, "variables", variable] as const;
-        // The cheap check first: the table of keys is large, and most programs contain no variable.
+        // Check this before loading the large table of configuration keys: most programs set no variables.
         if (written(at) === undefined) continue;
         const keys = keysOf(lineName(milvusVersion));
         const key = keys?.get(keyOfVariable(variable, milvusVersion))?.name;
         if (key === undefined || managedKeys.some((one) => one.test(key))) continue;
-        // `shadowed-config-key` reports this case.
+        // A key that is also set in `config` is left to `shadowed-config-key`.
         if (origins.get(["configuration", key]) !== undefined) continue;
         if (typeof value !== "string") continue;
         const setting = `${key} ${wordOrText(plainText(value))}`;

@@ -8,23 +8,23 @@ import { atVariable } from "../fixes.ts";
 import { addressText, dependencyOf, externalOf, milvusComponents } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
-/** Keys that a statement sets, with a function that tells whether a value agrees with the statement. */
+/** The value that the cluster's statements imply for each configuration key. */
 type ExpectedValues = ReadonlyMap<string, ExpectedValue>;
 
 interface ExpectedValue {
-  /** The end of the message: what the variable contradicts, and the right value. */
+  /** Returns the end of the message, such as "contradicts the message queue, which is kafka". */
   readonly conflict: () => string;
   readonly agrees: (value: Template) => boolean;
-  /** Replace the texts of the rule. */
+  /** Overrides for the rule's default `why` and `help`. */
   readonly why?: string;
   readonly help?: string;
 }
 
-/** The default port in the table of keys. The table is large, so it is only read for programs with such a variable. */
+/** Looks up the default of a port key. Called lazily, because the table of configuration keys is large. */
 function portOf(version: string, key: string): string | undefined {
   // The compiler itself sets `rootcoord.port`.
   if (key === "rootcoord.port") return String(rootCoordPort(version));
-  // Keys that are not in the table belong to roles of other versions.
+  // The lookup finds nothing if the port belongs to a role of another Milvus version.
   const known = findKey(version, key)?.key;
   return known && String(known.default);
 }
@@ -60,7 +60,7 @@ export const conflictingVariable = defineRule({
   },
   check({ deployment, report }) {
     const wiring = expectedValues(deployment);
-    // All roles have the same variables: check each once.
+    // Cached by variable name, because the same variables recur in every role.
     const decisions = new Map<string, ExpectedValue | undefined>();
     for (const { name: component, variables } of milvusComponents(deployment))
       for (const { name: variable, value } of variables) {
@@ -112,8 +112,8 @@ function expectedValues(deployment: Deployment): ExpectedValues {
   for (const { kind, product, placement } of dependencies) {
     const key = productOf(product)?.addressKey;
     const external = externalOf(deployment, kind);
-    // Only the target knows the address of a deployed dependency. So the correct value is a reference, which is stored
-    // as a list, and a literal address is wrong.
+    // The address of a deployed dependency varies by target, so any literal address is wrong. The generated value is a
+    // template with references, which is an array.
     if (key !== undefined && placement === "deployed")
       add(key, {
         conflict: () => `replaces the address that milvusc generates for ${product}`,

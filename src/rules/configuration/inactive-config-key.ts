@@ -9,7 +9,7 @@ interface Switch {
   readonly by: string;
 }
 
-/** From milvus-io/milvus configs/milvus.yaml. The first match applies. */
+/** Which key enables which other keys (milvus-io/milvus configs/milvus.yaml). The first match wins. */
 const switches: readonly Switch[] = [
   {
     keys: /^(quotaAndLimits\.(?:ddl|dml|dql|indexRate|flushRate|compactionRate|dbRate))\.(?!enabled$).*/,
@@ -48,7 +48,7 @@ export const inactiveConfigKey = defineRule({
       if (found === undefined) continue;
       const by = key.replace(found.keys, found.by);
       const known = findKey(milvusVersion, by)?.key;
-      // Before the switch existed, the feature was always on.
+      // In Milvus versions that lack the switch, the feature is always on.
       if (known === undefined || !isReadBy(milvusVersion, known)) continue;
       const value = valueOfKey(deployment, by) ?? String(known.default);
       // Report only the first key of each disabled feature.

@@ -5,7 +5,7 @@ import { defineRule, message } from "../rule.ts";
 
 const levels = ["debug", "info", "warn", "error", "panic", "fatal"];
 
-/** From the comments in milvus-io/milvus configs/milvus.yaml. */
+/** The allowed values of each key, from the comments in milvus-io/milvus configs/milvus.yaml. */
 const words: Readonly<Record<string, readonly string[]>> = {
   "common.simdType": ["auto", "avx512", "avx2", "avx", "sse4_2"],
   "etcd.log.level": levels,

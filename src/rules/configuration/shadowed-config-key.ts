@@ -58,7 +58,7 @@ export const shadowedConfigKey = defineRule({
   },
 });
 
-/** The statement that milvusc takes the value of a variable from: `external etcd` for `etcd.rootPath`. */
+/** The path of the statement that determines a key, such as `external etcd` for `etcd.rootPath`. */
 function statementsFor(key: string): readonly IrPath[] {
   const kind = key.startsWith("etcd.")
     ? "metadata"
@@ -70,11 +70,11 @@ function statementsFor(key: string): readonly IrPath[] {
 
 interface Setting {
   readonly key: string;
-  /** Undefined: the value comes from a secret or from the environment. */
+  /** Undefined if the value comes from a secret or from the environment. */
   readonly value?: unknown;
 }
 
-/** All keys in `config`. Their names are reduced: Milvus ignores case, dots and underscores. */
+/** The settings in `config`, by normalized key: Milvus ignores case, dots and underscores. */
 function settingsOf(deployment: Deployment, origins: Origins): ReadonlyMap<string, Setting> {
   const settings = new Map<string, Setting>();
   const start = "configuration/";
@@ -88,14 +88,14 @@ function settingsOf(deployment: Deployment, origins: Origins): ReadonlyMap<strin
 }
 
 /**
- * Whether the variable has the same value as the key in `config`. If the key's value comes from a secret or the
- * environment, milvusc itself passes it in a variable, so a variable with a reference is assumed to be that one.
+ * Whether a variable agrees with the setting in `config`. For a `secret` or `env` setting, milvusc generates the
+ * variable itself, so any non-literal value is assumed to agree.
  */
 function isSame({ value }: Setting, text: Template): boolean {
   return value === undefined ? typeof text !== "string" : String(value) === plainText(text);
 }
 
-/** The value for a message. It is an object if the key contains other keys in a configuration file. */
+/** Formats a value for a message. Nested keys from a configuration file are shown as JSON. */
 function shown(value: unknown): string {
   return typeof value === "object" && !Array.isArray(value) ? JSON.stringify(value) : String(value);
 }

@@ -35,7 +35,7 @@ export const unavailableConfigKey = defineRule({
         });
         continue;
       }
-      // Copies of a complete milvus.yaml contain such keys, so this is only a warning.
+      // Only a warning, because a copy of the full milvus.yaml contains keys that Milvus ignores.
       const place = { ...atKey(key), severity: "warning", help: "Remove the key." } as const;
       if (until === undefined)
         report("unread", { ...place, params: { key, line: lineName(version) } });

@@ -18,7 +18,7 @@ export const unknownVariable = defineRule({
     right: 'standalone { variables { GOGC "200" } }',
   },
   check({ deployment, report }) {
-    // All roles have the same variables: check each once.
+    // Cached by variable name, because the same variables recur in every role.
     const reasons = new Map<string, string | undefined>();
     for (const { name: component, variables } of milvusComponents(deployment))
       for (const { name: variable } of variables) {
@@ -38,7 +38,7 @@ function reasonFor(variable: string, version: string): string | undefined {
   const isKey = (name: string) => keysOf(lineName(version))?.has(normalizeKey(name)) === true;
   if (minioServerVariables.includes(variable))
     return "only the MinIO server reads it; use `credentials` for Milvus";
-  // Milvus 2.2 still has configuration keys for these addresses, so there the variables are valid.
+  // `isKey` exempts Milvus 2.2, which still has configuration keys for the coordinator addresses.
   if (addressesOfCoordinators.includes(variable.replaceAll("_", "")) && !isKey(variable))
     return "roles find each other through etcd since 2.2";
   const reader = lines.find(({ ownVariables }) => ownVariables.includes(variable));
@@ -54,7 +54,7 @@ function reasonFor(variable: string, version: string): string | undefined {
 
 const prefixed = /^MILVUS_(CONF_)?(.+)/;
 
-/** Variables of the MinIO server and of Woodpecker. */
+/** Read by the MinIO server and the Woodpecker service, but not by Milvus. */
 export const minioServerVariables = ["MINIO_ACCESS_KEY", "MINIO_SECRET_KEY"];
 
 const addressesOfCoordinators = ["ROOT", "DATA", "QUERY", "INDEX"].map(

@@ -3,7 +3,7 @@ import { atKey } from "../fixes.ts";
 import { dependencyOf, readSettings } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
-/** All message queues. Each has a section with its name in milvus.yaml. */
+/** The names of all message queues, which are also their section names in milvus.yaml. */
 const queues = products.filter(({ kind }) => kind === "queue").map(({ name }) => name);
 /** Keys that Milvus reads with every queue (milvus-io/milvus#51095). */
 const shared = ["pulsar.maxMessageSize"];

@@ -1,7 +1,7 @@
 import { within } from "../fixes.ts";
 import { defineRule, message } from "../rule.ts";
 
-/** Loopback addresses, and 0.0.0.0 and [::], which mean all addresses of one machine. */
+/** Matches loopback addresses and the wildcard addresses 0.0.0.0 and [::]. */
 const ownAddress = /^(?:localhost|127\.\d+\.\d+\.\d+|0\.0\.0\.0|\[(?:0*:)*:?0*[01]?\])$/i;
 
 export const loopbackExternal = defineRule({

@@ -5,7 +5,7 @@ import { defineRule, message } from "../rule.ts";
 
 /** Since this version, Milvus checks data nodes by RPC and no longer deletes their subscriptions in Pulsar. */
 const withoutDeletion = "2.4.2";
-/** This version added `/_cluster/dependencies`, which the pages on the metrics port show. */
+/** This version added the `/_cluster/dependencies` report, which the web UI on the metrics port displays. */
 const withReport = "2.5.0";
 
 export const multiplePulsarAddresses = defineRule({
@@ -34,7 +34,7 @@ export const multiplePulsarAddresses = defineRule({
     const external = deployment.externals.find(({ name }) => name === "pulsar");
     if (external === undefined) return;
     const [first, ...others] = external.addresses.map(addressText);
-    // A repeated address is reported by another rule.
+    // Repeats of the first address are left to `duplicate-external-address`.
     const address = others.find((one) => one !== first);
     if (address === undefined) return;
     const { milvusVersion } = deployment;

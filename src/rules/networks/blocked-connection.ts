@@ -39,8 +39,8 @@ export const blockedConnection = defineRule({
 });
 
 /**
- * The component with the most missing connections. If several have equally many, the one with the fewest neighbours, or
- * else the later one.
+ * Returns the component with the most blocked connections. Ties go to the component with the fewest neighbours, then to
+ * the one whose network is declared last.
  */
 function mostBlocked(
   cut: readonly Connection[],
@@ -93,7 +93,7 @@ function reportBlocked(
   else report("several", { ...place, params: { component: center, others: listed(others) } });
 }
 
-/** At most three reasons, to keep the message short. */
+/** Explains why the connections are needed. Lists at most three, to keep the message short. */
 function reasons(deployment: Deployment, cut: readonly Connection[]): string {
   const shown = cut
     .slice(0, 3)
@@ -106,7 +106,7 @@ function reasons(deployment: Deployment, cut: readonly Connection[]): string {
 const except = /\s+except\s+/;
 const comma = /\s*,\s*/;
 
-/** Adds the component to every network that contains all peers it cannot reach. */
+/** Suggests adding `center` to a network that contains all of `peers`, with one fix per such network. */
 function joining(
   { networks }: Deployment,
   written: (path: IrPath) => Span | undefined,

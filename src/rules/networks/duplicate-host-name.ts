@@ -45,7 +45,7 @@ interface Holder {
   readonly path: IrPath;
 }
 
-/** The text that a diagnostic shows at a host name, or at the cluster's name if the host name is not written. */
+/** The label for the component that already has the host name. For an implicit component, it refers to the cluster. */
 function heldBy({ origins }: Resolved, { component: { name }, path }: Holder): string {
   return origins.get(path)?.kind === "written"
     ? `used by ${name}`
@@ -54,7 +54,7 @@ function heldBy({ origins }: Resolved, { component: { name }, path }: Holder): s
 
 function checkAliases(one: Resolved, report: Report): void {
   const { components, externals } = one.deployment;
-  // Saves time: editors check all clusters after each keystroke, and few clusters have aliases.
+  // Exit early for speed: editors check all clusters after each keystroke, and few clusters have aliases.
   if (components.every(({ aliases }) => aliases.length === 0)) return;
   const holders = new Map<string, Holder>();
   for (const component of components)
@@ -96,7 +96,7 @@ function checkAliases(one: Resolved, report: Report): void {
     }
 }
 
-/** Whether some component can see both: host names are per network in Docker, and global in Kubernetes. */
+/** Whether any component can resolve both names. Names are per network in Docker, but global in Kubernetes. */
 function haveCommonPeer(
   { networks, targets }: Deployment,
   one: Component,
@@ -127,7 +127,7 @@ function joinedPairs(resolved: readonly Resolved[]): readonly Pair[] {
     joinsOf(one.deployment).flatMap((join): Pair[] => {
       const { host } = one.deployment;
       const { network } = join;
-      // The value of a variable is only known at run time.
+      // Skip networks that an environment variable names (`network` is empty), because the value is unknown here.
       if (host === undefined || network === "") return [];
       const later = { ...join, one };
       const key = `${host}\n${network}`;
@@ -147,8 +147,8 @@ function namesOn({ members }: Joined): ReadonlyMap<string, Component> {
 }
 
 /**
- * Checks two clusters that join one network. Most of their components have the same names, such as `etcd`. That is
- * harmless if clients on this network can use a unique alias, and no component needs such a name there.
+ * Checks two clusters that join the same network. A shared host name such as `etcd` is harmless if both components also
+ * have a unique alias, and no component on that network connects to the shared name.
  */
 function checkJoined({ network, earlier, later }: Pair, report: Report): void {
   const [before, after] = [namesOn(earlier), namesOn(later)];
@@ -197,7 +197,7 @@ function checkJoined({ network, earlier, later }: Pair, report: Report): void {
   }
 }
 
-/** The component of this cluster that connects to the name and may resolve it on the joined network. */
+/** Finds a component that is on the joined network and connects to `name`. */
 function callerOf(name: string, { one, members }: Joined): string | undefined {
   const connection = one.deployment.connections.find(
     ({ from, to }) => to === name && from !== to && members.some((member) => member.name === from),

@@ -43,7 +43,7 @@ export const joinedStore = defineRule({
   },
 });
 
-/** The list as written, without some members: `all` becomes `all except …`. */
+/** Rewrites a `members` setting to exclude the names in `left`: `all` becomes `all except …`. */
 function without(text: string, left: readonly string[], others: readonly string[]): string {
   if (!/^members\s+all\b/.test(text)) return `members ${others.join(", ")}`;
   return `${text}${/\sexcept\s/.test(text) ? "," : " except"} ${left.join(", ")}`;

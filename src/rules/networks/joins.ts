@@ -1,4 +1,4 @@
-/** Networks of other projects that components join, from `join` in `target compose`. */
+/** Reads the `join` settings of `target compose`, which attach components to networks of other projects. */
 
 import type { IrPath } from "../../model/origins.ts";
 import type { Component, Deployment } from "../../model/schema.ts";
@@ -7,7 +7,7 @@ import { componentsByName } from "../queries.ts";
 export interface Join {
   readonly path: IrPath;
   readonly membersPath: IrPath;
-  /** The name of the network. Empty if an environment variable contains it: then `variable` is set instead. */
+  /** The network's name. Empty if the name comes from the environment variable in `variable`. */
   readonly network: string;
   readonly variable: string;
   readonly members: readonly Component[];

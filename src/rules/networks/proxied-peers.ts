@@ -10,19 +10,19 @@ import {
 } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
-/** The variables that name the proxy. Go uses the first one that is not empty. For gRPC, it uses those for https. */
+/** The proxy variables for each protocol. Go uses the first non-empty one, and treats gRPC as HTTPS. */
 const proxies = {
   grpc: ["HTTPS_PROXY", "https_proxy"],
   http: ["HTTP_PROXY", "http_proxy"],
 } as const;
 const exceptions = ["NO_PROXY", "no_proxy"];
 
-/** Private address ranges, from which containers and pods get theirs. */
+/** The private IP ranges that containers and pods get their addresses from. */
 const privateRanges = ["10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16"];
 
 export const proxiedPeers = defineRule({
   code: "proxied-peers",
-  // The proxy may be able to reach containers, but this is hardly intended.
+  // Almost certainly a mistake, but it works if the proxy can reach the containers. So only production gets an error.
   severity: { development: "warning", test: "warning", production: "error" },
   summary: "an outbound proxy is also used for connections inside the cluster",
   why:
@@ -87,7 +87,7 @@ interface Peer {
   readonly component?: string;
 }
 
-/** The connections of a role that each proxy handles. External services are left out: they may need the proxy. */
+/** Lists a role's peers for each proxy variable that is set. Skips external services, which may need the proxy. */
 function proxied(
   component: Component,
   deployment: Deployment,
@@ -118,7 +118,7 @@ function peersOf(
     const target = from === component.name ? componentsByName(deployment).get(to) : undefined;
     const protocol = target?.endpoints.find(({ name }) => name === endpoint)?.appProtocol;
     if (target === undefined || protocol !== appProtocol) continue;
-    // It is unknown whether the client of Pulsar's web service uses a proxy.
+    // Skip Pulsar: we do not know whether the client for its web service honours the proxy variables.
     if (target.product !== "milvus" && target.product !== "pulsar")
       dependencies.set(to, { name: to, addresses: namesOf(target, component), component: to });
   }
@@ -145,7 +145,7 @@ interface Exceptions {
   readonly entries: readonly string[];
 }
 
-/** The addresses that do not use the proxy. Undefined if only the target knows the value of the variable. */
+/** Parses NO_PROXY. Returns undefined if its value is not a literal. */
 function exceptionsOf(component: Component): Exceptions | undefined {
   for (const name of exceptions) {
     const value = variableOf(component, name);
@@ -157,7 +157,7 @@ function exceptionsOf(component: Component): Exceptions | undefined {
   return { entries: [] };
 }
 
-/** What can surround a name in NO_PROXY: the leading dot of a domain, and a port. */
+/** Matches the leading dot and the port in a NO_PROXY entry such as `.etcd:2379`. */
 const aroundName = /^\.|:\d+$/g;
 const range = /^[\d.]+\/\d+$|^[\da-f:]+\/\d+$/;
 /** Loopback and link-local addresses. */
@@ -170,7 +170,7 @@ function bypassesProxy({ component, addresses }: Peer, { entries }: Exceptions):
   const bare = entries.map((entry) => entry.replace(aroundName, ""));
   const members = addresses.filter((name) => name !== headlessName(component));
   if (members.every((name) => bare.includes(name))) return true;
-  // Some targets add a prefix or suffix to the name.
+  // Also accept entries such as `prod-etcd`, because some targets add a prefix or suffix to the name.
   return bare.some((entry) => {
     const isOwn = entry === component || members.includes(entry);
     return !isOwn && `-${entry.replaceAll(".", "-")}-`.includes(`-${component}-`);

@@ -38,7 +38,7 @@ export const unreachablePort = defineRule({
       report(own.length === 1 ? "one" : "several", {
         at,
         component,
-        // A default publication has no source text: show only the network.
+        // A port that is published by default has no `expose` to point at, so show only the network.
         see: written(path) === undefined ? [] : [{ at: earlier, message: label }],
         params: { component, networks: listed(own) },
         fixes: fixAt(written(networkAt), writeWithin("remove `internal`", " internal", "")),

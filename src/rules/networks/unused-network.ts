@@ -18,7 +18,7 @@ export const unusedNetwork = defineRule({
     right: "distributed < network front { members proxy }; network back internal { members all } >",
   },
   check({ deployment, origins, report }) {
-    // While connections are missing, it is unknown which networks are needed.
+    // Until `blocked-connection` errors are fixed, we cannot tell which networks are needed.
     if (blockedConnections(deployment).length > 0) return;
     const useful = usefulNames(deployment);
     for (const { name } of deployment.networks) {
@@ -30,15 +30,13 @@ export const unusedNetwork = defineRule({
   },
 });
 
-/**
- * The networks that are needed: for each connection, also to and from outside, the largest network that provides it.
- */
+/** The names of the needed networks: for each connection or published port, the largest network that carries it. */
 function usefulNames(deployment: Deployment): ReadonlySet<string | undefined> {
   const { networks, connections, publications } = deployment;
   const bySize = [...networks].sort((a, b) => b.members.length - a.members.length);
   const holding = (name: string) => bySize.filter(({ members }) => members.includes(name));
-  // The networks through which a component can reach the outside. If all its networks are internal, another rule asks
-  // to open one of them. It could be any, so all of them count.
+  // The networks that connect a component to the outside. If it only has internal networks, all are candidates, because
+  // the user may fix `unreachable-port` by opening any of them.
   const outboundNetworks = (name: string) => {
     const open = holding(name).filter(({ internal }) => !internal);
     return open.length > 0 ? open : holding(name);

@@ -30,7 +30,7 @@ export const duplicateHostPort = defineWorkspaceRule({
   },
   check({ resolved, report }) {
     const byHost = new Map<string, Published[]>();
-    // One note for two clusters, however many ports they have in common.
+    // Emit one note per pair of clusters, however many ports they share.
     const perhaps = new Set<string>();
     for (const [index, one] of resolved.entries()) {
       const host = one.deployment.host ?? `\n${machineOf(one) ?? index}`;
@@ -72,8 +72,8 @@ function reportClash(
 }
 
 /**
- * The machine of a cluster without `host`: Compose clusters in one file are assumed to run on one machine. Ports of
- * clusters in different files are not compared.
+ * Identifies the machine of a cluster that has no `host`. Compose clusters in the same file are assumed to share a
+ * machine, so this returns the file name.
  */
 function machineOf({ deployment, origins }: Resolved): string | undefined {
   const isCompose = Object.hasOwn(deployment.targets, "compose");
@@ -84,7 +84,7 @@ function addressesOverlap(a: Publication, b: Publication): boolean {
   return isEveryAddress(a) || isEveryAddress(b) || a.address === b.address;
 }
 
-/** In the order of the text, if both are in one file. */
+/** Sorts two publications by source position, if they are in the same file. */
 function inOrder(a: Published, b: Published): readonly [Published, Published] {
   const [left, right] = [a, b].map(({ one, publication }) =>
     one.origins.placeOf(publicationPath(publication)),
@@ -93,12 +93,12 @@ function inOrder(a: Published, b: Published): readonly [Published, Published] {
   return left.start <= right.start ? [a, b] : [b, a];
 }
 
-/** False for the client port if it is published by default. */
+/** Whether the port is published by an explicit `expose` rather than by default. */
 function isWritten({ one, publication }: Published): boolean {
   return one.origins.get(publicationPath(publication))?.kind === "written";
 }
 
-/** The next port that this cluster does not publish. */
+/** Suggests the next higher port that this cluster does not publish yet. */
 function onAnotherPort({ one: { deployment, origins }, publication }: Published): readonly Fix[] {
   const origin = origins.get(publicationPath(publication));
   const taken = new Set(deployment.publications.map(({ port }) => port));

@@ -25,7 +25,7 @@ export const ephemeralHostPort = defineRule({
       const { port } = publication;
       if (!isEphemeral(port)) continue;
       const { port: targetPort } = publishedEndpoint(deployment, publication);
-      // Prefer the port inside the container: people try it first.
+      // Suggest the container port as the host port, because people try that number first.
       const isFree = !isEphemeral(targetPort) && !taken.includes(targetPort);
       const [from, to] = [String(port), String(targetPort)];
       report("ephemeral", {

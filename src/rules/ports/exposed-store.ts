@@ -27,13 +27,13 @@ export const exposedStore = defineRule({
       if (!isOpen(publication)) continue;
       const product = productOf(component.product);
       if (product === undefined || product.console === publication.endpoint) continue;
-      // Several members cannot share a host port on any address: another rule reports that.
+      // Left to `shared-host-port`: several members cannot share a host port, even on loopback.
       if (needsSpecificMember(component, publication)) continue;
       const kind = loginKindOf(component);
       report(kind, {
         at: publicationPath(publication),
         params: { component: component.group },
-        // If the password is a secret, the port may be published on purpose.
+        // Only a warning if the password is secret, because the port may be published on purpose.
         ...(kind === "login" && {
           severity: "warning",
           why: "Anyone who reaches the port can try passwords and exploit vulnerabilities.",

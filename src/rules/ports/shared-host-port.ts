@@ -36,18 +36,18 @@ export const sharedHostPort = defineRule({
 
 /** Whether several members are behind the port and clients need a specific one. */
 export function needsSpecificMember(component: Component, publication: Publication): boolean {
-  // A replicated standalone is the more serious mistake: another rule reports it.
+  // For a standalone, `replicated-standalone` reports the more serious mistake.
   if (component.count === 1 || component.role === "standalone") return false;
   return !isInterchangeable(component, publication);
 }
 
-/** Whether clients can use any member behind the port. This is so for the client ports of Milvus and object stores. */
+/** Whether any member can serve the port. True for object stores, and for the client and REST ports of Milvus. */
 function isInterchangeable(component: Component, { endpoint }: Publication): boolean {
   if (component.product === "milvus") return endpoint === "client" || endpoint === "rest";
   return component.endpoints.some(({ name }) => name === "api");
 }
 
-/** Whether the published ports allow several members of this product or role. */
+/** Whether a role or product can be scaled out without triggering `shared-host-port`. */
 export function mayHaveReplicas(deployment: Deployment, group: string): boolean {
   return deployment.publications.every((publication) => {
     const component = publishedComponent(deployment, publication);

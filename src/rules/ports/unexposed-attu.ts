@@ -20,7 +20,7 @@ export const unexposedAttu = defineRule({
     right: "attu; expose attu 127.0.0.1:3000",
   },
   check({ deployment, place, written, report }) {
-    // An invalid `expose` is already reported, and may have been meant for Attu.
+    // `written(["publications"])` marks an invalid `expose`. It is already reported, and may be meant for Attu.
     if (!runsOnHost(deployment) || written(["publications"]) !== undefined) return;
     const { components, publications } = deployment;
     const joined = joinsOf(deployment).flatMap(({ members }) => members);

@@ -34,7 +34,7 @@ export const unreadMonitor = defineRule({
           "kube-prometheus-stack.",
       });
     }
-    // An invalid `expose` is already reported, and may have been meant for Grafana.
+    // `written(["publications"])` marks an invalid `expose`. It is already reported, and may be meant for Grafana.
     if (!runsOnHost(deployment) || written(["publications"]) !== undefined) return;
     const isShown = publications.some(({ component }) => component === "grafana");
     if (!isShown && !sendsAlerts(deployment))

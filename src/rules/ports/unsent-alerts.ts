@@ -16,7 +16,7 @@ export const unsentAlerts = defineRule({
   },
   check({ deployment, report }) {
     const { monitoring, publications } = deployment;
-    // Without Grafana, `unread-monitor` reports it.
+    // If Grafana is not exposed either, `unread-monitor` reports the missing `alert`.
     const isShown = publications.some(({ component }) => component === "grafana");
     if (monitoring !== undefined && runsOnHost(deployment) && isShown && !sendsAlerts(deployment))
       report("shown", { at: ["monitoring"] });

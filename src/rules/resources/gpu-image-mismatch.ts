@@ -5,10 +5,10 @@ import { milvusComponents } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 import { gpuUsers } from "./unused-gpu.ts";
 
-/** The end of the tag of GPU images. */
+/** The tag suffix of GPU images. */
 const ending = "-gpu";
 
-/** The image with the tag for a machine with or without a GPU. */
+/** Adds or removes the `-gpu` suffix to match `hasGpu`. */
 export function withGpuSuffix(image: string, hasGpu: boolean): string {
   const plain = image.endsWith(ending) ? image.slice(0, -ending.length) : image;
   return hasGpu ? `${plain}${ending}` : plain;
@@ -37,9 +37,9 @@ export const gpuImageMismatch = defineRule({
       const release = releaseOf(image);
       const isForGpu = release === `${milvusVersion}${ending}`;
       const hasGpu = requirements.gpu !== undefined;
-      // A role that does not use its GPU is reported by another rule.
+      // `unused-gpu` reports roles that do not use their GPU.
       if (hasGpu && !gpuUsers(deployment).includes(role)) continue;
-      // Custom tags say nothing about the content, and other versions are reported by another rule.
+      // Skip custom tags, whose content is unknown, and other versions, which `image-version-mismatch` reports.
       if ((!isForGpu && release !== milvusVersion) || hasGpu === isForGpu) continue;
       report(hasGpu ? "plain" : "surplus", {
         at: ["components", name, "image"],

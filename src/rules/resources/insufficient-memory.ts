@@ -6,12 +6,12 @@ import { defineRule, message } from "../rule.ts";
 
 const mebibyte = 2 ** 20;
 /**
- * The least memory that a process needs, with a reserve. An idle role of Milvus 2.3.5 used 40 to 80 MB, and a
- * standalone contains at least five roles.
+ * The minimum memory per process, including headroom. An idle role of Milvus 2.3.5 used 40 to 80 MB, and a standalone
+ * contains at least five roles.
  */
 const idle = { role: 128 * mebibyte, standalone: 512 * mebibyte };
 
-/** With less memory, the process is killed before it does any work. */
+/** The memory that a role needs to start without being killed. */
 export function memoryWhenIdle(role: string): number {
   return role === "standalone" ? idle.standalone : idle.role;
 }

@@ -27,7 +27,7 @@ export const lowMemory = defineRule({
       const { limit } = requirements.memory;
       const least = smallestRoleSizes(role as RoleName).memoryBytes;
       if (limit === undefined || limit >= least) continue;
-      // Too little memory to start, or for the workload, is reported by other rules.
+      // Skip cases that `insufficient-memory` or `workload-exceeds-memory` reports.
       if (limit < memoryWhenIdle(role) || lacksMemory(deployment, component)) continue;
       report("small", {
         at: sizePath(component, "memory"),

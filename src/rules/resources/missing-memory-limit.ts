@@ -64,22 +64,20 @@ export const missingMemoryLimit = defineRule({
   },
 });
 
-/**
- * The memory that a component needs according to published sizes. Undefined for consoles, and if no size is published.
- */
+/** The smallest published memory size for a component. Undefined if there is none, as for consoles. */
 function publishedMemoryBytes(
   { dependencies, milvusVersion, mode }: Deployment,
   { product, role }: Component,
 ): number | undefined {
   if (product === "milvus") {
-    // Roles that this version does not have, or that do nothing in it, need no size.
+    // Skip roles that are absent or idle in this Milvus version.
     const line = lineOf(milvusVersion);
     const name = role as RoleName;
     const isActive = line.roles[mode].includes(name) && !isIdle(name, line);
     return isActive ? smallestRoleSizes(name).memoryBytes : undefined;
   }
   const kind = dependencies.find((dependency) => dependency.product === product)?.kind;
-  // Other object stores have no published sizes.
+  // Use MinIO's sizes for every object store, because none are published for the others.
   const published = productOf(kind === "objects" ? "minio" : product);
   return published?.sizeFor?.(smallestFootprint, mode).memoryBytes;
 }

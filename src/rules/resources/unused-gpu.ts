@@ -18,7 +18,7 @@ export const unusedGpu = defineRule({
     right: "distributed < querynode { gpu 1 }; datanode { gpu 1 } >",
   },
   check({ deployment, report }) {
-    // Earlier versions have no GPU support: another rule reports that.
+    // `unsupported-gpu` covers Milvus versions without GPU support.
     if (!hasFeature(deployment.milvusVersion, "gpu")) return;
     const users = gpuUsers(deployment).filter((role) => role !== "standalone");
     for (const component of milvusComponents(deployment)) {

@@ -33,13 +33,13 @@ export const workloadExceedsMemory = defineRule({
     for (const component of milvusComponents(deployment)) {
       const { name, role, count, volumes } = component;
       if (role !== "querynode" && role !== "standalone") continue;
-      // A workload that no standalone can handle is reported by another rule.
+      // `workload-exceeds-standalone` reports workloads that are too large for any standalone.
       if (role === "standalone" && sizing.scale.standalone === "is-too-small") continue;
       const see = [{ at: ["workload"] as const, message: "the workload" }];
       const memory = memoryIfTooSmall(sizing, component);
       if (memory !== undefined) {
         const params = { role: count > 1 ? `${role} x${count}` : role, because };
-        // Report at the memory if it is written, otherwise at the role.
+        // Points at the `memory` setting, or at the role if it has no such setting.
         report("memory", {
           at: sizePath(component, "memory"),
           component: name,
@@ -74,8 +74,8 @@ export function lacksMemory(deployment: Deployment, component: Component): boole
 }
 
 /**
- * The memory that each process has, if all of them together have too little for the workload. Undefined if a process
- * has too little to start at all: the rule `insufficient-memory` reports that.
+ * Returns the memory per replica if the workload does not fit. Ignores limits that are too low even to start, which
+ * `insufficient-memory` reports.
  */
 function memoryIfTooSmall({ footprint }: Sizing, component: Component): number | undefined {
   const { role, count, requirements } = component;
@@ -90,7 +90,7 @@ export function sizingOf({ workload, milvusVersion, mode }: Deployment): Sizing 
   return workload === undefined ? undefined : sizeWorkload(workload, milvusVersion, mode);
 }
 
-/** Suggests more memory, and more replicas if their number is written and no published port prevents it. */
+/** Suggests more memory. Also suggests more replicas if the count is explicit and the role can be scaled out. */
 function fixesFor(
   { deployment, written }: Pick<DeploymentContext<typeof messages>, "deployment" | "written">,
   component: Component,

@@ -58,7 +58,7 @@ function withoutBoth(user: Span | undefined, password: Span | undefined): FixMak
   return [edit("remove both variables", () => removedTogether([user, password]))];
 }
 
-/** A component of Milvus with another user or password than the object store. */
+/** Finds a Milvus component whose user or password differs from the object store's. */
 export function clientWithOther(
   what: "user" | "password",
   deployment: Deployment,

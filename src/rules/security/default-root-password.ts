@@ -29,7 +29,7 @@ export const defaultRootPassword = defineRule({
     const { authorization, milvusVersion: version, name } = deployment;
     if (!authorization) return;
     const at = ["authorization"] as const;
-    // A secret that this version never reads is reported by another rule.
+    // If a root secret is set but this version cannot read it, `unused-secret` warns instead.
     if (!hasFeature(version, "rootPassword")) {
       if (rootSecret(deployment) === undefined)
         report("unset", { at, params: { version }, help: byHand });

@@ -34,7 +34,7 @@ export const exposedConsole = defineRule({
           endpoint: endpoint === "admin" ? "administration" : "console",
           component: component.group,
         },
-        // If the password is a secret, the port may be published on purpose.
+        // Only a warning if the password is secret, because the port may be published on purpose.
         ...(kind === "login" ? { severity: "warning" } : {}),
         fixes: [onLoopback(publication)],
       });
@@ -42,7 +42,7 @@ export const exposedConsole = defineRule({
   },
 });
 
-/** Whether a console requires a login. Attu uses the logins of Milvus, other consoles those of their object store. */
+/** Classifies a console's login. Attu has no login of its own and relies on Milvus authorization. */
 function loginKind({ authorization }: Deployment, component: Component) {
   if (component.product === "attu") return authorization ? "login" : "loginless";
   return loginKindOf(component);

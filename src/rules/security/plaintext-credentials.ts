@@ -55,13 +55,13 @@ export const plaintextCredentials = defineRule({
   },
 });
 
-/** Passwords in plain text: those that deployed stores accept, and those that Milvus uses for external services. */
+/** Finds the dependencies, deployed or external, whose password is visible in the file. */
 function plaintextLogins(deployment: Deployment) {
   return deployment.dependencies.flatMap(({ kind, product }) => {
     const sent = literalOf(clientLogin(deployment, kind)?.password.value);
     const store = componentsByName(deployment).get(product);
     const accepted = literalOf(store && loginIn(store, store.login)?.password.value);
-    // A variable that differs from `credentials` is reported by another rule.
+    // A password variable that contradicts `credentials` is left to `credential-mismatch`.
     const isOther = store !== undefined && clientWithOther("password", deployment, store);
     const password = isOther && sent === undefined ? undefined : store ? accepted : sent;
     return password ? [{ kind, product, password }] : [];

@@ -21,7 +21,7 @@ export const secretInConfig = defineRule({
   check({ deployment, report }) {
     for (const { key, value } of deployment.configuration.settings) {
       if (value === "" || !isSecretName(key)) continue;
-      // A value that a variable overrides has no effect: another rule reports that.
+      // `shadowed-config-key` reports values that a variable overrides.
       if (isShadowed(deployment, key, String(value))) continue;
       const at = ["configuration", key] as const;
       // This fix works with every target, because all of them can read the value from a secret.

@@ -8,10 +8,10 @@ import { defineRule, message } from "../rule.ts";
 /** An address with a login: `http://user:password@proxy`. */
 const loginInAddress = /^[a-z][a-z0-9+.-]*:\/\/[^/@:\s]+:[^/@\s]+@/i;
 
-/** Names of providers of embedding functions, as in `MILVUS_OPENAI_API_KEY`. */
+/** Captures the embedding provider from a variable name: `OPENAI` in `MILVUS_OPENAI_API_KEY`. */
 const keyOfProvider = /^(?:MILVUS(?:AI)?_)?([A-Z_]+)_API_KEY$/;
 
-/** Says where the secret belongs, if that is known. */
+/** Returns specific help for object store credentials and for API keys of embedding providers. */
 function helpFor(name: string, deployment: Deployment): { readonly help?: string } {
   if (/^(?:AWS|MINIO)_/.test(name)) {
     const role =
@@ -52,7 +52,7 @@ export const secretInVariable = defineRule({
   },
   check({ deployment, written, report }) {
     const { components, dependencies } = deployment;
-    // Leave out variables with logins, which other rules check.
+    // Skip login variables, which are left to `plaintext-credentials` and `unknown-variable`.
     const logins = [...components, ...dependencies].flatMap(({ login }) => login ?? []);
     const known = new Set([
       ...minioServerVariables,

@@ -24,8 +24,7 @@ export const unencryptedCredentials = defineRule({
     for (const { kind, login } of deployment.dependencies) {
       const external = externalOf(deployment, kind);
       if (login === undefined || external === undefined || external.tls) continue;
-      // If the port requires TLS, this unencrypted connection fails before Milvus sends the login. The rule
-      // `tls-port-mismatch` reports that.
+      // On a TLS port, the connection fails before Milvus sends the login. `tls-port-mismatch` reports that.
       if (mismatchedPort(external) !== undefined) continue;
       report("clear", { at: ["dependencies", kind], params: { external: external.name } });
     }

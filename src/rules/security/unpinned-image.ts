@@ -32,7 +32,7 @@ export const unpinnedImage = defineRule({
   },
 });
 
-/** `nightly` moves, but `nightly-20240131` does not. */
+/** Whether a tag can move to another image: true for `nightly`, false for `nightly-20240131`. */
 function isFloating(tag: string): boolean {
   const [word = ""] = tag.toLowerCase().split("-");
   return moving.includes(word) && !/\d{8}/.test(tag);

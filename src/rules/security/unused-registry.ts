@@ -14,7 +14,7 @@ export const unusedRegistry = defineRule({
     right: 'registry "quay.io" "registry.example.com/quay"',
   },
   check({ deployment, report }) {
-    // Known registries are fine even if no image of this cluster comes from them: other clusters may use them.
+    // Accept a known registry even if this cluster pulls nothing from it, because other clusters may.
     for (const { upstream } of deployment.registries)
       if (upstream !== undefined && !upstreams.includes(upstream))
         report("upstream", { at: ["registries", upstream], params: { upstream } });

@@ -23,7 +23,7 @@ export const backupBesideData = defineRule({
     const [address] = externals.find(({ name }) => name === backupStore)?.addresses ?? [];
     if (backup === undefined || address === undefined) return;
     const at = ["externals", backupStore] as const;
-    // On Kubernetes, host names can end with the namespace.
+    // Strip the domain, because Kubernetes host names can include the namespace: `minio.prod`.
     const host = address.host.split(".")[0] ?? "";
     for (const { name, aliases } of componentsOf(deployment, dependencyOf(deployment, "objects")))
       if ([name, ...aliases].includes(host.replace(/-\d+$/, "")))

@@ -7,12 +7,11 @@ import { bothNames } from "../queries.ts";
 import { defineWorkspaceRule, message } from "../rule.ts";
 import { isSamePlace } from "./sharing.ts";
 
-/** Names that must be unique within a namespace. */
+/** A name that a cluster uses and that must be unique within its namespace. */
 interface ClaimedName {
   readonly one: Resolved;
   readonly variant: "namespace" | "release" | "resource" | "alias";
   readonly namespace: string;
-  /** The conflicting name, and the setting for it, if there is one. */
   readonly name: string;
   readonly setting?: string;
   /** Where the name may be written, the most specific place first. */
@@ -27,7 +26,7 @@ const words = {
 
 export const conflictingObjects = defineWorkspaceRule({
   code: "conflicting-objects",
-  // Only a warning: the clusters may be meant for different Kubernetes clusters.
+  // Only a warning: the two Milvus clusters may be deployed to different Kubernetes clusters.
   severity: "warning",
   summary: "two clusters generate the same Kubernetes objects",
   why:
@@ -126,7 +125,7 @@ function writtenText(
   return typeof value === "string" ? value : undefined;
 }
 
-/** The first cluster that already uses the name. */
+/** Records `later` in `owners`, and returns the first earlier claim that conflicts with it. */
 function takenBefore(
   owners: Map<string, ClaimedName[]>,
   later: ClaimedName,
@@ -139,22 +138,22 @@ function takenBefore(
 }
 
 /**
- * Whether both can run on one Kubernetes cluster. Clusters with the same name are variants of one cluster for different
- * places, so they never run together.
+ * Whether two deployments might run on the same Kubernetes cluster. Deployments with the same name are treated as
+ * variants for different sites, which never run together.
  */
 function mayShareKubernetes(one: Deployment, other: Deployment): boolean {
   if (one.name === other.name) return false;
   return one.host === undefined || other.host === undefined || one.host === other.host;
 }
 
-/** The place where the name is written, or the cluster that the name comes from. */
+/** The span that sets the name. Falls back to the span of the cluster's name. */
 function placeOfName({ one, paths }: ClaimedName): Span {
   return one.origins.placeOf(paths.find((path) => one.origins.get(path)?.kind === "written") ?? []);
 }
 
 /**
- * Suggests the cluster's name, unless that is the conflicting name. If the text is inherited, the fix goes into the
- * cluster's own body.
+ * Suggests replacing the conflicting name with the cluster's own name. An inherited namespace is overridden in the
+ * cluster's body.
  */
 function ownName(later: ClaimedName, candidates: readonly ClaimedName[]): readonly Fix[] {
   const { variant, name: taken, setting, one } = later;

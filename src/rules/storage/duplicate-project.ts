@@ -42,9 +42,7 @@ cluster b standalone < milvus 2.6.27; host "one"; expose client 19531; target co
   },
 });
 
-/**
- * The name of the Compose project, by default that of the cluster. Undefined if an environment variable contains it.
- */
+/** The Compose project name, which defaults to the cluster name. Undefined if it comes from the environment. */
 function projectOf({ name, targets }: Deployment): string | undefined {
   const written = targets.compose?.find((setting) => setting.name === "project");
   if (written === undefined) return name;

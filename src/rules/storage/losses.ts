@@ -23,7 +23,7 @@ function contentOf(name: string): string | undefined {
   return kind === undefined || kind === "console" ? undefined : contents[kind];
 }
 
-/** What the cluster loses because of the setting `disk off`: one entry for each component or product that has it. */
+/** Lists the data at risk, with one entry per component or product that has `disk off`. */
 export function lossesOf(deployment: Deployment): readonly Loss[] {
   const losses = new Map<string, Loss>();
   for (const { name, group, product, volumes } of deployment.components) {

@@ -6,8 +6,8 @@ import { defineRule, message } from "../rule.ts";
 
 const key = "pulsar.maxMessageSize";
 /**
- * The largest default of this key in any release (configs/milvus.yaml @2.4.0). If the program does not set the
- * key, a broker that accepts this size needs no further check, which saves loading the large table of keys.
+ * The largest default of `pulsar.maxMessageSize` in any release (configs/milvus.yaml @2.4.0). Comparing against it
+ * first avoids loading the large table of configuration keys to look up the actual default.
  */
 const largestDefault = 5242880;
 
@@ -36,7 +36,7 @@ export const messageSizeMismatch = defineRule({
       const variable = productOf(component.product)?.variables?.messageLimit;
       if (variable === undefined) continue;
       const taken = Number(literalOf(variableOf(component, variable)));
-      // The limit is unknown if it is missing or not a number.
+      // Skip a limit that is missing or not a number (NaN).
       if (!(taken > 0)) continue;
       if (set === undefined && taken >= largestDefault) continue;
       const own = findKey(deployment.milvusVersion, key)?.key.default;

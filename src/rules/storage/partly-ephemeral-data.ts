@@ -5,7 +5,7 @@ import { lossesOf, statefulGroups } from "./losses.ts";
 
 export const partlyEphemeralData = defineRule({
   code: "partly-ephemeral-data",
-  // In production, another rule reports each `disk off` as an error.
+  // Off in production, where `ephemeral-data` reports each `disk off` as an error.
   severity: { development: "warning", test: "warning", production: "off" },
   summary: "some of metadata, objects and messages are persistent, and some are not",
   why:

@@ -25,7 +25,7 @@ export const regionMismatch = defineRule({
     const region = valueOfKey(deployment, "minio.region");
     for (const { host } of store.addresses) {
       const found = /(?:^|\.)s3[.-]([a-z]{2}(?:-[a-z]+)+-\d)\.amazonaws\.com/.exec(host)?.[1];
-      // Without a region, Milvus uses the one in the endpoint.
+      // If `region` is unset, Milvus takes it from the endpoint.
       if (found === undefined || !region || region === found) continue;
       const at = ["externals", "s3", "region"] as const;
       report("other", { at, params: { found, region }, fixes: [write(`region "${found}"`)] });

@@ -29,7 +29,7 @@ cluster two distributed < milvus 2.5.27; external kafka "k:9092" >`,
       "queue",
       (a, b) => channelPrefix(a) === channelPrefix(b),
     );
-    // A shared root path in etcd also means shared channels: another rule reports it.
+    // Skip clusters that also share an etcd root path, because `shared-root-path` already reports them.
     const reported = new Set(sharing.map(({ later }) => later));
     for (const shared of clashes) {
       const { names, later, address, kind } = shared;

@@ -5,7 +5,7 @@ import { defineWorkspaceRule, message } from "../rule.ts";
 interface DataLocation {
   readonly one: Resolved;
   readonly component: string;
-  /** The path of the statement, and the folder or volume as written. */
+  /** The IR path of the `data` statement. */
   readonly path: IrPath;
   readonly written: string;
   readonly place: string;
@@ -33,7 +33,7 @@ export const sharedDataFolder = defineWorkspaceRule({
     for (const [index, one] of resolved.entries()) {
       const reported = new Set<string>();
       for (const stored of placesOf(one)) {
-        // Relative paths depend on the output folder. All others mean the same place for every cluster on the machine.
+        // Absolute paths and volume names can clash across clusters on a host. Relative paths are per output folder.
         const { host } = one.deployment;
         const isMachineWide = host !== undefined && !stored.place.startsWith(".");
         const key = `${isMachineWide ? host : `\n${index}`}\n${stored.place}`;
@@ -61,7 +61,7 @@ export const sharedDataFolder = defineWorkspaceRule({
   },
 });
 
-/** Folders and volumes of components. If several statements name a component, the one with the fewest names applies. */
+/** Lists the data folder or volume of each component. If several `data` statements match, the narrowest wins. */
 function placesOf(one: Resolved): readonly DataLocation[] {
   const { targets, components } = one.deployment;
   const places = (targets.compose ?? []).flatMap(({ arguments: { place, component } }) =>
@@ -71,7 +71,7 @@ function placesOf(one: Resolved): readonly DataLocation[] {
   const keepers = components.filter(({ volumes }) => volumes.some(({ persistent }) => persistent));
   return places.flatMap((statement) => {
     const { place: written, names } = statement;
-    // A value from the environment differs between machines.
+    // Skip locations that come from an environment variable, because they vary by machine.
     if (typeof written !== "string") return [];
     const own = keepers.filter(
       ({ name }) => narrowest.find((other) => other.names.includes(name)) === statement,

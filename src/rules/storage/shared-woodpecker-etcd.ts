@@ -24,7 +24,7 @@ cluster two standalone < milvus 2.6.27; storage woodpecker; external etcd "f:237
   },
   check({ resolved, report }) {
     const clashes = sharedServices(resolved, "metadata", (a, b) => {
-      // The same root path is the more serious mistake: another rule reports it.
+      // An identical root path is the more serious mistake, and `shared-root-path` reports it.
       if (haveSameRootPath(a, b)) return false;
       const areApart = [a, b].every((one) => hasFeature(one.milvusVersion, "woodpeckerRootPath"));
       return usesWoodpecker(a) && usesWoodpecker(b) && !areApart;
@@ -34,7 +34,7 @@ cluster two standalone < milvus 2.6.27; storage woodpecker; external etcd "f:237
       report("same", {
         ...placeOfSharing(shared),
         params: { names, address },
-        // A different root path does not help, because Woodpecker ignores it.
+        // Drop the `root-path` fix, because Woodpecker ignores the root path.
         fixes: [],
       });
     }

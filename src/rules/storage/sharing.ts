@@ -18,7 +18,7 @@ export interface Shared {
   readonly kind: string;
 }
 
-/** Each later cluster with the first earlier one that uses the same address for the same purpose. */
+/** Pairs each cluster with the first earlier cluster that uses the same service address and `clashes` with it. */
 export function sharedServices(
   resolved: readonly Resolved[],
   purpose: Dependency["kind"],
@@ -42,8 +42,8 @@ export function sharedServices(
 }
 
 /**
- * Reports a shared service at the first of `settings` that is written, and suggests a separate `root-path`. If both
- * clusters inherit the same text, the place is the later cluster's name, and the fix adds to that cluster's body.
+ * Returns where to report a shared service, with a fix that adds a distinct `root-path`. Points at the first of
+ * `settings` that is set. If both clusters inherit that setting, points at the later cluster's name instead.
  */
 export function placeOfSharing(
   { earlier, later, kind }: Shared,

@@ -44,7 +44,7 @@ export const invalidErasureSet = defineRule({
       params: { count, product: name },
       help: `Use ${better.join(" or ")} members.`,
       ...(!isUneven && { severity: "warning", why: whySmall }),
-      // The suggested numbers are even, so the members can be divided into sets of the same size.
+      // The suggested member counts are even, so they divide into erasure sets of equal size.
       fixes: better.map((number) => write(`${name}(${number})`)),
     });
   },

@@ -35,7 +35,7 @@ export const mixedCoordinators = defineRule({
       ["components", apart[0] ?? ""],
       ["components", "mixcoord"],
     );
-    // If there are several separate coordinators, removing one would not help.
+    // With several separate coordinators, removing one would not help, so only offer to remove mixcoord.
     const removable = apart.length === 1 ? [...apart, "mixcoord"] : ["mixcoord"];
     report("both", {
       at,

@@ -31,12 +31,12 @@ export const singleMember = defineRule({
     for (const dependency of deployment.dependencies) {
       const { kind, product, members } = dependency;
       if (members !== 1) continue;
-      // A standalone is a single process anyway, so its etcd and MinIO may have one member too. Only a separate queue
-      // is checked: by default, the queue runs inside Milvus.
+      // A standalone is a single point of failure anyway, so a single etcd or MinIO is fine. A separate queue is still
+      // checked, because by default the queue runs inside Milvus.
       if (deployment.mode === "standalone" && kind !== "queue") continue;
       const at = ["dependencies", kind] as const;
       if (origins.get(at)?.kind === "default") {
-        // Another rule asks to write a default queue into the program first.
+        // Skip a default queue: `missing-queue` first asks the user to make it explicit.
         if (kind !== "queue") unwritten.push(dependency);
         continue;
       }

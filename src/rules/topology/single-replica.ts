@@ -5,7 +5,7 @@ import { mayHaveReplicas } from "../ports/shared-host-port.ts";
 import { listed, milvusComponents } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
-/** What happens when the last process of a role fails, until it runs again. */
+/** The impact on clients while a role has no running process. */
 const stops: Readonly<Record<string, string>> = {
   proxy: "every client loses its connection",
   querynode: "every search fails until its segments are loaded again",
@@ -37,7 +37,7 @@ export const singleReplica = defineRule({
   check({ deployment, written, place, report }) {
     const { milvusVersion, mode } = deployment;
     const line = lineOf(milvusVersion);
-    // A role that this version does not have is reported by another rule.
+    // `unsupported-role` reports roles that this version does not have.
     const known: readonly string[] = line.roles[mode];
     const roles = milvusComponents(deployment).flatMap(({ name, role, count }) => {
       const what = known.includes(role) ? stops[role] : undefined;

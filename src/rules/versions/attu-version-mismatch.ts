@@ -21,8 +21,7 @@ export const attuVersionMismatch = defineRule({
     for (const { name, image } of deployment.components) {
       if (imageName(image) !== "attu") continue;
       const its = lineName(imageVersion(image) ?? "");
-      // From 3.0 on, one Attu release supports several minor versions of Milvus. Custom tags say nothing about the
-      // version.
+      // Check only Attu 2.x. Later releases support several Milvus minor versions, and custom tags reveal no version.
       if (!its.startsWith("2.") || its === line) continue;
       const known = imageOf("attu", line);
       report("other", {

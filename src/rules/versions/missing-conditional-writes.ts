@@ -28,7 +28,7 @@ export const missingConditionalWrites = defineRule({
   check({ deployment, report }) {
     const { milvusVersion } = deployment;
     if (dependencyOf(deployment, "queue").product !== "woodpecker") return;
-    // Before 2.6 there is no woodpecker: another rule reports that.
+    // Before Milvus 2.6, `unsupported-queue` already rejects woodpecker.
     if (!hasFeature(milvusVersion, "woodpecker")) return;
     for (const { name, image } of deployment.components) {
       const release = releaseOf(image);

@@ -22,7 +22,7 @@ export const missingQueue = defineRule({
   check({ deployment, origins, report }) {
     const queue = dependencyOf(deployment, "queue");
     if (origins.get(["dependencies", "queue"])?.kind !== "default") return;
-    // If the version is missing too, `unpinned-version` reports both.
+    // If the Milvus version is unset too, `unpinned-version` covers both version and queue.
     if (origins.get(["milvusVersion"])?.kind === "default") return;
     report("open", {
       at: [],

@@ -22,7 +22,7 @@ export const oldDependency = defineRule({
     for (const { name, product, image } of deployment.components) {
       const oldest = productOf(product)?.oldest;
       const release = releaseOf(image);
-      // Images with other names are custom builds.
+      // An image that is not named after its product is a custom build, so skip it.
       if (oldest === undefined || imageName(image) !== product) continue;
       if (isReleaseAtLeast(release, oldest.release)) continue;
       report("old", {

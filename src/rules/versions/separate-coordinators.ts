@@ -27,7 +27,7 @@ export const separateCoordinators = defineRule({
     const roles = milvusComponents(deployment);
     const found = roles.filter(({ role }) => separate.includes(role));
     const [first] = found;
-    // Using a mixcoord together with separate coordinators is the more serious mistake: another rule reports it.
+    // If mixcoord is present too, `mixed-coordinators` reports the more serious mistake.
     if (first === undefined || roles.some(({ role }) => role === "mixcoord")) return;
     const named = found.find(({ name }) => written(["components", name]) !== undefined) ?? first;
     report("separate", {

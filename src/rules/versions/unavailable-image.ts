@@ -7,7 +7,7 @@ import { defineRule, message } from "../rule.ts";
 interface Moved {
   readonly from: RegExp;
   readonly because: string;
-  /** The current location of the image; undefined if no location has this release. */
+  /** Returns the image to use instead, or undefined if there is no replacement for this release. */
   readonly to: (image: string) => string | undefined;
   readonly severity: Severity;
 }
@@ -23,7 +23,7 @@ const moved: readonly Moved[] = [
     from: /^quay\.io\/minio\/minio(?=[:@]|$)/,
     because: "quay.io asks for a login",
     to: minioCopy,
-    // Users with a login can still pull it.
+    // Only a warning, because users with a login can still pull the image.
     severity: "warning",
   },
   {
@@ -34,7 +34,7 @@ const moved: readonly Moved[] = [
   },
 ];
 
-/** Milvus' own copy of MinIO, with this release or a newer one: an older one may not read the data. */
+/** Finds a default MinIO image of the same release or newer. An older release may not read the data. */
 function minioCopy(image: string): string | undefined {
   const release = releaseOf(image);
   return lines

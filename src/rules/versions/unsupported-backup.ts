@@ -22,7 +22,7 @@ export const unsupportedBackup = defineRule({
   },
   check({ deployment, report }) {
     if (deployment.backup === undefined) return;
-    // In a distributed cluster, data on the local disk is already an error.
+    // For a distributed cluster, `unsupported-object-store` already rejects local storage.
     const isOnDisk = dependencyOf(deployment, "objects").placement === "inside";
     if (isOnDisk && deployment.mode === "standalone")
       report("disk", { at: ["dependencies", "objects"], help: "Use `minio` for the objects." });

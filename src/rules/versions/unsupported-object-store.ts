@@ -26,7 +26,7 @@ export const unsupportedObjectStore = defineRule({
     const queue = dependencyOf(deployment, "queue");
     const at = ["dependencies", "objects"] as const;
     const fixes = [rename("minio", mode === "distributed" ? "safe" : "unsafe")];
-    // The number of members is checked by another rule.
+    // Pass `count: 1`, because `invalid-erasure-set` checks the member count.
     const supports = productOf(objects.product)?.supports({ version, mode, count: 1 });
     if (objects.product === "local") {
       if (mode === "distributed") report("mode", { at, params: { mode }, fixes });

@@ -24,7 +24,7 @@ export const unsupportedQueue = defineRule({
     const { milvusVersion, mode } = deployment;
     const queue = dependencyOf(deployment, "queue");
     const supported = queuesOf(milvusVersion, mode);
-    // The number of woodpecker members is checked by another rule.
+    // Only the product matters here: `unsupported-woodpecker-service` checks the member count.
     if (supported.includes(queue.product)) return;
     report("unsupported", {
       at: ["dependencies", "queue"],

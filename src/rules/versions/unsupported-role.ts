@@ -68,7 +68,7 @@ function fixesFor(
   roles: readonly string[],
   successor: string | undefined,
 ): FixMaker[] {
-  // Inherited roles may be in another file.
+  // Offer no fix if the roles are spread over several files, as inherited roles can be.
   if (new Set(words.map(({ source }) => source)).size > 1) return [];
   const [, ...others] = words;
   const names = roles.map((role) => `\`${role}\``);

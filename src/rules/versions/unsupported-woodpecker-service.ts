@@ -1,4 +1,4 @@
-/** Woodpecker as a service: from 3.0, distributed, with three members and a store that it can reach. */
+/** The Woodpecker service needs Milvus 3.0, distributed mode, three members and an object store it can reach. */
 import { hasFeature } from "../../catalog/version.ts";
 import { write } from "../fixes.ts";
 import { dependencyOf, externalOf } from "../queries.ts";
@@ -28,7 +28,7 @@ export const unsupportedWoodpeckerService = defineRule({
   check({ deployment, report }) {
     const { milvusVersion: version, mode } = deployment;
     const queue = dependencyOf(deployment, "queue");
-    // Before 2.6 there is no woodpecker: another rule reports that.
+    // Before Milvus 2.6, `unsupported-queue` already rejects woodpecker.
     if (queue.product !== "woodpecker" || queue.members === 0 || !hasFeature(version, "woodpecker"))
       return;
     const at = ["dependencies", "queue"] as const;

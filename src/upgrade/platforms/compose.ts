@@ -1,4 +1,4 @@
-/** Copies all volumes into a new one. Its folder `complete` only exists once all files are in it. */
+/** Upgrade commands for Compose. All data is copied to one volume, where a `complete` folder marks a finished copy. */
 import {
   type Commands,
   composeWord,
@@ -25,7 +25,7 @@ export const compose: Platform = {
       [...dataMounts(running, ":ro"), `${copyName(running, copy)}:/copy`],
       [
         '[ ! -d /copy/complete ] || { echo "There is an earlier copy. The last step deletes it."; exit 1; }',
-        // Docker creates a missing volume without a message.
+        // Check for files, because Docker silently creates an empty volume if the name is wrong.
         'find /data -type f | grep -q . || { echo "The volumes are empty. Check the name of the project."; exit 1; }',
         "rm -rf /copy/partial; cp -a /data /copy/partial; sync; mv /copy/partial /copy/complete",
       ],
@@ -77,7 +77,7 @@ function dataMounts(view: View, mode: string): readonly string[] {
   });
 }
 
-/** Runs a script in a container, until one of its commands fails. */
+/** Runs a script in a container, stopping at the first failure. */
 function inContainer(view: View, mounts: readonly string[], script: Commands): Commands {
   return [
     "docker run --rm --user 0 --network none --entrypoint sh \\",

@@ -1,19 +1,16 @@
-/**
- * Copies PersistentVolumeClaims with snapshots, and stops and starts Milvus in the way that each Kubernetes format
- * needs.
- */
+/** Upgrade commands for plain manifests, Helm and the operator. Data is copied with VolumeSnapshots. */
 import { roleNames } from "../../catalog/products.ts";
 import type { Commands } from "../../changes/shell.ts";
 import type { View, Workload } from "../../changes/view.ts";
 import type { Platform } from "./platform.ts";
 
-/** The differences between the formats. */
+/** The parts that differ between plain manifests, Helm and the operator. */
 interface Format extends Pick<Platform, "name" | "start" | "stop"> {
   /** The name of the cluster, release or resource, and its namespace. */
   readonly place: (view: View) => readonly [name: string, namespace: string];
-  /** Deletes all objects that use the claims, but not the claims. */
+  /** Deletes the workloads but keeps their PVCs. */
   readonly clear: (view: View) => Commands;
-  /** The releases in the labels of the cluster's claims, or the names of claims without labels. Default: its name. */
+  /** Selects the cluster's PVCs by release label, or by PVC name if there is no label. Defaults to `[name]`. */
   readonly owners?: (name: string) => readonly string[];
   readonly what?: string;
 }
@@ -41,12 +38,12 @@ export const helm = platformOf({
   stop: (view) => scaleDown(...placeOf(view)),
   start: (before, after) => [
     "helm repo update",
-    // New roles only become ready with their NetworkPolicies, which are in these files.
+    // Apply the extra manifests first: new roles need their NetworkPolicies to become ready.
     ...beside(after),
     `${startLine(after)} --wait --timeout 1h`,
     ...deleteGone(before, after, placeOf(after)[1]),
   ],
-  // The charts of dependencies use another label for the release than the Milvus chart.
+  // Delete by both labels, because the Milvus chart and the dependency charts label the release differently.
   clear: (view) =>
     ["app.kubernetes.io/instance", "release"].map(
       (label) =>
@@ -84,7 +81,7 @@ export const operator = platformOf({
       `kubectl --namespace ${namespace} delete milvus ${name}`,
     ];
   },
-  // The operator installs a release for each dependency. NAME-data is the claim of a standalone.
+  // The operator installs one Helm release per dependency. `NAME-data` is the PVC of a standalone.
   owners: (name) => ["etcd", "minio", "pulsar", "kafka", "data"].map((part) => `${name}-${part}`),
   what: "milvus",
 });
@@ -107,7 +104,7 @@ function platformOf({ name, place, stop, start, clear, owners, what }: Format): 
     copying: "Snapshots take seconds to minutes, whatever the amount of data.",
     stop,
     copy: (running, copy) => [
-      // Other applications may have claims in this namespace. Claims with an owner are caches that go with their pod.
+      // Skip PVCs of other applications. Also skip PVCs with an owner: those are caches, deleted with their pod.
       `${kubectl(running)} get pvc -o json | jq '.items |= map(select(.metadata | .ownerReferences == null and`,
       `  (.labels["app.kubernetes.io/instance"] // .labels.release // .name | IN(${ownersOf(running)}))`,
       `))' > claims-${copy}.json`,
@@ -131,7 +128,7 @@ function platformOf({ name, place, stop, start, clear, owners, what }: Format): 
       `${kubectl(running)} delete --ignore-not-found -f claims-${copy}.json`,
       "jq '.items[] | {",
       "  apiVersion, kind,",
-      // The annotations of Kubernetes itself describe the deleted volume. Helm, Argo CD and Flux need theirs.
+      // Drop `kubernetes.io/` annotations, which describe the deleted volume. Helm, Argo CD and Flux need the rest.
       "  metadata: (.metadata | {name, labels,",
       '    annotations: (.annotations // {} | with_entries(select(.key | contains("kubernetes.io/") | not)))}),',
       "  spec: ((.spec | {accessModes, resources, storageClassName}) + {dataSource: {",
@@ -179,7 +176,7 @@ function startLine({ emitted }: View): string {
   return line.replace(/^Start:\s+/, "").replace(" --create-namespace", "");
 }
 
-/** The commands that apply the objects which the chart or the operator cannot create. */
+/** Commands that apply the extra manifests, for objects that the chart or operator cannot create. */
 function beside({ emitted }: View): Commands {
   return emitted.header.flatMap(
     (line) => /^Apply in addition.*: (kubectl .*)$/.exec(line)?.[1] ?? [],

@@ -3,20 +3,20 @@ import type { Commands } from "../../changes/shell.ts";
 import type { View } from "../../changes/view.ts";
 
 export interface Platform {
-  /** As in "upgrade with Docker Compose". */
+  /** The display name, such as "Docker Compose". */
   readonly name: string;
   readonly stop: (running: View) => Commands;
-  /** Copies all data under a name, while Milvus is stopped. */
+  /** Copies all data while Milvus is stopped. The `copy` argument names the copy. */
   readonly copy: (running: View, copy: string) => Commands;
-  /** What the copy requires, as the end of a sentence. */
+  /** The prerequisites for copying. Completes the sentence "This needs …". */
   readonly needs: string;
   /** How long the copy takes, as a sentence. */
   readonly copying: string;
-  /** How long a start takes without collections. */
+  /** How long Milvus takes to start with no collections to load. */
   readonly starting: string;
-  /** Starts Milvus again after `stop` and `copy`, to give up the upgrade before it changes anything. */
+  /** Restarts the old version after `stop` and `copy`, to abort the upgrade. */
   readonly resume: (running: View) => Commands;
-  /** Starts what `build` wrote. `first`: the roles to start before the others. */
+  /** Applies the newly built files, starting the roles in `first` before the others. */
   readonly start: (before: View, after: View, first: readonly string[]) => Commands;
   readonly look: (running: View) => Commands;
   /** Stops everything and replaces the data by the copy. The first command fails unless the copy is complete. */
