@@ -33,7 +33,7 @@ export const argumentTypes = {
   quantity: "a size such as 20Gi",
   registry: 'a registry such as "registry.example.com/mirror"',
   replicas: "a number of replicas such as x2",
-  schedule: 'a time in the format of cron, such as "0 2 * * *" for every night at 2',
+  schedule: 'a cron schedule such as "0 2 * * *" (daily at 02:00)',
   target: "a target such as compose",
   text: "a string",
   url: 'a URL such as "https://alerts.example.com/hook"',

@@ -79,9 +79,7 @@ export const bindCodes = defineCodes({
   "invalid-name": {
     severity: "error",
     summary: "a name has characters other than lower-case letters, digits and `-`, or is too long",
-    why:
-      "Names become part of host names and object names, which allow only lower-case letters, digits and `-`, and " +
-      "have a maximum length.",
+    why: "The name becomes part of host names and Kubernetes object names.",
     messages: {
       upper: message`the name "${"found"}" has upper-case letters`,
       form: message`invalid name "${"found"}": ${"why"}`,
@@ -95,13 +93,13 @@ export const bindCodes = defineCodes({
     severity: "error",
     summary: "the Milvus version is not a known release",
     background: "Roles, queues, configuration keys and defaults depend on the version.",
-    help: "Write the three numbers of a release, e.g. `milvus 2.6.27`.",
+    help: "Use an exact release, e.g. `milvus 2.6.27`.",
     messages: {
       prefix: message`write the version without "v"`,
       short: message`"${"found"}" is not a full version`,
       floating: message`"${"found"}" is not a fixed version`,
       prerelease: message`"${"found"}" is a pre-release`,
-      image: message`"${"found"}" is an image tag, write only the version`,
+      image: message`"${"found"}" is an image tag, not a version`,
       form: message`"${"found"}" is not a version`,
       line: message`Milvus ${"line"} is not supported, only ${"known"}`,
     },
@@ -131,7 +129,7 @@ export const bindCodes = defineCodes({
       "of its parent to replace it.",
     messages: {
       twice: message`"${"name"}" is written twice`,
-      kind: message`a cluster has only one ${"kind"}, found ${"first"} and ${"second"}`,
+      kind: message`a cluster can have only one ${"kind"}, found ${"first"} and ${"second"}`,
       endpoint: message`"${"name"}" is exposed twice`,
     },
     examples: {

@@ -82,7 +82,7 @@ export function describeForms(entry: Entry): string {
 
 /** Describes the allowed statements for an error message, such as "`network NAME internal` or `network NAME`". */
 export function describeUsages(name: string, entry: Entry): string {
-  const block = entry.settings || entry.open ? " { … }" : "";
+  const block = entry.settings || entry.open ? "{ … }" : "";
   const texts = entry.forms.map(describeForm).map((text) => `${name} ${text || block}`.trimEnd());
   return [...new Set(texts)].map((text) => `\`${text}\``).join(" or ");
 }

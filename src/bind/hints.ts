@@ -28,9 +28,9 @@ export const statementHints = {
   mode: "Write the mode after the name: `cluster NAME distributed <`.",
   name: "Write the name after `cluster`: `cluster NAME distributed <`.",
   replicas: "Write the number of replicas after the role: `querynode x2`.",
-  memory: "Write sizes into a component: `querynode { memory 8Gi }`.",
-  cpu: "Write sizes into a component: `querynode { cpu 2 }`.",
-  disk: "Write sizes into a component: `storage minio { disk 200Gi }`.",
+  memory: "Set it on a component: `querynode { memory 8Gi }`.",
+  cpu: "Set it on a component: `querynode { cpu 2 }`.",
+  disk: "Set it on a component: `storage minio { disk 200Gi }`.",
   services: "Write each component as a statement: `proxy x2`.",
   components: "Write each component as a statement: `proxy x2`.",
   namespace: "Set it for the Kubernetes target: `target k8s { namespace NAME }`.",
@@ -38,7 +38,7 @@ export const statementHints = {
 };
 
 const sizes = "Write `cpu` and `memory` directly: `memory 4Gi..8Gi` sets request and limit.";
-const publishing = "Publish ports with a statement of the cluster: `expose client 19530`.";
+const publishing = "Publish ports at cluster level: `expose client 19530`.";
 const variables = 'Set environment variables with `variables { NAME "VALUE" }`.';
 const places = 'Remove it, or set a folder with `target compose { data all "./volumes" }`.';
 
@@ -76,7 +76,7 @@ export const externalHints = {
   user: login,
   username: login,
   password: login,
-  "sasl-mechanism": "The mechanism is `sasl SCRAM-SHA-512`.",
+  "sasl-mechanism": "Use `sasl`, e.g. `sasl SCRAM-SHA-512`.",
   auth: login,
   secret: login,
   "access-key": login,

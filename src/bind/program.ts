@@ -201,7 +201,7 @@ function reportUnknownParent(
     at: parent.span,
     params: { name: parent.text },
     fixes: nearestFix(parent.span, near),
-    help: near ? `Write \`${near.name}\` instead.` : "Import the file that declares it.",
+    help: near ? undefined : "Import the file that declares it.",
   });
 }
 

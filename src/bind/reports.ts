@@ -26,14 +26,13 @@ export interface Group {
 /** The argument that a statement expects at this position. */
 export interface ExpectedArgument {
   readonly argument: Argument;
-  readonly entry: Entry;
   /** The name of the statement or setting, as written in the program. */
   readonly name: string;
 }
 
 export function reportWrongValue(
   report: BindReport,
-  { argument, entry, name }: ExpectedArgument,
+  { argument, name }: ExpectedArgument,
   value: ast.Value,
 ): void {
   const { text } = value.text;
@@ -65,7 +64,6 @@ export function reportWrongValue(
     report("invalid-value", "wrong", {
       at,
       params: { found: text, expected: argumentTypes[argument.type] },
-      help: purposeOf(name, entry),
       fixes,
     });
 }
@@ -96,9 +94,9 @@ export function reportUnknown(report: BindReport, written: ast.Entry, scope: Sco
   const help =
     helpForForeignName(text, scope) ??
     (near !== undefined
-      ? `Write \`${near.name}\` instead.`
+      ? undefined
       : isProduct
-        ? `Write dependencies into \`storage\`, e.g. \`storage ${text}\`.`
+        ? `List dependencies in \`storage\`, e.g. \`storage ${text}\`.`
         : knownHere(scope.known));
   const place = { at: span, params: { owner: scope.owner ?? "", name: text }, fixes, help };
   report("unknown-statement", scope.owner === undefined ? "statement" : "setting", place);
@@ -119,7 +117,7 @@ export function reportUnknownTarget(
 }
 
 /** Cached, because a file can contain many unknown names. */
-const knownHere = once((names: readonly string[]) => `Known here: ${names.join(", ")}.`);
+const knownHere = once((names: readonly string[]) => `Use one of: ${names.join(", ")}.`);
 
 /** Translates a name from another tool, such as `ports` to `expose`. Other names are returned unchanged. */
 export function intendedName(text: string, { owner }: Scope): string {
@@ -211,7 +209,7 @@ export function reportWrongArguments(
     report("invalid-arguments", "missing", {
       at: joinSpans(written.name.span, last),
       params: { name, usages },
-      help: `${purposeOf(name, entry)} ${describeArguments(entry)}`,
+      help: exampleOf(entry) ?? describeArguments(entry),
     });
     return;
   }
@@ -256,8 +254,8 @@ export function reportWrongArguments(
     params: { found: outside?.name ?? found, usages },
     help:
       entry === statements.network
-        ? "Write the components of the network into its block, e.g. `{ members all }`."
-        : purposeOf(name, entry),
+        ? "List the members in a block, e.g. `{ members all }`."
+        : exampleOf(entry),
     fixes: outside?.fixes ?? [],
   });
 }
@@ -284,13 +282,13 @@ function settingsOutside(
 }
 
 /** Returns a help sentence such as "REASON is a string." */
-function describeArguments(entry: Entry): string {
+function describeArguments(entry: Entry): string | undefined {
   const descriptions = argumentsOf(entry).map(([name, description]) => `${name} is ${description}`);
-  return descriptions.length === 0 ? "" : `${descriptions.join(", ")}.`;
+  return descriptions.length === 0 ? undefined : `${descriptions.join(", ")}.`;
 }
 
-function purposeOf(name: string, { summary }: Entry): string {
-  return `Correct the value of \`${name}\` (${summary}).`;
+function exampleOf({ example }: Entry): string | undefined {
+  return example && `Example: \`${example}\`.`;
 }
 
 const kindNames: Readonly<Record<string, string>> = {
@@ -313,7 +311,7 @@ export function reportTwice(report: BindReport, earlier: Bound, later: Bound): v
       at,
       see,
       params: { kind: kindNames[kind] ?? "message queue", first, second },
-      help: "Keep one of them. `storage` deploys it, `external` connects to an existing one.",
+      help: "Remove one of them.",
     });
     return;
   }
@@ -333,9 +331,7 @@ export function reportTwice(report: BindReport, earlier: Bound, later: Bound): v
       see,
       label,
       params: { name: later.name },
-      help: hasSettings
-        ? "Remove one of them, and write the settings of both into one block."
-        : "Remove one of them.",
+      help: hasSettings ? "Merge them into one block." : "Remove one of them.",
     });
   }
 }

@@ -214,16 +214,14 @@ const always: readonly ManagedKey[] = [
   ...["proxy.internalPort", ...portKeys].map((key) => ({
     key,
     statement: "milvusc (`expose` sets host ports)",
-    help: "Remove the key. To use another port on the host, write it into `expose`.",
+    help: "Remove the key. Use `expose` to change the host port.",
   })),
   { key: "localStorage.path", ...disk },
   { key: "rocksmq.path", ...disk },
   {
     key: "common.security.authorizationEnabled",
     statement: "authorization",
-    help:
-      'Remove the key. `authorization on { root secret "NAME" }` turns authorization on, and `authorization off` ' +
-      "turns it off.",
+    help: 'Remove the key, and write `authorization on { root secret "NAME" }` or `authorization off`.',
   },
   { key: "common.security.tlsMode", ...tls },
   { key: "tls.serverPemPath", ...tls },

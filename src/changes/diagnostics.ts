@@ -36,7 +36,7 @@ export const changeCodes = defineCodes({
     severity: "warning",
     summary: "Milvus is not available while this change is applied",
     background: "All containers of a component are replaced at the same time.",
-    help: "Apply it when nobody needs the cluster.",
+    help: "Plan a maintenance window.",
     source: "measured: test/live/README.md",
     messages: { outage: message`applying this change interrupts Milvus (${"what"})` },
     examples: {

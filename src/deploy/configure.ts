@@ -162,9 +162,7 @@ function readSetting(
     context.report("invalid-config", "map", {
       at: bound.words,
       params: { key: key.name },
-      help:
-        `Set each key in the group: \`${key.name}.KEY VALUE\`. Or write the whole group into a YAML file, and name ` +
-        'the file: `config file "FILE"`.',
+      help: `Set its keys with \`${key.name}.KEY VALUE\`, or load them from YAML with \`config file "FILE"\`.`,
     });
     return undefined;
   }

@@ -87,7 +87,7 @@ function readMilvusVersion(report: DeployContext["report"], bound: Bound | undef
     report("invalid-version", "line", {
       at,
       params: { line: lineName(found), known: lines.map(({ name }) => name).join(", ") },
-      help: "Use a release of a supported version.",
+      help: "Use one of the listed versions.",
     });
   return version;
 }
@@ -124,7 +124,7 @@ export function requireSetting(
     at: words,
     params: { name, setting },
     ...(missing && {
-      help: `Write \`${written} { ${setting} ${describeForm(form)} }\` (${missing.summary}).`,
+      help: `Write \`${written} { ${setting} ${describeForm(form)} }\`.`,
     }),
   });
 }

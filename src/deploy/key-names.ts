@@ -50,15 +50,14 @@ function maybeNew({ line, milvusVersion }: DeployContext, typo: Suggestion | und
 function sectionHelp(section: string, line: string): string {
   const within = keyNames(line).filter((name) => name.startsWith(`${section}.`));
   const shown = within.slice(0, 3).map((name) => `\`${name}\``);
-  return `It is a section: write its keys, ${shown.join(", ")}${within.length > 3 ? ", …" : "."}`;
+  return `This is a group of keys. Set one of them: ${shown.join(", ")}${within.length > 3 ? ", …" : "."}`;
 }
 
 /** Help text for an unknown key: names the Milvus versions that have it, or else a similar key. */
 function keyHelp(written: string, near: string | undefined): string {
   const others = lines.filter(({ name }) => findKey(name, written)?.isWithin === false);
   const names = others.map(({ name }) => name);
-  if (names.length > 0)
-    return `Milvus ${names.join(", ")} ${names.length > 1 ? "have" : "has"} it.`;
+  if (names.length > 0) return `The key exists only in Milvus ${names.join(", ")}.`;
   if (near !== undefined) return `Write \`${near}\` instead.`;
   return "Write the key as in the milvus.yaml of this Milvus version, with dots between the sections.";
 }

@@ -63,7 +63,7 @@ function belongs({ cluster, mode, report }: DeployContext, bound: Bound): boolea
   const see =
     cluster.modeSpan === undefined ? [] : [{ span: cluster.modeSpan, message: `${mode} here` }];
   if (isStandalone) {
-    const help = "Remove it, and write its settings into roles such as `querynode`.";
+    const help = "Remove it, and move its settings to roles such as `querynode`.";
     report("wrong-mode", "distributed", { at: bound.words, see, help });
   } else {
     const help =

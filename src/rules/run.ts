@@ -14,7 +14,7 @@ export const ruleCodes = defineCodes({
   "unused-allow": {
     severity: "warning",
     summary: "an `allow` matches no diagnostic",
-    why: "The problem is solved, or it is an error in this environment, which `allow` cannot suppress.",
+    why: "Either the problem is gone, or it is an error here, and `allow` cannot suppress errors.",
     help: "Remove it.",
     messages: { unused: message`this "allow ${"code"}" matches no diagnostic` },
     examples: {

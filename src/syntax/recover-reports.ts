@@ -48,7 +48,7 @@ export function reportStray({ source, report }: Reporter, token: IToken): void {
   report("unexpected-declaration", "stray", {
     at: tokenSpan(source, token),
     params: { found: describe(token) },
-    help: "Write statements into the body of a cluster: `cluster NAME standalone < … >`.",
+    help: "Put statements inside a cluster: `cluster NAME standalone < … >`.",
   });
 }
 
@@ -62,7 +62,7 @@ export function reportMisspelt({ source, report }: Reporter, token: IToken, name
 export function reportReserved({ source, report }: Reporter, token: IToken): void {
   const at = tokenSpan(source, token);
   const fixes = [safeFix("add quotes", { span: at, text: quoted(token.image) })];
-  const help = "Without quotes, this word starts another part of the program.";
+  const help = "Without quotes, it starts a new declaration.";
   report("unquoted-text", "reserved", { at, params: { found: token.image }, fixes, help });
 }
 

@@ -16,7 +16,7 @@ const codes = defineCodes({
       disk: message`Docker volumes have no size limit, so ${"components"} may fill the disk`,
       opened: message`network ${"network"} is not internal: ${"component"} connects to external ${"external"}`,
       fallback: message`the default of the environment variable ${"variable"} must not contain braces or line breaks`,
-      unattachable: message`${"component"} cannot connect to ${"peer"}: it can only join the network "${"network"}"`,
+      unattachable: message`${"component"} cannot connect to ${"peer"}, which is not on network "${"network"}"`,
     },
     examples: {
       wrong: `cluster prod distributed <

@@ -76,8 +76,7 @@ function checkNetworks(
   );
   const peer = peers.find((one) => !home?.members.includes(one)) ?? "others";
   const help =
-    "A Milvus role registers one address in etcd, so it uses one network. Put all components that connect to each " +
-    "other into one network, e.g. `members all`.";
+    "On Compose, a Milvus role can join only one network. Put it and its peers on the same one.";
   const network = home?.name ?? "";
   unsupported("unattachable", ["networks", network], { component: torn, network, peer }, help);
 }

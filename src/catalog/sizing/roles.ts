@@ -196,7 +196,7 @@ export function scaleOf(workload: Workload): Scale {
     because:
       passed === undefined
         ? ""
-        : `the data is equivalent to ${millions}M vectors of 768 dimensions, and the limit is ${passed}M`,
+        : `above ${passed}M vectors of 768 dimensions; this workload is equivalent to ${millions}M`,
   };
 }
 

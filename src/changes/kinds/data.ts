@@ -41,9 +41,7 @@ function findStores(
       store: after.product,
       ...(checksData(old)
         ? {
-            note:
-              "As a safeguard, Milvus does not start with the new configuration. If you accept the change with " +
-              "`allow`, `build` prints a command that lets it start.",
+            note: "A safeguard keeps Milvus from starting; after you `allow` the change, `build` shows how to lift it.",
           }
         : {}),
       ...more(change),
@@ -74,8 +72,8 @@ const movedMetadata = defineChange({
       const isLate = isAtLeast(comparison.after.emitted.milvusVersion || "2.4.0", "2.4.0");
       return {
         why:
-          `The new store is empty: Milvus would show no collections, and ${isLate ? "a week" : "an hour"} after its ` +
-          "start begin to delete the files of the old ones. Until then, undoing the change brings everything back.",
+          `The new store is empty: Milvus would show no collections, and after ${isLate ? "a week" : "an hour"} it ` +
+          "would start deleting their files. Until then, undoing the change brings everything back.",
       };
     }),
 });
@@ -112,8 +110,8 @@ const movedQueue = defineChange({
   rank: "data",
   summary: "Milvus gets another message queue",
   why:
-    "Milvus wants to continue at its last position in the old queue, which the new queue does not have: collections " +
-    "do not load, and rows that were not flushed are missing. Undoing the change brings them back.",
+    "Milvus cannot resume from its old queue position: collections do not load, and unflushed rows are missing. " +
+    "Undoing the change brings them back.",
   help: "Keep the queue, or copy the collections.",
   source: "measured: test/live/README.md; milvus-io/milvus#26002, #43181",
   example: {

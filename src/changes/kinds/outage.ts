@@ -27,7 +27,7 @@ const replacedTogether = defineChange({
   code: "replaced-together",
   rank: "outage",
   summary: "all containers of a component are replaced at the same time",
-  why: "Milvus does not answer, or answers incompletely, until the new containers are ready.",
+  why: "Requests fail or return partial results until the new containers are ready.",
   source: "measured: test/live/README.md; docker/compose pkg/compose/hash.go @5.3.1",
   example: {
     target: "compose",
@@ -45,9 +45,7 @@ const removedComponent = defineChange({
   code: "removed-component",
   rank: "outage",
   summary: "a running component is no longer in the files",
-  why:
-    "Milvus may not answer while other components take over. The old one keeps running beside them until you " +
-    "remove it.",
+  why: "Milvus may not answer while other components take over. The old component runs until you remove it.",
   help: "Remove it in the same step.",
   source:
     "docs.docker.com/reference/cli/docker/compose/up (--remove-orphans); kubectl apply --prune",
@@ -110,11 +108,8 @@ const changedLogin = defineChange({
   code: "changed-login",
   rank: "outage",
   summary: "clients need a login that they did not need before, or no longer need one",
-  why:
-    "With authorization, clients without a login are refused, and the password of `root` is the one of " +
-    "the very first start, `Milvus` if none was set then. Without it, everybody who reaches the port " +
-    "has full access.",
-  help: "Prepare the clients first, and change the password of `root` at once.",
+  why: "With authorization on, clients must log in; with it off, anyone has full access.",
+  help: "Update the clients first. Then change the `root` password: it dates from the first start (default `Milvus`).",
   source: "measured: test/live/README.md; milvus.io/docs/authenticate.md",
   example: {
     target: "k8s",
@@ -156,7 +151,7 @@ const otherMilvusLine = defineChange({
   code: "other-milvus-line",
   rank: "outage",
   summary: "Milvus is upgraded or downgraded to another minor version",
-  why: "Some upgrades need steps in between, and most of them have no way back without a backup.",
+  why: "Some upgrades need intermediate steps, and most cannot be undone without a backup.",
   help: "Run `milvusc upgrade FILE --to X.Y.Z` for the steps.",
   source: "milvus-io/web-content, upgrade_milvus_cluster-*.md of 2.3 to 3.0",
   example: {

@@ -14,7 +14,7 @@ const immutableField = defineChange({
   code: "immutable-field",
   rank: "refused",
   summary: "Kubernetes does not allow changes of this field",
-  why: "Kubernetes rejects this object but applies the others, which may not work with its old version.",
+  why: "Kubernetes rejects this object but updates the others, so the change is only partly applied.",
   help: "Undo the change.",
   source:
     "kubernetes/kubernetes pkg/apis/apps/validation/validation.go; measured: test/live/README.md",
@@ -73,7 +73,7 @@ const missingSecret = defineChange({
   code: "missing-secret",
   rank: "refused",
   summary: "a variable or a Secret must exist before the start",
-  why: "Docker Compose changes nothing until the variable is set. Pods wait until the Secret exists.",
+  why: "The new containers cannot start without it.",
   help: "Set the variable or create the Secret first. The comments at the top of the files say how.",
   source: "measured: test/live/README.md",
   example: {

@@ -34,13 +34,10 @@ export const build: Command = {
     "Without --out, one cluster for one target is written to standard output. With --out, files " +
       "are written to DIR. If there are several clusters or targets, each gets a subfolder: " +
       "DIR/CLUSTER/TARGET/.",
-    "Existing files in DIR are only replaced if milvusc wrote them for the same .mvs file, cluster " +
-      "and target and they were not edited; --force overwrites others too. Files of earlier runs " +
-      "that are no longer needed are removed under the same conditions. The file .env is never " +
-      "changed; .env.example shows what it must contain.",
-    "If files in DIR are replaced, build says what that does to a cluster that runs from them. A change after which " +
-      "Milvus would not find its data is an error, and --force does not change that: see `milvusc explain " +
-      "data-left-behind`.",
+    "build replaces or removes only unedited files that it wrote for the same .mvs file, cluster and target. " +
+      "--force also overwrites other files. The file .env is never changed; .env.example shows what it must contain.",
+    "build reports how the new files affect a running cluster. A change that leaves data behind is an error, even " +
+      "with --force: see `milvusc explain data-left-behind`.",
   ],
   operands: { least: 1, most: Number.POSITIVE_INFINITY, choices: "files", what: "FILE" },
   options: [

@@ -24,19 +24,16 @@ export const check: Command = {
   about: [
     "Checks all files together, to find conflicts between clusters such as shared host ports. " +
       "For a folder, all .mvs files in it are checked.",
-    "Diagnostics are written to standard error, the formats json, sarif and github to standard " +
-      "output. The exit code is 1 if there are errors. `milvusc explain CODE` describes a " +
-      "diagnostic.",
+    "The pretty format goes to standard error, all others to standard output. The exit code is 1 if there are " +
+      "errors. `milvusc explain CODE` describes a diagnostic.",
   ],
   operands: { least: 1, most: Number.POSITIVE_INFINITY, choices: "files", what: "FILE or DIR" },
   options: [
     formatOption(formats),
     { name: "fix", summary: "apply all safe fixes to the files" },
-    { name: "strict", summary: "exit with code 1 also for warnings" },
+    { name: "strict", summary: "exit with code 1 on warnings too" },
     environmentOption,
-    targetsOption(
-      "also report settings that this target ignores (default: those with a `target` block)",
-    ),
+    targetsOption("also report settings that this target ignores (default: each `target` block)"),
     rootOption,
   ],
   examples: {

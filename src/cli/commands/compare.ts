@@ -23,8 +23,8 @@ export const compare: Command = {
   about: [
     "Shows CPU, memory and disk, how many vectors fit, what happens if a process, a machine or a zone fails, open " +
       "ports, versions, and configuration that differs.",
-    "How many vectors fit is calculated from memory and disk. It assumes vectors as in the first `workload` that the " +
-      "clusters have, or else 768 dimensions and an HNSW index.",
+    "Vector capacity is estimated from memory and disk, using the first `workload` (default: 768 " +
+      "dimensions, HNSW).",
     "Only `spread` guarantees that processes run on different machines or in different zones. With Docker " +
       "Compose, all run on one machine.",
   ],

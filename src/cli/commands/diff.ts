@@ -46,9 +46,7 @@ export const diff: Command = {
       value: "REF",
       summary: "compare with the file as it is in this Git commit, branch or tag",
     },
-    targetsOption(
-      "compare for this output format (default: those with a `target` block, else compose)",
-    ),
+    targetsOption("compare for this output format (default: each `target` block, else compose)"),
     { name: "cluster", value: "NAME", summary: "compare only this cluster" },
     {
       name: "fail-on",

@@ -32,7 +32,7 @@ export const graph: Command = {
   operands: { least: 1, most: 1, choices: "files", what: "FILE" },
   options: [
     { name: "cluster", value: "NAME", summary: "show only this cluster" },
-    targetOption("also show connections that this target allows although nothing needs them"),
+    targetOption("also show unneeded connections that this target allows"),
     formatOption(formats),
     rootOption,
   ],

@@ -26,12 +26,10 @@ export const images: Command = {
   summary: "list the container images of a cluster",
   usage: ["FILE…", "FILE… --target NAME", "FILE… --mirror"],
   about: [
-    "Lists each image that runs, also those of load balancers and jobs. Without --target, the " +
-      "list is for all formats.",
+    "Lists all images, including load balancers and jobs. Without --target, it covers all targets.",
     "With `registry`, a cluster gets its images from your own registry. --mirror prints each " +
       "original image with its copy there, one pair per line.",
-    "The image of the Milvus operator is not in the list, because the operator is installed " +
-      "separately.",
+    "The Milvus operator is installed separately, so its image is not listed.",
   ],
   operands: { least: 1, most: Number.POSITIVE_INFINITY, choices: "files", what: "FILE" },
   options: [

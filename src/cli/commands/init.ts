@@ -65,7 +65,7 @@ ${more}
 
 export const init: Command = {
   name: "init",
-  summary: `create a ${fileName} with comments to start from`,
+  summary: `create a starter ${fileName} with comments`,
   usage: ["", "distributed"],
   about: [
     `Creates ${fileName} in the current folder, unless it exists. \`standalone\` runs Milvus in ` +

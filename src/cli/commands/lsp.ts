@@ -3,7 +3,7 @@ import { type Call, type Command, exitCodes } from "../command.ts";
 
 export const lsp: Command = {
   name: "lsp",
-  summary: "start the language server, which editors run",
+  summary: "start the language server for editors",
   usage: [""],
   about: [
     "Shows problems while you type, completes names and values, and explains them. Editors start " +

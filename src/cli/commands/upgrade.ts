@@ -31,9 +31,9 @@ export const upgrade: Command = {
   summary: "plan the upgrade of a running cluster to another Milvus version",
   usage: ["FILE --to X.Y.Z", "FILE --to X.Y.Z --cluster NAME --target NAME"],
   about: [
-    "Prints the steps for a cluster with data: the versions on the way, what to change in FILE, and the " +
-      "commands. Each step says how to check it and how to go back. Nothing is run or written. The exit code is 1 if " +
-      "there is no supported way.",
+    "Prints the steps for a cluster with data: the versions on the way, what to change in FILE, and the commands. " +
+      "Each step says how to check it and how to go back. Nothing is run or written. The exit code is 1 if there is " +
+      "no upgrade path.",
     "The plan starts from the version in FILE, which must be the version that runs now.",
   ],
   operands: { least: 1, most: 1, choices: "files", what: "FILE" },

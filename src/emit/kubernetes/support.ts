@@ -25,14 +25,14 @@ export const sharedCodes = defineCodes({
       logging: message`Kubernetes ignores the size and number of log files, because nodes rotate logs`,
       mtu: message`Kubernetes ignores the MTU of network ${"network"}`,
       restart: message`Kubernetes ignores "restart ${"policy"}" and always restarts containers`,
-      name: message`network policies cannot contain host names, so port ${"port"} of any address is allowed`,
+      name: message`network policies cannot match host names, so egress to any address on port ${"port"} is allowed`,
       plain: message`most Ingress controllers need TLS for gRPC, but this Ingress has none`,
       environment: message`manifests cannot read the environment variable ${"variable"}`,
       class: message`the Ingress class "${"class"}" cannot forward gRPC to Milvus without TLS`,
       encrypted: message`the Gateway connects without TLS, but Milvus accepts only TLS`,
       object: message`the output for ${"target"} has no ${"kind"}${"owner"}`,
       metadata: message`--target ${"target"} ignores annotations and labels of this ${"kind"}`,
-      label: message`the label "${"key"}" already selects the pods of a component`,
+      label: message`the label "${"key"}" is reserved for pod selectors`,
       monitor: message`${"component"} is not deployed: on Kubernetes, "monitor" uses the existing monitoring`,
       alert: message`the Alertmanager of the Kubernetes cluster decides who gets alerts, not "alert"`,
       restore: message`with "tls", backups need a separate REST port, which the Service for ${"target"} does not have`,
@@ -69,7 +69,7 @@ export function checkShared(
   checkNetworks(deployment, limits);
   checkDockerSettings(deployment, limits);
   // Only Compose can read the user's environment variables.
-  const help = 'Write the value here, or, for a password or key, `secret "NAME"`.';
+  const help = 'Write the value itself, or use `secret "NAME"` for a password or key.';
   for (const { variable, at } of environmentUses(deployment, target, input))
     limits.unsupported("environment", at, { variable }, help);
   if (target !== "k8s" && deployment.tls !== "off" && deployment.backup !== undefined)

@@ -18,10 +18,8 @@ export const configInVariable = defineRule({
   code: "config-in-variable",
   severity: "warning",
   summary: "a configuration key of Milvus is set by a variable",
-  why:
-    "The value of a variable is not checked, applies to one role only, and silently overrides " +
-    "`config`.",
-  help: "Write the key into `config { … }`.",
+  why: "A variable is not validated, applies to one role only, and silently overrides `config`.",
+  help: "Set the key in `config { … }`.",
   source: "milvus-io/milvus pkg/config/env_source.go @2.4.0",
   messages: { variable: message`${"variable"} sets the configuration key "${"key"}"` },
   examples: {

@@ -29,10 +29,8 @@ export const configValueOutOfRange = defineRule({
   code: "config-value-out-of-range",
   severity: "error",
   summary: "a configuration value is out of range",
-  why:
-    "Milvus accepts the number without an error, but does not work as intended: for example, " +
-    "sessions end at once, or limits never apply.",
-  help: "Use a number within the range. Without the key, Milvus uses its default.",
+  why: "Milvus accepts the number, but does not work correctly with it.",
+  help: "Use a number in this range, or remove the key to get the default.",
   source: "milvus-io/milvus configs/milvus.yaml, pkg/util/paramtable",
   messages: {
     outside: message`"${"key"}" must be from ${"least"} to ${"most"}, not ${"value"}`,

@@ -30,29 +30,23 @@ function portOf(version: string, key: string): string | undefined {
 }
 
 const generated = {
-  why:
-    "The address depends on the target and on the number of members: with a fixed one, Milvus may connect to an " +
-    "address where nothing listens.",
-  help: "Remove the variable, even if its address is right: milvusc sets the same variable.",
+  why: "The address changes with the target and the number of members, so a hard-coded one can break.",
+  help: "Remove the variable: milvusc sets it for you.",
 };
 const authorized = {
-  why: "The variable changes only this process: milvusc sets up everything else for the value of `authorization`.",
-  help:
-    'Remove the variable. `authorization on { root secret "NAME" }` turns authorization on, and `authorization off` ' +
-    "turns it off.",
+  why: "The variable wins in this process, but the rest of the deployment follows `authorization`.",
+  help: 'Remove the variable, and write `authorization on { root secret "NAME" }` or `authorization off`.',
 };
 
 export const conflictingVariable = defineRule({
   code: "conflicting-variable",
   severity: "error",
   summary: "a variable of Milvus contradicts a statement",
-  why:
-    "Milvus uses the variable, but the rest of the cluster is set up for another value. For example, Milvus " +
-    "connects to an address where nothing listens.",
-  help: "Remove the variable: milvusc derives this value from the statements in the file.",
+  why: "The variable wins, so Milvus no longer matches the rest of the deployment.",
+  help: "Remove the variable: milvusc sets this value for you.",
   source: "milvus-io/milvus pkg/config/env_source.go; milvus-io/milvus#43240, #45688",
   messages: {
-    other: message`${"variable"} of ${"component"} ${"conflict"}`,
+    other: message`variable ${"variable"} of ${"component"} ${"conflict"}`,
   },
   examples: {
     wrong: 'standalone { variables { ETCD_ENDPOINTS "etcd-0:2379" } }',
@@ -92,7 +86,7 @@ function expectedValues(deployment: Deployment): ExpectedValues {
       conflict: () =>
         `contradicts the generated files, which use port ${portOf(milvusVersion, key)}`,
       agrees: (value) => [undefined, plainText(value)].includes(portOf(milvusVersion, key)),
-      help: "Remove the variable. To use another port on the host, write it into `expose`.",
+      help: "Remove the variable. Use `expose` to change the host port.",
     });
   const queue = dependencyOf(deployment, "queue").product;
   is("mq.type", `the message queue, which is ${queue}`, queue);
@@ -116,7 +110,7 @@ function expectedValues(deployment: Deployment): ExpectedValues {
     // template with references, which is an array.
     if (key !== undefined && placement === "deployed")
       add(key, {
-        conflict: () => `replaces the address that milvusc generates for ${product}`,
+        conflict: () => `overrides the generated ${product} address`,
         agrees: (value) => Array.isArray(value),
         ...generated,
       });

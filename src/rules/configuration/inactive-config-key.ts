@@ -29,7 +29,7 @@ export const inactiveConfigKey = defineRule({
   code: "inactive-config-key",
   severity: "warning",
   summary: "a configuration key has no effect because its feature is off",
-  why: "Milvus ignores the value. For example, a limit is not enforced.",
+  why: "Milvus ignores the key while its feature is off.",
   help: "Turn the feature on, or remove the key.",
   source: "milvus-io/milvus configs/milvus.yaml",
   messages: {

@@ -23,8 +23,8 @@ export const invalidConfigValue = defineRule({
   code: "invalid-config-value",
   severity: "error",
   summary: "a configuration key has a value that Milvus does not know",
-  why: "With an unknown value, Milvus exits at startup or uses another value instead.",
-  help: "Use one of the values that the key supports.",
+  why: "Milvus exits at startup or falls back to another value.",
+  help: "Use one of the listed values.",
   source: "milvus-io/milvus configs/milvus.yaml",
   messages: { unknown: message`"${"key"}" must be ${"words"}, not "${"value"}"` },
   examples: {

@@ -8,7 +8,7 @@ export const invalidEtcdLogin = defineRule({
   severity: "error",
   summary: "the login for etcd is incomplete, or this Milvus cannot log in to etcd",
   why: "Milvus panics at startup if the user or password for etcd is empty.",
-  help: "Write `credentials` in `external etcd`. An etcd that milvusc deploys requires no login.",
+  help: "Add `credentials` to `external etcd`, or remove the key if milvusc deploys etcd.",
   source: "milvus-io/milvus#32365, #27555, #28895; pull requests #30226, #31633",
   messages: {
     empty: message`"etcd.auth.enabled" is true, but "${"key"}" is empty`,

@@ -14,9 +14,7 @@ export const invertedWaterLevels = defineRule({
   code: "inverted-water-levels",
   severity: "warning",
   summary: "a low water level is not below its high water level",
-  why:
-    "Between the two, Milvus slows writes down, and above the upper one it stops them. In the wrong order, it never " +
-    "slows them down first.",
+  why: "Milvus throttles writes between the low and the high level, so their order matters.",
   help: "Set the low level below the high one.",
   source: "milvus-io/milvus configs/milvus.yaml (quotaAndLimits.limitWriting)",
   messages: {

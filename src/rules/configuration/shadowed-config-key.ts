@@ -10,7 +10,7 @@ export const shadowedConfigKey = defineRule({
   code: "shadowed-config-key",
   severity: "error",
   summary: "a variable overrides a value in `config`",
-  why: "The variable takes precedence, so the value in `config` would have no effect.",
+  why: "The variable wins, so the value in `config` is ignored.",
   help: "Set the value in one place only.",
   source: "milvus-io/milvus pkg/config/source.go, pkg/config/env_source.go",
   messages: {

@@ -7,7 +7,7 @@ export const unavailableConfigKey = defineRule({
   code: "unavailable-config-key",
   severity: "error",
   summary: "this Milvus version does not read a configuration key",
-  why: "Milvus silently ignores keys that it does not know, so the setting would have no effect.",
+  why: "Milvus gives no warning about keys that it does not read.",
   help: "Use a Milvus version that has the key, or remove the key.",
   source: "milvus-io/milvus configs/milvus.yaml and pkg/util/paramtable of each release",
   messages: {

@@ -8,8 +8,8 @@ export const unknownVariable = defineRule({
   code: "unknown-variable",
   severity: "warning",
   summary: "a variable of Milvus has no effect",
-  why: "The variable seems to change a setting, but Milvus does not read it.",
-  help: "Remove the variable. Use a statement or `config` instead.",
+  why: "Milvus ignores the variable without a warning.",
+  help: "Remove the variable.",
   source:
     "milvus-io/milvus pkg/config/env_source.go; milvus-io/milvus-docs#2251; milvus-io/milvus#22177",
   messages: { unread: message`${"variable"} has no effect: ${"because"}` },
@@ -26,9 +26,12 @@ export const unknownVariable = defineRule({
           reasons.set(variable, reasonFor(variable, deployment.milvusVersion));
         const because = reasons.get(variable);
         if (because === undefined) continue;
+        const unprefixed = normalizeKey(variable.replace(prefixed, "$2"));
+        const key = keysOf(lineName(deployment.milvusVersion))?.get(unprefixed);
         report("unread", {
           ...atVariable(component, variable, "safe"),
           params: { variable, because },
+          help: key && `Replace it with \`config { ${key.name} VALUE }\`.`,
         });
       }
   },
@@ -37,7 +40,7 @@ export const unknownVariable = defineRule({
 function reasonFor(variable: string, version: string): string | undefined {
   const isKey = (name: string) => keysOf(lineName(version))?.has(normalizeKey(name)) === true;
   if (minioServerVariables.includes(variable))
-    return "only the MinIO server reads it; use `credentials` for Milvus";
+    return "Milvus gets its MinIO login from `credentials`";
   // `isKey` exempts Milvus 2.2, which still has configuration keys for the coordinator addresses.
   if (addressesOfCoordinators.includes(variable.replaceAll("_", "")) && !isKey(variable))
     return "roles find each other through etcd since 2.2";
@@ -49,7 +52,7 @@ function reasonFor(variable: string, version: string): string | undefined {
   if (hasConfPrefix === undefined) return `Milvus reads ${name}, without "MILVUS_"`;
   return hasFeature(version, "prefixedVariables")
     ? undefined
-    : "the prefix MILVUS_CONF_ requires Milvus 2.6";
+    : `before 2.6, Milvus reads ${name}, without "MILVUS_CONF_"`;
 }
 
 const prefixed = /^MILVUS_(CONF_)?(.+)/;

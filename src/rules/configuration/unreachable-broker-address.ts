@@ -10,9 +10,7 @@ export const unreachableBrokerAddress = defineRule({
   code: "unreachable-broker-address",
   severity: "error",
   summary: "a broker advertises a loopback address",
-  why:
-    "Clients connect to the address that a broker advertises. Milvus would look for the broker " +
-    "in the Milvus container.",
+  why: "Milvus connects to the advertised address, and would reach its own container instead of the broker.",
   help:
     "Remove the variable: milvusc sets an address that Milvus can reach, and `expose` adds one for other " +
     "clients.",

@@ -10,9 +10,7 @@ export const unsupportedTls = defineRule({
   code: "unsupported-tls",
   severity: "error",
   summary: "Milvus uses TLS for a dependency that does not support it",
-  why:
-    "Dependencies that milvusc deploys accept unencrypted connections only, so Milvus cannot " +
-    "connect.",
+  why: "The TLS handshake fails, so Milvus cannot connect.",
   help: "Remove the key. For an external dependency, write `tls on` in its `external` statement.",
   source: "milvus-io/milvus#24864; configs/milvus.yaml (etcd.ssl, minio.useSSL, kafka.ssl)",
   messages: {

@@ -6,9 +6,7 @@ export const wrongConfigFolder = defineRule({
   code: "wrong-config-folder",
   severity: "error",
   summary: "Milvus reads its configuration from another folder",
-  why:
-    "The other folder contains neither the milvus.yaml of the image nor the file with the " +
-    "settings from `config`.",
+  why: "That folder has neither the image's milvus.yaml nor your `config` settings.",
   help: "Remove the variable. To use an existing file, write `config file`.",
   source: "milvus-io/milvus pkg/util/paramtable/base_table.go",
   messages: {

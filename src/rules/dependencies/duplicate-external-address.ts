@@ -6,7 +6,7 @@ export const duplicateExternalAddress = defineRule({
   code: "duplicate-external-address",
   severity: "warning",
   summary: "an external service lists the same address twice",
-  why: "Perhaps one of the two should be another member. Without its address, Milvus cannot fail over to it.",
+  why: "If you meant another member, Milvus cannot fail over to it.",
   help: "List each member once.",
   source: "etcd.io/docs op-guide/clustering: clients are given all members",
   messages: { twice: message`"${"address"}" is listed twice` },

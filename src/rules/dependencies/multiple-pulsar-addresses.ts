@@ -12,17 +12,15 @@ export const multiplePulsarAddresses = defineRule({
   code: "multiple-pulsar-addresses",
   severity: "warning",
   summary: "an external Pulsar has more than one address",
-  why: "Milvus also calls Pulsar's web service, and cannot build its URL from several addresses.",
-  help:
-    "Use one name for all brokers: Pulsar's proxy, a load balancer, or a DNS name with all " +
-    "addresses.",
+  why: "When a data node is removed, Milvus cleans up through Pulsar's web API. That works with one address only.",
+  help: "Use one address for all brokers: a Pulsar proxy, a load balancer or a shared DNS name.",
   source:
     "milvus-io/milvus pkg/util/paramtable/service_param.go @2.3.22, @2.6.19; " +
     "internal/datacoord/channel_manager.go @2.2.0, @2.3.22, @2.4.1; " +
     "internal/util/dependency/factory.go @2.5.27, @2.6.19",
   messages: {
-    kept: message`with the additional address ${"address"}, Milvus cannot delete the messages of removed data nodes`,
-    reported: message`with the additional address ${"address"}, Milvus reports the message queue as unhealthy`,
+    kept: message`a second Pulsar address (${"address"}) keeps Milvus from cleaning up old messages`,
+    reported: message`a second Pulsar address (${"address"}) makes Milvus report the queue as unhealthy`,
   },
   examples: {
     wrong:
@@ -48,9 +46,7 @@ export const multiplePulsarAddresses = defineRule({
         at,
         params: { address },
         severity: "note",
-        why:
-          "Milvus checks the queue through Pulsar's web service, and cannot build its URL from " +
-          "several addresses. Messages still arrive.",
+        why: "The health check works with one address only. Messages still arrive.",
       });
   },
 });

@@ -1,4 +1,3 @@
-import { formatDuration } from "../../model/quantity.ts";
 import { edit, withSetting } from "../fixes.ts";
 import { milvusComponents } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
@@ -10,13 +9,11 @@ export const shortStartPeriod = defineRule({
   code: "short-start-period",
   severity: "warning",
   summary: "Milvus can count as unhealthy within the first 90 seconds",
-  why:
-    "The first start takes up to 90 seconds. If Milvus counts as unhealthy before that, Compose " +
-    "does not start the containers that depend on it.",
-  help: "Write `start 90s`.",
+  why: "Compose does not start containers that depend on an unhealthy one.",
+  help: "Set `start 90s` in `healthcheck`.",
   source: "milvus-io/milvus deployments/docker/standalone/docker-compose.yml (start_period: 90s)",
   messages: {
-    early: message`${"component"} counts as unhealthy after ${"time"}, but may need 90 seconds to start`,
+    early: message`${"component"} is marked unhealthy after ${"time"}s, but may need 90s to start`,
   },
   examples: {
     wrong: "healthcheck { interval 5s; start 10s; retries 3 }",
@@ -33,7 +30,7 @@ export const shortStartPeriod = defineRule({
       const offset = written(at)?.start;
       if (seen.has(offset)) continue;
       seen.add(offset);
-      const params = { component: name, time: formatDuration(total) };
+      const params = { component: name, time: total };
       report("early", {
         at,
         params,

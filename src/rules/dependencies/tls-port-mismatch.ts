@@ -11,10 +11,8 @@ export const tlsPortMismatch = defineRule({
   code: "tls-port-mismatch",
   severity: "error",
   summary: "the `tls` setting of an external service does not match its port",
-  why:
-    "One side uses TLS and the other does not: Milvus exits with a timeout or a misleading " +
-    "signature error.",
-  help: "Change the port, or turn TLS on or off.",
+  why: "The connection fails with a timeout or another misleading error.",
+  help: "Change the port or `tls` so that they match.",
   source: "milvus-io/milvus#24864, zilliztech/milvus-helm#99",
   messages: {
     plain: message`port ${"port"} of ${"external"} requires TLS, but Milvus connects without it`,

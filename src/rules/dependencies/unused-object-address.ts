@@ -6,9 +6,7 @@ export const unusedObjectAddress = defineRule({
   code: "unused-object-address",
   severity: "warning",
   summary: "an external object store has more than one address",
-  why:
-    "Milvus has a single `minio.address`. It never uses the other addresses, even if the first " +
-    "one fails.",
+  why: "Milvus does not fail over to the other addresses.",
   help: "Write the address of a load balancer in front of the members.",
   source: "milvus-io/milvus configs/milvus.yaml, minio.address",
   messages: {

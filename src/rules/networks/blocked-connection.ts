@@ -16,7 +16,7 @@ export const blockedConnection = defineRule({
   code: "blocked-connection",
   severity: "error",
   summary: "two components that must connect share no network",
-  why: "Components that cannot connect retry forever or keep restarting, so the cluster never becomes ready.",
+  why: "A component that cannot connect keeps retrying or restarting.",
   help: "Put both on one network, e.g. `members all`.",
   source: "milvus-io/milvus internal/distributed/*/service.go: who dials whom",
   messages,
@@ -79,10 +79,10 @@ function reportBlocked(
     see: [{ at: ["networks", theirs] as const, message: `${other(first)} is here` }],
     component: center,
     fixes: joining(deployment, written, center, others),
-    help: `${reasons(deployment, cut)} Put ${others.length === 1 ? "both" : "them all"} on one network.`,
+    help: `Put them on one network. ${reasons(deployment, cut)}`,
   };
   const on = (name: string) =>
-    `${name} is only on ${listed(networks(name).map((one) => `"${one}"`))}`;
+    `${name} is on network${networks(name).length > 1 ? "s" : ""} ${listed(networks(name).map((n) => `"${n}"`))}`;
   const { from, to } = first;
   const port = portsOf(deployment, first).join();
   if (others.length === 1)
@@ -99,8 +99,8 @@ function reasons(deployment: Deployment, cut: readonly Connection[]): string {
     .slice(0, 3)
     .map((one) => `${one.from} → ${one.to}:${portsOf(deployment, one).join()} (${one.why})`);
   const rest = cut.length - shown.length;
-  const more = rest === 0 ? "" : `, and ${counted(rest, "more connection")}`;
-  return `The cluster needs ${shown.join(", ")}${more}.`;
+  const more = rest === 0 ? "" : `; and ${counted(rest, "more connection")}`;
+  return `Blocked: ${shown.join("; ")}${more}.`;
 }
 
 const except = /\s+except\s+/;

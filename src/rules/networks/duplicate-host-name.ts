@@ -7,9 +7,9 @@ import { type Join, joinsOf } from "./joins.ts";
 
 const messages = {
   component: message`${"component"} and ${"other"} both have the host name "${"name"}"`,
-  external: message`${"component"} has the host name "${"name"}", which is also the address of external ${"other"}`,
+  external: message`alias "${"name"}" of ${"component"} is also the host name in \`external ${"other"}\``,
   joined: message`clusters ${"names"} both have the host name "${"name"}" on network "${"network"}"`,
-  shared: message`${"caller"} of "${"own"}" may connect to ${"name"} of "${"other"}", which is also on "${"network"}"`,
+  shared: message`clusters "${"own"}" and "${"other"}" both put ${"name"} on network "${"network"}"`,
 };
 
 type Report = RuleReport<typeof messages>;
@@ -18,10 +18,8 @@ export const duplicateHostName = defineWorkspaceRule({
   code: "duplicate-host-name",
   severity: "error",
   summary: "two components have the same host name",
-  why:
-    "Docker and Kubernetes resolve the name to either of them, so clients may reach the wrong " +
-    "process.",
-  help: "Choose a unique name.",
+  why: "The name can resolve to either one, so clients may reach the wrong service.",
+  help: "Choose another alias.",
   source: "compose-spec/compose-spec 05-services.md, networks and aliases",
   messages,
   examples: {
@@ -172,7 +170,8 @@ function checkJoined({ network, earlier, later }: Pair, report: Report): void {
         ...place,
         at: later.path,
         component: component.name,
-        params: { caller, own, name, other, network },
+        params: { own, name, other, network },
+        why: `In cluster "${own}", ${caller} may connect to the other cluster's ${name}.`,
         help: `Remove ${name} from this network in one of the clusters, or use different networks.`,
       });
       return;

@@ -7,7 +7,7 @@ export const isolatedComponent = defineRule({
   code: "isolated-component",
   severity: "error",
   summary: "a component that needs connections is on no network",
-  why: "Without a network, the component can neither connect to others nor be reached.",
+  why: "It cannot reach other components, and they cannot reach it.",
   help: "Add it to the `members` of a network.",
   source: "`milvusc explain network`; docs.docker.com/reference/compose-file/networks",
   messages: { nowhere: message`${"component"} is on no network` },

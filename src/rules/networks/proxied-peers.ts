@@ -25,9 +25,7 @@ export const proxiedPeers = defineRule({
   // Almost certainly a mistake, but it works if the proxy can reach the containers. So only production gets an error.
   severity: { development: "warning", test: "warning", production: "error" },
   summary: "an outbound proxy is also used for connections inside the cluster",
-  why:
-    "gRPC uses HTTPS_PROXY for every call, and the MinIO client uses HTTP_PROXY. If the proxy " +
-    "cannot reach the containers, Milvus never becomes ready.",
+  why: "If the HTTP proxy cannot reach the containers, Milvus never becomes ready.",
   help: "Add the IP ranges of the Milvus containers and the host names of the dependencies to NO_PROXY.",
   source:
     "grpc/grpc-go Documentation/proxy.md, internal/transport/proxy.go @1.58.3, " +

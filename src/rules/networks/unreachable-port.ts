@@ -7,7 +7,7 @@ export const unreachablePort = defineRule({
   code: "unreachable-port",
   severity: "error",
   summary: "a published endpoint is only on internal networks",
-  why: "Docker publishes no ports from internal networks, so the port cannot be reached.",
+  why: "Docker cannot publish ports from an internal network.",
   help: "Add the component to a network that is not internal, or do not publish it.",
   source: "docs.docker.com/reference/compose-file/networks, internal",
   messages: {

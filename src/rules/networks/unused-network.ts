@@ -7,7 +7,7 @@ export const unusedNetwork = defineRule({
   code: "unused-network",
   severity: "warning",
   summary: "a network is not needed for any connection",
-  why: "The network seems to isolate its members, but they can also be reached through other networks.",
+  why: "It isolates nothing: its members can reach each other without it.",
   help: "Remove it.",
   source: "`milvusc explain network`",
   messages: {

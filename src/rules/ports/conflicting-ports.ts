@@ -6,11 +6,11 @@ export const conflictingPorts = defineRule({
   code: "conflicting-ports",
   severity: "error",
   summary: "two endpoints of one process use the same port",
-  why: 'Milvus exits with "address already in use" when it opens the port for the second time.',
+  why: 'Milvus exits with "address already in use".',
   help: "Set `proxy.http.port` to a free port.",
   source: "milvus-io/milvus#46312; configs/milvus.yaml, proxy.http.port",
   messages: {
-    rest: message`REST uses port ${"port"}, which "${"endpoint"}" of ${"component"} already uses`,
+    rest: message`REST uses port ${"port"}, which the ${"endpoint"} endpoint of ${"component"} already uses`,
   },
   examples: {
     wrong: "config { proxy.http.port 9091 }",

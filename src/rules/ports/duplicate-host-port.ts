@@ -12,8 +12,8 @@ interface Published {
 
 const messages = {
   twice: message`host port ${"port"} is published twice`,
-  clusters: message`host port ${"port"} of "${"host"}" is published by two clusters`,
-  perhaps: message`"${"first"}" and "${"second"}" both publish port ${"port"}, so they cannot run on one machine`,
+  clusters: message`two clusters publish port ${"port"} on host "${"host"}"`,
+  perhaps: message`clusters "${"first"}" and "${"second"}" cannot share a machine: both publish port ${"port"}`,
 };
 
 export const duplicateHostPort = defineWorkspaceRule({

@@ -7,11 +7,9 @@ import { defineRule, message } from "../rule.ts";
 export const sharedHostPort = defineRule({
   code: "shared-host-port",
   severity: "error",
-  summary: "several members share one host port, but clients need a specific one",
-  why: "Only one container can use a host port. A load balancer does not help, because clients need a specific one.",
-  help:
-    "Remove this `expose`, and connect through the container network. Only `client`, `rest` and the object store " +
-    "can be published with several replicas.",
+  summary: "several replicas or members share one host port",
+  why: "Only one container can bind a host port, and this endpoint cannot be load-balanced.",
+  help: "Remove this `expose`, and connect to each container through the container network.",
   source: "`milvusc explain expose`; milvus-io/milvus#29469",
   messages: {
     several: message`${"several"} of ${"component"} cannot share host port ${"port"}`,

@@ -11,7 +11,7 @@ export const unexposedAttu = defineRule({
   code: "unexposed-attu",
   severity: "warning",
   summary: "Attu is not published and joins no network of another project",
-  why: "Attu runs on a container network that no browser can reach.",
+  why: "Attu's port is not published by default.",
   help: "Add `expose attu 127.0.0.1:PORT`.",
   source: "docs.docker.com/engine/network/port-publishing; `milvusc explain attu`",
   messages: { closed: message`${"component"} is not exposed, so no browser can reach it` },

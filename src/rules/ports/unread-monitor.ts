@@ -7,13 +7,13 @@ export const unreadMonitor = defineRule({
   code: "unread-monitor",
   severity: "warning",
   summary: "nobody sees the metrics or gets the alerts of `monitor`",
-  why: "Monitoring only helps if somebody looks at Grafana, or gets a message when something fails.",
+  why: "Nobody can open the dashboard, and nobody is notified.",
   help: 'Add `expose grafana 127.0.0.1:PORT`, or `alert "URL"` in `monitor`.',
   source:
     "`milvusc explain monitor`; prometheus-community/helm-charts " +
     "charts/kube-prometheus-stack/values.yaml, podMonitorSelectorNilUsesHelmValues",
   messages: {
-    hidden: message`nobody learns of failures: Grafana is not exposed, and "monitor" has no "alert"`,
+    hidden: message`failures go unnoticed: Grafana is not exposed, and "monitor" has no "alert"`,
     unlabelled: message`kube-prometheus-stack ignores this monitor: it has no label "release"`,
   },
   examples: {

@@ -6,8 +6,8 @@ export const unsentAlerts = defineRule({
   code: "unsent-alerts",
   severity: "note",
   summary: "`monitor` has no `alert`, so nobody is notified",
-  why: "Grafana shows alerts only to those who look at it.",
-  help: 'Add `alert "URL"` to `monitor`, with the URL of a webhook, for example of a chat.',
+  why: "A failure goes unnoticed until someone opens Grafana.",
+  help: 'Add `alert "URL"` to `monitor`, with a webhook URL.',
   source: "`milvusc explain monitor`",
   messages: { shown: message`alerts are only shown in Grafana, and nobody is notified` },
   examples: {

@@ -6,7 +6,7 @@ export const wrongMetricsPort = defineRule({
   code: "wrong-metrics-port",
   severity: "error",
   summary: "METRICS_PORT is not the port that health checks use",
-  why: "Health checks and Prometheus connect to another port, so the process never becomes ready.",
+  why: "The health checks fail, so the process never becomes ready.",
   help: "Remove the variable.",
   source: "milvus-io/milvus internal/http/server.go @2.4.0 (METRICS_PORT)",
   messages: {

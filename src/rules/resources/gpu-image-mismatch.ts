@@ -23,7 +23,7 @@ export const gpuImageMismatch = defineRule({
   source:
     "milvus-io/milvus deployments/docker/gpu/standalone/docker-compose.yml; milvus-io/milvus#34220",
   messages: {
-    plain: message`${"image"} cannot use the GPU of ${"role"}`,
+    plain: message`image ${"image"} cannot use the GPU of ${"role"}`,
     surplus: message`${"image"} is made for a GPU, but ${"role"} has none`,
   },
   examples: {

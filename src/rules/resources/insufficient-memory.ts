@@ -20,8 +20,8 @@ export const insufficientMemory = defineRule({
   code: "insufficient-memory",
   severity: "error",
   summary: "a Milvus process has too little memory to start",
-  why: "The process is killed during startup, again and again.",
-  help: "Raise the limit, or write a `workload`: milvusc then sizes every role.",
+  why: "The process runs out of memory at every start.",
+  help: "Raise the limit, or remove it and let milvusc derive it from a `workload`.",
   source: "measured with Milvus 2.3.5: 40 to 80 MB in an idle role",
   messages: {
     small: message`${"role"} is limited to ${"limit"} of memory, but needs ${"least"} when idle`,

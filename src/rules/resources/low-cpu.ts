@@ -10,13 +10,13 @@ export const lowCpu = defineRule({
   code: "low-cpu",
   severity: { development: "off", test: "off", production: "warning" },
   summary: "in production a Milvus process has fewer cores than Milvus' sizing tool recommends",
-  why: "A throttled process renews its lease in etcd too late, and exits when the lease expires.",
-  help: "Raise the limit, or write a `workload`: milvusc then sizes every role.",
+  why: "A throttled process may fail to renew its etcd lease in time, and then exits.",
+  help: "Raise the limit, or remove it and let milvusc derive it from a `workload`.",
   source:
     "milvus-io/milvus.io src/utils/sizingTool.ts: the smallest workload; " +
     "milvus-io/milvus internal/util/sessionutil/session_util.go @2.4.0",
   messages: {
-    few: message`${"role"} is limited to ${"limit"} CPU, but Milvus' sizing tool recommends ${"least"}`,
+    few: message`${"role"} is limited to \`cpu ${"limit"}\`, but Milvus' sizing tool recommends \`cpu ${"least"}\``,
   },
   examples: {
     wrong: `${standalone}; standalone { memory 8Gi; cpu 500m } >`,

@@ -12,7 +12,7 @@ export const lowMemory = defineRule({
   severity: { development: "off", test: "off", production: "warning" },
   summary: "in production a Milvus process has less memory than Milvus' sizing tool recommends",
   why: "A process above its limit is killed, and requests fail until it is ready again.",
-  help: "Raise the limit, or write a `workload`: milvusc then sizes every role.",
+  help: "Raise the limit, or remove it and let milvusc derive it from a `workload`.",
   source: "milvus-io/milvus.io src/utils/sizingTool.ts: the smallest workload",
   messages: {
     small: message`${"role"} is limited to ${"limit"} of memory, but Milvus' sizing tool recommends ${"least"}`,

@@ -14,10 +14,8 @@ export const missingMemoryLimit = defineRule({
   code: "missing-memory-limit",
   severity: { development: "off", test: "off", production: "warning" },
   summary: "a process in production has no memory limit in the file",
-  why:
-    "Without `memory`, a Milvus process can use all memory of the machine, and a dependency gets a small limit that " +
-    "is meant for development.",
-  help: "Write `memory` for each of them, or a `workload`, which sizes all processes.",
+  why: "The defaults are meant for development: under load, a process or its machine may run out of memory.",
+  help: "Set `memory`, or add a `workload` so that milvusc derives it.",
   source: "stackrox/kube-linter unset-memory-requirements; zegl/kube-score container-resources",
   messages: {
     unset: message`\`memory\` is not set for ${"components"}`,
@@ -47,7 +45,7 @@ export const missingMemoryLimit = defineRule({
         at,
         component: name,
         params: { component: group, request: formatAmount(request) },
-        why: "The process can use all memory of the machine. Then the system kills this or other processes.",
+        why: "It can use up the machine's memory, and the system then kills processes.",
         help: "Write one amount, which is both request and limit, or a range such as `8Gi..16Gi`.",
         fixes: [write(`memory ${formatAmount(request)}`)],
       });

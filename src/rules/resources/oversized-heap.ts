@@ -9,9 +9,7 @@ export const oversizedHeap = defineRule({
   code: "oversized-heap",
   severity: "error",
   summary: "heap and direct memory of a Java process exceed its memory limit",
-  why:
-    "The process uses all memory that it is configured for, and is killed above the limit: " +
-    "brokers restart under load.",
+  why: "Under load, the process can grow past the limit and be killed.",
   help: "Remove the variable: milvusc derives the heap size from `memory`. Or raise `memory`.",
   source: "milvus-io/milvus#42769, #28501, #37459; apache/pulsar conf/pulsar_env.sh",
   messages: {

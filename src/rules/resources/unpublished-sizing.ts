@@ -9,7 +9,7 @@ export const unpublishedSizing = defineRule({
   help: "Test with a part of the data, and write the sizes yourself.",
   source: "milvus-io/milvus.io src/parts/sizingCommon/formSection.tsx",
   messages: {
-    beyond: message`this workload is larger than Milvus' sizing tool covers: ${"because"}`,
+    beyond: message`Milvus publishes no sizing rules ${"because"}`,
   },
   examples: {
     wrong: "distributed < workload { vectors 2G; dim 768 } >",

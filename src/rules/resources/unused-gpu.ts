@@ -9,8 +9,8 @@ export const unusedGpu = defineRule({
   code: "unused-gpu",
   severity: "warning",
   summary: "a role that does not use GPUs has one",
-  why: "The GPU is reserved for a process that never uses it, and on Kubernetes no other process can use it then.",
-  help: "Write `gpu` for the roles that build and search indexes.",
+  why: "The GPU sits idle, and on Kubernetes no other pod can use it.",
+  help: "Move `gpu` to a role that uses it.",
   source: "milvus-io/web-content site/en/getstarted/run-milvus-gpu; milvus-io/milvus b2a86946865",
   messages: { idle: message`${"role"} does not use a GPU; ${"users"} do` },
   examples: {

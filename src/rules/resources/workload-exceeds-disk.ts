@@ -28,7 +28,7 @@ export const workloadExceedsDisk = defineRule({
       const disk = totalBytes(volumes);
       const data = count - parityOf(count);
       if (product !== objects.product || data * disk >= needed) continue;
-      const redundancy = `${count - data} of ${count} disks only provide redundancy`;
+      const redundancy = `Parity takes the space of ${count - data} of the ${count} disks`;
       report("small", {
         at: ["components", group, "volumes"],
         component: name,
@@ -38,7 +38,7 @@ export const workloadExceedsDisk = defineRule({
           needed: formatAmount(needed),
         },
         see: [{ at: ["workload"], message: "the workload" }],
-        help: data === count ? undefined : `Increase \`disk\`: ${redundancy}.`,
+        help: data === count ? undefined : `Increase \`disk\`. ${redundancy}.`,
         fixes: [write(`disk ${Math.ceil(needed / data / 2 ** 30)}Gi`)],
       });
     }

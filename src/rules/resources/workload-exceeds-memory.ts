@@ -17,9 +17,7 @@ export const workloadExceedsMemory = defineRule({
   severity: { development: "warning", test: "warning", production: "error" },
   summary: "the query nodes or the standalone are too small for the workload",
   why: "Milvus refuses to load a collection that does not fit, or its query nodes are killed.",
-  help:
-    "Use more replicas, more memory, or an index that needs less. Or remove the sizes: milvusc " +
-    "then selects them.",
+  help: "Add memory or replicas, or use a smaller index type. Or remove the sizes and let milvusc derive them.",
   source: "milvus-io/milvus.io src/utils/sizingTool.ts (memoryAndDiskCalculator)",
   messages,
   examples: {
@@ -60,7 +58,7 @@ export const workloadExceedsMemory = defineRule({
         },
         see,
         why: "Milvus downloads the index to this disk, and cannot load a collection that does not fit.",
-        help: "Use more replicas or more disk. Or remove the size: milvusc then selects it.",
+        help: "Add disk or replicas, or remove `disk` and let milvusc derive it.",
         fixes: [write(`disk ${Math.ceil(diskBytes / count / 2 ** 30)}Gi`)],
       });
     }

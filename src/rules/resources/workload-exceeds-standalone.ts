@@ -5,14 +5,12 @@ export const workloadExceedsStandalone = defineRule({
   code: "workload-exceeds-standalone",
   severity: { development: "warning", test: "warning", production: "error" },
   summary: "the workload is too large for a standalone",
-  why:
-    "One process loads, searches, indexes and compacts all data, and cannot be extended to a " +
-    "second machine.",
+  why: "A standalone does all work in one process, so it cannot scale beyond one machine.",
   help: "Use `distributed`. To move the data of an existing standalone, back it up and restore it.",
   source: "milvus-io/milvus.io src/parts/sizingCommon/formSection.tsx",
   messages: {
-    beyond: message`a standalone is too small: ${"because"}`,
-    large: message`a distributed cluster is recommended: ${"because"}`,
+    beyond: message`a distributed cluster is needed ${"because"}`,
+    large: message`a distributed cluster is recommended ${"because"}`,
   },
   examples: {
     wrong: "workload { vectors 200M; dim 768 }",

@@ -8,8 +8,8 @@ export const credentialMismatch = defineRule({
   code: "credential-mismatch",
   severity: "error",
   summary: "Milvus and its object store have different users or passwords",
-  why: 'Milvus cannot log in: it retries for a while, logs "Access Denied" and exits with code 134.',
-  help: "Write `credentials` into the block of the object store: milvusc then passes them to both sides.",
+  why: 'Milvus cannot log in: it logs "Access Denied" and exits with code 134.',
+  help: "Replace the variables with `credentials` on the object store, which configures both sides.",
   source: "milvus-io/milvus#24864, #22553; milvus-io/milvus-docs#2251",
   messages: {
     differ: message`${"component"} and ${"store"} are configured with different ${"what"}s`,

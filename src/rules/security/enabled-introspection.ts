@@ -7,11 +7,11 @@ export const enabledIntrospection = defineRule({
   severity: { development: "warning", test: "warning", production: "error" },
   summary: "the expression endpoint of Milvus is on",
   why:
-    "Anyone who reaches the metrics port can evaluate expressions inside Milvus. The only password is " +
-    "the root path in etcd, `by-dev` by default.",
+    "Anyone who reaches the metrics port can evaluate expressions inside Milvus. Its password is just the etcd root " +
+    "path, `by-dev` by default.",
   help: "Remove the key when you have finished debugging.",
   source: "GHSA-7ppg-37fh-vcr6; milvus-io/milvus configs/milvus.yaml @2.6.10, exprEnabled",
-  messages: { on: message`the endpoint /expr is on, which evaluates expressions inside Milvus` },
+  messages: { on: message`the debug endpoint /expr is enabled` },
   examples: {
     wrong: "config { common.security.exprEnabled true }",
     right: "config { common.security.exprEnabled false }",

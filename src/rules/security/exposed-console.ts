@@ -9,7 +9,7 @@ export const exposedConsole = defineRule({
   code: "exposed-console",
   severity: { development: "warning", test: "error", production: "error" },
   summary: "a console or administration port is open to other machines",
-  why: "Consoles give full administrative access, and scanners look for them first.",
+  why: "Anyone who gets in has full admin access.",
   help: "Publish it on 127.0.0.1 and use a tunnel, or put a reverse proxy with a login in front of it.",
   source: "counted: 32 of 66 public Compose files publish MinIO's console",
   messages: {

@@ -20,8 +20,8 @@ export const plaintextCredentials = defineRule({
   source:
     "zilliztech/milvus-helm#140, #128; counted: 47 of 66 public Compose files have minioadmin",
   messages: {
-    literal: message`the user and password of ${"component"} are in the file`,
-    known: message`${"component"} uses the user and password from its documentation`,
+    literal: message`the user and password of ${"component"} are in plain text`,
+    known: message`${"component"} uses its well-known default user and password`,
   },
   examples: {
     wrong: `${withoutStores}; standalone { memory 8Gi }; storage woodpecker, minio { memory 4Gi } >`,

@@ -11,7 +11,7 @@ export const secretInConfig = defineRule({
   why: "Anyone who can read the file, its history or the generated ConfigMap can see the value.",
   help: 'Write `secret "NAME" "KEY"` or `env NAME` instead of the value.',
   source: "milvus-io/milvus-helm#411; zilliztech/milvus-helm#140, #128, #296",
-  messages: { literal: message`the secret value of ${"key"} is in the file` },
+  messages: { literal: message`"${"key"}" holds a secret in plain text` },
   examples: {
     wrong: `${standalone}; standalone { memory 8Gi }; config { etcd.auth.password "something" } >`,
     right:

@@ -41,7 +41,7 @@ export const secretInVariable = defineRule({
     'this value, write the key into `config`, e.g. `config { kafka.saslPassword secret "NAME" "KEY" }`.',
   source: "12factor.net/config; kubernetes.io/docs concepts/configuration/secret",
   messages: {
-    literal: message`the secret value of ${"name"} is in the file`,
+    literal: message`${"name"} holds a secret in plain text`,
     address: message`${"name"} contains an address with a password`,
   },
   examples: {

@@ -7,9 +7,7 @@ export const unknownImage = defineRule({
   code: "unknown-image",
   severity: "warning",
   summary: "milvusc does not know how to configure an image",
-  why:
-    "Images of other publishers use other variables and data folders. Then settings have no effect, and data " +
-    "is lost with the container.",
+  why: "Another image may use different variables and data folders, so settings and data could be lost.",
   help: "Use the image that milvusc selects, or a mirror with the same name.",
   source: "apache/kafka docker/README.md; bitnami/containers#83267",
   messages: {

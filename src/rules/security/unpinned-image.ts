@@ -8,7 +8,7 @@ export const unpinnedImage = defineRule({
   code: "unpinned-image",
   severity: { development: "warning", test: "warning", production: "error" },
   summary: "an image has no tag, or one that moves",
-  why: "The next pull can bring another release, and machines may run different ones.",
+  why: "Each pull may get a different release.",
   help: "Use the tag of a release, or remove `image`: milvusc selects a suitable one.",
   source: "zilliztech/milvus-operator#446; counted: 9 of 111 public files have a floating tag",
   messages: {

@@ -5,10 +5,12 @@ export const unusedRegistry = defineRule({
   code: "unused-registry",
   severity: "warning",
   summary: "no image comes from the original registry that `registry` replaces",
-  why: "The statement has no effect, so images may come from a registry that your machines cannot reach.",
-  help: `Name the original registry of the images: ${upstreams.join(" or ")}.`,
+  why: "Images may still be pulled from a registry that your machines cannot reach.",
+  help: `Name the registry to replace: ${upstreams.join(" or ")}.`,
   source: "the language: grammar/README.md",
-  messages: { upstream: message`no default image comes from ${"upstream"}` },
+  messages: {
+    upstream: message`this \`registry\` has no effect: no default image comes from ${"upstream"}`,
+  },
   examples: {
     wrong: 'registry "hub.docker.com" "registry.example.com/hub"',
     right: 'registry "quay.io" "registry.example.com/quay"',

@@ -29,9 +29,7 @@ export const unusedSecret = defineRule({
           at: ["authorization", "root"],
           params,
           why: 'The user root keeps the default password "Milvus", so anyone can log in.',
-          help:
-            "Change the password of root after the first start, for example in Attu. Or use Milvus 2.4.7 or newer, " +
-            "which reads the secret.",
+          help: "Use Milvus 2.4.7 or newer, or change the root password after the first start.",
           fixes: [remove("the setting")],
         });
       else report("idle", { at: ["secrets", name], params });

@@ -7,7 +7,7 @@ export const backupBesideData = defineRule({
   code: "backup-beside-data",
   severity: { development: "warning", test: "warning", production: "error" },
   summary: "backups are in the object store that they protect",
-  why: "If the object store is lost, or its bucket is deleted, the backups are lost with the data.",
+  why: "Losing that storage destroys both the data and its backups.",
   help: "Use an object store outside of the cluster.",
   source: "zilliztech/milvus-backup configs/backup.yaml: the default is the bucket of Milvus",
   messages: {
@@ -35,7 +35,7 @@ export const backupBesideData = defineRule({
       report("bucket", {
         at,
         params: { bucket: backup.bucket },
-        help: "Use another bucket, or better another object store.",
+        help: "Use another bucket, ideally in another object store.",
       });
   },
 });

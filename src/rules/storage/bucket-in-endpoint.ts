@@ -6,9 +6,7 @@ export const bucketInEndpoint = defineRule({
   code: "bucket-in-endpoint",
   severity: "error",
   summary: "the endpoint of the object store contains the bucket name",
-  why:
-    "The bucket name is added to each request again, so the store looks for a bucket that does " +
-    "not exist.",
+  why: "Requests would contain the name twice, so the store looks for a bucket that does not exist.",
   help: "Remove the bucket name from the endpoint.",
   source: "zilliztech/milvus-helm#99; milvus-io/milvus#25748",
   messages: { twice: message`the endpoint "${"host"}" contains the bucket name "${"bucket"}"` },

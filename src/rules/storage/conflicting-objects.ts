@@ -29,9 +29,7 @@ export const conflictingObjects = defineWorkspaceRule({
   // Only a warning: the two Milvus clusters may be deployed to different Kubernetes clusters.
   severity: "warning",
   summary: "two clusters generate the same Kubernetes objects",
-  why:
-    "The cluster that is applied later overwrites the workloads and Services of the other, and " +
-    "runs on the other's data.",
+  why: "Applying one cluster overwrites the other's workloads and Services, and takes over its data.",
   help: helpFor("namespace"),
   source:
     "kubernetes/website concepts/overview/working-with-objects/names.md; " +
@@ -71,7 +69,7 @@ cluster b standalone < milvus 2.6.27; target k8s { namespace b-vectors } >`,
           fixes: ownName(later, isShared ? [] : [later, earlier]),
           ...(later.variant === "namespace" ? {} : { help: helpFor(words[later.variant]) }),
           ...(later.variant === "alias" && {
-            why: "Clients that use this name reach only one of the two clusters, and maybe the wrong one.",
+            why: "Clients that use this name may reach the wrong cluster.",
           }),
         });
       }

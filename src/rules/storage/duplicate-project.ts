@@ -10,7 +10,7 @@ export const duplicateProject = defineWorkspaceRule({
   why:
     "Containers and volumes are named after the project: starting one cluster replaces the other " +
     "and uses its data.",
-  help: "Write a different `project` into `target compose` of each.",
+  help: "Give each cluster its own `project` in `target compose`.",
   source: "compose-spec/compose-spec 04-version-and-name.md",
   messages: {
     same: message`clusters ${"names"} both use the Compose project "${"project"}" on host "${"host"}"`,

@@ -7,7 +7,7 @@ export const ephemeralData = defineRule({
   code: "ephemeral-data",
   severity: { development: "off", test: "off", production: "error" },
   summary: "in production data is lost when a container is replaced",
-  why: "Every update replaces containers, and data outside a volume is deleted with them.",
+  why: "Data outside a volume is deleted whenever an update replaces the container.",
   help: "Write a disk size instead of `off`, or remove `disk`.",
   source: "zilliztech/milvus-helm#156; milvus-io/milvus#36648, #40418",
   messages: {

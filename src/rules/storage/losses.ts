@@ -14,7 +14,7 @@ export interface Loss {
 const contents: Readonly<Record<DependencyKind, string>> = {
   metadata: "every collection, index and user",
   objects: "every vector and index",
-  queue: "inserted data that is not flushed yet",
+  queue: "unflushed inserts",
 };
 
 /** What a product stores; undefined for Milvus and consoles. */

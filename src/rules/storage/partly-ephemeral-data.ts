@@ -8,12 +8,10 @@ export const partlyEphemeralData = defineRule({
   // Off in production, where `ephemeral-data` reports each `disk off` as an error.
   severity: { development: "warning", test: "warning", production: "off" },
   summary: "some of metadata, objects and messages are persistent, and some are not",
-  why:
-    "After a restart, the remaining data is useless without the lost data: Milvus does not start, or its collections " +
-    "are gone or empty.",
-  help: "Turn `disk` off for all of them, or for none.",
+  why: "After a restart, the stores no longer match: Milvus does not start, or collections are missing or empty.",
+  help: "Remove `disk off`, or set it on all of them.",
   source: "milvus-io/milvus#36648, #40418",
-  messages: { half: message`the data of ${"lost"} is not persistent, but that of ${"kept"} is` },
+  messages: { half: message`data is persistent for ${"kept"}, but not for ${"lost"}` },
   examples: {
     wrong: "storage etcd { disk off }",
     right: "storage etcd { disk off }, minio { disk off }, woodpecker",

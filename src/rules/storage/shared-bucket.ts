@@ -9,7 +9,7 @@ export const sharedBucket = defineWorkspaceRule({
   help: 'Set a different `bucket` or `root-path "…"` for each cluster before they store data.',
   source: "milvus-io/milvus#38637; configs/milvus.yaml (minio.bucketName, minio.rootPath)",
   messages: {
-    same: message`clusters ${"names"} both write to "${"prefix"}" in the bucket "${"bucket"}"`,
+    same: message`clusters ${"names"} share the root path "${"prefix"}" in the bucket "${"bucket"}"`,
   },
   examples: {
     wrong: `cluster one standalone < milvus 2.5.27; external s3 "s3:9000" { bucket "all" } >

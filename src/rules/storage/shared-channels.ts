@@ -7,9 +7,7 @@ export const sharedChannels = defineWorkspaceRule({
   code: "shared-channels",
   severity: "error",
   summary: "two clusters use the same topics of a message queue",
-  why:
-    "Both read and write the same topics: data inserted into one cluster arrives in the other, " +
-    "or is dropped there.",
+  why: "Data inserted into one cluster can end up in the other, or be dropped.",
   help: 'Set a different `root-path "…"` for each cluster: it becomes part of the topic names.',
   source: "milvus-io/milvus#6363; configs/milvus.yaml (msgChannel.chanNamePrefix.cluster)",
   messages: {

@@ -15,9 +15,7 @@ export const sharedDataFolder = defineWorkspaceRule({
   code: "shared-data-folder",
   severity: "error",
   summary: "two components store their data in the same folder or volume",
-  why:
-    "Two processes in one folder overwrite each other's files, or one does not start because of " +
-    "the other's lock.",
+  why: "They may overwrite or lock each other's files.",
   help: "Use a different folder or volume for each.",
   source:
     "milvus-io/milvus deployments/docker/standalone/docker-compose.yml: a folder for each service",
@@ -48,7 +46,7 @@ export const sharedDataFolder = defineWorkspaceRule({
         reported.add(path);
         const isOwn = earlier.one === one;
         const nameOf = ({ component, one: { deployment } }: DataLocation) =>
-          isOwn ? component : `${component} of "${deployment.name}"`;
+          isOwn ? component : `${component} of cluster "${deployment.name}"`;
         report("same", {
           at: stored.path,
           in: one,

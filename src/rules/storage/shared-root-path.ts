@@ -5,13 +5,11 @@ export const sharedRootPath = defineWorkspaceRule({
   code: "shared-root-path",
   severity: "error",
   summary: "two clusters use the same root path in one etcd",
-  why:
-    "Both write the same keys: each cluster changes and deletes the collections and nodes of the " +
-    "other.",
+  why: "Each cluster overwrites and deletes the other's metadata.",
   help: 'Set a different `root-path "…"` for each cluster before they store data.',
   source: "milvus-io/milvus#6363, #7905; configs/milvus.yaml (etcd.rootPath)",
   messages: {
-    same: message`clusters ${"names"} both write to "${"prefix"}" in etcd ${"address"}`,
+    same: message`clusters ${"names"} share the root path "${"prefix"}" in etcd ${"address"}`,
   },
   examples: {
     wrong: `cluster one standalone < milvus 2.5.27; external etcd "e:2379" >

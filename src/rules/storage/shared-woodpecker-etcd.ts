@@ -8,9 +8,7 @@ export const sharedWoodpeckerEtcd = defineWorkspaceRule({
   code: "shared-woodpecker-etcd",
   severity: "error",
   summary: "two Milvus 2.6 clusters with woodpecker share one etcd",
-  why:
-    "Before Milvus 3.0, Woodpecker ignores the root path and stores its metadata under one fixed prefix in etcd: " +
-    "each cluster overwrites that of the other.",
+  why: "Before Milvus 3.0, Woodpecker ignores `root-path`, so the clusters overwrite each other's metadata.",
   help: "Use a separate etcd for each cluster, or another message queue.",
   source: "zilliztech/woodpecker#165; milvus-io/milvus PR #50201",
   messages: {

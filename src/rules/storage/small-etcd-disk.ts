@@ -9,9 +9,7 @@ export const smallEtcdDisk = defineRule({
   code: "small-etcd-disk",
   severity: { development: "warning", test: "warning", production: "error" },
   summary: "the disk of etcd is smaller than its quota",
-  why:
-    "With a full quota, etcd rejects writes but can still be compacted. With a full disk, it " +
-    "stops and may not start again.",
+  why: "The disk can fill up before the quota applies. etcd then stops and may not start again.",
   help: "Use a disk that is larger than the quota.",
   source: "milvus-io/milvus#44614, #16511, #36748; etcd-io/website op-guide (space quota)",
   messages: { small: message`a disk of ${"disk"} is smaller than etcd's quota of ${"quota"}` },

@@ -11,7 +11,7 @@ export const tooManyCopies = defineRule({
   severity: "error",
   summary: "a message queue must store more copies than it has members",
   why: "The queue refuses to create topics or to write to them, and Milvus stops at the first insert.",
-  help: "Remove the variable: the number of copies follows from the number of members.",
+  help: "Remove the variable: milvusc derives it from the number of members.",
   source:
     "apache/kafka docker/examples/docker-compose-files/cluster/combined; " +
     "apache/pulsar conf/broker.conf",

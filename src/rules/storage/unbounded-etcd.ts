@@ -9,14 +9,12 @@ export const unboundedEtcd = defineRule({
   code: "unbounded-etcd",
   severity: "warning",
   summary: "etcd never compacts its history, or has an invalid quota",
-  why:
-    "Milvus writes to etcd all the time. Without compaction or enough quota, etcd fails with " +
-    '"mvcc: database space exceeded".',
+  why: 'Without compaction or enough quota, etcd fails with "mvcc: database space exceeded".',
   help: "Remove the variable: milvusc keeps 1000 revisions and sets a quota of 4Gi.",
   source: "milvus-io/milvus#44614, #16511; deployments/docker/standalone/docker-compose.yml",
   messages: {
     history: message`with ${"variable"} "${"value"}", etcd never compacts its history`,
-    quota: message`${"variable"} "${"value"}" is not between 1 byte and 8Gi, the largest quota that etcd recommends`,
+    quota: message`${"variable"} is ${"value"}, but should be from 1 to 8589934592 (8Gi)`,
   },
   examples: {
     wrong: 'milvus 2.5.27; storage etcd { variables { ETCD_AUTO_COMPACTION_RETENTION "0" } }',
@@ -32,7 +30,7 @@ export const unboundedEtcd = defineRule({
           ...atVariable(component.name, variable, "safe"),
           params: { variable, value },
           ...(Number(value) > most && {
-            why: "A larger database makes etcd slow, and a member takes long to start or to rejoin.",
+            why: "etcd recommends at most 8Gi: a larger database is slow to run and to recover.",
           }),
         });
       };

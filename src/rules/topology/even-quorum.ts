@@ -7,7 +7,7 @@ export const evenQuorum = defineRule({
   code: "even-quorum",
   severity: { development: "warning", test: "warning", production: "error" },
   summary: "etcd, Pulsar or Kafka has an even number of voting members",
-  why: "More than half of the members must run: 2 of 2, 2 of 3, 3 of 4, 3 of 5.",
+  why: "A majority of the members must be running.",
   help: "Use an odd number: 3 members survive one failure, 5 survive two.",
   source: "etcd.io/docs faq, why an odd number of cluster members",
   messages: {

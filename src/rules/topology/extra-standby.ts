@@ -7,13 +7,11 @@ export const extraStandby = defineRule({
   code: "extra-standby",
   severity: "warning",
   summary: "a coordinator has more than one standby",
-  why:
-    "Only one coordinator is active, and one standby takes over if it fails. More standbys add " +
-    "nothing.",
+  why: "Only one replica is active, and failover needs only one standby.",
   help: "Write `x2`.",
   source: "milvus-io/milvus configs/milvus.yaml, enableActiveStandby; milvus-io/milvus#28063",
   messages: {
-    idle: message`${"count"} replicas of ${"role"}: only one active and one standby are useful`,
+    idle: message`${"count"} replicas of ${"role"} are too many: 2 are enough`,
   },
   examples: {
     wrong: "distributed < mixcoord x3 >",

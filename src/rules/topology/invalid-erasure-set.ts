@@ -3,8 +3,7 @@ import { write } from "../fixes.ts";
 import { dependencyOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
-const whySmall =
-  "Too few members remain after a failure. With 4 members, writes continue if one fails, and reads if two fail.";
+const whySmall = "With 4 members, writes survive one failure and reads survive two.";
 
 export const invalidErasureSet = defineRule({
   code: "invalid-erasure-set",
@@ -16,7 +15,7 @@ export const invalidErasureSet = defineRule({
     "minio/minio cmd/endpoint-ellipses.go, docs/distributed/README.md; measured with " +
     "RELEASE.2025-01-20",
   messages: {
-    uneven: message`${"count"} members of ${"product"} cannot be divided into equal sets of up to 16`,
+    uneven: message`${"count"} members of ${"product"} cannot form equal erasure sets of 2 to 16`,
     few: message`${"product"} needs 1 member or at least 4, not ${"count"}`,
     two: message`with 2 members, ${"product"} cannot write data while one of them is down`,
     three: message`with 3 members, ${"product"} loses all data if 2 disks fail`,

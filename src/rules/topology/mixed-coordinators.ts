@@ -11,8 +11,8 @@ export const mixedCoordinators = defineRule({
   severity: "error",
   summary: "a cluster has both `mixcoord` and separate coordinators",
   why:
-    "Both compete for the same key in etcd. The loser exits with a CompareAndSwap error and " +
-    "keeps restarting.",
+    "Duplicate coordinators compete for one etcd key. The loser exits with a CompareAndSwap error and keeps " +
+    "restarting.",
   help: "Remove either `mixcoord` or the separate coordinators.",
   source: "milvus-io/milvus#28063, #33421",
   messages: { both: message`mixcoord already runs ${"roles"}` },

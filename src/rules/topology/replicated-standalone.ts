@@ -6,7 +6,7 @@ export const replicatedStandalone = defineRule({
   code: "replicated-standalone",
   severity: "error",
   summary: "a standalone has several replicas",
-  why: "Each replica acts as the only coordinator: all but one exit, or several change the same metadata.",
+  why: "The replicas conflict: all but one exit, or they change the same metadata.",
   help: "Use a `distributed` cluster to run several processes.",
   source: "milvus-io/milvus#28063; zilliztech/milvus-helm templates: strategy Recreate",
   messages: { several: message`a standalone cannot have ${"count"} replicas` },

@@ -7,14 +7,14 @@ import { mayHaveReplicas } from "../ports/shared-host-port.ts";
 import { firstComponent, listed } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
-const ifRunning = "If the cluster already runs, `build --out` prints how to copy its data.";
+const ifRunning = "For a running cluster, `milvusc build --out` shows how to move the data.";
 
 export const singleMember = defineRule({
   code: "single-member",
   severity: { development: "off", test: "off", production: "warning" },
   summary: "a dependency in production has only one member",
-  why: "A restart or a disk failure makes the only member unavailable.",
-  help: `Use more members, or \`external\` for a service that already exists. ${ifRunning}`,
+  why: "No other member can take over during a restart or disk failure.",
+  help: `Add members, or use an \`external\` service. ${ifRunning}`,
   source: "milvus-io/milvus.io src/utils/sizingTool.ts",
   messages: {
     metadata: message`if the only ${"product"} fails, all Milvus processes lose their session and exit`,

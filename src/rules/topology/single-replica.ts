@@ -17,7 +17,7 @@ export const singleReplica = defineRule({
   severity: { development: "off", test: "off", production: "warning" },
   summary:
     "in production some roles have replicas, but a role that clients need has only one process",
-  why: "Only another process of the same role can take over. Replicas of other roles do not help.",
+  why: "No other replica can take over during a restart or failure.",
   help: "Write `x2`.",
   source:
     "milvus-io/milvus.io docs, High availability; measured: one proxy of two killed, clients " +

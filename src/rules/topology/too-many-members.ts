@@ -5,12 +5,12 @@ import { defineRule, message } from "../rule.ts";
 export const tooManyMembers = defineRule({
   code: "too-many-members",
   severity: "warning",
-  summary: "a dependency has more members than are useful",
-  why: "Every member takes part in every write, so more members make writes slower, not safer.",
+  summary: "a dependency has more members than recommended",
+  why: "More members need more coordination, which can slow writes down.",
   help: "Use fewer members.",
   source: "etcd.io/docs faq, maximum cluster size: seven",
   messages: {
-    many: message`${"product"} has ${"count"} members, but more than ${"most"} are not useful`,
+    many: message`${"product"} has ${"count"} members, but at most ${"most"} are recommended`,
   },
   examples: {
     wrong: "distributed < storage etcd(9) >",

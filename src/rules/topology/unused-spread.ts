@@ -5,7 +5,7 @@ export const unusedSpread = defineRule({
   code: "unused-spread",
   severity: "warning",
   summary: "`spread` is set for a single process",
-  why: "A single process runs in one zone and on one host: if that fails, the process fails.",
+  why: "Spreading needs at least two processes.",
   help: "Use more replicas or members, or remove `spread`.",
   source: "kubernetes.io/docs concepts/scheduling-eviction/topology-spread-constraints",
   messages: { single: message`"spread ${"what"}" has no effect: there is only one ${"component"}` },

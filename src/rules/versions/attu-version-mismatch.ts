@@ -8,7 +8,7 @@ export const attuVersionMismatch = defineRule({
   code: "attu-version-mismatch",
   severity: "warning",
   summary: "the Attu release is made for another Milvus version",
-  why: "Each Attu release is made for one minor version of Milvus. With others, it shows wrong data or none.",
+  why: "Each Attu release is made for one minor version of Milvus. With others, it may show wrong data or none.",
   help: "Remove `image`, or use an Attu release for your Milvus version.",
   source: "zilliztech/attu README.md, compatibility table",
   messages: { other: message`Attu ${"release"} is made for Milvus ${"its"}, not ${"line"}` },

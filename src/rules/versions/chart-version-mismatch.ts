@@ -9,10 +9,8 @@ export const chartVersionMismatch = defineRule({
   code: "chart-version-mismatch",
   severity: "error",
   summary: "the Helm chart does not support this Milvus version",
-  why:
-    "Each chart version can only start the roles of certain Milvus versions. For example, charts before 5.0 " +
-    "cannot start streaming nodes.",
-  help: "Use a chart version that supports your Milvus version.",
+  why: "A chart made for another Milvus version may not start the right roles.",
+  help: "Change `chart` in `target helm`.",
   source: "zilliztech/milvus-helm gh-pages:index.yaml; milvus-io/milvus#50217",
   messages: {
     form: message`"${"chart"}" is not a chart version`,

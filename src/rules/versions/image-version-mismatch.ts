@@ -10,7 +10,7 @@ export const imageVersionMismatch = defineRule({
   severity: "error",
   summary: "an image runs another Milvus version than `milvus` sets",
   why: "Processes of different versions may refuse each other, or misread each other's messages.",
-  help: "Remove `image`: milvusc selects the image of the version in `milvus X.Y.Z`.",
+  help: "Remove `image`: milvusc selects the matching one.",
   source: "milvus-io/milvus#48470",
   messages: { other: message`${"role"} would run Milvus ${"found"}, not ${"version"}` },
   examples: {

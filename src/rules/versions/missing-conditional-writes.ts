@@ -10,9 +10,7 @@ export const missingConditionalWrites = defineRule({
   code: "missing-conditional-writes",
   severity: "error",
   summary: "woodpecker uses an object store without conditional writes",
-  why:
-    "Woodpecker uses them to notice a second process that writes to the same log. Without them, this Milvus " +
-    "version panics at startup.",
+  why: "Without them, this Milvus version panics at startup.",
   help: `Use MinIO ${least} or newer.`,
   source: "zilliztech/woodpecker#54; milvus-io/web-content v3.0.x/site/en/adminGuide/woodpecker.md",
   messages: {
@@ -43,7 +41,7 @@ export const missingConditionalWrites = defineRule({
         report("replaced", {
           ...place,
           severity: "warning",
-          why: "Milvus works, but only etcd then keeps two processes from writing to the same log.",
+          why: "Milvus works, but relies on etcd alone to prevent concurrent writes to a log.",
         });
       else report("missing", place);
     }

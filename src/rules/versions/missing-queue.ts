@@ -10,7 +10,7 @@ export const missingQueue = defineRule({
   why:
     "The default depends on the Milvus version. If an upgrade changes the queue, data that is " +
     "not flushed is lost.",
-  help: "Write the queue that the cluster uses.",
+  help: "Name the queue in `storage`.",
   source: "milvus-io/milvus#52475, #50217, #49584",
   messages: { open: message`no message queue set, using ${"queue"}` },
   examples: {

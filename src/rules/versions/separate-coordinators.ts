@@ -7,9 +7,7 @@ export const separateCoordinators = defineRule({
   code: "separate-coordinators",
   severity: { development: "note", test: "note", production: "warning" },
   summary: "a 2.5 cluster has separate coordinators",
-  why:
-    "Only Milvus 2.5.16 or newer with `mixcoord` can be upgraded to 2.6, so separate coordinators " +
-    "must be replaced first.",
+  why: "The upgrade must start from Milvus 2.5.16 or newer with `mixcoord`.",
   help: "Replace the separate coordinators with `mixcoord`.",
   source: "zilliztech/milvus-helm charts/milvus/README.md; milvus-io/milvus#47806",
   messages: {

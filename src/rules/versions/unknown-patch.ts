@@ -5,9 +5,7 @@ export const unknownPatch = defineRule({
   code: "unknown-patch",
   severity: "warning",
   summary: "the Milvus release is newer than those that milvusc knows",
-  why:
-    "Ports, defaults and configuration keys can change between releases, and this milvusc does not know the " +
-    "changes.",
+  why: "Its ports, defaults and configuration keys may differ from what milvusc expects.",
   help: "Read the release notes of Milvus, and update milvusc.",
   source: "milvus-io/milvus releases",
   messages: {

@@ -6,7 +6,7 @@ export const unpinnedVersion = defineRule({
   code: "unpinned-version",
   severity: { development: "warning", test: "warning", production: "error" },
   summary: "no Milvus version is set",
-  why: "Another version of milvusc may select another Milvus version, which is an unintended upgrade.",
+  why: "Updating milvusc may change this default and upgrade Milvus by accident.",
   help: "Write the version that you want.",
   source: "`milvusc explain milvus`",
   messages: { open: message`no Milvus version set, using ${"version"}` },
@@ -25,7 +25,7 @@ export const unpinnedVersion = defineRule({
       at: [],
       params: { version: milvusVersion },
       ...(isOpen && {
-        help: "Write the version that you want, and the message queue: its default depends on the version.",
+        help: "Pin the version, and also the message queue, whose default depends on it.",
       }),
       fixes: [addStatements(...statements)],
     });

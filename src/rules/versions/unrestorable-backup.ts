@@ -8,9 +8,7 @@ export const unrestorableBackup = defineRule({
   severity: "warning",
   summary: "this Milvus version cannot restore its own backups",
   why: "milvus-backup restores data with import functions that are missing or broken in older releases.",
-  help:
-    "To restore a backup, start a cluster with that version or a newer one: it accepts backups of older " +
-    "versions.",
+  help: "Upgrade Milvus, or plan to restore into a newer cluster.",
   source: "zilliztech/milvus-backup README.md, docs/FAQ.md; milvus-io/milvus#47762",
   messages: {
     older: message`backups of Milvus ${"version"} can only be restored into Milvus ${"first"} or newer`,

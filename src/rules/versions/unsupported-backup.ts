@@ -25,12 +25,15 @@ export const unsupportedBackup = defineRule({
     // For a distributed cluster, `unsupported-object-store` already rejects local storage.
     const isOnDisk = dependencyOf(deployment, "objects").placement === "inside";
     if (isOnDisk && deployment.mode === "standalone")
-      report("disk", { at: ["dependencies", "objects"], help: "Use `minio` for the objects." });
+      report("disk", {
+        at: ["dependencies", "objects"],
+        help: "Use `storage minio` instead of `local`.",
+      });
     if (deployment.tls === "mutual")
       report("mutual", {
         at: ["tls"],
         why: "Milvus rejects every connection without one, so nobody can restore the backups.",
-        help: "Use `tls server`.",
+        help: "Use `tls server` instead of `tls mutual`.",
       });
   },
 });

@@ -7,7 +7,7 @@ export const unsupportedGpu = defineRule({
   code: "unsupported-gpu",
   severity: "error",
   summary: "`gpu` is set, but this Milvus version has no GPU support",
-  why: "GPU images exist only for Milvus 2.3 and newer, so the image cannot be pulled.",
+  why: "The image pull fails.",
   help: "Use Milvus 2.3 or newer, or remove `gpu`.",
   source: "milvus-io/milvus release v2.3.0; deployments/docker/gpu/standalone/docker-compose.yml",
   messages: { absent: message`there is no GPU image of Milvus ${"version"}` },

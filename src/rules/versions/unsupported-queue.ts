@@ -8,8 +8,8 @@ export const unsupportedQueue = defineRule({
   code: "unsupported-queue",
   severity: "error",
   summary: "the message queue does not work with this Milvus version or mode",
-  why: "Milvus panics at startup if it cannot use the configured queue.",
-  help: "Use one of the supported queues.",
+  why: "Milvus panics at startup.",
+  help: "Use one of the listed queues.",
   source:
     "milvus-io/milvus internal/util/dependency/factory.go @2.4.0, " +
     "internal/util/streamingutil/util/wal_selector.go @2.6.0",

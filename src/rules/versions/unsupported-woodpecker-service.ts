@@ -4,12 +4,14 @@ import { write } from "../fixes.ts";
 import { dependencyOf, externalOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
+const embed = "plain `woodpecker`, which runs inside Milvus.";
+
 export const unsupportedWoodpeckerService = defineRule({
   code: "unsupported-woodpecker-service",
   severity: "error",
   summary: "the cluster does not support woodpecker as a service",
-  why: "Milvus cannot use the service.",
-  help: "Write `woodpecker` without a number: it then runs inside Milvus.",
+  why: "A member count, as in `woodpecker(3)`, deploys Woodpecker as a separate service.",
+  help: `Use ${embed}`,
   source:
     "milvus-io/milvus pkg/streaming/walimpls/impls/wp/builder.go @2.6.19 and @3.0.0; " +
     "milvus-io/web-content v3.0.x/site/en/adminGuide/woodpecker.md; " +
@@ -34,13 +36,24 @@ export const unsupportedWoodpeckerService = defineRule({
     const at = ["dependencies", "queue"] as const;
     const fixes = [write("woodpecker")];
     if (!hasFeature(version, "woodpeckerService"))
-      report("version", { at, params: { version }, fixes: [write("woodpecker", "safe")] });
-    else if (mode === "standalone") report("mode", { at, fixes: [write("woodpecker", "safe")] });
+      report("version", {
+        at,
+        params: { version },
+        help: `Upgrade Milvus, or use ${embed}`,
+        fixes: [write("woodpecker", "safe")],
+      });
+    else if (mode === "standalone")
+      report("mode", {
+        at,
+        help: `Make the cluster \`distributed\`, or use ${embed}`,
+        fixes: [write("woodpecker", "safe")],
+      });
     else if (queue.members < 3)
       report("members", {
         at,
         params: { count: queue.members },
         why: "Woodpecker writes each part of the log to 3 members.",
+        help: `Use \`woodpecker(3)\`, or ${embed}`,
         fixes: [write("woodpecker(3)"), ...fixes],
       });
     else {
@@ -51,15 +64,13 @@ export const unsupportedWoodpeckerService = defineRule({
         at,
         params: { store },
         fixes,
-        why: "The service cannot store the messages of Milvus there.",
+        why: "Woodpecker could not write its log to the object store.",
       };
       if (external.tls) report("encrypted", place);
       else if (login === undefined)
         report("identity", {
           ...place,
-          help:
-            "Add `credentials` to the external store, or write `woodpecker` without a number: it " +
-            "then runs inside Milvus.",
+          help: `Add \`credentials\` to \`external ${store}\`, or use ${embed}`,
         });
     }
   },

@@ -163,7 +163,7 @@ describe("settings that the chart does not support", () => {
     ["cluster a distributed < storage rustfs, etcd >", "error: the chart cannot deploy rustfs"],
     [
       'cluster a distributed < storage minio { credentials { access-key "admin1"; secret-key "with: colon" } }, etcd >',
-      "error: the chart writes `secret-key` into YAML without quotes, and this value needs them",
+      "error: this value of `secret-key` needs quotes in YAML, but the chart omits them",
     ],
     [
       "cluster minio-a distributed < storage minio, etcd >",
@@ -171,7 +171,7 @@ describe("settings that the chart does not support", () => {
     ],
     [
       "cluster a distributed < querynode { gpu 1 }; storage minio, etcd >",
-      "error: the chart uses one image for all Milvus roles, not milvusdb/milvus:v2.6.27-gpu for querynode",
+      "error: the chart uses one image for all Milvus roles, so querynode cannot use milvusdb/milvus:v2.6.27-gpu",
     ],
     [
       'cluster a standalone < storage etcd { image "quay.io/coreos/etcd:v3.5.18" }, minio >',
@@ -179,7 +179,7 @@ describe("settings that the chart does not support", () => {
     ],
     [
       "cluster a standalone < milvus 3.0.6 >",
-      "note: these values are for chart 5.0.19: milvusc does not know chart 5.0.33 yet",
+      "note: milvusc does not know chart 5.0.33 yet, and writes values for 5.0.19",
     ],
   ])("%s", (text, expected) => {
     expect(limitsOf(text)).toContain(expected);
@@ -191,7 +191,7 @@ describe("settings that the chart does not support", () => {
       `cluster a distributed < mixcoord { image "${image}" }; storage minio, etcd >`,
     );
     expect(limits.filter((one) => one.includes("one image"))).toEqual([
-      `error: the chart uses one image for all Milvus roles, not ${image} for mixcoord`,
+      `error: the chart uses one image for all Milvus roles, so mixcoord cannot use ${image}`,
     ]);
   });
 });

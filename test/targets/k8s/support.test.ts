@@ -50,7 +50,7 @@ describe("notes for settings without an effect", () => {
     ],
     [
       'external etcd "db.example.com:2379"',
-      "note: network policies cannot contain host names, so port 2379 of any address is allowed",
+      "note: network policies cannot match host names, so egress to any address on port 2379 is allowed",
     ],
     [
       'target k8s { ingress "m.example.com" { class nginx } }',
