@@ -99,7 +99,7 @@ export const bindCodes = defineCodes({
       short: message`"${"found"}" is not a full version`,
       floating: message`"${"found"}" is not a fixed version`,
       prerelease: message`"${"found"}" is a pre-release`,
-      image: message`"${"found"}" is an image tag, not a version`,
+      image: message`"${"found"}" names an image, not a version`,
       form: message`"${"found"}" is not a version`,
       line: message`Milvus ${"line"} is not supported, only ${"known"}`,
     },

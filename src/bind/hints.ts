@@ -23,6 +23,8 @@ export const otherTargets = {
   chart: "helm",
 };
 
+const places = 'Remove it, or set a folder with `target compose { data all "./volumes" }`.';
+
 /** Help texts for names that users mistake for statements. */
 export const statementHints = {
   mode: "Write the mode after the name: `cluster NAME distributed <`.",
@@ -34,13 +36,12 @@ export const statementHints = {
   services: "Write each component as a statement: `proxy x2`.",
   components: "Write each component as a statement: `proxy x2`.",
   namespace: "Set it for the Kubernetes target: `target k8s { namespace NAME }`.",
-  volumes: 'Remove it, or set a folder with `target compose { data all "./volumes" }`.',
+  volumes: places,
 };
 
 const sizes = "Write `cpu` and `memory` directly: `memory 4Gi..8Gi` sets request and limit.";
 const publishing = "Publish ports at cluster level: `expose client 19530`.";
 const variables = 'Set environment variables with `variables { NAME "VALUE" }`.';
-const places = 'Remove it, or set a folder with `target compose { data all "./volumes" }`.';
 
 /** Help texts for names that users mistake for settings of a role or dependency. */
 export const settingHints = {

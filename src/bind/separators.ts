@@ -29,7 +29,7 @@ export function gatherItems(
   const names = name === "storage" ? productNames : componentNames;
   const isItem = (text: ast.Text | undefined) =>
     text !== undefined && !text.quoted && names.includes(text.text) && !known.includes(text.text);
-  const split = (item: ast.Item) => {
+  const split = (item: ast.Item): ast.Item[] => {
     const { values, block } = item;
     if (values.length > 1 && values.every(({ text }) => isItem(text)))
       return values.map((value, index) => {
@@ -39,12 +39,14 @@ export function gatherItems(
       });
     const inside = block?.entries ?? [];
     const isBlock = values.length === 0 && inside.length > 0;
-    return isBlock && inside.every((one) => isItem(one.name)) ? inside.map(itemOf) : [item];
+    return isBlock && inside.every((one) => isItem(one.name))
+      ? inside.flatMap(itemsOf).flatMap(split)
+      : [item];
   };
-  const items = isNameless ? [itemOf(written)] : written.items.flatMap(split);
+  const items = (isNameless ? itemsOf(written) : written.items).flatMap(split);
   let { span } = written;
   for (let next = following.at(-1); next && isItem(next.name); next = following.at(-1)) {
-    items.push(itemOf(next));
+    for (const item of itemsOf(next).flatMap(split)) items.push(item);
     span = joinSpans(span, next.span);
     following.pop();
   }
@@ -59,16 +61,20 @@ export function gatherItems(
 }
 
 /** Converts a misparsed statement, such as `minio(4) { … }` or `minio 4`, into a list item. */
-function itemOf({ name, items: [first], span }: ast.Entry): ast.Item {
+function itemsOf({ name, items: [first, ...others], span }: ast.Entry): ast.Item[] {
   const count = /^(?:x?(\d+)|\((\d+)\))$/.exec(first?.values[0]?.text.text ?? "");
   const members =
     count === null ? {} : { members: { ...name, text: String(count[1] ?? count[2]) } };
   const value: ast.Value = { kind: "value", span: name.span, text: name, ...members };
-  return { kind: "item", span, values: [value], ...(first?.block ? { block: first.block } : {}) };
+  const rest = first?.values.slice(count === null ? 0 : 1) ?? [];
+  const block = first?.block ? { block: first.block } : {};
+  return [{ kind: "item", span, values: [value, ...rest], ...block }, ...others];
 }
 
 function printItem({ values, block }: ast.Item): string {
-  const words = values.map(({ text, members }) => text.text + (members ? `(${members.text})` : ""));
+  const words = values.map(
+    ({ text, members }) => textOf(text.span) + (members ? `(${members.text})` : ""),
+  );
   return [...words, ...(block === undefined ? [] : [textOf(block.span)])].join(" ");
 }
 

@@ -190,7 +190,7 @@ export interface KnownVariables {
 /** The milvus.yaml keys that determine where data is stored, each with its default value. */
 export type DataKeys = Readonly<Record<string, string>>;
 
-/** A dependency or console that a program can name. All are in components/. */
+/** A dependency such as etcd, or a tool such as Attu. Each is defined in components/. */
 export interface Product {
   readonly name: string;
   readonly kind: DependencyKind | "console";

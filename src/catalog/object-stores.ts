@@ -128,9 +128,11 @@ export function parityOf(drives: number): number {
   return parity * sets;
 }
 
-/** The number of erasure sets. Each has up to 16 drives. */
+/** The number of erasure sets. All sets have the same size, at most 16 drives. */
 function setsOf(drives: number): number {
-  return Math.ceil(drives / 16);
+  let sets = Math.ceil(drives / 16);
+  while (drives % sets > 0) sets += 1;
+  return sets;
 }
 
 /**

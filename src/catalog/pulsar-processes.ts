@@ -100,8 +100,8 @@ function processOf(
     count,
     image,
     ...(isAtLeast210(image) ? { user: { uid: 10000, gid: 0 } } : {}),
-    // The image supports uid 10000 with any group except root (apache/pulsar docker/pulsar/Dockerfile). Settings are
-    // written to the files in conf.
+    // uid 10000 also works with a non-root group (apache/pulsar docker/pulsar/Dockerfile). The start script edits
+    // /pulsar/conf, so that folder must be writable.
     confinement: {
       ...confined(
         seededFolder("/pulsar/conf"),

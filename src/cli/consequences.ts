@@ -9,7 +9,7 @@ import type { Call } from "./command.ts";
 import { report } from "./compiler.ts";
 import { type FileState, isRemovedCluster, type Run } from "./output.ts";
 
-/** Returns whether the files may be written. */
+/** Reports outages and data at risk. Returns false if data would be left behind, so that nothing is written. */
 export async function reportConsequences(
   call: Call,
   outputs: readonly Output[],

@@ -113,7 +113,10 @@ export function changeSources(
   });
 }
 
-/** Errors that the fixes caused. Errors in later phases do not count, because earlier errors may have hidden them. */
+/**
+ * The errors that the fixes caused. Phases after the one that failed before are ignored: a fix may merely have revealed
+ * their errors.
+ */
 function newErrors(
   before: readonly Diagnostic[],
   after: readonly Diagnostic[],

@@ -5,7 +5,7 @@ import type { Resolved } from "../model/origins.ts";
 import type { TemplatePart } from "../model/schema.ts";
 import type { Artifact, Yaml } from "./artifact.ts";
 
-/** Output as one stream or as files. */
+/** `stream` is for standard output, `files` for `--out`. */
 export type Form = "stream" | "files";
 
 /** Description of a target, available without loading it. */

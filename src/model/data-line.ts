@@ -23,7 +23,7 @@ function visible(text: string): string {
   });
 }
 
-/** The data line without the addresses of external stores, since a store keeps its data when its address changes. */
+/** Like `dataLine`, but without external addresses, so that the data check accepts a store that has moved. */
 export function storedData(deployment: Deployment): string {
   return dataLine(deployment).replace(/@[^/ ]+/g, "");
 }

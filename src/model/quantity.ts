@@ -72,7 +72,8 @@ export function formatDuration(totalSeconds: number): string {
 export function parseAmount(text: string): number | undefined {
   const match = /^(\d+(?:\.\d+)?)(k|M|G)?$/.exec(text);
   if (match === null) return undefined;
-  const amount = Number(match[1]) * (match[2] === undefined ? 1 : (decimal[match[2]] as number));
+  // Multiplication would be inexact: 4.1 * 1e6 is 4099999.9999999995.
+  const amount = Number(`${match[1]}e${Math.log10(decimal[match[2] ?? ""] ?? 1)}`);
   return Number.isSafeInteger(amount) && amount > 0 ? amount : undefined;
 }
 

@@ -36,10 +36,10 @@ function readField(text: string, field?: (typeof fields)[number]): Set<number> |
   const found = new Set<number>();
   for (const item of text.split(",")) {
     const [, range = "", step] = /^([^/]+)(?:\/([1-9]\d*))?$/.exec(item) ?? [];
-    const [from = "", to] = range === "*" ? [`${least}`, `${most}`] : range.split("-", 2);
+    const [from = "", to, surplus] = range === "*" ? [`${least}`, `${most}`] : range.split("-");
     const first = numberOf(from);
     const last = to === undefined ? (step === undefined ? first : most) : numberOf(to);
-    if (first < least || last > most || last < first) return undefined;
+    if (surplus !== undefined || first < least || last > most || last < first) return undefined;
     for (let value = first; value <= last; value += Number(step ?? 1)) found.add(value);
   }
   return found;

@@ -4,7 +4,7 @@ import { stableVersion } from "../catalog/version.ts";
 const stores = 'storage woodpecker, minio { memory 4Gi; credentials secret "minio" }';
 const login = 'authorization on { root secret "root" }';
 
-/** Leaves out `authorization` and the `memory` of Milvus. */
+/** The start of a production cluster, without `authorization` or a memory limit for Milvus. */
 export const withoutLogin = `cluster a standalone < milvus 2.6.27; environment production; ${stores}`;
 
 /** Leaves out the `memory` of Milvus. */

@@ -20,7 +20,10 @@ export function wordsBefore({ written, entry, item }: Level, text: ast.Text): st
   return texts.slice(0, texts.indexOf(text)).map((one) => one.text);
 }
 
-/** Matches `words` against the start of `form`, and returns the indexes that can come next. Empty on a mismatch. */
+/**
+ * Matches `words` against the start of `form`, and returns the positions in `form` that the next word could match.
+ * Empty on a mismatch.
+ */
 export function positionsAfter(form: Form, words: readonly string[]): number[] {
   let positions = [0];
   for (const word of words)

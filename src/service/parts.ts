@@ -41,7 +41,7 @@ export class Parts {
   }
 }
 
-/** Cuts before a cluster only if the preceding cluster is closed. A missed cut costs time, but not correctness. */
+/** Splits the text into one part per cluster, except after an unclosed cluster. Fewer parts only cost time. */
 function cut(text: string, partOf: (start: number, end?: number) => Part): Part[] {
   const [, ...heads] = [...text.matchAll(clusterHead)].map(({ index }) => index);
   const parts: Part[] = [];

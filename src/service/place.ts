@@ -53,9 +53,13 @@ export function wordBefore(
 ): { readonly span: Span; readonly before: SourceFile } {
   const [part, end] = partAt(analysis, offset);
   const { name, text } = part;
-  const [, quoted] =
-    /^(?:[^"\r\n]*"[^"\r\n]*")*[^"\r\n]*("[^"\r\n]*)$/m.exec(text.slice(0, end)) ?? [];
-  const [word = ""] = /[\w.-]*$/.exec(text.slice(0, end)) ?? [];
+  const line =
+    text
+      .slice(0, end)
+      .split(/[\r\n]/)
+      .at(-1) ?? "";
+  const [, quoted] = /^(?:[^"]*"[^"]*")*[^"]*("[^"]*)$/.exec(line) ?? [];
+  const [word = ""] = /[\w.-]*$/.exec(line) ?? [];
   const start = end - (quoted ?? word).length;
   // Include the closing quote, which editors insert automatically.
   const isClosed = quoted !== undefined && text[end] === '"';

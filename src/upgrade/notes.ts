@@ -3,7 +3,7 @@ import { findKey } from "../catalog/configuration.ts";
 import { releaseOf } from "../catalog/images.ts";
 import { lineName, lineOf, lines } from "../catalog/version.ts";
 import type { Resolved } from "../model/origins.ts";
-import { isKubernetes } from "../model/queries.ts";
+import { externalOf, isKubernetes } from "../model/queries.ts";
 import type { Deployment } from "../model/schema.ts";
 import { dependencyOf, listed, milvusComponents } from "../rules/queries.ts";
 import { platforms } from "./platforms/index.ts";
@@ -11,7 +11,8 @@ import type { Stop } from "./stops.ts";
 
 /** Lists the external services, such as `s3 at s3.example.com`. The upgrade does not copy their data. */
 export function externalStores({ deployment }: Resolved) {
-  return deployment.externals.map(({ name, addresses }) => ({
+  const stores = deployment.dependencies.flatMap(({ kind }) => externalOf(deployment, kind) ?? []);
+  return stores.map(({ name, addresses }) => ({
     where: `${name} at ${addresses[0]?.host}`,
     isQueue: dependencyOf(deployment, "queue").product === name,
   }));

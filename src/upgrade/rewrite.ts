@@ -3,7 +3,7 @@ import { findKey, isReadBy } from "../catalog/configuration.ts";
 import type { RoleName } from "../catalog/lines.ts";
 import type { Diagnostic, Edit } from "../diagnostics/diagnostic.ts";
 import { applyFixes, changeSources } from "../diagnostics/fix.ts";
-import type { IrPath, Origins, Resolved } from "../model/origins.ts";
+import type { Resolved } from "../model/origins.ts";
 import { removedTogether, replaced, within, withSetting, withStatements } from "../rules/fixes.ts";
 import { type SourceFile, type Span, textOf } from "../text/source.ts";
 import { entryAt, familyOf, removeEntry, removeName, wordsOf } from "./entries.ts";
@@ -54,7 +54,7 @@ export function rewrite(
   );
   let current = changeSources(sources, versionEdits(about, others, wanted.version));
   const reasons: string[] = [];
-  // Two passes: the first pins the stores, and only then can the second see whether their images change.
+  // Pass 1 writes the current storage products into the program. Pass 2 pins their images where that is needed.
   for (const _ of ["store", "image"]) {
     const moved = clusterIn(compile(current).resolved, about);
     if (moved === undefined) continue;
@@ -100,10 +100,10 @@ function versionEdits(
   version: string,
 ): readonly Edit[] {
   const name = origins.placeOf([]);
-  const written = writtenAt(origins, ["milvusVersion"]);
+  const written = origins.spanOf(["milvusVersion"]);
   const isShared =
     written?.source !== name.source ||
-    others.some((other) => writtenAt(other.origins, ["milvusVersion"])?.start === written?.start);
+    others.some((other) => other.origins.spanOf(["milvusVersion"])?.start === written?.start);
   const present = isShared ? undefined : within(written, deployment.milvusVersion);
   return present === undefined
     ? withStatements(name, `milvus ${version}`)
@@ -120,11 +120,6 @@ function keepEdits({ origins }: Resolved, kept: readonly Kept[]): readonly Edit[
       words === undefined || setting === undefined ? [] : withSetting(words, setting),
     ),
   ];
-}
-
-function writtenAt(origins: Origins, path: IrPath): Span | undefined {
-  const origin = origins.get(path);
-  return origin?.kind === "written" ? origin.span : undefined;
 }
 
 /** Renames each obsolete role's statement to its successor, or removes it if the successor already has a statement. */

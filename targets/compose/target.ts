@@ -41,7 +41,7 @@ function example(used: readonly UserVariable[]): Artifact[] {
   ];
 }
 
-/** Escapes a value for `.env.example`. Values end up in comments or names, so only line breaks matter. */
+/** Replaces control characters with spaces, so that a text cannot start a new line in `.env.example`. */
 function oneLine(text: string): string {
   return text.replace(/[\p{Cc}\u2028\u2029]+/gu, " ");
 }

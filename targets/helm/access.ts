@@ -2,7 +2,11 @@
 import { noted, type Yaml } from "../../src/emit/artifact.ts";
 import type { Labels } from "../../src/emit/kubernetes/layout.ts";
 import type { KubernetesObject } from "../../src/emit/kubernetes/objects.ts";
-import { additionalObjects, ingressAnnotations } from "../../src/emit/kubernetes/services.ts";
+import {
+  additionalObjects,
+  ingressAnnotations,
+  nginx,
+} from "../../src/emit/kubernetes/services.ts";
 import { metadataOf } from "../../src/emit/kubernetes/settings.ts";
 import { type Layout, slotsOf } from "./layout.ts";
 import { entryPods } from "./pods.ts";
@@ -23,8 +27,6 @@ export function access(layout: Layout): Yaml {
     ingress: ingress(layout),
   };
 }
-
-const nginx = "nginx.ingress.kubernetes.io";
 
 function ingress(layout: Layout): Yaml {
   const { ingress: wanted } = layout.options;

@@ -76,7 +76,7 @@ export function switches(layout: Layout): readonly Yaml[] {
     slots.map(({ slot }) => (slot.kind === "messages" ? layout.pulsar : slot.section)),
   );
   const isLogDeployed = used.has(woodpeckerSection);
-  // In distributed mode, `woodpecker.enabled` selects the queue, even if it is embedded in Milvus. Standalone mode uses
+  // Distributed mode needs `woodpecker.enabled` even for the Woodpecker inside Milvus. Standalone mode uses
   // `standalone.messageQueue` instead. Setting both would duplicate the `mq` section in Milvus' configuration.
   if (isCluster && queue.placement === "inside" && queue.product === woodpeckerSection)
     used.add(woodpeckerSection);

@@ -14,7 +14,7 @@ import { dataRecord } from "./init-containers.ts";
 import { firstOrdinal, headlessName, labelsOf, ownerOf, partRenderer, selector } from "./names.ts";
 import { networkPolicies } from "./network.ts";
 import { componentPod, jobPod } from "./pod.ts";
-import { hasService, routes, services } from "./service.ts";
+import { hasService, routes, services, usingInternalService } from "./service.ts";
 
 /** All objects except the Namespace. NetworkPolicies come before the pods, to protect them from the start. */
 export function objects(layout: Layout): readonly KubernetesObject[] {
@@ -85,7 +85,12 @@ function disruptionBudget(component: Component, layout: Layout): readonly Kubern
 
 export function workload(component: Component, layout: Layout): KubernetesObject {
   if (component.schedule !== undefined)
-    return cronJob(component, layout, labelsOf(component, layout), partRenderer(layout, component));
+    return cronJob(
+      usingInternalService(component, layout),
+      layout,
+      labelsOf(component, layout),
+      partRenderer(layout, component),
+    );
   const { template, claims } = componentPod(component, layout);
   const stateful = isStateful(component);
   const fields = stateful

@@ -2,6 +2,7 @@
 import type { Yaml } from "../../src/emit/artifact.ts";
 import { type Layout, restEndpoint, routedEndpoints } from "../../src/emit/kubernetes/layout.ts";
 import { type KubernetesObject, object, truncateName } from "../../src/emit/kubernetes/objects.ts";
+import { usingService } from "../../src/emit/kubernetes/scheduled.ts";
 import {
   gatewayRoute,
   ingressObject,
@@ -182,4 +183,10 @@ export function routes(layout: Layout): readonly KubernetesObject[] {
     ...create(ingress, (name, route) => ingressObject(name, route, layout, { labels })),
     ...create(gateway, (name, route) => gatewayRoute(name, route, layout, labels)),
   ];
+}
+
+/** Makes a backup use the internal Service of Milvus for all ports except the client port. */
+export function usingInternalService(component: Component, layout: Layout): Component {
+  const inside = portGroups(layout.client.component, layout).find(({ isOutside }) => !isOutside);
+  return inside ? usingService(component, inside.name, inside.ports, layout) : component;
 }

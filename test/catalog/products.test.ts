@@ -1,6 +1,7 @@
 /** The plans of each product are complete, refer only to what exists, and keep Java's memory below the limit. */
 import { describe, expect, it } from "vitest";
 import { findKey } from "../../src/catalog/configuration.ts";
+import { parityOf } from "../../src/catalog/object-stores.ts";
 import { products } from "../../src/catalog/products.ts";
 import { lines } from "../../src/catalog/version.ts";
 import { Component, Connection, Job, StartDependency } from "../../src/model/schema.ts";
@@ -168,4 +169,8 @@ describe("plans", () => {
       for (const { volumes } of planOf(one, { isDiskOff: true }).components)
         for (const { persistent } of volumes) expect(persistent).toBe(false);
   });
+});
+
+it("parity is counted for erasure sets of equal size", () => {
+  expect([4, 16, 21, 25, 27, 32].map(parityOf)).toEqual([2, 4, 9, 10, 12, 8]);
 });

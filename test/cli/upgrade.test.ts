@@ -193,3 +193,13 @@ test("streaming nodes start first only if the cluster has any, and only in the u
     "Upgrade to Milvus 2.6.27",
   ]);
 });
+
+test("a plan does not ask for a copy of services that store no data of Milvus", async () => {
+  const program =
+    'cluster a standalone < milvus 2.5.27; monitor { alert "https://chat.example.com/x" } >';
+  const { exit, output } = await milvusc(["upgrade", "a.mvs", "--to", "2.6.27"], {
+    files: { "a.mvs": program },
+  });
+  expect(exit).toBe(0);
+  expect(output).not.toContain("alerts at");
+});

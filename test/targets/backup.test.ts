@@ -4,6 +4,7 @@ import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { hasErrors } from "../../src/diagnostics/diagnostic.ts";
 import { emittedFor } from "../../src/emit/emitted.ts";
 import type { Target } from "../../src/emit/target.ts";
 import type { Resolved } from "../../src/model/origins.ts";
@@ -122,4 +123,32 @@ test.each([
   expect(first.length).toBeGreaterThan(0);
   expect(second.length).toBeGreaterThan(0);
   expect(second.filter((place) => first.includes(place))).toEqual([]);
+});
+
+test.each(["k8s", "helm"])(
+  "%s: with a load balancer, an internal Service has the metrics port",
+  (name) => {
+    const text = program.replace(/>$/, "; target k8s { service load-balancer } >");
+    const target = targets.find((one) => one.name === name) as Target;
+    const objects: readonly Tree[] = emittedFor(
+      compileText(text).resolved[0] as Resolved,
+      target,
+    ).documents;
+    const [, host] =
+      /management\.endpoint=http:\/\/([\w-]+):9091/.exec(JSON.stringify(objects)) ?? [];
+    const service = objects.find(
+      ({ kind, metadata }) => kind === "Service" && metadata.name === host,
+    );
+    expect(service?.spec).toMatchObject({ type: "ClusterIP", ports: [{ port: 9091 }] });
+  },
+);
+
+test.each([
+  ["0 2 * * 7", true],
+  ["0 2 * * 6-7,1", true],
+  ["7 7 7 7 0", false],
+])("Kubernetes rejects the schedule %s: %s", (schedule, isRejected) => {
+  const resolved = compileText(program.replace("0 2 * * *", schedule)).resolved[0] as Resolved;
+  const target = targets.find(({ name }) => name === "k8s") as Target;
+  expect(hasErrors(target.supports(resolved))).toBe(isRejected);
 });

@@ -1,4 +1,4 @@
-/** Total memory and disk that a workload needs, and the units of the sizing rules. */
+/** Calculates the total memory and disk that a workload needs. */
 import type { Workload } from "../../model/schema.ts";
 import type { Footprint, Sized } from "../catalog.ts";
 import { findKey } from "../configuration.ts";

@@ -32,7 +32,7 @@ export const line23: MilvusLine = {
     azure: "2.3.3",
     // The image for GPUs: deployments/docker/gpu/standalone/docker-compose.yml.
     gpu: "2.3.0",
-    // NATS inside a standalone: internal/util/dependency/factory.go.
+    // First release with embedded NATS as a message queue: internal/util/dependency/factory.go.
     natsmq: "2.3.0",
     // Added the key `mq.type` (configs/milvus.yaml). Earlier releases use the first queue with an address.
     queueType: "2.3.0",

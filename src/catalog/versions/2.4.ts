@@ -29,7 +29,7 @@ export const line24: MilvusLine = {
     // The storage type `remote`. Only some 2.3 patches have it, so 2.3 uses `minio`, which always works
     // (internal/storage/factory.go).
     remoteStorage: "2.4.0",
-    // Backups can be restored into this line: zilliztech/milvus-backup README.md.
+    // First release that milvus-backup can restore into: zilliztech/milvus-backup README.md.
     restore: "2.4.0",
     // Added the key `common.security.defaultRootPassword` (configs/milvus.yaml).
     rootPassword: "2.4.7",

@@ -106,11 +106,7 @@ async function buildFiles(call: Call): Promise<number> {
   return exitCodes.success;
 }
 
-export async function emit(
-  call: Call,
-  built: Built,
-  targets: readonly TargetEntry[],
-): Promise<number> {
+async function emit(call: Call, built: Built, targets: readonly TargetEntry[]): Promise<number> {
   const { host } = call;
   const resolved = selectClusters(built.resolved, call.value("cluster"));
   const names = resolved.map(({ deployment }) => deployment.name);
@@ -217,7 +213,7 @@ const verbs = {
 
 function write(host: Host, folder: string, states: readonly FileState[]): number {
   if (reportRefused(host, folder, states)) {
-    host.writeError("No files were written. Use --force to overwrite files, except links.\n");
+    host.writeError("No files were written. Use --force to overwrite existing files.\n");
     return exitCodes.errors;
   }
   const root = host.paths.resolve(host.cwd, folder);

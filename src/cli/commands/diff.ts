@@ -91,7 +91,7 @@ async function diffFiles(call: Call): Promise<number> {
 }
 
 /** Compares the old and new versions. If either has errors, prints them and returns undefined. */
-export async function compareFiles(
+async function compareFiles(
   call: Call,
   old: string,
   now: string,
@@ -163,7 +163,7 @@ function pairClusters(
   return pairs;
 }
 
-export function print({ host, value }: Call, differences: readonly Difference[]): void {
+function print({ host, value }: Call, differences: readonly Difference[]): void {
   const format = value("format") ?? "pretty";
   if (format === "json") host.writeOutput(renderJson(differences));
   else if (format === "markdown") host.writeOutput(renderMarkdown(differences));

@@ -4,6 +4,7 @@
  */
 import { componentsByName, publishedEndpoint } from "../../model/queries.ts";
 import type { Component, Endpoint } from "../../model/schema.ts";
+import { uniqueBy } from "../../text/lists.ts";
 import { takeName } from "../target.ts";
 import {
   type Labels,
@@ -13,7 +14,7 @@ import {
   routedEndpoints,
 } from "./layout.ts";
 import { type KubernetesObject, object, truncateName } from "./objects.ts";
-import { cronJob, serviceAccount } from "./scheduled.ts";
+import { cronJob, serviceAccount, usingService } from "./scheduled.ts";
 import type { PartRenderer } from "./text.ts";
 
 export interface ServicePort {
@@ -83,7 +84,7 @@ export interface Route {
   readonly backend: { readonly name: string; readonly port: number | undefined };
 }
 
-const nginx = "nginx.ingress.kubernetes.io";
+export const nginx = "nginx.ingress.kubernetes.io";
 
 const alb = "alb.ingress.kubernetes.io";
 
@@ -182,10 +183,10 @@ export function additionalObjects(layout: Layout, provided: Provided): readonly 
   const scheduled = layout.deployment.components.flatMap((component) => {
     if (component.schedule === undefined) return [];
     const labels = { ...layout.labels, ...provided.podLabels(component) };
-    return [
-      serviceAccount(component, layout, labels),
-      cronJob(component, layout, labels, provided.word),
-    ];
+    const milvus = layout.client.component;
+    const ports = additionalPorts(milvus, layout, provided);
+    const job = usingService(component, exposedName(milvus, provided), ports, layout);
+    return [serviceAccount(component, layout, labels), cronJob(job, layout, labels, provided.word)];
   });
   return [
     ...services,
@@ -211,7 +212,12 @@ function additionalPorts(
   for (const endpoint of routed)
     if (endpoint !== client.endpoint && !ports.some((one) => one.endpoint === endpoint))
       ports.push({ endpoint, port: endpoint.port });
-  return ports;
+  // Backups need the metrics port, which the chart leaves out of a Service that is reachable from outside.
+  const needsMetrics = layout.deployment.backup && layout.options.serviceType !== "ClusterIP";
+  const endpoint = component.endpoints.find(({ metrics }) => metrics !== undefined);
+  if (!needsMetrics || component !== client.component || endpoint === undefined) return ports;
+  const metrics = { endpoint, port: endpoint.port };
+  return isServed(component, metrics) ? ports : uniqueBy([...ports, metrics], ({ port }) => port);
 }
 
 /** The endpoint and Service that REST requests are forwarded to. */

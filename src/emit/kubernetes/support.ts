@@ -36,6 +36,7 @@ export const sharedCodes = defineCodes({
       monitor: message`${"component"} is not deployed: on Kubernetes, "monitor" uses the existing monitoring`,
       alert: message`the Alertmanager of the Kubernetes cluster decides who gets alerts, not "alert"`,
       restore: message`with "tls", backups need a separate REST port, which the Service for ${"target"} does not have`,
+      sunday: message`Kubernetes does not accept 7 as a weekday in a schedule`,
       alias: message`the alias "${"alias"}" is not a valid Service name`,
     },
     examples: {
@@ -152,7 +153,9 @@ function checkMetadata(
 }
 
 function checkComponents({ components }: Deployment, { unsupported, ignored }: SharedLimits): void {
-  for (const { name, aliases, requirements, logging } of components) {
+  for (const { name, aliases, requirements, logging, schedule = "" } of components) {
+    if (/[\s,-]7\S*\s*$/.test(schedule))
+      unsupported("sunday", ["components", name, "schedule"], {}, "Write 0 or `sun` for Sunday.");
     for (const alias of aliases.filter((one) => !isServiceName(one))) {
       const help = "Use only lower-case letters, digits and `-`, with a letter first.";
       unsupported("alias", ["components", name, "aliases"], { alias }, help);

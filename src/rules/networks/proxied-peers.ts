@@ -62,7 +62,7 @@ export const proxiedPeers = defineRule({
       const pathOf = (name: string) => ["components", component.name, "variables", name] as const;
       if (known.written === undefined) {
         const isEmpty = exceptions.some((name) => written(pathOf(name)) !== undefined);
-        const add = append("add them to `NO_PROXY`", `; NO_PROXY "${names}"`);
+        const add = append("set `NO_PROXY`", `; NO_PROXY "${names}"`);
         report("bare", { at: pathOf(first.proxy), params, fixes: isEmpty ? [] : [add] });
       } else {
         const { name, text } = known.written;

@@ -12,7 +12,7 @@ export const unreachablePort = defineRule({
   source: "docs.docker.com/reference/compose-file/networks, internal",
   messages: {
     one: message`${"component"} is published, but its only network, "${"networks"}", is internal`,
-    several: message`${"component"} is published, but its networks ${"networks"} are all internal`,
+    several: message`${"component"} is published, but all its networks are internal: ${"networks"}`,
   },
   examples: {
     wrong: "network back internal { members all }",

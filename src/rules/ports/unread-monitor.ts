@@ -13,7 +13,7 @@ export const unreadMonitor = defineRule({
     "`milvusc explain monitor`; prometheus-community/helm-charts " +
     "charts/kube-prometheus-stack/values.yaml, podMonitorSelectorNilUsesHelmValues",
   messages: {
-    hidden: message`failures go unnoticed: Grafana is not exposed, and "monitor" has no "alert"`,
+    hidden: message`failures go unnoticed: Grafana is not exposed, and "monitor" has no "alert" setting`,
     unlabelled: message`kube-prometheus-stack ignores this monitor: it has no label "release"`,
   },
   examples: {

@@ -23,8 +23,8 @@ export const backupBesideData = defineRule({
     const [address] = externals.find(({ name }) => name === backupStore)?.addresses ?? [];
     if (backup === undefined || address === undefined) return;
     const at = ["externals", backupStore] as const;
-    // Strip the domain, because Kubernetes host names can include the namespace: `minio.prod`.
-    const host = address.host.split(".")[0] ?? "";
+    // Inside the cluster, the store is `minio`, `minio.NAMESPACE` or `minio.NAMESPACE.svc…`.
+    const [, host = ""] = /^([^.]+)(?:\.[^.]+|\..+\.svc(?:\..+)?)?$/.exec(address.host) ?? [];
     for (const { name, aliases } of componentsOf(deployment, dependencyOf(deployment, "objects")))
       if ([name, ...aliases].includes(host.replace(/-\d+$/, "")))
         report("store", { at, params: { store: name } });

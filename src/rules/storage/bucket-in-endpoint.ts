@@ -22,12 +22,19 @@ export const bucketInEndpoint = defineRule({
     const bucket = bucketOf(deployment);
     for (const { host, port } of store.addresses) {
       if (!host.startsWith(`${bucket}.`)) continue;
-      const corrected = `"${host.slice(bucket.length + 1)}:${port}"`;
+      const rest = host.slice(bucket.length + 1);
+      const corrected = `"${rest}:${port}"`;
+      // Outside of known clouds, a server may simply have the name of its bucket, as in `minio.example.com`.
+      const isCertain = /^s3[.-].*amazonaws\.com|^storage\.googleapis\.com$/.test(rest);
+      if (rest.split(".").length < 3) continue;
       report("twice", {
         at: ["externals", store.name],
         params: { host, bucket },
+        severity: isCertain ? "error" : "warning",
         fixes:
-          store.addresses.length > 1 ? [] : [write(`external ${store.name} ${corrected}`, "safe")],
+          store.addresses.length > 1
+            ? []
+            : [write(`external ${store.name} ${corrected}`, isCertain ? "safe" : "unsafe")],
       });
     }
   },

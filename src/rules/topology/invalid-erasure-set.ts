@@ -3,7 +3,7 @@ import { write } from "../fixes.ts";
 import { dependencyOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
-const whySmall = "With 4 members, writes survive one failure and reads survive two.";
+const whySmall = "Writes need more than half of the members, and reads at least half.";
 
 export const invalidErasureSet = defineRule({
   code: "invalid-erasure-set",

@@ -1,4 +1,4 @@
-import { write } from "../fixes.ts";
+import { edit, replaced } from "../fixes.ts";
 import { milvusComponents } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
@@ -20,7 +20,7 @@ export const replicatedStandalone = defineRule({
       report("several", {
         at: ["components", name, "count"],
         params: { count },
-        fixes: [write("standalone")],
+        fixes: [edit(`remove \`x${count}\``, (words) => replaced(words, "standalone"))],
       });
     }
   },

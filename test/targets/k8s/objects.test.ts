@@ -241,3 +241,13 @@ test("secrets are referenced, never created", () => {
   expect(text).not.toContain("--from-literal");
   expect(text).toContain("create secret generic tls --from-file=tls.crt=tls.crt");
 });
+
+test("a Job may run on the same nodes as its component", () => {
+  const all = manifests(
+    resolveText(`cluster a distributed < milvus 2.6.27; storage pulsar(3);
+      target k8s { place all { tolerate "milvus" } } >`),
+  );
+  expect(find(all, "Job", "pulsar-init").spec.template.spec.tolerations).toEqual([
+    { key: "milvus", operator: "Exists" },
+  ]);
+});
