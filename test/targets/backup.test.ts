@@ -145,6 +145,7 @@ test.each(["k8s", "helm"])(
 
 test.each([
   ["0 2 * * 7", true],
+  ["0 2 * * 07", true],
   ["0 2 * * 6-7,1", true],
   ["7 7 7 7 0", false],
 ])("Kubernetes rejects the schedule %s: %s", (schedule, isRejected) => {

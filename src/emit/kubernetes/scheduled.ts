@@ -82,7 +82,7 @@ export function cronJob(
 const lateSeconds = 3600;
 
 /**
- * Points the addresses of Milvus with these ports at `service`, as in `proxy-inside:9091` for `proxy:9091`. A Service
+ * Makes a backup reach these ports through `service`: `proxy:9091` becomes `proxy-inside:9091`. A Service
  * that is reachable from outside has only the client port, so backups must find the other ports elsewhere.
  */
 export function usingService(

@@ -154,7 +154,7 @@ function checkMetadata(
 
 function checkComponents({ components }: Deployment, { unsupported, ignored }: SharedLimits): void {
   for (const { name, aliases, requirements, logging, schedule = "" } of components) {
-    if (/[\s,-]7\S*\s*$/.test(schedule))
+    if (/[\s,-]0*7\S*\s*$/.test(schedule))
       unsupported("sunday", ["components", name, "schedule"], {}, "Write 0 or `sun` for Sunday.");
     for (const alias of aliases.filter((one) => !isServiceName(one))) {
       const help = "Use only lower-case letters, digits and `-`, with a letter first.";

@@ -45,9 +45,7 @@ interface Holder {
 
 /** The label for the component that already has the host name. For an implicit component, it refers to the cluster. */
 function heldBy({ origins }: Resolved, { component: { name }, path }: Holder): string {
-  return origins.get(path)?.kind === "written"
-    ? `used by ${name}`
-    : `${name} is part of this cluster`;
+  return origins.spanOf(path) ? `used by ${name}` : `${name} is part of this cluster`;
 }
 
 function checkAliases(one: Resolved, report: Report): void {

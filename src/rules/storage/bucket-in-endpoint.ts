@@ -2,6 +2,9 @@ import { write } from "../fixes.ts";
 import { defineRule, message } from "../rule.ts";
 import { bucketOf } from "./sharing.ts";
 
+/** Words with which the host names of object stores often begin. */
+const serverNames = ["minio", "storage"];
+
 export const bucketInEndpoint = defineRule({
   code: "bucket-in-endpoint",
   severity: "error",
@@ -26,7 +29,7 @@ export const bucketInEndpoint = defineRule({
       const corrected = `"${rest}:${port}"`;
       // Outside of known clouds, a server may simply have the name of its bucket, as in `minio.example.com`.
       const isCertain = /^s3[.-].*amazonaws\.com|^storage\.googleapis\.com$/.test(rest);
-      if (rest.split(".").length < 3) continue;
+      if (!isCertain && serverNames.includes(bucket)) continue;
       report("twice", {
         at: ["externals", store.name],
         params: { host, bucket },

@@ -146,7 +146,7 @@ function mayShareKubernetes(one: Deployment, other: Deployment): boolean {
 
 /** The span that sets the name. Falls back to the span of the cluster's name. */
 function placeOfName({ one, paths }: ClaimedName): Span {
-  return one.origins.placeOf(paths.find((path) => one.origins.get(path)?.kind === "written") ?? []);
+  return one.origins.placeOf(paths.find((path) => one.origins.spanOf(path)) ?? []);
 }
 
 /**
