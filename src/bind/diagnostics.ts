@@ -63,6 +63,7 @@ export const bindCodes = defineCodes({
       "size by a factor of a billion: `4096m` is about 4 bytes, `4096Mi` is 4 GiB.",
     messages: {
       wrong: message`expected ${"expected"}, found "${"found"}"`,
+      wide: message`use "${"meant"}", not the full-width "${"found"}"`,
       parentheses: message`"${"name"}" takes no number in parentheses`,
       count: message`write the number of replicas as x${"count"}`,
       members: message`write the number of members as "${"example"}"`,

@@ -8,6 +8,7 @@ import { nearestFix, safeFix, unsafeFix, writeFix } from "../diagnostics/define.
 import type { Fix } from "../diagnostics/diagnostic.ts";
 import { suggest } from "../diagnostics/suggest.ts";
 import type * as ast from "../syntax/ast.ts";
+import { asciiOf } from "../syntax/full-width.ts";
 import { once } from "../text/once.ts";
 import { joinSpans, type Span, spanOf, textOf } from "../text/source.ts";
 import { type Bound, productName, type Scope } from "./bound.ts";
@@ -38,6 +39,16 @@ export function reportWrongValue(
   const { text } = value.text;
   const at = value.span;
   const type = types[argument.type];
+  const ascii = asciiOf(text);
+  if (ascii !== text && type.read(ascii, value) !== undefined) {
+    const index = [...text].findIndex((character, place) => character !== ascii[place]);
+    report("invalid-value", "wide", {
+      at,
+      params: { found: text[index] ?? "", meant: ascii[index] ?? "" },
+      fixes: [writeFix(value.text.span, asciiOf(textOf(value.text.span)))],
+    });
+    return;
+  }
   const meant = type.meant?.(text);
   const fixes: Fix[] = [];
   // A product keeps its number of members.
@@ -121,7 +132,7 @@ export function reportUnknownTarget(
     at: span,
     params: { name: text },
     help: knownHere(known),
-    fixes: near === undefined ? [] : [writeFix(span, near, false)],
+    fixes: near === undefined ? [] : [writeFix(span, near, near === text.toLowerCase())],
   });
 }
 
@@ -233,9 +244,9 @@ export function reportWrongArguments(
     });
     return;
   }
-  const members = /^x([1-9]\d*)$/.exec(found)?.[1];
+  const members = /^x?([1-9]\d*)$/.exec(found)?.[1];
   const product = group.values[match.index - 1];
-  if (entry === statements.storage && members !== undefined && product !== undefined) {
+  if (entry === statements.storage && members !== undefined && product && !product.members) {
     const example = `${product.text.text}(${members})`;
     const span = joinSpans(product.span, value.span);
     report("invalid-value", "members", {

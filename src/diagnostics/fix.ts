@@ -32,7 +32,7 @@ export function applyFixes(sources: readonly SourceFile[], plan: FixPlan): Fixed
   let diagnostics = plan.check(current);
   let count = 0;
   let round = 0;
-  let fixes = compatible(diagnostics, current);
+  let fixes = compatible(diagnostics, current, phase);
   for (let checks = 1; fixes.length > 0 && round < roundLimit && checks < checkLimit; checks += 1) {
     const changed = changeSources(
       current,
@@ -48,14 +48,23 @@ export function applyFixes(sources: readonly SourceFile[], plan: FixPlan): Fixed
     [current, diagnostics] = [changed, found];
     count += fixes.length;
     round += 1;
-    fixes = compatible(diagnostics, current);
+    fixes = compatible(diagnostics, current, phase);
   }
   return { sources: current, diagnostics, count };
 }
 
 /** Selects safe fixes within the given files. If two fixes conflict, the earlier one is selected. */
-function compatible(diagnostics: readonly Diagnostic[], sources: readonly SourceFile[]): Fix[] {
+function compatible(
+  diagnostics: readonly Diagnostic[],
+  sources: readonly SourceFile[],
+  phase: (diagnostic: Diagnostic) => number,
+): Fix[] {
   const own = new Set(sources);
+  // The parser skips the text of a syntax error. A later phase has not seen it, so its fix would delete it.
+  const skipped = new Map(sources.map((source) => [source, new Set<number>()]));
+  for (const one of diagnostics)
+    if (isError(one) && phase(one) === 0 && one.fixes.length === 0)
+      skipped.get(one.primary.source)?.add(one.primary.start);
   // The offsets that edits touch. Adjacent edits conflict too: the order of two insertions would be undefined, and
   // deleting adjacent lines could delete too much.
   const taken = new Map(sources.map((source) => [source, new Set<number>()]));
@@ -63,9 +72,11 @@ function compatible(diagnostics: readonly Diagnostic[], sources: readonly Source
   for (const diagnostic of diagnostics) {
     const fix = diagnostic.fixes.find(({ safe, edits }) => safe && edits.length > 0);
     if (fix === undefined || !fix.edits.every(({ span }) => own.has(span.source))) continue;
+    const isLater = phase(diagnostic) > 0;
     const clash = fix.edits.some(({ span: { source, start, end } }) => {
       for (let offset = start; offset <= end; offset += 1)
-        if (taken.get(source)?.has(offset)) return true;
+        if (taken.get(source)?.has(offset) || (isLater && skipped.get(source)?.has(offset)))
+          return true;
       return false;
     });
     if (clash) continue;

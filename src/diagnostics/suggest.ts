@@ -3,7 +3,7 @@ import { compareText } from "../text/lists.ts";
 
 export interface Suggestion {
   readonly name: string;
-  /** True if this is the only similar name and is at most two edits away, which makes the fix safe. */
+  /** True if this is the only similar name and is at most two edits away, with the same digits. The fix is then safe. */
   readonly only: boolean;
 }
 
@@ -25,7 +25,9 @@ export function suggest(word: string, names: readonly string[]): Suggestion | un
   near.sort((a, b) => a.distance - b.distance || compareText(a.name, b.name));
   const best = near[0];
   if (best === undefined) return shortened(word, names);
-  return { name: best.name, only: near.length === 1 && best.distance <= 2 };
+  // The digits of `etcd3` or `proxyx2` are no typo: they may be a count.
+  const hasSameDigits = word.replace(/\D/g, "") === best.name.replace(/\D/g, "");
+  return { name: best.name, only: near.length === 1 && best.distance <= 2 && hasSameDigits };
 }
 
 /** Returns a bit mask of the letters in the word. */

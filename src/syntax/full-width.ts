@@ -26,12 +26,14 @@ const wide = /[。、《》〈〉【】×！＃-＆（-～]/;
 /** After a word such as 测试, punctuation belongs to a sentence that lacks its quotes, unless it ends the statement. */
 const mistyped = new RegExp(`[；｛｝《》＜＞]|(?<![\\u3040-\\u9FFF])${wide.source}`, "g");
 
+/** A text with each full-width character replaced by the one ASCII character that its key types. */
+export function asciiOf(text: string): string {
+  return text.replace(new RegExp(wide, "g"), (found) => keys[found] ?? found.normalize("NFKC"));
+}
+
 /** Keeps the length, so that the offsets of tokens stay valid. */
 function toAscii(text: string): string {
-  return text
-    .replace("、、", "//")
-    .replace(/。$/, ";")
-    .replace(mistyped, (found) => keys[found] ?? found.normalize("NFKC"));
+  return text.replace("、、", "//").replace(/。$/, ";").replace(mistyped, asciiOf);
 }
 
 /** Tokenizes a file as it was meant. Only invalid words are converted, so texts in quotes and comments stay. */

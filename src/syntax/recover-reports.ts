@@ -111,7 +111,9 @@ export function reportBracket(
   const at = tokenSpan(source, token);
   const gap = spanOf(source, at.end, next?.startOffset ?? at.end);
   const end = token.image === "[" && isBlank(gap) ? gap.end : at.end;
-  const fixes = [safeFix("remove `[ ]`", { span: { ...at, end }, text: "" })];
+  const joinsWords =
+    /\w/.test(source.text[at.start - 1] ?? "") && /\w/.test(source.text[end] ?? "");
+  const fixes = [safeFix("remove `[ ]`", { span: { ...at, end }, text: joinsWords ? " " : "" })];
   report("unexpected-sign", "list", { at, fixes });
 }
 

@@ -48,20 +48,28 @@ export function readTexts(reporter: Reporter, token: IToken, place: Place): ITok
 function replaced(
   { source, report }: Reporter,
   token: IToken,
-  variant: "quotes" | "bare" | "localhost",
+  variant: "quotes" | "bare" | "localhost" | "range",
   meant: string,
 ): IToken[] {
   const span = tokenSpan(source, token);
-  const text = variant === "localhost" ? meant : quoted(meant);
+  const isWord = variant === "localhost" || variant === "range";
+  const text = isWord ? meant : quoted(meant);
+  const fix = variant === "bare" && isSlip(meant) ? unsafeFix : safeFix;
   const title = variant === "quotes" ? "use double quotes" : `write \`${text}\``;
   const place = {
     at: span,
     params: { found: shortened(token.image, 40) },
-    fixes: [safeFix(title, { span, text })],
+    fixes: [fix(title, { span, text })],
   };
   const help = "Use `127.0.0.1` for this machine.";
   report("unquoted-text", variant, variant === "localhost" ? { ...place, help } : place);
-  return [retyped(token, variant === "localhost" ? Word : Text, text)];
+  return [retyped(token, isWord ? Word : Text, text)];
+}
+
+/** A sign such as `·` among ASCII is more likely a slip of the input method than a text. Quotes would hide it. */
+function isSlip(text: string): boolean {
+  const foreign = text.replace(/[ -~]/g, "");
+  return foreign !== "" && !/\p{L}/u.test(foreign);
 }
 
 function unterminated({ source, report }: Reporter, token: IToken): IToken[] {
@@ -107,6 +115,10 @@ function bareText(reporter: Reporter, token: IToken, place: Place): IToken[] {
   }
   const port = /^localhost:(\d+)$/i.exec(token.image)?.[1];
   if (port !== undefined) return replaced(reporter, token, "localhost", `127.0.0.1:${port}`);
+  const [, least = "", most] = /^(x?\d[\w.]*)[…~—–]+(\d[\w.]*)$/.exec(token.image) ?? [];
+  const takesRange = ["cpu", "memory"].includes(place.statement ?? "") || least.startsWith("x");
+  if (most !== undefined && takesRange)
+    return replaced(reporter, token, "range", `${least}..${most}`);
   // Do not suggest quotes for `expose client 8080:19530`. The real mistake is the container port, which src/bind
   // reports as `invalid-value`.
   const isPublished = place.statement === "expose" && /^[\d.]+(?::\d+)+$/.test(token.image);

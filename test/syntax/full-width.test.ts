@@ -19,6 +19,11 @@ test.each([
   ["expose client 127。0。0。1：19530", "expose client 127.0.0.1:19530"],
   ["proxy { cpu：2 }", "proxy { cpu 2 }"],
   ["storage 【etcd，minio】", "storage etcd,minio"],
+  ["storage etcd【3】，minio［４］", "storage etcd(3),minio(4)"],
+  ["querynode x2～8 { memory 4Gi……8Gi; cpu 1…2 }", "querynode x2..8 { memory 4Gi..8Gi; cpu 1..2 }"],
+  ['external etcd "e。example.com：2379"', 'external etcd "e.example.com:2379"'],
+  ["proxy { variables { A 1~2 } }", 'proxy { variables { A "1~2" } }'],
+  ["target K8S { namespace a }", "target k8s { namespace a }"],
   ["proxy\u3000x2；\u3000attu", "proxy x2; attu"],
   ["proxy x2 ／／a，b\u3000（c）。", "proxy x2 //a，b\u3000（c）。"],
   ["proxy x2 、、 a；b", "proxy x2 // a；b"],
@@ -36,6 +41,17 @@ test.each([
   expect(fixed(program(written))).toBe(program(meant));
 });
 
+test.each([
+  "storage etcd3",
+  "storage minio-4",
+  "proxyx2",
+  "storage kafka(3; minio(4)",
+  "proxy { cpu 1·5 }",
+  "config { log\u200blevel warn }",
+])("%s stays, because no fix is certain", (written) => {
+  expect(fixed(program(written))).toBe(program(written));
+});
+
 test("the brackets of a cluster, and a program that is full-width throughout", () => {
   const meant = "cluster a standalone<milvus 2.6.27; storage etcd(3), minio { memory 4Gi }>";
   expect(fixed(meant.replace("<", "《").replace(">", "》"))).toBe(meant);
@@ -45,6 +61,7 @@ test("the brackets of a cluster, and a program that is full-width throughout", (
 
 test.each([
   ["storage etcd，minio，kafka", ['error: use ",", not the full-width "，"']],
+  ['external etcd "e.example.com：2379"', ['error: use ":", not the full-width "："']],
   ["proxy x１２", ['error: use "12", not the full-width "１２"']],
   ["\u3000proxy\u3000x2", ["note: use an ASCII space, not the full-width space U+3000"]],
   ['proxy { variables { TZ "\u3000；" } } // \u3000，', []],
