@@ -64,8 +64,9 @@ export async function differenceOf(
   if (after === undefined)
     return { ...plain, note: "no longer built. The running cluster is not changed" };
   const now = await sideOf(after);
+  const missing = `no Milvus found${now.hidden ? `: ${now.hidden}` : ""}`;
   if (before === undefined)
-    return { ...plain, note: now.value ? "new" : "no Milvus found", diagnostics: now.diagnostics };
+    return { ...plain, note: now.value ? "new" : missing, diagnostics: now.diagnostics };
   const old = await sideOf(before);
   if (old.value === undefined || now.value === undefined) {
     const [problem] = [...old.diagnostics, ...now.diagnostics];

@@ -3,7 +3,7 @@ import { compareText } from "../text/lists.ts";
 
 export interface Suggestion {
   readonly name: string;
-  /** True if this is the only similar name and is at most two edits away, with the same digits. The fix is then safe. */
+  /** True if the fix is safe: this is the only similar name, at most two edits away, with the same digits. */
   readonly only: boolean;
 }
 

@@ -42,6 +42,8 @@ export interface Given {
   /** Used if the image has no version. */
   readonly milvus?: string | undefined;
   readonly chart?: string | undefined;
+  /** Another version of these files. It tells the format of files that are too short to show one. */
+  readonly counterpart?: readonly YamlFile[] | undefined;
   /** Which of `View.clusters` to read, from 0. */
   readonly cluster?: number | undefined;
   /** The name of the folder that holds the files, which is Compose's default project. */

@@ -88,8 +88,11 @@ function* tokensOf(source: SourceFile): Generator<CST.Token> {
   if (source.text.length > limits.characters)
     throw tooLarge(`more than ${limits.characters} characters`, here());
   let count = 0;
-  // The library takes no lone CR as a line end.
-  for (const lexeme of new Lexer().lex(source.text.replace(/\r(?!\n)/g, "\n"))) {
+  // The library takes no lone CR as a line end. `helm get values` prints a title, which becomes a comment.
+  const text = source.text
+    .replace(/\r(?!\n)/g, "\n")
+    .replace(/^(?:USER-SUPPLIED|COMPUTED) VALUES:/, (title) => `#${title.slice(1)}`);
+  for (const lexeme of new Lexer().lex(text)) {
     if (parser.stack.length > 2 * limits.depth) throw tooDeep(here());
     if (++count > limits.tokens) throw tooLarge(`more than ${limits.tokens} tokens`, here());
     for (const token of parser.next(lexeme)) {

@@ -3,7 +3,7 @@ import { targetEntries } from "../../../targets/index.ts";
 import { isFormat1, isFromSource, isWrittenAt, readStamp, type Stamp } from "../../emit/stamp.ts";
 import { groupBy } from "../../text/lists.ts";
 import { once } from "../../text/once.ts";
-import { baseName, entryOf, type Folder, type Snapshot, sourcesOf, treeOf } from "./snapshot.ts";
+import { baseName, entryOf, type Folder, type Snapshot, sourcesOf, treesOf } from "./snapshot.ts";
 
 type File = Folder["files"][number];
 
@@ -56,14 +56,25 @@ export async function everythingIn(within: Folder): Promise<readonly Snapshot[]>
 
 async function handWritten(files: readonly File[], within: Folder): Promise<readonly Snapshot[]> {
   const { formatOf } = await import("../../read/read.ts");
-  const trees = (await Promise.all(files.map(treeOf))).flatMap(({ value }) => value ?? []);
-  const entry = await formatOf(trees, targetEntries);
+  const entry = await formatOf((await treesOf(files)).value, targetEntries, within.given);
   if (entry === undefined) return [];
   const { mainFiles } = await entry.reader();
   if (mainFiles === undefined || within.isPicked) return [snapshotOf(files, entry.name, within)];
   // The tool of such a format reads one file, and that file leads to the others.
   const [main] = mainFiles.flatMap((name) => named(files, name));
   return main === undefined ? [] : [snapshotOf([main], entry.name, within)];
+}
+
+/** The files of `within` that stand for `other` of the other side, read in its format because they show none. */
+export async function counterpartOf(other: Snapshot, within: Folder): Promise<Snapshot> {
+  const names = sourcesOf(other).map(({ name }) => baseName(name));
+  const files = within.files.filter(
+    (file) =>
+      within.isPicked || (folderOf(file) === other.folder && names.includes(baseName(file.path))),
+  );
+  const plain = { ...other, within, stamp: undefined };
+  if (files.length === 0) return { ...plain, files: within.files };
+  return { ...plain, files, counterpart: (await treesOf(other.files)).value };
 }
 
 function named(files: readonly File[], name: string): readonly File[] {

@@ -44,6 +44,8 @@ export interface Snapshot {
   readonly stamp?: Stamp | undefined;
   /** Files that the change leaves alone. They matter only if something new may be meant to replace them. */
   readonly isKept?: boolean;
+  /** Set for files that show no format, and are taken to have that of the other side. */
+  readonly counterpart?: readonly YamlFile[];
 }
 
 export function entryOf(target: string): TargetEntry {
@@ -88,19 +90,31 @@ export const treeOf = once(async (source: SourceFile) =>
   (await import("../../read/yaml.ts")).loadYaml(source),
 );
 
+/** The files that are valid YAML, and the errors of the others. */
+export async function treesOf(files: Snapshot["files"]): Promise<Result<readonly YamlFile[]>> {
+  const log = createCollector();
+  const value: YamlFile[] = [];
+  for (const file of files) {
+    const tree = "source" in file ? file : log.take(await treeOf(file));
+    if (tree !== undefined) value.push(tree);
+  }
+  return { value, diagnostics: log.diagnostics };
+}
+
+interface Read extends Result<Side | undefined> {
+  /** What could not be read, and so may hide a Milvus. */
+  readonly hidden?: string | undefined;
+}
+
 /** There is no value after an error, or if the files deploy no Milvus. */
-export const sideOf = once(async (snapshot: Snapshot): Promise<Result<Side | undefined>> => {
-  const { cluster, within, resolved, stamp } = snapshot;
+export const sideOf = once(async (snapshot: Snapshot): Promise<Read> => {
+  const { cluster, within, resolved, stamp, counterpart } = snapshot;
   const reader = await entryOf(snapshot.target).reader();
   const log = createCollector();
-  const files: YamlFile[] = [];
-  for (const file of snapshot.files) {
-    const tree = "source" in file ? file : log.take(await treeOf(file));
-    if (tree !== undefined) files.push(tree);
-  }
-  if (files.length < snapshot.files.length || !reader.recognizes(files))
-    return { value: undefined, diagnostics: log.diagnostics };
+  const files = log.take(await treesOf(snapshot.files));
   const { given = {} } = within ?? {};
+  if (files.length < snapshot.files.length || !reader.recognizes(files, { ...given, counterpart }))
+    return { value: undefined, diagnostics: log.diagnostics };
   const folder = (given.folder ?? "") + snapshot.folder;
   const milvus = resolved?.deployment.milvusVersion ?? stamp?.milvusVersion;
   // Flags fill in what hand-written files lack. They must not override what a program says.
@@ -126,7 +140,8 @@ export const sideOf = once(async (snapshot: Snapshot): Promise<Result<Side | und
           folder,
           companions,
         };
-  return { value, diagnostics: log.diagnostics };
+  const hidden = view?.unread.find(({ hides }) => hides !== "settings")?.why;
+  return { value, diagnostics: log.diagnostics, hidden };
 });
 
 /** An absolute path into the folder, as `docker compose config` prints it, is another spelling of the relative one. */

@@ -7,7 +7,7 @@ import { isSame } from "../../read/fields.ts";
 import { type Difference, differenceOf } from "../difference.ts";
 import { isUnaccepted, summarize } from "../kind.ts";
 import type { Rebuild } from "../shell.ts";
-import { everythingIn, predecessors } from "./folder.ts";
+import { counterpartOf, everythingIn, predecessors } from "./folder.ts";
 import { pairUp } from "./pairing.ts";
 import { type Folder, generated, type Snapshot, treeOf } from "./snapshot.ts";
 
@@ -193,11 +193,12 @@ async function toFiles(before: Version, after: Folder, request: Request): Promis
   const later = (await everythingIn(after)).filter(isChosen);
   if (!isProgram(before)) {
     const earlier = (await everythingIn(before)).filter(isChosen);
-    // A file that no reader knows any more is read in its former format, which says that Milvus is gone from it.
-    const emptied = earlier
-      .slice(0, 1)
-      .map((one) => ({ ...one, within: after, files: after.files }));
-    return { earlier, later: later.length > 0 ? later : emptied };
+    const [old, now] = [earlier[0], later[0]];
+    // A file that shows no format is read in that of its other version. It has defaults only, or no Milvus.
+    if (old && !now) return { earlier, later: [await counterpartOf(old, after)] };
+    if (now && !old && before.files.length > 0)
+      return { earlier: [await counterpartOf(now, before)], later };
+    return { earlier, later };
   }
   const used = await load(targets.length > 0 ? targets : later.map(({ target }) => target));
   const old = generate(select(before, request).chosen, used, beside(later), after);

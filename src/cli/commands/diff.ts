@@ -92,11 +92,15 @@ async function diffFiles(call: Call): Promise<number> {
   if (diagnostics.length > 0) return exitCodes.errors;
   // A commit may lack the deployment, which is then new. An operand without one is a wrong path.
   const isOldEmpty =
-    ref === undefined && "prefix" in before && (await everythingIn(before)).length === 0;
+    ref === undefined &&
+    differences.every((one) => one.before === undefined) &&
+    "prefix" in before &&
+    (await everythingIn(before)).length === 0;
   if (isOldEmpty || differences.length === 0)
     throw new UsageError(
       `found no deployment in ${isOldEmpty ? old : now}`,
-      "Name a program, a YAML file that deploys Milvus, or a folder that `build --out` wrote.",
+      "Name a program, a YAML file that deploys Milvus, or a folder that `build --out` wrote. " +
+        "Very short Helm values need --chart.",
     );
   print(call, ref === undefined ? differences : await withUncompared(call, ref, differences));
   const limit = call.value("fail-on") as Rank | undefined;

@@ -11,7 +11,6 @@ import { catalogVersion, findCluster, versionOf } from "../../../src/read/cluste
 import { mountedLayers } from "../../../src/read/cluster/settings.ts";
 import { readMounted } from "../../../src/read/kubernetes/container.ts";
 import {
-  isObject,
   knownAt,
   objectsIn,
   objectsView,
@@ -38,24 +37,31 @@ import { spanOf } from "../../../src/text/source.ts";
 import { chartLayers } from "./settings.ts";
 import { type Release, readWorkloads, roleSections, workloadSections } from "./workloads.ts";
 
-export const reader: Reader = {
-  // Values can be as short as `null`. Naming a chart says that they are values.
-  recognizes: (files, given) =>
-    valuesIn(files).some(isMilvusValues) ||
-    ((given?.chart ?? fromComments(files, "chart", "--version")) !== undefined &&
-      objectsIn(files).length === 0),
-  read,
-  spell,
-};
+export const reader: Reader = { recognizes, read, spell };
 
-/** A chart that has Milvus' chart as a dependency keeps its values under `milvus`. */
+/** Values can be as short as `null`. A named chart, or another version of the file, then says that they are values. */
+function recognizes(files: readonly YamlFile[], { chart, counterpart }: Given = {}): boolean {
+  const values = valuesIn(files);
+  if (values.some(isMilvusValues)) return true;
+  if (objectsIn(files).length > 0 || values.some((one) => flagAt(one, "enabled") === false))
+    return false;
+  if (counterpart !== undefined) return isInParent(valuesIn(counterpart)) === isInParent(values);
+  return (chart ?? fromComments(files, "chart", "--version")) !== undefined;
+}
+
+/** A chart that has Milvus' chart as a dependency keeps its values under `milvus`. Chart.yaml has an `apiVersion`. */
 function valuesIn(files: readonly YamlFile[]): readonly YamlNode[] {
   return files
     .flatMap(({ documents }) => documents)
-    .filter((one) => !isObject(one))
-    .map(
-      (one) => [one, get(one, "milvus")].find((values) => values && isMilvusValues(values)) ?? one,
-    );
+    .filter((one) => get(one, "apiVersion") === undefined)
+    .map((one) => {
+      const inner = get(one, "milvus");
+      return inner?.fields && !isMilvusValues(one) ? inner : one;
+    });
+}
+
+function isInParent(values: readonly YamlNode[]): boolean {
+  return values.some(({ keyAt }) => keyAt !== undefined);
 }
 
 /** milvus.yaml and the values of other charts have sections of the same names, so most keys count only in pairs. */
