@@ -1,4 +1,4 @@
-/** Makes one tree of Compose files: expands short forms, resolves `extends`, and merges as Compose does. */
+/** Merges Compose files into one tree as Compose does, with short forms, `include` and `extends` resolved. */
 import {
   type Entry,
   entriesAt,
@@ -47,6 +47,7 @@ export const composeShape = fields({
 
 export function mergeFiles(documents: readonly YamlNode[], load: Given["load"]): YamlNode {
   return documents
+    .flatMap((document) => withIncluded(document, load, new Set([document.at.source.name])))
     .map((document) => {
       const services = get(document, "services");
       if (services?.fields === undefined) return document;
@@ -68,6 +69,49 @@ function withFields({ at, keyAt, tag }: YamlNode, all: Iterable<Entry>): YamlNod
 const loadOnce = once(loadYaml);
 const longestChain = 20;
 
+/** The document of a file in the same folder. The relative paths of any other file would have another base. */
+function documentBeside(
+  file: string | undefined,
+  from: YamlNode,
+  load: Given["load"],
+): YamlNode | undefined {
+  const source =
+    file && /^(?:\.\/)?[^/\\$]+$/.test(file) ? load?.(file, from.at.source) : undefined;
+  return source && "name" in source ? loadOnce(source).value?.documents[0] : undefined;
+}
+
+/** The included documents, and then this one. An entry that cannot be followed stays, and so counts as unread. */
+function withIncluded(
+  document: YamlNode,
+  load: Given["load"],
+  seen: Set<string>,
+): readonly YamlNode[] {
+  const include = get(document, "include");
+  if (include?.items === undefined) return [document];
+  const left: YamlNode[] = [];
+  const included = include.items.flatMap((item) => {
+    // With `env_file` or `project_directory`, the file has variables or a base of its own.
+    const file = textAt(item) ?? (item.fields?.size === 1 ? textAt(item, "path") : undefined);
+    const other = documentBeside(file, item, load);
+    if (other?.fields === undefined) left.push(item);
+    if (other?.fields === undefined || seen.has(other.at.source.name)) return [];
+    seen.add(other.at.source.name);
+    // Only the including file names the project.
+    return withIncluded(
+      mapNode(
+        entriesAt(other).filter(([key]) => key !== "name"),
+        other.at,
+      ),
+      load,
+      seen,
+    );
+  });
+  const own = entriesAt(document).filter(([key]) => key !== "include");
+  const unread: Entry[] =
+    left.length === 0 ? [] : [["include", listNode(left, include.at, include.keyAt)]];
+  return [...included, mapNode([...own, ...unread], document.at)];
+}
+
 /** An `extends` that cannot be resolved stays in the service, and so counts as unread. */
 function extended(
   service: YamlNode,
@@ -79,11 +123,7 @@ function extended(
   const own = entriesAt(service).map(([key, node]): Entry => [key, longForm(key, node)]);
   const name = textAt(service, "extends") ?? textAt(service, "extends", "service");
   const file = textAt(service, "extends", "file");
-  // The relative paths of a file in another folder would have another base.
-  const source =
-    file && /^(?:\.\/)?[^/\\$]+$/.test(file) ? load?.(file, service.at.source) : undefined;
-  const other = source && "name" in source ? loadOnce(source).value?.documents[0] : undefined;
-  const home = file === undefined ? document : other;
+  const home = file === undefined ? document : documentBeside(file, service, load);
   const base = name === undefined ? undefined : get(home, "services", name);
   if (base === undefined || home === undefined || depth > longestChain)
     return withFields(service, own);

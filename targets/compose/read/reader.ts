@@ -13,6 +13,7 @@ import {
   mapNode,
   placeOf,
   type YamlFile,
+  type YamlNode,
 } from "../../../src/read/node.ts";
 import { checkShape } from "../../../src/read/shape.ts";
 import { currentText, known } from "../../../src/read/value.ts";
@@ -58,13 +59,24 @@ const spellings: Readonly<Partial<Record<Spelled, string>>> = {
 export const reader: Reader = {
   recognizes: (files) =>
     files.some(({ documents }) =>
-      documents.some((one) => get(one, "services")?.fields && !get(one, "apiVersion")),
+      documents.some(
+        (one) => (get(one, "services")?.fields || includesFiles(one)) && !get(one, "apiVersion"),
+      ),
     ),
   read,
   companions: [".env", ...overrideNames],
   mainFiles: mainNames,
   spell: (setting) => spellings[setting],
 };
+
+/** Other tools have `include` too, but also keys that Compose lacks. */
+function includesFiles(document: YamlNode): boolean {
+  const keys = /^(?:include|name|version|networks|volumes|configs|secrets|x-.*)$/;
+  return (
+    get(document, "include")?.items !== undefined &&
+    entriesAt(document).every(([key]) => keys.test(key))
+  );
+}
 
 type Beside = (name: string, isRequired?: boolean) => readonly SourceFile[];
 
@@ -107,12 +119,16 @@ function laterFiles(
 
 function viewOf(project: Project, files: readonly YamlFile[]): View {
   const { root, given, unread } = project;
-  const services = entriesAt(root, "services").map(([name, node]) =>
-    readService(name, node, project),
+  const services = withLinks(
+    entriesAt(root, "services").map(([name, node]) => readService(name, node, project)),
   );
   const included = get(root, "include");
   if (included)
-    unread.push({ why: "`include` is not followed", at: placeOf(included), hides: "clusters" });
+    unread.push({
+      why: "`include` is followed only to plain files in this folder",
+      at: placeOf(included),
+      hides: "clusters",
+    });
   const cluster = findCluster(
     {
       workloads: withProfiles(services, project),
@@ -150,6 +166,17 @@ function viewOf(project: Project, files: readonly YamlFile[]): View {
     required: [...required].map((name) => `${name} in ${folder}.env`),
     others: { "start order": order, networks, volumes, configs, secrets },
   };
+}
+
+/** `links: [SERVICE:ALIAS]` of a Milvus role gives the service another name that it can dial. */
+function withLinks(services: readonly Workload[]): readonly Workload[] {
+  const links = services
+    .filter(({ product }) => product === "milvus")
+    .flatMap(({ node }) => itemsAt(node, "links").map(({ value }) => String(value).split(":")));
+  return services.map((one) => {
+    const aliases = links.flatMap(([name, alias]) => (name === one.name && alias) || []);
+    return { ...one, hosts: [...new Set([...one.hosts, ...aliases])] };
+  });
 }
 
 /** A service in a profile that is off has no containers. If that leaves no Milvus, the first one's profile is on. */

@@ -3,13 +3,13 @@ import type { Result } from "../../../src/diagnostics/diagnostic.ts";
 import { findCluster } from "../../../src/read/cluster/cluster.ts";
 import { mountedLayers } from "../../../src/read/cluster/settings.ts";
 import { readMounted } from "../../../src/read/kubernetes/container.ts";
+import { isKustomization, kustomized } from "../../../src/read/kubernetes/kustomize.ts";
 import {
   isMilvusResource,
   isObject,
   knownAt,
   objectsIn,
   objectsView,
-  ofKind,
   placeNamed,
   titleOf,
   workloadKinds,
@@ -17,13 +17,12 @@ import {
 import {
   entriesAt,
   listNode,
-  placeOf,
   textAt,
   type YamlFile,
   type YamlNode,
 } from "../../../src/read/node.ts";
 import { checkShape, fields, list, scalar } from "../../../src/read/shape.ts";
-import type { Given, Reader, Spelled, Unread, View } from "../../../src/read/view.ts";
+import type { Given, Reader, Spelled, View } from "../../../src/read/view.ts";
 import { spanOf } from "../../../src/text/source.ts";
 import { isOurs, readWorkloads } from "./workload.ts";
 
@@ -41,7 +40,10 @@ const spellings: Readonly<Partial<Record<Spelled, string>>> = {
 
 export const reader: Reader = {
   recognizes: (files) =>
-    files.every(({ documents }) => documents.length === 0 || documents.some(isObject)) &&
+    files.every(
+      (file) =>
+        file.documents.length === 0 || file.documents.some(isObject) || isKustomization(file),
+    ) &&
     objectsIn(files).length > 0 &&
     !objectsIn(files).some(isMilvusResource),
   read,
@@ -70,13 +72,11 @@ const workloadShape = fields({
 });
 
 function read(files: readonly YamlFile[], given: Given): Result<View | undefined> {
-  const all = objectsIn(files);
-  const [kustomization] = ofKind(all, "Kustomization");
-  const objects = all.filter((one) => one !== kustomization);
+  const { objects, namespace: applied, unread } = kustomized(files);
   const running = objects.filter(isRunning);
   const diagnostics = running.flatMap((one) => checkShape(one, workloadShape));
   if (diagnostics.length > 0) return { value: undefined, diagnostics };
-  const manifests = { objects, unread: changesBy(kustomization) };
+  const manifests = { objects, unread };
   const cluster = findCluster(
     {
       workloads: running.flatMap((one) => readWorkloads(one, manifests)),
@@ -88,9 +88,7 @@ function read(files: readonly YamlFile[], given: Given): Result<View | undefined
     given,
   );
   const milvus = cluster.workloads.find(({ product }) => product === "milvus");
-  const namespace =
-    knownAt(kustomization, "namespace") ??
-    knownAt(milvus?.node ?? running[0], "metadata", "namespace");
+  const namespace = applied ?? knownAt(milvus?.node ?? running[0], "metadata", "namespace");
   const value = {
     target: "k8s",
     files,
@@ -108,19 +106,4 @@ function isRunning(object: YamlNode): boolean {
   const kind = textAt(object, "kind") ?? "";
   const isOwned = entriesAt(object, "metadata").some(([key]) => key === "ownerReferences");
   return workloadKinds.includes(kind) || (kind === "Pod" && !isOwned);
-}
-
-/** Kustomize is not run, so whatever it can change about data is unread. */
-function changesBy(kustomization: YamlNode | undefined): Unread[] {
-  return entriesAt(kustomization)
-    .filter(
-      ([key]) =>
-        /^(?:patches|name|replica|replacements|components|transformers|images)/.test(key) &&
-        key !== "namespace",
-    )
-    .map(([key, node]) => ({
-      why: `\`${key}\` of the kustomization is not applied`,
-      at: placeOf(node),
-      hides: "all",
-    }));
 }

@@ -7,6 +7,7 @@ import {
   findCluster,
   versionOf,
 } from "../../../src/read/cluster/cluster.ts";
+import { kustomized } from "../../../src/read/kubernetes/kustomize.ts";
 import {
   isMilvusResource,
   knownAt,
@@ -57,17 +58,22 @@ const resourceShape = fields({
 });
 
 function read(files: readonly YamlFile[], given: Given): Result<View | undefined> {
-  const all = objectsIn(files);
+  const { objects: all, namespace: applied, unread } = kustomized(files);
   const resources = all.filter(isMilvusResource);
   const found = resources[given.cluster ?? 0];
   const root = found ?? mapNode([], spanOf(files[0]?.source ?? { name: "", text: "" }, 0, 0));
   const diagnostics = checkShape(root, resourceShape);
   if (diagnostics.length > 0) return { value: undefined, diagnostics };
-  const resource = resourceOf(
+  const own = resourceOf(
     root,
     all.filter((one) => one !== root),
     given,
   );
+  const resource = {
+    ...own,
+    namespace: applied ?? own.namespace,
+    unread: [...own.unread, ...unread],
+  };
   const { spec, release, namespace } = resource;
   const stores = storeWorkloads(resource);
   const layers = operatorLayers(resource, stores);

@@ -1,0 +1,41 @@
+/** What a kustomization among the files does to their objects. */
+import { entriesAt, placeOf, type YamlFile, type YamlNode } from "../node.ts";
+import type { Value } from "../value.ts";
+import type { Unread } from "../view.ts";
+import { knownAt, objectsIn, ofKind } from "./objects.ts";
+
+interface Kustomized {
+  /** Without the kustomization. */
+  readonly objects: readonly YamlNode[];
+  /** Replaces the namespace of all objects. */
+  readonly namespace: Value | undefined;
+  readonly unread: Unread[];
+}
+
+/** Kustomize knows its file by the name, so `apiVersion` and `kind` are optional. */
+export function isKustomization({ source }: YamlFile): boolean {
+  return /(?:^|[\\/])kustomization\.ya?ml$/.test(source.name);
+}
+
+/** Kustomize is not run, so whatever else it can change about data is unread. */
+export function kustomized(files: readonly YamlFile[]): Kustomized {
+  const all = objectsIn(files);
+  const kustomization =
+    ofKind(all, "Kustomization")[0] ?? files.find(isKustomization)?.documents[0];
+  const unread = entriesAt(kustomization)
+    .filter(([key]) =>
+      /^(?:patches|name(?!space)|replica|replacements|components|transformers|images)/.test(key),
+    )
+    .map(
+      ([key, node]): Unread => ({
+        why: `\`${key}\` of the kustomization is not applied`,
+        at: placeOf(node),
+        hides: "all",
+      }),
+    );
+  return {
+    objects: all.filter((one) => one !== kustomization),
+    namespace: knownAt(kustomization, "namespace"),
+    unread,
+  };
+}
