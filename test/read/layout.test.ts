@@ -29,6 +29,12 @@ test.each([
 });
 
 const pinned = compose.replace("=shop-minio:9000", "=s3:9000\n    extra_hosts: [s3:192.0.2.1]");
+const linked = compose
+  .replace("    ports:", "    links: []\n    ports:")
+  .replace(
+    "services:",
+    "services:\n  other: { image: etcd, command: etcd --data-dir /d, volumes: [./d:/d] }",
+  );
 
 test.each([
   [
@@ -41,6 +47,26 @@ test.each([
   ],
   ["a variable of a sub-chart", values("minio", "environment: {}"), "{}", "{ MINIO_VOLUMES: /x }"],
   ["a mount inside the data", compose, ":/etcd]", ":/etcd]\n    tmpfs: /etcd/member"],
+  [
+    "a mount on RocksMQ's second folder",
+    compose,
+    "lib/milvus]",
+    "lib/milvus, ./q:/var/lib/milvus/rdb_data_meta_kv]",
+  ],
+  [
+    "a pinned address for a deployed store",
+    compose,
+    "    ports:",
+    "    extra_hosts: [meta:192.0.2.1]\n    ports:",
+  ],
+  ["a link to another server", linked, "links: []", "links: [other:meta]"],
+  [
+    "MinIO's own file of variables",
+    compose,
+    "[objects:/minio_data]",
+    "[objects:/minio_data, ./m.env:/m.env]\n    environment: [MINIO_CONFIG_ENV_FILE=/m.env]",
+  ],
+  ["a command of a sub-chart", values("etcd", "args: []"), "[]", "[--data-dir=/x]"],
   ["another configuration folder", compose, "- MINIO", "- MILVUSCONF=/x\n      - MINIO"],
   ["another machine behind a name", pinned, "192.0.2.1", "192.0.2.2"],
   [

@@ -110,6 +110,9 @@ function etcdFolders(workload: Workload): readonly Value[] {
 const switches = /^--?(?:quiet|anonymous|json|(?:no-)?compat|console-enable)$|=/;
 
 function drives(workload: Workload): readonly Value[] {
+  const file = variable(workload, "MINIO_CONFIG_ENV_FILE");
+  if (file !== undefined && mountOf(workload.mounts, currentText(file)) !== undefined)
+    return [unknown(`${workload.name} may take its folders from ${file.text}`, file.at)];
   const { words } = programOf(workload.command);
   const start = words.findIndex(({ text }) => text === "server" || text === "rustfs");
   const operands = words.filter(({ text }, index) => {

@@ -16,6 +16,7 @@ const chartKeys: readonly (readonly [key: RegExp, standard?: string])[] = [
   [/^logsDirs$/, "/bitnami/kafka/data"],
   [/^persistence\.mountPath$/, "/bitnami/kafka"],
   [/^minBrokerId$/, "0"],
+  [/^(?:command|args)$/],
   [/^(?:zookeeperChrootPath|externalZookeeper\.servers|startFromSnapshot\.enabled)$/],
   [
     /^(?:zookeeper\.)?(?:namespace|namespaceOverride|existingConfigmap|dataLogDir|externalZookeeperServerList)$/,

@@ -2,8 +2,8 @@
 import { productOf } from "../../catalog/products.ts";
 import { uniqueBy } from "../../text/lists.ts";
 import { once } from "../../text/once.ts";
-import { currentText, resolvedOf, type Value } from "../value.ts";
-import type { Store, Unread, Workload } from "../view.ts";
+import { currentText, joined, resolvedOf, type Value } from "../value.ts";
+import type { Disk, Store, Unread, Workload } from "../view.ts";
 import { expandRanges, programOf } from "./commands.ts";
 import { type Dialled, splitAddresses } from "./dialled.ts";
 import { absolute, disksAt, mountedFolders, variable } from "./disks.ts";
@@ -39,7 +39,7 @@ export function storeOf(dialled: Dialled, around: Surroundings): Store {
       ...store,
       placement: "inside",
       workloads: [milvus.name],
-      disks: disksAt(milvus, absolute(folder, "/milvus")),
+      disks: innerDisks(milvus, dialled.product, absolute(folder, "/milvus")),
     };
   }
   const [first] = members;
@@ -64,9 +64,19 @@ export function storeOf(dialled: Dialled, around: Surroundings): Store {
     workloads: all.map(({ name }) => name),
     identity: all.map((one) => variable(one, ...identities)).find(Boolean),
     disks,
-    names: { ...store.names, ...layoutOf(all, disks) },
+    names: { ...store.names, ...pinnedHosts(milvus, addresses), ...layoutOf(all, disks) },
     at: first.at,
   };
+}
+
+/** RocksMQ has a second folder (`kvSuffix` in rocksmq_impl.go). It counts if it is on another mount. */
+function innerDisks(milvus: Workload, product: string, folder: Value): Store["disks"] {
+  const disks = disksAt(milvus, folder);
+  if (product !== "rocksmq") return disks;
+  const second = disksAt(milvus, joined([folder, "_meta_kv"]));
+  const isApart = ({ kind, source }: Disk) =>
+    !disks.some((one) => one.kind === kind && one.source.text === source.text);
+  return [...disks, ...second.filter(isApart)];
 }
 
 const identities = [
