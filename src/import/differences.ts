@@ -2,11 +2,12 @@
 import { findKey, isReadBy } from "../catalog/configuration.ts";
 import { isSameToday, shownStore } from "../changes/stores.ts";
 import { formatBytes } from "../model/quantity.ts";
+import { objectsIn, titleOf } from "../read/kubernetes/objects.ts";
 import { textAt } from "../read/node.ts";
 import { resolvedOf, type Value } from "../read/value.ts";
 import type { View, Workload } from "../read/view.ts";
 import { isDefault, isHiddenKey, isWiring } from "./config.ts";
-import { clientRole } from "./draft.ts";
+import { clientRole, type Note } from "./draft.ts";
 
 const today = (value: Value | undefined): string | undefined => resolvedOf(value) ?? value?.text;
 
@@ -77,6 +78,17 @@ export function whatChanges(before: View, after: View): string[] {
     ),
     ...changedSettings(before, after),
   ];
+}
+
+/** Kubernetes objects beside the cluster in the old files, such as its Namespace. */
+export function objectsLeft(before: View, after: View): Note[] {
+  const emitted = objectsIn(after.files).map(titleOf);
+  return objectsIn(before.files)
+    .filter((one) => one !== before.root && !emitted.includes(titleOf(one)))
+    .map((one) => ({
+      what: `keep ${titleOf(one)} in a file of your own: Argo CD and Flux delete what leaves the files`,
+      span: one.at,
+    }));
 }
 
 /** The view has only the bookies of a chart's Pulsar, and a program sizes the other processes after them. */

@@ -9,7 +9,7 @@ import { resolvedOf } from "../read/value.ts";
 import type { Given, View } from "../read/view.ts";
 import type { SourceFile } from "../text/source.ts";
 import { decompile } from "./decompile.ts";
-import { whatChanges, whatStays } from "./differences.ts";
+import { objectsLeft, whatChanges, whatStays } from "./differences.ts";
 import { doubts } from "./doubts.ts";
 import type { HandoverFiles, Note } from "./draft.ts";
 import type { Imported } from "./imported.ts";
@@ -45,6 +45,9 @@ export async function importFiles(
     report: renderRefusal(sources, notes),
     diagnostics,
   });
+  // A failed `helm get values` prints nothing, which must not pass for the chart's defaults.
+  if (sources.every(({ text }) => text.trim() === ""))
+    return refused([{ what: "it is empty. For a release without values, pass `{}`" }]);
   const { value: before, diagnostics } = await readView(sources, entries, given);
   if (hasErrors(diagnostics)) return refused([{ what: "the file has errors" }], diagnostics);
   if (before?.mode === undefined)
@@ -74,7 +77,11 @@ export async function importFiles(
     given,
   );
   const { changes } = compareViews(before, after, await entry.platform());
-  const risks = changes.filter(({ rank, code }) => rank === "data" || code === "immutable-field");
+  // The switch deletes no object, and the report lists those that the user has to keep.
+  const risks = changes.filter(
+    ({ rank, code }) =>
+      (rank === "data" && code !== "pruned-namespace") || code === "immutable-field",
+  );
   if (risks.length > 0)
     return refused([
       ...risks.map(({ object, message }) => ({
@@ -111,6 +118,7 @@ export async function importFiles(
     ],
     tasks: [
       ...written.tasks,
+      ...objectsLeft(before, after),
       ...(hasErrors(program.diagnostics) ? [{ what: "fix the errors of the program" }] : []),
     ],
     folder: paths.folder,

@@ -23,7 +23,8 @@ export function argumentFor(
   value: Value,
   isHidden: boolean,
 ): string | undefined {
-  if (isHidden && !draft.isCheck && value.kind !== "unknown") {
+  const isPublic = value.text === publicLogin || reference(value)?.endsWith(quoted(publicLogin));
+  if (isHidden && !isPublic && !draft.isCheck && value.kind !== "unknown") {
     const variable = name.toUpperCase().replace(/\W/g, "_");
     if (draft.importer?.passwordsIn === "variables") return fromVariable(draft, variable, value);
     if (secretOf(value) !== undefined) return reference(value);

@@ -205,3 +205,14 @@ test("a kept MinIO image without curl gets a health check that it can run", asyn
   const { output } = await milvusc(["build", "-", "--target", "compose"], { input: program });
   expect(output).toContain("|| mc ready local");
 });
+
+test("MinIO's documented login is no password, also in a variable that nothing reads", async () => {
+  const environment = { MINIO_ACCESS_KEY: "minioadmin", MINIO_SECRET_KEY: "hunter2-key" };
+  const { program } = await imported(file(milvus({ environment })));
+  expect(program).toContain("MINIO_ACCESS_KEY minioadmin; MINIO_SECRET_KEY env MINIO_SECRET_KEY");
+});
+
+test("a store that Milvus dials through a link is not taken for an external one", async () => {
+  const linked = milvus({ links: ["etcd:meta"], environment: { ETCD_ENDPOINTS: "meta:2379" } });
+  expect((await imported(file(linked))).program).toContain("storage etcd");
+});

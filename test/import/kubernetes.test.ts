@@ -93,3 +93,15 @@ test("a Pulsar that Milvus does not dial is reported, and leaves no settings", a
   expect(program).not.toMatch(/claims|zookeepers/);
   expect(report).toContain("not in the program: pulsarv3");
 });
+
+test("other objects in the file are left to the user", async () => {
+  const text = `{ apiVersion: v1, kind: Namespace, metadata: { name: shop } }\n---\n${resource({})}`;
+  const { report } = await imported({ "m.yaml": text }, "--namespace", "shop");
+  expect(report).toContain("m.yaml:1: keep Namespace shop in a file of your own");
+});
+
+test("empty input is not taken for the chart's defaults", async () => {
+  expect(await refused({ "values.yaml": "\n" }, ...installed("5.0.19"))).toContain("it is empty");
+  const none = { "values.yaml": "USER-SUPPLIED VALUES:\nnull\n" };
+  expect((await imported(none, ...installed("5.0.19"))).program).toContain("pulsar(3)");
+});
