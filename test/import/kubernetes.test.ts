@@ -105,3 +105,8 @@ test("empty input is not taken for the chart's defaults", async () => {
   const none = { "values.yaml": "USER-SUPPLIED VALUES:\nnull\n" };
   expect((await imported(none, ...installed("5.0.19"))).program).toContain("pulsar(3)");
 });
+
+test("--chart does not make Milvus of another chart's values", async () => {
+  const text = Array.from({ length: 20 }, (_, index) => `option${index}: 1\n`).join("");
+  expect(await refused({ "values.yaml": text }, ...installed("5.0.19"))).toContain("no Milvus");
+});

@@ -46,7 +46,16 @@ function recognizes(files: readonly YamlFile[], { chart, counterpart }: Given = 
   if (objectsIn(files).length > 0 || values.some((one) => flagAt(one, "enabled") === false))
     return false;
   if (counterpart !== undefined) return isInParent(valuesIn(counterpart)) === isInParent(values);
-  return (chart ?? fromComments(files, "chart", "--version")) !== undefined;
+  return (
+    (chart ?? fromComments(files, "chart", "--version")) !== undefined && !values.some(isForeign)
+  );
+}
+
+/** The values of another chart have many keys that this one does not read, which a few typos do not explain. */
+function isForeign(values: YamlNode): boolean {
+  const { reads } = chartNamed(chartFor(stableVersion));
+  const leaves = leavesOf(values);
+  return leaves.filter(([path]) => !reads(...path)).length > Math.max(10, leaves.length / 2);
 }
 
 /** A chart that has Milvus' chart as a dependency keeps its values under `milvus`. Chart.yaml has an `apiVersion`. */
