@@ -23,6 +23,7 @@ export const sharedCodes = defineCodes({
       mutual: message`with "tls mutual", Milvus refuses the ${"what"}, which has no client certificate`,
       passthrough: message`with "tls mutual", the Ingress controller must pass TLS through to Milvus`,
       sameHost: message`the Ingresses for gRPC and REST have the same host name, so only one gets requests`,
+      noRest: message`"rest" gets no answers, because "proxy.http.enabled" is false`,
       nobody: message`"clients" names no namespace and no address`,
       everybody: message`"address" has no effect with "clients all"`,
       proxy: message`the network policies block the proxy in ${"variable"}, whose address is in a Secret`,

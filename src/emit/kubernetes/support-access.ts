@@ -12,6 +12,7 @@ export function checkAccess(layout: Layout, limits: SharedLimits): void {
   checkService(layout, limits);
   checkIngress(layout, limits);
   checkGateway(layout, limits);
+  checkRest(layout, limits);
   checkClients(layout, limits);
   checkProxies(layout, limits);
   checkIdentity(layout, limits);
@@ -69,6 +70,15 @@ function checkGateway(
       "Say in `gateway` who signed the certificate of Milvus: `ca configmap NAME`, or `ca system` for a public CA.";
     unsupported("encrypted", at, {}, help);
   }
+}
+
+function checkRest({ deployment, options }: Layout, { dropped }: SharedLimits): void {
+  const isOff = deployment.configuration.settings.some(
+    ({ key, value }) => key === "proxy.http.enabled" && value === false,
+  );
+  for (const route of ["ingress", "gateway"] as const)
+    if (isOff && options[route]?.rest !== undefined)
+      dropped("noRest", options.pathOf(route), {}, "Remove `rest`, or this key from `config`.");
 }
 
 function checkClients(layout: Layout, { unsupported, dropped, ignored }: SharedLimits): void {
