@@ -77,8 +77,9 @@ cluster trial standalone <
 >
 \`\`\`
 
-\`allow\` silences warnings and notes, never errors. The exception is [\`data-left-behind\`](changes.md), which is a
-decision about a running cluster. In [YAML files](checking-yaml.md), write \`# milvusc: allow CODE "reason"\`.
+\`allow\` silences warnings and notes, never errors. The exceptions are decisions about a running cluster:
+[\`data-left-behind\`](changes.md), and \`shared-data-folder\` for different stores of one cluster.
+In [YAML files](checking-yaml.md), write \`# milvusc: allow CODE "reason"\`.
 
 \`check --fix\` applies a fix only if there is exactly one correct form. All other fixes are suggestions.
 

@@ -24,6 +24,19 @@ export interface Settled {
 const optional =
   /^(?:config|variables|logging|expose|alias|cpu|memory|restart|annotate|label|place|ingress|attu)\b/;
 
+/** Findings that the program accepts, because to follow their help would cut the cluster off from its data. */
+const unchangeable: Readonly<Record<string, { readonly reason: string; readonly advice: string }>> =
+  {
+    "unavailable-image": {
+      reason: "the data was written with this image",
+      advice: "It only starts on machines that have it: copy it to a registry of your own.",
+    },
+    "shared-data-folder": {
+      reason: "the data is there already",
+      advice: "The program keeps that. Never delete the files of one store there.",
+    },
+  };
+
 export function settle(cluster: Statement, name: string, target: Target): Settled {
   const { source, around } = printCluster(cluster, name);
   const resolution = resolveProgram(
@@ -45,17 +58,15 @@ export function settle(cluster: Statement, name: string, target: Target): Settle
     const diagnostics = check(resolution, { rules, targets: () => [target] }).diagnostics.map(
       (one) => ({ ...one, fixes: [] }),
     );
-    const gone = diagnostics.find(({ code }) => code === "unavailable-image");
-    if (gone === undefined)
+    const isAllowed = (code: string) =>
+      cluster.settings.some(({ words }) => words.startsWith(`allow ${code} `));
+    const found = diagnostics.find(({ code }) => code in unchangeable && !isAllowed(code));
+    const kept = found && unchangeable[found.code];
+    if (found === undefined || kept === undefined)
       return { source, resolved, dropped: [], advice: [], diagnostics, covers };
-    const allow = statement(`allow ${gone.code} "the data was written with this image"`);
-    const advice = [
-      `${gone.message}. It only starts on machines that have it: copy it to a registry of your own.`,
-    ];
-    return {
-      ...settle({ ...cluster, settings: [...cluster.settings, allow] }, name, target),
-      advice,
-    };
+    const allow = statement(`allow ${found.code} "${kept.reason}"`);
+    const rest = settle({ ...cluster, settings: [...cluster.settings, allow] }, name, target);
+    return { ...rest, advice: [`${found.message}. ${kept.advice}`, ...rest.advice] };
   }
   const removable = errors.filter(({ isOptional }) => isOptional);
   if (removable.length === 0)

@@ -216,3 +216,15 @@ test("a store that Milvus dials through a link is not taken for an external one"
   const linked = milvus({ links: ["etcd:meta"], environment: { ETCD_ENDPOINTS: "meta:2379" } });
   expect((await imported(file(linked))).program).toContain("storage etcd");
 });
+
+test("stores that share a folder keep it, in a program that builds", async () => {
+  const text = standalone({
+    etcd: { command: "etcd --data-dir /etcd", volumes: ["./all:/etcd"] },
+    minio: { command: "minio server /data", volumes: ["./all:/data"] },
+  });
+  const { program } = await imported(file(text));
+  const build = async (source) =>
+    (await milvusc(["build", "a.mvs", "--target", "compose"], { files: { "a.mvs": source } })).exit;
+  expect(await build(program)).toBe(0);
+  expect(await build(program.replace(/allow shared-data-folder.*/, ""))).toBe(1);
+});

@@ -7,6 +7,7 @@ import { defineWorkspaceRule, message } from "../rule.ts";
 interface DataLocation {
   readonly one: Resolved;
   readonly component: string;
+  readonly product: string;
   /** The component, or one of its members. */
   readonly shown: string;
   /** The IR path of the `data` statement. */
@@ -51,7 +52,13 @@ export const sharedDataFolder = defineWorkspaceRule({
         const isOwn = earlier.one === one;
         const nameOf = ({ shown, one: { deployment } }: DataLocation) =>
           isOwn ? shown : `${shown} of cluster "${deployment.name}"`;
+        // Different products use different file names, and an existing deployment may have its data that way.
+        const mayShare =
+          isOwn &&
+          earlier.product !== stored.product &&
+          one.deployment.allowances.some(({ code }) => code === "shared-data-folder");
         report("same", {
+          ...(mayShare && { severity: "warning" }),
           at: stored.path,
           in: one,
           component: stored.component,
@@ -82,6 +89,7 @@ function placesOf(one: Resolved): readonly DataLocation[] {
         {
           one,
           component: component.name,
+          product: component.product,
           shown: isEach ? name : component.name,
           path,
           written,
