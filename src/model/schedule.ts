@@ -73,7 +73,13 @@ const monthLengths = [31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
  * February runs twice.
  */
 function daysOf(times: Times): readonly number[] {
+  const [, , inMonth, months] = times;
   const days: number[] = [];
+  // If only the weekday counts, two weeks show every gap.
+  if (inMonth.size === 31 && months.size === 12)
+    return Array.from({ length: 14 }, (_, index) => index).filter((index) =>
+      runsOn(1, index + 1, (index + 1) % 7, times),
+    );
   let index = 0;
   for (let year = 2024; year < 2032; year++)
     for (const [month, length] of monthLengths.entries()) {
