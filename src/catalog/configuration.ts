@@ -1,5 +1,6 @@
 /** The keys of milvus.yaml in each Milvus line: their types, their defaults, and which ones milvusc sets itself. */
 import type { Variable } from "../model/schema.ts";
+import { compareText } from "../text/lists.ts";
 import type { ClusterContext } from "./catalog.ts";
 import { configurationTable } from "./generated/configuration-table.ts";
 import { portKeys } from "./roles.ts";
@@ -46,8 +47,7 @@ export interface ConfigurationKey {
 /**
  * A key's definition, shared by the Milvus minor versions in the bit mask `lineBits` (2.2 is the lowest bit).
  * `type` and `unit` index `keyTypes` and `units`. `patches` holds patch-level differences, by minor version.
- * The table is a 90 KB JSON string, which costs almost nothing at startup. An object literal takes 1 ms, and one table
- * per minor version 9 ms (Node 20, bundled). The string is parsed on first use, in about 3 ms.
+ * The table is one text with a row for each normalized name. Most runs need a few keys, and parsing all takes 6 ms.
  */
 export type TableEntry = readonly [
   lineBits: number,
@@ -58,28 +58,43 @@ export type TableEntry = readonly [
   patches?: Readonly<Record<string, Patches>>,
 ];
 export type Patches = Pick<ConfigurationKey, "earlier" | "since" | "until" | "unread">;
-export type Table = Readonly<Record<string, readonly TableEntry[]>>;
+/** The spellings of one normalized name. */
+type Row = readonly (readonly [name: string, entries: readonly TableEntry[]])[];
 
-let table: Table | undefined;
+let table: ReadonlyMap<string, string> | undefined;
+
+function rows(): ReadonlyMap<string, string> {
+  table ??= new Map(
+    configurationTable.split("\n").map((row) => row.split("\t") as [string, string]),
+  );
+  return table;
+}
+
+/** The key of a line such as `2.6`, by its normalized name. */
+function keyNamed(line: string, normalized: string): ConfigurationKey | undefined {
+  const index = lines.findIndex(({ name }) => name === line);
+  for (const [name, entries] of JSON.parse(rows().get(normalized) ?? "[]") as Row) {
+    const entry = entries.find(([bits]) => index !== -1 && (bits & (1 << index)) !== 0);
+    if (entry !== undefined) return keyFrom(name, line, entry);
+  }
+  return undefined;
+}
+
 const keysByLine = new Map<string, ReadonlyMap<string, ConfigurationKey>>();
 
 /** The configuration keys of a line such as `2.6`, keyed by `normalizeKey(name)`. Undefined for an unknown line. */
 export function keysOf(line: string): ReadonlyMap<string, ConfigurationKey> | undefined {
-  const index = lines.findIndex(({ name }) => name === line);
-  if (index === -1) return undefined;
-  table ??= JSON.parse(configurationTable) as Table;
-  const keys = keysByLine.get(line) ?? readLine(table, line, 1 << index);
+  if (!lines.some(({ name }) => name === line)) return undefined;
+  const keys = keysByLine.get(line) ?? readLine(line);
   keysByLine.set(line, keys);
   return keys;
 }
 
-function readLine(from: Table, line: string, bit: number): Map<string, ConfigurationKey> {
-  const keys = new Map<string, ConfigurationKey>();
-  for (const [name, entries] of Object.entries(from)) {
-    const entry = entries.find(([bits]) => (bits & bit) !== 0);
-    if (entry !== undefined) keys.set(normalizeKey(name), keyFrom(name, line, entry));
-  }
-  return keys;
+function readLine(line: string): Map<string, ConfigurationKey> {
+  const keys = [...rows().keys()].flatMap((normalized) => keyNamed(line, normalized) ?? []);
+  return new Map(
+    keys.sort((a, b) => compareText(a.name, b.name)).map((key) => [normalizeKey(key.name), key]),
+  );
 }
 
 function keyFrom(name: string, line: string, entry: TableEntry): ConfigurationKey {
@@ -117,7 +132,7 @@ export function environmentName(key: string): string {
  * @2.6.22).
  */
 export function variableName(version: string, key: string): string {
-  if (mapAbove(keysOf(lineName(version)), key) === undefined) return environmentName(key);
+  if (mapAbove(lineName(version), key) === undefined) return environmentName(key);
   return key.startsWith("knowhere.") ? key : key.toLowerCase();
 }
 
@@ -139,24 +154,20 @@ export interface FoundKey {
  */
 export function findKey(version: string, written: string): FoundKey | undefined {
   const line = lineName(version);
-  const keys = keysOf(line);
-  const key = keys?.get(normalizeKey(written));
-  if (keys === undefined || key !== undefined)
-    return key && { key: version === line ? key : atPatch(key, version), isWithin: false };
-  const above = mapAbove(keys, written);
+  const key = keyNamed(line, normalizeKey(written));
+  if (key !== undefined)
+    return { key: version === line ? key : atPatch(key, version), isWithin: false };
+  const above = mapAbove(line, written);
   return above && { key: above, isWithin: true };
 }
 
 /** The maximum number of dot-separated segments in a known key. */
 const mostParts = 8;
 
-function mapAbove(
-  keys: ReadonlyMap<string, ConfigurationKey> | undefined,
-  written: string,
-): ConfigurationKey | undefined {
+function mapAbove(line: string, written: string): ConfigurationKey | undefined {
   const words = written.split(".", mostParts);
   for (let count = words.length - 1; count > 0; count -= 1) {
-    const above = keys?.get(normalizeKey(words.slice(0, count).join(".")));
+    const above = keyNamed(line, normalizeKey(words.slice(0, count).join(".")));
     if (above?.type === "map") return above;
   }
   return undefined;

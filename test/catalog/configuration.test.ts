@@ -20,6 +20,7 @@ import {
 } from "../../src/catalog/configuration.ts";
 import { lines } from "../../src/catalog/version.ts";
 import { readScalar } from "../../src/deploy/config-values.ts";
+import { groupBy } from "../../src/text/lists.ts";
 import { settingOf } from "../support/setting.ts";
 
 const linesWithKey = (key: string) => lines.filter(({ name }) => findKey(name, key) !== undefined);
@@ -56,10 +57,19 @@ function compactTable(): string {
         (found.entry[5] as Record<string, unknown>)[line] = patches;
     }
   const names = [...table.keys()].sort();
-  const compact = Object.fromEntries(
-    names.map((name) => [name, (table.get(name) ?? []).map(({ entry }) => shorten(entry))]),
-  );
-  const literal = JSON.stringify(compact).replaceAll("\\", "\\\\").replaceAll("'", "\\'");
+  const rows = [...groupBy(names, normalizeKey)].map(([normalized, spellings]) => {
+    const row = spellings.map((name) => [
+      name,
+      (table.get(name) ?? []).map(({ entry }) => shorten(entry)),
+    ]);
+    return `${normalized}\t${JSON.stringify(row)}`;
+  });
+  const literal = rows
+    .join("\n")
+    .replaceAll("\\", "\\\\")
+    .replaceAll("'", "\\'")
+    .replaceAll("\n", "\\n")
+    .replaceAll("\t", "\\t");
   return `/** All tables of config/ in one text, made by its test with UPDATE=1. */
 // biome-ignore format: one line, as it is generated
 export const configurationTable = '${literal}';
@@ -171,12 +181,13 @@ describe.skipIf(isUpdate)("looking keys up", () => {
   });
 });
 
-it("the table is only read for programs with `config`", async () => {
+it("only the keys that a program needs are parsed", async () => {
   // Imports the module again, because other tests have already read the table.
   vi.resetModules();
   const { compileText } = await import("../support/compile.ts");
   const parse = vi.spyOn(JSON, "parse");
-  const readings = () => parse.mock.calls.filter(([text]) => text.length > 10_000).length;
+  const readings = () =>
+    new Set(parse.mock.calls.map(([text]) => text).filter((text) => text.startsWith('[["'))).size;
   for (const version of ["2.2.16", "2.5.27", "2.6.27"])
     compileText(`cluster a distributed < milvus ${version}; proxy x2; expose client 19530 >`);
   expect(readings()).toBe(0);
