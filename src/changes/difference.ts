@@ -71,7 +71,9 @@ export async function differenceOf(
   if (old.value === undefined || now.value === undefined) {
     const [problem] = [...old.diagnostics, ...now.diagnostics];
     const file = problem?.primary.source ?? sourcesOf(old.value ? after : before)[0];
-    const why = problem?.message ?? "no Milvus found; for one file of several, name their folder";
+    const hidden = (old.value ? now : old).hidden;
+    const why =
+      problem?.message ?? hidden ?? "no Milvus found; for one file of several, name their folder";
     const message = `${file?.name} cannot be read (${why})`;
     const change = changeOf(unknownData, { object: "all data", message, causes: [] });
     const diagnostics = problem === undefined ? [] : [problem];

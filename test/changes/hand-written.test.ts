@@ -1,8 +1,9 @@
 /** `diff` of hand-written files that show no format, or that keep a part of the deployment in other files. */
 import { expect, test } from "vitest";
 import { resource } from "../read/support.ts";
+import { milvusc } from "../support/command-line.ts";
 import { createMemoryHost } from "../support/memory-host.ts";
-import { diffOn, handWritten } from "./support.ts";
+import { diffOn, handWritten, standalone } from "./support.ts";
 
 function compared(old, now, ...flags) {
   const files = { "a.yaml": old, "b.yaml": now };
@@ -20,9 +21,9 @@ function changed(old, changes, file = "") {
 test.each(["", "# defaults", "{}", "USER-SUPPLIED VALUES:\nnull\n", "service: { port: 19530 }"])(
   "%j stands for the chart's defaults beside other values",
   async (short) => {
-    const standalone = "cluster: { enabled: false }";
-    expect((await compared(short, standalone)).data).toContain("moved-queue");
-    expect((await compared(standalone, short)).data).toContain("moved-queue");
+    const single = "cluster: { enabled: false }";
+    expect((await compared(short, single)).data).toContain("moved-queue");
+    expect((await compared(single, short)).data).toContain("moved-queue");
     expect(await compared("queryNode: { replicas: 2 }", short)).toMatchObject({
       exit: 0,
       data: [],
@@ -81,7 +82,21 @@ test.each([
   expect((await changed(old, named, "compose.yaml")).changes).toEqual([]);
 });
 
-test("an `include` that is not followed is named", async () => {
-  const { differences } = await changed({ "compose.yaml": "include: [db/m.yaml]" }, {});
-  expect(differences[0].note).toContain("`include`");
+test("an `include` that is not followed may hide a Milvus", async () => {
+  const { changes } = await changed({ "compose.yaml": "include: [db/m.yaml]" }, {});
+  expect(changes).toMatchObject([
+    { code: "unknown-data", message: expect.stringContaining("`include`") },
+  ]);
+});
+
+test.each([
+  ["compose", "docker-compose.yml", "include: [db/m.yaml]"],
+  ["helm", "values.yaml", "service: { type: LoadBalancer }"],
+])("build --target %s --force does not take over from %s with `%s`", async (target, name, text) => {
+  const files = { "a.mvs": standalone(), [name]: text };
+  const ran = await milvusc(["build", "a.mvs", "--target", target, "--out", ".", "--force"], {
+    files,
+  });
+  expect(ran).toMatchObject({ exit: 1, errors: expect.stringContaining("data-left-behind") });
+  expect(ran.files).toEqual(files);
 });

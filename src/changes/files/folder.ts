@@ -103,7 +103,11 @@ async function namesake(
   const hidden =
     folder === output.folder ? (mainFiles ?? []).flatMap((name) => named(here, name)) : [];
   const found = files.length > 0 ? files : hidden.slice(0, 1);
-  return found.length === 0 ? [] : [snapshotOf(found, target, within)];
+  if (found.length === 0) return [];
+  const snapshot = snapshotOf(found, target, within);
+  // The name shows the format of a short file. An empty one is what a failed `build … > FILE` leaves.
+  const isOwn = snapshot.stamp === undefined && own.some(({ text }) => text.trim() !== "");
+  return [isOwn ? { ...snapshot, counterpart: (await treesOf(output.files)).value } : snapshot];
 }
 
 export interface Selection {

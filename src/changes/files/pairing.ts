@@ -73,9 +73,10 @@ export async function pairUp(
  * if milvusc wrote a main file, Milvus was in it.
  */
 async function mayRun(snapshot: Snapshot, later: readonly Snapshot[]): Promise<boolean> {
-  const { value, diagnostics } = await sideOf(snapshot);
+  const { value, diagnostics, hidden } = await sideOf(snapshot);
   if (value !== undefined || snapshot.resolved !== undefined) return true;
-  if (diagnostics.length > 0) return snapshot.stamp !== undefined || !snapshot.isKept;
+  if (diagnostics.length > 0 || hidden !== undefined)
+    return snapshot.stamp !== undefined || !snapshot.isKept;
   const mains = later.map((one) => baseName(sourcesOf(one)[0]?.name ?? ""));
   return (
     snapshot.stamp !== undefined &&

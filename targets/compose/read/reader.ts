@@ -125,7 +125,7 @@ function viewOf(project: Project, files: readonly YamlFile[]): View {
   const included = get(root, "include");
   if (included)
     unread.push({
-      why: "`include` is followed only to plain files in this folder",
+      why: "`include` is followed only within the folder: name the included file",
       at: placeOf(included),
       hides: "clusters",
     });

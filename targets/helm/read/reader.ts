@@ -43,12 +43,10 @@ export const reader: Reader = { recognizes, read, spell };
 function recognizes(files: readonly YamlFile[], { chart, counterpart }: Given = {}): boolean {
   const values = valuesIn(files);
   if (values.some(isMilvusValues)) return true;
-  if (objectsIn(files).length > 0 || values.some((one) => flagAt(one, "enabled") === false))
-    return false;
+  const isOther = (one: YamlNode) => flagAt(one, "enabled") === false || isForeign(one);
+  if (objectsIn(files).length > 0 || values.some(isOther)) return false;
   if (counterpart !== undefined) return isInParent(valuesIn(counterpart)) === isInParent(values);
-  return (
-    (chart ?? fromComments(files, "chart", "--version")) !== undefined && !values.some(isForeign)
-  );
+  return (chart ?? fromComments(files, "chart", "--version")) !== undefined;
 }
 
 /** The values of another chart have many keys that this one does not read, which a few typos do not explain. */
