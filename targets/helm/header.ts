@@ -31,7 +31,7 @@ export function valuesHeader(
       `--namespace ${namespace} --create-namespace --reset-values -f ${valuesFile}`,
     ...(withRepeatedLogin(layout) ? ["        With Helm 4, add --server-side=false."] : []),
     ...(contents === "" ? [] : [also]),
-    `Then:   ${graceCommand(layout)}`,
+    ...graceLines(layout),
     changeLine,
     ...nameLines(layout),
     ...instructions(layout),
@@ -54,14 +54,20 @@ function chartSource({
   };
 }
 
+/** The default of Kubernetes. */
+const chartSeconds = 30;
+
 /** The chart has no value for the grace period. Helm leaves a field alone that the chart never sets. */
-function graceCommand(layout: Installation): string {
+function graceLines(layout: Installation): readonly string[] {
   const roles = slotsOf(layout, "role");
   const seconds = Math.max(...roles.map(({ component }) => Math.round(component.stopSeconds)));
+  if (seconds <= chartSeconds) return [];
   const names = roles.map(({ slot }) => `${layout.fullName}-${slot.label}`).join(" ");
   const patch = JSON.stringify({
     spec: { template: { spec: { terminationGracePeriodSeconds: seconds } } },
   });
   const kubectl = `kubectl --namespace ${layout.namespace}`;
-  return `${kubectl} patch deployment ${names} -p '${patch}'  # the chart allows 30 s to stop`;
+  return [
+    `Then:   ${kubectl} patch deployment ${names} -p '${patch}'  # the chart allows ${chartSeconds} s to stop`,
+  ];
 }

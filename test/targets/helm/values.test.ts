@@ -215,3 +215,9 @@ describe("the second file", () => {
 test("the command in the header keeps no values of the release before", () => {
   expect(valuesText(only("cluster a standalone < >"))).toContain(" --reset-values -f values.yaml");
 });
+
+test("the header has no patch for a grace period that the chart gives anyway", () => {
+  const header = (mode) => valuesText(only(`cluster a ${mode} < milvus 2.6.27 >`));
+  expect(header("standalone")).not.toContain("patch deployment");
+  expect(header("distributed")).toContain("patch deployment");
+});
