@@ -150,6 +150,11 @@ function handover(before: View, after: View, { program, emitted }: HandoverFiles
       ...(before.workloads.some(({ product, ports }) => product === "milvus" && ports.length > 0)
         ? [`Outside clients get a new address, that of the Service ${name}-milvus-client.`]
         : []),
+      ...(before.mode === "standalone"
+        ? [
+            "Release all collections first: with loaded ones, the old pod can take 30 minutes to stop.",
+          ]
+        : []),
       "The commands also compare with the installed resource, which has the defaults of the operator that created it.",
       `If they stop there, import ${saved} instead.`,
     ],

@@ -260,3 +260,12 @@ test("the header says that an external bucket must exist", () => {
   );
   expect(textFor("storage minio")).not.toContain("create the bucket");
 });
+
+test.each([
+  ["standalone", "", 30],
+  ["standalone", "config { common.gracefulStopTimeout 600 }", 600],
+  ["distributed", "", undefined],
+])("a %s with `%s` gets the stop timeout %s", (mode, body, seconds) => {
+  const { spec } = resourceOf(only(`cluster a ${mode} < milvus 2.6.27; ${body} >`));
+  expect(spec.config.common?.gracefulStopTimeout).toBe(seconds);
+});
