@@ -115,8 +115,8 @@ function bareText(reporter: Reporter, token: IToken, place: Place): IToken[] {
   }
   const port = /^localhost:(\d+)$/i.exec(token.image)?.[1];
   if (port !== undefined) return replaced(reporter, token, "localhost", `127.0.0.1:${port}`);
-  const [, least = "", most] = /^(x?\d[\w.]*)[…~—–]+(\d[\w.]*)$/.exec(token.image) ?? [];
-  const takesRange = ["cpu", "memory"].includes(place.statement ?? "") || least.startsWith("x");
+  const [, least, most] = /^(x?\d[\w.]*)[…~—–]+(\d[\w.]*)$/.exec(token.image) ?? [];
+  const takesRange = /^(?:cpu|memory|proxy|[a-z]+node)$/.test(place.statement ?? "");
   if (most !== undefined && takesRange)
     return replaced(reporter, token, "range", `${least}..${most}`);
   // Do not suggest quotes for `expose client 8080:19530`. The real mistake is the container port, which src/bind

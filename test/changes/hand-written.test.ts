@@ -100,3 +100,12 @@ test.each([
   expect(ran).toMatchObject({ exit: 1, errors: expect.stringContaining("data-left-behind") });
   expect(ran.files).toEqual(files);
 });
+
+test.each([
+  ["{ image: app, volumes_from: [other] }", 0],
+  ["{ extends: { file: db/m.yaml, service: milvus } }", 1],
+])("beside the service %s, the first build exits with %d", async (service, exit) => {
+  const files = { "a.mvs": standalone(), "docker-compose.yml": `services: { app: ${service} }` };
+  const ran = await milvusc(["build", "a.mvs", "--target", "compose", "--out", "."], { files });
+  expect(ran.exit, ran.errors).toBe(exit);
+});

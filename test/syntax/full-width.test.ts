@@ -22,7 +22,7 @@ test.each([
   ["storage etcd【3】，minio［４］", "storage etcd(3),minio(4)"],
   ["querynode x2～8 { memory 4Gi……8Gi; cpu 1…2 }", "querynode x2..8 { memory 4Gi..8Gi; cpu 1..2 }"],
   ['external etcd "e。example.com：2379"', 'external etcd "e.example.com:2379"'],
-  ["proxy { variables { A 1~2 } }", 'proxy { variables { A "1~2" } }'],
+  ["proxy { variables { A x1~2 } }", 'proxy { variables { A "x1~2" } }'],
   ["target K8S { namespace a }", "target k8s { namespace a }"],
   ["proxy\u3000x2；\u3000attu", "proxy x2; attu"],
   ["proxy x2 ／／a，b\u3000（c）。", "proxy x2 //a，b\u3000（c）。"],

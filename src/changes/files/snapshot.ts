@@ -6,7 +6,7 @@ import type { Stamp } from "../../emit/stamp.ts";
 import type { Target, TargetEntry } from "../../emit/target.ts";
 import type { Resolved } from "../../model/origins.ts";
 import { fileOf, type YamlFile } from "../../read/node.ts";
-import type { Given, Store } from "../../read/view.ts";
+import type { Given, Store, View } from "../../read/view.ts";
 import { once } from "../../text/once.ts";
 import type { SourceFile } from "../../text/source.ts";
 import type { Side } from "../pair.ts";
@@ -140,9 +140,16 @@ export const sideOf = once(async (snapshot: Snapshot): Promise<Read> => {
           folder,
           companions,
         };
-  const hidden = view?.unread.find(({ hides }) => hides !== "settings")?.why;
-  return { value, diagnostics: log.diagnostics, hidden };
+  return { value, diagnostics: log.diagnostics, hidden: view && hiddenIn(view) };
 });
+
+/** A neighbour whose image is known is no Milvus, whatever else of it is unread. */
+function hiddenIn({ unread, neighbours }: View): string | undefined {
+  return unread.find(
+    ({ hides, workload }) =>
+      hides !== "settings" && !neighbours.some(({ name, image }) => name === workload && image),
+  )?.why;
+}
 
 /** An absolute path into the folder, as `docker compose config` prints it, is another spelling of the relative one. */
 function withRelativeFolders(store: Store, path: string | undefined): Store {
