@@ -1,6 +1,6 @@
 /** The keys of milvus.yaml in each Milvus line: their types, their defaults, and which ones milvusc sets itself. */
 import type { Variable } from "../model/schema.ts";
-import { compareText } from "../text/lists.ts";
+import { groupBy } from "../text/lists.ts";
 import type { ClusterContext } from "./catalog.ts";
 import { configurationTable } from "./generated/configuration-table.ts";
 import { portKeys } from "./roles.ts";
@@ -47,7 +47,7 @@ export interface ConfigurationKey {
 /**
  * A key's definition, shared by the Milvus minor versions in the bit mask `lineBits` (2.2 is the lowest bit).
  * `type` and `unit` index `keyTypes` and `units`. `patches` holds patch-level differences, by minor version.
- * The table is one text with a row for each normalized name. Most runs need a few keys, and parsing all takes 6 ms.
+ * The table is one text with a row for each name. Most runs need a few keys, and parsing all takes 6 ms.
  */
 export type TableEntry = readonly [
   lineBits: number,
@@ -58,26 +58,27 @@ export type TableEntry = readonly [
   patches?: Readonly<Record<string, Patches>>,
 ];
 export type Patches = Pick<ConfigurationKey, "earlier" | "since" | "until" | "unread">;
-/** The spellings of one normalized name. */
-type Row = readonly (readonly [name: string, entries: readonly TableEntry[]])[];
+type Row = readonly [name: string, entries: string];
 
-let table: ReadonlyMap<string, string> | undefined;
+let table: readonly Row[] | undefined;
+let byName: ReadonlyMap<string, readonly Row[]> | undefined;
 
-function rows(): ReadonlyMap<string, string> {
-  table ??= new Map(
-    configurationTable.split("\n").map((row) => row.split("\t") as [string, string]),
-  );
+function rows(): readonly Row[] {
+  table ??= configurationTable.split("\n").map((row) => row.split("\t") as [string, string]);
   return table;
 }
 
-/** The key of a line such as `2.6`, by its normalized name. */
+/** The key of a row in a line such as `2.6`, if that line has it. */
+function keyIn(line: string, [name, entries]: Row): readonly ConfigurationKey[] {
+  const index = lines.findIndex((one) => one.name === line);
+  const entry = (JSON.parse(entries) as TableEntry[]).find(([bits]) => (bits & (1 << index)) !== 0);
+  return index === -1 || entry === undefined ? [] : [keyFrom(name, line, entry)];
+}
+
+/** Lines can spell one normalized name differently. */
 function keyNamed(line: string, normalized: string): ConfigurationKey | undefined {
-  const index = lines.findIndex(({ name }) => name === line);
-  for (const [name, entries] of JSON.parse(rows().get(normalized) ?? "[]") as Row) {
-    const entry = entries.find(([bits]) => index !== -1 && (bits & (1 << index)) !== 0);
-    if (entry !== undefined) return keyFrom(name, line, entry);
-  }
-  return undefined;
+  byName ??= groupBy(rows(), ([name]) => normalizeKey(name));
+  return byName.get(normalized)?.flatMap((row) => keyIn(line, row))[0];
 }
 
 const keysByLine = new Map<string, ReadonlyMap<string, ConfigurationKey>>();
@@ -91,10 +92,8 @@ export function keysOf(line: string): ReadonlyMap<string, ConfigurationKey> | un
 }
 
 function readLine(line: string): Map<string, ConfigurationKey> {
-  const keys = [...rows().keys()].flatMap((normalized) => keyNamed(line, normalized) ?? []);
-  return new Map(
-    keys.sort((a, b) => compareText(a.name, b.name)).map((key) => [normalizeKey(key.name), key]),
-  );
+  const keys = rows().flatMap((row) => keyIn(line, row));
+  return new Map(keys.map((key) => [normalizeKey(key.name), key]));
 }
 
 function keyFrom(name: string, line: string, entry: TableEntry): ConfigurationKey {

@@ -20,7 +20,6 @@ import {
 } from "../../src/catalog/configuration.ts";
 import { lines } from "../../src/catalog/version.ts";
 import { readScalar } from "../../src/deploy/config-values.ts";
-import { groupBy } from "../../src/text/lists.ts";
 import { settingOf } from "../support/setting.ts";
 
 const linesWithKey = (key: string) => lines.filter(({ name }) => findKey(name, key) !== undefined);
@@ -57,13 +56,10 @@ function compactTable(): string {
         (found.entry[5] as Record<string, unknown>)[line] = patches;
     }
   const names = [...table.keys()].sort();
-  const rows = [...groupBy(names, normalizeKey)].map(([normalized, spellings]) => {
-    const row = spellings.map((name) => [
-      name,
-      (table.get(name) ?? []).map(({ entry }) => shorten(entry)),
-    ]);
-    return `${normalized}\t${JSON.stringify(row)}`;
-  });
+  const rows = names.map(
+    (name) =>
+      `${name}\t${JSON.stringify((table.get(name) ?? []).map(({ entry }) => shorten(entry)))}`,
+  );
   const literal = rows
     .join("\n")
     .replaceAll("\\", "\\\\")
@@ -187,7 +183,7 @@ it("only the keys that a program needs are parsed", async () => {
   const { compileText } = await import("../support/compile.ts");
   const parse = vi.spyOn(JSON, "parse");
   const readings = () =>
-    new Set(parse.mock.calls.map(([text]) => text).filter((text) => text.startsWith('[["'))).size;
+    new Set(parse.mock.calls.map(([text]) => text).filter((text) => text.startsWith("[["))).size;
   for (const version of ["2.2.16", "2.5.27", "2.6.27"])
     compileText(`cluster a distributed < milvus ${version}; proxy x2; expose client 19530 >`);
   expect(readings()).toBe(0);
