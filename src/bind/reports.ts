@@ -244,7 +244,8 @@ export function reportWrongArguments(
     });
     return;
   }
-  const members = /^x?([1-9]\d*)$/.exec(found)?.[1];
+  // A longer number without `x` is more likely a port.
+  const members = /^(?:x|(?=\d\d?$))([1-9]\d*)$/.exec(found)?.[1];
   const product = group.values[match.index - 1];
   if (entry === statements.storage && members !== undefined && product && !product.members) {
     const example = `${product.text.text}(${members})`;

@@ -70,3 +70,9 @@ test.each([
     check(fileOf(program(body))).map((one) => `${one.severity}: ${one.message}`);
   expect(lines(written).filter((line) => !lines("").includes(line))).toEqual(expected);
 });
+
+test("a port after a product is not taken for its members", () => {
+  expect(check(fileOf(program("storage minio 9000")))[0].message).toContain(
+    'unexpected argument "9000"',
+  );
+});
