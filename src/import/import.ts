@@ -51,7 +51,10 @@ export async function importFiles(
   const { value: before, diagnostics } = await readView(sources, entries, given);
   if (hasErrors(diagnostics)) return refused([{ what: "the file has errors" }], diagnostics);
   if (before?.mode === undefined)
-    return refused([{ what: "it deploys no Milvus, or is in no format that milvusc reads" }]);
+    return refused([
+      { what: "it deploys no Milvus, or is in no format that milvusc reads" },
+      ...(before?.unread ?? []).map(({ why, at }) => ({ what: why, span: at })),
+    ]);
   const entry = entries.find(({ name }) => name === before.target) as TargetEntry;
   const importer = await entry.importer?.();
   if (importer === undefined)

@@ -2,6 +2,7 @@
 import { type Diagnostic, isError } from "../diagnostics/diagnostic.ts";
 import { coversCode, isFormerCode } from "../diagnostics/former-codes.ts";
 import type { View } from "../read/view.ts";
+import { uniqueBy } from "../text/lists.ts";
 import { type SourceFile, type Span, spanOf } from "../text/source.ts";
 import { diagnosticsOf, type Finding } from "./context.ts";
 
@@ -28,7 +29,12 @@ export function applyAllows(
   view: View,
   knownCodes: readonly string[],
 ): readonly Diagnostic[] {
-  const comments = view.files.flatMap(({ source }) => commentsIn(source));
+  // A workload can come from an included file.
+  const sources = [
+    ...view.files.map(({ source }) => source),
+    ...view.workloads.map(({ at }) => at.source),
+  ];
+  const comments = uniqueBy(sources, ({ name }) => name).flatMap(commentsIn);
   const accepts = ({ code = "", name }: Comment, diagnostic: Diagnostic): boolean => {
     const component = view.workloads.find((one) => one.name === name)?.component ?? name;
     return (

@@ -18,18 +18,22 @@ function changed(old, changes, file = "") {
   return diffOn(createMemoryHost({ files }), `a/${file}`, `b/${file}`);
 }
 
-test.each(["", "# defaults", "{}", "USER-SUPPLIED VALUES:\nnull\n", "service: { port: 19530 }"])(
-  "%j stands for the chart's defaults beside other values",
-  async (short) => {
-    const single = "cluster: { enabled: false }";
-    expect((await compared(short, single)).data).toContain("moved-queue");
-    expect((await compared(single, short)).data).toContain("moved-queue");
-    expect(await compared("queryNode: { replicas: 2 }", short)).toMatchObject({
-      exit: 0,
-      data: [],
-    });
-  },
-);
+test.each([
+  "",
+  "# defaults",
+  "{}",
+  "USER-SUPPLIED VALUES:\nnull\n",
+  "\ufeffUSER-SUPPLIED VALUES:\r\nnull\r\n",
+  "service: { port: 19530 }",
+])("%j stands for the chart's defaults beside other values", async (short) => {
+  const single = "cluster: { enabled: false }";
+  expect((await compared(short, single)).data).toContain("moved-queue");
+  expect((await compared(single, short)).data).toContain("moved-queue");
+  expect(await compared("queryNode: { replicas: 2 }", short)).toMatchObject({
+    exit: 0,
+    data: [],
+  });
+});
 
 test("--chart makes values of two files that show no format", async () => {
   const sides = ["{}", "minio: { bucketName: other }"];
@@ -108,4 +112,30 @@ test.each([
   const files = { "a.mvs": standalone(), "docker-compose.yml": `services: { app: ${service} }` };
   const ran = await milvusc(["build", "a.mvs", "--target", "compose", "--out", "."], { files });
   expect(ran.exit, ran.errors).toBe(exit);
+});
+
+test.each([
+  ["[gone.yaml]", "the included file gone.yaml cannot be read"],
+  ["[broken.yaml]", "the included file broken.yaml is not valid YAML"],
+  ["[db/m.yaml]", "pass db/m.yaml itself"],
+  ["[{ path: m.yaml, env_file: m.env }]", "with options"],
+])("check and import say why `include: %s` is not followed", async (list, why) => {
+  const files = {
+    "compose.yaml": `include: ${list}`,
+    "broken.yaml": "a: [",
+    "m.yaml": handWritten,
+  };
+  for (const command of ["check", "import"])
+    expect((await milvusc([command, "compose.yaml"], { files })).errors).toContain(why);
+});
+
+test("an allow comment counts in the included file that has the finding", async () => {
+  const found = async (comment) => {
+    const files = { "compose.yaml": "include: [m.yaml]", "m.yaml": comment + handWritten };
+    return (await milvusc(["check", "compose.yaml"], { files })).errors;
+  };
+  expect(await found("")).toContain("[missing-restart-policy]");
+  expect(await found('# milvusc: allow missing-restart-policy "a test"\n')).not.toContain(
+    "[missing-restart-policy]",
+  );
 });

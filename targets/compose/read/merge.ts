@@ -69,14 +69,17 @@ function withFields({ at, keyAt, tag }: YamlNode, all: Iterable<Entry>): YamlNod
 const loadOnce = once(loadYaml);
 const longestChain = 20;
 
-/** The document of a file in the same folder. The relative paths of any other file would have another base. */
+/** Only a file in the same folder is followed. The relative paths of any other would have another base. */
+export function isBeside(file: string): boolean {
+  return /^(?:\.\/)?[^/\\$]+$/.test(file);
+}
+
 function documentBeside(
   file: string | undefined,
   from: YamlNode,
   load: Given["load"],
 ): YamlNode | undefined {
-  const source =
-    file && /^(?:\.\/)?[^/\\$]+$/.test(file) ? load?.(file, from.at.source) : undefined;
+  const source = file && isBeside(file) ? load?.(file, from.at.source) : undefined;
   return source && "name" in source ? loadOnce(source).value?.documents[0] : undefined;
 }
 

@@ -29,9 +29,9 @@ import type {
 } from "../../../src/read/view.ts";
 import { loadYaml } from "../../../src/read/yaml.ts";
 import { type SourceFile, spanOf, textOf } from "../../../src/text/source.ts";
-import { composeShape, mergeFiles } from "./merge.ts";
+import { composeShape, isBeside, mergeFiles } from "./merge.ts";
 import { hostPath, readMounted } from "./mounts.ts";
-import { loadFile, type Project, projectOf } from "./project.ts";
+import { loadFile, type Project, projectOf, valueAt } from "./project.ts";
 import { readFields, readService } from "./service.ts";
 import { type Environment, readVariables } from "./variables.ts";
 
@@ -122,13 +122,8 @@ function viewOf(project: Project, files: readonly YamlFile[]): View {
   const services = withLinks(
     entriesAt(root, "services").map(([name, node]) => readService(name, node, project)),
   );
-  const included = get(root, "include");
-  if (included)
-    unread.push({
-      why: "`include` is followed only within the folder: name the included file",
-      at: placeOf(included),
-      hides: "clusters",
-    });
+  for (const item of itemsAt(root, "include"))
+    unread.push({ why: whyNotIncluded(item, project), at: placeOf(item), hides: "clusters" });
   const cluster = findCluster(
     {
       workloads: withProfiles(services, project),
@@ -166,6 +161,16 @@ function viewOf(project: Project, files: readonly YamlFile[]): View {
     required: [...required].map((name) => `${name} in ${folder}.env`),
     others: { "start order": order, networks, volumes, configs, secrets },
   };
+}
+
+function whyNotIncluded(item: YamlNode, project: Project): string {
+  const path = valueAt(project, item) ?? valueAt(project, item, "path");
+  if (path === undefined || (item.fields?.size ?? 1) > 1)
+    return "an `include` with options or several paths is not followed";
+  if (!isBeside(path.text))
+    return `\`include\` is followed only to plain names in this folder: pass ${path.text} itself`;
+  const file = loadFile(item.at.source, project.given, path);
+  return `the included file ${"why" in file ? file.why : `${path.text} is not valid YAML, or empty`}`;
 }
 
 /** `links: [SERVICE:ALIAS]` of a Milvus role gives the service another name that it can dial. */
