@@ -47,7 +47,8 @@ export interface ConfigurationKey {
 /**
  * A key's definition, shared by the Milvus minor versions in the bit mask `lineBits` (2.2 is the lowest bit).
  * `type` and `unit` index `keyTypes` and `units`. `patches` holds patch-level differences, by minor version.
- * The table is one text with a row for each name. Most runs need a few keys, and parsing all takes 6 ms.
+ * The table is one text with a row for each name, because most runs need only a few keys. An object literal would
+ * cost 1 ms at each start, and parsing all rows 6 ms.
  */
 export type TableEntry = readonly [
   lineBits: number,

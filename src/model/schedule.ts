@@ -69,8 +69,8 @@ function longestGap(sorted: readonly number[]): number {
 const monthLengths = [31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
 
 /**
- * The days on which a schedule runs, as offsets from 1 January 2024. Covers eight years, so that even a schedule for 29
- * February runs twice.
+ * The days on which a schedule runs, as offsets from 1 January 2024. Covers up to eight years, so that even a schedule
+ * for 29 February runs twice.
  */
 function daysOf(times: Times): readonly number[] {
   const [, , inMonth, months] = times;

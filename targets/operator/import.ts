@@ -152,7 +152,7 @@ function handover(before: View, after: View, { program, emitted }: HandoverFiles
         : []),
       ...(before.mode === "standalone"
         ? [
-            "Release all collections first: with loaded ones, the old pod can take 30 minutes to stop.",
+            "Release all collections first, and load them afterwards: otherwise the stop can take 30 minutes.",
           ]
         : []),
       "The commands also compare with the installed resource, which has the defaults of the operator that created it.",
