@@ -2,7 +2,7 @@
  * The compiler pipeline: `resolve` turns files into deployments, `check` turns deployments into diagnostics. Output
  * files are created in src/emit/produce.ts, so that checking does not load the code that prints files.
  */
-import { type FileCache, type Load, load } from "./bind/load.ts";
+import { type FileCache, load } from "./bind/load.ts";
 import { type BodyCache, bindProgram } from "./bind/program.ts";
 import { changeCodes } from "./changes/diagnostics.ts";
 import { adaptedToIr } from "./compat/diagnostics.ts";
@@ -23,7 +23,7 @@ import type { Finding, Rule } from "./rules/rule.ts";
 import { runRules } from "./rules/run.ts";
 import { groupBy } from "./text/lists.ts";
 import { createCache } from "./text/once.ts";
-import type { FileKeysReader, SourceFile } from "./text/source.ts";
+import type { FileKeysReader, Load, SourceFile } from "./text/source.ts";
 
 /** Inputs of `resolve`. The compiler does not access files itself. */
 export interface ResolvePlan {

@@ -5,7 +5,7 @@
 import { own } from "../grammar/entry.ts";
 import packageJson from "../package.json" with { type: "json" };
 import { targetEntries } from "../targets/index.ts";
-import type { Load, LoadProblem } from "./bind/load.ts";
+import type { TargetEntry } from "./changes/platform.ts";
 import type {
   Diffed,
   DiffOptions,
@@ -30,7 +30,7 @@ import { mergeSimilar } from "./diagnostics/merge.ts";
 import type { PrettyStyle } from "./diagnostics/render/style.ts";
 import type { OutputFile } from "./emit/artifact.ts";
 import type { Output } from "./emit/produce.ts";
-import type { Target, TargetEntry, TargetSummary } from "./emit/target.ts";
+import type { Target, TargetSummary } from "./emit/target.ts";
 import type { Imported } from "./import/imported.ts";
 import { isYaml } from "./lint/diagnostics.ts";
 import type { Resolved } from "./model/origins.ts";
@@ -39,7 +39,7 @@ import { rules } from "./rules/index.ts";
 import type { Document } from "./syntax/ast.ts";
 import { parse as parseSource } from "./syntax/parse.ts";
 import { print } from "./syntax/print.ts";
-import type { FileKeysReader, SourceFile, Span } from "./text/source.ts";
+import type { FileKeysReader, Load, LoadProblem, SourceFile, Span } from "./text/source.ts";
 
 export type {
   Diagnostic,

@@ -1,11 +1,11 @@
 /** The registry of targets. */
-import type { TargetEntry } from "../src/emit/target.ts";
+import type { ImportEntry } from "../src/import/importer.ts";
 import { summary as compose } from "./compose/summary.ts";
 import { summary as helm } from "./helm/summary.ts";
 import { summary as k8s } from "./k8s/summary.ts";
 import { summary as operator } from "./operator/summary.ts";
 
-export const targetEntries: readonly TargetEntry[] = [
+export const targetEntries: readonly ImportEntry[] = [
   {
     ...compose,
     load: async () => (await import("./compose/target.ts")).compose,

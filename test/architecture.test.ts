@@ -10,8 +10,6 @@ const root = join(import.meta.dirname, "..");
 
 interface Allowed {
   readonly modules: readonly string[];
-  /** Modules from which only types may be imported. */
-  readonly types?: readonly string[];
   readonly packages?: readonly string[];
 }
 
@@ -38,18 +36,15 @@ const modules: Readonly<Record<string, Allowed>> = {
   "src/graph": { modules: [...base, "src/catalog"] },
   "src/read": {
     modules: [...base, "src/catalog"],
-    types: ["src/bind", "src/emit"],
     packages: ["yaml", "zod/mini"],
   },
   "src/compat": { modules: [...reading, "grammar"], packages: ["zod/mini"] },
   "src/emit": {
     modules: [...base, "src/catalog/charts", "src/read"],
-    types: ["src/changes", "src/import"],
     packages: ["ejs"],
   },
   "src/changes": {
     modules: [...reading, "src/syntax", "src/rules", "src/emit", "targets/index.ts"],
-    types: ["src/bind"],
   },
   "src/upgrade": { modules: [...reading, "src/syntax", "src/rules", "src/emit", "src/changes"] },
   "src/kubectl": { modules: [...reading, "src/syntax", "src/changes"] },
@@ -58,7 +53,6 @@ const modules: Readonly<Record<string, Allowed>> = {
   },
   "src/lint": {
     modules: [...reading, "src/rules", "src/import", "src/compile.ts", "grammar"],
-    types: ["src/emit"],
   },
   targets: { modules: [...base, "src/emit", "src/catalog/charts"] },
   "targets/*/read": { modules: [...reading, "src/catalog/charts"] },
@@ -198,7 +192,6 @@ test("modules import only what the table allows", () => {
     const module = moduleOf(source.path);
     const allowed = modules[module];
     if (allowed === undefined) return [`${source.path}: is in no module`];
-    const values = importsOf({ ...source, text: source.text.replace(/^import type [^;]*;/gm, "") });
     return importsOf(source).flatMap((name) => {
       if (!name.startsWith(".")) {
         const isAllowed = allowed.packages?.some(
@@ -213,8 +206,7 @@ test("modules import only what the table allows", () => {
       );
       if (own && theirs && own !== theirs)
         return [`${source.path}: imports ${imported}, which belongs to another target`];
-      const isType = allowed.types?.includes(other) && !values.includes(name);
-      const isAllowed = allowed.modules.includes("*") || allowed.modules.includes(other) || isType;
+      const isAllowed = allowed.modules.includes("*") || allowed.modules.includes(other);
       return other === module || isAllowed
         ? []
         : [`${source.path}: imports ${imported}; ${module} may not import ${other}`];

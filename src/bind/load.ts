@@ -8,18 +8,8 @@ import {
 } from "../diagnostics/diagnostic.ts";
 import type * as ast from "../syntax/ast.ts";
 import { parseParts } from "../syntax/parse.ts";
-import type { SourceFile } from "../text/source.ts";
+import type { Load, LoadProblem, SourceFile } from "../text/source.ts";
 import { type BindReport, bindCodes } from "./diagnostics.ts";
-
-/** Reads an imported file. The implementation resolves the path and rejects files outside the root folder. */
-export type Load = (file: string, from: SourceFile) => SourceFile | LoadProblem;
-
-export interface LoadProblem {
-  readonly problem: "missing" | "outside";
-  readonly text: string;
-  /** Set if the file is there, but cannot be read. */
-  readonly exists?: boolean;
-}
 
 export interface LoadedFile {
   readonly document: ast.Document;

@@ -1,9 +1,8 @@
 /** `diff` of the public API: the comparison of the command line, on texts in memory. */
-import type { Load } from "../bind/load.ts";
 import { type Diagnostic, isError, type Result } from "../diagnostics/diagnostic.ts";
 import { readStamp } from "../emit/stamp.ts";
 import type { Resolved } from "../model/origins.ts";
-import type { SourceFile } from "../text/source.ts";
+import type { Load, SourceFile } from "../text/source.ts";
 import { baseName } from "./files/snapshot.ts";
 import { compareVersions, type Version } from "./files/versions.ts";
 import { reportOf } from "./render.ts";

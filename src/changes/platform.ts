@@ -1,10 +1,17 @@
 /** `Platform`: the commands that operate what a target emits. Each target has one in its folder. */
 import type { Upgrade } from "../catalog/lines.ts";
+import type { Target, TargetSummary } from "../emit/target.ts";
 import type { Deployment } from "../model/schema.ts";
-import type { View, Workload } from "../read/view.ts";
+import type { Format, View, Workload } from "../read/view.ts";
 import type { Level } from "../syntax/edit.ts";
 import type { Comparison } from "./pair.ts";
 import type { Commands, Rebuild } from "./shell.ts";
+
+/** An entry of the registry, which loads each part of a target only when it is needed. */
+export interface TargetEntry extends TargetSummary, Format {
+  load(): Promise<Target>;
+  platform(): Promise<Platform>;
+}
 
 /** Commands run in the folder of the emitted files, unless they get a `Rebuild`. All can be run again. */
 export interface Platform {

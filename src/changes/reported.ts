@@ -1,7 +1,8 @@
 /** The comparison as the API and `diff --format json` report it. Later versions may only add fields. */
-import type { Load } from "../bind/load.ts";
+
 import type { Diagnostic } from "../diagnostics/diagnostic.ts";
 import type { rangeOf } from "../text/lines.ts";
+import type { Load } from "../text/source.ts";
 
 /** The effect of a change on a running cluster, the mildest first. */
 export const ranks = ["nothing", "restart", "outage", "refused", "data"] as const;

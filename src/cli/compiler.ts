@@ -1,8 +1,8 @@
 /** Glue between the commands and the public API: converts options and prints diagnostics. */
 import { targetEntries } from "../../targets/index.ts";
+import type { TargetEntry } from "../changes/platform.ts";
 import type { Diagnostic } from "../diagnostics/diagnostic.ts";
 import type { PrettyStyle } from "../diagnostics/render/style.ts";
-import type { TargetEntry } from "../emit/target.ts";
 import type { Host, Terminal } from "../host/host.ts";
 import { build, type CheckOptions, render } from "../index.ts";
 import type { Resolved } from "../model/origins.ts";

@@ -1,10 +1,11 @@
 /** Reads the YAML files that `build` and `diff` compare, from the disk or from a commit. */
+
 import { targetEntries } from "../../targets/index.ts";
-import type { Load } from "../bind/load.ts";
 import { absent, type Folder } from "../changes/files/snapshot.ts";
 import type { Host } from "../host/host.ts";
 import type { Resolved } from "../model/origins.ts";
 import type { Given } from "../read/view.ts";
+import type { Load } from "../text/source.ts";
 import { entriesOf, places } from "./output.ts";
 import { isInside, standardInput } from "./sources.ts";
 import { contentOf } from "./write.ts";

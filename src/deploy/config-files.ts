@@ -1,14 +1,14 @@
 /** `config file "user.yaml"`: reads the keys of an existing Milvus configuration, with their spans. */
 import { argumentOf, entriesOf } from "../bind/bound.ts";
 import { bindCodes } from "../bind/diagnostics.ts";
-import { type Load, reportUnreadable } from "../bind/load.ts";
+import { reportUnreadable } from "../bind/load.ts";
 import type { BoundCluster } from "../bind/program.ts";
 import { keysOf } from "../catalog/configuration.ts";
 import { lines } from "../catalog/version.ts";
 import { createReport } from "../diagnostics/define.ts";
 import { createCollector, invariant, type Result } from "../diagnostics/diagnostic.ts";
 import { once } from "../text/once.ts";
-import type { FileKey, FileKeysReader } from "../text/source.ts";
+import type { FileKey, FileKeysReader, Load } from "../text/source.ts";
 
 const noKeys: readonly FileKey[] = [];
 

@@ -1,12 +1,9 @@
 /** The `Target` interface, and helpers that all targets use. */
 
-import type { Platform } from "../changes/platform.ts";
 import type { CodeTable } from "../diagnostics/define.ts";
 import type { Diagnostic } from "../diagnostics/diagnostic.ts";
-import type { Importer } from "../import/draft.ts";
 import type { Resolved } from "../model/origins.ts";
 import type { TemplatePart } from "../model/schema.ts";
-import type { Reader } from "../read/view.ts";
 import type { Artifact, Yaml } from "./artifact.ts";
 
 /** `stream` is for standard output, `files` for `--out`. */
@@ -24,14 +21,6 @@ export interface TargetSummary {
    * connections that components need.
    */
   readonly opens?: "reachable";
-}
-
-/** An entry of the registry, which loads the target only when it is needed. */
-export interface TargetEntry extends TargetSummary {
-  load(): Promise<Target>;
-  reader(): Promise<Reader>;
-  platform(): Promise<Platform>;
-  importer?(): Promise<Importer>;
 }
 
 export interface Target extends TargetSummary {

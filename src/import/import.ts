@@ -3,7 +3,6 @@
 import { compareViews } from "../changes/compare.ts";
 import { type Diagnostic, hasErrors, invariant } from "../diagnostics/diagnostic.ts";
 import { produce } from "../emit/produce.ts";
-import type { TargetEntry } from "../emit/target.ts";
 import { readView } from "../read/read.ts";
 import { resolvedOf } from "../read/value.ts";
 import type { Given, View } from "../read/view.ts";
@@ -13,11 +12,12 @@ import { objectsLeft, whatChanges, whatStays } from "./differences.ts";
 import { doubts } from "./doubts.ts";
 import type { HandoverFiles, Note } from "./draft.ts";
 import type { Imported } from "./imported.ts";
+import type { ImportEntry } from "./importer.ts";
 import { renderRefusal, renderReport } from "./report.ts";
 import { settle } from "./settle.ts";
 
 export interface ImportPlan {
-  readonly entries: readonly TargetEntry[];
+  readonly entries: readonly ImportEntry[];
   readonly toolVersion: string;
   readonly given: Given;
 
@@ -55,7 +55,7 @@ export async function importFiles(
       { what: "it deploys no Milvus, or is in no format that milvusc reads" },
       ...(before?.unread ?? []).map(({ why, at }) => ({ what: why, span: at })),
     ]);
-  const entry = entries.find(({ name }) => name === before.target) as TargetEntry;
+  const entry = entries.find(({ name }) => name === before.target) as ImportEntry;
   const importer = await entry.importer?.();
   if (importer === undefined)
     return refused([
@@ -134,7 +134,7 @@ export async function importFiles(
 /** Reads our files as if they stood in place of the old ones: with their `.env`, but without overrides and flags. */
 async function readBack(
   emitted: readonly SourceFile[],
-  entry: TargetEntry,
+  entry: ImportEntry,
   before: View,
   given: Given,
 ): Promise<View> {

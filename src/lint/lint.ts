@@ -1,4 +1,5 @@
 /** `check` of hand-written files: YAML → view → findings of the file rules and of the rules for programs. */
+
 import {
   createCollector,
   type Diagnostic,
@@ -6,9 +7,9 @@ import {
   sortDiagnostics,
   withoutRepeats,
 } from "../diagnostics/diagnostic.ts";
-import type { TargetEntry } from "../emit/target.ts";
 import type { YamlFile } from "../read/node.ts";
 import { formatOf, readFiles } from "../read/read.ts";
+import type { Format } from "../read/view.ts";
 import { doubtsAbout, type Given, type Reader, type Unread, type View } from "../read/view.ts";
 import { loadYaml } from "../read/yaml.ts";
 import type { Environment } from "../rules/rule.ts";
@@ -29,7 +30,7 @@ const fileRules = [...runningRules, ...storeRules, ...addressRules, ...portRules
 const mostClusters = 10;
 
 export interface LintPlan extends Pick<Given, "load" | "milvus" | "chart"> {
-  readonly entries: readonly TargetEntry[];
+  readonly entries: readonly Format[];
   readonly knownCodes: readonly string[];
   readonly environment?: Environment | undefined;
   /** The sources are one deployment, in which later files override earlier ones. */
@@ -37,7 +38,7 @@ export interface LintPlan extends Pick<Given, "load" | "milvus" | "chart"> {
 }
 
 interface Unit {
-  readonly entry: TargetEntry | undefined;
+  readonly entry: Format | undefined;
   readonly files: readonly YamlFile[];
 }
 

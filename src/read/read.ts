@@ -2,17 +2,16 @@
 
 import { diagnosticOf } from "../diagnostics/define.ts";
 import { createCollector, type Result } from "../diagnostics/diagnostic.ts";
-import type { TargetEntry } from "../emit/target.ts";
 import type { SourceFile } from "../text/source.ts";
 import { readCodes } from "./diagnostics.ts";
 import type { YamlFile } from "./node.ts";
-import type { Given, Reader, View } from "./view.ts";
+import type { Format, Given, Reader, View } from "./view.ts";
 import { loadYaml } from "./yaml.ts";
 
 /** Reads the files of one deployment. With neither a view nor a diagnostic, no target knows their format. */
 export async function readView(
   sources: readonly SourceFile[],
-  entries: readonly TargetEntry[],
+  entries: readonly Format[],
   given: Given = {},
 ): Promise<Result<View | undefined>> {
   const log = createCollector();
@@ -22,11 +21,11 @@ export async function readView(
   return readFiles(await entry.reader(), files, given);
 }
 
-export async function formatOf(
+export async function formatOf<Entry extends Format>(
   files: readonly YamlFile[],
-  entries: readonly TargetEntry[],
+  entries: readonly Entry[],
   given: Given = {},
-): Promise<TargetEntry | undefined> {
+): Promise<Entry | undefined> {
   for (const entry of entries) if ((await entry.reader()).recognizes(files, given)) return entry;
   return undefined;
 }

@@ -1,10 +1,15 @@
 /** `View`: what a set of files deploys, in no format's terms. Each target has a `Reader` that returns one. */
-import type { Load } from "../bind/load.ts";
 import { normalizeKey } from "../catalog/configuration.ts";
 import type { Result } from "../diagnostics/diagnostic.ts";
-import type { Span } from "../text/source.ts";
+import type { Load, Span } from "../text/source.ts";
 import type { YamlFile, YamlNode } from "./node.ts";
 import type { Value } from "./value.ts";
+
+/** A format whose reader is loaded only when it is needed. */
+export interface Format {
+  readonly name: string;
+  reader(): Promise<Reader>;
+}
 
 export interface Reader {
   /** Whether the files are in this format, by their content. They need not deploy Milvus. */

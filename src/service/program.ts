@@ -1,11 +1,10 @@
 /** A program in an editor: analyses it after each change, and answers questions about it. */
-import type { Load } from "../bind/load.ts";
 import type { Diagnostic } from "../diagnostics/diagnostic.ts";
 import { compile } from "../index.ts";
 import type { Resolved } from "../model/origins.ts";
 import type { Document } from "../syntax/ast.ts";
 import { parseParts } from "../syntax/parse.ts";
-import type { SourceFile } from "../text/source.ts";
+import type { Load, SourceFile } from "../text/source.ts";
 import { Parts } from "./parts.ts";
 
 /**

@@ -11,6 +11,16 @@ export interface SourceFile {
   readonly within?: { readonly file: SourceFile; readonly start: number } | undefined;
 }
 
+/** Reads a file that another names. The implementation resolves the path and rejects files outside the root folder. */
+export type Load = (file: string, from: SourceFile) => SourceFile | LoadProblem;
+
+export interface LoadProblem {
+  readonly problem: "missing" | "outside";
+  readonly text: string;
+  /** Set if the file is there, but cannot be read. */
+  readonly exists?: boolean;
+}
+
 /** A half-open range of UTF-16 offsets from 0. Lines and columns are only calculated for output. */
 export interface Span {
   readonly source: SourceFile;

@@ -1,11 +1,10 @@
 /** Compiles texts like `check`, with all rules and no targets. */
-import type { Load } from "../../src/bind/load.ts";
 import { knownCodes } from "../../src/codes.ts";
 import { type Checked, check, type Resolution, resolve } from "../../src/compile.ts";
 import type { Diagnostic } from "../../src/diagnostics/diagnostic.ts";
 import { rules } from "../../src/rules/index.ts";
 import type { Environment, Rule } from "../../src/rules/rule.ts";
-import type { FileKeysReader, SourceFile } from "../../src/text/source.ts";
+import type { FileKeysReader, Load, SourceFile } from "../../src/text/source.ts";
 
 export interface CompileOptions {
   /** Further files, by the name under which they are imported. */

@@ -3,13 +3,14 @@ import { targetEntries } from "../../../targets/index.ts";
 import { createCollector, type Result } from "../../diagnostics/diagnostic.ts";
 import { type OutputFile, plain } from "../../emit/artifact.ts";
 import type { Stamp } from "../../emit/stamp.ts";
-import type { Target, TargetEntry } from "../../emit/target.ts";
+import type { Target } from "../../emit/target.ts";
 import type { Resolved } from "../../model/origins.ts";
 import { fileOf, type YamlFile } from "../../read/node.ts";
 import type { Given, Store, View } from "../../read/view.ts";
 import { once } from "../../text/once.ts";
 import type { SourceFile } from "../../text/source.ts";
 import type { Side } from "../pair.ts";
+import type { TargetEntry } from "../platform.ts";
 
 /** YAML files with their surroundings. Paths are relative to the folder. */
 export interface Folder {

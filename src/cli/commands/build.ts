@@ -1,8 +1,8 @@
 /** `milvusc build`: compiles programs to deployment files. */
 import { targetEntries } from "../../../targets/index.ts";
 import type { Folder } from "../../changes/files/snapshot.ts";
+import type { TargetEntry } from "../../changes/platform.ts";
 import { isFormat1, readStamp } from "../../emit/stamp.ts";
-import type { TargetEntry } from "../../emit/target.ts";
 import { type Host, HostError } from "../../host/host.ts";
 import { type Built, build as buildSources, parse } from "../../index.ts";
 import { groupBy } from "../../text/lists.ts";

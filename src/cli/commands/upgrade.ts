@@ -1,13 +1,12 @@
 /** `milvusc upgrade`: prints the steps for upgrading to another Milvus version. */
 import { targetEntries } from "../../../targets/index.ts";
-import type { Load } from "../../bind/load.ts";
 import { compareVersions, lineName, lineNamed, lines, readVersion } from "../../catalog/version.ts";
+import type { TargetEntry } from "../../changes/platform.ts";
 import { type Diagnostic, isError } from "../../diagnostics/diagnostic.ts";
 import { isWrittenAt, readStamp } from "../../emit/stamp.ts";
-import type { TargetEntry } from "../../emit/target.ts";
 import { createCompiler } from "../../index.ts";
 import type { Resolved } from "../../model/origins.ts";
-import { textOf } from "../../text/source.ts";
+import { type Load, textOf } from "../../text/source.ts";
 import type { Location } from "../../upgrade/commands.ts";
 import { loadTarget, type Plan, planUpgrade, type Refusal } from "../../upgrade/plan.ts";
 import { renderJson, renderMarkdown, renderPretty } from "../../upgrade/render.ts";
