@@ -1,0 +1,89 @@
+/** Writes the files of a build, or shows how they differ from those in the folder. */
+import { type Host, HostError } from "../../host/host.ts";
+import { groupBy } from "../../text/lists.ts";
+import { exitCodes } from "../command.ts";
+import type { FileState } from "../output.ts";
+import { isInside } from "../sources.ts";
+import { unifiedDifference } from "../unified-diff.ts";
+import { writeAll } from "../write.ts";
+
+export function isChange({ state }: FileState): boolean {
+  return state === "new" || state === "changed" || state === "removed";
+}
+
+export function reportRefused(host: Host, folder: string, states: readonly FileState[]): boolean {
+  const refused = states.filter(({ state }) => state === "refused");
+  for (const { path, reason } of refused)
+    host.writeError(`milvusc: ${host.paths.join(folder, path)}: ${reason}\n`);
+  return refused.length > 0;
+}
+
+export function compare(host: Host, folder: string, states: readonly FileState[]): number {
+  const isRefused = reportRefused(host, folder, states);
+  const changes = states.filter(isChange);
+  for (const { path, state, before = "", after = "" } of changes) {
+    const name = host.paths.join(folder, path);
+    const [old, current] = [state === "new", state === "removed"].map((isNone) =>
+      isNone ? "/dev/null" : name,
+    ) as [string, string];
+    host.writeOutput(unifiedDifference(before, after, old, current));
+  }
+  if (changes.length > 0)
+    host.writeError(
+      `milvusc: ${folder} is out of date, ${changes.length} ` +
+        `${changes.length === 1 ? "file differs" : "files differ"}. Run without --check to update it.\n`,
+    );
+  return isRefused || changes.length > 0 ? exitCodes.errors : exitCodes.success;
+}
+
+const verbs = {
+  new: "wrote",
+  changed: "wrote",
+  unchanged: "unchanged",
+  removed: "removed",
+  kept: "kept",
+  refused: "",
+} as const;
+
+export function write(host: Host, folder: string, states: readonly FileState[]): number {
+  if (reportRefused(host, folder, states)) {
+    host.writeError("No files were written. Use --force to overwrite existing files.\n");
+    return exitCodes.errors;
+  }
+  const root = host.paths.resolve(host.cwd, folder);
+  const changes = states.filter(isChange);
+  writeAll(
+    host,
+    changes.map(({ path, ...texts }) => ({ path: host.paths.join(root, path), ...texts })),
+  );
+  for (const { path, state } of changes)
+    if (state === "removed") removeEmptied(host, root, host.paths.join(root, path));
+  host.writeError(summaryOf(host, folder, states));
+  return exitCodes.success;
+}
+
+const listLimit = 6;
+
+/** A line for each file, or a count where many have the same outcome. A kept file always has its line and reason. */
+function summaryOf({ paths }: Host, folder: string, states: readonly FileState[]): string {
+  const lines = [...groupBy(states, ({ state }) => verbs[state])].flatMap(([verb, all]) =>
+    all.length > listLimit && verb !== verbs.kept
+      ? `${verb} ${all.length} files in ${folder}\n`
+      : all.map(
+          ({ path, reason }) =>
+            `${verb} ${paths.join(folder, path)}${reason ? `: ${reason}` : ""}\n`,
+        ),
+  );
+  return lines.join("");
+}
+
+/** Removes the folders that deleting `file` left empty, up to but not including `root`. */
+function removeEmptied(host: Host, root: string, file: string): void {
+  const { dirname } = host.paths;
+  try {
+    for (let at = dirname(file); at !== root && isInside(host, at, root); at = dirname(at))
+      host.removeEmptyFolder(at);
+  } catch (error) {
+    if (!(error instanceof HostError)) throw error;
+  }
+}

@@ -1,0 +1,59 @@
+/** `build --out`: decides whether the files of the folder may be replaced. */
+import type { Folder } from "../../changes/files/snapshot.ts";
+import type { TargetEntry } from "../../changes/platform.ts";
+import type { Built } from "../../index.ts";
+import { type Call, exitCodes, UsageError } from "../command.ts";
+import { selectClusters } from "../compiler.ts";
+import { sourceFrom } from "../folders.ts";
+import { compareWithDisk } from "../output.ts";
+import { compare, isChange, reportRefused, write } from "./files.ts";
+
+export async function updateFolder(
+  call: Call,
+  folder: string,
+  built: Built,
+  targets: readonly TargetEntry[],
+  earlier: Folder | undefined,
+): Promise<number> {
+  const { host } = call;
+  const resolved = selectClusters(built.resolved, call.value("cluster"));
+  const names = resolved.map(({ deployment }) => deployment.name);
+  const twice = names.find((name, index) => names.indexOf(name) < index);
+  if (twice !== undefined)
+    throw new UsageError(
+      `two clusters are named "${twice}", and both would write the same files`,
+      "Build each of them into a separate folder.",
+    );
+  const run = {
+    files: built.files,
+    sources: resolved.map((one) => sourceFrom(host, folder, one)),
+    targets: targets.map(({ name }) => name),
+    names: built.resolved.map(({ deployment }) => deployment.name),
+    clusters: call.has("cluster") ? names : undefined,
+  };
+  const stage = call.value("stage");
+  if (stage !== undefined) {
+    const kind = host.kindFollowingLinks(stage);
+    if (kind !== "nothing" && (kind !== "directory" || host.list(stage).length > 0))
+      throw new UsageError(`--stage ${stage} is not an empty folder`);
+    return write(host, stage, await compareWithDisk(host, stage, run, false));
+  }
+  const states = await compareWithDisk(host, folder, run, call.has("force"));
+  if (call.has("check")) return compare(host, folder, states);
+  // Report a leftover `allow data-left-behind` even if no file changes.
+  const acceptsLoss = resolved.some(({ deployment }) =>
+    deployment.allowances.some(({ code }) => code === "data-left-behind"),
+  );
+  const differs = states.some((one) => isChange(one) || one.state === "refused");
+  if (earlier !== undefined && earlier.files.length > 0 && (acceptsLoss || differs)) {
+    const { reportConsequences } = await import("../consequences.ts");
+    if (!(await reportConsequences(call, earlier, built.resolved, run))) {
+      reportRefused(host, folder, states);
+      host.writeError(
+        "No files were written. If no cluster ever ran from the old files, delete them and build again.\n",
+      );
+      return exitCodes.errors;
+    }
+  }
+  return write(host, folder, states);
+}
