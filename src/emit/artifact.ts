@@ -73,6 +73,7 @@ export type Artifact =
       /** Comment lines at the top of the file, without `#`. `printArtifact` adds the hash line. */
       readonly header: readonly string[];
       readonly documents: readonly Yaml[];
+      readonly leftOut?: OutputFile["leftOut"];
     }
   | {
       readonly kind: "text";
@@ -87,6 +88,8 @@ export interface OutputFile {
   /** Relative to the output folder, with forward slashes. */
   readonly path: string;
   readonly text: string;
+  /** For a stream: sentences that say what only `--out` writes. */
+  readonly leftOut?: string | undefined;
 }
 
 /** Prefix of the header line that records where the cluster's data is stored (model/data-line.ts). */
@@ -96,6 +99,7 @@ export function yamlFile(
   path: string,
   header: readonly string[],
   documents: readonly Yaml[],
+  leftOut?: string,
 ): Artifact {
-  return { kind: "yaml", path, header, documents };
+  return { kind: "yaml", path, header, documents, ...(leftOut !== undefined && { leftOut }) };
 }

@@ -56,7 +56,8 @@ export function produce(
   return target.emit(resolved, form).map((artifact, index) => {
     const path = place + artifact.path;
     const header = index === 0 ? [size, ...artifact.header, data] : artifact.header;
-    return { path, text: printArtifact({ ...artifact, path, header }, origin) };
+    const text = printArtifact({ ...artifact, path, header }, origin);
+    return "leftOut" in artifact ? { path, text, leftOut: artifact.leftOut } : { path, text };
   });
 }
 

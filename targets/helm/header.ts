@@ -10,6 +10,11 @@ import { withRepeatedLogin } from "./stores.ts";
 export const valuesFile = "values.yaml";
 export const objectsFile = "network-policies.yaml";
 
+export function leftOut(contents: string, form: Form): string | undefined {
+  if (form !== "stream" || contents === "") return undefined;
+  return `Left out: ${contents}. The chart has no values for them. \`milvusc build --out FOLDER\` writes them.`;
+}
+
 /** `contents` says what the second file holds. */
 export function valuesHeader(
   layout: Installation,
@@ -18,10 +23,7 @@ export function valuesHeader(
 ): readonly string[] {
   const { name, chart, namespace } = layout;
   const { once, source } = chartSource(layout);
-  const also =
-    form === "stream"
-      ? `Left out: ${contents}. The chart has no values for them. \`milvusc build --out FOLDER\` writes them.`
-      : `Also:   kubectl apply -f ${objectsFile}  # ${contents}`;
+  const also = leftOut(contents, form) ?? `Also:   kubectl apply -f ${objectsFile}  # ${contents}`;
   return [
     // The values contain none of these three, and readers of the file need them.
     `milvusc:place release=${name} namespace=${namespace} chart=${chart.version}`,

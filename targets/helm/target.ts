@@ -13,7 +13,7 @@ import type { Form, Target } from "../../src/emit/target.ts";
 import type { Resolved } from "../../src/model/origins.ts";
 import { once } from "../../src/text/once.ts";
 import { redirection } from "./access.ts";
-import { objectsFile, valuesFile, valuesHeader } from "./header.ts";
+import { leftOut, objectsFile, valuesFile, valuesHeader } from "./header.ts";
 import { layOutRelease } from "./layout.ts";
 import { summary } from "./summary.ts";
 import { checkSupport } from "./support.ts";
@@ -39,7 +39,12 @@ export const helm: Target = {
     const layout = layoutOf(input);
     const objects = objectsOf(layout);
     const contents = contentsOf(objects);
-    const main = yamlFile(valuesFile, valuesHeader(layout, contents, form), [values(layout)]);
+    const main = yamlFile(
+      valuesFile,
+      valuesHeader(layout, contents, form),
+      [values(layout)],
+      leftOut(contents, form),
+    );
     if (form === "stream" || objects.length === 0) return [main];
     const header = [
       `Holds what the chart lacks: ${contents}.`,

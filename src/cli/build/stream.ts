@@ -18,8 +18,7 @@ export function writeOutput(
     );
   host.writeOutput(main.text);
   // Nobody sees the header of piped output.
-  const leftOut = /^(?:#.*\n)*?# (Left out: .*)/.exec(main.text)?.[1];
-  if (leftOut !== undefined) host.writeError(`milvusc: ${leftOut}\n`);
+  if (main.leftOut !== undefined) host.writeError(`milvusc: ${main.leftOut}\n`);
   if (rest.length > 0) {
     const others = rest.map(({ path }) => path).join(", ");
     host.writeError(`milvusc: not written: ${others}. Use --out DIR to write all files.\n`);
