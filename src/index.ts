@@ -245,7 +245,12 @@ export async function diff(
   });
   // Rule violations in the old version do not prevent a comparison.
   const old = input(before, loaderOf(before, oldFiles), 2);
-  return await diffInputs(old, input(after, loaderOf(after, files), Infinity), options);
+  return await diffInputs(
+    old,
+    input(after, loaderOf(after, files), Infinity),
+    options,
+    targetEntries,
+  );
 }
 
 export type ImportOptions = Omit<DiffOptions, "oldFiles" | "targets" | "cluster">;

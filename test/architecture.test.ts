@@ -44,7 +44,7 @@ const modules: Readonly<Record<string, Allowed>> = {
     packages: ["ejs"],
   },
   "src/changes": {
-    modules: [...reading, "src/syntax", "src/rules", "src/emit", "targets/index.ts"],
+    modules: [...reading, "src/syntax", "src/rules", "src/emit"],
   },
   "src/upgrade": { modules: [...reading, "src/syntax", "src/rules", "src/emit", "src/changes"] },
   "src/kubectl": { modules: [...reading, "src/syntax", "src/changes"] },

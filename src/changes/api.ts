@@ -5,6 +5,7 @@ import type { Resolved } from "../model/origins.ts";
 import type { Load, SourceFile } from "../text/source.ts";
 import { baseName } from "./files/snapshot.ts";
 import { compareVersions, type Version } from "./files/versions.ts";
+import type { TargetEntry } from "./platform.ts";
 import { reportOf } from "./render.ts";
 import type { Diffed, DiffOptions } from "./reported.ts";
 
@@ -22,13 +23,17 @@ export async function diffInputs(
   before: Input,
   after: Input,
   options: DiffOptions,
+  entries: readonly TargetEntry[],
 ): Promise<Diffed> {
-  const [old, now] = [await versionOf(before, options), await versionOf(after, options)];
+  const [old, now] = [
+    await versionOf(before, options, entries),
+    await versionOf(after, options, entries),
+  ];
   const errors = [...old.diagnostics, ...now.diagnostics].filter(isError);
   if (errors.length > 0) return { differences: [], diagnostics: errors };
   const { targets = [], cluster } = options;
   const files = after.sources.map(({ name }) => name);
-  const request = { targets, cluster, rebuild: { files, options: {}, out: "." } };
+  const request = { entries, targets, cluster, rebuild: { files, options: {}, out: "." } };
   const { value, diagnostics } = await compareVersions(old.value, now.value, request);
   const unread = value.flatMap((one) => one.diagnostics);
   return { differences: value.map(reportOf), diagnostics: [...diagnostics, ...unread] };
@@ -37,6 +42,7 @@ export async function diffInputs(
 async function versionOf(
   { sources, load, compile }: Input,
   options: DiffOptions,
+  entries: readonly TargetEntry[],
 ): Promise<Result<Version>> {
   const yaml = sources.filter(({ name }) => /\.ya?ml$/i.test(name));
   if (yaml.length === 0) {
@@ -50,6 +56,7 @@ async function versionOf(
   const value = {
     files: yaml.map((one) => ({ ...one, path: isEmitted ? one.name : baseName(one.name) })),
     prefix,
+    entries,
     given: { load, place: { project, release, namespace }, milvus, chart },
     isPicked: !isEmitted,
     has: (path: string) => !("problem" in load(path, { name: prefix, text: "" })),

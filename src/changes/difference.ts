@@ -8,7 +8,7 @@ import { changeOf, compareViews, worstRank } from "./compare.ts";
 import { compareComponents } from "./components.ts";
 import { hiddenBy, overridden, uncompared } from "./files/neighbours.ts";
 import type { Pair } from "./files/pairing.ts";
-import { absent, entryOf, type Snapshot, sideOf, sourcesOf } from "./files/snapshot.ts";
+import { absent, type Snapshot, sideOf, sourcesOf } from "./files/snapshot.ts";
 import type { Change, Rank } from "./kind.ts";
 import { unknownData } from "./kinds/data.ts";
 import { checksData, type Side } from "./pair.ts";
@@ -83,7 +83,7 @@ export async function differenceOf(
   const settled = isOurs
     ? commonDoubts(old.value, now.value)
     : uncommitted(before, old.value, now.value);
-  const platform = await entryOf(target).platform();
+  const platform = await after.entry.platform();
   const { comparison, changes } = compareViews(old.value, now.value, platform, settled);
   const difference = {
     ...plain,

@@ -19,6 +19,7 @@ export async function reportConsequences(
 ): Promise<boolean> {
   const options = { root: values("root"), as: values("as") };
   const { value: differences, diagnostics: errors } = await compareVersions(folder, program, {
+    entries: folder.entries,
     targets,
     cluster: value("cluster"),
     sources,

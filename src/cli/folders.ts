@@ -56,6 +56,7 @@ export function folderWith(
   return {
     files: texts.map((file) => ({ ...file, name: prefix + file.path })),
     prefix,
+    entries: targetEntries,
     path: paths.resolve(cwd, folder),
     given: { folderName, ...given, load: loadWithin(host, [folder, root ?? cwd]) },
     has: (path) => host.read(paths.join(folder, path)).kind !== "failed",

@@ -1,6 +1,6 @@
 /** For `diff --against`: finds what a file or cluster was in the commit, if it was somewhere else. */
 import { targetEntries } from "../../targets/index.ts";
-import { entryOf } from "../changes/files/snapshot.ts";
+import type { TargetEntry } from "../changes/platform.ts";
 import type { GitHost } from "../host/git.ts";
 import type { Host } from "../host/host.ts";
 import { build } from "../index.ts";
@@ -68,10 +68,10 @@ export async function movedClusters(
 export async function uncomparedFiles(
   git: GitHost,
   ref: string,
-  target: string,
+  entry: TargetEntry,
 ): Promise<readonly string[]> {
   const { basename } = git.paths;
-  const { companions = [] } = await entryOf(target).reader();
+  const { companions = [] } = await entry.reader();
   return git
     .changedPaths()
     .filter((path) => companions.includes(basename(path)))

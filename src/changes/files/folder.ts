@@ -1,16 +1,13 @@
 /** Finds the deployments in a folder: all of them, or those that new files replace, hide or may succeed. */
-import { targetEntries } from "../../../targets/index.ts";
 import { isFormat1, isFromSource, isWrittenAt, readStamp, type Stamp } from "../../emit/stamp.ts";
 import { groupBy } from "../../text/lists.ts";
 import { once } from "../../text/once.ts";
-import { baseName, entryOf, type Folder, type Snapshot, sourcesOf, treesOf } from "./snapshot.ts";
+import type { TargetEntry } from "../platform.ts";
+import { baseName, type Folder, type Snapshot, sourcesOf, treesOf } from "./snapshot.ts";
 
 type File = Folder["files"][number];
 
-const stampOf = once(({ text }: File): Stamp | undefined => {
-  const stamp = readStamp(text);
-  return targetEntries.some(({ name }) => name === stamp?.target) ? stamp : undefined;
-});
+const stampOf = once(({ text }: File): Stamp | undefined => readStamp(text));
 
 function folderOf({ path }: File): string {
   return path.slice(0, path.lastIndexOf("/") + 1);
@@ -23,19 +20,20 @@ function isOriginal(file: File): boolean {
   return isWrittenAt(stamp, file.path) || (stamp.path ?? "").endsWith(`/${file.path}`);
 }
 
-function snapshotOf(files: readonly File[], target: string, within: Folder): Snapshot {
+function snapshotOf(files: readonly File[], entry: TargetEntry, within: Folder): Snapshot {
   const first = files[0] as File;
   const stamp = files.map(stampOf).find(Boolean);
   const cluster = stamp?.cluster ?? first.name;
-  return { target, cluster, folder: folderOf(first), within, files, stamp };
+  return { target: entry.name, entry, cluster, folder: folderOf(first), within, files, stamp };
 }
 
 function emittedIn(within: Folder, files: readonly File[]): readonly Snapshot[] {
   const keyOf = (file: File) =>
     `${folderOf(file)} ${stampOf(file)?.target} ${stampOf(file)?.cluster}`;
-  return [...groupBy(files, keyOf).values()].map((group) =>
-    snapshotOf(group, (stampOf(group[0] as File) as Stamp).target, within),
-  );
+  return [...groupBy(files, keyOf).values()].flatMap((group) => {
+    const entry = within.entries.find(({ name }) => name === stampOf(group[0] as File)?.target);
+    return entry === undefined ? [] : snapshotOf(group, entry, within);
+  });
 }
 
 /** What milvusc wrote into the folder, without copies. */
@@ -46,8 +44,9 @@ export function originalsIn(within: Folder): readonly Snapshot[] {
 /** Output saved with `>` can have any name, so copies count if there is no original. After them, hand-written files. */
 export async function everythingIn(within: Folder): Promise<readonly Snapshot[]> {
   const { files, isPicked } = within;
-  if (!isPicked && files.some(isOriginal)) return originalsIn(within);
-  if (files.some(stampOf)) return emittedIn(within, files.filter(stampOf));
+  const originals = isPicked ? [] : originalsIn(within);
+  const emitted = originals.length > 0 ? originals : emittedIn(within, files);
+  if (emitted.length > 0) return emitted;
   const groups = groupBy(files, folderOf);
   const top = await handWritten(groups.get("") ?? [], within);
   if (top.length > 0) return top;
@@ -56,13 +55,13 @@ export async function everythingIn(within: Folder): Promise<readonly Snapshot[]>
 
 async function handWritten(files: readonly File[], within: Folder): Promise<readonly Snapshot[]> {
   const { formatOf } = await import("../../read/read.ts");
-  const entry = await formatOf((await treesOf(files)).value, targetEntries, within.given);
+  const entry = await formatOf((await treesOf(files)).value, within.entries, within.given);
   if (entry === undefined) return [];
   const { mainFiles } = await entry.reader();
-  if (mainFiles === undefined || within.isPicked) return [snapshotOf(files, entry.name, within)];
+  if (mainFiles === undefined || within.isPicked) return [snapshotOf(files, entry, within)];
   // The tool of such a format reads one file, and that file leads to the others.
   const [main] = mainFiles.flatMap((name) => named(files, name));
-  return main === undefined ? [] : [snapshotOf([main], entry.name, within)];
+  return main === undefined ? [] : [snapshotOf([main], entry, within)];
 }
 
 /** The files of `within` that stand for `other` of the other side, read in its format because they show none. */
@@ -87,7 +86,7 @@ async function namesake(
   folder: string,
   within: Folder,
 ): Promise<readonly Snapshot[]> {
-  const { target } = output;
+  const { target, entry } = output;
   const here = within.files.filter(
     (file) => folderOf(file) === folder && (stampOf(file)?.target ?? target) === target,
   );
@@ -95,7 +94,7 @@ async function namesake(
   // The main file may list others that are no longer emitted, as a kustomization does.
   const words =
     own[0] && !stampOf(own[0]) ? own[0].text.replace(/#.*/g, "").split(/[\s"',[\]]/) : [];
-  const { mainFiles } = await entryOf(target).reader();
+  const { mainFiles } = await entry.reader();
   const listed = here.filter(
     ({ path }) => mainFiles === undefined && words.includes(baseName(path)),
   );
@@ -104,7 +103,7 @@ async function namesake(
     folder === output.folder ? (mainFiles ?? []).flatMap((name) => named(here, name)) : [];
   const found = files.length > 0 ? files : hidden.slice(0, 1);
   if (found.length === 0) return [];
-  const snapshot = snapshotOf(found, target, within);
+  const snapshot = snapshotOf(found, entry, within);
   // The name shows the format of a short file. An empty one is what a failed `build … > FILE` leaves.
   const isOwn = snapshot.stamp === undefined && own.some(({ text }) => text.trim() !== "");
   return [isOwn ? { ...snapshot, counterpart: (await treesOf(output.files)).value } : snapshot];

@@ -3,13 +3,13 @@ import type { Store } from "../../read/view.ts";
 import { listed } from "../../text/lists.ts";
 import { unusedDisks } from "../kinds/data.ts";
 import { checksData, comparisonOf, type Side } from "../pair.ts";
-import { baseName, entryOf, type Snapshot, sideOf, sourcesOf } from "./snapshot.ts";
+import { baseName, type Snapshot, sideOf, sourcesOf } from "./snapshot.ts";
 
 export async function hiddenBy(
   after: Snapshot,
   earlier: readonly Snapshot[],
 ): Promise<readonly string[]> {
-  const hides = (await entryOf(after.target).reader()).mainFiles?.slice(1) ?? [];
+  const hides = (await after.entry.reader()).mainFiles?.slice(1) ?? [];
   const hidden = earlier
     .filter(({ folder }) => folder === after.folder)
     .flatMap(sourcesOf)
@@ -35,7 +35,7 @@ export async function overridden(after: Snapshot): Promise<readonly string[]> {
   const override = view?.files[after.files.length];
   if (view === undefined || override === undefined || !checksData(view)) return [];
   const { load } = after.within?.given ?? {};
-  const { value: own } = (await entryOf(after.target).reader()).read(
+  const { value: own } = (await after.entry.reader()).read(
     view.files.slice(0, after.files.length),
     {
       folder: view.folder,

@@ -1,5 +1,4 @@
 /** `Snapshot`: the files of one cluster for one target, generated from a program or found in a folder. */
-import { targetEntries } from "../../../targets/index.ts";
 import { createCollector, type Result } from "../../diagnostics/diagnostic.ts";
 import { type OutputFile, plain } from "../../emit/artifact.ts";
 import type { Stamp } from "../../emit/stamp.ts";
@@ -20,6 +19,8 @@ export interface Folder {
   /** The absolute path, if the folder is on a disk. */
   readonly path?: string | undefined;
   readonly given: Given;
+  /** The formats that the files may have. */
+  readonly entries: readonly TargetEntry[];
   /** Set if the user named the files one by one. They then count whatever their names are. */
   readonly isPicked?: boolean;
   /** Set if this is the folder of the other side, as a commit has it. */
@@ -32,6 +33,7 @@ export const absent = "no such file";
 
 export interface Snapshot {
   readonly target: string;
+  readonly entry: TargetEntry;
   /** For hand-written files, the name of the first one. */
   readonly cluster: string;
   /** Subfolder of `within`, such as `dev/compose/`. */
@@ -49,10 +51,6 @@ export interface Snapshot {
   readonly counterpart?: readonly YamlFile[];
 }
 
-export function entryOf(target: string): TargetEntry {
-  return targetEntries.find(({ name }) => name === target) as TargetEntry;
-}
-
 /** Generates a deployment's YAML files as trees, without printing them. */
 export function filesFor(resolved: Resolved, target: Target, prefix = ""): readonly YamlFile[] {
   return target.emit(resolved).flatMap((artifact) => {
@@ -62,15 +60,21 @@ export function filesFor(resolved: Resolved, target: Target, prefix = ""): reado
   });
 }
 
+export interface Loaded {
+  readonly entry: TargetEntry;
+  readonly target: Target;
+}
+
 export function generated(
   resolved: Resolved,
-  target: Target,
+  { entry, target }: Loaded,
   folder: string,
   within?: Folder,
 ): Snapshot {
   const files = filesFor(resolved, target, (within?.prefix ?? "") + folder);
   return {
     target: target.name,
+    entry,
     cluster: resolved.deployment.name,
     folder,
     within,
@@ -110,7 +114,7 @@ interface Read extends Result<Side | undefined> {
 /** There is no value after an error, or if the files deploy no Milvus. */
 export const sideOf = once(async (snapshot: Snapshot): Promise<Read> => {
   const { cluster, within, resolved, stamp, counterpart } = snapshot;
-  const reader = await entryOf(snapshot.target).reader();
+  const reader = await snapshot.entry.reader();
   const log = createCollector();
   const files = log.take(await treesOf(snapshot.files));
   const { given = {} } = within ?? {};

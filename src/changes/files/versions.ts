@@ -1,20 +1,21 @@
 /** The one comparison behind `build --out`, `diff` and the API. Each side is a program or a folder of YAML files. */
-import { targetEntries } from "../../../targets/index.ts";
 import { type Diagnostic, hasErrors, isError, type Result } from "../../diagnostics/diagnostic.ts";
-import type { Target } from "../../emit/target.ts";
 import type { Resolved } from "../../model/origins.ts";
 import { isSame } from "../../read/fields.ts";
 import { type Difference, differenceOf } from "../difference.ts";
 import { isUnaccepted, summarize } from "../kind.ts";
+import type { TargetEntry } from "../platform.ts";
 import type { Rebuild } from "../shell.ts";
 import { counterpartOf, everythingIn, predecessors } from "./folder.ts";
 import { pairUp } from "./pairing.ts";
-import { type Folder, generated, type Snapshot, treeOf } from "./snapshot.ts";
+import { type Folder, generated, type Loaded, type Snapshot, treeOf } from "./snapshot.ts";
 
 type Program = readonly Resolved[];
 export type Version = Program | Folder;
 
 export interface Request {
+  /** All targets, the default one first. */
+  readonly entries: readonly TargetEntry[];
   /** Empty for those that the old files or the `target` blocks name. */
   readonly targets: readonly string[];
   readonly cluster?: string | undefined;
@@ -79,10 +80,9 @@ async function syntaxErrors(version: Version): Promise<readonly Diagnostic[]> {
   return (await Promise.all(version.files.map(treeOf))).flatMap(({ diagnostics }) => diagnostics);
 }
 
-function load(names: readonly string[]): Promise<Target[]> {
-  return Promise.all(
-    targetEntries.filter(({ name }) => names.includes(name)).map((one) => one.load()),
-  );
+function load({ entries }: Request, names: readonly string[]): Promise<Loaded[]> {
+  const named = entries.filter(({ name }) => names.includes(name));
+  return Promise.all(named.map(async (entry) => ({ entry, target: await entry.load() })));
 }
 
 function nameOf({ deployment }: Resolved): string {
@@ -102,18 +102,18 @@ function select(program: Program, { cluster }: Request) {
 /** Generates the files for which `folderOf` has a folder, and collects the errors of those that a target refuses. */
 function generate(
   program: Program,
-  targets: readonly Target[],
+  targets: readonly Loaded[],
   folderOf: (cluster: Resolved, target: string) => string | undefined,
   within?: Folder,
 ): { readonly later: readonly Snapshot[]; readonly errors: readonly Diagnostic[] } {
   const errors: Diagnostic[] = [];
-  const later = targets.flatMap((target) =>
+  const later = targets.flatMap((loaded) =>
     program.flatMap((one) => {
-      const folder = folderOf(one, target.name);
+      const folder = folderOf(one, loaded.entry.name);
       if (folder === undefined) return [];
-      const limits = target.supports(one);
+      const limits = loaded.target.supports(one);
       errors.push(...limits.filter(isError));
-      return hasErrors(limits) ? [] : generated(one, target, folder, within);
+      return hasErrors(limits) ? [] : generated(one, loaded, folder, within);
     }),
   );
   return { later, errors };
@@ -121,7 +121,7 @@ function generate(
 
 async function ofPrograms(before: Program, after: Program, request: Request): Promise<Plan> {
   const names = request.targets.length > 0 ? request.targets : blocksOf([...before, ...after]);
-  const targets = await load(names.length > 0 ? names : [targetEntries[0]?.name ?? ""]);
+  const targets = await load(request, names.length > 0 ? names : [request.entries[0]?.name ?? ""]);
   const folderIn = (own: Program, other: Program) => (one: Resolved, target: string) => {
     const namesakes = other.filter((each) => nameOf(each) === nameOf(one));
     const strangers = other.filter((each) => !own.map(nameOf).includes(nameOf(each)));
@@ -149,7 +149,7 @@ async function overFolder(within: Folder, after: Program, request: Request): Pro
   const all = request.isBuild ? [] : await everythingIn(within);
   const found = [...new Set(all.map(({ target }) => target))];
   const names = request.targets.length > 0 ? request.targets : found;
-  const targets = await load(names);
+  const targets = await load(request, names);
   const { chosen, skipped } = select(after, request);
   const hasClusterFolders =
     chosen.length > 1 ||
@@ -200,7 +200,10 @@ async function toFiles(before: Version, after: Folder, request: Request): Promis
       return { earlier: [await counterpartOf(now, before)], later };
     return { earlier, later };
   }
-  const used = await load(targets.length > 0 ? targets : later.map(({ target }) => target));
+  const used = await load(
+    request,
+    targets.length > 0 ? targets : later.map(({ target }) => target),
+  );
   const old = generate(select(before, request).chosen, used, beside(later), after);
   return { earlier: old.later, later, errors: old.errors };
 }
@@ -215,8 +218,9 @@ async function onOtherTargets(
   const hasBlock = [old, now].every((one) => blocksOf([one]).length > 0);
   if (hasBlock || isSame(placesOf(old), placesOf(now))) return [];
   const warnings: string[] = [];
-  for (const { name } of targetEntries.filter((one) => one.name !== target)) {
+  for (const { name } of request.entries.filter((one) => one.name !== target)) {
     const { value } = await compareVersions([old], [now], {
+      entries: request.entries,
       targets: [name],
       rebuild: request.rebuild,
     });

@@ -1,4 +1,5 @@
 /** `milvusc diff`: shows what a change would do to a running cluster. */
+import { targetEntries } from "../../../targets/index.ts";
 import type { Difference } from "../../changes/difference.ts";
 import { everythingIn } from "../../changes/files/folder.ts";
 import { compareVersions } from "../../changes/files/versions.ts";
@@ -82,6 +83,7 @@ async function diffFiles(call: Call): Promise<number> {
   const out = ("prefix" in before && before.prefix.slice(0, -1)) || ".";
   const program = "prefix" in after ? [] : selectClusters(after, cluster);
   const { value: differences, diagnostics } = await compareVersions(before, after, {
+    entries: targetEntries,
     targets,
     cluster,
     sources: program.map((one) => sourceFrom(call.host, out, one)),
@@ -121,7 +123,7 @@ function withUncompared(
   const git = createGitHost(host, ref);
   return Promise.all(
     differences.map(async (one) => {
-      const more = one.before?.resolved ? await uncomparedFiles(git, ref, one.target) : [];
+      const more = one.before?.resolved ? await uncomparedFiles(git, ref, one.before.entry) : [];
       return { ...one, warnings: [...one.warnings, ...more] };
     }),
   );
