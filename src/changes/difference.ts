@@ -1,14 +1,14 @@
 /** What a change does to one cluster: the changes with their causes, what `allow` accepts, and the way out. */
 import type { Diagnostic } from "../diagnostics/diagnostic.ts";
 import type { Resolved } from "../model/origins.ts";
-import { doubtsAbout } from "../read/view.ts";
+import { type Doubt, doubtsOf } from "../read/view.ts";
 import type { Span } from "../text/source.ts";
 import { acceptanceOf } from "./allow.ts";
 import { changeOf, compareViews, worstRank } from "./compare.ts";
 import { compareComponents } from "./components.ts";
 import { hiddenBy, overridden, uncompared } from "./files/neighbours.ts";
 import type { Pair } from "./files/pairing.ts";
-import { absent, type Snapshot, sideOf, sourcesOf } from "./files/snapshot.ts";
+import { type Snapshot, sideOf, sourcesOf } from "./files/snapshot.ts";
 import type { Change, Rank } from "./kind.ts";
 import { unknownData } from "./kinds/data.ts";
 import { checksData, type Side } from "./pair.ts";
@@ -80,9 +80,10 @@ export async function differenceOf(
     return { ...plain, rank: "data", changes: [explained(change, before, after)], diagnostics };
   }
   const isOurs = after.resolved !== undefined && (before.resolved ?? before.stamp) !== undefined;
-  const settled = isOurs
+  const doubts = isOurs
     ? commonDoubts(old.value, now.value)
     : uncommitted(before, old.value, now.value);
+  const settled = [...new Set(doubts.map(({ why }) => why))];
   const platform = await after.entry.platform();
   const { comparison, changes } = compareViews(old.value, now.value, platform, settled);
   const difference = {
@@ -108,18 +109,18 @@ const emptying = [...otherStore, "recreated-store"];
 const moving = [...otherStore, "moved-files", "renamed-cluster"];
 
 /** What the user's own files beside our output leave open. A build does not change them. */
-function commonDoubts(before: Side, after: Side): readonly string[] {
-  const later = after.stores.flatMap(doubtsAbout);
-  return [...new Set(before.stores.flatMap(doubtsAbout))].filter((why) => later.includes(why));
+function commonDoubts(before: Side, after: Side): readonly Doubt[] {
+  const later = after.stores.flatMap(doubtsOf).map(({ why }) => why);
+  return before.stores.flatMap(doubtsOf).filter(({ why }) => later.includes(why));
 }
 
 /**
  * A file that neither the commit nor the disk has, such as .env in CI, is no part of the change. It can make no
  * difference as long as the containers of the cluster stay as they are.
  */
-function uncommitted({ within }: Snapshot, before: Side, after: Side): readonly string[] {
+function uncommitted({ within }: Snapshot, before: Side, after: Side): readonly Doubt[] {
   if (!within?.isCommit || compareComponents(before, after).length > 0) return [];
-  return commonDoubts(before, after).filter((why) => why.includes(absent));
+  return commonDoubts(before, after).filter(({ cause }) => cause?.kind === "missing");
 }
 
 const usedUp =

@@ -1,7 +1,7 @@
 /** Reads the YAML files that `build` and `diff` compare, from the disk or from a commit. */
 
 import { targetEntries } from "../../targets/index.ts";
-import { absent, type Folder } from "../changes/files/snapshot.ts";
+import type { Folder } from "../changes/files/snapshot.ts";
 import type { Host } from "../host/host.ts";
 import type { Resolved } from "../model/origins.ts";
 import type { Given } from "../read/view.ts";
@@ -74,10 +74,11 @@ function loadWithin(host: Host, folders: readonly string[]): Load {
       return { problem: "outside", text: folders.join(", ") };
     const reading = host.read(name);
     if (reading.kind === "text") return { name, text: reading.text };
-    if (host.kindOf(name) === "nothing") return { problem: "missing", text: absent };
+    if (host.kindOf(name) === "nothing") return { problem: "missing", text: "no such file" };
     return {
       problem: "missing",
       text: reading.kind === "failed" ? reading.reason : "it is not text",
+      exists: true,
     };
   };
 }

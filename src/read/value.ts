@@ -26,6 +26,17 @@ export interface Unknown extends Common {
   readonly kind: "unknown";
   /** What could not be read, as a clause: `the env_file milvus.env is missing`. */
   readonly why: string;
+  readonly cause?: Cause | undefined;
+}
+
+/** What was not read. Decisions rest on this, never on the wording of `why`. A value that is merely open has none. */
+export interface Cause {
+  /** `missing`: a file or object is not there. `file`: a file is there, but unreadable. `field`: it is not followed. */
+  readonly kind: "missing" | "file" | "script" | "field";
+  /** The path of the file, the title of the object, the workload with the script, or the key of the field. */
+  readonly subject: string;
+  /** The value of the field. */
+  readonly written?: unknown;
 }
 
 export type Part =
@@ -45,8 +56,8 @@ export function known(text: string, at?: Span): Known {
   return { kind: "known", text, at };
 }
 
-export function unknown(why: string, at?: Span): Unknown {
-  return { kind: "unknown", text: "unknown", why, at };
+export function unknown(why: string, at?: Span, cause?: Cause): Unknown {
+  return { kind: "unknown", text: "unknown", why, at, cause };
 }
 
 export function symbolic(part: Exclude<Part, string>, at?: Span, resolved?: string): Symbolic {

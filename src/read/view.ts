@@ -3,7 +3,7 @@ import { normalizeKey } from "../catalog/configuration.ts";
 import type { Result } from "../diagnostics/diagnostic.ts";
 import type { Load, Span } from "../text/source.ts";
 import type { YamlFile, YamlNode } from "./node.ts";
-import type { Value } from "./value.ts";
+import type { Cause, Value } from "./value.ts";
 
 /** A format whose reader is loaded only when it is needed. */
 export interface Format {
@@ -262,6 +262,7 @@ export interface Setting {
 export interface Unread {
   /** A clause: `the env_file milvus.env is missing`. */
   readonly why: string;
+  readonly cause?: Cause | undefined;
   readonly at: Span;
   /** Missing if it concerns the whole deployment. */
   readonly workload?: string | undefined;
@@ -276,22 +277,22 @@ export interface Ignored {
   readonly isDead?: boolean | undefined;
 }
 
-/** Why it is not certain where a store's data is. Empty if it is. */
-export function doubtsAbout({
-  unread,
-  names,
-  addresses,
-  identity,
-  disks,
-}: Store): readonly string[] {
+export type Doubt = Pick<Unread, "why" | "cause">;
+
+/** What makes it uncertain where a store's data is. Empty if it is certain. */
+export function doubtsOf({ unread, names, addresses, identity, disks }: Store): readonly Doubt[] {
   const values = [
     ...Object.values(names),
     ...addresses,
     identity,
     ...disks.map((one) => one.source),
   ];
-  const reasons = values.flatMap((value) => (value?.kind === "unknown" ? value.why : []));
-  return [...new Set([...unread.map(({ why }) => why), ...reasons])];
+  return [...unread, ...values.filter((value) => value?.kind === "unknown")];
+}
+
+/** The doubts as clauses for a message. */
+export function doubtsAbout(store: Store): readonly string[] {
+  return [...new Set(doubtsOf(store).map(({ why }) => why))];
 }
 
 /** The value of a configuration key, if anything sets it. */

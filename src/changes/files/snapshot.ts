@@ -28,9 +28,6 @@ export interface Folder {
   has(path: string): boolean;
 }
 
-/** What `Given.load` of a folder says about a file that does not exist. Readers quote it in their doubts. */
-export const absent = "no such file";
-
 export interface Snapshot {
   readonly target: string;
   readonly entry: TargetEntry;

@@ -30,7 +30,11 @@ function settingText({ value, items }: YamlNode): string {
 
 export const layerOfFile = once((source: SourceFile): Layer => {
   const file = parseYaml(source, "1.1");
-  if (file instanceof YamlProblem) return unknown(`${source.name} is not valid YAML`, file.at);
+  if (file instanceof YamlProblem)
+    return unknown(`${source.name} is not valid YAML`, file.at, {
+      kind: "file",
+      subject: source.name,
+    });
   return layerOfNode(file.documents[0]);
 });
 
@@ -117,6 +121,7 @@ export function configure(
       if ("why" in layer)
         unread.push({
           why: layer.why,
+          cause: layer.cause,
           at: layer.at ?? role.at,
           workload: role.name,
           hides: "settings",
@@ -149,7 +154,10 @@ function commandLayer({ name, command }: Workload): Layer {
     roleOf(words) !== undefined &&
     /(?:milvus|tini|^\/milvus\/tools\/.*)$/.test(words[0]?.text ?? "");
   if (command.length === 0 || (isMilvus && script === undefined)) return [];
-  return unknown(`the command of ${name} runs a script`, command[0]?.at);
+  return unknown(`the command of ${name} runs a script`, command[0]?.at, {
+    kind: "script",
+    subject: name,
+  });
 }
 
 /** Keys that decide where data is, and that the table of some Milvus lines lacks. */

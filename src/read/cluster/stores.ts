@@ -3,7 +3,7 @@ import { productOf } from "../../catalog/products.ts";
 import { uniqueBy } from "../../text/lists.ts";
 import { once } from "../../text/once.ts";
 import { currentText, joined, resolvedOf, type Value } from "../value.ts";
-import type { Disk, Store, Unread, Workload } from "../view.ts";
+import type { Disk, Doubt, Store, Unread, Workload } from "../view.ts";
 import { expandRanges, programOf } from "./commands.ts";
 import { type Dialled, splitAddresses } from "./dialled.ts";
 import { absolute, disksAt, mountedFolders, variable } from "./disks.ts";
@@ -29,7 +29,13 @@ export function storeOf(dialled: Dialled, around: Surroundings): Store {
   const unread = [
     ...around.unread.filter(({ workload }) => involved.has(workload)),
     ...reasons.map(
-      (why): Unread => ({ why, at: at ?? milvus.at, workload: milvus.name, hides: "settings" }),
+      ({ why, cause }): Unread => ({
+        why,
+        cause,
+        at: at ?? milvus.at,
+        workload: milvus.name,
+        hides: "settings",
+      }),
     ),
   ];
   const store = { ...common, members: 0, workloads: [], addresses: [], disks: [], unread, at };
@@ -107,15 +113,17 @@ function pinnedHosts({ hostsFile = [] }: Workload, addresses: readonly Value[]):
   );
 }
 
-function doubtOf(value: Value): readonly string[] {
-  if (value.kind === "unknown") return [value.why];
-  return resolvedOf(value) === undefined ? [`${value.text} has no value`] : [];
+function doubtOf(value: Value): readonly Doubt[] {
+  if (value.kind === "unknown") return [value];
+  return resolvedOf(value) === undefined ? [{ why: `${value.text} has no value` }] : [];
 }
 
 /** Pulsar and Kafka always start through scripts, and their folders do not stand in the command. */
-function scriptOf({ name, product, command }: Workload): readonly string[] {
+function scriptOf({ name, product, command }: Workload): readonly Doubt[] {
   const isRead = product === "etcd" || productOf(product ?? "")?.kind === "objects";
-  return isRead && programOf(command).script ? [`the command of ${name} runs a script`] : [];
+  return isRead && programOf(command).script
+    ? [{ why: `the command of ${name} runs a script`, cause: { kind: "script", subject: name } }]
+    : [];
 }
 
 function canServe({ product = "" }: Workload, { kind, product: wanted }: Dialled): boolean {
@@ -143,7 +151,7 @@ function serversOf(
   dialled: Dialled,
   addresses: readonly Value[],
   { servers, roles: [milvus], unread }: Surroundings,
-): { readonly servers: readonly Workload[]; readonly doubt?: string } {
+): { readonly servers: readonly Workload[]; readonly doubt?: Doubt } {
   const texts = addresses.flatMap((one) => splitAddresses(currentText(one)));
   const hosts = new Set(texts.map(hostOf));
   // Objects without a namespace are assumed to be applied to the one that the address names.
@@ -169,7 +177,7 @@ function serversOf(
   if (open !== undefined && able.length > 0) return { servers: able.slice(0, 1), doubt: open };
   const [server] = onHost;
   if (server === undefined) return { servers: [] };
-  return { servers: [server], doubt: `${texts[0]} may be ${server.name} or another host` };
+  return { servers: [server], doubt: { why: `${texts[0]} may be ${server.name} or another host` } };
 }
 
 function isOnHost({ networks }: Workload): boolean {

@@ -55,6 +55,7 @@ export function variablesOf(
     if (data === undefined)
       manifests.unread.push({
         why: `${title} is not in the files`,
+        cause: { kind: "missing", subject: title },
         at: source.at,
         workload,
         hides: "settings",
@@ -101,7 +102,13 @@ function referenced(from: YamlNode, manifests: Manifests): Value | undefined {
   // milvusc unsets a variable that the operator would keep by an optional reference to nothing.
   if (flagAt(source, "optional") && (data !== undefined || name === "milvusc-unset"))
     return knownAt(data?.get(key));
-  return knownAt(data?.get(key)) ?? unknown(`${key} of ConfigMap ${name} is not in the files`, at);
+  return (
+    knownAt(data?.get(key)) ??
+    unknown(`${key} of ConfigMap ${name} is not in the files`, at, {
+      kind: "missing",
+      subject: `ConfigMap ${name}`,
+    })
+  );
 }
 
 /** Keeps variables that repeat each other from growing without end. */
@@ -208,7 +215,10 @@ export function readMounted({ mount, below }: Mounted, manifests: Manifests): La
   if (mount.kind !== "file") return unknown(`${mount.path} is filled at run time`, mount.at);
   const data = dataOf(manifests, mount.source.text);
   if (data === undefined)
-    return unknown(`${mount.source.text} is not in the files`, mount.source.at);
+    return unknown(`${mount.source.text} is not in the files`, mount.source.at, {
+      kind: "missing",
+      subject: mount.source.text,
+    });
   const file = data.get(below);
   return file && layerOfText(file);
 }

@@ -29,6 +29,7 @@ export function kustomized(files: readonly YamlFile[]): Kustomized {
     .map(
       ([key, node]): Unread => ({
         why: `\`${key}\` of the kustomization is not applied`,
+        cause: { kind: "field", subject: key, written: node.value },
         at: placeOf(node),
         hides: "all",
       }),

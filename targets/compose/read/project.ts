@@ -75,5 +75,7 @@ export function loadFile(main: SourceFile, { load }: Given, path: Value): Source
   const reason = isOutside
     ? "is outside the root folder (see --root)"
     : `cannot be read (${source.text})`;
-  return { ...unknown(`${name} ${reason}`, path.at), isMissing: !isOutside && !source.exists };
+  const isMissing = !isOutside && !source.exists;
+  const cause = { kind: isMissing ? "missing" : "file", subject: name } as const;
+  return { ...unknown(`${name} ${reason}`, path.at, cause), isMissing };
 }

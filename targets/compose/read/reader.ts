@@ -90,7 +90,7 @@ function read(passed: readonly YamlFile[], given: Given): Result<View | undefine
     if (!("why" in file)) return [file];
     const hides = name === ".env" ? "settings" : "all";
     if (isRequired || !file.isMissing)
-      unread.push({ why: file.why, at: spanOf(main, 0, 0), hides });
+      unread.push({ why: file.why, cause: file.cause, at: spanOf(main, 0, 0), hides });
     return [];
   };
   const environment: Environment = beside(".env").map((one) => readVariables(one))[0] ?? new Map();
@@ -123,7 +123,12 @@ function viewOf(project: Project, files: readonly YamlFile[]): View {
     entriesAt(root, "services").map(([name, node]) => readService(name, node, project)),
   );
   for (const item of itemsAt(root, "include"))
-    unread.push({ why: whyNotIncluded(item, project), at: placeOf(item), hides: "clusters" });
+    unread.push({
+      why: whyNotIncluded(item, project),
+      cause: { kind: "field", subject: "include", written: item.value },
+      at: placeOf(item),
+      hides: "clusters",
+    });
   const cluster = findCluster(
     {
       workloads: withProfiles(services, project),

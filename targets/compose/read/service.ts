@@ -11,7 +11,7 @@ import {
   textAt,
   type YamlNode,
 } from "../../../src/read/node.ts";
-import { amountOf, currentText, known, type Value } from "../../../src/read/value.ts";
+import { amountOf, type Cause, currentText, known, type Value } from "../../../src/read/value.ts";
 import type { Network, Port, Resources, Variable, Wait, Workload } from "../../../src/read/view.ts";
 import { mountsOf } from "./mounts.ts";
 import { declared, loadFile, type Project, valueAt } from "./project.ts";
@@ -39,21 +39,28 @@ export function readService(name: string, node: YamlNode, project: Project): Wor
   const replicas = value("scale") ?? value("deploy", "replicas");
   const networks = networksOf(node, project);
   const mounts = mountsOf(node, project);
+  const field = (subject: string): Cause => ({
+    kind: "field",
+    subject,
+    written: get(node, subject)?.value,
+  });
   const hidden = [
     ...["extends", "volumes_from"].map(
-      (key) => [`\`${key}\` of ${name} is not followed`, get(node, key)?.keyAt] as const,
+      (key) => [key, `\`${key}\` of ${name} is not followed`, get(node, key)?.keyAt] as const,
     ),
     [
+      "volumes",
       `a mount of ${name} has no known path`,
       mounts.find(({ path }) => path.includes("${"))?.at,
     ] as const,
   ];
-  for (const [why, at] of hidden)
-    if (at) project.unread.push({ why, at, workload: name, hides: "all" });
+  for (const [key, why, at] of hidden)
+    if (at) project.unread.push({ why, cause: field(key), at, workload: name, hides: "all" });
   const built = get(node, "build");
   if (built && identity.product === "milvus")
     project.unread.push({
       why: `the image of ${name} is built here`,
+      cause: field("build"),
       at: placeOf(built),
       workload: name,
       hides: "settings",
@@ -128,6 +135,7 @@ function variablesOf(
     else if (!file.isMissing || flagAt(item, "required") !== false)
       project.unread.push({
         why: `the env_file ${file.why}`,
+        cause: file.cause,
         at: item.at,
         workload,
         hides: "settings",
