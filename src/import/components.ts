@@ -1,4 +1,5 @@
 /** Settings of roles and products: image, sizes and variables, where they differ from the defaults. */
+
 import {
   environmentName,
   findKey,
@@ -12,7 +13,7 @@ import { isMilvus } from "../model/queries.ts";
 import type { Component } from "../model/schema.ts";
 import { resolvedOf } from "../read/value.ts";
 import { settingOf, type Variable, type Workload } from "../read/view.ts";
-import { type Draft, fixedText } from "./draft.ts";
+import type { Draft } from "./draft.ts";
 import { argumentFor, isConfidential } from "./passwords.ts";
 import {
   block,
@@ -24,6 +25,7 @@ import {
   word,
 } from "./statement.ts";
 import { serverLogin } from "./stores.ts";
+import { fixedText } from "./values.ts";
 
 /** `plain` is the component as it would be without settings. */
 export function componentSettings(draft: Draft, workload: Workload, plain: Component): Statement[] {

@@ -1,4 +1,5 @@
 /** `config`, `authorization` and `tls`: Milvus' configuration, without what the program gives anyway. */
+
 import type { Product, SelectedDependency } from "../catalog/catalog.ts";
 import { findKey, isReadBy, managedKeysOf, normalizeKey } from "../catalog/configuration.ts";
 import { valuesByKey } from "../catalog/data-names.ts";
@@ -8,10 +9,11 @@ import { dependencyOf } from "../model/queries.ts";
 import type { Deployment } from "../model/schema.ts";
 import { resolvedOf, type Value } from "../read/value.ts";
 import { type Setting, type Store, settingOf } from "../read/view.ts";
-import { type Draft, fixedText, isTrue } from "./draft.ts";
+import type { Draft } from "./draft.ts";
 import { argumentFor, askForSecret, fromVariable, isConfidential, secretOf } from "./passwords.ts";
 import { block, type Maybe, statement, word } from "./statement.ts";
 import { certificates } from "./stores.ts";
+import { fixedText, isTrue } from "./values.ts";
 
 export function security(draft: Draft): Maybe[] {
   const [logins, tls] = ["authorizationEnabled", "tlsMode"].map((name) => {

@@ -12,7 +12,7 @@ import { groupBy } from "../text/lists.ts";
 import type { SourceFile, Span } from "../text/source.ts";
 import { componentSettings } from "./components.ts";
 import { config, security } from "./config.ts";
-import type { Draft, Importer, Note } from "./draft.ts";
+import type { Dialect, Draft, Note } from "./draft.ts";
 import { publications } from "./ports.ts";
 import {
   block,
@@ -29,7 +29,7 @@ export interface DecompilePlan {
   /** Any text. It is made a valid name of a cluster. */
   readonly name: string;
   readonly purpose: "check" | "import";
-  readonly importer?: Importer | undefined;
+  readonly importer?: Dialect | undefined;
 }
 
 export interface Decompiled {

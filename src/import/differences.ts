@@ -1,4 +1,5 @@
 /** What stays and what changes, read from the old files and from those that the program emits. */
+
 import { findKey, isReadBy } from "../catalog/configuration.ts";
 import { isSameToday, shownStore } from "../changes/stores.ts";
 import { formatBytes } from "../model/quantity.ts";
@@ -7,7 +8,8 @@ import { textAt } from "../read/node.ts";
 import { resolvedOf, type Value } from "../read/value.ts";
 import type { View, Workload } from "../read/view.ts";
 import { isDefault, isHiddenKey, isWiring } from "./config.ts";
-import { clientRole, type Note } from "./draft.ts";
+import type { Note } from "./draft.ts";
+import { clientRole } from "./values.ts";
 
 const today = (value: Value | undefined): string | undefined => resolvedOf(value) ?? value?.text;
 

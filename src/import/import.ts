@@ -10,9 +10,9 @@ import type { SourceFile } from "../text/source.ts";
 import { decompile } from "./decompile.ts";
 import { objectsLeft, whatChanges, whatStays } from "./differences.ts";
 import { doubts } from "./doubts.ts";
-import type { HandoverFiles, Note } from "./draft.ts";
+import type { Note } from "./draft.ts";
 import type { Imported } from "./imported.ts";
-import type { ImportEntry } from "./importer.ts";
+import type { HandoverFiles, ImportEntry } from "./importer.ts";
 import { renderRefusal, renderReport } from "./report.ts";
 import { settle } from "./settle.ts";
 

@@ -16,9 +16,10 @@ import { known, resolvedOf } from "../read/value.ts";
 import { type Mount, settingOf, type View, type Workload } from "../read/view.ts";
 import { uniqueBy } from "../text/lists.ts";
 import { shellWord } from "../text/shell.ts";
-import { type Draft, fixedSetting, isTrue, type Note } from "./draft.ts";
+import type { Draft, Note } from "./draft.ts";
 import { isConfidential } from "./passwords.ts";
 import { block, type Maybe, present, quoted, statement, word } from "./statement.ts";
+import { fixedSetting, isTrue } from "./values.ts";
 
 /** `keyword VALUE`, if the node has a text. */
 export function settingAt(keyword: string, node: YamlNode | undefined): Maybe {

@@ -1,9 +1,11 @@
 /** Writes references in place of passwords, and notes where the user must put them. */
+
 import { productOf } from "../catalog/products.ts";
 import { known, resolvedOf, type Value } from "../read/value.ts";
 import type { Store } from "../read/view.ts";
-import { type Draft, fixedText, reference } from "./draft.ts";
+import type { Draft } from "./draft.ts";
 import { type Maybe, quoted, statement, word } from "./statement.ts";
+import { fixedText, reference } from "./values.ts";
 
 const secretName =
   /pass|pwd?\b|secret|token|credential|key(?:_?id)?(?:_old)?$|auth(?:_?params)?$|conn\w*string|dsn|jaas|headers/i;

@@ -1,12 +1,14 @@
 /** `expose`: the ports that the old files publish on the host. */
+
 import { exposableEndpoints, productOf } from "../catalog/products.ts";
 import { clientPort } from "../catalog/roles.ts";
 import { isMilvus } from "../model/queries.ts";
 import type { Deployment } from "../model/schema.ts";
 import { known, resolvedOf } from "../read/value.ts";
 import { type Port, settingOf, type Workload } from "../read/view.ts";
-import { clientRole, type Draft, fixedText } from "./draft.ts";
+import type { Draft } from "./draft.ts";
 import { type Statement, statement } from "./statement.ts";
+import { clientRole, fixedText } from "./values.ts";
 
 export function publications(draft: Draft, plain: Deployment): Statement[] {
   const found = new Map<string, Statement>();

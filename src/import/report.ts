@@ -1,9 +1,11 @@
 /** The report of an import. It names lines instead of quoting them, because they may hold passwords. */
+
 import { untilFailure } from "../changes/shell.ts";
 import { positionAt } from "../text/lines.ts";
 import { shellWord } from "../text/shell.ts";
 import type { SourceFile } from "../text/source.ts";
-import type { Handover, Note } from "./draft.ts";
+import type { Note } from "./draft.ts";
+import type { Handover } from "./importer.ts";
 
 export interface Report extends Handover {
   readonly stays: readonly string[];

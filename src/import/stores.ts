@@ -1,10 +1,12 @@
 /** `storage` and `external`: which stores Milvus uses, and how it reaches them. */
+
 import { productOf } from "../catalog/products.ts";
 import { resolvedOf, type Value } from "../read/value.ts";
 import { type Store, settingOf, type View, type Workload } from "../read/view.ts";
-import { type Draft, fixedSetting, fixedText, isTrue } from "./draft.ts";
+import type { Draft } from "./draft.ts";
 import { credentials } from "./passwords.ts";
 import { type Maybe, quoted, type Statement, statement } from "./statement.ts";
+import { fixedSetting, fixedText, isTrue } from "./values.ts";
 
 /** The variables in which object servers take their login, the newer names first. */
 export const serverLogin = {

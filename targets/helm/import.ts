@@ -1,16 +1,10 @@
 /** Imports Helm values: `target helm { … }`, and the commands that upgrade the release and take that back. */
+
 import { chartName, chartNamed } from "../../src/catalog/charts/index.ts";
 import { buildCommand } from "../../src/changes/shell.ts";
 import { pulsarSections } from "../../src/emit/charts/slots.ts";
-import {
-  clientRole,
-  type Draft,
-  fixedSetting,
-  type Handover,
-  type HandoverFiles,
-  type Importer,
-  type Note,
-} from "../../src/import/draft.ts";
+import type { Draft, Note } from "../../src/import/draft.ts";
+import type { Handover, HandoverFiles, Importer } from "../../src/import/importer.ts";
 import {
   askForTheRest,
   claims,
@@ -27,6 +21,7 @@ import {
   settingAt,
 } from "../../src/import/kubernetes.ts";
 import { type Maybe, quoted, statement } from "../../src/import/statement.ts";
+import { clientRole, fixedSetting } from "../../src/import/values.ts";
 import { flagAt, get, itemsAt, textAt } from "../../src/read/node.ts";
 import { resolvedOf } from "../../src/read/value.ts";
 import type { Given, View } from "../../src/read/view.ts";

@@ -1,14 +1,8 @@
 /** Imports the operator's resource: `target operator { … }`, and the commands that apply it and take that back. */
+
 import { buildCommand } from "../../src/changes/shell.ts";
-import {
-  clientRole,
-  type Draft,
-  fixedSetting,
-  type Handover,
-  type HandoverFiles,
-  type Importer,
-  type Note,
-} from "../../src/import/draft.ts";
+import type { Draft, Note } from "../../src/import/draft.ts";
+import type { Handover, HandoverFiles, Importer } from "../../src/import/importer.ts";
 import {
   askForTheRest,
   claims,
@@ -24,6 +18,7 @@ import {
   settingAt,
 } from "../../src/import/kubernetes.ts";
 import { type Maybe, quoted, statement, word } from "../../src/import/statement.ts";
+import { clientRole, fixedSetting } from "../../src/import/values.ts";
 import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../src/read/node.ts";
 import { resolvedOf } from "../../src/read/value.ts";
 import type { View } from "../../src/read/view.ts";

@@ -1,13 +1,9 @@
 /** `target compose { … }` for an imported file: project, data, networks and host names. */
+
 import { productOf } from "../../../src/catalog/products.ts";
-import {
-  clientRole,
-  type Draft,
-  fixedSetting,
-  fixedText,
-  reference,
-} from "../../../src/import/draft.ts";
+import type { Draft } from "../../../src/import/draft.ts";
 import { type Maybe, quoted, statement, word } from "../../../src/import/statement.ts";
+import { clientRole, fixedSetting, fixedText, reference } from "../../../src/import/values.ts";
 import { isMilvus } from "../../../src/model/queries.ts";
 import type { Component, Deployment } from "../../../src/model/schema.ts";
 import { dataPlacesOf } from "../../../src/model/target-settings.ts";

@@ -1,6 +1,7 @@
 /** The commands that replace the services of a hand-written Compose file by ours, and the way back. */
+
 import { buildCommand } from "../../../src/changes/shell.ts";
-import type { Handover, HandoverFiles } from "../../../src/import/draft.ts";
+import type { Handover, HandoverFiles } from "../../../src/import/importer.ts";
 import { resolvedOf } from "../../../src/read/value.ts";
 import type { View, Workload } from "../../../src/read/view.ts";
 import { shellWord } from "../../../src/text/shell.ts";

@@ -1,5 +1,7 @@
 /** Imports Compose files: settings that only services have, and which of their fields are left behind. */
-import type { Importer, Note } from "../../../src/import/draft.ts";
+
+import type { Note } from "../../../src/import/draft.ts";
+import type { Importer } from "../../../src/import/importer.ts";
 import { block, type Maybe, quoted, statement, word } from "../../../src/import/statement.ts";
 import { isSame } from "../../../src/read/fields.ts";
 import { entriesAt, get, itemsAt, placeOf, textAt } from "../../../src/read/node.ts";

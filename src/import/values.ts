@@ -1,0 +1,47 @@
+/** Turns values of a view into arguments of statements. */
+import { resolvedOf, type Value } from "../read/value.ts";
+import type { View } from "../read/view.ts";
+import type { Draft } from "./draft.ts";
+import { type Maybe, quoted, statement, word } from "./statement.ts";
+
+/** `env NAME "default"` or `secret NAME "key"`, if the value is exactly that. */
+export function reference(value: Value): string | undefined {
+  const [part, second] = value.kind === "symbolic" ? value.parts : [];
+  if (typeof part !== "object" || second !== undefined || part.kind === "place") return undefined;
+  if (part.kind === "secret") return `secret ${word(part.name)} ${quoted(part.key)}`;
+  if (part.operator === undefined) return `env ${part.name}`;
+  if (!part.operator.endsWith("-") || part.argument?.kind !== "known") return undefined;
+  return part.argument.text === "" ? undefined : `env ${part.name} ${quoted(part.argument.text)}`;
+}
+
+/** Today's text of a value, for a setting that takes no variable. */
+export function fixedText(
+  draft: Draft,
+  value: Value | undefined,
+  what: string,
+  component?: string,
+): string | undefined {
+  if (value === undefined || value.kind === "known") return value?.text;
+  const text = resolvedOf(value);
+  const place = { span: value.at, component };
+  if (text === undefined) draft.omitted.push({ what: `${what}: its value is not known`, ...place });
+  else if (!draft.isCheck)
+    draft.omitted.push({ what: `the variable in ${what}: its present value is used`, ...place });
+  return text;
+}
+
+/** `keyword VALUE` with today's text, unless that is empty. */
+export function fixedSetting(draft: Draft, keyword: string, value: Value | undefined): Maybe {
+  const text = fixedText(draft, value, keyword);
+  return !!text && statement(`${keyword} ${word(text)}`, value?.at);
+}
+
+/** Go's `strconv.ParseBool`, with which Milvus reads switches. */
+export function isTrue(value: Value | undefined): boolean {
+  return /^(?:true|t|1)$/i.test(resolvedOf(value) ?? "");
+}
+
+/** The role that applications dial. */
+export function clientRole({ mode }: View): string {
+  return mode === "standalone" ? mode : "proxy";
+}
