@@ -34,7 +34,7 @@ export function componentSettings(draft: Draft, workload: Workload, plain: Compo
     image(draft, workload),
     range(draft, workload, "cpu"),
     range(draft, workload, "memory") || unlimited(draft, workload, plain),
-    isMilvus(plain) && !own.some(({ words }) => words.startsWith("gpu ")) && gpu(draft, workload),
+    isMilvus(plain) && !own.some(({ keyword }) => keyword === "gpu") && gpu(draft, workload),
     disk(draft, workload),
     block("variables", [
       ...(plain.name === "standalone" ? ownFolders(draft, plain) : []),

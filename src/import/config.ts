@@ -10,10 +10,10 @@ import type { Deployment } from "../model/schema.ts";
 import { resolvedOf, type Value } from "../read/value.ts";
 import { type Setting, type Store, settingOf } from "../read/view.ts";
 import type { Draft } from "./draft.ts";
-import { argumentFor, askForSecret, fromVariable, isConfidential, secretOf } from "./passwords.ts";
+import { argumentFor, askForSecret, fromVariable, isConfidential } from "./passwords.ts";
 import { block, type Maybe, statement, word } from "./statement.ts";
 import { certificates } from "./stores.ts";
-import { fixedText, isTrue } from "./values.ts";
+import { fixedText, isTrue, secretOf } from "./values.ts";
 
 export function security(draft: Draft): Maybe[] {
   const [logins, tls] = ["authorizationEnabled", "tlsMode"].map((name) => {

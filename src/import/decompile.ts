@@ -153,7 +153,7 @@ function shortened({ isCheck }: Draft, roles: readonly Statement[]): readonly St
   if (second === undefined) return first.words === "standalone" && !first.settings[0] ? [] : roles;
   const textOf = ({ words, settings }: Statement): string => `${words}{${settings.map(textOf)}}`;
   const isShared = (setting: Statement): boolean =>
-    !/^(?:gpu|disk) /.test(setting.words) &&
+    !["gpu", "disk"].includes(setting.keyword) &&
     roles.every(({ settings }) => settings.map(textOf).includes(textOf(setting)));
   return present([
     block("roles", first.settings.filter(isShared)),

@@ -5,7 +5,7 @@ import { known, resolvedOf, type Value } from "../read/value.ts";
 import type { Store } from "../read/view.ts";
 import type { Draft } from "./draft.ts";
 import { type Maybe, quoted, statement, word } from "./statement.ts";
-import { fixedText, reference } from "./values.ts";
+import { fixedText, reference, secretOf, variableOf } from "./values.ts";
 
 const secretName =
   /pass|pwd?\b|secret|token|credential|key(?:_?id)?(?:_old)?$|auth(?:_?params)?$|conn\w*string|dsn|jaas|headers/i;
@@ -25,8 +25,7 @@ export function argumentFor(
   value: Value,
   isHidden: boolean,
 ): string | undefined {
-  const isPublic = value.text === publicLogin || reference(value)?.endsWith(quoted(publicLogin));
-  if (isHidden && !isPublic && !draft.isCheck && value.kind !== "unknown") {
+  if (isHidden && !isPublicLogin(value) && !draft.isCheck && value.kind !== "unknown") {
     const variable = name.toUpperCase().replace(/\W/g, "_");
     if (draft.importer?.passwordsIn === "variables") return fromVariable(draft, variable, value);
     if (secretOf(value) !== undefined) return reference(value);
@@ -42,12 +41,14 @@ export function argumentFor(
 
 /** `env NAME`. The value's own variable is kept, but not its default, which is a password too. */
 export function fromVariable(draft: Draft, name: string, value: Value): string {
-  const [, own, rest] = /^env (\w+)(.*)/.exec(reference(value) ?? "") ?? [];
+  const variable = variableOf(value);
+  const own = variable?.name;
   const what =
     own === undefined
       ? `put this value into .env as ${name}='…'`
       : `unless you set ${own} already, put its default into .env as ${own}='…'`;
-  if (rest !== "") draft.tasks.push({ what, span: value.at });
+  if (variable === undefined || variable.standard !== undefined)
+    draft.tasks.push({ what, span: value.at });
   return `env ${own ?? name}`;
 }
 
@@ -57,13 +58,12 @@ export function askForSecret(draft: Draft, secret: string, key: string, value: V
   draft.tasks.push({ what, span: value.at });
 }
 
-export function secretOf(value: Value): { name: string; key: string } | undefined {
-  const [part, second] = value.kind === "symbolic" ? value.parts : [];
-  return typeof part === "object" && part.kind === "secret" && !second ? part : undefined;
-}
-
 /** MinIO's documented user and password, which Milvus has as defaults. They are no secret. */
 const publicLogin = String(productOf("minio")?.wellKnownCredentials?.password);
+
+export function isPublicLogin(value: Value): boolean {
+  return value.text === publicLogin || variableOf(value)?.standard === publicLogin;
+}
 
 export function credentials(draft: Draft, store: Store, login: Store["login"]): Maybe {
   const { user = known(publicLogin), password = known(publicLogin) } = login ?? {};
@@ -99,7 +99,7 @@ export function credentials(draft: Draft, store: Store, login: Store["login"]): 
     const plain = value.kind === "known" && value.text ? quoted(value.text) : reference(value);
     // On Azure, the user is the name of the account, which says where the data is.
     const isAccount = value === user && store.product === "azure";
-    const isShown = draft.isCheck || isAccount || plain?.endsWith(quoted(publicLogin));
+    const isShown = draft.isCheck || isAccount || isPublicLogin(value);
     const isKept = isShown && plain !== undefined && secretOf(value) === undefined;
     const argument = isKept ? plain : fromVariable(draft, variable, value);
     return statement(`${keyword} ${argument}`, value.at);

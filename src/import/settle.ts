@@ -21,8 +21,11 @@ export interface Settled {
 }
 
 /** Settings that may go: they decide nothing about data or logins, or the comparison notices that they are gone. */
-const optional =
-  /^(?:config|variables|logging|expose|alias|cpu|memory|restart|annotate|label|place|ingress|attu)\b/;
+const optional = new Set(
+  "config variables logging expose alias cpu memory restart annotate label place ingress attu".split(
+    " ",
+  ),
+);
 
 /** Findings that the program accepts, because to follow their help would cut the cluster off from its data. */
 const unchangeable: Readonly<Record<string, { readonly reason: string; readonly advice: string }>> =
@@ -37,7 +40,13 @@ const unchangeable: Readonly<Record<string, { readonly reason: string; readonly 
     },
   };
 
-export function settle(cluster: Statement, name: string, target: Target): Settled {
+/** `allowed` has the codes that earlier rounds have accepted. */
+export function settle(
+  cluster: Statement,
+  name: string,
+  target: Target,
+  allowed: readonly string[] = [],
+): Settled {
   const { source, around } = printCluster(cluster, name);
   const resolution = resolveProgram(
     source,
@@ -49,7 +58,7 @@ export function settle(cluster: Statement, name: string, target: Target): Settle
     .map(({ message, primary }) => {
       const chain = around(primary);
       const note = { what: message, span: chain.find(({ at }) => at)?.at };
-      return { note, chain, isOptional: chain.some(({ words }) => optional.test(words)) };
+      return { note, chain, isOptional: chain.some(({ keyword }) => optional.has(keyword)) };
     });
   const covers = (span: Span | undefined): boolean =>
     span !== undefined && comesFrom(cluster, span);
@@ -58,21 +67,22 @@ export function settle(cluster: Statement, name: string, target: Target): Settle
     const diagnostics = check(resolution, { rules, targets: () => [target] }).diagnostics.map(
       (one) => ({ ...one, fixes: [] }),
     );
-    const isAllowed = (code: string) =>
-      cluster.settings.some(({ words }) => words.startsWith(`allow ${code} `));
-    const found = diagnostics.find(({ code }) => code in unchangeable && !isAllowed(code));
+    const found = diagnostics.find(({ code }) => code in unchangeable && !allowed.includes(code));
     const kept = found && unchangeable[found.code];
     if (found === undefined || kept === undefined)
       return { source, resolved, dropped: [], advice: [], diagnostics, covers };
     const allow = statement(`allow ${found.code} "${kept.reason}"`);
-    const rest = settle({ ...cluster, settings: [...cluster.settings, allow] }, name, target);
+    const rest = settle({ ...cluster, settings: [...cluster.settings, allow] }, name, target, [
+      ...allowed,
+      found.code,
+    ]);
     return { ...rest, advice: [`${found.message}. ${kept.advice}`, ...rest.advice] };
   }
   const removable = errors.filter(({ isOptional }) => isOptional);
   if (removable.length === 0)
     return { source, dropped: errors.map(({ note }) => note), advice: [], diagnostics: [], covers };
   const removed = new Set(removable.flatMap(({ chain }) => chain.slice(0, 1)));
-  const rest = settle(withoutStatements(cluster, removed), name, target);
+  const rest = settle(withoutStatements(cluster, removed), name, target, allowed);
   if (rest.resolved === undefined) return rest;
   return { ...rest, dropped: [...removable.map(({ note }) => note), ...rest.dropped] };
 }

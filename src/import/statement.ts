@@ -2,6 +2,8 @@
 import type { SourceFile, Span } from "../text/source.ts";
 
 export interface Statement {
+  /** The first of `words`. */
+  readonly keyword: string;
   readonly words: string;
   readonly at?: Span | undefined;
   readonly settings: readonly Statement[];
@@ -15,7 +17,8 @@ export function present(statements: readonly Maybe[]): Statement[] {
 }
 
 export function statement(words: string, at?: Span, settings: readonly Maybe[] = []): Statement {
-  return { words, at, settings: present(settings) };
+  const [keyword = ""] = words.split(" ", 1);
+  return { keyword, words, at, settings: present(settings) };
 }
 
 /** A statement that says nothing without settings. */
@@ -83,6 +86,6 @@ export function withoutStatements(one: Statement, removed: ReadonlySet<Statement
   const settings = one.settings
     .filter((setting) => !removed.has(setting))
     .map((setting) => withoutStatements(setting, removed))
-    .filter(({ words, settings, at }) => settings.length > 0 || at || words.includes(" "));
+    .filter(({ keyword, words, settings, at }) => settings.length > 0 || at || words !== keyword);
   return { ...one, settings };
 }

@@ -4,14 +4,28 @@ import type { View } from "../read/view.ts";
 import type { Draft } from "./draft.ts";
 import { type Maybe, quoted, statement, word } from "./statement.ts";
 
+/** The variable that is the whole value, with its default if that is a plain text. */
+export function variableOf(value: Value): { name: string; standard?: string } | undefined {
+  const [part, second] = value.kind === "symbolic" ? value.parts : [];
+  if (typeof part !== "object" || second !== undefined || part.kind !== "variable")
+    return undefined;
+  const { name, operator, argument } = part;
+  if (operator === undefined) return { name };
+  const hasDefault = operator.endsWith("-") && argument?.kind === "known" && argument.text !== "";
+  return hasDefault ? { name, standard: argument.text } : undefined;
+}
+
+export function secretOf(value: Value): { name: string; key: string } | undefined {
+  const [part, second] = value.kind === "symbolic" ? value.parts : [];
+  return typeof part === "object" && part.kind === "secret" && !second ? part : undefined;
+}
+
 /** `env NAME "default"` or `secret NAME "key"`, if the value is exactly that. */
 export function reference(value: Value): string | undefined {
-  const [part, second] = value.kind === "symbolic" ? value.parts : [];
-  if (typeof part !== "object" || second !== undefined || part.kind === "place") return undefined;
-  if (part.kind === "secret") return `secret ${word(part.name)} ${quoted(part.key)}`;
-  if (part.operator === undefined) return `env ${part.name}`;
-  if (!part.operator.endsWith("-") || part.argument?.kind !== "known") return undefined;
-  return part.argument.text === "" ? undefined : `env ${part.name} ${quoted(part.argument.text)}`;
+  const [secret, variable] = [secretOf(value), variableOf(value)];
+  if (secret !== undefined) return `secret ${word(secret.name)} ${quoted(secret.key)}`;
+  if (variable?.standard === undefined) return variable && `env ${variable.name}`;
+  return `env ${variable.name} ${quoted(variable.standard)}`;
 }
 
 /** Today's text of a value, for a setting that takes no variable. */
