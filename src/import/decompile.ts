@@ -16,9 +16,9 @@ import type { Dialect, Draft, Note } from "./draft.ts";
 import { publications } from "./ports.ts";
 import {
   block,
+  joinCluster,
   type Maybe,
   present,
-  printCluster,
   type Statement,
   statement,
   word,
@@ -71,7 +71,7 @@ export function decompile(view: View, plan: DecompilePlan): Decompiled {
     ]);
   const file = `${view.root.at.source.name}.mvs`;
   const outline = clusterOf([...[...roles, ...others].map(({ head }) => head), ...access]);
-  const plain = resolveProgram(printCluster(outline, file).source).resolved[0]?.deployment;
+  const plain = resolveProgram(joinCluster(outline, file).source).resolved[0]?.deployment;
   const cluster =
     plain === undefined
       ? outline
@@ -87,7 +87,7 @@ export function decompile(view: View, plan: DecompilePlan): Decompiled {
 
           ...(plan.importer?.statements(draft, plain) ?? []),
         ]);
-  const { source, around } = printCluster(cluster, file);
+  const { source, around } = joinCluster(cluster, file);
   const { omitted, obstacles, tasks } = draft;
   const origin = (span: Span) => around(span).find(({ at }) => at !== undefined)?.at;
   return { source, cluster, origin, omitted, obstacles, tasks };

@@ -7,7 +7,13 @@ import { rules } from "../rules/index.ts";
 import type { SourceFile, Span } from "../text/source.ts";
 import { resolveProgram } from "./decompile.ts";
 import type { Note } from "./draft.ts";
-import { printCluster, type Statement, statement, withoutStatements } from "./statement.ts";
+import {
+  formatted,
+  joinCluster,
+  type Statement,
+  statement,
+  withoutStatements,
+} from "./statement.ts";
 
 export interface Settled {
   readonly source: SourceFile;
@@ -47,11 +53,9 @@ export function settle(
   target: Target,
   allowed: readonly string[] = [],
 ): Settled {
-  const { source, around } = printCluster(cluster, name);
-  const resolution = resolveProgram(
-    source,
-    rules.map(({ code }) => code),
-  );
+  const { source, around } = joinCluster(cluster, name);
+  const codes = rules.map(({ code }) => code);
+  const resolution = resolveProgram(source, codes);
   const [resolved] = resolution.resolved;
   const errors = [...resolution.diagnostics, ...(resolved ? target.supports(resolved) : [])]
     .filter(({ severity }) => severity === "error")
@@ -63,14 +67,24 @@ export function settle(
   const covers = (span: Span | undefined): boolean =>
     span !== undefined && comesFrom(cluster, span);
   if (errors.length === 0) {
+    const shown = formatted(source);
+    const final = resolveProgram(shown, codes);
     // Fixes are left out: they may name another image or store, which is no part of a takeover.
-    const diagnostics = check(resolution, { rules, targets: () => [target] }).diagnostics.map(
-      (one) => ({ ...one, fixes: [] }),
-    );
+    const diagnostics = check(final, { rules, targets: () => [target] }).diagnostics.map((one) => ({
+      ...one,
+      fixes: [],
+    }));
     const found = diagnostics.find(({ code }) => code in unchangeable && !allowed.includes(code));
     const kept = found && unchangeable[found.code];
     if (found === undefined || kept === undefined)
-      return { source, resolved, dropped: [], advice: [], diagnostics, covers };
+      return {
+        source: shown,
+        resolved: final.resolved[0],
+        dropped: [],
+        advice: [],
+        diagnostics,
+        covers,
+      };
     const allow = statement(`allow ${found.code} "${kept.reason}"`);
     const rest = settle({ ...cluster, settings: [...cluster.settings, allow] }, name, target, [
       ...allowed,

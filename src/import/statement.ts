@@ -1,4 +1,7 @@
 /** Statements of a program that is being written, each with the place in the YAML that it comes from. */
+import { documentOf } from "../syntax/parse.ts";
+import { print, printText } from "../syntax/print.ts";
+import { quoted as inQuotes } from "../syntax/tokens.ts";
 import type { SourceFile, Span } from "../text/source.ts";
 
 export interface Statement {
@@ -28,42 +31,40 @@ export function block(words: string, settings: readonly Maybe[], at?: Span): May
 
 /** Strings have no escape for a line break. It becomes DEL, which the binder reports as an invalid value. */
 export function quoted(text: string): string {
-  return `"${text.replace(/["\\]/g, "\\$&").replace(/[\r\n]/g, "\u007f")}"`;
+  return inQuotes(text.replace(/[\r\n]/g, "\u007f"));
 }
 
 /** A text without quotes, unless it needs them or could be taken for a word of the language. */
 export function word(text: string): string {
-  const isPlain = /^[\w.-]+$/.test(text) && !/^(?:cluster|import|env|secret)$/.test(text);
+  const isPlain = printText(text) === text && !/^(?:env|secret)$|:/.test(text);
   return isPlain ? text : quoted(text);
 }
 
-export interface Printed {
+export interface Joined {
   readonly source: SourceFile;
   /** The statements around a span of the text, the innermost first. */
   around(span: Span): readonly Statement[];
 }
 
-/** Prints a cluster. Short blocks stay on one line, and longer statements get an empty line around them. */
-export function printCluster(cluster: Statement, name: string): Printed {
+/** Joins the statements to a text that compiles. Short blocks get one line, and others an empty line around them. */
+export function joinCluster(cluster: Statement, name: string): Joined {
   const ranges: { readonly of: Statement; readonly start: number; readonly end: number }[] = [];
   let text = `${cluster.words} <\n`;
-  const write = (one: Statement, indent: string): void => {
+  const write = (one: Statement): void => {
     const start = text.length;
-    const isInline = isShort(one);
+    const [open, between, close] = isShort(one) ? ["{", ";", "}"] : ["{\n", "\n", "\n}"];
     text += one.words;
     for (const [index, setting] of one.settings.entries()) {
-      if (index === 0) text += " {";
-      else if (isInline) text += ";";
-      text += isInline ? " " : `\n${indent}  `;
-      write(setting, `${indent}  `);
+      text += index === 0 ? open : between;
+      write(setting);
     }
-    if (one.settings.length > 0) text += isInline ? " }" : `\n${indent}}`;
+    if (one.settings.length > 0) text += close;
     ranges.push({ of: one, start, end: text.length });
   };
   for (const [index, one] of cluster.settings.entries()) {
     const previous = cluster.settings[index - 1];
-    text += previous === undefined || (isShort(previous) && isShort(one)) ? "  " : "\n  ";
-    write(one, "  ");
+    if (previous !== undefined && !(isShort(previous) && isShort(one))) text += "\n";
+    write(one);
     text += "\n";
   }
   return {
@@ -73,6 +74,11 @@ export function printCluster(cluster: Statement, name: string): Printed {
       cluster,
     ],
   };
+}
+
+/** The text as `milvusc fmt` writes it. It must have no syntax errors. */
+export function formatted(source: SourceFile): SourceFile {
+  return { name: source.name, text: print(documentOf(source)) };
 }
 
 function isShort({ words, settings }: Statement): boolean {
