@@ -1,7 +1,9 @@
 /** The names under which a cluster stores its data. If one of them changes, Milvus no longer finds existing data. */
+
 import type { Component, Configuration, DataNames, Dependency, Template } from "../model/schema.ts";
 import type { DataKeys } from "./catalog.ts";
 import { keyOfVariable, normalizeKey } from "./configuration.ts";
+import { defaultBucket } from "./object-stores.ts";
 import { productOf } from "./products.ts";
 
 /** The parts of a deployment that set configuration keys. */
@@ -45,6 +47,18 @@ export function dataKeysOf(kind: Dependency["kind"], product: string): DataKeys 
   return { ...otherKeys[kind], ...productOf(product)?.dataKeys };
 }
 
+/** The keys that name the data, with Milvus' defaults (configs/milvus.yaml). Of several keys, the first counts. */
+export const nameKeys = {
+  metadataPrefix: { keys: ["etcd.rootPath"], standard: "by-dev" },
+  bucket: { keys: ["minio.bucketName"], standard: defaultBucket },
+  objectPrefix: { keys: ["minio.rootPath"], standard: "files" },
+  // Up to 2.4.0, Milvus reads the second key.
+  channelPrefix: {
+    keys: ["msgChannel.chanNamePrefix.cluster", "common.chanNamePrefix.cluster"],
+    standard: "by-dev",
+  },
+} as const;
+
 /**
  * Returns the bucket and prefixes, with Milvus' defaults (configs/milvus.yaml). Targets must set them all explicitly:
  * the Helm chart and the operator have different defaults, so switching targets would hide the existing data.
@@ -55,7 +69,8 @@ export function dataNamesOf(
 ): DataNames {
   const values = valuesByKey(cluster);
   const named = (key: string) => values.get(normalizeKey(key));
-  const channels = named("msgChannel.chanNamePrefix.cluster");
+  const nameOf = (name: keyof typeof nameKeys): Template =>
+    nameKeys[name].keys.map(named).find((one) => one !== undefined) ?? nameKeys[name].standard;
   const others = dependencies.flatMap(({ kind, product }) => {
     const keys = dataKeysOf(kind, product);
     return Object.entries(keys).flatMap(([key, standard]) => {
@@ -64,11 +79,10 @@ export function dataNamesOf(
     });
   });
   return {
-    metadataPrefix: named("etcd.rootPath") ?? "by-dev",
-    bucket: named("minio.bucketName") ?? "a-bucket",
-    objectPrefix: named("minio.rootPath") ?? "files",
-    // Up to 2.4.0, Milvus reads `common.chanNamePrefix.cluster` instead of `msgChannel.chanNamePrefix.cluster`.
-    channelPrefix: channels ?? named("common.chanNamePrefix.cluster") ?? "by-dev",
+    metadataPrefix: nameOf("metadataPrefix"),
+    bucket: nameOf("bucket"),
+    objectPrefix: nameOf("objectPrefix"),
+    channelPrefix: nameOf("channelPrefix"),
     ...(others.length === 0 ? {} : { others }),
   };
 }

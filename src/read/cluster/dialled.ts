@@ -1,6 +1,6 @@
 /** Which stores Milvus uses, by its configuration alone. */
 import { findKey } from "../../catalog/configuration.ts";
-import { dataKeysOf } from "../../catalog/data-names.ts";
+import { dataKeysOf, nameKeys } from "../../catalog/data-names.ts";
 import { hasFeature } from "../../catalog/version.ts";
 import { currentText, joined, known, resolvedOf, unknown, type Value } from "../value.ts";
 import type { Store } from "../view.ts";
@@ -39,12 +39,17 @@ export function dialledStores(
   });
 }
 
+function nameOf({ configured }: Context, name: keyof typeof nameKeys): Value {
+  const { keys, standard } = nameKeys[name];
+  return keys.map(configured.valueFor).find(Boolean) ?? known(standard);
+}
+
 function metadata(context: Context): Dialled {
   const { read } = context;
   const embed = read("etcd.use.embed", "false");
   const common = {
     kind: "metadata",
-    names: { prefix: trimmed(read("etcd.rootPath", "by-dev")) },
+    names: { prefix: trimmed(nameOf(context, "metadataPrefix")) },
     chosenBy: [embed],
   } as const;
   if (/^(?:true|t|1)$/i.test(currentText(embed)))
@@ -70,12 +75,13 @@ function objects(context: Context): Dialled {
     };
   const provider = read("minio.cloudProvider", "aws");
   const cloud = currentText(provider);
+  const { objectPrefix } = nameKeys;
   return {
     kind: "objects",
     product: cloud === "azure" ? "azure" : cloud.startsWith("gcp") ? "gcs" : "s3",
     names: {
-      bucket: read("minio.bucketName", "a-bucket"),
-      prefix: trimmed(shipped(context, "minio.rootPath", "files")),
+      bucket: nameOf(context, "bucket"),
+      prefix: trimmed(shipped(context, objectPrefix.keys[0], objectPrefix.standard)),
       ...(cloud === "azure" && { account: read("minio.accessKeyID", "minioadmin") }),
     },
     addresses: addressesOf(read("minio.address", "localhost"), read("minio.port", "9000")),
@@ -97,11 +103,9 @@ function shipped({ configured }: Context, key: string, standard: string): Value 
 }
 
 function queue(context: Context): Dialled {
-  const { read, version, configured } = context;
+  const { read, version } = context;
   const type = hasFeature(version, "queueType") ? read("mq.type", "default") : known("default");
-  const channels =
-    configured.valueFor("msgChannel.chanNamePrefix.cluster") ??
-    read("common.chanNamePrefix.cluster", "by-dev");
+  const channels = nameOf(context, "channelPrefix");
   const rocksmq = shipped(context, "rocksmq.path", "/var/lib/milvus/rdb_data");
   const pulsar = read("pulsar.address", "localhost");
   const kafka = read("kafka.brokerList", "");

@@ -1,5 +1,7 @@
 /** Milvus' configuration as its processes see it: files in the order that Milvus reads them, then variables. */
+
 import { findKey, keyOfVariable, normalizeKey } from "../../catalog/configuration.ts";
+import { nameKeys } from "../../catalog/data-names.ts";
 import { hasFeature } from "../../catalog/version.ts";
 import { once } from "../../text/once.ts";
 import { type SourceFile, type Span, spanOf, textOf } from "../../text/source.ts";
@@ -161,7 +163,7 @@ function commandLayer({ name, command }: Workload): Layer {
 }
 
 /** Keys that decide where data is, and that the table of some Milvus lines lacks. */
-const channelKeys = ["msgChannel.chanNamePrefix.cluster", "common.chanNamePrefix.cluster"];
+const channelKeys = nameKeys.channelPrefix.keys;
 
 function variableLayer({ variables }: Workload, version: string): Layer {
   return [...variables].flatMap(([name, { value, at }]): Setting[] => {
