@@ -27,7 +27,7 @@ export const argumentTypes = {
   name: "a name of lower-case letters, digits and `-`, at most 40 characters",
   "node-port": "a node port from 30000 to 32767",
   "object-kind": "a kind of Kubernetes object such as service, pod or statefulset",
-  "object-name": "the name of a Kubernetes object",
+  "object-name": "a name of lower-case letters, digits, `-` and `.`",
   path: 'a path such as "./volumes"',
   port: "a port from 1 to 65535",
   positive: "a positive whole number",

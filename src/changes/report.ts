@@ -49,7 +49,10 @@ function diagnoseOne(
   const isUpdate = isFormat1(before.stamp);
   const { allowances } = about.deployment;
   if (isUpdate) for (const one of allowances) if (one.code === "changed-meaning") used.add(one);
-  return warningsFor(changes, about, isUpdate).filter(({ code }) => {
+  // The next steps at the end of a build name the variables that `.env` lacks. Only Secrets need a warning.
+  const hasSecrets = after.view?.place.namespace !== undefined;
+  const open = changes.filter(({ code }) => code !== "missing-secret" || hasSecrets);
+  return warningsFor(open, about, isUpdate).filter(({ code }) => {
     const allowance = allowances.find((one) => one.code === code);
     if (allowance !== undefined) used.add(allowance);
     return allowance === undefined;

@@ -23,6 +23,17 @@ export interface TargetSummary {
   readonly opens?: "reachable";
 }
 
+/** Where `build --out` has written the files of one cluster for one target. */
+export interface Written {
+  /** The folder of the main file, as the user would type it. */
+  readonly folder: string;
+  /** Whether the main file did not exist before. */
+  readonly isFirst: boolean;
+  /** Reads a file by its path from that folder. */
+  read(path: string): string | undefined;
+  exists(path: string): boolean;
+}
+
 export interface Target extends TargetSummary {
   /** Reports settings of the deployment that the target does not support. */
   supports(input: Resolved): readonly Diagnostic[];
@@ -31,6 +42,10 @@ export interface Target extends TargetSummary {
    * written. Must not throw once the deployment has passed the rules and `supports`.
    */
   emit(input: Resolved, form?: Form): readonly Artifact[];
+  /** The header's line on containers and memory, if the sum of the components is not true of this target. */
+  size?(input: Resolved): string;
+  /** What the user does after `build --out`, one line for each step. Empty if there is nothing to say. */
+  nextSteps?(input: Resolved, written: Written): readonly string[];
   /** Default images of charts, which the emitted files do not mention, as `{ repository, tag }`. */
   chartImages?(input: Resolved): readonly Yaml[];
 }

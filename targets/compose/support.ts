@@ -102,7 +102,12 @@ function checkNetworks(
   { unsupported, ignored }: ComposeLimits,
 ): void {
   for (const [network, { component, external }] of attachments.opened)
-    ignored("opened", ["networks", network], { network, component, external });
+    ignored(
+      "opened",
+      ["networks", network],
+      { network, component, external },
+      "Nothing needs to change. The network lets connections out, and still lets none in.",
+    );
   // Report only the first component, since the other roles fail for the same reason.
   const torn = attachments.unattachable[0]?.name;
   // If two components share no network at all, `blocked-connection` or `isolated-component` reports it.

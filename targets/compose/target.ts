@@ -4,9 +4,14 @@ import { restoreLines } from "../../src/emit/drill.ts";
 import { allowedLines } from "../../src/emit/header.ts";
 import type { Target } from "../../src/emit/target.ts";
 import { renderTemplate } from "../../src/emit/template.ts";
+import type { Resolved } from "../../src/model/origins.ts";
+import { formatAmount } from "../../src/model/quantity.ts";
 import type { Deployment } from "../../src/model/schema.ts";
+import { sizeOf } from "../../src/model/size.ts";
+import { attach } from "./attachment.ts";
 import { composeFile } from "./compose-file.ts";
 import { type Layout, layOut } from "./layout.ts";
+import { nextSteps, requiredVariables } from "./next-steps.ts";
 import { summary } from "./summary.ts";
 import { checkSupport } from "./support.ts";
 import exampleTemplate from "./templates/env.example.ejs?raw";
@@ -15,6 +20,8 @@ import type { UserVariable } from "./text.ts";
 export const compose: Target = {
   ...summary,
   supports: (input) => checkSupport(input, layOut(input.deployment)),
+  size,
+  nextSteps,
   emit: (input) => {
     const layout = layOut(input.deployment);
     const content = composeFile(layout);
@@ -34,7 +41,8 @@ function example(used: readonly UserVariable[]): Artifact[] {
       kind: "text",
       path: ".env.example",
       header: [
-        "Copy this file to .env and set the values. Use single quotes for values with $, # or spaces.",
+        "Add these lines to the file .env, with your values. Keep .env out of Git.",
+        "Use single quotes for values with $, # or spaces.",
       ],
       comment: "#",
       text: `${text.trimEnd()}\n`,
@@ -49,21 +57,33 @@ function oneLine(text: string): string {
 
 function composeHeader(layout: Layout, content: Yaml): readonly string[] {
   const { deployment } = layout;
-  const needsValues = layout.secretVariables.used.some(({ fallback }) => fallback === undefined);
-  const written = plain(content);
+  const values = requiredVariables(layout).join(", ");
   return [
     // Older versions reject inline `content` in `configs` (docs.docker.com/reference/compose-file/configs).
-    ...(hasConfigs(written) ? ["Needs Docker Compose 2.23.1 or later."] : []),
-    ...(needsValues ? ["Before the first start: cp .env.example .env, and set the values."] : []),
+    ...(hasConfigs(plain(content)) ? ["Needs Docker Compose 2.23.1 or later."] : []),
+    ...(values === "" ? [] : [`Before the first start: set ${values} in .env (see .env.example).`]),
     ...(needsLogin(deployment) ? ["Before the first start: docker login, for your registry."] : []),
     ...secretFileLines(deployment),
     "Start:  docker compose up -d --wait",
     "Stop:   docker compose down      (keeps the data)",
-    "Manual: docs/compose.md of milvusc",
+    "Manual: milvusc explain compose",
     ...backupLines(deployment),
-    ...(hasDollars(written) ? ["`$$` means `$`, because Compose replaces variables."] : []),
     ...allowedLines(deployment),
   ];
+}
+
+/** Counts the containers that keep running. Compose reserves no disk, so the line names none. */
+function size({ deployment }: Resolved): string {
+  const components = deployment.components.filter(({ schedule }) => schedule === undefined);
+  const balancers = attach(deployment).served.length > 0 ? 1 : 0;
+  const containers = sizeOf({ ...deployment, components }).containers + balancers;
+  const limited = components.filter(({ requirements }) => requirements.memory.limit !== undefined);
+  const { containers: count, memoryBytes } = sizeOf({ ...deployment, components: limited });
+  const all = `${containers} ${containers === 1 ? "container" : "containers"}`;
+  const memory = `${formatAmount(memoryBytes.limit)} of memory`;
+  if (count === 0) return `${all}, without a memory limit`;
+  if (count === containers) return `${all}, limited to ${memory} in all`;
+  return `${all}: ${count} limited to ${memory} in all, ${containers - count} without a limit`;
 }
 
 /** Compose cannot run anything on a schedule, so the header says how cron starts the backup. */
@@ -100,9 +120,4 @@ function secretFileLines({ components, secrets }: Deployment): readonly string[]
 
 function hasConfigs(value: unknown): boolean {
   return typeof value === "object" && value !== null && "configs" in value;
-}
-
-function hasDollars(value: unknown): boolean {
-  if (typeof value === "string") return value.includes("$$");
-  return typeof value === "object" && value !== null && Object.values(value).some(hasDollars);
 }

@@ -2,7 +2,7 @@
 import { invariant } from "../../src/diagnostics/diagnostic.ts";
 import { nonEmpty, type Yaml } from "../../src/emit/artifact.ts";
 import { repeatedText, takeName } from "../../src/emit/target.ts";
-import { templateParts } from "../../src/model/queries.ts";
+import { clientLogin, partsOf, templateParts } from "../../src/model/queries.ts";
 import type { Component, Deployment, Template, TemplatePart } from "../../src/model/schema.ts";
 import {
   dataSettingsOf,
@@ -85,7 +85,7 @@ export interface UserVariable {
   readonly name: string;
   readonly hint: string;
   /** Default value, which makes the variable optional. */
-  readonly fallback?: string;
+  readonly fallback?: string | undefined;
 }
 
 export interface SecretVariables {
@@ -114,7 +114,7 @@ export function nameSecretVariables(deployment: Deployment): SecretVariables {
     const variable =
       part.kind === "secret"
         ? { name: nameOf(part.secret, part.key), hint: hintOf(deployment, part) }
-        : environmentVariable(part);
+        : { name: part.variable, hint: purposeOf(deployment, part), fallback: part.default };
     const before = used.get(variable.name);
     // A variable is required if any of its uses has no default.
     if (before === undefined || before.fallback !== undefined) used.set(variable.name, variable);
@@ -123,7 +123,7 @@ export function nameSecretVariables(deployment: Deployment): SecretVariables {
 }
 
 /** The Compose name and host path of a secret file. */
-function secretFileSource(secret: string, key: string) {
+export function secretFileSource(secret: string, key: string) {
   const word = (text: string) => text.replace(/[^a-zA-Z0-9._-]/g, "-");
   return { name: `${word(secret)}-${word(key)}`, file: `./secrets/${secret}/${key}` };
 }
@@ -148,6 +148,7 @@ export function secretDeclarations(deployment: Deployment): Yaml {
   return nonEmpty(declared);
 }
 
+type EnvironmentPart = Extract<TemplatePart, { kind: "environment" }>;
 type UserPart = Extract<TemplatePart, { kind: "secret" | "environment" }>;
 
 /** All references to secrets and environment variables in the deployment, in the order of the file. */
@@ -163,10 +164,38 @@ function userParts(deployment: Deployment): readonly UserPart[] {
   );
 }
 
-function environmentVariable(part: Extract<TemplatePart, { kind: "environment" }>): UserVariable {
-  return part.default === undefined
-    ? { name: part.variable, hint: "a variable used in the program" }
-    : { name: part.variable, hint: "optional, with this default", fallback: part.default };
+/** Says what a variable of `env NAME` is for, from its first use. */
+function purposeOf(
+  deployment: Deployment,
+  { variable, default: fallback }: EnvironmentPart,
+): string {
+  const isIt = (one: Place | TemplatePart | undefined): boolean =>
+    typeof one === "object" && one.kind === "environment" && one.variable === variable;
+  const isIn = (text: Template | undefined): boolean => partsOf(text ?? "").some(isIt);
+  const logins = deployment.dependencies.flatMap(({ kind, product }) => {
+    const login = clientLogin(deployment, kind);
+    return [
+      [isIn(login?.user.value), `the user of ${product}`],
+      [isIn(login?.password.value), `the password of ${product}`],
+    ] as const;
+  });
+  const uses: readonly (readonly [boolean, string])[] = [
+    [isIn(deployment.rootPassword), "the password of the Milvus user root, at most 72 characters"],
+    ...logins,
+    [isIt(projectOf(deployment)), "the name of the Compose project"],
+    ...dataSettingsOf(deployment).map(({ subject, sources }) => {
+      const owner = subject === "all" ? "all components" : subject;
+      return [sources.some(({ base }) => isIt(base)), `where the data of ${owner} is`] as const;
+    }),
+    [dockerNetworksOf(deployment).some(({ name }) => isIt(name)), "the name of a Docker network"],
+    ...deployment.components.flatMap(({ name: owner, variables }) =>
+      variables.map(
+        ({ name, value }) => [isIn(value), `the value of ${name} in ${owner}`] as const,
+      ),
+    ),
+  ];
+  const purpose = uses.find(([isUse]) => isUse)?.[1] ?? `the value of \`env ${variable}\``;
+  return fallback === undefined ? purpose : `optional: ${purpose}`;
 }
 
 function hintOf(deployment: Deployment, part: Extract<TemplatePart, { kind: "secret" }>): string {

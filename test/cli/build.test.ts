@@ -48,7 +48,8 @@ describe("--out", () => {
 
   test("creates subfolders only for several clusters or targets", async () => {
     const one = await milvusc(out, { files: { "a.mvs": dev } });
-    expect(one).toMatchObject({ exit: 0, output: "", errors: "wrote deploy/compose.yaml\n" });
+    expect(one).toMatchObject({ exit: 0, output: "" });
+    expect(one.errors).toMatch(/^wrote deploy\/compose.yaml\n\nNext:\n/);
     expect(Object.keys(one.files)).toEqual(["a.mvs", "deploy/compose.yaml"]);
     const several = await milvusc(out, { files: { "a.mvs": two } });
     expect(Object.keys(several.files)).toEqual([

@@ -183,20 +183,20 @@ describe("init", () => {
       const ran = await milvusc(["init", kind]);
       expect(ran).toMatchObject({ exit: 0, output: "" });
       const text = ran.files["cluster.mvs"] ?? "";
-      expect(text).toBe(initTexts[kind]);
+      expect(text).toBe(initTexts[kind]("work"));
       expect(print(parse({ name: "cluster.mvs", text }).value)).toBe(text);
       const checked = await milvusc(["check", "--strict", "cluster.mvs"], { files: ran.files });
       expect(checked).toMatchObject({ exit: 0, errors: "" });
       const words = ["build", "cluster.mvs", "--target", "compose", "--out", "d"];
       const built = await milvusc(words, { files: ran.files });
-      expect(built.errors).toMatch(/^(?:wrote \S+\n)+$/);
+      expect(built.errors).toMatch(/^(?:wrote \S+\n)+\nNext:\n/);
       // The first program must run on any laptop, and Docker refuses more cores than the machine has.
       expect(built.files["d/compose.yaml"]).not.toContain("cpus:");
     },
   );
 
   test.each(["standalone", "distributed"] as const)("%s: its hints compile", async (kind) => {
-    const text = initTexts[kind].replaceAll(/^ {2}\/\/ (?=[a-z])/gm, "  ");
+    const text = initTexts[kind]("work").replaceAll(/^ {2}\/\/ (?=[a-z])/gm, "  ");
     expect(text).toMatch(/^ {2}attu$/m);
     const checked = await milvusc(["check", "--strict", "--target", "compose", "cluster.mvs"], {
       files: { "cluster.mvs": text },

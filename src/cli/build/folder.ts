@@ -7,6 +7,7 @@ import { selectClusters } from "../compiler.ts";
 import { sourceFrom } from "../folders.ts";
 import { compareWithDisk } from "../output.ts";
 import { compare, isChange, reportRefused, write } from "./files.ts";
+import { printNextSteps } from "./next-steps.ts";
 
 export async function updateFolder(
   call: Call,
@@ -55,5 +56,7 @@ export async function updateFolder(
       return exitCodes.errors;
     }
   }
-  return write(host, folder, states);
+  const exit = write(host, folder, states);
+  if (exit === exitCodes.success) await printNextSteps(host, folder, states, resolved, targets);
+  return exit;
 }

@@ -1,5 +1,6 @@
 /** `milvusc init`: writes a commented starter program. */
 import { type Call, type Command, exitCodes } from "../command.ts";
+import { projectName } from "../project-name.ts";
 import { writeAll } from "../write.ts";
 
 const fileName = "cluster.mvs";
@@ -10,6 +11,19 @@ const start = `// milvusc check cluster.mvs                            finds pro
 
 const version = `  // The Milvus version. Without it, a newer milvusc may use another default.
   milvus 2.6.27`;
+
+const expose = `  // Only this machine can connect. To let others in, remove \`127.0.0.1:\` and turn on logins, below.
+  expose client 127.0.0.1:19530`;
+
+function target(project: string): string {
+  return `  // Containers and volumes are named after the project. With another name, Milvus starts empty.
+  target compose { project ${projectWord(project)} }`;
+}
+
+/** Quotes a name that the language would read as something else, such as `2024`, `x2` or `env`. */
+function projectWord(project: string): string {
+  return /^(?!env$|x\d)[a-z](?:[-_]?[a-z0-9])*$/.test(project) ? project : `"${project}"`;
+}
 
 const more = `  // Remove the \`//\` before a statement to use it.
   // The web console:
@@ -25,7 +39,7 @@ const more = `  // Remove the \`//\` before a statement to use it.
  * test tells them from commented-out statements.
  */
 export const initTexts = {
-  standalone: `// Milvus in one process, with etcd and MinIO.
+  standalone: (project: string): string => `// Milvus in one process, with etcd and MinIO.
 ${start}
 cluster dev standalone <
 ${version}
@@ -34,14 +48,18 @@ ${version}
   storage woodpecker, etcd, minio
 
   // Applications connect to this port.
-  expose client 19530
+${expose}
+
+${target(project)}
 
 ${more}
   // CPU and memory of Milvus:
   // standalone { cpu 2; memory 2Gi..4Gi }
 >
 `,
-  distributed: `// Milvus in several processes, small enough for one machine.
+  distributed: (
+    project: string,
+  ): string => `// Milvus in several processes, small enough for one machine.
 ${start}
 // milvusc check cluster.mvs --as production            checks it for production
 cluster dev distributed <
@@ -54,7 +72,9 @@ ${version}
   storage woodpecker, etcd, minio
 
   // Applications connect to this port, which is balanced over all proxies.
-  expose client 19530
+${expose}
+
+${target(project)}
 
 ${more}
   // Two proxies, and CPU and memory of each:
@@ -70,6 +90,8 @@ export const init: Command = {
   about: [
     `Creates ${fileName} in the current folder, unless it exists. \`standalone\` runs Milvus in ` +
       "one process, `distributed` runs one process for each role.",
+    "The Compose project is named after the folder: `shop` in shop/, and `shop-milvus` in shop/milvus/. " +
+      "Milvus is published on 127.0.0.1 only.",
   ],
   operands: { least: 0, most: 1, choices: Object.keys(initTexts), what: "kind" },
   options: [],
@@ -86,7 +108,7 @@ function writeProgram({ host, operands: [kind = "standalone"] }: Call): number {
     host.writeError(`milvusc: ${fileName} exists already, not changed\n`);
     return exitCodes.errors;
   }
-  const text = initTexts[kind as keyof typeof initTexts];
+  const text = initTexts[kind as keyof typeof initTexts](projectName(host));
   writeAll(host, [{ path, before: undefined, after: text }]);
   host.writeError(
     `created ${fileName}. Next, run \`milvusc check ${fileName}\` and ` +

@@ -1,0 +1,42 @@
+/** Ends a build with what the user does next. Each target knows its own steps. */
+import type { TargetEntry } from "../../changes/platform.ts";
+import { readStamp } from "../../emit/stamp.ts";
+import type { Host } from "../../host/host.ts";
+import type { Resolved } from "../../model/origins.ts";
+import { uniqueBy } from "../../text/lists.ts";
+import type { FileState } from "../output.ts";
+import { contentOf } from "../write.ts";
+
+/** With more clusters, only what is missing is named. The header of each file says how to start it. */
+const mostClusters = 3;
+
+export async function printNextSteps(
+  host: Host,
+  out: string,
+  states: readonly FileState[],
+  clusters: readonly Resolved[],
+  targets: readonly TargetEntry[],
+): Promise<void> {
+  const { join, dirname } = host.paths;
+  const emitted = states.flatMap(({ path, state, after = "" }) => {
+    const stamp = readStamp(after);
+    return stamp === undefined ? [] : [{ ...stamp, path, state }];
+  });
+  // The main file is the first one of its cluster and target.
+  const mains = uniqueBy(emitted, ({ cluster, target }) => `${cluster} ${target}`);
+  for (const { path, state, cluster, target } of mains) {
+    const resolved = clusters.find(({ deployment }) => deployment.name === cluster);
+    if (state === "unchanged" || resolved === undefined) continue;
+    const folder = dirname(join(out, path));
+    const emitter = await targets.find(({ name }) => name === target)?.load();
+    const steps = emitter?.nextSteps?.(resolved, {
+      folder,
+      isFirst: state === "new" && clusters.length <= mostClusters,
+      read: (name) => contentOf(host, join(folder, name)),
+      exists: (name) => host.kindFollowingLinks(join(folder, name)) !== "nothing",
+    });
+    if (steps === undefined || steps.length === 0) continue;
+    const title = clusters.length > 1 ? `Next, for cluster ${cluster}:` : "Next:";
+    host.writeError(`\n${title}\n${steps.map((step) => `  ${step}\n`).join("")}`);
+  }
+}

@@ -1,0 +1,78 @@
+/** What a user does after a build: set variables, start, connect. */
+import type { Written } from "../../src/emit/target.ts";
+import type { Resolved } from "../../src/model/origins.ts";
+import { accessRole, isLoopback, isMilvus, publishedEndpoint } from "../../src/model/queries.ts";
+import type { Component, Deployment, Publication } from "../../src/model/schema.ts";
+import { pathWord } from "../../src/text/shell.ts";
+import { type Layout, layOut } from "./layout.ts";
+import { secretFileSource } from "./text.ts";
+
+/** A later build only names what is missing. */
+export function nextSteps({ deployment }: Resolved, written: Written): readonly string[] {
+  const layout = layOut(deployment);
+  const missing = [...variableSteps(layout, written), ...fileSteps(deployment, written)];
+  if (!written.isFirst) return missing;
+  const enter = written.folder === "." ? "" : `cd ${pathWord(written.folder)} && `;
+  return [...missing, `Start:    ${enter}docker compose up -d --wait`, ...addresses(layout)];
+}
+
+/** The variables without which Compose starts nothing. */
+export function requiredVariables({ secretVariables }: Layout): readonly string[] {
+  return secretVariables.used.flatMap(({ name, fallback }) => (fallback === undefined ? name : []));
+}
+
+function variableSteps(layout: Layout, written: Written): readonly string[] {
+  const present = written.read(".env");
+  const set: readonly string[] =
+    present?.match(/(?<=^\s*(?:export\s+)?)\w+(?=[ \t]*[=:][ \t]*(?!""|'')\S)/gm) ?? [];
+  const names = requiredVariables(layout).filter((name) => !set.includes(name));
+  if (names.length === 0) return [];
+  const [file, example] = [".env", ".env.example"].map((name) => shown(name, written));
+  // A copy would overwrite the values of an application in the same folder.
+  return written.exists(".env")
+    ? [`Add ${names.join(", ")} to ${file}, as in ${example}`]
+    : [`Copy ${example} to ${file} and set ${names.join(", ")}`];
+}
+
+function fileSteps({ components }: Deployment, written: Written): readonly string[] {
+  const files = components.flatMap(({ secretFiles }) =>
+    secretFiles.map(({ secret, key }) => secretFileSource(secret, key).file),
+  );
+  const missing = [...new Set(files)].filter((file) => !written.exists(file));
+  if (missing.length === 0) return [];
+  return [`Create ${missing.map((file) => shown(file, written)).join(", ")}`];
+}
+
+/** A path from the Compose file, as seen from where the build ran. */
+function shown(path: string, { folder }: Written): string {
+  const plain = path.replace(/^\.\//, "");
+  return folder === "." ? plain : `${folder}/${plain}`;
+}
+
+function addresses({ deployment, componentByName, attachments }: Layout): readonly string[] {
+  const { publications, authorization, tls } = deployment;
+  const scheme = tls === "off" ? "http" : "https";
+  const login = authorization ? " (user root)" : "";
+  const published = publications.flatMap((one) => {
+    const component = componentByName.get(one.component) as Component;
+    const place = `${hostOf(one)}:${one.port}`;
+    if (!isMilvus(component) || one.endpoint === "metrics")
+      return publishedEndpoint(deployment, one).appProtocol === "http"
+        ? `Open:     http://${place} (${component.group}.${one.endpoint})`
+        : [];
+    const isOpen = !authorization && tls !== "mutual" && !isLoopback(one.address ?? "");
+    const remark = isOpen ? " (other machines can connect too, without a login)" : login;
+    return `${one.endpoint === "rest" ? "REST:   " : "Connect:"}  ${scheme}://${place}${remark}`;
+  });
+  const access = componentByName.get(accessRole(deployment));
+  const url = `${scheme}://${access?.aliases[0] ?? access?.name}:${access?.endpoints[0]?.port}`;
+  const shared = attachments.joined
+    .filter(({ members }) => members.includes(accessRole(deployment)))
+    .map(({ name }) => `Connect:  ${url}${login} from containers on the network ${name}`);
+  return [...published, ...shared].sort();
+}
+
+function hostOf({ address = "0.0.0.0" }: Publication): string {
+  if (address === "0.0.0.0") return "127.0.0.1";
+  return /^\[?::\]?$/.test(address) ? "[::1]" : address;
+}

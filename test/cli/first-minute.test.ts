@@ -1,0 +1,164 @@
+/** `init` and the first `build`, as a new user meets them. */
+import { describe, expect, test } from "vitest";
+import { parse } from "yaml";
+import { milvusc, milvuscOn } from "../support/command-line.ts";
+import { createMemoryHost } from "../support/memory-host.ts";
+
+const build = ["build", "cluster.mvs", "--target", "compose", "--out"];
+
+/** The Compose file that `init` and `build` make in a folder. */
+async function started(folder: string, files = {}, kind = "standalone") {
+  const host = { ...createMemoryHost({ files }), cwd: `/work/${folder}` };
+  const text = (await milvuscOn(host, ["init", kind])).files[`${folder}/cluster.mvs`] ?? "";
+  const ran = await milvusc([...build, "."], { files: { "cluster.mvs": text } });
+  expect(ran.errors).toMatch(/^wrote compose.yaml\n/);
+  expect(text).toContain(`cluster dev ${kind} <`);
+  return parse(ran.files["compose.yaml"] ?? "", { merge: true });
+}
+
+describe("the project of `init`", () => {
+  test.each([
+    ["shop", "shop"],
+    ["My Shop", "myshop"],
+    ["shop.example_2", "shopexample_2"],
+    ["3d", "3d"],
+    ["shop/2024", "shop-2024"],
+    ["x2", "x2"],
+    ["env", "env"],
+    ["a--b-", "a--b-"],
+    ["shop/milvus", "shop-milvus"],
+    ["wiki/milvus", "wiki-milvus"],
+    ["wiki/deploy/vector-db", "wiki-deploy-vector-db"],
+    ["wiki/Milvus 2.6", "wiki-milvus26"],
+  ])("in %s is %s", async (folder, project) => {
+    expect((await started(folder)).name).toBe(project);
+  });
+
+  test("differs between folders whose letters Compose would drop", async () => {
+    const folders = [
+      "商店",
+      "维基",
+      "商店/milvus",
+      "维基/milvus",
+      "商店app",
+      "维基app",
+      "café",
+      "cafè",
+      "!",
+    ];
+    const names = [];
+    for (const folder of folders) names.push((await started(folder)).name);
+    expect(new Set(names).size).toBe(folders.length);
+    for (const name of names) expect(name).toMatch(/^[a-z][a-z-]*-[0-9a-f]{6}$/);
+  });
+
+  test("beside a Compose file is the name that its volumes have", async () => {
+    const files = { "shop/app/compose.override.yaml": "services: {}" };
+    expect((await started("shop/app", files)).name).toBe("app");
+  });
+
+  test("below a Compose file has the name of that folder too", async () => {
+    const files = { "shop/docker-compose.yml": "services: {}" };
+    expect((await started("shop/brain", files)).name).toBe("shop-brain");
+  });
+});
+
+test.each([
+  ["standalone", "standalone"],
+  ["distributed", "balancer"],
+])("`init %s` publishes on loopback only", async (kind, service) => {
+  const { services } = await started("shop", {}, kind);
+  const published = Object.keys(services).filter((name) => services[name].ports);
+  expect(published).toEqual([service]);
+  expect(services[service].ports).toEqual(["127.0.0.1:19530:19530"]);
+});
+
+describe("the next steps", () => {
+  const program = (body: string) => `cluster a standalone < milvus 2.6.27; ${body} >`;
+  const local = "expose client 127.0.0.1:19531";
+  const login = `${local}; authorization on { root env ROOT }`;
+  const steps = async (body: string, out = ".", files = {}) => {
+    const ran = await milvusc([...build, out], {
+      files: { "cluster.mvs": program(body), ...files },
+    });
+    return ran.errors.split("\nNext:\n")[1];
+  };
+
+  test("say what to set, how to start and where to connect", async () => {
+    expect(await steps(`${login}; attu; expose attu 127.0.0.1:3000`, "my db")).toBe(
+      `  Copy my db/.env.example to my db/.env and set ROOT
+  Start:    cd 'my db' && docker compose up -d --wait
+  Connect:  http://127.0.0.1:19531 (user root)
+  Open:     http://127.0.0.1:3000 (attu.web)
+`,
+    );
+  });
+
+  test("never copy over an existing .env, and name only what it lacks", async () => {
+    const body = `${login}; storage minio { credentials secret "keys" }`;
+    const text = await steps(body, ".", { ".env": "APP=1\nexport ROOT='x'\nKEYS_SECRETKEY=\n" });
+    expect(text).toMatch(/^ {2}Add KEYS_ACCESSKEY, KEYS_SECRETKEY to .env, as in .env.example\n/);
+  });
+
+  test("say that the default port is open to other machines", async () => {
+    expect(await steps("")).toContain(
+      "http://127.0.0.1:19530 (other machines can connect too, without a login)\n",
+    );
+  });
+
+  test("name missing certificates, and the address on a shared network", async () => {
+    const body = `expose client off; tls server { certificate secret "c" }
+      target compose { join "apps" { members standalone }; alias standalone milvus }`;
+    expect(await steps(body, ".", { "secrets/c/tls.crt": "" })).toBe(
+      `  Create secrets/c/tls.key
+  Start:    docker compose up -d --wait
+  Connect:  https://milvus:19530 from containers on the network apps
+`,
+    );
+  });
+
+  test("of a later build only name a new variable, which is no refusal", async () => {
+    const host = createMemoryHost({ files: { "cluster.mvs": program(local) } });
+    await milvuscOn(host, [...build, "."]);
+    host.writeFile("cluster.mvs", program(login));
+    const { errors } = await milvuscOn(host, [...build, "."]);
+    expect(errors).not.toContain("cannot be applied");
+    expect(errors).toMatch(/\n\nNext:\n {2}Copy .env.example to .env and set ROOT\n$/);
+    expect((await milvuscOn(host, [...build, "."])).errors).not.toContain("Next");
+  });
+});
+
+describe("the emitted files", () => {
+  const emitted = async (text: string) =>
+    (await milvusc([...build, "."], { files: { "cluster.mvs": text } })).files;
+
+  test.each([
+    ["standalone <", "3 containers: 2 limited to 3Gi of memory in all, 1 without a limit"],
+    ["standalone < standalone { memory 4Gi }", "3 containers, limited to 7Gi of memory in all"],
+    ["standalone < storage embedded-etcd, local, rocksmq", "1 container, without a memory limit"],
+    [
+      "distributed < proxy x2",
+      "9 containers: 2 limited to 3Gi of memory in all, 7 without a limit",
+    ],
+  ])("count the containers that run: %s", async (start, size) => {
+    const files = await emitted(`cluster a ${start}\n milvus 2.6.27 >`);
+    expect(files["compose.yaml"]).toContain(`\n# Size:   ${size}\n`);
+    expect(files["compose.yaml"]).toContain("\n# Manual: milvusc explain compose\n");
+  });
+
+  test("say what each variable is for", async () => {
+    const files = await emitted(`cluster a standalone < milvus 2.6.27
+      authorization on { root env ROOT }
+      storage minio { credentials { access-key env WHO; secret-key env KEY } }
+      standalone { variables { TZ env ZONE "UTC" } }
+      target compose { data all env DIR } >`);
+    for (const lines of [
+      "# the password of the Milvus user root, at most 72 characters\nROOT=\n",
+      "# the user of minio\nWHO=\n",
+      "# the password of minio\nKEY=\n",
+      "# where the data of all components is\nDIR=\n",
+      "# optional: the value of TZ in standalone\n# ZONE=UTC\n",
+    ])
+      expect(files[".env.example"]).toContain(lines);
+  });
+});
