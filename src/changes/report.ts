@@ -3,6 +3,7 @@ import { createReport, diagnosticOf } from "../diagnostics/define.ts";
 import { type Diagnostic, hasErrors } from "../diagnostics/diagnostic.ts";
 import { isFormat1 } from "../emit/stamp.ts";
 import { allowancePath, type Resolved } from "../model/origins.ts";
+import { isKubernetes } from "../model/queries.ts";
 import type { Allowance } from "../model/schema.ts";
 import { edit, withStatements } from "../rules/fixes.ts";
 import { unusedAllowances } from "../rules/run.ts";
@@ -50,7 +51,7 @@ function diagnoseOne(
   const { allowances } = about.deployment;
   if (isUpdate) for (const one of allowances) if (one.code === "changed-meaning") used.add(one);
   // The next steps at the end of a build name the variables that `.env` lacks. Only Secrets need a warning.
-  const hasSecrets = after.view?.place.namespace !== undefined;
+  const hasSecrets = isKubernetes(after.target);
   const open = changes.filter(({ code }) => code !== "missing-secret" || hasSecrets);
   return warningsFor(open, about, isUpdate).filter(({ code }) => {
     const allowance = allowances.find((one) => one.code === code);
