@@ -47,6 +47,10 @@ export interface Given {
   /** Used if the image has no version. */
   readonly milvus?: string | undefined;
   readonly chart?: string | undefined;
+  /** By service: the variables or keys that its start script sets, as its owner states them. It sets nothing else. */
+  readonly scripts?: ReadonlyMap<string, Readonly<Record<string, string>>> | undefined;
+  /** Services that do not belong to the cluster, although Milvus dials them. */
+  readonly external?: readonly string[] | undefined;
   /** Another version of these files. It tells the format of files that are too short to show one. */
   readonly counterpart?: readonly YamlFile[] | undefined;
   /** Which of `View.clusters` to read, from 0. */
@@ -80,6 +84,8 @@ export interface View {
   readonly neighbours: readonly Workload[];
   /** Milvus' configuration by `normalizeKey`: from the installer, then files, then variables. Without defaults. */
   readonly settings: ReadonlyMap<string, Setting>;
+  /** The same for each workload of Milvus, by its name. */
+  readonly roleSettings?: ReadonlyMap<string, ReadonlyMap<string, Setting>>;
   readonly unread: readonly Unread[];
   /** Fields of the cluster that the view has no typed field for. */
   readonly ignored: readonly Ignored[];
@@ -277,7 +283,7 @@ export interface Ignored {
   readonly isDead?: boolean | undefined;
 }
 
-export type Doubt = Pick<Unread, "why" | "cause">;
+export type Doubt = Pick<Unread, "why" | "cause"> & { readonly at?: Span | undefined };
 
 /** What makes it uncertain where a store's data is. Empty if it is certain. */
 export function doubtsOf({ unread, names, addresses, identity, disks }: Store): readonly Doubt[] {

@@ -23,7 +23,15 @@ export interface Found {
 
 export type Cluster = Pick<
   View,
-  "mode" | "milvus" | "stores" | "workloads" | "neighbours" | "settings" | "unread" | "clusters"
+  | "mode"
+  | "milvus"
+  | "stores"
+  | "workloads"
+  | "neighbours"
+  | "settings"
+  | "roleSettings"
+  | "unread"
+  | "clusters"
 >;
 
 export function findCluster(found: Found, given: Given): Cluster {
@@ -75,6 +83,7 @@ export function findCluster(found: Found, given: Given): Cluster {
     workloads: found.workloads.filter(({ name }) => names.has(name)),
     neighbours: found.workloads.filter(({ name }) => !names.has(name)),
     settings: configured.settings,
+    roleSettings: configured.roleSettings,
     unread: uniqueBy(
       [...own, ...stores.flatMap((one) => one.unread)],
       ({ why, workload }) => `${workload} ${why}`,

@@ -44,6 +44,16 @@ export const programOf = once((command: readonly Value[]): Program => {
   };
 });
 
+/** The command without its script: the words that start the server, or none if they stand in another file. */
+export function withoutScript(command: readonly Value[]): readonly Value[] {
+  const { words, script } = programOf(command);
+  const start = /(?<![\w.-])(?:milvus"? +run|minio +server|rustfs +|etcd +-)[^&;|>)\n]*/;
+  const text = script ? currentText(script).replaceAll("\\\n", " ") : "";
+  const [line] = start.exec(text) ?? start.exec(words.map(currentText).join(" ")) ?? [];
+  const at = script?.at ?? words[0]?.at;
+  return splitWords(line?.replace(/ \d$/, "") ?? "").map((word) => known(word, at));
+}
+
 /** The value of `--name VALUE` or `--name=VALUE`, also with one dash. The last one counts. */
 export function flagOf({ command }: Pick<Workload, "command">, name: string): Value | undefined {
   const { words } = programOf(command);

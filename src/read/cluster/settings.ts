@@ -97,6 +97,7 @@ export function mountedLayers(
 
 export interface Configured {
   readonly settings: ReadonlyMap<string, Setting>;
+  readonly roleSettings: ReadonlyMap<string, ReadonlyMap<string, Setting>>;
   readonly unread: readonly Unread[];
   /** The value of a key if it is set. Unknown if the roles disagree. */
   readonly valueFor: (key: string) => Value | undefined;
@@ -111,6 +112,7 @@ export function configure(
   layersOf: (role: Workload, version: string) => readonly Layer[],
 ): Configured {
   const settings = new Map<string, Setting>();
+  const roleSettings = new Map<string, ReadonlyMap<string, Setting>>();
   const disputed = new Map<string, Unknown>();
   const unread: Unread[] = [];
   for (const role of roles) {
@@ -130,6 +132,7 @@ export function configure(
         });
       else for (const setting of layer) own.set(normalizeKey(setting.key), setting);
     }
+    roleSettings.set(role.name, own);
     for (const [name, setting] of own) {
       const earlier = settings.get(name);
       if (earlier === undefined || precedence[setting.from] > precedence[earlier.from]) {
@@ -147,7 +150,7 @@ export function configure(
   }
   const valueFor = (key: string) =>
     disputed.get(normalizeKey(key)) ?? settings.get(normalizeKey(key))?.value;
-  return { settings, unread, valueFor };
+  return { settings, roleSettings, unread, valueFor };
 }
 
 function commandLayer({ name, command }: Workload): Layer {

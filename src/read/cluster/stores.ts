@@ -29,10 +29,10 @@ export function storeOf(dialled: Dialled, around: Surroundings): Store {
   const unread = [
     ...around.unread.filter(({ workload }) => involved.has(workload)),
     ...reasons.map(
-      ({ why, cause }): Unread => ({
+      ({ why, cause, at: own }): Unread => ({
         why,
         cause,
-        at: at ?? milvus.at,
+        at: own ?? at ?? milvus.at,
         workload: milvus.name,
         hides: "settings",
       }),
@@ -121,8 +121,10 @@ function doubtOf(value: Value): readonly Doubt[] {
 /** Pulsar and Kafka always start through scripts, and their folders do not stand in the command. */
 function scriptOf({ name, product, command }: Workload): readonly Doubt[] {
   const isRead = product === "etcd" || productOf(product ?? "")?.kind === "objects";
-  return isRead && programOf(command).script
-    ? [{ why: `the command of ${name} runs a script`, cause: { kind: "script", subject: name } }]
+  const { script } = programOf(command);
+  const cause = { kind: "script", subject: name } as const;
+  return isRead && script
+    ? [{ why: `the command of ${name} runs a script`, cause, at: script.at }]
     : [];
 }
 

@@ -1,6 +1,6 @@
 /** Reads one Compose service. */
 import { parseDuration } from "../../../src/model/quantity.ts";
-import { identify, splitWords } from "../../../src/read/cluster/commands.ts";
+import { identify, splitWords, withoutScript } from "../../../src/read/cluster/commands.ts";
 import { fieldsOf, without } from "../../../src/read/fields.ts";
 import {
   entriesAt,
@@ -26,7 +26,9 @@ export const readFields: ReadonlySet<string> = new Set(
 export function readService(name: string, node: YamlNode, project: Project): Workload {
   const value = (...path: readonly string[]) => valueAt(project, node, ...path);
   const image = value("image");
-  const command = ["entrypoint", "command"].flatMap((key) => wordsOf(get(node, key), project));
+  const written = ["entrypoint", "command"].flatMap((key) => wordsOf(get(node, key), project));
+  const stated = project.given.scripts?.get(name);
+  const command = stated ? withoutScript(written) : written;
   const policy = get(node, "deploy", "restart_policy");
   const restart =
     value("restart") ??
@@ -35,7 +37,9 @@ export function readService(name: string, node: YamlNode, project: Project): Wor
   const mayEnd =
     name.startsWith("data-check") ||
     (textAt(node, "restart") === "no" && !get(node, "healthcheck"));
-  const identity = identify(name, { image, command, isTask: mayEnd });
+  const identity = project.given.external?.includes(name)
+    ? { component: name }
+    : identify(name, { image, command, isTask: mayEnd });
   const replicas = value("scale") ?? value("deploy", "replicas");
   const networks = networksOf(node, project);
   const mounts = mountsOf(node, project);
@@ -57,7 +61,7 @@ export function readService(name: string, node: YamlNode, project: Project): Wor
   for (const [key, why, at] of hidden)
     if (at) project.unread.push({ why, cause: field(key), at, workload: name, hides: "all" });
   const built = get(node, "build");
-  if (built && identity.product === "milvus")
+  if (built && identity.product === "milvus" && !stated)
     project.unread.push({
       why: `the image of ${name} is built here`,
       cause: field("build"),
@@ -149,6 +153,9 @@ function variablesOf(
       at,
     });
   }
+  const at = placeOf(get(node, "command") ?? get(node, "entrypoint") ?? node);
+  for (const [name, text] of Object.entries(project.given.scripts?.get(workload) ?? {}))
+    variables.set(name, { value: interpolate(text, at, project.environment), at });
   return variables;
 }
 

@@ -58,13 +58,15 @@ function isForeign(values: YamlNode): boolean {
 
 /** A chart that has Milvus' chart as a dependency keeps its values under `milvus`. Chart.yaml has an `apiVersion`. */
 function valuesIn(files: readonly YamlFile[]): readonly YamlNode[] {
-  return files
-    .flatMap(({ documents }) => documents)
-    .filter((one) => get(one, "apiVersion") === undefined)
-    .map((one) => {
-      const inner = get(one, "milvus");
-      return inner?.fields && !isMilvusValues(one) ? inner : one;
-    });
+  const documents = files
+    .flatMap((file) => file.documents)
+    .filter((one) => get(one, "apiVersion") === undefined);
+  const nested = documents.flatMap((one) => {
+    const inner = get(one, "milvus");
+    return inner?.fields && !isMilvusValues(one) ? inner : [];
+  });
+  // The other keys of a parent belong to its own templates, also in a file that has no `milvus`.
+  return nested.length > 0 ? nested : documents;
 }
 
 function isInParent(values: readonly YamlNode[]): boolean {

@@ -24,6 +24,8 @@ export function chartLayers(release: Release, workloads: readonly Workload[]): r
     ...objects(release, hostOf),
     ...queue(release, hostOf),
     ...written(values.part("log"), "log", ["level", "format"]),
+    ...written(values.part("log", "file"), "log.file", ["maxSize", "maxAge", "maxBackups"]),
+    ...diskIndexes(values),
   ];
   const custom = values.value("customConfigMap");
   if (custom !== undefined) {
@@ -43,6 +45,15 @@ function written(values: Section, group: string, keys: readonly string[]): reado
   return keys
     .map((key) => installed(`${group}.${key}`, values.value(key)))
     .filter(({ at }) => at !== undefined);
+}
+
+/** The chart turns disk indexes on by default, which Milvus itself does not. */
+function diskIndexes(values: Section): readonly Setting[] {
+  return ["queryNode", "indexNode"].flatMap((role) => {
+    const section = values.isOn("cluster", "enabled") ? role : "standalone";
+    const value = values.value(section, "disk", "enabled");
+    return value === undefined ? [] : installed(`${role}.enableDisk`, value);
+  });
 }
 
 function objects(release: Release, hostOf: HostOf): readonly Setting[] {
