@@ -177,8 +177,8 @@ export const statements = {
     },
   ),
   backup: entry(
-    "regular backups of all collections, with milvus-backup",
-    "off | SCHEDULE:schedule",
+    "backups of all collections, to a folder or an object store. Without a schedule, you start each one",
+    "off | SCHEDULE:schedule |",
     {
       example:
         'backup "0 2 * * *" { keep 7; to s3 "s3.example.com:443" { bucket dumps; credentials secret "dumps" } }',
@@ -195,8 +195,9 @@ export const statements = {
           default: "the longest time between two backups, at least 24 hours",
         }),
         to: entry(
-          "object store for the backups, outside of the cluster",
-          "s3 ENDPOINT:endpoint | gcs ENDPOINT:endpoint | azure ENDPOINT:endpoint",
+          "where the backups are kept: an object store outside of the cluster, or a folder of the Compose machine, " +
+            "for which Milvus stops",
+          "s3 ENDPOINT:endpoint | gcs ENDPOINT:endpoint | azure ENDPOINT:endpoint | FOLDER:folder",
           {
             child: "merges",
             settings: {

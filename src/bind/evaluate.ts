@@ -85,6 +85,7 @@ export const types: Readonly<Record<ArgumentType, Reader>> = {
     meant: knownInLowerCase,
   },
   "external-kind": { ...matching(/^[a-z0-9-]+$/), meant: knownInLowerCase },
+  folder: matching(/^(?:\.{0,2}|~)\/[^\p{Cc}\u2028\u2029]+$/u),
   "host-name": matching(subdomain),
   "host-port": {
     read: readHostPort,

@@ -51,6 +51,9 @@ function matchForm(form: Form, values: readonly ast.Value[]): Attempt {
       index += 1;
       continue;
     }
+    // In `to s3`, the endpoint is missing. The word is not a wrong folder.
+    if (part.type === "folder" && !value.text.quoted && /^\w+$/.test(value.text.text))
+      return { stopped: index };
     const taken = part.many ? untilWord(values, index, form[position + 1]) : [value];
     if (taken.length === 0) return { stopped: index, isMissing: true };
     args.set(part.name, taken);

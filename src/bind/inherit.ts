@@ -106,7 +106,13 @@ function inheritOne(parent: Bound, child: Bound): Bound {
   if (child.entry.child !== "merges" || !isSame) return child;
   // A plain `attu` turns on what the parent has turned off.
   const writesArguments = child.form.length > 0 || hasWord(parent, "off");
-  const settings = inherit(parent.settings, child.settings);
+  const settings = inherit(inheritedSettings(parent, child), child.settings);
   if (writesArguments) return { ...child, settings };
   return { ...child, form: parent.form, args: parent.args, settings };
+}
+
+/** A backup to a folder has no use for the parent's settings of milvus-backup and of its object store. */
+function inheritedSettings({ keyword, settings }: Bound, child: Bound): Body {
+  if (keyword !== "backup" || !child.settings.get("to")?.args.has("folder")) return settings;
+  return new Map([...settings].filter(([name]) => name === "keep" || name === "deadline"));
 }

@@ -31,7 +31,14 @@ import { createContext, type DeployContext } from "./context.ts";
 import { type BoundDependency, selectDependencies, toDependency } from "./dependencies.ts";
 import { recordProvider, withConfig, withIdentity } from "./implied.ts";
 import { planNetworks } from "./networks.ts";
-import { backupOf, monitoring, monitorNames, monitorOf, receivers } from "./operations.ts";
+import {
+  backupOf,
+  folderBackupOf,
+  monitoring,
+  monitorNames,
+  monitorOf,
+  receivers,
+} from "./operations.ts";
 import { overlay } from "./overlay.ts";
 import { advertise, publish } from "./publish.ts";
 import { type BoundRole, selectRoles } from "./roles.ts";
@@ -141,6 +148,7 @@ export function deploy(written: BoundCluster, plan: DeployPlan): Result<Resolved
       folder: cluster.name,
       region: backup.store.region,
     },
+    folderBackup: folderBackupOf(context),
     allowances: allowances(context, components, plan.knownCodes),
     targets: targetSettings(context, components),
   };

@@ -5,7 +5,8 @@ import { backupStore } from "../catalog/components/backup.ts";
 import { type Configured, dataNamesOf, valuesByKey } from "../catalog/data-names.ts";
 import { alertReceiver, monitoringOf } from "../catalog/monitoring.ts";
 import { productOf } from "../catalog/products.ts";
-import type { Component, Deployment } from "../model/schema.ts";
+import { deadlineOf, manual } from "../model/schedule.ts";
+import type { Component, Deployment, FolderBackup } from "../model/schema.ts";
 import { type DeployContext, requireSetting } from "./context.ts";
 import { readExternal } from "./dependencies.ts";
 import { credentialsIn, valueText } from "./secrets.ts";
@@ -59,16 +60,46 @@ export function receivers(
   return [receiver];
 }
 
-/** Undefined if the program has no `backup`, or does not say where the backups are stored. */
+const usualDeadline = "the longest time between two backups, at least 24 hours";
+
+/** Undefined unless the program has `backup { to FOLDER }`. */
+export function folderBackupOf({
+  cluster,
+  record,
+  report,
+}: DeployContext): FolderBackup | undefined {
+  const bound = enabled(cluster.body, "backup");
+  const to = bound?.settings.get("to");
+  const folder = textOf(to, "folder");
+  if (bound === undefined || to === undefined || folder === undefined) return undefined;
+  const [keep, deadline] = [bound.settings.get("keep"), bound.settings.get("deadline")];
+  for (const setting of [...bound.settings.values(), ...to.settings.values()])
+    if (![to, keep, deadline].includes(setting))
+      report("unknown-statement", "setting", {
+        at: setting.words,
+        params: { owner: "a backup to a folder", name: setting.name },
+        help: "Remove it: it is for backups to an object store. A folder has `keep` and `deadline`.",
+      });
+  record.written(["folderBackup"], bound.words);
+  record.written(["folderBackup", "folder"], to.words);
+  record.written(["folderBackup", "schedule"], bound.words);
+  record.writtenOr(["folderBackup", "keep"], keep?.words, "all, because `backup` has no `keep`");
+  record.writtenOr(["folderBackup", "deadlineSeconds"], deadline?.words, usualDeadline);
+  const schedule = textOf(bound, "schedule");
+  const deadlineSeconds = deadlineOf(schedule ?? manual, numberOf(deadline, "time"));
+  return { folder, schedule, keep: numberOf(keep, "count"), deadlineSeconds };
+}
+
+/** Undefined if the program has no `backup` to an object store. */
 export function backupOf(context: DeployContext, configured: Configured): BackupChoice | undefined {
   const { cluster, record } = context;
   const bound = enabled(cluster.body, "backup");
-  if (bound === undefined) return undefined;
+  if (bound === undefined || bound.settings.get("to")?.args.has("folder")) return undefined;
   record.written(["components", "backup", "schedule"], bound.words);
   record.writtenOr(
     ["components", "backup", "deadlineSeconds"],
     bound.settings.get("deadline")?.words,
-    "the longest time between two backups, at least 24 hours",
+    usualDeadline,
   );
   requireSetting(context, bound, "to");
   const to = bound.settings.get("to");
@@ -79,7 +110,7 @@ export function backupOf(context: DeployContext, configured: Configured): Backup
   const credentials = to.settings.get("credentials");
   const owner = { product: { ...product, name: "the store for backups" }, external: store };
   return {
-    schedule: textOf(bound, "schedule") ?? "",
+    schedule: textOf(bound, "schedule") ?? manual,
     keep: numberOf(bound.settings.get("keep"), "count"),
     deadlineSeconds: numberOf(bound.settings.get("deadline"), "time"),
     store,

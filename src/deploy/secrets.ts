@@ -136,7 +136,11 @@ export function serverNameOf(context: DeployContext): string | undefined {
 
 /** Tools inside the cluster verify a name that a public certificate does not have. Headers print this reminder. */
 function requiredName(context: DeployContext): string {
-  const tools = ["backup", "attu"].filter((tool) => enabled(context.cluster.body, tool));
+  const tools = ["backup", "attu"].filter((tool) => {
+    const bound = enabled(context.cluster.body, tool);
+    // A backup to a folder does not connect to Milvus.
+    return bound !== undefined && !bound.settings.get("to")?.args.has("folder");
+  });
   const name =
     serverNameOf(context) ??
     `the host name of ${accessRole(context)}, or an alias that you give it`;

@@ -63,9 +63,12 @@ export function produce(
 
 export function printArtifact(artifact: Artifact, origin: string): string {
   const start = artifact.kind === "yaml" ? "#" : artifact.comment;
-  const body = artifact.kind === "yaml" ? printYaml(artifact.documents) : artifact.text;
+  const text = artifact.kind === "yaml" ? printYaml(artifact.documents) : artifact.text;
+  // A script names its interpreter in the very first line.
+  const [interpreter = ""] = /^#!.*\n/.exec(text) ?? [];
+  const body = text.slice(interpreter.length);
   const comment = (line: string) => `${start}${commentLine(line)}\n`;
-  const first = comment(origin);
+  const first = interpreter + comment(origin);
   const rest = `${artifact.header.map(comment).join("")}\n${body}`;
   const hash =
     artifact.kind === "yaml"

@@ -277,8 +277,9 @@ function writeTemporary(file: string, text: string): string {
   // The PID alone is not unique: processes in two containers can share both a folder and a PID.
   const unique = `${process.pid}-${process.hrtime.bigint().toString(36)}`;
   const temporary = path.join(folder, `.milvusc-${unique}.tmp`);
+  const mode = old?.mode ?? (text.startsWith("#!") ? 0o777 : 0o666);
   try {
-    fs.writeFileSync(temporary, text, { flag: "wx", flush: true, mode: old?.mode ?? 0o666 });
+    fs.writeFileSync(temporary, text, { flag: "wx", flush: true, mode });
     if (old !== undefined) keepOwnerAndMode(temporary, old);
   } catch (error) {
     fs.rmSync(temporary, { force: true });

@@ -33,7 +33,13 @@ export type IrPath =
   | readonly [section: "authorization", value: "root"]
   | readonly [section: "monitoring", value: keyof Monitoring]
   | readonly [
-      section: "configuration" | "publications" | "registries" | "secrets" | "workload",
+      section:
+        | "configuration"
+        | "folderBackup"
+        | "publications"
+        | "registries"
+        | "secrets"
+        | "workload",
       key: string,
     ]
   | readonly [section: "targets", name: string, ...settings: string[]];

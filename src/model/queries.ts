@@ -72,6 +72,19 @@ export function externalOf(deployment: Deployment, kind: Dependency["kind"]): Ex
   return deployment.externals.find(({ name }) => name === product);
 }
 
+/** The components of the deployed stores, and a standalone, whose disk may hold stores too. Other roles only cache. */
+export function storeComponents({
+  components,
+  dependencies,
+  mode,
+}: Deployment): readonly Component[] {
+  return components.filter((one) =>
+    isMilvus(one)
+      ? mode === "standalone"
+      : dependencies.some(({ product }) => product === one.product),
+  );
+}
+
 export interface Login {
   readonly user: Variable;
   readonly password: Variable;

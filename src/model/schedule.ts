@@ -1,5 +1,8 @@
 /** Parses cron schedules and calculates the longest gap between runs. */
 
+/** The schedule of a component that runs only when the user starts it. */
+export const manual = "manual";
+
 /** The range of each cron field. `names` are aliases for the numbers from `least` up: `jan` is 1, `sun` is 0. */
 const fields = [
   { least: 0, most: 59 },
@@ -60,6 +63,11 @@ export function longestPause(text: string): number | undefined {
   if (days.length === 0) return undefined;
   const [first = 0, last = first] = [seconds[0], seconds.at(-1)];
   return Math.max(longestGap(seconds), longestGap(days) * daySeconds - last + first);
+}
+
+/** The seconds after which a run has failed: as written, or the longest pause and at least a day. */
+export function deadlineOf(schedule: string, written: number | undefined): number {
+  return Math.ceil(written ?? Math.max(daySeconds, longestPause(schedule) ?? 0));
 }
 
 function longestGap(sorted: readonly number[]): number {

@@ -162,7 +162,7 @@ export const Component = z.strictObject({
   /** Whether the container must run without Docker's default seccomp profile. */
   unconfined: z.boolean(),
   /**
-   * The cron schedule of the backup component. Undefined for long-running components.
+   * The cron schedule of the backup component, or `manual` if it has none. Undefined for long-running components.
    * Each run makes a backup and exits. If `RESTORE=CLUSTER/BACKUP` is set, it restores that backup instead.
    * If given arguments, it passes them to milvus-backup.
    */

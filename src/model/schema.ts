@@ -161,6 +161,17 @@ export interface TargetSetting {
   settings: TargetSetting[];
 }
 
+/** Backups that are copies of the stopped stores, in a folder of the machine that runs the cluster. */
+export const FolderBackup = z.strictObject({
+  /** A relative path starts in the folder of the emitted files. */
+  folder: Name,
+  /** A cron schedule. Undefined if the user starts each backup. */
+  schedule: z.optional(Name),
+  /** The number of backups to keep. Undefined keeps all. */
+  keep: z.optional(Count),
+  deadlineSeconds: z.int().check(z.positive()),
+});
+
 export const Deployment = z.strictObject({
   name: Name,
   /** The name of the source file, without its folder. */
@@ -192,6 +203,7 @@ export const Deployment = z.strictObject({
   monitoring: z.optional(Monitoring),
   /** The location of the backups in the external object store named `backups`. */
   backup: z.optional(z.strictObject({ bucket: Name, folder: Name, region: z.optional(Name) })),
+  folderBackup: z.optional(FolderBackup),
   allowances: z.array(Allowance),
   /** The image for load balancers. Targets add these themselves, so they are not in `components`. */
   balancerImage: Name,
@@ -217,5 +229,6 @@ export type MetricRule = z.infer<typeof MetricRule>;
 export type Monitoring = z.infer<typeof Monitoring>;
 export type Allowance = z.infer<typeof Allowance>;
 export type Workload = z.infer<typeof Workload>;
+export type FolderBackup = z.infer<typeof FolderBackup>;
 export type Deployment = z.infer<typeof Deployment>;
 export type Workspace = z.infer<typeof Workspace>;

@@ -25,6 +25,7 @@ function fromRows(rows: readonly Row[]): NamedValue[] {
 export function clusterValues(deployment: Deployment): NamedValue[] {
   const { mode, milvusVersion, environment, registries, host, authorization, tls, workload } =
     deployment;
+  const backup = deployment.folderBackup;
   return fromRows([
     ["mode", ["mode"], mode],
     ["milvus", ["milvusVersion"], milvusVersion],
@@ -49,6 +50,14 @@ export function clusterValues(deployment: Deployment): NamedValue[] {
     ["authorization", ["authorization"], authorization ? "on" : "off"],
     ["tls", ["tls"], tls],
     ["workload", ["workload"], workload && workloadText(workload)],
+    ["backup.to", ["folderBackup", "folder"], backup && JSON.stringify(backup.folder)],
+    ["backup.schedule", ["folderBackup", "schedule"], backup?.schedule],
+    ["backup.keep", ["folderBackup", "keep"], backup && String(backup.keep ?? "all")],
+    [
+      "backup.deadline",
+      ["folderBackup", "deadlineSeconds"],
+      backup && formatDuration(backup.deadlineSeconds),
+    ],
   ]);
 }
 

@@ -1,6 +1,5 @@
 /** Docker Compose: writes compose.yaml, and .env.example if it needs variables. */
 import { type Artifact, plain, type Yaml, yamlFile } from "../../src/emit/artifact.ts";
-import { restoreLines } from "../../src/emit/drill.ts";
 import { allowedLines } from "../../src/emit/header.ts";
 import type { Target } from "../../src/emit/target.ts";
 import { renderTemplate } from "../../src/emit/template.ts";
@@ -9,6 +8,7 @@ import { formatAmount } from "../../src/model/quantity.ts";
 import type { Deployment } from "../../src/model/schema.ts";
 import { sizeOf } from "../../src/model/size.ts";
 import { attach } from "./attachment.ts";
+import { backupLines, backupScript } from "./backup.ts";
 import { composeFile } from "./compose-file.ts";
 import { type Layout, layOut } from "./layout.ts";
 import { nextSteps, requiredVariables } from "./next-steps.ts";
@@ -26,7 +26,7 @@ export const compose: Target = {
     const layout = layOut(input.deployment);
     const content = composeFile(layout);
     const main: Artifact = yamlFile("compose.yaml", composeHeader(layout, content), [content]);
-    return [main, ...example(layout.secretVariables.used)];
+    return [main, ...example(layout.secretVariables.used), ...backupScript(layout)];
   },
 };
 
@@ -84,19 +84,6 @@ function size({ deployment }: Resolved): string {
   if (count === 0) return `${all}, without a memory limit`;
   if (count === containers) return `${all}, limited to ${memory} in all`;
   return `${all}: ${count} limited to ${memory} in all, ${containers - count} without a limit`;
-}
-
-/** Compose cannot run anything on a schedule, so the header says how cron starts the backup. */
-function backupLines(deployment: Deployment): readonly string[] {
-  return deployment.components.flatMap(({ name, schedule }) => {
-    if (schedule === undefined) return [];
-    const run = "docker compose run --rm";
-    return [
-      "Backup: add this line with `crontab -e`. FOLDER is the folder of this file:",
-      `        ${schedule} cd FOLDER && ${run} -T ${name}`,
-      ...restoreLines(deployment, "compose", `${run} -e RESTORE=${deployment.name}/BACKUP ${name}`),
-    ];
-  });
 }
 
 /** Whether `docker login` is needed. Inferred from `pull-secret` in a Kubernetes target, which has the same images. */

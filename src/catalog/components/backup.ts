@@ -1,6 +1,6 @@
 /** milvus-backup: copies all collections to another object store on a schedule. */
 import { accessRole } from "../../model/queries.ts";
-import { longestPause } from "../../model/schedule.ts";
+import { deadlineOf } from "../../model/schedule.ts";
 import type { Check, Component, Template, Variable } from "../../model/schema.ts";
 import type {
   BackupChoice,
@@ -210,9 +210,7 @@ function plan(context: ClusterContext, count: number, sizes: Sizes): Plan {
   const memory = memoryOf(sizes.requirements, 2 * gibibyte);
   const trusted = trustedFiles(context, backup);
   // milvus-backup waits for a flush without end, and a run that hangs blocks all later ones.
-  const deadlineSeconds = Math.ceil(
-    backup.deadlineSeconds ?? Math.max(86_400, longestPause(backup.schedule) ?? 0),
-  );
+  const deadlineSeconds = deadlineOf(backup.schedule, backup.deadlineSeconds);
   const options: Options = [
     ["log.file.path", ""],
     ["milvus.grpc.address", at],

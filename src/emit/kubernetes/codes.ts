@@ -39,6 +39,7 @@ export const sharedCodes = defineCodes({
       label: message`the label "${"key"}" is reserved for pod selectors`,
       monitor: message`${"component"} is not deployed: on Kubernetes, "monitor" uses the existing monitoring`,
       alert: message`the Alertmanager of the Kubernetes cluster decides who gets alerts, not "alert"`,
+      folder: message`Kubernetes cannot back up to the folder "${"folder"}"`,
       sunday: message`Kubernetes does not accept 7 as a weekday in a schedule`,
       alias: message`the alias "${"alias"}" is not a valid Service name`,
     },

@@ -1,6 +1,6 @@
 /** Objects for an existing Prometheus and Grafana: which pods have metrics, the alerts, and the dashboard. */
 import { componentLabel, metricLabels } from "../../model/monitoring.ts";
-import { longestPause } from "../../model/schedule.ts";
+import { longestPause, manual } from "../../model/schedule.ts";
 import type { Component, Endpoint, MetricRule } from "../../model/schema.ts";
 import type { Yaml } from "../artifact.ts";
 import { dashboardJson, ruleGroups } from "../settings-file.ts";
@@ -54,7 +54,7 @@ export function monitoringObjects(
  */
 function scheduleRules({ deployment, namespace }: Layout): MetricRule[] {
   return deployment.components.flatMap(({ name, schedule }) => {
-    if (schedule === undefined) return [];
+    if (schedule === undefined || schedule === manual) return [];
     const job = `{namespace="${namespace}", cronjob="${name}"}`;
     const last = `kube_cronjob_status_last_successful_time${job} or kube_cronjob_created${job}`;
     return [

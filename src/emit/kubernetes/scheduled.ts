@@ -1,4 +1,5 @@
 /** CronJobs for scheduled components. All Kubernetes targets emit them, since the chart and the operator do not. */
+import { manual } from "../../model/schedule.ts";
 import type { Component } from "../../model/schema.ts";
 import { nonEmpty, noted, type Yaml } from "../artifact.ts";
 import type { Labels, Layout } from "./layout.ts";
@@ -70,7 +71,7 @@ export function cronJob(
     labels,
     annotations: exemptionAnnotations(exemptions(component, layout.options)),
     spec: {
-      schedule: component.schedule,
+      ...(component.schedule === manual ? suspended : { schedule: component.schedule }),
       concurrencyPolicy: "Forbid",
       startingDeadlineSeconds: noted(lateSeconds, {
         before: "Also runs if the cluster was down for a short time.",
@@ -82,5 +83,11 @@ export function cronJob(
     },
   });
 }
+
+/** A CronJob must have a schedule, even if it is only the template for `kubectl create job --from`. */
+const suspended = {
+  schedule: "0 0 1 1 *",
+  suspend: noted(true, { after: "never runs by itself" }),
+};
 
 const lateSeconds = 3600;

@@ -177,8 +177,14 @@ function checkNetworks(
       );
 }
 
-/** Only Docker can join existing networks. */
+/** Only Docker can join existing networks, and has one machine with a folder for backups. */
 function checkDockerSettings(deployment: Deployment, { unsupported }: SharedLimits): void {
+  const folder = deployment.folderBackup?.folder;
+  if (folder !== undefined) {
+    const help =
+      "Write `to s3 ENDPOINT { bucket BUCKET }`, or build this cluster only with `--target compose`.";
+    unsupported("folder", ["folderBackup", "folder"], { folder }, help);
+  }
   const help = "Remove `join`, or build this cluster only with `--target compose`.";
   for (const { path, key, name } of dockerNetworksOf(deployment)) {
     const network = typeof name === "object" ? name.variable : String(name);

@@ -1,0 +1,100 @@
+/** Backups on one machine: the script for `backup { to FOLDER }`, and what the header says about both kinds. */
+import type { Artifact } from "../../src/emit/artifact.ts";
+import { restoreLines } from "../../src/emit/drill.ts";
+import { renderTemplate } from "../../src/emit/template.ts";
+import { isMilvus, startOrder, storeComponents } from "../../src/model/queries.ts";
+import { manual } from "../../src/model/schedule.ts";
+import type { Component, Deployment } from "../../src/model/schema.ts";
+import { dataPlacesOf } from "../../src/model/target-settings.ts";
+import { shellWord } from "../../src/text/shell.ts";
+import type { Layout } from "./layout.ts";
+import { serviceName, serviceNames } from "./names.ts";
+import scriptTemplate from "./templates/backup.sh.ejs?raw";
+
+const script = "backup.sh";
+
+/** A path in the container of a service, and the name of its archive in a backup. */
+interface Archive {
+  readonly name: string;
+  readonly service: string;
+  readonly path: string;
+}
+
+export function backupScript({ deployment }: Layout): Artifact[] {
+  const { folderBackup: backup, milvusVersion } = deployment;
+  if (backup === undefined) return [];
+  const { name: milvus } = deployment.components.find(isMilvus) as Component;
+  const view = {
+    folder: folderWord(backup.folder),
+    keep: backup.keep ?? "all",
+    deadlineSeconds: backup.deadlineSeconds,
+    milvus,
+    line: milvusVersion.replace(/\.\d+$/, ""),
+    stores: storeArchives(deployment),
+    records: [],
+    stages: stagesOf(deployment),
+  };
+  const header = [
+    `Back up:  sh ${script}                  Milvus is down while its stores are copied.`,
+    `List:     sh ${script} list`,
+    `Restore:  sh ${script} restore BACKUP   Add --replace to delete the data that the cluster has.`,
+  ];
+  // Nothing to escape: the folder is quoted, and all other values are our own names and numbers.
+  const text = renderTemplate(scriptTemplate, view, (value) => value);
+  return [{ kind: "text", path: script, header, comment: "#", text }];
+}
+
+function folderWord(written: string): string {
+  const folder = written.replace(/(?<=[^.~/])\/+$/, "");
+  return folder.startsWith("~/") ? `"$HOME"${shellWord(folder.slice(1))}` : shellWord(folder);
+}
+
+function storeArchives(deployment: Deployment): readonly Archive[] {
+  const stores = storeComponents(deployment);
+  return dataPlacesOf(deployment)
+    .filter(({ component }) => stores.includes(component))
+    .map(({ name, component, member, volume }) => ({
+      name,
+      service: serviceName(component, member),
+      path: volume.path,
+    }));
+}
+
+/** The services of Milvus and its stores, in the order in which they start. Monitors and consoles keep running. */
+function stagesOf(deployment: Deployment): readonly (readonly string[])[] {
+  const stores = storeComponents(deployment);
+  const stopped = deployment.components.filter((one) => isMilvus(one) || stores.includes(one));
+  return startOrder(deployment)
+    .map((stage) => stopped.filter(({ name }) => stage.includes(name)).flatMap(serviceNames))
+    .filter((stage) => stage.length > 0);
+}
+
+/** Compose cannot run anything on a schedule, so the header says how cron starts the backup. */
+export function backupLines(deployment: Deployment): readonly string[] {
+  const { folderBackup, components } = deployment;
+  if (folderBackup !== undefined)
+    return [
+      ...startLines(folderBackup.schedule, `sh ${script}`, `sh FOLDER/${script} >/dev/null`),
+      `Restore: sh ${script} restore BACKUP`,
+    ];
+  return components.flatMap(({ name, schedule }) => {
+    if (schedule === undefined) return [];
+    const run = "docker compose run --rm";
+    return [
+      ...startLines(schedule, `${run} ${name}`, `cd FOLDER && ${run} -T ${name}`),
+      ...restoreLines(deployment, "compose", `${run} -e RESTORE=${deployment.name}/BACKUP ${name}`),
+    ];
+  });
+}
+
+function startLines(
+  schedule: string | undefined,
+  byHand: string,
+  byCron: string,
+): readonly string[] {
+  if (schedule === undefined || schedule === manual) return [`Backup: ${byHand}`];
+  return [
+    "Backup: add this line with `crontab -e`. FOLDER is the folder of this file:",
+    `        ${schedule} ${byCron}`,
+  ];
+}
