@@ -9,9 +9,10 @@ import { sharedCodes } from "./emit/kubernetes/codes.ts";
 import { fileCodes } from "./lint/diagnostics.ts";
 import { readCodes } from "./read/diagnostics.ts";
 import { programOf } from "./rules/examples.ts";
-import { type ListedRule, rules } from "./rules/index.ts";
-import type { Environment } from "./rules/rule.ts";
+import { fileRules, type ListedRule, rules } from "./rules/index.ts";
+import type { Description, Environment, FileRule } from "./rules/rule.ts";
 import { ruleCodes } from "./rules/run.ts";
+import { yamlOf } from "./rules/yaml-examples.ts";
 import { syntaxCodes } from "./syntax/diagnostics.ts";
 
 export interface Code {
@@ -44,8 +45,8 @@ const afterRules: readonly Group[] = [
   ["targets k8s, helm and operator", sharedCodes],
   ...targetEntries.map(({ name, codes }): Group => [`target ${name}`, codes]),
   ["changes to a running cluster", changeCodes],
-  ["YAML files", { ...readCodes, ...fileCodes }],
   ["IR files", irCodes],
+  ["YAML files", { ...readCodes, ...fileCodes }],
 ];
 
 /** Returns all codes, ordered by compiler phase. Rules are grouped by category. */
@@ -54,6 +55,7 @@ export function allCodes(): Code[] {
     ...beforeRules.flatMap(fromGroup),
     ...rules.map(fromRule),
     ...afterRules.flatMap(fromGroup),
+    ...fileRules.map(fromFileRule),
   ];
 }
 
@@ -69,6 +71,7 @@ export function knownCodes(): readonly string[] {
     ...beforeRules.flatMap(codes),
     ...rules.map(({ code }) => code),
     ...afterRules.flatMap(codes),
+    ...fileRules.map(({ code }) => code),
   ];
   return names;
 }
@@ -89,9 +92,16 @@ function fromGroup([group, table]: Group): Code[] {
   });
 }
 
-function fromRule({ category: group, severity, examples, ...rule }: ListedRule): Code {
-  const { code, summary, why, help, source } = rule;
-  const [wrong, right] = [programOf(examples.wrong), programOf(examples.right)];
+function fromRule({ category, examples, ...rule }: ListedRule): Code {
+  return described(rule, category, programOf(examples.wrong), programOf(examples.right));
+}
+
+function fromFileRule({ yaml: { examples }, ...rule }: FileRule): Code {
+  return described(rule, "YAML files", yamlOf(examples.wrong), yamlOf(examples.right));
+}
+
+function described(rule: Description, group: string, wrong: string, right: string): Code {
+  const { code, severity, summary, why, help, source } = rule;
   const shared = { code, group, summary, why, help, source, wrong, right };
   if (typeof severity === "string") return { ...shared, severity };
   const all = Object.values(severity);

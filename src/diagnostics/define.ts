@@ -93,7 +93,7 @@ export function createReport<const T extends CodeTable>(
 
 export function diagnosticOf(
   code: string,
-  definition: CodeDefinition,
+  definition: Omit<CodeDefinition, "examples">,
   variant: string,
   place: Place,
 ): Diagnostic {

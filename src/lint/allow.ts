@@ -1,10 +1,13 @@
 /** `# milvusc: allow CODE [for COMPONENT] "reason"` accepts a warning in the whole deployment, as `allow` does. */
+
+import { createReport } from "../diagnostics/define.ts";
 import { type Diagnostic, isError } from "../diagnostics/diagnostic.ts";
 import { coversCode, isFormerCode } from "../diagnostics/former-codes.ts";
 import type { View } from "../read/view.ts";
+import { ruleCodes } from "../rules/run.ts";
 import { uniqueBy } from "../text/lists.ts";
 import { type SourceFile, type Span, spanOf } from "../text/source.ts";
-import { diagnosticsOf, type Finding } from "./context.ts";
+import { fileCodes } from "./diagnostics.ts";
 
 interface Comment {
   /** Missing if the comment has another form. */
@@ -45,31 +48,23 @@ export function applyAllows(
   };
   // The finding may only have been withheld.
   const isComplete = !diagnostics.some(({ code }) => code === "partly-checked");
-  const problems = comments.flatMap((comment): Finding[] => {
+  const kept = diagnostics.filter((one) => !comments.some((comment) => accepts(comment, one)));
+  const report = createReport({ ...fileCodes, ...ruleCodes }, (one) => kept.push(one));
+  for (const comment of comments) {
     const { code, at } = comment;
-    if (code === undefined)
-      return [
-        { code: "invalid-allow", message: "expected a code and a reason in double quotes", at },
-      ];
-    if (!knownCodes.includes(code) && !isFormerCode(code))
-      return [
-        {
-          code: "invalid-allow",
-          message: `unknown code "${code}"`,
-          at,
-          help: "Use the code in the brackets of the finding.",
-        },
-      ];
-    if (
-      !isComplete ||
-      code === "data-left-behind" ||
-      diagnostics.some((one) => accepts(comment, one))
+    if (code === undefined) report("invalid-allow", "form", { at });
+    else if (!knownCodes.includes(code) && !isFormerCode(code))
+      report("invalid-allow", "unknown", {
+        at,
+        params: { code },
+        help: "Use the code in the brackets of the finding.",
+      });
+    else if (
+      isComplete &&
+      code !== "data-left-behind" &&
+      !diagnostics.some((one) => accepts(comment, one))
     )
-      return [];
-    return [{ code: "unused-allow", message: `this "allow ${code}" matches no diagnostic`, at }];
-  });
-  return [
-    ...diagnostics.filter((one) => !comments.some((comment) => accepts(comment, one))),
-    ...problems.flatMap((one) => diagnosticsOf(one)),
-  ];
+      report("unused-allow", "unused", { at, params: { code } });
+  }
+  return kept;
 }

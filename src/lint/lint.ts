@@ -1,5 +1,6 @@
 /** `check` of hand-written files: YAML → view → findings of the file rules and of the rules for programs. */
 
+import { diagnosticOf } from "../diagnostics/define.ts";
 import {
   createCollector,
   type Diagnostic,
@@ -12,19 +13,15 @@ import { formatOf, readFiles } from "../read/read.ts";
 import type { Format } from "../read/view.ts";
 import { doubtsAbout, type Given, type Reader, type Unread, type View } from "../read/view.ts";
 import { loadYaml } from "../read/yaml.ts";
-import type { Environment } from "../rules/rule.ts";
+import { fileRules, rules } from "../rules/index.ts";
+import { createSpanReport, type Environment } from "../rules/rule.ts";
+import type { Viewed } from "../rules/yaml.ts";
 import { groupBy, uniqueBy } from "../text/lists.ts";
 import { type SourceFile, spanOf } from "../text/source.ts";
 import { applyAllows } from "./allow.ts";
-import { type Context, contextOf, diagnosticsOf, type Finding } from "./context.ts";
+import { contextOf } from "./context.ts";
+import { fileCodes } from "./diagnostics.ts";
 import { checkAsProgram } from "./program.ts";
-import { addressRules } from "./rules/addresses.ts";
-import { portRules } from "./rules/ports.ts";
-import { runningRules } from "./rules/running.ts";
-import { storeRules } from "./rules/stores.ts";
-import { unusedRules } from "./rules/unused.ts";
-
-const fileRules = [...runningRules, ...storeRules, ...addressRules, ...portRules, ...unusedRules];
 
 /** Each cluster means reading the files again. */
 const mostClusters = 10;
@@ -58,7 +55,7 @@ export async function lint(
     if (done.has(source.name)) continue;
     done.add(source.name);
     const { value: view, diagnostics = [] } = reader ? readFiles(reader, files, plan) : {};
-    const otherwise = diagnostics.length > 0 ? diagnostics : diagnosticsOf(noMilvus(source, view));
+    const otherwise = diagnostics.length > 0 ? diagnostics : [noMilvus(source, view)];
     const found = reader && view?.mode ? checkClusters(view, reader, plan) : otherwise;
     for (const diagnostic of found) log.add(diagnostic);
   }
@@ -101,16 +98,15 @@ async function unitsOf(
   return units;
 }
 
-function noMilvus(source: SourceFile, view: View | undefined): Finding {
+function noMilvus(source: SourceFile, view: View | undefined): Diagnostic {
   const hidden = view?.unread.find(({ hides }) => hides !== "settings");
   const reason = view
     ? hidden?.why
     : "it is not a Compose file, a manifest or values of the Milvus chart";
-  return {
-    code: "no-milvus",
-    message: `no Milvus found in this file${reason ? `: ${reason}` : ""}`,
+  return diagnosticOf("no-milvus", fileCodes["no-milvus"], reason ? "because" : "none", {
     at: hidden?.at ?? spanOf(source, 0, 0),
-  };
+    params: { reason: reason ?? "" },
+  });
 }
 
 function checkClusters(first: View, reader: Reader, plan: LintPlan): readonly Diagnostic[] {
@@ -123,10 +119,15 @@ function checkClusters(first: View, reader: Reader, plan: LintPlan): readonly Di
     if (view === undefined) continue;
     const context = contextOf(view, reader, environment);
     const ruled = checkAsProgram(context);
-    const findings = fileRules
-      .flatMap((rule) => rule(context))
-      .flatMap((one) => diagnosticsOf(one, environment));
-    for (const diagnostic of [...ruled.diagnostics, ...findings]) log.add(diagnostic);
+    for (const diagnostic of ruled.diagnostics) log.add(diagnostic);
+    for (const { yaml, ...rule } of [...rules, ...fileRules]) {
+      if (yaml.via === "never") continue;
+      const help = typeof yaml.help === "string" ? yaml.help : rule.help;
+      yaml.check?.({
+        ...context,
+        report: createSpanReport({ ...rule, help }, environment, log.add),
+      });
+    }
     gaps.push(...gapsOf(context), ...ruled.unread);
   }
   if (clusters > mostClusters)
@@ -141,7 +142,7 @@ function checkClusters(first: View, reader: Reader, plan: LintPlan): readonly Di
 
 type Gap = Pick<Unread, "why" | "at"> & { readonly help?: string };
 
-function gapsOf({ view, version, unread }: Context): readonly Gap[] {
+function gapsOf({ view, version, unread }: Viewed): readonly Gap[] {
   const { milvus, chart, workloads, clusters = 1 } = view;
   const at = milvus.at ?? workloads[0]?.at ?? view.root.at;
   const help = `Name the version with --milvus${chart ? " or --chart" : ""}.`;
@@ -163,7 +164,13 @@ function noteOf(gaps: readonly Gap[]): readonly Diagnostic[] {
   if (first === undefined) return [];
   const shown = [first, ...more.slice(0, 4)].map(({ why }) => why);
   if (more.length > 4) shown.push(`and ${more.length - 4} more`);
-  const message = `not everything was checked: ${shown.join("; ")}`;
   const see = more.map(({ why, at }) => ({ span: at, message: why }));
-  return diagnosticsOf({ code: "partly-checked", message, at: first.at, help: first.help, see });
+  return [
+    diagnosticOf("partly-checked", fileCodes["partly-checked"], "gaps", {
+      at: first.at,
+      params: { gaps: shown.join("; ") },
+      help: first.help,
+      see,
+    }),
+  ];
 }

@@ -1,5 +1,4 @@
 /** Runs the rules for programs on a view: decompiles it, checks the program, and moves the findings to the YAML. */
-import { own } from "../../grammar/entry.ts";
 import { environmentName } from "../catalog/configuration.ts";
 import { roleNames } from "../catalog/products.ts";
 import { check } from "../compile.ts";
@@ -8,9 +7,25 @@ import { type Decompiled, decompile, resolveProgram } from "../import/decompile.
 import { resolvedOf, type Value } from "../read/value.ts";
 import { settingOf, type Unread, type View } from "../read/view.ts";
 import { rules } from "../rules/index.ts";
+import { isCopiedKey } from "../rules/view-queries.ts";
+import type { ViaProgram, Viewed, Wording } from "../rules/yaml.ts";
 import { textOf } from "../text/source.ts";
-import type { Context } from "./context.ts";
-import { translations, type Wording } from "./translations.ts";
+
+type Translation = Omit<ViaProgram<never>, "via" | "check" | "examples">;
+
+const translations = new Map<string, Translation>([
+  ...rules.flatMap(({ code, yaml }) => (yaml.via === "program" ? [[code, yaml] as const] : [])),
+  // No rule reports this code: the keys of `config` are checked when the program is resolved.
+  [
+    "invalid-config",
+    {
+      needs: ["version", "settings"],
+      isTolerated: true,
+      unless: isCopiedKey,
+      help: "Compare it with the milvus.yaml of this release.",
+    },
+  ],
+]);
 
 export interface Ruled {
   readonly diagnostics: readonly Diagnostic[];
@@ -18,19 +33,19 @@ export interface Ruled {
   readonly unread: readonly Unread[];
 }
 
-export function checkAsProgram(context: Context): Ruled {
+export function checkAsProgram(context: Viewed): Ruled {
   const { view, environment } = context;
   const milvus =
     context.version === undefined ? ({ kind: "unknown", text: "", why: "" } as const) : view.milvus;
   const program = decompile({ ...view, milvus }, { name: "milvus", purpose: "check" });
   const resolution = resolveProgram(program.source);
   const { diagnostics } = check(resolution, {
-    rules: rules.filter(({ code }) => Object.hasOwn(translations, code)),
+    rules: rules.filter(({ code }) => translations.has(code)),
     targets: () => [],
     checkAs: environment,
   });
   const refused = resolution.diagnostics
-    .filter((one) => isError(one) && !Object.hasOwn(translations, one.code))
+    .filter((one) => isError(one) && !translations.has(one.code))
     // The decompiler writes DEL for a line break. No rule is about such a long value.
     .filter(({ primary }) => !textOf(primary).includes("\u007f"))
     .map(({ primary }) => ({
@@ -54,19 +69,19 @@ export function checkAsProgram(context: Context): Ruled {
 function translated(
   diagnostic: Diagnostic,
   program: Decompiled,
-  context: Context,
+  context: Viewed,
 ): readonly Diagnostic[] {
-  const translation = own(translations, diagnostic.code);
+  const translation = translations.get(diagnostic.code);
   const primary = program.origin(diagnostic.primary);
   if (translation === undefined || primary === undefined) return [];
-  const { needs, help = diagnostic.help, isTolerated } = translation;
+  const { needs = [], help = diagnostic.help, isTolerated } = translation;
   const isKnown = {
     version: context.version !== undefined,
     settings: hasAllSettings(context),
   };
   if (
     !needs.every((need) => isKnown[need]) ||
-    translation.unless?.(diagnostic, primary, context.view)
+    translation.unless?.({ ...diagnostic, primary }, context.view)
   )
     return [];
   if (isInvented(diagnostic, context)) return [];
@@ -96,7 +111,7 @@ function translated(
 }
 
 /** The program has placeholders for addresses and switches that are only known at run time. */
-function hasAllSettings({ view, hasSettings, stores }: Context): boolean {
+function hasAllSettings({ view, hasSettings, stores }: Viewed): boolean {
   return hasSettings && stores.length === view.stores.length && openValues(view).length === 0;
 }
 
@@ -114,13 +129,13 @@ function openValues(view: View): readonly Value[] {
 }
 
 /** A program gets all roles of its version, also those that the files lack. */
-function isInvented({ component = "" }: Diagnostic, { view }: Context): boolean {
+function isInvented({ component = "" }: Diagnostic, { view }: Viewed): boolean {
   return (
     roleNames.includes(component) && !view.workloads.some((one) => one.component === component)
   );
 }
 
-function wordingFor({ component, fixes }: Diagnostic, { view, spell, roles }: Context): Wording {
+function wordingFor({ component, fixes }: Diagnostic, { view, spell, roles }: Viewed): Wording {
   const workload =
     view.workloads.find(
       (one) => one.component === component || component?.startsWith(`${one.component}-`),

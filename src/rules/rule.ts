@@ -11,6 +11,7 @@ import type { IrPath, Resolved } from "../model/origins.ts";
 import type { Deployment } from "../model/schema.ts";
 import type { Span } from "../text/source.ts";
 import { type FixMaker, fixAt } from "./fixes.ts";
+import type { OnYaml, SpanReport, ViaView } from "./yaml.ts";
 
 export { message } from "../diagnostics/define.ts";
 
@@ -18,7 +19,8 @@ export type Environment = Deployment["environment"];
 
 type Messages = CodeDefinition["messages"];
 
-interface RuleDefinition<M extends Messages> {
+/** What all kinds of rules have. */
+export interface Description<M extends Messages = Messages> {
   /** Names the defect, in kebab-case; the file has the same name. */
   readonly code: string;
   /** One severity, or one per environment. `off` disables the rule in that environment. */
@@ -29,11 +31,16 @@ interface RuleDefinition<M extends Messages> {
   /** The evidence for the rule: a file in a repository, a web page or an issue. */
   readonly source: string;
   readonly messages: M;
+}
+
+interface RuleDefinition<M extends Messages> extends Description<M> {
   /**
    * Shown by `milvusc explain`. An example is a whole program, the body of a standalone cluster, or
    * `distributed < … >`. More test cases are in test/rules/cases/.
    */
   readonly examples: CodeDefinition["examples"];
+  /** How the rule applies to YAML files. */
+  readonly yaml: OnYaml<NoInfer<M>>;
 }
 
 /** Where to report: a path in the IR, or a span that is already known. */
@@ -115,6 +122,33 @@ export function defineWorkspaceRule<const M extends Messages>(
         check({ resolved, report: createRuleReport(definition, first, checkAs, findings) });
       return findings;
     },
+  };
+}
+
+/** A rule about a mistake that only a YAML file can have. */
+export interface FileRule extends Description {
+  readonly yaml: ViaView<Messages>;
+}
+
+export function defineFileRule<const M extends Messages>(
+  definition: Description<M> & Pick<ViaView<M>, "examples" | "check">,
+): FileRule {
+  const { examples, check, ...rest } = definition;
+  return { ...rest, yaml: { via: "view", examples, check } };
+}
+
+/** The `report` of a check that knows its spans. It adds nothing if the rule is off in this environment. */
+export function createSpanReport<M extends Messages>(
+  rule: Description<M>,
+  environment: Environment,
+  add: (diagnostic: Diagnostic) => void,
+): SpanReport<M> {
+  const usual = typeof rule.severity === "string" ? rule.severity : rule.severity[environment];
+  return (variant, place) => {
+    const severity = place.severity ?? usual;
+    if (severity === "off") return;
+    const diagnostic = diagnosticOf(rule.code, { ...rule, severity }, variant, place);
+    add({ ...diagnostic, component: place.component });
   };
 }
 

@@ -2,10 +2,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { knownCodes } from "../../src/codes.ts";
 import { build, check } from "../../src/index.ts";
 import { fileCodes } from "../../src/lint/diagnostics.ts";
-import { translations } from "../../src/lint/translations.ts";
 import { readCodes } from "../../src/read/diagnostics.ts";
 import { textOf } from "../../src/text/source.ts";
 import { compose, manifests, overridden, resource } from "../read/support.ts";
@@ -32,10 +30,6 @@ test.each(Object.entries({ ...readCodes, ...fileCodes }))(
     expect(await findings(examples.right)).not.toMatch(/error|warning/);
   },
 );
-
-test("every translated code exists", () => {
-  expect(knownCodes()).toEqual(expect.arrayContaining(Object.keys(translations)));
-});
 
 test.each([
   ["warning exposed-metrics «9091:9091»", overridden("milvus: { ports: [9091:9091] }")],

@@ -58,6 +58,7 @@ export const configInVariable = defineRule({
         });
       }
   },
+  yaml: { via: "never", reason: "Variables are the usual way to configure Milvus in a YAML file." },
 });
 
 function wordOrText(value: string): string {

@@ -43,4 +43,13 @@ export const configValueOutOfRange = defineRule({
       });
     }
   },
+  yaml: {
+    via: "program",
+    needs: ["version", "settings"],
+    isTolerated: true,
+    examples: {
+      wrong: { standalone: "COMMON_SESSION_TTL: 0" },
+      right: { standalone: "COMMON_SESSION_TTL: 30" },
+    },
+  },
 });

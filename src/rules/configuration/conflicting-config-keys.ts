@@ -64,4 +64,13 @@ export const conflictingConfigKeys = defineRule({
       });
     }
   },
+  yaml: {
+    via: "program",
+    needs: ["version", "settings"],
+    isTolerated: true,
+    examples: {
+      wrong: { standalone: "QUERY_NODE_MAX_DISK_USAGE_PERCENTAGE: 50" },
+      right: { standalone: "QUERY_NODE_MAX_DISK_USAGE_PERCENTAGE: 85" },
+    },
+  },
 });

@@ -70,6 +70,7 @@ export const conflictingVariable = defineRule({
         });
       }
   },
+  yaml: { via: "never", reason: "A YAML file has no statements that a variable could contradict." },
 });
 
 function expectedValues(deployment: Deployment): ExpectedValues {

@@ -2,6 +2,8 @@ import { findKey, isReadBy } from "../../catalog/configuration.ts";
 import { lineName } from "../../catalog/version.ts";
 import { remove, rename } from "../fixes.ts";
 import { defineRule, message } from "../rule.ts";
+import { isCopiedKey } from "../view-queries.ts";
+import { userYaml, values } from "../yaml-examples.ts";
 
 export const deprecatedConfigKey = defineRule({
   code: "deprecated-config-key",
@@ -38,5 +40,17 @@ export const deprecatedConfigKey = defineRule({
         });
       else report("old", { at, params: { key, current, line }, fixes: [rename(current, "safe")] });
     }
+  },
+  yaml: {
+    via: "program",
+    needs: ["version", "settings"],
+    unless: isCopiedKey,
+    examples: {
+      wrong: values("image: { all: { tag: v2.5.27 } }", userYaml("common: { topKLimit: 8192 }")),
+      right: values(
+        "image: { all: { tag: v2.5.27 } }",
+        userYaml("quotaAndLimits: { limits: { topK: 8192 } }"),
+      ),
+    },
   },
 });

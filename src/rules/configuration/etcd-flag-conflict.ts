@@ -1,4 +1,5 @@
 import { plainText } from "../../catalog/variables.ts";
+import { resolvedOf } from "../../read/value.ts";
 import { atVariable } from "../fixes.ts";
 import { defineRule, message } from "../rule.ts";
 
@@ -11,6 +12,7 @@ export const etcdFlagConflict = defineRule({
   source: "etcd-io/etcd PR #9382, pkg/flags/flag.go (from 3.4)",
   messages: {
     twice: message`${"variable"} repeats the flag ${"flag"}, which milvusc passes to etcd`,
+    repeated: message`${"variable"} repeats the flag ${"flag"} of ${"name"}`,
   },
   examples: {
     wrong:
@@ -34,9 +36,30 @@ export const etcdFlagConflict = defineRule({
       }
     }
   },
+  yaml: {
+    via: "view",
+    help: "Remove the variable or the flag.",
+    examples: {
+      wrong: { etcd: "ETCD_DATA_DIR: /etcd" },
+      right: {},
+    },
+    check({ servers, report }) {
+      for (const { product, command, variables, component, name } of servers) {
+        if (product !== "etcd") continue;
+        for (const word of command) {
+          const flag = /^--?[a-z][^=]*/.exec(word.text)?.[0];
+          const variable = variableOfFlag(flag ?? "");
+          const set = flag && variables.get(variable);
+          // etcd ignores an empty variable.
+          if (!set || !resolvedOf(set.value)) continue;
+          report("repeated", { at: set.at, component, params: { variable, flag, name } });
+        }
+      }
+    },
+  },
 });
 
 /** For example `ETCD_DATA_DIR` for `--data-dir`. */
 function variableOfFlag(flag: string): string {
-  return `ETCD_${flag.slice(2).toUpperCase().replaceAll("-", "_")}`;
+  return `ETCD_${flag.replace(/^-+/, "").toUpperCase().replaceAll("-", "_")}`;
 }

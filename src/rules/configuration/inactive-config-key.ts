@@ -2,6 +2,8 @@ import { findKey, isReadBy } from "../../catalog/configuration.ts";
 import { edit, prefixed, write } from "../fixes.ts";
 import { readSettings, valueOfKey } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
+import { isCopiedKey } from "../view-queries.ts";
+import { userYaml, values } from "../yaml-examples.ts";
 
 interface Switch {
   /** Keys that only have an effect while the switch is on. Each expression matches the whole key. */
@@ -78,5 +80,15 @@ export const inactiveConfigKey = defineRule({
               : write(`${by} true`)(off),
         });
     }
+  },
+  yaml: {
+    via: "program",
+    needs: ["version", "settings"],
+    unless: isCopiedKey,
+    help: "Turn the feature on, or remove the key.",
+    examples: {
+      wrong: values(userYaml("quotaAndLimits: { dml: { insertRate: { max: 8 } } }")),
+      right: values(userYaml("quotaAndLimits: { dml: { enabled: true, insertRate: { max: 8 } } }")),
+    },
   },
 });

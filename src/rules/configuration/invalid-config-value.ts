@@ -31,4 +31,13 @@ export const invalidConfigValue = defineRule({
       });
     }
   },
+  yaml: {
+    via: "program",
+    needs: ["version", "settings"],
+    isTolerated: true,
+    examples: {
+      wrong: { standalone: "LOG_LEVEL: verbose" },
+      right: { standalone: "LOG_LEVEL: debug" },
+    },
+  },
 });

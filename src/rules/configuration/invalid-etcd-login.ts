@@ -39,4 +39,20 @@ export const invalidEtcdLogin = defineRule({
     if (missing === undefined) return;
     report("empty", { ...atKey("etcd.auth.enabled"), params: { key: missing } });
   },
+  yaml: {
+    via: "program",
+    needs: ["version", "settings"],
+    help: ({ key }) =>
+      `Set ${key("etcd.auth.userName")} and ${key("etcd.auth.password")}, or turn the login off.`,
+    examples: {
+      wrong: { standalone: 'ETCD_AUTH_ENABLED: "true"' },
+      right: {
+        standalone: [
+          'ETCD_AUTH_ENABLED: "true"',
+          "ETCD_AUTH_USER_NAME: milvus",
+          "ETCD_AUTH_PASSWORD: $ETCD_PASSWORD",
+        ],
+      },
+    },
+  },
 });

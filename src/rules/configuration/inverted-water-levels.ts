@@ -1,6 +1,7 @@
 import { findKey } from "../../catalog/configuration.ts";
 import { laterFirst, readSettings, valueOfKey } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
+import { userYaml, values } from "../yaml-examples.ts";
 
 const sides = /(?:low|high)(?=WaterLevel$)/i;
 const opposites: Readonly<Record<string, string>> = {
@@ -49,5 +50,21 @@ export const invertedWaterLevels = defineRule({
         see: isSet ? [{ at: earlier, message: "and here" }] : [],
       });
     }
+  },
+  yaml: {
+    via: "program",
+    needs: ["version", "settings"],
+    examples: {
+      wrong: values(
+        userYaml(
+          "quotaAndLimits: { limitWriting: { memProtection: { dataNodeMemoryLowWaterLevel: 0.97 } } }",
+        ),
+      ),
+      right: values(
+        userYaml(
+          "quotaAndLimits: { limitWriting: { memProtection: { dataNodeMemoryLowWaterLevel: 0.8 } } }",
+        ),
+      ),
+    },
   },
 });

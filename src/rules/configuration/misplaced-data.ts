@@ -62,4 +62,5 @@ export const misplacedData = defineRule({
       if (found) report("outside", { at, params: { name, ...found }, severity: "warning" });
     }
   },
+  yaml: { via: "never", reason: "`unmounted-data` reports this mistake in YAML files." },
 });

@@ -56,6 +56,7 @@ export const shadowedConfigKey = defineRule({
         else report("other", { ...place, params: { ...params, value: shown(value), found } });
       }
   },
+  yaml: { via: "never", reason: "The view does not show it." },
 });
 
 /** The path of the statement that determines a key, such as `external etcd` for `etcd.rootPath`. */

@@ -2,6 +2,7 @@ import { findKey, isReadBy } from "../../catalog/configuration.ts";
 import { isAtLeast, lineName } from "../../catalog/version.ts";
 import { atKey, onVersion } from "../fixes.ts";
 import { defineRule, message } from "../rule.ts";
+import { userYaml, values } from "../yaml-examples.ts";
 
 export const unavailableConfigKey = defineRule({
   code: "unavailable-config-key",
@@ -41,5 +42,17 @@ export const unavailableConfigKey = defineRule({
         report("unread", { ...place, params: { key, line: lineName(version) } });
       else report("gone", { ...place, params: { key, version, until } });
     }
+  },
+  yaml: {
+    via: "program",
+    needs: ["version", "settings"],
+    isTolerated: true,
+    examples: {
+      wrong: values(
+        "image: { all: { tag: v2.6.25 } }",
+        userYaml("common: { enableFastPB: false }"),
+      ),
+      right: values(userYaml("common: { enableFastPB: false }")),
+    },
   },
 });

@@ -1,5 +1,12 @@
-import { keysOf, normalizeKey } from "../../catalog/configuration.ts";
-import { hasFeature, lineName, lineOf, lines } from "../../catalog/version.ts";
+import {
+  environmentName,
+  findKey,
+  keyOfVariable,
+  keysOf,
+  normalizeKey,
+} from "../../catalog/configuration.ts";
+import { hasFeature, isAtLeast, lineName, lineOf, lines } from "../../catalog/version.ts";
+import { uniqueBy } from "../../text/lists.ts";
 import { atVariable } from "../fixes.ts";
 import { milvusComponents } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
@@ -35,6 +42,37 @@ export const unknownVariable = defineRule({
         });
       }
   },
+  yaml: {
+    via: "view",
+    examples: {
+      wrong: { standalone: "MINIO_BUCKET: vectors" },
+      right: { standalone: "MINIO_BUCKET_NAME: vectors" },
+    },
+    check({ roles, version, unread, report }) {
+      // A script or a built image can read anything.
+      const plain = roles.filter(({ name }) => !unread.some(({ workload }) => workload === name));
+      const all = plain.flatMap(({ variables, component }) =>
+        [...variables].map(([name, one]) => ({ name, component, ...one })),
+      );
+      for (const { name, at, isShared, component } of uniqueBy(all, ({ name }) => name)) {
+        const found = isShared ? undefined : unreadVariable(name, version);
+        if (found === undefined || at.source.text.includes(`$(${name})`)) continue;
+        const moves = /bucket|path|mq\.type|storageType/i.test(found.meant ?? "")
+          ? " That hides the data that Milvus has stored so far."
+          : "";
+        report("unread", {
+          at,
+          component,
+          params: {
+            variable: name,
+            because: `Milvus${version ? ` ${version}` : ""} does not read it`,
+          },
+          help:
+            found.meant && `Remove it, or rename it to ${environmentName(found.meant)}.${moves}`,
+        });
+      }
+    },
+  },
 });
 
 function reasonFor(variable: string, version: string): string | undefined {
@@ -63,3 +101,44 @@ export const minioServerVariables = ["MINIO_ACCESS_KEY", "MINIO_SECRET_KEY"];
 const addressesOfCoordinators = ["ROOT", "DATA", "QUERY", "INDEX"].map(
   (name) => `${name}COORDADDRESS`,
 );
+
+/** Names that are meant for Milvus. Any other variable may be read by a library or the runtime. */
+const meantForMilvus = [
+  /^(?:ETCD|MINIO|PULSAR|KAFKA|ROCKSMQ|MQ|COMMON|LOG|QUOTA_?AND_?LIMITS)[_.]/i,
+  /^(?:ROOT|DATA|QUERY|INDEX)_?(?:COORD|NODE)[_.]/i,
+  /^MILVUS_(?:ROOT_)?(?:USER|USERNAME|PASSWORD)$/,
+];
+
+/** Keys that people mean by names which other programs use. */
+const meantKeys: readonly (readonly [RegExp, string])[] = [
+  [/^MINIO_(?:ACCESS_KEY|ROOT_USER)$/, "minio.accessKeyID"],
+  [/^MINIO_(?:SECRET_KEY|ROOT_PASSWORD)$/, "minio.secretAccessKey"],
+  [/^MINIO_BUCKET$/, "minio.bucketName"],
+  [/^MINIO_(?:ENDPOINT|HOST)$/, "minio.address"],
+  [/^ETCD_(?:ENDPOINT|ADDRESS|HOST)$/, "etcd.endpoints"],
+  [/^MILVUS_(?:ROOT_)?PASSWORD$/, "common.security.defaultRootPassword"],
+];
+
+/** Undefined if Milvus reads the variable, or if it may be for something else. `meant` is the key that was meant. */
+function unreadVariable(
+  name: string,
+  version: string | undefined,
+): { meant: string | undefined } | undefined {
+  const isMeant = meantForMilvus.some((pattern) => pattern.test(name));
+  if (!(isMeant || name.startsWith("MILVUS_")) || keyOf(name, version)) return undefined;
+  const meant =
+    keyOf(name.replace(/^MILVUS_(?:CONF_)?/, ""), version) ??
+    meantKeys.find(([pattern]) => pattern.test(name))?.[1];
+  return meant === undefined && !isMeant ? undefined : { meant: meant && keyOf(meant, version) };
+}
+
+function keyOf(name: string, version: string | undefined): string | undefined {
+  const isListed = version !== undefined && isAtLeast(lineOf(version).keysKnownUpTo, version);
+  // A patch that is newer than the table of its line may have keys of later lines.
+  const later = lines.map(({ newest }) => newest).filter((one) => isAtLeast(one, version ?? one));
+  for (const one of [...(version ? [version] : []), ...(isListed ? [] : later)]) {
+    const found = findKey(one, keyOfVariable(name, one)) ?? findKey(one, name);
+    if (found !== undefined && !found.key.unread) return found.key.name;
+  }
+  return undefined;
+}

@@ -37,4 +37,5 @@ export const unmountedFile = defineRule({
       });
     }
   },
+  yaml: { via: "never", reason: "The view does not show it." },
 });

@@ -1,8 +1,10 @@
 import { productOf } from "../../catalog/products.ts";
 import { plainText } from "../../catalog/variables.ts";
+import { currentText } from "../../read/value.ts";
 import { atVariable } from "../fixes.ts";
 import { variableOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
+import { sharesLoopback } from "../view-queries.ts";
 
 const loopback = /(?:^|\/\/)(localhost|127\.[\d.]+|0\.0\.0\.0)(?=:|$)/;
 
@@ -36,5 +38,45 @@ export const unreachableBrokerAddress = defineRule({
           params: { component: component.group, address },
         });
       }
+  },
+  yaml: {
+    via: "view",
+    help: "Advertise the name that Milvus dials.",
+    examples: {
+      wrong: {
+        kafka: [
+          "image: apache/kafka:3.9.0",
+          "KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://localhost:9092",
+        ],
+        standalone: ["MQ_TYPE: kafka", "KAFKA_BROKER_LIST: kafka:9092"],
+      },
+      right: {
+        kafka: ["image: apache/kafka:3.9.0", "KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092"],
+        standalone: ["MQ_TYPE: kafka", "KAFKA_BROKER_LIST: kafka:9092"],
+      },
+    },
+    check({ servers, roles: [role], report }) {
+      if (role === undefined || sharesLoopback(role)) return;
+      for (const { name: component, product = "", variables } of servers)
+        for (const name of productOf(product)?.variables?.advertised ?? []) {
+          // Bitnami's image has its own prefix.
+          const variable =
+            variables.get(name) ?? variables.get(name.replace("KAFKA_", "KAFKA_CFG_"));
+          const listeners = currentText(variable?.value).split(",");
+          const [address, ...others] = listeners.flatMap((one) => loopback.exec(one)?.[1] ?? []);
+          if (
+            variable === undefined ||
+            address === undefined ||
+            others.length + 1 < listeners.length
+          )
+            continue;
+          report("loopback", {
+            at: variable.at,
+            component: product,
+            params: { component, address },
+            severity: "warning",
+          });
+        }
+    },
   },
 });

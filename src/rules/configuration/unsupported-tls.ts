@@ -46,4 +46,5 @@ export const unsupportedTls = defineRule({
         report("plain", { ...atKey(key, "safe"), params: { key, value, product } });
       }
   },
+  yaml: { via: "never", reason: "The view does not show it." },
 });

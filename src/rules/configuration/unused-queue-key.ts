@@ -28,4 +28,5 @@ export const unusedQueueKey = defineRule({
       report("unused", { ...atKey(key), params: { key, queue } });
     }
   },
+  yaml: { via: "never", reason: "The view does not show it." },
 });

@@ -26,4 +26,5 @@ export const wrongConfigFolder = defineRule({
       });
     }
   },
+  yaml: { via: "never", reason: "The view does not show it." },
 });

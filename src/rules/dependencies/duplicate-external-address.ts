@@ -23,4 +23,24 @@ export const duplicateExternalAddress = defineRule({
         report("twice", { at: within(written(at), address) ?? at, params: { address } });
     }
   },
+  yaml: {
+    via: "program",
+    needs: ["settings"],
+    examples: {
+      wrong: {
+        etcd: [],
+        standalone: [
+          "depends_on: { minio: { condition: service_healthy } }",
+          "ETCD_ENDPOINTS: a.internal:2379,a.internal:2379",
+        ],
+      },
+      right: {
+        etcd: [],
+        standalone: [
+          "depends_on: { minio: { condition: service_healthy } }",
+          "ETCD_ENDPOINTS: a.internal:2379,b.internal:2379",
+        ],
+      },
+    },
+  },
 });

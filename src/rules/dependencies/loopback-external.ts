@@ -1,3 +1,5 @@
+import { isLoopback } from "../../read/cluster/stores.ts";
+import { dialledHosts } from "../dialled.ts";
 import { within } from "../fixes.ts";
 import { defineRule, message } from "../rule.ts";
 
@@ -11,7 +13,10 @@ export const loopbackExternal = defineRule({
   why: "Milvus would connect to its own container and never reach the service.",
   help: "Use a name or address that other machines can reach.",
   source: "milvus-io/milvus#44300, #16844",
-  messages: { own: message`"${"address"}" points to the container itself, not to the service` },
+  messages: {
+    own: message`"${"address"}" points to the container itself, not to the service`,
+    dialled: message`Milvus looks for ${"what"} at ${"host"}, which is its own container`,
+  },
   examples: {
     wrong: 'external kafka "localhost:9092"',
     right: 'external kafka "host.docker.internal:9092"',
@@ -25,4 +30,33 @@ export const loopbackExternal = defineRule({
       report("own", { at: within(written(at), address) ?? at, params: { address } });
     }
   },
+  yaml: {
+    via: "view",
+    examples: {
+      wrong: { standalone: "ETCD_ENDPOINTS: localhost:2379" },
+      right: {},
+    },
+    check(context) {
+      for (const { role, store, address, host, what } of dialledHosts(context)) {
+        if (!isLoopback(host)) continue;
+        const variable = addressVariables[store.product] ?? "MINIO_ADDRESS";
+        context.report("dialled", {
+          at: address?.at ?? role.at,
+          component: store.product,
+          params: { what, host },
+          help: address?.at
+            ? undefined
+            : `Set ${variable} in \`${context.spell("variables", role)}\`.`,
+          // `helm --set` or a second values file may complete it.
+          severity: role.isInstalled ? "warning" : undefined,
+        });
+      }
+    },
+  },
 });
+
+const addressVariables: Readonly<Record<string, string>> = {
+  etcd: "ETCD_ENDPOINTS",
+  pulsar: "PULSAR_ADDRESS",
+  kafka: "KAFKA_BROKER_LIST",
+};

@@ -21,4 +21,8 @@ export const missingClientCertificate = defineRule({
       if (product === "attu" && !variables.some((one) => one.name.endsWith("PRIVATE_KEY_PATH")))
         report("attu", { at: ["components", name] });
   },
+  yaml: {
+    via: "never",
+    reason: "The files do not show whether Attu's users upload a certificate when they log in.",
+  },
 });

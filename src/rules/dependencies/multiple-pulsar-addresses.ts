@@ -49,4 +49,14 @@ export const multiplePulsarAddresses = defineRule({
         why: "The health check works with one address only. Messages still arrive.",
       });
   },
+  yaml: {
+    via: "program",
+    needs: ["version", "settings"],
+    examples: {
+      wrong: {
+        standalone: ["MQ_TYPE: pulsar", "PULSAR_ADDRESS: pulsar://a.internal:6650,b.internal:6650"],
+      },
+      right: { standalone: ["MQ_TYPE: pulsar", "PULSAR_ADDRESS: pulsar://a.internal:6650"] },
+    },
+  },
 });

@@ -14,6 +14,7 @@ export const shortStartPeriod = defineRule({
   source: "milvus-io/milvus deployments/docker/standalone/docker-compose.yml (start_period: 90s)",
   messages: {
     early: message`${"component"} is marked unhealthy after ${"time"}s, but may need 90s to start`,
+    inFile: message`${"name"} is marked unhealthy after ${"seconds"}s, but may need 90s to start`,
   },
   examples: {
     wrong: "healthcheck { interval 5s; start 10s; retries 3 }",
@@ -37,5 +38,23 @@ export const shortStartPeriod = defineRule({
         fixes: [edit("write `start 90s`", (words) => withSetting(words, "start 90s"))],
       });
     }
+  },
+  yaml: {
+    via: "view",
+    examples: {
+      wrong: { standalone: "healthcheck: { test: curl -f localhost:9091/healthz, interval: 5s }" },
+      right: {},
+    },
+    check({ roles, report }) {
+      const role = roles.find(({ startSeconds }) => Number(startSeconds?.text) < 90);
+      if (role?.startSeconds?.at === undefined) return;
+      const { text: seconds, at } = role.startSeconds;
+      report("inFile", {
+        at,
+        component: role.component,
+        params: { name: role.name, seconds },
+        help: `Write \`${role.waitsFor ? "start_period: 90s" : "initialDelaySeconds: 90"}\`.`,
+      });
+    },
   },
 });

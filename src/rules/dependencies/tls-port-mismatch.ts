@@ -43,6 +43,29 @@ export const tlsPortMismatch = defineRule({
       });
     }
   },
+  yaml: {
+    via: "program",
+    needs: ["settings"],
+    isTolerated: true,
+    help: "Change the port or the TLS setting so that they match.",
+    examples: {
+      wrong: {
+        minio: [],
+        standalone: [
+          "depends_on: { etcd: { condition: service_healthy } }",
+          "MINIO_ADDRESS: s3.example.com:443",
+        ],
+      },
+      right: {
+        minio: [],
+        standalone: [
+          "depends_on: { etcd: { condition: service_healthy } }",
+          "MINIO_ADDRESS: s3.example.com:443",
+          'MINIO_USE_SSL: "true"',
+        ],
+      },
+    },
+  },
 });
 
 /** The port that does not match `tls`, if any. */

@@ -23,4 +23,24 @@ export const unusedObjectAddress = defineRule({
     const at = ["dependencies", "objects"] as const;
     report("surplus", { at: within(written(at), address) ?? at, params: { address } });
   },
+  yaml: {
+    via: "program",
+    needs: ["settings"],
+    examples: {
+      wrong: {
+        minio: [],
+        standalone: [
+          "depends_on: { etcd: { condition: service_healthy } }",
+          "MINIO_ADDRESS: a.internal:9000,b.internal:9000",
+        ],
+      },
+      right: {
+        minio: [],
+        standalone: [
+          "depends_on: { etcd: { condition: service_healthy } }",
+          "MINIO_ADDRESS: a.internal:9000",
+        ],
+      },
+    },
+  },
 });

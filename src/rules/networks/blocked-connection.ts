@@ -2,10 +2,16 @@ import { unsafeFix } from "../../diagnostics/define.ts";
 import type { Fix } from "../../diagnostics/diagnostic.ts";
 import type { IrPath } from "../../model/origins.ts";
 import type { Connection, Deployment } from "../../model/schema.ts";
+import { etcdOption } from "../../read/cluster/commands.ts";
+import { splitAddresses } from "../../read/cluster/dialled.ts";
+import { hostOf } from "../../read/cluster/stores.ts";
+import { currentText } from "../../read/value.ts";
+import type { Workload } from "../../read/view.ts";
 import { type Span, textOf } from "../../text/source.ts";
 import { append } from "../fixes.ts";
 import { blockedConnections, counted, listed, networksOf, portsOf } from "../queries.ts";
 import { type DeploymentContext, defineRule, message } from "../rule.ts";
+import { areConnected, serversOf, sharesLoopback } from "../view-queries.ts";
 
 const messages = {
   cut: message`${"from"} cannot reach ${"to"} on port ${"port"}: ${"fromNetworks"}, ${"toNetworks"}`,
@@ -19,7 +25,11 @@ export const blockedConnection = defineRule({
   why: "A component that cannot connect keeps retrying or restarting.",
   help: "Put both on one network, e.g. `members all`.",
   source: "milvus-io/milvus internal/distributed/*/service.go: who dials whom",
-  messages,
+  messages: {
+    ...messages,
+    apart: message`${"role"} shares no network with ${"server"}`,
+    deaf: message`${"role"} cannot reach ${"server"}, which listens only on ${"host"}`,
+  },
   examples: {
     wrong:
       "distributed < network front { members proxy }; network back internal { members all " +
@@ -35,6 +45,48 @@ export const blockedConnection = defineRule({
       reportBlocked(context, center, own);
       cut = cut.filter((connection) => !own.includes(connection));
     }
+  },
+  yaml: {
+    via: "view",
+    examples: {
+      wrong: { etcd: "command: etcd --data-dir /etcd" },
+      right: {},
+    },
+    check(context) {
+      const { roles, report } = context;
+      const [role] = roles;
+      if (role === undefined) return;
+      for (const store of context.stores) {
+        const members = serversOf(context, store);
+        const [server] = members;
+        if (server === undefined) continue;
+        const isApart =
+          [role, server].every(hasOwnNetworks) &&
+          !roles.some((one) => members.some((member) => areConnected(one, member)));
+        if (isApart)
+          report("apart", {
+            at: role.at,
+            params: { role: role.name, server: server.name },
+            help: `Add \`${server.networks[0]?.key}\` to the \`networks\` of ${role.name}.`,
+          });
+        if (store.product !== "etcd" || sharesLoopback(role)) continue;
+        for (const member of members) {
+          const urls = etcdOption(member, "listen-client-urls");
+          const hosts = splitAddresses(currentText(urls) || "localhost").map(hostOf);
+          if (
+            !isPlainEtcd(member) ||
+            hosts.some((host) => !/^(?:localhost|127\.[\d.]+)$/.test(host))
+          )
+            continue;
+          report("deaf", {
+            at: urls?.at ?? member.at,
+            params: { role: role.name, server: member.name, host: hosts[0] ?? "" },
+            why: "Milvus exits if it cannot connect to etcd.",
+            help: `Start it with \`--listen-client-urls http://0.0.0.0:2379 --advertise-client-urls http://${member.hosts[0]}:2379\`.`,
+          });
+        }
+      }
+    },
   },
 });
 
@@ -125,4 +177,17 @@ function joining(
     const text = kept === "" ? list : `${list} except ${kept}`;
     return [unsafeFix(title, { span: words, text })];
   });
+}
+
+function hasOwnNetworks({ networks }: Workload): boolean {
+  return networks.length > 0 && !networks.some(({ key }) => /:|^(?:host|bridge)$/.test(key));
+}
+
+/** Without `--listen-client-urls`, etcd listens on localhost. Bitnami's start script sets it. */
+function isPlainEtcd(server: Workload): boolean {
+  return (
+    /coreos\/etcd/.test(currentText(server.image)) &&
+    !server.isInstalled &&
+    !etcdOption(server, "config-file")
+  );
 }

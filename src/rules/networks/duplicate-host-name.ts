@@ -3,6 +3,7 @@ import type { Component, Deployment } from "../../model/schema.ts";
 import { remove } from "../fixes.ts";
 import { bothNames, isKubernetes } from "../queries.ts";
 import { defineWorkspaceRule, message, type RuleReport } from "../rule.ts";
+import { areConnected } from "../view-queries.ts";
 import { type Join, joinsOf } from "./joins.ts";
 
 const messages = {
@@ -21,7 +22,10 @@ export const duplicateHostName = defineWorkspaceRule({
   why: "The name can resolve to either one, so clients may reach the wrong service.",
   help: "Choose another alias.",
   source: "compose-spec/compose-spec 05-services.md, networks and aliases",
-  messages,
+  messages: {
+    ...messages,
+    inFile: message`${"one"} and ${"other"} both have the host name "${"host"}"`,
+  },
   examples: {
     wrong: 'distributed < proxy { alias "minio" } >',
     right: 'standalone { alias "milvus" }; storage minio { alias "objects" }',
@@ -29,6 +33,26 @@ export const duplicateHostName = defineWorkspaceRule({
   check({ resolved, report }) {
     for (const one of resolved) checkAliases(one, report);
     for (const pair of joinedPairs(resolved)) checkJoined(pair, report);
+  },
+  yaml: {
+    via: "view",
+    help: "Rename one of them.",
+    examples: {
+      wrong: { cache: ["image: redis:7.4", "container_name: etcd"] },
+      right: { cache: "image: redis:7.4" },
+    },
+    check({ view, servers, report }) {
+      for (const other of view.neighbours)
+        for (const server of servers) {
+          const host = server.hosts.find((name) => other.hosts.includes(name));
+          if (host === undefined || other.count === 0 || !areConnected(server, other)) continue;
+          report("inFile", {
+            at: other.at,
+            params: { one: server.name, other: other.name, host },
+            severity: "warning",
+          });
+        }
+    },
   },
 });
 

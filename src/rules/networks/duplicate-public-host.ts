@@ -46,6 +46,10 @@ export const duplicatePublicHost = defineWorkspaceRule({
       }
     }
   },
+  yaml: {
+    via: "never",
+    reason: "Two YAML files are often two versions of one deployment, so they are not compared.",
+  },
 });
 
 function publicHosts({ targets }: Deployment): readonly (readonly [string, IrPath])[] {

@@ -32,4 +32,5 @@ export const isolatedComponent = defineRule({
       });
     }
   },
+  yaml: { via: "never", reason: "The view does not show it." },
 });

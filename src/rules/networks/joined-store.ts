@@ -39,6 +39,10 @@ export const joinedStore = defineRule({
       });
     }
   },
+  yaml: {
+    via: "never",
+    reason: "Hand-written files often put all services on one shared network on purpose.",
+  },
 });
 
 /** Rewrites a `members` setting to exclude the names in `left`: `all` becomes `all except …`. */

@@ -74,6 +74,20 @@ export const proxiedPeers = defineRule({
       }
     }
   },
+  yaml: {
+    via: "program",
+    needs: ["settings"],
+    help: "Add the host names of the stores, and in a cluster the IP range of the containers, to NO_PROXY.",
+    examples: {
+      wrong: { standalone: "HTTPS_PROXY: http://proxy.internal:3128" },
+      right: {
+        standalone: [
+          "HTTPS_PROXY: http://proxy.internal:3128",
+          "NO_PROXY: localhost,127.0.0.1,etcd,minio,standalone,10.0.0.0/8,172.16.0.0/12,192.168.0.0/16",
+        ],
+      },
+    },
+  },
 });
 
 /** Something that a role connects to. */

@@ -45,4 +45,5 @@ export const unreachablePort = defineRule({
       });
     }
   },
+  yaml: { via: "never", reason: "The view does not show it." },
 });

@@ -28,6 +28,7 @@ export const unusedNetwork = defineRule({
       report("idle", { at, params: { network: name }, fixes: [remove(`network "${name}"`)] });
     }
   },
+  yaml: { via: "never", reason: "Other services of the file may need the network." },
 });
 
 /** The names of the needed networks: for each connection or published port, the largest network that carries it. */

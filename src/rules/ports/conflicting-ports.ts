@@ -31,4 +31,12 @@ export const conflictingPorts = defineRule({
         params: { port: taken.port, component: serving.name, endpoint: taken.name },
       });
   },
+  yaml: {
+    via: "program",
+    needs: ["version", "settings"],
+    examples: {
+      wrong: { standalone: "PROXY_HTTP_PORT: 9091" },
+      right: { standalone: "PROXY_HTTP_PORT: 8080" },
+    },
+  },
 });

@@ -1,9 +1,11 @@
 import type { Fix } from "../../diagnostics/diagnostic.ts";
 import { publicationPath, type Resolved } from "../../model/origins.ts";
 import type { Publication } from "../../model/schema.ts";
+import { currentText } from "../../read/value.ts";
 import { addStatements, writeWithin } from "../fixes.ts";
 import { isEveryAddress } from "../queries.ts";
 import { defineWorkspaceRule, message, type RuleReport } from "../rule.ts";
+import { hostPorts } from "../view-queries.ts";
 
 interface Published {
   readonly one: Resolved;
@@ -23,7 +25,10 @@ export const duplicateHostPort = defineWorkspaceRule({
   why: 'The second container fails to start with "port is already allocated".',
   help: "Publish one of them on another port.",
   source: "milvus-io/milvus#29469",
-  messages,
+  messages: {
+    ...messages,
+    inFile: message`${"one"} and ${"other"} both publish host port ${"port"}`,
+  },
   examples: {
     wrong: "attu; expose attu 127.0.0.1:19530",
     right: "attu; expose attu 127.0.0.1:3000",
@@ -46,6 +51,31 @@ export const duplicateHostPort = defineWorkspaceRule({
         byHost.set(`${host}\n${publication.port}`, [...earlier, { one, publication }]);
       }
     }
+  },
+  yaml: {
+    via: "view",
+    examples: {
+      wrong: { standalone: "ports: [19530:19530]", minio: "ports: [127.0.0.1:19530:9000]" },
+      right: { standalone: "ports: [19530:19530]" },
+    },
+    check(context) {
+      for (const { workload, port, rival } of hostPorts(context)) {
+        if (rival === undefined) continue;
+        context.report("inFile", {
+          at: rival.port.at,
+          params: {
+            one: workload.name,
+            other: rival.workload.name,
+            port: currentText(port.published),
+          },
+          see: [{ span: port.at, message: "also published here" }],
+          // The shell may give a variable another value.
+          severity: [port, rival.port].every((one) => one.published?.kind === "known")
+            ? "error"
+            : "warning",
+        });
+      }
+    },
   },
 });
 

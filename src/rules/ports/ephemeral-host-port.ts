@@ -35,6 +35,13 @@ export const ephemeralHostPort = defineRule({
       });
     }
   },
+  yaml: {
+    via: "program",
+    examples: {
+      wrong: { standalone: "ports: [39530:19530]" },
+      right: { standalone: "ports: [19530:19530]" },
+    },
+  },
 });
 
 function isEphemeral(port: number): boolean {

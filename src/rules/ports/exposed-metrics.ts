@@ -1,7 +1,9 @@
 import { publicationPath } from "../../model/origins.ts";
+import type { Port, Workload } from "../../read/view.ts";
 import { onLoopback } from "../fixes.ts";
 import { isOpen, publishedComponent } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
+import { openingsOf } from "../view-queries.ts";
 
 export const exposedMetrics = defineRule({
   code: "exposed-metrics",
@@ -12,7 +14,10 @@ export const exposedMetrics = defineRule({
     "stop Milvus.",
   help: "Publish it on 127.0.0.1 only, or put Prometheus on the same network.",
   source: "GHSA-7ppg-37fh-vcr6 (CVE-2026-26190), milvus-io/milvus#50763",
-  messages: { open: message`the metrics port of ${"component"} is open to other machines` },
+  messages: {
+    open: message`the metrics port of ${"component"} is open to other machines`,
+    service: message`a ${"service"} opens the metrics port of ${"name"} to other machines`,
+  },
   examples: {
     wrong: "expose standalone.metrics 9091",
     right: "expose standalone.metrics 127.0.0.1:9091",
@@ -28,5 +33,22 @@ export const exposedMetrics = defineRule({
         fixes: [onLoopback(publication)],
       });
     }
+  },
+  yaml: {
+    via: "program",
+    help: "Put `127.0.0.1:` before the host port (`host_ip` in the long form), or remove the entry from `ports`.",
+    examples: {
+      wrong: { standalone: "ports: [9091:9091]" },
+      right: { standalone: "ports: [127.0.0.1:9091:9091]" },
+    },
+    check(context) {
+      const isMeant = ({ product }: Workload, { target }: Port) =>
+        product === "milvus" && target === 9091;
+      for (const opening of openingsOf(context, isMeant))
+        context.report("service", {
+          ...opening,
+          help: `Set \`${opening.params.field}\` to ClusterIP, and open only port 19530 with a second Service.`,
+        });
+    },
   },
 });

@@ -1,8 +1,10 @@
 import { productOf } from "../../catalog/products.ts";
 import { publicationPath } from "../../model/origins.ts";
+import type { Workload } from "../../read/view.ts";
 import { onLoopback } from "../fixes.ts";
 import { isOpen, loginKindOf, publishedComponent } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
+import { openingsOf } from "../view-queries.ts";
 import { needsSpecificMember } from "./shared-host-port.ts";
 
 export const exposedStore = defineRule({
@@ -16,6 +18,7 @@ export const exposedStore = defineRule({
     loginless: message`${"component"} is open to other machines and requires no login`,
     known: message`${"component"} is open to other machines, and its password is not secret`,
     login: message`${"component"} is open to other machines`,
+    service: message`a ${"service"} opens ${"name"} to other machines`,
   },
   examples: {
     wrong: "expose etcd 2379",
@@ -41,5 +44,23 @@ export const exposedStore = defineRule({
         fixes: [onLoopback(publication)],
       });
     }
+  },
+  yaml: {
+    via: "program",
+    help: "Put `127.0.0.1:` before the host port (`host_ip` in the long form), or remove the entry from `ports`.",
+    examples: {
+      wrong: { etcd: "ports: [2379:2379]" },
+      right: { etcd: "ports: [127.0.0.1:2379:2379]" },
+    },
+    check(context) {
+      const isMeant = ({ product = "" }: Workload) =>
+        (productOf(product)?.kind ?? "console") !== "console";
+      for (const opening of openingsOf(context, isMeant))
+        context.report("service", {
+          ...opening,
+          severity: "warning",
+          help: `Set \`${opening.params.field}\` to ClusterIP, and use \`kubectl port-forward\`.`,
+        });
+    },
   },
 });

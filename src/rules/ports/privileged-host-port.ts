@@ -30,4 +30,11 @@ export const privilegedHostPort = defineRule({
       });
     }
   },
+  yaml: {
+    via: "program",
+    examples: {
+      wrong: { standalone: "ports: [443:19530]" },
+      right: { standalone: "ports: [8443:19530]" },
+    },
+  },
 });

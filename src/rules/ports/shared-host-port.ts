@@ -1,8 +1,10 @@
 import { publicationPath } from "../../model/origins.ts";
 import type { Component, Deployment, Publication } from "../../model/schema.ts";
+import { currentText } from "../../read/value.ts";
 import { remove } from "../fixes.ts";
 import { publishedComponent } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
+import { hostPorts } from "../view-queries.ts";
 
 export const sharedHostPort = defineRule({
   code: "shared-host-port",
@@ -13,6 +15,7 @@ export const sharedHostPort = defineRule({
   source: "`milvusc explain expose`; milvus-io/milvus#29469",
   messages: {
     several: message`${"several"} of ${"component"} cannot share host port ${"port"}`,
+    inFile: message`${"count"} replicas of ${"name"} cannot share host port ${"port"}`,
   },
   examples: {
     wrong: "distributed < querynode x2; expose querynode.metrics 127.0.0.1:9091 >",
@@ -29,6 +32,39 @@ export const sharedHostPort = defineRule({
         fixes: [remove("the statement")],
       });
     }
+  },
+  yaml: {
+    via: "view",
+    help: "Publish the port of a load balancer in front of them.",
+    examples: {
+      wrong: {
+        attu: [
+          "image: zilliz/attu:v2.6.3",
+          "MILVUS_URL: standalone:19530",
+          "ports: [127.0.0.1:8000:3000]",
+          "deploy: { replicas: 2 }",
+        ],
+      },
+      right: {
+        attu: [
+          "image: zilliz/attu:v2.6.3",
+          "MILVUS_URL: standalone:19530",
+          "ports: [127.0.0.1:8000:3000]",
+        ],
+      },
+    },
+    check(context) {
+      for (const { workload, port, rival } of hostPorts(context)) {
+        const { name, count } = workload;
+        if (rival !== undefined || count < 2) continue;
+        // Only a warning, because Swarm balances such a port.
+        context.report("inFile", {
+          at: port.at,
+          params: { count, name, port: currentText(port.published) },
+          severity: "warning",
+        });
+      }
+    },
   },
 });
 

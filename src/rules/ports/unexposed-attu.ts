@@ -35,6 +35,10 @@ export const unexposedAttu = defineRule({
       });
     }
   },
+  yaml: {
+    via: "never",
+    reason: "A reverse proxy or `kubectl port-forward` can reach an Attu that is not published.",
+  },
 });
 
 /** Suggests an `expose` for a web page, on a free port that only this machine can reach. */

@@ -40,4 +40,9 @@ export const unreadMonitor = defineRule({
     if (!isShown && !sendsAlerts(deployment))
       report("hidden", { at, ...exposure("grafana", deployment, place([])) });
   },
+  yaml: {
+    via: "never",
+    reason:
+      "It is about what `monitor` deploys. A Prometheus in a YAML file has its own configuration.",
+  },
 });

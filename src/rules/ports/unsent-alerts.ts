@@ -21,6 +21,11 @@ export const unsentAlerts = defineRule({
     if (monitoring !== undefined && runsOnHost(deployment) && isShown && !sendsAlerts(deployment))
       report("shown", { at: ["monitoring"] });
   },
+  yaml: {
+    via: "never",
+    reason:
+      "It is about what `monitor` deploys. A Prometheus in a YAML file has its own configuration.",
+  },
 });
 
 export function sendsAlerts({ components }: Deployment): boolean {

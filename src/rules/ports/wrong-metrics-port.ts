@@ -28,4 +28,5 @@ export const wrongMetricsPort = defineRule({
       });
     }
   },
+  yaml: { via: "never", reason: "The view does not show it." },
 });

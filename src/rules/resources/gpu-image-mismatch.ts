@@ -52,4 +52,21 @@ export const gpuImageMismatch = defineRule({
       });
     }
   },
+  yaml: {
+    via: "program",
+    needs: ["version"],
+    help: ({ field }) => `Use a tag that ends in -gpu together with ${field("gpu")}, or neither.`,
+    examples: {
+      wrong: {
+        standalone:
+          "deploy: { resources: { reservations: { devices: [{ capabilities: [gpu], count: 1 }] } } }",
+      },
+      right: {
+        standalone: [
+          "image: milvusdb/milvus:v2.6.27-gpu",
+          "deploy: { resources: { reservations: { devices: [{ capabilities: [gpu], count: 1 }] } } }",
+        ],
+      },
+    },
+  },
 });

@@ -43,4 +43,13 @@ export const insufficientMemory = defineRule({
       });
     }
   },
+  yaml: {
+    via: "program",
+    isTolerated: true,
+    help: ({ field }) => `Raise ${field("memory")}.`,
+    examples: {
+      wrong: { standalone: "mem_limit: 128m" },
+      right: { standalone: "mem_limit: 8g" },
+    },
+  },
 });

@@ -38,4 +38,12 @@ export const lowCpu = defineRule({
       });
     }
   },
+  yaml: {
+    via: "program",
+    help: ({ field }) => `Raise ${field("cpu")}.`,
+    examples: {
+      wrong: { standalone: "cpus: 0.5" },
+      right: { standalone: "cpus: 4" },
+    },
+  },
 });

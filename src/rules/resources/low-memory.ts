@@ -36,4 +36,12 @@ export const lowMemory = defineRule({
       });
     }
   },
+  yaml: {
+    via: "program",
+    help: ({ field }) => `Raise ${field("memory")}.`,
+    examples: {
+      wrong: { standalone: "mem_limit: 2g" },
+      right: { standalone: "mem_limit: 8g" },
+    },
+  },
 });

@@ -9,6 +9,7 @@ import { standalone } from "../examples.ts";
 import { type ComponentSetting, edit, withSettings, write } from "../fixes.ts";
 import { formatAmount, listed, sizePath, statementOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
+import { lackOf } from "../view-queries.ts";
 
 export const missingMemoryLimit = defineRule({
   code: "missing-memory-limit",
@@ -20,6 +21,7 @@ export const missingMemoryLimit = defineRule({
   messages: {
     unset: message`\`memory\` is not set for ${"components"}`,
     open: message`${"component"} requests ${"request"} of memory, but has no limit`,
+    inFile: message`${"subject"} no memory limit`,
   },
   examples: {
     wrong: `${standalone} >`,
@@ -59,6 +61,17 @@ export const missingMemoryLimit = defineRule({
         edit("write the smallest recommended sizes", (cluster) => withSettings(cluster, unset)),
       ],
     });
+  },
+  yaml: {
+    via: "view",
+    examples: {
+      wrong: {},
+      right: { standalone: "mem_limit: 8g" },
+    },
+    check({ roles, spell, report }) {
+      const lack = lackOf(roles.filter(({ limits }) => limits.memory === undefined));
+      if (lack) report("inFile", { ...lack, help: `Set \`${spell("memory", lack.first)}\`.` });
+    },
   },
 });
 

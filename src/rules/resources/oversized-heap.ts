@@ -47,6 +47,21 @@ export const oversizedHeap = defineRule({
       }
     }
   },
+  yaml: {
+    via: "program",
+    isTolerated: true,
+    help: ({ field }) => `Lower the heap, or raise ${field("memory")}.`,
+    examples: {
+      wrong: {
+        kafka: ["image: apache/kafka:3.9.0", "mem_limit: 1g", "KAFKA_HEAP_OPTS: -Xmx2g"],
+        standalone: ["MQ_TYPE: kafka", "KAFKA_BROKER_LIST: kafka:9092"],
+      },
+      right: {
+        kafka: ["image: apache/kafka:3.9.0", "mem_limit: 4g", "KAFKA_HEAP_OPTS: -Xmx2g"],
+        standalone: ["MQ_TYPE: kafka", "KAFKA_BROKER_LIST: kafka:9092"],
+      },
+    },
+  },
 });
 
 function memoryOf(component: Component) {

@@ -20,4 +20,9 @@ export const unpublishedSizing = defineRule({
     if (scale?.isBeyondRules !== true) return;
     report("beyond", { at: ["workload", "vectors"], params: { because: scale.because } });
   },
+  yaml: {
+    via: "never",
+    reason:
+      "It needs the statement `workload`, and YAML files do not say how many vectors there are.",
+  },
 });

@@ -26,4 +26,5 @@ export const unusedDisk = defineRule({
         report("idle", { at, params: { role }, fixes: [remove("`disk`", "safe")] });
     }
   },
+  yaml: { via: "never", reason: "A volume in a YAML file may hold logs or other files." },
 });

@@ -4,6 +4,7 @@ import type { Deployment } from "../../model/schema.ts";
 import { remove } from "../fixes.ts";
 import { milvusComponents, sizePath } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
+import { values } from "../yaml-examples.ts";
 
 export const unusedGpu = defineRule({
   code: "unused-gpu",
@@ -30,6 +31,21 @@ export const unusedGpu = defineRule({
         fixes: [remove("`gpu`", "safe")],
       });
     }
+  },
+  yaml: {
+    via: "program",
+    needs: ["version"],
+    help: "Give the GPU to a role that uses it.",
+    examples: {
+      wrong: values(
+        "image: { all: { tag: v2.6.27-gpu } }",
+        "proxy: { resources: { limits: { nvidia.com/gpu: 1 } } }",
+      ),
+      right: values(
+        "image: { all: { tag: v2.6.27-gpu } }",
+        "queryNode: { resources: { limits: { nvidia.com/gpu: 1 } } }",
+      ),
+    },
   },
 });
 

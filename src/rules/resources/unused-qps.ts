@@ -18,4 +18,9 @@ export const unusedQps = defineRule({
     const qps = deployment.workload?.queriesPerSecond;
     if (qps !== undefined) report("unused", { at: ["workload", "qps"], params: { qps } });
   },
+  yaml: {
+    via: "never",
+    reason:
+      "It needs the statement `workload`, and YAML files do not say how many vectors there are.",
+  },
 });

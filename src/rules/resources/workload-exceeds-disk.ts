@@ -43,4 +43,9 @@ export const workloadExceedsDisk = defineRule({
       });
     }
   },
+  yaml: {
+    via: "never",
+    reason:
+      "It needs the statement `workload`, and YAML files do not say how many vectors there are.",
+  },
 });

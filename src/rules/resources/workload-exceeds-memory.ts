@@ -47,6 +47,11 @@ export const workloadExceedsMemory = defineRule({
     checkMemory(context, component, needs);
     checkDisk(context, component, needs);
   },
+  yaml: {
+    via: "never",
+    reason:
+      "It needs the statement `workload`, and YAML files do not say how many vectors there are.",
+  },
 });
 
 interface Needs extends Sizing {

@@ -26,4 +26,9 @@ export const workloadExceedsStandalone = defineRule({
     if (scale.standalone === "distributed-is-recommended")
       report("large", { at, params, see, severity: "warning" });
   },
+  yaml: {
+    via: "never",
+    reason:
+      "It needs the statement `workload`, and YAML files do not say how many vectors there are.",
+  },
 });

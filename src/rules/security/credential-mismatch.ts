@@ -1,8 +1,13 @@
 import type { Component, Deployment } from "../../model/schema.ts";
+import { variable } from "../../read/cluster/disks.ts";
+import type { Value } from "../../read/value.ts";
+import { currentText, known, resolvedOf } from "../../read/value.ts";
+import { listed } from "../../text/lists.ts";
 import type { Span } from "../../text/source.ts";
 import { edit, type FixMaker, remove, removedTogether } from "../fixes.ts";
 import { dependencyOf, loginIn, milvusComponents } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
+import { serversOf } from "../view-queries.ts";
 
 export const credentialMismatch = defineRule({
   code: "credential-mismatch",
@@ -14,6 +19,8 @@ export const credentialMismatch = defineRule({
   messages: {
     differ: message`${"component"} and ${"store"} are configured with different ${"what"}s`,
     both: message`${"component"} and ${"store"} are configured with different users and passwords`,
+    inFile: message`${"role"} and ${"server"} are configured with a different ${"what"}`,
+    oneSided: message`${"server"} takes its ${"what"} from outside the file, but ${"role"} always uses the default`,
   },
   examples: {
     wrong: 'storage minio { variables { MINIO_ROOT_PASSWORD "something" } }',
@@ -50,6 +57,55 @@ export const credentialMismatch = defineRule({
         fixes: [remove("the variable")],
       });
   },
+  yaml: {
+    via: "view",
+    examples: {
+      wrong: { minio: "MINIO_ROOT_PASSWORD: long-enough" },
+      right: {
+        minio: ["MINIO_ROOT_USER: $S3_USER", "MINIO_ROOT_PASSWORD: $S3_PASSWORD"],
+        standalone: ["MINIO_ACCESS_KEY_ID: $S3_USER", "MINIO_SECRET_ACCESS_KEY: $S3_PASSWORD"],
+      },
+    },
+    check(context) {
+      const store = context.stores.find(({ product }) => product === "minio" || product === "silo");
+      const [server] = store ? serversOf(context, store) : [];
+      const [role] = context.roles;
+      if (
+        !store ||
+        !server ||
+        !role ||
+        [...server.variables.keys()].some((name) => name.endsWith("_FILE"))
+      )
+        return;
+      const differing = sides
+        .map(([side, own, names]) => ({
+          side,
+          own,
+          ours: store.login?.[side] ?? standard,
+          theirs: server.login?.[side] ?? variable(server, ...names) ?? standard,
+        }))
+        .filter(({ ours, theirs }) => isDifferent(ours, theirs) || isOneSided(ours, theirs));
+      const certain = differing.filter(({ ours, theirs }) => isDifferent(ours, theirs));
+      const shown = certain.length > 0 ? certain : differing;
+      if (shown[0] === undefined) return;
+      const { side, ours, theirs } = shown[0];
+      // Milvus may have a user of its own, made in MinIO's console.
+      const isError =
+        certain.length > 0 && (side === "password" || currentText(ours) === standard.text);
+      const variables = listed(shown.map(({ own }) => own));
+      context.report(certain.length > 0 ? "inFile" : "oneSided", {
+        at: theirs.at ?? ours.at ?? server.at,
+        component: server.component,
+        params: {
+          role: role.name,
+          server: server.name,
+          what: listed(shown.map((one) => one.side)),
+        },
+        severity: isError ? "error" : "warning",
+        help: `Give Milvus the same login: set ${variables} in \`${context.spell("variables", role)}\`.`,
+      });
+    },
+  },
 });
 
 /** Removes both variables: with only one removed, the other would still be wrong. */
@@ -70,4 +126,24 @@ export function clientWithOther(
     const given = loginIn(client, login)?.[what].value;
     return given !== undefined && JSON.stringify(given) !== accepted;
   });
+}
+
+const standard = known("minioadmin");
+const sides = [
+  ["user", "MINIO_ACCESS_KEY_ID", ["MINIO_ROOT_USER", "MINIO_ACCESS_KEY"]],
+  ["password", "MINIO_SECRET_ACCESS_KEY", ["MINIO_ROOT_PASSWORD", "MINIO_SECRET_KEY"]],
+] as const;
+
+function isDifferent(ours: Value, theirs: Value): boolean {
+  const [one, other] = [resolvedOf(ours), resolvedOf(theirs)];
+  return !!one && !!other && one !== other;
+}
+
+function isOneSided(ours: Value, theirs: Value): boolean {
+  if (theirs.kind !== "symbolic" || ours.text !== standard.text) return false;
+  // A Secret in the files is settled, but the shell can change a variable.
+  return (
+    theirs.resolved === undefined ||
+    theirs.parts.some((part) => typeof part === "object" && part.kind === "variable")
+  );
 }

@@ -43,4 +43,18 @@ export const defaultRootPassword = defineRule({
         ],
       });
   },
+  yaml: {
+    via: "program",
+    needs: ["version", "settings"],
+    help: "Change the password of root with a Milvus client, unless you already have.",
+    examples: {
+      wrong: { standalone: 'COMMON_SECURITY_AUTHORIZATION_ENABLED: "true"' },
+      right: {
+        standalone: [
+          'COMMON_SECURITY_AUTHORIZATION_ENABLED: "true"',
+          "COMMON_SECURITY_DEFAULT_ROOT_PASSWORD: $ROOT_PASSWORD",
+        ],
+      },
+    },
+  },
 });

@@ -21,4 +21,12 @@ export const enabledIntrospection = defineRule({
     const isOn = readSettings(deployment).some((one) => one.key === key && one.value === true);
     if (isOn) report("on", atKey(key, "safe"));
   },
+  yaml: {
+    via: "program",
+    needs: ["settings"],
+    examples: {
+      wrong: { standalone: 'COMMON_SECURITY_EXPR_ENABLED: "true"' },
+      right: {},
+    },
+  },
 });

@@ -1,9 +1,11 @@
 import { productOf } from "../../catalog/products.ts";
 import { publicationPath } from "../../model/origins.ts";
 import type { Component, Deployment } from "../../model/schema.ts";
+import type { Workload } from "../../read/view.ts";
 import { onLoopback } from "../fixes.ts";
 import { isOpen, loginKindOf, publishedComponent } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
+import { openingsOf } from "../view-queries.ts";
 
 export const exposedConsole = defineRule({
   code: "exposed-console",
@@ -16,6 +18,7 @@ export const exposedConsole = defineRule({
     loginless: message`the ${"endpoint"} port of ${"component"} is open to other machines and requires no login`,
     known: message`the ${"endpoint"} port of ${"component"} is open to other machines, and its password is not secret`,
     login: message`the ${"endpoint"} port of ${"component"} is open to other machines`,
+    service: message`a ${"service"} opens ${"name"} to other machines`,
   },
   examples: {
     wrong: "expose minio.console 9001",
@@ -39,6 +42,31 @@ export const exposedConsole = defineRule({
         fixes: [onLoopback(publication)],
       });
     }
+  },
+  yaml: {
+    via: "program",
+    help: "Put `127.0.0.1:` before the host port (`host_ip` in the long form), or remove the entry from `ports`.",
+    examples: {
+      wrong: {
+        attu: ["image: zilliz/attu:v2.6.3", "MILVUS_URL: standalone:19530", "ports: [8000:3000]"],
+      },
+      right: {
+        attu: [
+          "image: zilliz/attu:v2.6.3",
+          "MILVUS_URL: standalone:19530",
+          "ports: [127.0.0.1:8000:3000]",
+        ],
+      },
+    },
+    check(context) {
+      const isMeant = ({ product = "" }: Workload) => productOf(product)?.kind === "console";
+      for (const opening of openingsOf(context, isMeant))
+        context.report("service", {
+          ...opening,
+          severity: "warning",
+          help: `Set \`${opening.params.field}\` to ClusterIP, and use \`kubectl port-forward\`.`,
+        });
+    },
   },
 });
 

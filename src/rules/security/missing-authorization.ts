@@ -29,4 +29,19 @@ export const missingAuthorization = defineRule({
       fixes: [at === undefined ? addStatements(statement) : write(statement)],
     });
   },
+  yaml: {
+    via: "program",
+    needs: ["settings"],
+    help: ({ key }) =>
+      `Set ${key("common.security.authorizationEnabled")} to true, and change the password of root.`,
+    examples: {
+      wrong: {},
+      right: {
+        standalone: [
+          'COMMON_SECURITY_AUTHORIZATION_ENABLED: "true"',
+          "COMMON_SECURITY_DEFAULT_ROOT_PASSWORD: $ROOT_PASSWORD",
+        ],
+      },
+    },
+  },
 });

@@ -1,4 +1,5 @@
 import type { Deployment } from "../../model/schema.ts";
+import { settingOf } from "../../read/view.ts";
 import { standalone, withoutStores } from "../examples.ts";
 import { edit, replaced, withBlock, withSettings } from "../fixes.ts";
 import { clientLogin, componentsByName, literalOf, loginIn, statementOf } from "../queries.ts";
@@ -49,6 +50,23 @@ export const plaintextCredentials = defineRule({
             : [edit(title, (words) => replaced(withBlock(words), setting))],
       });
     }
+  },
+  yaml: {
+    via: "program",
+    needs: ["settings"],
+    // An installer writes an empty login if it gets none, as when `--set` brings it.
+    unless: (_, view) => settingOf(view, "minio.secretAccessKey")?.text === "",
+    help: ({ secret }) => `Take the login from ${secret}, for both the store and Milvus.`,
+    examples: {
+      wrong: {
+        minio: ["MINIO_ROOT_USER: milvus", "MINIO_ROOT_PASSWORD: long-enough"],
+        standalone: ["MINIO_ACCESS_KEY_ID: milvus", "MINIO_SECRET_ACCESS_KEY: long-enough"],
+      },
+      right: {
+        minio: ["MINIO_ROOT_USER: $S3_USER", "MINIO_ROOT_PASSWORD: $S3_PASSWORD"],
+        standalone: ["MINIO_ACCESS_KEY_ID: $S3_USER", "MINIO_SECRET_ACCESS_KEY: $S3_PASSWORD"],
+      },
+    },
   },
 });
 

@@ -30,4 +30,23 @@ export const secretInConfig = defineRule({
       report("literal", { at, params: { key }, fixes });
     }
   },
+  yaml: {
+    via: "program",
+    needs: ["settings"],
+    help: ({ secret }) => `Take the value from ${secret}.`,
+    examples: {
+      wrong: {
+        standalone: [
+          'COMMON_SECURITY_AUTHORIZATION_ENABLED: "true"',
+          "COMMON_SECURITY_DEFAULT_ROOT_PASSWORD: long-enough",
+        ],
+      },
+      right: {
+        standalone: [
+          'COMMON_SECURITY_AUTHORIZATION_ENABLED: "true"',
+          "COMMON_SECURITY_DEFAULT_ROOT_PASSWORD: $ROOT_PASSWORD",
+        ],
+      },
+    },
+  },
 });

@@ -66,4 +66,12 @@ export const secretInVariable = defineRule({
         else if (loginInAddress.test(text)) report("address", { at, params: { name } });
       }
   },
+  yaml: {
+    via: "program",
+    help: ({ secret }) => `Take the value from ${secret}.`,
+    examples: {
+      wrong: { standalone: "OPENAI_API_KEY: long-enough" },
+      right: { standalone: "OPENAI_API_KEY: $OPENAI_API_KEY" },
+    },
+  },
 });

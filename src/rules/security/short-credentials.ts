@@ -35,4 +35,18 @@ export const shortCredentials = defineRule({
       }
     }
   },
+  yaml: {
+    via: "program",
+    needs: ["settings"],
+    examples: {
+      wrong: {
+        minio: ["MINIO_ROOT_USER: milvus", "MINIO_ROOT_PASSWORD: short"],
+        standalone: ["MINIO_ACCESS_KEY_ID: milvus", "MINIO_SECRET_ACCESS_KEY: short"],
+      },
+      right: {
+        minio: ["MINIO_ROOT_USER: milvus", "MINIO_ROOT_PASSWORD: long-enough"],
+        standalone: ["MINIO_ACCESS_KEY_ID: milvus", "MINIO_SECRET_ACCESS_KEY: long-enough"],
+      },
+    },
+  },
 });

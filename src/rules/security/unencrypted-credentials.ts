@@ -29,4 +29,30 @@ export const unencryptedCredentials = defineRule({
       report("clear", { at: ["dependencies", kind], params: { external: external.name } });
     }
   },
+  yaml: {
+    via: "program",
+    needs: ["settings"],
+    help: "Turn TLS on for this connection, and use the TLS port of the service.",
+    examples: {
+      wrong: {
+        minio: [],
+        standalone: [
+          "depends_on: { etcd: { condition: service_healthy } }",
+          "MINIO_ADDRESS: s3.example.com:9000",
+          "MINIO_ACCESS_KEY_ID: $S3_USER",
+          "MINIO_SECRET_ACCESS_KEY: $S3_PASSWORD",
+        ],
+      },
+      right: {
+        minio: [],
+        standalone: [
+          "depends_on: { etcd: { condition: service_healthy } }",
+          "MINIO_ADDRESS: s3.example.com:443",
+          'MINIO_USE_SSL: "true"',
+          "MINIO_ACCESS_KEY_ID: $S3_USER",
+          "MINIO_SECRET_ACCESS_KEY: $S3_PASSWORD",
+        ],
+      },
+    },
+  },
 });

@@ -29,4 +29,9 @@ export const unknownImage = defineRule({
       });
     }
   },
+  yaml: {
+    via: "never",
+    reason:
+      "The author of a YAML file configures the image. `partly-checked` says what could not be read.",
+  },
 });

@@ -30,6 +30,14 @@ export const unpinnedImage = defineRule({
       else report("floating", { at, params: { tag }, fixes });
     }
   },
+  yaml: {
+    via: "program",
+    help: "Write the tag of the release that runs now.",
+    examples: {
+      wrong: { etcd: "image: quay.io/coreos/etcd:latest" },
+      right: {},
+    },
+  },
 });
 
 /** Whether a tag can move to another image: true for `nightly`, false for `nightly-20240131`. */

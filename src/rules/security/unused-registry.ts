@@ -21,4 +21,5 @@ export const unusedRegistry = defineRule({
       if (upstream !== undefined && !upstreams.includes(upstream))
         report("upstream", { at: ["registries", upstream], params: { upstream } });
   },
+  yaml: { via: "never", reason: "It is about the statement `registry`." },
 });

@@ -35,6 +35,7 @@ export const unusedSecret = defineRule({
       else report("idle", { at: ["secrets", name], params });
     }
   },
+  yaml: { via: "never", reason: "Other objects may use a Secret of the files." },
 });
 
 function usedNames({ components, jobs }: Deployment): ReadonlySet<string> {

@@ -38,4 +38,9 @@ export const backupBesideData = defineRule({
         help: "Use another bucket, ideally in another object store.",
       });
   },
+  yaml: {
+    via: "never",
+    reason:
+      "It is about the statement `backup`. The configuration of a hand-written milvus-backup is not read.",
+  },
 });

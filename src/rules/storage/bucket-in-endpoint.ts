@@ -41,4 +41,29 @@ export const bucketInEndpoint = defineRule({
       });
     }
   },
+  yaml: {
+    via: "program",
+    needs: ["settings"],
+    isTolerated: true,
+    examples: {
+      wrong: {
+        minio: [],
+        standalone: [
+          "depends_on: { etcd: { condition: service_healthy } }",
+          "MINIO_ADDRESS: vectors.s3.amazonaws.com:443",
+          "MINIO_BUCKET_NAME: vectors",
+          'MINIO_USE_SSL: "true"',
+        ],
+      },
+      right: {
+        minio: [],
+        standalone: [
+          "depends_on: { etcd: { condition: service_healthy } }",
+          "MINIO_ADDRESS: s3.amazonaws.com:443",
+          "MINIO_BUCKET_NAME: vectors",
+          'MINIO_USE_SSL: "true"',
+        ],
+      },
+    },
+  },
 });

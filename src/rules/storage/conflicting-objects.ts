@@ -81,6 +81,10 @@ cluster b standalone < milvus 2.6.27; target k8s { namespace b-vectors } >`,
       }
     }
   },
+  yaml: {
+    via: "never",
+    reason: "Two YAML files are often two versions of one deployment, so they are not compared.",
+  },
 });
 
 function helpFor(what: string): string {

@@ -40,4 +40,8 @@ cluster b standalone < milvus 2.6.27; host "one"; expose client 19531; target co
       });
     }
   },
+  yaml: {
+    via: "never",
+    reason: "Two YAML files are often two versions of one deployment, so they are not compared.",
+  },
 });

@@ -27,4 +27,5 @@ export const ephemeralData = defineRule({
       });
     }
   },
+  yaml: { via: "never", reason: "`unmounted-data` reports this mistake in YAML files." },
 });

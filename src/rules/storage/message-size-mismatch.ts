@@ -59,4 +59,27 @@ export const messageSizeMismatch = defineRule({
       });
     }
   },
+  yaml: {
+    via: "program",
+    needs: ["version", "settings"],
+    isTolerated: true,
+    examples: {
+      wrong: {
+        kafka: [
+          "image: apache/kafka:3.9.0",
+          "KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092",
+          "KAFKA_MESSAGE_MAX_BYTES: 1000000",
+        ],
+        standalone: ["MQ_TYPE: kafka", "KAFKA_BROKER_LIST: kafka:9092"],
+      },
+      right: {
+        kafka: [
+          "image: apache/kafka:3.9.0",
+          "KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092",
+          "KAFKA_MESSAGE_MAX_BYTES: 10485760",
+        ],
+        standalone: ["MQ_TYPE: kafka", "KAFKA_BROKER_LIST: kafka:9092"],
+      },
+    },
+  },
 });

@@ -30,4 +30,5 @@ export const partlyEphemeralData = defineRule({
       });
     }
   },
+  yaml: { via: "never", reason: "`unmounted-data` reports this mistake in YAML files." },
 });

@@ -41,4 +41,29 @@ export const regionMismatch = defineRule({
       });
     }
   },
+  yaml: {
+    via: "program",
+    needs: ["settings"],
+    isTolerated: true,
+    examples: {
+      wrong: {
+        minio: [],
+        standalone: [
+          "depends_on: { etcd: { condition: service_healthy } }",
+          "MINIO_ADDRESS: s3.eu-west-1.amazonaws.com:443",
+          "MINIO_REGION: us-east-1",
+          'MINIO_USE_SSL: "true"',
+        ],
+      },
+      right: {
+        minio: [],
+        standalone: [
+          "depends_on: { etcd: { condition: service_healthy } }",
+          "MINIO_ADDRESS: s3.eu-west-1.amazonaws.com:443",
+          "MINIO_REGION: eu-west-1",
+          'MINIO_USE_SSL: "true"',
+        ],
+      },
+    },
+  },
 });

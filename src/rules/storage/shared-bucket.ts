@@ -35,4 +35,5 @@ cluster two standalone < milvus 2.5.27; external s3 "s3:9000" { bucket "other" }
       });
     }
   },
+  yaml: { via: "never", reason: "The view does not show it." },
 });

@@ -38,4 +38,5 @@ cluster two distributed < milvus 2.5.27; external kafka "k:9092" >`,
       });
     }
   },
+  yaml: { via: "never", reason: "The view does not show it." },
 });

@@ -1,6 +1,7 @@
 import type { IrPath, Resolved } from "../../model/origins.ts";
 import { dataPlacesOf, dataSettingsOf } from "../../model/target-settings.ts";
-import { uniqueBy } from "../../text/lists.ts";
+import { currentText } from "../../read/value.ts";
+import { groupBy, uniqueBy } from "../../text/lists.ts";
 import { defineWorkspaceRule, message } from "../rule.ts";
 
 /** Where a component stores its data. */
@@ -26,6 +27,7 @@ export const sharedDataFolder = defineWorkspaceRule({
     "milvus-io/milvus deployments/docker/standalone/docker-compose.yml: a folder for each service",
   messages: {
     same: message`${"later"} and ${"earlier"} both store their data in "${"place"}"`,
+    inFile: message`${"one"} and ${"other"} both store their data in "${"place"}"`,
   },
   examples: {
     wrong: 'target compose { data etcd "./data"; data minio "./data" }',
@@ -67,6 +69,35 @@ export const sharedDataFolder = defineWorkspaceRule({
         });
       }
     }
+  },
+  yaml: {
+    via: "view",
+    examples: {
+      wrong: { minio: "volumes: [./etcd:/data]" },
+      right: {},
+    },
+    check({ stores, report }) {
+      const disks = stores.flatMap((store) =>
+        store.disks.filter(({ kind, source }) => kind !== "none" && source.kind !== "unknown"),
+      );
+      const places = groupBy(disks, ({ source, below }) =>
+        [currentText(source), below].filter(Boolean).join("/"),
+      );
+      for (const [place, all] of places) {
+        const [one, other] = uniqueBy(all, ({ workload }) => workload);
+        if (one === undefined || other?.source.at === undefined) continue;
+        // Different products use different file names, and members may run on different machines.
+        report("inFile", {
+          at: other.source.at,
+          params: {
+            one: one.workload,
+            other: other.workload,
+            place: place.replace("<project>_", ""),
+          },
+          severity: "warning",
+        });
+      }
+    },
   },
 });
 

@@ -27,4 +27,5 @@ cluster two standalone < milvus 2.5.27; external etcd "e:2379" { root-path "two"
       });
     }
   },
+  yaml: { via: "never", reason: "The view does not show it." },
 });

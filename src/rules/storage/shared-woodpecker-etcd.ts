@@ -37,6 +37,7 @@ cluster two standalone < milvus 2.6.27; storage woodpecker; external etcd "f:237
       });
     }
   },
+  yaml: { via: "never", reason: "The view does not show it." },
 });
 
 function usesWoodpecker(deployment: Deployment): boolean {

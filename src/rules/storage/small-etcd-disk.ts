@@ -1,6 +1,7 @@
 import { write } from "../fixes.ts";
 import { formatAmount, literalOf, variableOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
+import { values } from "../yaml-examples.ts";
 
 /** The default quota of etcd (etcd-io/website op-guide). */
 const ownQuota = 2 * 2 ** 30;
@@ -32,5 +33,12 @@ export const smallEtcdDisk = defineRule({
         });
       }
     }
+  },
+  yaml: {
+    via: "program",
+    examples: {
+      wrong: values("etcd: { persistence: { size: 1Gi } }"),
+      right: values("etcd: { persistence: { size: 10Gi } }"),
+    },
   },
 });

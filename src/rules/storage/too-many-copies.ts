@@ -40,4 +40,19 @@ export const tooManyCopies = defineRule({
       }
     }
   },
+  yaml: {
+    via: "program",
+    isTolerated: true,
+    help: "Lower the number of copies, or add members.",
+    examples: {
+      wrong: {
+        kafka: ["image: apache/kafka:3.9.0", "KAFKA_DEFAULT_REPLICATION_FACTOR: 3"],
+        standalone: ["MQ_TYPE: kafka", "KAFKA_BROKER_LIST: kafka:9092"],
+      },
+      right: {
+        kafka: ["image: apache/kafka:3.9.0", "KAFKA_DEFAULT_REPLICATION_FACTOR: 1"],
+        standalone: ["MQ_TYPE: kafka", "KAFKA_BROKER_LIST: kafka:9092"],
+      },
+    },
+  },
 });

@@ -38,4 +38,12 @@ export const unboundedEtcd = defineRule({
       checked("ETCD_QUOTA_BACKEND_BYTES", (value) => Number(value) > 0 && Number(value) <= most);
     }
   },
+  yaml: {
+    via: "program",
+    help: "Keep 1000 revisions, and set a quota of 4294967296 bytes.",
+    examples: {
+      wrong: { etcd: "ETCD_AUTO_COMPACTION_RETENTION: 0" },
+      right: {},
+    },
+  },
 });

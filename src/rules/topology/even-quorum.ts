@@ -2,6 +2,7 @@ import { productOf } from "../../catalog/products.ts";
 import { write } from "../fixes.ts";
 import { firstComponent } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
+import { values } from "../yaml-examples.ts";
 
 export const evenQuorum = defineRule({
   code: "even-quorum",
@@ -35,5 +36,15 @@ export const evenQuorum = defineRule({
           params: { count: members, voters, survived: members / 2 - 1, less: members - 1 },
         });
     }
+  },
+  yaml: {
+    via: "program",
+    // The program has one number for Pulsar's bookies and ZooKeepers, and Kafka's brokers may not vote.
+    unless: ({ component }) => component !== "etcd",
+    help: ({ field }) => `Use 3 or 5 members (${field("count")}). Make a backup first.`,
+    examples: {
+      wrong: values("etcd: { replicaCount: 2 }"),
+      right: values("etcd: { replicaCount: 3 }"),
+    },
   },
 });

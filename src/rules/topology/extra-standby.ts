@@ -2,6 +2,7 @@ import { roleNamed } from "../../catalog/roles.ts";
 import { write } from "../fixes.ts";
 import { isRole, milvusComponents } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
+import { values } from "../yaml-examples.ts";
 
 export const extraStandby = defineRule({
   code: "extra-standby",
@@ -26,5 +27,13 @@ export const extraStandby = defineRule({
         fixes: [write(`${role} x2`)],
       });
     }
+  },
+  yaml: {
+    via: "program",
+    help: ({ field }) => `Set ${field("count")} to 2.`,
+    examples: {
+      wrong: values("mixCoordinator: { replicas: 3, activeStandby: { enabled: true } }"),
+      right: values("mixCoordinator: { replicas: 2, activeStandby: { enabled: true } }"),
+    },
   },
 });

@@ -3,6 +3,7 @@ import { lineOf } from "../../catalog/version.ts";
 import { remove } from "../fixes.ts";
 import { isRole, milvusComponents } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
+import { resource } from "../yaml-examples.ts";
 
 export const idleRole = defineRule({
   code: "idle-role",
@@ -28,5 +29,17 @@ export const idleRole = defineRule({
         fixes: [remove(`\`${role}\``, "safe")],
       });
     }
+  },
+  yaml: {
+    via: "program",
+    needs: ["version"],
+    help: "Remove the role.",
+    examples: {
+      wrong: resource(
+        "mode: cluster",
+        "components: { image: milvusdb/milvus:v2.5.27, indexCoord: { replicas: 1 } }",
+      ),
+      right: resource("mode: cluster", "components: { image: milvusdb/milvus:v2.5.27 }"),
+    },
   },
 });

@@ -2,6 +2,7 @@ import { productOf } from "../../catalog/products.ts";
 import { write } from "../fixes.ts";
 import { dependencyOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
+import { values } from "../yaml-examples.ts";
 
 const whySmall = "Writes need more than half of the members, and reads at least half.";
 
@@ -46,5 +47,13 @@ export const invalidErasureSet = defineRule({
       // The suggested member counts are even, so they divide into erasure sets of equal size.
       fixes: better.map((number) => write(`${name}(${number})`)),
     });
+  },
+  yaml: {
+    via: "program",
+    isTolerated: true,
+    examples: {
+      wrong: values("minio: { mode: distributed, replicas: 17 }"),
+      right: values("minio: { mode: distributed, replicas: 4 }"),
+    },
   },
 });

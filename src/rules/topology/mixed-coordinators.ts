@@ -3,6 +3,7 @@ import { lineOf } from "../../catalog/version.ts";
 import { fixAt, remove } from "../fixes.ts";
 import { laterFirst, listed, milvusComponents } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
+import { values } from "../yaml-examples.ts";
 
 const separate: readonly string[] = ["rootcoord", "datacoord", "querycoord"];
 
@@ -50,5 +51,18 @@ export const mixedCoordinators = defineRule({
         fixAt(written(["components", name]), remove(`\`${name}\``)),
       ),
     });
+  },
+  yaml: {
+    via: "program",
+    needs: ["version"],
+    isTolerated: true,
+    examples: {
+      wrong: values(
+        "image: { all: { tag: v2.5.27 } }",
+        "mixCoordinator: { enabled: true }",
+        "rootCoordinator: { enabled: true }",
+      ),
+      right: values("image: { all: { tag: v2.5.27 } }", "mixCoordinator: { enabled: true }"),
+    },
   },
 });

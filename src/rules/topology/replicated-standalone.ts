@@ -24,4 +24,13 @@ export const replicatedStandalone = defineRule({
       });
     }
   },
+  yaml: {
+    via: "program",
+    isTolerated: true,
+    help: "Run one replica, or a distributed cluster.",
+    examples: {
+      wrong: { standalone: "deploy: { replicas: 2 }" },
+      right: { standalone: "deploy: { replicas: 1 }" },
+    },
+  },
 });

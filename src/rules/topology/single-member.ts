@@ -6,6 +6,7 @@ import { addStatements, edit, replaced } from "../fixes.ts";
 import { mayHaveReplicas } from "../ports/shared-host-port.ts";
 import { firstComponent, listed } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
+import { values } from "../yaml-examples.ts";
 
 const ifRunning = "For a running cluster, `milvusc build --out` shows how to move the data.";
 
@@ -63,5 +64,14 @@ export const singleMember = defineRule({
       help: `Write \`${statement}\`. ${ifRunning}`,
       fixes: isFree ? [addStatements(statement)] : [],
     });
+  },
+  yaml: {
+    via: "program",
+    needs: ["settings"],
+    help: "Use several members or a managed service. The data must be copied to them.",
+    examples: {
+      wrong: values("etcd: { replicaCount: 1 }"),
+      right: values("etcd: { replicaCount: 3 }"),
+    },
   },
 });

@@ -4,6 +4,7 @@ import { addStatements, write } from "../fixes.ts";
 import { mayHaveReplicas } from "../ports/shared-host-port.ts";
 import { listed, milvusComponents } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
+import { values } from "../yaml-examples.ts";
 
 /** The impact on clients while a role has no running process. */
 const stops: Readonly<Record<string, string>> = {
@@ -64,5 +65,20 @@ export const singleReplica = defineRule({
       help: `Write \`${statements.join("; ")}\`.`,
       fixes: mayScale ? addStatements(...statements)(place([])) : [],
     });
+  },
+  yaml: {
+    via: "program",
+    help: ({ field }) =>
+      `Set ${field("count")} to 2. Coordinators also need \`enableActiveStandby\`.`,
+    examples: {
+      wrong: values("queryNode: { replicas: 2 }"),
+      right: values(
+        "queryNode: { replicas: 2 }",
+        "proxy: { replicas: 2 }",
+        "streamingNode: { replicas: 2 }",
+        "dataNode: { replicas: 2 }",
+        "mixCoordinator: { replicas: 2, activeStandby: { enabled: true } }",
+      ),
+    },
   },
 });

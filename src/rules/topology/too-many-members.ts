@@ -1,6 +1,7 @@
 import { productOf } from "../../catalog/products.ts";
 import { write } from "../fixes.ts";
 import { defineRule, message } from "../rule.ts";
+import { values } from "../yaml-examples.ts";
 
 export const tooManyMembers = defineRule({
   code: "too-many-members",
@@ -27,5 +28,12 @@ export const tooManyMembers = defineRule({
         fixes: [write(`${product}(${most})`)],
       });
     }
+  },
+  yaml: {
+    via: "program",
+    examples: {
+      wrong: values("etcd: { replicaCount: 9 }"),
+      right: values("etcd: { replicaCount: 5 }"),
+    },
   },
 });

@@ -2,6 +2,7 @@ import { loadedCopies } from "../../catalog/sizing/mapped.ts";
 import { keyPath, keyValuesOf } from "../configuration/conflicting-config-keys.ts";
 import { listed, milvusComponents } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
+import { userYaml, values } from "../yaml-examples.ts";
 
 const key = "queryCoord.clusterLevelLoadReplicaNumber";
 const holders = ["querynode", "streamingnode", "standalone"];
@@ -37,5 +38,19 @@ export const unloadableReplicas = defineRule({
         help: `Write \`${enough}\`, or lower the number.`,
       }),
     });
+  },
+  yaml: {
+    via: "program",
+    needs: ["version", "settings"],
+    isTolerated: true,
+    help: "Lower the number, or add query nodes.",
+    examples: {
+      wrong: values(userYaml("queryCoord: { clusterLevelLoadReplicaNumber: 2 }")),
+      right: values(
+        "queryNode: { replicas: 2 }",
+        "streamingNode: { replicas: 2 }",
+        userYaml("queryCoord: { clusterLevelLoadReplicaNumber: 2 }"),
+      ),
+    },
   },
 });

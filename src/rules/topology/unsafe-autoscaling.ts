@@ -24,4 +24,5 @@ export const unsafeAutoscaling = defineRule({
           fixes: [write(`${role} x${count}`)],
         });
   },
+  yaml: { via: "never", reason: "The view does not show it." },
 });

@@ -23,4 +23,5 @@ export const unusedSpread = defineRule({
       });
     }
   },
+  yaml: { via: "never", reason: "It is about the statement `spread`." },
 });

@@ -50,4 +50,5 @@ export const chartVersionMismatch = defineRule({
     else if (isOld || (!supportsNewerCharts && compareVersions(chart, last) > 0))
       report("other", { at, params, fixes, severity: "warning" });
   },
+  yaml: { via: "never", reason: "The view does not show it." },
 });

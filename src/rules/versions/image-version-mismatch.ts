@@ -4,6 +4,7 @@ import { imageVersion, milvusComponents } from "../queries.ts";
 import { withGpuSuffix } from "../resources/gpu-image-mismatch.ts";
 import { gpuUsers } from "../resources/unused-gpu.ts";
 import { defineRule, message } from "../rule.ts";
+import { resource } from "../yaml-examples.ts";
 
 export const imageVersionMismatch = defineRule({
   code: "image-version-mismatch",
@@ -32,5 +33,18 @@ export const imageVersionMismatch = defineRule({
         fixes: [write(`image "${hasGpu ? withGpuSuffix(corrected, true) : corrected}"`)],
       });
     }
+  },
+  yaml: {
+    via: "program",
+    needs: ["version"],
+    isTolerated: true,
+    help: "Use the same release for all roles.",
+    examples: {
+      wrong: resource(
+        "mode: cluster",
+        "components: { image: milvusdb/milvus:v2.6.27, queryNode: { image: milvusdb/milvus:v2.5.27 } }",
+      ),
+      right: resource("mode: cluster", "components: { image: milvusdb/milvus:v2.6.27 }"),
+    },
   },
 });

@@ -46,4 +46,16 @@ export const missingConditionalWrites = defineRule({
       else report("missing", place);
     }
   },
+  yaml: {
+    via: "program",
+    needs: ["version", "settings"],
+    isTolerated: true,
+    examples: {
+      wrong: {
+        minio: "image: minio/minio:RELEASE.2023-03-20T20-16-18Z",
+        standalone: "MQ_TYPE: woodpecker",
+      },
+      right: { standalone: "MQ_TYPE: woodpecker" },
+    },
+  },
 });

@@ -1,3 +1,6 @@
+import { isAtLeast } from "../../catalog/version.ts";
+import { currentText } from "../../read/value.ts";
+import { settingOf } from "../../read/view.ts";
 import { standalone, withoutStores } from "../examples.ts";
 import { addStatements } from "../fixes.ts";
 import { dependencyOf } from "../queries.ts";
@@ -12,7 +15,10 @@ export const missingQueue = defineRule({
     "not flushed is lost.",
   help: "Name the queue in `storage`.",
   source: "milvus-io/milvus#52475, #50217, #49584",
-  messages: { open: message`no message queue set, using ${"queue"}` },
+  messages: {
+    open: message`no message queue set, using ${"queue"}`,
+    inFile: message`no message queue set, using ${"queue"}`,
+  },
   examples: {
     wrong:
       `${withoutStores}; standalone { memory 8Gi }; storage minio { memory 4Gi; ` +
@@ -29,5 +35,24 @@ export const missingQueue = defineRule({
       params: { queue: queue.product },
       fixes: [addStatements(`storage ${queue.product}`)],
     });
+  },
+  yaml: {
+    via: "view",
+    examples: {
+      wrong: {},
+      right: { standalone: "MQ_TYPE: rocksmq" },
+    },
+    check({ view, version, hasSettings, roles: [role], report }) {
+      const queue = view.stores[2]?.product ?? "";
+      const type = currentText(settingOf(view, "mq.type")) || "default";
+      if (!role || !hasSettings || type !== "default" || !isAtLeast(version ?? "0.0.0", "2.3.0"))
+        return;
+      report("inFile", {
+        at: role.at,
+        params: { queue },
+        why: "Milvus chooses the queue, and its choice differs between releases and from its manual.",
+        help: `Set the variable MQ_TYPE to ${queue}. Another queue would not find the existing messages.`,
+      });
+    },
   },
 });

@@ -32,4 +32,12 @@ export const oldDependency = defineRule({
       });
     }
   },
+  yaml: {
+    via: "program",
+    help: "Use a newer release.",
+    examples: {
+      wrong: { etcd: "image: quay.io/coreos/etcd:v3.3.8" },
+      right: {},
+    },
+  },
 });

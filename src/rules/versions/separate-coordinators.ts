@@ -2,6 +2,7 @@ import { separateCoordinators as separateIn } from "../../catalog/roles.ts";
 import { lineOf, lines } from "../../catalog/version.ts";
 import { listed, milvusComponents } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
+import { resource } from "../yaml-examples.ts";
 
 export const separateCoordinators = defineRule({
   code: "separate-coordinators",
@@ -32,5 +33,19 @@ export const separateCoordinators = defineRule({
       at: ["components", named.name],
       params: { next: next.name, roles: listed(found.map(({ role }) => role)) },
     });
+  },
+  yaml: {
+    via: "program",
+    needs: ["version"],
+    examples: {
+      wrong: resource(
+        "mode: cluster",
+        "components: { image: milvusdb/milvus:v2.5.27, rootCoord: {}, dataCoord: {}, queryCoord: {} }",
+      ),
+      right: resource(
+        "mode: cluster",
+        "components: { image: milvusdb/milvus:v2.5.27, mixCoord: {} }",
+      ),
+    },
   },
 });

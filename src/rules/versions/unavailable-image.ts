@@ -73,4 +73,14 @@ export const unavailableImage = defineRule({
       });
     }
   },
+  yaml: {
+    via: "program",
+    isTolerated: true,
+    help: ({ image }) =>
+      `Copy the image into a registry of your own${image ? `, or make a backup and change to ${image}` : ""}.`,
+    examples: {
+      wrong: { minio: "image: minio/minio:RELEASE.2024-12-18T13-15-44Z" },
+      right: {},
+    },
+  },
 });

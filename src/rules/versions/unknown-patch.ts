@@ -24,4 +24,12 @@ export const unknownPatch = defineRule({
       params: { version, newest: line.newest, line: line.name },
     });
   },
+  yaml: {
+    via: "program",
+    needs: ["version"],
+    examples: {
+      wrong: { standalone: "image: milvusdb/milvus:v2.6.99" },
+      right: {},
+    },
+  },
 });

@@ -41,4 +41,9 @@ export const unrestorableBackup = defineRule({
     );
     report("older", { at: ["components", "backup", "schedule"], params: { version, first } });
   },
+  yaml: {
+    via: "never",
+    reason:
+      "It is about the statement `backup`. The configuration of a hand-written milvus-backup is not read.",
+  },
 });

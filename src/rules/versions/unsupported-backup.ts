@@ -52,4 +52,9 @@ export const unsupportedBackup = defineRule({
         help: "Use `tls server` instead of `tls mutual`.",
       });
   },
+  yaml: {
+    via: "never",
+    reason:
+      "It is about the statement `backup`. The configuration of a hand-written milvus-backup is not read.",
+  },
 });

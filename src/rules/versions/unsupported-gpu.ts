@@ -24,4 +24,24 @@ export const unsupportedGpu = defineRule({
       report("absent", { at, params: { version }, fixes: [remove("`gpu`")] });
     }
   },
+  yaml: {
+    via: "program",
+    needs: ["version"],
+    isTolerated: true,
+    help: "Use Milvus 2.3 or newer.",
+    examples: {
+      wrong: {
+        standalone: [
+          "image: milvusdb/milvus:v2.2.16",
+          "deploy: { resources: { reservations: { devices: [{ capabilities: [gpu], count: 1 }] } } }",
+        ],
+      },
+      right: {
+        standalone: [
+          "image: milvusdb/milvus:v2.6.27-gpu",
+          "deploy: { resources: { reservations: { devices: [{ capabilities: [gpu], count: 1 }] } } }",
+        ],
+      },
+    },
+  },
 });

@@ -1,6 +1,7 @@
 import { rename } from "../fixes.ts";
 import { dependencyOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
+import { userYaml, values } from "../yaml-examples.ts";
 
 export const unsupportedMetadataStore = defineRule({
   code: "unsupported-metadata-store",
@@ -18,5 +19,14 @@ export const unsupportedMetadataStore = defineRule({
     const metadata = dependencyOf(deployment, "metadata");
     if (metadata.product !== "embedded-etcd" || deployment.mode === "standalone") return;
     report("mode", { at: ["dependencies", "metadata"], fixes: [rename("etcd", "safe")] });
+  },
+  yaml: {
+    via: "program",
+    needs: ["settings"],
+    help: "Run etcd in a container of its own.",
+    examples: {
+      wrong: values(userYaml("etcd: { use: { embed: true } }")),
+      right: values(),
+    },
   },
 });

@@ -2,6 +2,7 @@ import { productOf } from "../../catalog/products.ts";
 import { rename } from "../fixes.ts";
 import { dependencyOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
+import { userYaml, values } from "../yaml-examples.ts";
 
 export const unsupportedObjectStore = defineRule({
   code: "unsupported-object-store",
@@ -38,5 +39,15 @@ export const unsupportedObjectStore = defineRule({
         params: { version, store: objects.product },
         help: "Use a newer Milvus, or another object store.",
       });
+  },
+  yaml: {
+    via: "program",
+    needs: ["version", "settings"],
+    isTolerated: true,
+    help: "Use an object store such as MinIO.",
+    examples: {
+      wrong: values(userYaml("common: { storageType: local }")),
+      right: values(),
+    },
   },
 });

@@ -1,5 +1,8 @@
-import { queuesOf } from "../../catalog/products.ts";
+import { productOf, queuesOf } from "../../catalog/products.ts";
 import { lineName } from "../../catalog/version.ts";
+import { catalogVersion } from "../../read/cluster/cluster.ts";
+import { resolvedOf } from "../../read/value.ts";
+import { settingOf } from "../../read/view.ts";
 import { rename } from "../fixes.ts";
 import { dependencyOf, listed } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
@@ -15,6 +18,7 @@ export const unsupportedQueue = defineRule({
     "internal/util/streamingutil/util/wal_selector.go @2.6.0",
   messages: {
     unsupported: message`a ${"mode"} Milvus ${"line"} does not support ${"queue"}, only ${"supported"}`,
+    noSuchQueue: message`Milvus has no queue "${"queue"}"`,
   },
   examples: {
     wrong: "distributed < milvus 2.5.27; storage rocksmq >",
@@ -36,5 +40,26 @@ export const unsupportedQueue = defineRule({
       },
       fixes: supported.flatMap((name) => rename(name)),
     });
+  },
+  yaml: {
+    via: "program",
+    needs: ["version", "settings"],
+    help: "Use one of the listed queues.",
+    examples: {
+      wrong: { standalone: "MQ_TYPE: natsmq" },
+      right: { standalone: "MQ_TYPE: woodpecker" },
+    },
+    check({ view, report }) {
+      const type = settingOf(view, "mq.type");
+      const queue = resolvedOf(type) || "default";
+      if (type?.at === undefined || queue === "default" || productOf(queue)?.kind === "queue")
+        return;
+      const queues = queuesOf(catalogVersion(view.milvus), view.mode ?? "standalone");
+      report("noSuchQueue", {
+        at: type.at,
+        params: { queue },
+        help: `Use one of ${listed(queues)}.`,
+      });
+    },
   },
 });

@@ -3,6 +3,7 @@ import type { Span } from "../../text/source.ts";
 import { edit, type FixMaker, removedTogether, renamed } from "../fixes.ts";
 import { isRole, listed, milvusComponents } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
+import { values } from "../yaml-examples.ts";
 
 export const unsupportedRole = defineRule({
   code: "unsupported-role",
@@ -59,6 +60,16 @@ export const unsupportedRole = defineRule({
         report("replaced", { ...place, params: { ...params, successor, its } });
       }
     }
+  },
+  yaml: {
+    via: "program",
+    needs: ["version"],
+    isTolerated: true,
+    help: "Remove the role, or use the one that replaces it.",
+    examples: {
+      wrong: values("image: { all: { tag: v2.4.23 } }", "streaming: { enabled: true }"),
+      right: values("image: { all: { tag: v2.4.23 } }", "streaming: { enabled: false }"),
+    },
   },
 });
 

@@ -1,8 +1,10 @@
 /** The Woodpecker service needs Milvus 3.0, distributed mode, three members and an object store it can reach. */
+
 import { hasFeature } from "../../catalog/version.ts";
 import { write } from "../fixes.ts";
 import { dependencyOf, externalOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
+import { values } from "../yaml-examples.ts";
 
 const embed = "plain `woodpecker`, which runs inside Milvus.";
 
@@ -73,5 +75,19 @@ export const unsupportedWoodpeckerService = defineRule({
           help: `Add \`credentials\` to \`external ${store}\`, or use ${embed}`,
         });
     }
+  },
+  yaml: {
+    via: "program",
+    needs: ["version", "settings"],
+    isTolerated: true,
+    help: "Run Woodpecker inside Milvus.",
+    examples: {
+      wrong: values(
+        "streaming: { enabled: true, woodpecker: { embedded: false } }",
+        "woodpecker: { enabled: true }",
+        "pulsarv3: { enabled: false }",
+      ),
+      right: values("woodpecker: { enabled: true }", "pulsarv3: { enabled: false }"),
+    },
   },
 });

@@ -1,0 +1,38 @@
+import { isAtLeast } from "../../catalog/version.ts";
+import { etcdOption } from "../../read/cluster/commands.ts";
+import { splitAddresses } from "../../read/cluster/dialled.ts";
+import { hostOf, isLoopback } from "../../read/cluster/stores.ts";
+import { currentText } from "../../read/value.ts";
+import { defineFileRule, message } from "../rule.ts";
+import { sharesLoopback } from "../view-queries.ts";
+
+export const advertisedLoopback = defineFileRule({
+  code: "advertised-loopback",
+  severity: "warning",
+  summary: "etcd tells its clients an address that they cannot reach",
+  why: "From 2.5 on, Milvus checks the health of etcd at the advertised address.",
+  help: "Advertise the name that Milvus dials.",
+  source: "milvus-io/milvus#39538, #40804",
+  messages: { loopback: message`${"name"} advertises ${"host"} to its clients` },
+  examples: {
+    wrong: {
+      etcd: "command: etcd --data-dir /etcd --listen-client-urls http://0.0.0.0:2379 --advertise-client-urls http://127.0.0.1:2379",
+    },
+    right: {},
+  },
+  check({ servers, version, roles: [role], report }) {
+    if (role === undefined || sharesLoopback(role)) return;
+    for (const server of servers.filter(({ product }) => product === "etcd")) {
+      const urls = etcdOption(server, "advertise-client-urls");
+      const hosts = splitAddresses(currentText(urls)).map(hostOf);
+      if (!urls?.at || !hosts.every(isLoopback)) continue;
+      report("loopback", {
+        at: urls.at,
+        component: server.component,
+        params: { name: server.name, host: hosts[0] ?? "" },
+        severity: version !== undefined && isAtLeast(version, "2.5.0") ? "warning" : "note",
+        help: `Advertise http://${server.hosts[0]}:2379.`,
+      });
+    }
+  },
+});

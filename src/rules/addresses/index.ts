@@ -1,0 +1,3 @@
+export { advertisedLoopback } from "./advertised-loopback.ts";
+export { missingRole } from "./missing-role.ts";
+export { unknownHost } from "./unknown-host.ts";

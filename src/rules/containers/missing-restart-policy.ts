@@ -1,0 +1,23 @@
+import { currentText } from "../../read/value.ts";
+import { defineFileRule, message } from "../rule.ts";
+import { lackOf } from "../view-queries.ts";
+
+export const missingRestartPolicy = defineFileRule({
+  code: "missing-restart-policy",
+  severity: "warning",
+  summary: "a container is not restarted after a crash or a reboot",
+  why: "Milvus exits whenever it loses etcd for a moment, and then stays down.",
+  help: "Add `restart: unless-stopped`.",
+  source: "docs.docker.com/reference/compose-file/services, restart",
+  messages: { missing: message`${"subject"} no restart policy` },
+  examples: {
+    wrong: { standalone: "restart:" },
+    right: {},
+  },
+  check({ servers, report }) {
+    const lack = lackOf(
+      servers.filter(({ restart, product }) => currentText(restart) === "no" && product !== "attu"),
+    );
+    if (lack) report("missing", lack);
+  },
+});

@@ -1,0 +1,55 @@
+import type { Disk, Store, Workload } from "../../read/view.ts";
+import { listed } from "../../text/lists.ts";
+import { defineFileRule, message } from "../rule.ts";
+import type { Viewed } from "../yaml.ts";
+
+const contents = { metadata: "the metadata", objects: "the objects", queue: "the messages" };
+
+export const unmountedData = defineFileRule({
+  code: "unmounted-data",
+  severity: "warning",
+  summary: "a store keeps its data outside any volume",
+  why: "The data is lost when the container is removed, for example by `docker compose down` or a new pod.",
+  help: "Copy the data out of the running container, then mount a volume there.",
+  source: "docs.docker.com/engine/storage",
+  messages: { lost: message`${"name"} keeps ${"what"}, without a persistent volume` },
+  examples: {
+    wrong: { etcd: "volumes: [./etcd:/data]" },
+    right: {},
+  },
+  check(context) {
+    for (const server of context.servers) {
+      const lost = context.stores.flatMap((store) =>
+        store.disks
+          .filter((disk) => disk.workload === server.name && disk.kind === "none")
+          .slice(0, 1)
+          .map((disk) => ({ store, disk })),
+      );
+      if (lost[0] === undefined) continue;
+      const { store, disk } = lost[0];
+      const what = listed(lost.map((one) => `${contents[one.store.kind]} in ${one.disk.path}`));
+      context.report("lost", {
+        at: disk.source.at ?? server.at,
+        component: server.component,
+        params: { name: server.name, what },
+        help: `Copy the data out of the running container first. Then ${remedy(context, server, store, disk)}.`,
+        severity: context.environment === "production" ? "error" : undefined,
+      });
+    }
+  },
+});
+
+function remedy({ spell, view }: Viewed, server: Workload, store: Store, { path }: Disk): string {
+  if (path.endsWith("default.etcd"))
+    return "set the variable ETCD_DATA_DIR to a folder in a volume";
+  const field = spell("disk", server)?.replace("QUEUE", view.stores[2]?.product ?? "");
+  if (!server.isInstalled) {
+    const isOwn = store.placement === "inside" && path.startsWith("/var/lib/milvus/");
+    return `mount a volume at ${isOwn ? "/var/lib/milvus" : path} in \`${field}\``;
+  }
+  const isHidden =
+    server.product === "milvus" && server.mounts.some(({ kind }) => kind === "claim");
+  return isHidden && path.startsWith("/var/lib/milvus/data")
+    ? "set `standalone.disk.enabled: false`: its temporary folder hides the volume"
+    : `turn on \`${field}\``;
+}

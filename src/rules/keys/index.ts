@@ -1,0 +1,3 @@
+export { ignoredConfigFile } from "./ignored-config-file.ts";
+export { unknownChartKey } from "./unknown-chart-key.ts";
+export { unusedStore } from "./unused-store.ts";

@@ -1,0 +1,20 @@
+import { defineFileRule, message } from "../rule.ts";
+import { values } from "../yaml-examples.ts";
+
+export const unknownChartKey = defineFileRule({
+  code: "unknown-chart-key",
+  severity: "warning",
+  summary: "the chart does not read a key of the values",
+  why: "Helm ignores the key without a warning.",
+  help: 'See `helm show values milvus/milvus`. Keys of milvus.yaml belong in `extraConfigFiles."user.yaml"`.',
+  source: "zilliztech/milvus-helm charts/milvus/templates",
+  messages: { unread: message`the chart does not read "${"key"}"` },
+  examples: {
+    wrong: values("queryNode: { replicaCount: 2 }"),
+    right: values("queryNode: { replicas: 2 }"),
+  },
+  check({ view, report }) {
+    for (const { path, at, isDead } of view.ignored)
+      if (isDead) report("unread", { at, params: { key: path.join(".") } });
+  },
+});

@@ -1,0 +1,36 @@
+import { productOf } from "../../catalog/products.ts";
+import { get } from "../../read/node.ts";
+import { defineFileRule, message } from "../rule.ts";
+import { values } from "../yaml-examples.ts";
+
+export const unusedStore = defineFileRule({
+  code: "unused-store",
+  severity: "warning",
+  summary: "the chart deploys a store that Milvus does not use",
+  why: "Its pods and volumes cost memory and disk for nothing.",
+  help: "Turn it off, if it never held data of this cluster.",
+  source: "zilliztech/milvus-helm charts/milvus/templates/config.tpl",
+  messages: { unused: message`the chart deploys ${"name"}, but Milvus uses ${"used"}` },
+  examples: {
+    wrong: values("woodpecker: { enabled: true }"),
+    right: values("woodpecker: { enabled: true }", "pulsarv3: { enabled: false }"),
+  },
+  check({ view, servers, hasSettings, report }) {
+    if (!view.chart || !hasSettings) return;
+    for (const { name, product = "", at, node, isInstalled } of servers) {
+      const store = view.stores.find(({ kind }) => kind === productOf(product)?.kind);
+      if (!isInstalled || store === undefined || store.workloads.includes(name)) continue;
+      // With an unknown release, an address in the values may well be this store's.
+      if (store.addresses.some(({ text }) => text.includes(`-${name}`))) continue;
+      // Values that turn `pulsar` on or off may be for a chart that has no `pulsarv3` yet.
+      if (node === undefined && view.milvus.kind === "unknown" && get(view.root, product)) continue;
+      const used = store.placement === "external" ? `an external ${store.product}` : store.product;
+      report("unused", {
+        at,
+        component: product,
+        params: { name, used },
+        help: `Write \`${name}.enabled: false\`, if it never held data of this cluster.`,
+      });
+    }
+  },
+});

@@ -1,0 +1,104 @@
+/** Questions about a view that several rules ask. */
+import type { Diagnostic } from "../diagnostics/diagnostic.ts";
+import { currentText } from "../read/value.ts";
+import type { Port, Store, View, Workload } from "../read/view.ts";
+import { groupBy, listed, uniqueBy } from "../text/lists.ts";
+import type { Span } from "../text/source.ts";
+import type { Viewed } from "./yaml.ts";
+
+export function serversOf({ servers }: Viewed, store: Store): readonly Workload[] {
+  return store.placement === "deployed"
+    ? servers.filter(({ name }) => store.workloads.includes(name))
+    : [];
+}
+
+export function namesOf(workloads: readonly Workload[]): string {
+  const names = workloads.map(({ name }) => name);
+  return listed(names.length > 5 ? [...names.slice(0, 4), `${names.length - 4} more`] : names);
+}
+
+interface Lack {
+  readonly first: Workload;
+  readonly at: Span;
+  readonly component: string;
+  /** `etcd and minio have`. */
+  readonly params: { readonly subject: string };
+}
+
+/** One place for all workloads that lack the same thing, at Milvus if it is among them. */
+export function lackOf(workloads: readonly Workload[]): Lack | undefined {
+  const first = workloads.find(({ product }) => product === "milvus") ?? workloads[0];
+  const subject = `${namesOf(workloads)} ${workloads.length > 1 ? "have" : "has"}`;
+  return first && { first, at: first.at, component: first.component, params: { subject } };
+}
+
+/** On the host's network or in that of another container, `localhost` can be somebody else. */
+export function sharesLoopback({ networks }: Workload): boolean {
+  return networks.some(({ key }) => key === "host" || key.includes(":"));
+}
+
+export function areConnected(one: Workload, other: Workload): boolean {
+  return one.networks.some(({ name }) =>
+    other.networks.some((network) => currentText(network.name) === currentText(name)),
+  );
+}
+
+/** A copied milvus.yaml has the keys and defaults of another release, which nobody chose. */
+export function isCopiedKey({ primary }: Diagnostic, { settings }: View): boolean {
+  return [...settings.values()].some(({ at, from }) => at === primary && from === "base");
+}
+
+export interface Published {
+  readonly workload: Workload;
+  readonly port: Port;
+}
+
+/** The host ports that the cluster publishes, each with a different entry that wants the same port. */
+export function hostPorts({
+  view,
+  servers,
+}: Viewed): (Published & { rival?: Published | undefined })[] {
+  const published = [...servers, ...view.neighbours.filter(({ count }) => count > 0)].flatMap(
+    (workload) =>
+      workload.ports
+        .filter((port) => port.via === "host" && Number(currentText(port.published)) > 0)
+        .map((port) => ({ workload, port })),
+  );
+  const groups = groupBy(published, ({ port }) => currentText(port.published));
+  return [...groups.values()].flatMap(([first, ...rest]) => {
+    if (first === undefined || !servers.includes(first.workload)) return [];
+    const rival = rest.find(
+      ({ workload, port }) =>
+        overlap(first.port, port) &&
+        (workload !== first.workload || port.target !== first.port.target),
+    );
+    return [{ ...first, rival }];
+  });
+}
+
+function overlap(one: Port, other: Port): boolean {
+  const [a, b] = [currentText(one.address), currentText(other.address)];
+  return a === b || ((a === "" || b === "") && !`${a}${b}`.includes(":"));
+}
+
+interface Opening {
+  readonly at: Span;
+  readonly component: string;
+  readonly params: { readonly service: string; readonly name: string; readonly field: string };
+}
+
+/** The node ports and load balancers in front of the ports that `isMeant` selects. */
+export function openingsOf(
+  { servers, spell }: Viewed,
+  isMeant: (server: Workload, port: Port) => boolean,
+): readonly Opening[] {
+  return servers.flatMap((server) => {
+    const { name, component, ports } = server;
+    const open = ports.filter((port) => port.via !== "host" && isMeant(server, port));
+    return uniqueBy(open, ({ via }) => via).map(({ via, at }) => ({
+      at,
+      component,
+      params: { service: via.replace("-", " "), name, field: spell("ports", server) ?? "type" },
+    }));
+  });
+}

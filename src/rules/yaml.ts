@@ -1,0 +1,87 @@
+/** How a rule applies to YAML files, and what its own check of the view gets. Only types: no reader is loaded. */
+import type { CodeDefinition, Place, WithParams } from "../diagnostics/define.ts";
+import type { Diagnostic } from "../diagnostics/diagnostic.ts";
+import type { Deployment } from "../model/schema.ts";
+import type { Reader, Spelled, Store, Unread, View, Workload } from "../read/view.ts";
+import type { Span } from "../text/source.ts";
+import type { YamlExample } from "./yaml-examples.ts";
+
+type Messages = CodeDefinition["messages"];
+
+export type OnYaml<M extends Messages> = ViaProgram<M> | ViaView<M> | Never;
+
+/** The rule's check of the IR runs on the program that the files decompile to. */
+export interface ViaProgram<M extends Messages> extends Applied {
+  readonly via: "program";
+  /** What must be known for the finding to be certain. */
+  readonly needs?: readonly ("version" | "settings")[];
+  /** An error in programs, but a warning here, because such a deployment can be running. */
+  readonly isTolerated?: true;
+  /** Drops a finding, which is already at its place in the YAML. */
+  readonly unless?: (finding: Diagnostic, view: View) => boolean;
+  /** For further cases that no program can say. */
+  check?(context: ViewContext<M>): void;
+}
+
+/** The rule has its own check of what the files deploy. */
+export interface ViaView<M extends Messages> extends Applied {
+  readonly via: "view";
+  check(context: ViewContext<M>): void;
+}
+
+interface Never {
+  readonly via: "never";
+  /** A sentence for `milvusc explain`. */
+  readonly reason: string;
+}
+
+interface Applied {
+  /** Replaces the rule's help, if that speaks of statements. */
+  readonly help?: string | ((wording: Wording) => string);
+  readonly examples: { readonly wrong: YamlExample; readonly right: YamlExample };
+}
+
+/** Words of the file's format, for a help. */
+export interface Wording {
+  /** The field of the affected component, in backticks. */
+  readonly field: (setting: Spelled) => string;
+  /** How to set a configuration key: as a variable, or in the installer's section. */
+  readonly key: (name: string) => string;
+  /** How to keep a password out of the file. */
+  readonly secret: string;
+  /** The image that the rule's fix would write. */
+  readonly image: string | undefined;
+}
+
+/** One deployment in YAML files, and how much of it could be read. */
+export interface Viewed {
+  readonly view: View;
+  readonly spell: Reader["spell"];
+  readonly environment: Deployment["environment"];
+  /** Missing if the files do not tell, or the catalog lacks it. */
+  readonly version: string | undefined;
+  readonly unread: readonly Unread[];
+  /** The workloads of the cluster that keep running, and whose mounts and ports are known. */
+  readonly servers: readonly Workload[];
+  /** Those of `servers` that run Milvus. */
+  readonly roles: readonly Workload[];
+  /** Whether all of Milvus' configuration was read. */
+  readonly hasSettings: boolean;
+  /** The stores about which nothing is unread. */
+  readonly stores: readonly Store[];
+}
+
+export interface ViewContext<M extends Messages> extends Viewed {
+  readonly report: SpanReport<M>;
+}
+
+export interface SpanPlace extends Place {
+  readonly at: Span;
+  /** What `allow … for` names. */
+  readonly component?: string | undefined;
+}
+
+export type SpanReport<M extends Messages> = <V extends keyof M & string>(
+  variant: V,
+  place: SpanPlace & WithParams<M[V]>,
+) => void;
