@@ -2,6 +2,7 @@
 import { productOf } from "../catalog/products.ts";
 import { differences, isSame } from "../read/fields.ts";
 import type { View, Workload } from "../read/view.ts";
+import { isSameImage, isSameToday } from "./stores.ts";
 
 export interface ComponentChange {
   readonly name: string;
@@ -35,7 +36,12 @@ function compareComponent(name: string, before: View, after: View): readonly Com
     (path) =>
       !(path.includes("initContainers") && (path.includes("image") || path.includes("resources"))),
   );
-  const what = (own.length > 0 ? own : paths).map(wordOf);
+  const isRespelt =
+    pairs.every(([one, other]) => isSameImage(one.image, other?.image)) &&
+    pairs.some(([one, other]) => !isSameToday(one.image, other?.image));
+  const what = (own.length > 0 ? own : paths)
+    .map(wordOf)
+    .map((word) => (isRespelt && /^images?$|^repository$/.test(word) ? respelt : word));
   return [
     {
       name,
@@ -48,6 +54,9 @@ function compareComponent(name: string, before: View, after: View): readonly Com
     },
   ];
 }
+
+/** The containers are replaced all the same, but nothing new is pulled or run. */
+const respelt = "name of the same image";
 
 /** Maps YAML keys to their labels in messages. If several keys in a path match, the outermost wins. */
 const sections: Readonly<Record<string, string>> = {

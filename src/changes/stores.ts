@@ -1,11 +1,17 @@
 /** Decides whether two stores are the same place. Another spelling of a place is no change. */
 import { parseBytes } from "../model/quantity.ts";
+import { withRegistry } from "../model/registry.ts";
 import { joined, resolvedOf, type Value } from "../read/value.ts";
 import type { Disk, Store, Workload } from "../read/view.ts";
 
 /** Whether two values come to the same text, with `.env` and the defaults of their variables. */
 export function isSameToday(one: Value | undefined, other: Value | undefined): boolean {
   return isSameAs((text) => text, one, other);
+}
+
+/** Whether two names mean one image, as `milvusdb/milvus:v1` and `docker.io/milvusdb/milvus:v1` do. */
+export function isSameImage(one: Value | undefined, other: Value | undefined): boolean {
+  return isSameAs(withRegistry, one, other);
 }
 
 function isSameAs(

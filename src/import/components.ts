@@ -10,6 +10,7 @@ import {
 import { milvusImage } from "../catalog/images.ts";
 import { formatBytes, formatCpu, parseBytes } from "../model/quantity.ts";
 import { isMilvus } from "../model/queries.ts";
+import { withRegistry } from "../model/registry.ts";
 import type { Component } from "../model/schema.ts";
 import { resolvedOf } from "../read/value.ts";
 import { settingOf, type Variable, type Workload } from "../read/view.ts";
@@ -51,7 +52,8 @@ function image(draft: Draft, workload: Workload): Maybe {
   const hasGpu = Number(resolvedOf(workload.limits.gpu ?? workload.requests.gpu)) > 0;
   // An installer that chooses the image of Milvus takes that of the version.
   if (workload.isInstalled && text !== undefined && !/[:@]/.test(text)) return undefined;
-  if (text === undefined || text === milvusImage(draft.version, hasGpu)) return undefined;
+  if (text === undefined || withRegistry(text) === withRegistry(milvusImage(draft.version, hasGpu)))
+    return undefined;
   // A finding about an installer's own image has no line to point at.
   if (draft.isCheck && value?.at === undefined) return undefined;
   return statement(`image ${quoted(text)}`, value?.at);

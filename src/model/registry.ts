@@ -13,6 +13,16 @@ export function splitRegistry(image: string): readonly [host: string | undefined
   return hasHost ? [first, rest.join("/")] : [undefined, image];
 }
 
+/**
+ * The full name of an image: `milvusdb/milvus:v1` becomes `docker.io/milvusdb/milvus:v1`, and `haproxy` becomes
+ * `docker.io/library/haproxy`. Docker and containerd read a short name in this way. CRI-O 1.34 refuses a short name if
+ * its node searches several registries (cri-o/cri-o#9401).
+ */
+export function withRegistry(image: string): string {
+  const [host = dockerHub, name] = splitRegistry(image);
+  return host === dockerHub && !name.includes("/") ? `${host}/library/${name}` : `${host}/${name}`;
+}
+
 /** The registry to use instead of `upstream`. Falls back to the catch-all `registry` statement. */
 export function registryFor(upstream: string, { registries }: Registries): string | undefined {
   const find = (wanted?: string) => registries.find((one) => one.upstream === wanted);

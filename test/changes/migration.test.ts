@@ -84,7 +84,9 @@ test("a standalone keeps its version, its default disks and the fields that cann
       ]),
     );
   expectKept(
-    both("statefulset-standalone.yaml", ({ spec }) => spec.template.spec.containers[0].image),
+    both("statefulset-standalone.yaml", ({ spec }) =>
+      spec.template.spec.containers[0].image.replace("docker.io/", ""),
+    ),
   );
 });
 

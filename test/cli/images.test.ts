@@ -41,10 +41,17 @@ quay.io/coreos/etcd:v3.5.25
     expect(one.output).not.toContain("own.example.com");
   });
 
+  test("lists an image once although the targets spell it differently", async () => {
+    for (const more of [[], ["--mirror"], ["--format", "skopeo"]]) {
+      const { output } = await images(more.length === 0 ? "plain.mvs" : "a.mvs", ...more);
+      expect(output.split("\n").filter((line) => line.includes("v2.6.27"))).toHaveLength(1);
+    }
+  });
+
   test("--mirror prints the original and its copy", async () => {
     const { output } = await images("a.mvs", "--target", "k8s", "--mirror");
-    expect(output).toBe(`milvusdb/milvus:v2.6.27 reg.example.com/m/milvusdb/milvus:v2.6.27
-milvusdb/minio:RELEASE.2024-12-18T13-15-44Z reg.example.com/m/milvusdb/minio:RELEASE.2024-12-18T13-15-44Z
+    expect(output).toBe(`docker.io/milvusdb/milvus:v2.6.27 reg.example.com/m/milvusdb/milvus:v2.6.27
+docker.io/milvusdb/minio:RELEASE.2024-12-18T13-15-44Z reg.example.com/m/milvusdb/minio:RELEASE.2024-12-18T13-15-44Z
 quay.io/coreos/etcd:v3.5.25 reg.example.com/m/coreos/etcd:v3.5.25
 `);
   });

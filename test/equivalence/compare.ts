@@ -2,8 +2,9 @@
 
 import { parseAllDocuments } from "yaml";
 import type { OutputFile } from "../../src/emit/artifact.ts";
+import { asDeployed } from "../../src/emit/kubernetes/layout.ts";
 import type { Resolved } from "../../src/model/origins.ts";
-import { isMilvus, onKubernetes, shareNetwork } from "../../src/model/queries.ts";
+import { isMilvus, shareNetwork } from "../../src/model/queries.ts";
 import { readCompose } from "./from-compose.ts";
 import { graphOf, withoutAliases } from "./from-ir.ts";
 import { readKubernetes } from "./from-kubernetes.ts";
@@ -25,7 +26,7 @@ export function kubernetesDifferences(
     nameOf: ({ kind, metadata }) => (kind === "Job" ? undefined : metadata.name),
     isConfigured: isConfigured(one),
   });
-  const wanted = graphOf(onKubernetes(one.deployment));
+  const wanted = graphOf(asDeployed(one.deployment));
   return shown(differences(wanted, withPublished(wanted, found)));
 }
 

@@ -6,8 +6,9 @@ import { describe, expect, test } from "vitest";
 import { parse, parseDocument, stringify } from "yaml";
 import { invariant } from "../../src/diagnostics/diagnostic.ts";
 import { imagesOf } from "../../src/emit/emitted.ts";
+import { asDeployed } from "../../src/emit/kubernetes/layout.ts";
 import type { Resolved } from "../../src/model/origins.ts";
-import { isMilvus, onKubernetes } from "../../src/model/queries.ts";
+import { isMilvus } from "../../src/model/queries.ts";
 import { helm } from "../../targets/helm/target.ts";
 import { componentOf, frontOf, onlyPublished, unknown } from "../equivalence/chart.ts";
 import { graphOf } from "../equivalence/from-ir.ts";
@@ -18,6 +19,7 @@ import { resolved } from "../generator/deployment.ts";
 import { runs } from "../generator/runs.ts";
 import { compileFixture } from "../support/fixture.ts";
 import { programs } from "../targets/helm/programs.ts";
+import { hasRegistry } from "./charts/properties.ts";
 import { findHelms, type Helm, objectsIn, placeOf, template } from "./charts/render.ts";
 import { run, withOracle } from "./support.ts";
 
@@ -81,8 +83,8 @@ function queuesOf(objects: readonly Tree[]): { queues: number; errors: readonly 
   };
 }
 
-/** Images that only the chart or only `milvusc images` lists. */
-function unlistedImages(one: Resolved, objects: readonly Tree[]): readonly string[] {
+/** Images without a registry, and those that only the chart or only `milvusc images` lists. */
+function wrongImages(one: Resolved, objects: readonly Tree[]): readonly string[] {
   const pods = objects.map(({ spec }) => (spec?.jobTemplate?.spec ?? spec)?.template?.spec ?? {});
   const run = new Set<string>(
     pods.flatMap(({ containers, initContainers }) =>
@@ -90,7 +92,9 @@ function unlistedImages(one: Resolved, objects: readonly Tree[]): readonly strin
     ),
   );
   const listed = imagesOf(one, helm);
-  return [...run, ...listed].filter((image) => !run.has(image) || !listed.has(image));
+  return [...run, ...listed].filter(
+    (image) => !run.has(image) || !listed.has(image) || !hasRegistry(image),
+  );
 }
 
 /** Whether a warning says that this variable is dropped. */
@@ -113,7 +117,7 @@ function compared(one: Resolved, oracle: Helm, change?: Change) {
   const components = deployment.components.map((each) =>
     image && isMilvus(each) ? { ...each, image } : each,
   );
-  const wanted = graphOf(onKubernetes({ ...deployment, components }));
+  const wanted = graphOf(asDeployed({ ...deployment, components }));
   const found = readKubernetes({
     objects,
     nameOf: componentOf(deployment),
@@ -125,7 +129,7 @@ function compared(one: Resolved, oracle: Helm, change?: Change) {
   return {
     problems,
     ...queuesOf(objects),
-    images: unlistedImages(one, objects),
+    images: wrongImages(one, objects),
     differences: shown(
       unknown(differences(wanted, onlyPublished(wanted, found))).filter(
         ({ where }) => !isReported(where, one),

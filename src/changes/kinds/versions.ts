@@ -5,7 +5,7 @@ import { resolvedOf, type Value } from "../../read/value.ts";
 import { type Store, settingOf, type View } from "../../read/view.ts";
 import { defineChange, type Found } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
-import { contentsOf, isSameToday } from "../stores.ts";
+import { contentsOf, isSameImage } from "../stores.ts";
 
 export function versionOf({ milvus }: View): string | undefined {
   return /^\d+\.\d+\.\d+/.exec(resolvedOf(milvus) ?? "")?.[0];
@@ -91,7 +91,7 @@ const unknownVersion = defineChange({
     const [old, now] = [before, after].map(
       ({ workloads }) => workloads.find(({ product }) => product === "milvus")?.image,
     );
-    if (isSameToday(old, now)) return [];
+    if (isSameImage(old, now)) return [];
     const message = `${old?.text ?? "the default image"} becomes ${now?.text ?? "the default image"}`;
     return [{ object: "all data", message, causes: [["milvusVersion"]], at: now?.at }];
   },

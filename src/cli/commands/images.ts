@@ -5,9 +5,9 @@ import type { Yaml } from "../../emit/artifact.ts";
 import { imagesOf } from "../../emit/emitted.ts";
 import { printYaml } from "../../emit/yaml.ts";
 import { type Built, build, loadTargets } from "../../index.ts";
-import { dockerHub, redirected, splitRegistry } from "../../model/registry.ts";
+import { dockerHub, redirected, splitRegistry, withRegistry } from "../../model/registry.ts";
 import type { Deployment } from "../../model/schema.ts";
-import { compareText, groupBy } from "../../text/lists.ts";
+import { compareText, groupBy, uniqueBy } from "../../text/lists.ts";
 import {
   type Call,
   type Command,
@@ -70,10 +70,10 @@ async function listImages(call: Call): Promise<number> {
   await report(call.host, errors);
   if (exitOf(errors) !== exitCodes.success) return exitCodes.errors;
   const used = await collect(call, built);
-  if (!isSkopeo && !call.has("mirror")) return printLines(call, used.flatMap(imagesIn));
+  if (!isSkopeo && !call.has("mirror")) return printLines(call, imagesIn(used));
   const originals = await collect(call, await compile(true));
   if (!isSkopeo) return printPairs(call, originals, used);
-  call.host.writeOutput(printYaml([skopeoList(originals.flatMap(imagesIn))]));
+  call.host.writeOutput(printYaml([skopeoList(imagesIn(originals))]));
   return exitCodes.success;
 }
 
@@ -82,8 +82,12 @@ interface Images {
   readonly images: ReadonlySet<string>;
 }
 
-function imagesIn({ images }: Images): readonly string[] {
-  return [...images];
+/** Each image once, although Compose and Kubernetes spell its name differently. */
+function imagesIn(clusters: readonly Images[]): readonly string[] {
+  return uniqueBy(
+    clusters.flatMap(({ images }) => [...images]),
+    withRegistry,
+  );
 }
 
 /** Collects the images of each selected cluster, skipping targets that do not support the cluster. */
@@ -112,13 +116,19 @@ function sorted(texts: readonly string[]): readonly string[] {
 
 /** Prints each original image next to its mirror in the user's registry. Explicitly set images have no mirror. */
 function printPairs(call: Call, originals: readonly Images[], used: readonly Images[]): number {
-  const pairs = used.flatMap(({ deployment, images: own }, index) =>
-    [...(originals[index]?.images ?? [])].flatMap((original) => {
+  const pairs = used.flatMap(({ deployment, images: own }, index) => {
+    const running = new Set([...own].map(withRegistry));
+    return [...(originals[index]?.images ?? [])].flatMap((original) => {
       const copy = redirected(original, deployment);
-      return copy !== original && own.has(copy) ? [`${original} ${copy}`] : [];
-    }),
-  );
-  if (pairs.length > 0) return printLines(call, pairs);
+      return copy !== original && running.has(withRegistry(copy)) ? [[original, copy]] : [];
+    });
+  });
+  const lines = uniqueBy(pairs, (pair) => pair.map(withRegistry).join(" "));
+  if (lines.length > 0)
+    return printLines(
+      call,
+      lines.map((pair) => pair.join(" ")),
+    );
   throw new UsageError(
     "all images come from their original registry",
     'Write `registry "HOST/PATH"` into the cluster to use copies in your own one.',

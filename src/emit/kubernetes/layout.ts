@@ -6,6 +6,7 @@ import {
   isMilvus,
   onKubernetes,
 } from "../../model/queries.ts";
+import { withRegistry } from "../../model/registry.ts";
 import type {
   Component,
   Connection,
@@ -14,6 +15,7 @@ import type {
   Publication,
 } from "../../model/schema.ts";
 import { namespaceOf } from "../../model/target-settings.ts";
+import { once } from "../../text/once.ts";
 import { type KubernetesSettings, readSettings } from "./settings.ts";
 
 export interface Layout {
@@ -30,8 +32,18 @@ export interface Layout {
   readonly client: Client;
 }
 
-export function layOut(whole: Deployment, target: string): Layout {
+/** What the Kubernetes targets deploy. Each image has its registry, which CRI-O needs. */
+export const asDeployed = once((whole: Deployment): Deployment => {
   const deployment = onKubernetes(whole);
+  const components = deployment.components.map((component) => ({
+    ...component,
+    image: withRegistry(component.image),
+  }));
+  return { ...deployment, components };
+});
+
+export function layOut(whole: Deployment, target: string): Layout {
+  const deployment = asDeployed(whole);
   const options = readSettings(deployment, target);
   return {
     deployment,

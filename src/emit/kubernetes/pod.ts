@@ -112,24 +112,34 @@ export function podAntiAffinity(over: keyof typeof topologyKeys, matchLabels: La
 /** Linters flag lower user IDs, because they may collide with users on the node. */
 const highId = 10_000;
 
-export function podSecurity(
-  { confinement: { uid, gid, groups } }: Component,
-  { assignedIds }: KubernetesSettings,
-): Yaml {
+const groupsNote = { before: "Needed to execute programs of the image." };
+
+/**
+ * The group that owns the files of the image, for a pod that runs as another user. OpenShift runs each container in
+ * group 0, and its constraint `restricted-v2` admits any further group (`supplementalGroups: RunAsAny`).
+ */
+export function imageGroups({ user }: Component): Yaml {
+  return user === undefined || user.gid === 0 ? undefined : noted([user.gid], groupsNote);
+}
+
+export function podSecurity(component: Component, { assignedIds }: KubernetesSettings): Yaml {
+  const { uid, gid, groups } = component.confinement;
   const seccompProfile = { type: "RuntimeDefault" };
-  // OpenShift adds a user and an `fsGroup` from the range of the namespace, and runs each container in group 0.
+  // OpenShift adds a user and an `fsGroup` from the range of the namespace.
   if (assignedIds)
-    return { runAsNonRoot: true, fsGroupChangePolicy: "OnRootMismatch", seccompProfile };
+    return {
+      runAsNonRoot: true,
+      fsGroupChangePolicy: "OnRootMismatch",
+      supplementalGroups: imageGroups(component),
+      seccompProfile,
+    };
   return {
     runAsNonRoot: true,
     runAsUser: uid,
     runAsGroup: gid,
     fsGroup: gid,
     fsGroupChangePolicy: "OnRootMismatch",
-    supplementalGroups:
-      groups.length === 0
-        ? undefined
-        : noted(groups, { before: "Needed to execute programs of the image." }),
+    supplementalGroups: groups.length === 0 ? undefined : noted(groups, groupsNote),
     seccompProfile,
   };
 }

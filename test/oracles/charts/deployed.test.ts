@@ -112,6 +112,7 @@ withOracle("helm", findAll, ({ helms, server }) => {
     });
     Object.assign(metadata, { labels: {}, annotations: {} });
     Object.assign(spec.containers[0], {
+      image: "milvusdb/etcd:3.5.25-r1",
       env: [],
       resources: { requests: { cpu: 2 }, limits: { cpu: "500m" } },
     });
@@ -128,6 +129,7 @@ withOracle("helm", findAll, ({ helms, server }) => {
       "leave the cluster",
       "0 policies",
       "names a user",
+      "short image name",
     ])
       expect(found).toContain(words);
     expect(refusals(objects)).toContain("less than or equal to cpu limit");

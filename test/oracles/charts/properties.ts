@@ -257,9 +257,23 @@ function* platform({ workloads, options, named, isWarned }: World) {
     )
       yield `${name} has the wrong storage class`;
     const hasIds = /"(?:runAsUser|runAsGroup|fsGroup)":\d/.test(JSON.stringify(pod));
+    const groups = pod.securityContext?.supplementalGroups ?? [];
+    if (options.assignedIds && isMilvus(owner) && owner.user && !groups.includes(owner.user.gid))
+      yield `${name} lacks the group of its image`;
     if (options.assignedIds && hasIds && !(isMilvus(owner) && isWarned("IDs")))
       yield `${name} names a user or group`;
   }
+}
+
+/** CRI-O refuses an image without a registry. */
+function* images({ workloads }: World) {
+  for (const { name, containers } of workloads)
+    for (const { image } of containers)
+      if (!hasRegistry(image)) yield `${name} has the short image name ${image}`;
+}
+
+export function hasRegistry(image: string): boolean {
+  return /^(?:[^/]+[.:][^/]+|localhost)\//.test(image);
 }
 
 export function violations(input: Input): readonly string[] {
@@ -274,6 +288,7 @@ export function violations(input: Input): readonly string[] {
     exposed,
     policies,
     platform,
+    images,
   ];
   return properties.flatMap((property) => [...property(world)]);
 }

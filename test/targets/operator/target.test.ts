@@ -99,7 +99,7 @@ test("a standalone cluster in one line", () => {
   expect(metadata).toMatchObject({ name: "prod", namespace: "prod" });
   expect(spec.mode).toBe("cluster");
   expect(spec.components).toMatchObject({
-    image: "milvusdb/milvus:v2.6.27",
+    image: "docker.io/milvusdb/milvus:v2.6.27",
     proxy: { replicas: 2, serviceType: "ClusterIP", port: 19530 },
     queryNode: { replicas: 2 },
     mixCoord: { replicas: 1 },
