@@ -191,6 +191,7 @@ export const bindCodes = defineCodes({
       unknown: message`this cluster has no component "${"name"}"`,
       endpoint: message`"${"component"}" has no endpoint "${"name"}", only ${"known"}`,
       none: message`"${"component"}" has no endpoint to expose`,
+      rest: message`"${"component"}" has no separate port for REST`,
     },
     examples: {
       wrong: "cluster a standalone < milvus 2.6.27; expose minio.consol 9001 >",

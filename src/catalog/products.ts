@@ -69,7 +69,7 @@ export function productOf(name: string): Product | undefined {
 
 /** Endpoints that `expose` accepts, the default one first. */
 export function exposableEndpoints(group: string): readonly string[] {
-  if (group === "proxy" || group === "standalone") return ["client", "metrics"];
+  if (group === "proxy" || group === "standalone") return ["client", "rest", "metrics"];
   if (roleNames.includes(group)) return ["metrics"];
   return productOf(group)?.exposable ?? [];
 }

@@ -38,9 +38,12 @@ export function overlay(
     record("aliases", written);
     context.record.written(["components", name, "aliases", alias], written.words);
   }
+  const usual = redirected(planned.image, context);
+  const pinned = textOf(image, "image")?.match(/^(.*)@/)?.[1];
+  const isUsual = image === undefined || pinned === usual || pinned === planned.image;
   return {
     ...planned,
-    image: textOf(image, "image") ?? redirected(planned.image, context),
+    image: textOf(image, "image") ?? usual,
     variables: [
       ...planned.variables.filter((one) => variables.every((own) => own.name !== one.name)),
       ...variables.map((one) => ({
@@ -63,7 +66,8 @@ export function overlay(
     },
     restart: (wordOf(restart) ?? "unless-stopped") as Component["restart"],
     // A custom image keeps the default capabilities, which it may need, for example to switch users at startup.
-    capabilities: image === undefined ? planned.capabilities : undefined,
+    // The default image with a digest is not a custom one.
+    capabilities: isUsual ? planned.capabilities : undefined,
   };
 }
 

@@ -87,19 +87,32 @@ function readExpose(
   const isAdvertised = asked === usual && group.some((one) => serves(one, outsideEndpoint));
   const endpoint = isAdvertised ? outsideEndpoint : asked;
   const component = group.find((one) => serves(one, endpoint));
+  if (known.includes(asked) && asked === "rest" && component === undefined) {
+    // A child with `tls off` can take back the `expose` of its parent.
+    if (!hasWord(bound, "off"))
+      context.report("unknown-component", "rest", {
+        at,
+        params: { component: name },
+        help:
+          hasWord(context.cluster.body.get("tls"), "off") || !context.cluster.body.has("tls")
+            ? "Remove this statement: without `tls`, the client port also serves REST."
+            : "Remove this statement, or use a newer Milvus: this one serves REST on the metrics port.",
+      });
+    return [];
+  }
   if (!known.includes(asked) || component === undefined) {
-    const near = suggest(asked, known);
+    const present = known.filter((one) => group.some((member) => serves(member, one)));
+    const near = suggest(asked, present);
     context.report("unknown-component", "endpoint", {
       at,
-      params: { component: name, name: asked, known: known.join(", ") },
+      params: { component: name, name: asked, known: present.join(", ") },
       fixes: nearestFix(at, near && { ...near, name: `${name}.${near.name}` }),
     });
     return [];
   }
   const outside = kindOf("host-port", argumentOf(bound, "port"));
+  // Recorded for `off` too, so that a rule can tell a closed port from a forgotten one.
+  context.record.written(publicationPath({ component: component.name, endpoint }), bound.words);
   if (hasWord(bound, "off") || outside === undefined) return [];
-  const { port, address } = outside;
-  const publication = { component: component.name, endpoint, port, address };
-  context.record.written(publicationPath(publication), bound.words);
-  return [publication];
+  return [{ component: component.name, endpoint, port: outside.port, address: outside.address }];
 }

@@ -46,6 +46,7 @@ export function changeNotes(
     ...documentationNote(before.deployment, deployment, platform),
     ...roleNotes(before.deployment, deployment),
     ...imageNotes(before.deployment, deployment),
+    ...digestNotes(before.deployment, deployment),
     ...ownerNotes(before.deployment, deployment, platform),
     ...keyNotes(before.deployment, deployment),
     ...reasons,
@@ -98,6 +99,23 @@ function imageNotes(before: Deployment, after: Deployment): readonly string[] {
     return isMoved ? [`${group} ${releaseOf(image)}`] : [];
   });
   return moved.length === 0 ? [] : [`Other images change, too: ${listed([...new Set(moved)])}.`];
+}
+
+/** A digest wins over the tag, so the step removes it from each image that changes. */
+function digestNotes(before: Deployment, after: Deployment): readonly string[] {
+  const pinned = before.components.filter(({ image }) => image.includes("@"));
+  const unpinned = after.components
+    .filter(
+      ({ product, image }) => !image.includes("@") && pinned.some((one) => one.product === product),
+    )
+    .filter(
+      ({ name }) => !before.components.some((one) => one.name === name && !pinned.includes(one)),
+    );
+  return [...new Set(unpinned.map(({ image }) => image))].map(
+    (image) =>
+      `The digest of the old image is removed. To pin ${image}, add the digest that ` +
+      `\`docker buildx imagetools inspect ${image}\` prints.`,
+  );
 }
 
 function ownerNotes(before: Deployment, after: Deployment, platform: Platform): readonly string[] {

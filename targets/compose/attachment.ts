@@ -1,9 +1,15 @@
 /**
- * Decides which networks each container joins. A Milvus replica registers a single address for its peers to use, so it
- * joins only one network. On its other networks, the load balancer stands in for it.
+ * Decides which networks each container joins. A Milvus replica registers one of its addresses, which all other roles
+ * must reach. So it joins one network of the cluster, and a shared network only together with all other roles. On its
+ * other networks, the load balancer stands in for it.
  */
 import { takeName } from "../../src/emit/target.ts";
-import { componentsByName, isBalanced, publishedEndpoint } from "../../src/model/queries.ts";
+import {
+  componentsByName,
+  isBalanced,
+  isMilvus,
+  publishedEndpoint,
+} from "../../src/model/queries.ts";
 import type {
   Component,
   Deployment,
@@ -30,7 +36,7 @@ export interface Served {
 export interface Attachments {
   /** The networks that each component's containers join, in declaration order. */
   readonly networksOf: ReadonlyMap<string, readonly string[]>;
-  /** Components restricted to one network, although the program lists them in several. */
+  /** Components that are on fewer networks than the program lists them in. */
   readonly pinned: ReadonlySet<string>;
   /** Components that may join only one network, but need several to reach their peers. Reported as an error. */
   readonly unattachable: readonly Component[];
@@ -73,24 +79,38 @@ export function attach(deployment: Deployment): Attachments {
     ]),
   );
   const { onlyNetworkOf, unattachable } = chooseNetworks(deployment, networksOf);
-  for (const [name, home] of onlyNetworkOf) networksOf.set(name, [home]);
-  const isJoined = ({ name }: Component) =>
+  const pinned = new Set<string>();
+  for (const component of deployment.components) {
+    const home = onlyNetworkOf.get(component.name);
+    if (home === undefined) continue;
+    const shared = joined
+      .filter(({ members }) => members.includes(component.name))
+      .filter((one) => !isMilvus(component) || rolesOutside(one, deployment).length === 0);
+    const names = [...new Set([home, ...shared.map(({ name }) => name)])];
+    if (names.length < (networksOf.get(component.name)?.length ?? 0)) pinned.add(component.name);
+    networksOf.set(component.name, names);
+  }
+  const isAbsent = ({ name }: Component) =>
     joined.some(
-      (one) => one.setting.members.includes(name) && one.name !== onlyNetworkOf.get(name),
+      (one) => one.setting.members.includes(name) && !networksOf.get(name)?.includes(one.name),
     );
-  const served = findServed(
-    deployment,
-    deployment.components.filter((one) => onlyNetworkOf.has(one.name) && isJoined(one)),
-  );
+  const served = findServed(deployment, deployment.components.filter(isAbsent));
   return {
     networksOf,
-    pinned: new Set(onlyNetworkOf.keys()),
+    pinned,
     unattachable,
     joined,
     opened: findOpened(deployment, networksOf),
     served,
     balancerNetworks: placeBalancer(deployment, served, networks, networksOf),
   };
+}
+
+/** The Milvus roles that are not members of a network. */
+export function rolesOutside({ members }: Network, { components }: Deployment): readonly string[] {
+  return components.flatMap((one) =>
+    isMilvus(one) && !members.includes(one.name) ? one.name : [],
+  );
 }
 
 /** For each group of interconnected replicas, picks one network that contains the group and all its peers. */

@@ -1,6 +1,6 @@
 /** Top-level networks, per-service networks and published ports. */
 import { nonEmpty, noted, type Yaml } from "../../src/emit/artifact.ts";
-import { publishedEndpoint } from "../../src/model/queries.ts";
+import { isMilvus, publishedEndpoint } from "../../src/model/queries.ts";
 import type { Component, Publication } from "../../src/model/schema.ts";
 import type { Attachments } from "./attachment.ts";
 import type { Layout } from "./layout.ts";
@@ -54,17 +54,26 @@ export function serviceNetworks(component: Component, { attachments }: Layout): 
   const names = attachments.networksOf.get(component.name) ?? [];
   const aliases = [...(isSplit(component) ? [component.name] : []), ...component.aliases];
   const replicas = replicasHost(component, attachments);
-  if (replicas !== component.name) aliases.unshift(replicas);
-  const networks = networkList(names, () => aliases);
-  return attachments.pinned.has(component.name)
+  const networks = networkList(names, (network) =>
+    replicas !== component.name && network === names[0] ? [replicas, ...aliases] : aliases,
+  );
+  return attachments.pinned.has(component.name) && names.length === 1
     ? noted(networks, { after: "only one, because peers connect to one registered address" })
     : networks;
 }
 
-/** The host name that bypasses the balancer: `NAME-replicas` if the balancer uses NAME as an alias, else NAME. */
-export function replicasHost(component: Component, { balancerNetworks }: Attachments): string {
+/**
+ * The host name under which the balancer finds a component. It is `NAME-replicas` if NAME may lead elsewhere: to the
+ * balancer itself, or to an application's service on a shared network, where `proxy` is a common name.
+ */
+export function replicasHost(component: Component, attachments: Attachments): string {
+  const { balancerNetworks, served, joined } = attachments;
   const isRepresented = [...balancerNetworks.values()].some((all) => all.includes(component));
-  return isRepresented ? `${component.name}-replicas` : component.name;
+  const isShared =
+    isMilvus(component) &&
+    served.some((one) => one.component === component) &&
+    joined.some(({ setting }) => setting.members.includes(component.name));
+  return isRepresented || isShared ? `${component.name}-replicas` : component.name;
 }
 
 export function networkList(

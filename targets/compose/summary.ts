@@ -24,6 +24,8 @@ const codes = defineCodes({
       volumes: message`"data ${"subject"}" has no effect: there is no volume to place`,
       alias: message`the name "${"name"}" would lead to several services: ${"owners"}`,
       places: message`"each" needs one place for each volume: expected ${"needed"}, found ${"given"}`,
+      someRoles: message`${"roles"} cannot join network ${"network"} without ${"others"}`,
+      unjoined: message`"${"host"}" is not reachable from ${"roles"}, if it is a container on network ${"network"}`,
       unattachable: message`${"component"} cannot connect to ${"peer"}, which is not on network "${"network"}"`,
     },
     examples: {

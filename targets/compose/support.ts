@@ -2,7 +2,7 @@
 import type { Diagnostic } from "../../src/diagnostics/diagnostic.ts";
 import { createLimits, environmentUses, type Limits } from "../../src/emit/support.ts";
 import type { ComponentValue, Resolved } from "../../src/model/origins.ts";
-import { accessRole, allowedConnections, isKubernetes } from "../../src/model/queries.ts";
+import { accessRole, allowedConnections, isKubernetes, isMilvus } from "../../src/model/queries.ts";
 import type { Component } from "../../src/model/schema.ts";
 import {
   dataPlacesOf,
@@ -10,6 +10,7 @@ import {
   dockerAliasesOf,
   dockerNetworksOf,
 } from "../../src/model/target-settings.ts";
+import { rolesOutside } from "./attachment.ts";
 import type { Layout } from "./layout.ts";
 import { isDockerName, serviceNames } from "./names.ts";
 import { summary } from "./summary.ts";
@@ -23,6 +24,7 @@ export function checkSupport(input: Resolved, layout: Layout): readonly Diagnost
   checkLosses(layout, limits);
   checkNetworks(layout, limits);
   checkSharedNetworks(layout, limits);
+  checkJoinedRoles(layout, limits);
   checkAliases(layout, limits);
   checkPlaces(layout, limits);
   const uses = environmentUses(
@@ -142,6 +144,41 @@ function checkSharedNetworks({ deployment }: Layout, { unsupported }: ComposeLim
       );
     if (typeof name === "object" && !isValidDefault(name.default ?? ""))
       unsupported("fallback", path, { variable: name.variable });
+  }
+}
+
+/** On a shared network, the balancer can answer for the proxies. It cannot connect out for any role. */
+function checkJoinedRoles(
+  { deployment, attachments: { joined, networksOf } }: Layout,
+  { unsupported, dropped }: ComposeLimits,
+): void {
+  const roles = deployment.components.filter(isMilvus).map(({ name }) => name);
+  const all = `Write \`members ${roles.join(", ")}\``;
+  for (const one of joined) {
+    const absent = roles
+      .filter((name) => name !== accessRole(deployment) && one.setting.members.includes(name))
+      .filter((name) => !networksOf.get(name)?.includes(one.name));
+    if (absent.length === 0) continue;
+    const others = rolesOutside(one, deployment).join(", ");
+    unsupported(
+      "someRoles",
+      one.setting.path,
+      { roles: absent.join(", "), network: one.name, others },
+      `Roles must reach each other on all their networks. ${all}, or only \`proxy\` for clients.`,
+    );
+  }
+  const [first] = joined;
+  const outside = roles.filter(
+    (role) => !joined.some(({ name }) => networksOf.get(role)?.includes(name)),
+  );
+  for (const { name, addresses } of deployment.externals) {
+    const host = addresses.find((one) => /^(?!localhost$)[\w-]+$/.test(one.host))?.host;
+    const callers = outside.filter((role) =>
+      deployment.connections.some(({ from, to }) => from === role && to === name),
+    );
+    if (first === undefined || host === undefined || callers.length === 0) continue;
+    const params = { host, roles: callers.join(", "), network: first.name };
+    dropped("unjoined", first.setting.path, params, `${all}, or use the full name of the host.`);
   }
 }
 

@@ -27,7 +27,7 @@ function exposable({ groups, deployed, several }: Company): readonly string[] {
     const isStore = ["minio", "silo", "rustfs"].includes(group);
     if (several.has(group) || (count > 1 && !isStore)) return [];
     return exposableEndpoints(group)
-      .filter((endpoint) => endpoint !== "client" || !roleNames.includes(group))
+      .filter((endpoint) => endpoint === "metrics" || !roleNames.includes(group))
       .map((endpoint) => `${group}.${endpoint}`);
   });
 }
@@ -142,7 +142,13 @@ const join: Choice<Company> = fc
   .map(([member, isReference]) => (company) => {
     // Kubernetes does not support networks of other projects.
     if (company.onKubernetes) return [];
-    const members = entry("members", pick(company.groups, member));
+    const group = pick(company.groups, member);
+    // The roles of a distributed cluster join together.
+    const isOfAll = roleNames.includes(group) && group !== "proxy";
+    const members = listed(
+      "members",
+      isOfAll ? company.groups.filter((one) => roleNames.includes(one)) : [group],
+    );
     const network = isReference ? ["env", "APPS_NETWORK"] : [quoted("apps")];
     return [withBlock("join", network, [members])];
   });

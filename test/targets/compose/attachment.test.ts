@@ -5,7 +5,7 @@ import { attach } from "../../../targets/compose/attachment.ts";
 import { attu } from "./components.ts";
 import { distributed, standalone } from "./deployments.ts";
 import { extended } from "./extended.ts";
-import { tree } from "./support.ts";
+import { compiled, type Tree, tree } from "./support.ts";
 
 function placed(deployment: Deployment) {
   return attach(deployment);
@@ -135,5 +135,62 @@ describe("attach", () => {
     http-check expect status 200
     default-server check port 9000 `);
     expect(configs.balancer.content).toContain("server-template minio- 4 minio:9000");
+  });
+});
+
+describe("`join` in a distributed cluster", () => {
+  const roles = ["mixcoord", "proxy", "querynode", "datanode", "streamingnode"];
+  const joining = (members: string, more = "") =>
+    compiled(`cluster p distributed < milvus 2.6.27; ${more}
+      target compose { join "infra" { members ${members} } } >`);
+  const store = 'external s3 "shared-minio:9000" { bucket vectors; credentials secret "s3" }';
+  const networksOf = ({ networks }: Tree) =>
+    Array.isArray(networks) ? networks : Object.keys(networks);
+
+  test("puts every role on the network if it names all", () => {
+    const { file, said } = joining("all except etcd", store);
+    expect(said).not.toContain("unsupported-by-compose");
+    for (const role of roles) expect(networksOf(file.services[role])).toEqual(["backend", "infra"]);
+    expect(networksOf(file.services.etcd)).toEqual(["backend"]);
+    expect(file.networks.backend).toEqual({ internal: true });
+  });
+
+  test("keeps the balancer away from another project's `proxy`", () => {
+    const { file } = joining(roles.join(", "));
+    expect(file.services.proxy.networks).toEqual({
+      backend: { aliases: ["proxy-replicas"] },
+      infra: {},
+    });
+    expect(file.configs.balancer.content).toContain(" proxy-replicas:19530\n");
+  });
+
+  test("is an error that names the roles if it names only some", () => {
+    expect(joining("proxy, querynode").said).toMatch(
+      /querynode cannot join network infra without (?=.*mixcoord)(?=.*datanode)(?=.*streamingnode)/,
+    );
+  });
+
+  test("lets the balancer answer if it names only the proxy", () => {
+    const { file, said } = joining("proxy");
+    expect(said).toBe("");
+    expect(file.services.balancer.networks.infra).toEqual({ aliases: ["proxy"] });
+  });
+
+  test.each([
+    [store, "shared-minio"],
+    ['config { trace.exporter otlp; trace.otlp.endpoint "collector:4317" }', "collector"],
+  ])("warns if only the balancer is beside %s", (statement, host) => {
+    expect(joining("proxy", statement).said).toContain(`"${host}" is not reachable from `);
+    expect(joining("all except etcd", statement).said).not.toContain("not reachable");
+  });
+
+  test("puts other components on the network themselves", () => {
+    const more = "monitor; expose grafana 127.0.0.1:3000; storage pulsar(3)";
+    const { file } = joining("prometheus, pulsar", more);
+    const joined = Object.keys(file.services).filter((name) =>
+      networksOf({ networks: file.services[name].networks ?? [] }).includes("infra"),
+    );
+    expect(joined).toContain("prometheus");
+    expect(joined).not.toContain("balancer");
   });
 });
