@@ -4,6 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, beforeEach, expect, test } from "vitest";
+import { program } from "../support/built.ts";
 import { handWritten, standalone as S } from "./support.ts";
 
 const top = mkdtempSync(join(tmpdir(), "milvusc-git-"));
@@ -17,7 +18,6 @@ function write(path: string, text: string) {
 }
 
 function diff(file: string) {
-  const program = join(import.meta.dirname, "../../dist/milvusc.js");
   const words = [program, "diff", file, "--against", "HEAD", "--fail-on", "data"];
   const { status, stdout, stderr } = spawnSync(process.execPath, words, { cwd, encoding: "utf8" });
   return `${status} ${stderr}${stdout}`;

@@ -6,9 +6,9 @@ import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { handWritten } from "../changes/support.ts";
+import { program } from "../support/built.ts";
 
 const root = join(import.meta.dirname, "../..");
-const program = join(root, "dist/milvusc.js");
 const action = parse(readFileSync(join(root, "action.yml"), "utf8"));
 const inputs: Record<string, { description?: string; default?: string }> = action.inputs;
 const steps: {

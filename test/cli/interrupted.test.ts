@@ -3,10 +3,9 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, watch, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { program } from "../support/built.ts";
 
-const program = fileURLToPath(new URL("../../dist/milvusc.js", import.meta.url));
 const rounds = Number(process.env.ROUNDS ?? 1);
 const names = Array.from({ length: 400 }, (_, index) => `c${index}.mvs`);
 let folder = "";

@@ -15,12 +15,11 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import { program } from "../support/built.ts";
 
 vi.setConfig({ testTimeout: 60_000 });
 
-const program = fileURLToPath(new URL("../../dist/milvusc.js", import.meta.url));
 const dev = "cluster dev standalone < milvus 2.6.27 >\n";
 let folder = "";
 
