@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { chmodSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { build } from "esbuild";
-import { notices, shared } from "./bundle.mjs";
+import { notices, shared, withoutExamples } from "./bundle.mjs";
 
 const folder = "dist";
 const api = `${folder}/api`;
@@ -25,16 +25,36 @@ const separateServer = {
   },
 };
 
+/** Leaves out all commands except those for which src/cli/start.ts loads hooks.js. */
+const onlyHooks = {
+  name: "only-hooks",
+  setup({ onResolve }) {
+    onResolve({ filter: /^\.\/\w+\.ts$/ }, ({ path, importer }) =>
+      /commands.index\.ts$/.test(importer) && !/^\.\/(?:check|build|fmt)\.ts$/.test(path)
+        ? { path, external: true }
+        : undefined,
+    );
+  },
+};
+// start.ts runs a bundle as a script that has `require`, but no `import()`.
+const supported = { "dynamic-import": false };
+
 rmSync(folder, { recursive: true, force: true });
 const { metafile } = await build({
   ...program,
   entryPoints: { milvusc: "src/cli/start.ts", program: "src/cli/main.ts" },
   plugins: [separateServer],
-  // start.ts runs the program as a script that has `require`, but no `import()`.
-  supported: { "dynamic-import": false },
+  supported,
+});
+await build({
+  ...program,
+  entryPoints: { hooks: "src/cli/main.ts" },
+  plugins: [onlyHooks, withoutExamples],
+  supported,
 });
 const server = await build({ ...program, entryPoints: { lsp: "src/cli/lsp/server.ts" } });
-writeFileSync(`${folder}/program.js`, asciiOnly(readFileSync(`${folder}/program.js`, "utf8")));
+for (const file of [`${folder}/program.js`, `${folder}/hooks.js`])
+  writeFileSync(file, asciiOnly(readFileSync(file, "utf8")));
 chmodSync(`${folder}/milvusc.js`, 0o755);
 writeFileSync(`${folder}/package.json`, '{ "type": "commonjs" }\n');
 writeFileSync(
@@ -70,7 +90,7 @@ function writeTypes(file, written = new Set()) {
 }
 
 /**
- * Escapes all non-ASCII characters, because V8 loads a pure ASCII file twice as fast. esbuild does not escape them in
+ * Escapes all non-ASCII characters, because start.ts reads a bundle as Latin-1, which is faster than UTF-8. esbuild does not escape them in
  * regular expressions.
  */
 function asciiOnly(text) {

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 /**
- * Starts program.js with the V8 code cache of an earlier run, because recompiling takes as long as `milvusc check`.
+ * Starts the program with the V8 code cache of an earlier run, because recompiling takes as long as `milvusc check`.
  *
  * V8 crashes if the cache is damaged or from another Node build (nodejs/node#62781). So each Node executable gets its
  * own cache, with a checksum over program and cache. Without a cache, milvusc just starts more slowly.
@@ -27,15 +27,25 @@ import { crc32 } from "node:zlib";
  */
 const worthSaving = 50_000;
 
-const filename = join(__dirname, "program.js");
+const [command = "", ...words] = process.argv.slice(2);
+// scripts/build.mjs puts these commands into a smaller bundle. They run in Git hooks, where each start counts.
+const isHook = ["check", "build", "fmt"].includes(command);
+// Loading a cache takes time for all code in it, so each kind of work has its own.
+const work = isHook
+  ? command + (words.some((word) => /\.ya?ml$/i.test(word)) ? "-yaml" : "")
+  : "other";
+
+const filename = join(__dirname, isHook ? "hooks.js" : "program.js");
 const program = readFileSync(filename);
 // The file size distinguishes builds of the same Node version, such as those for different C libraries.
 const executable = `${process.version}-${process.arch}-${statSync(process.execPath).size}`;
 const folder = findFolder();
-const file = folder && join(folder, `milvusc-${executable}.cache`);
+const file = folder && join(folder, `milvusc-${work}-${executable}.cache`);
 const cache = file === undefined ? undefined : read(file);
 
-const script = new Script(`(function (require) {${program}\n})`, {
+// The bundles are ASCII. Node keeps a long Latin-1 text outside of the heap, so V8 does not have to copy it.
+const source = Buffer.concat([Buffer.from("(function (require) {"), program, Buffer.from("\n})")]);
+const script = new Script(source.toString("latin1"), {
   filename,
   ...(cache && { cachedData: cache.code }),
 });
@@ -75,7 +85,7 @@ function checksum(content: Buffer): number {
   return crc32(content, crc32(program, crc32(executable)));
 }
 
-/** Chooses where to keep the cache: next to program.js if that folder is private, else in the user's cache folder. */
+/** Chooses where to keep the cache: next to the program if that folder is private, else in the user's cache folder. */
 function findFolder(): string | undefined {
   if (isPrivate(__dirname)) return __dirname;
   const { XDG_CACHE_HOME = "" } = process.env;

@@ -13,10 +13,11 @@ import {
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { afterAll, beforeEach, describe, expect, test } from "vitest";
+import { program } from "../support/built.ts";
 
-const built = join(import.meta.dirname, "../../dist");
+const built = dirname(program);
 const work = mkdtempSync(join(tmpdir(), "milvusc-start-"));
 const home = join(work, "home");
 const dist = join(work, "dist");
@@ -29,7 +30,7 @@ beforeEach(() => {
     rmSync(folder, { recursive: true, force: true });
     mkdirSync(folder, { mode: 0o755 });
   }
-  for (const file of ["milvusc.js", "program.js", "package.json"])
+  for (const file of ["milvusc.js", "program.js", "hooks.js", "package.json"])
     cpSync(join(built, file), join(dist, file));
 });
 
@@ -61,13 +62,35 @@ function onlyCacheIn(folder: string): string {
 
 describe("the cache of compiled code", () => {
   test("grows if the first run used little of the program, and is then complete", () => {
-    spawnSync(process.execPath, [join(dist, "milvusc.js"), "--version"], { env });
+    spawnSync(process.execPath, [join(dist, "milvusc.js"), "check", "--help"], { env });
     const sizes = cachesIn(dist).map((cache) => statSync(cache).size);
     check();
     const { ino, size } = statSync(onlyCacheIn(dist));
     expect(size).toBeGreaterThan(Math.max(0, ...sizes) + 100_000);
     check();
     expect(statSync(onlyCacheIn(dist)).ino).toBe(ino);
+  });
+
+  test("of check is not changed by other commands, nor by a check of YAML", () => {
+    check();
+    const cache = onlyCacheIn(dist);
+    const { ino } = statSync(cache);
+    writeFileSync(join(work, "compose.yaml"), "services:\n  a: {image: milvusdb/milvus:v2.6.27}\n");
+    for (const words of [
+      "explain even-quorum",
+      "build - --target k8s",
+      "fmt -",
+      "check compose.yaml",
+    ]) {
+      const input = "cluster a standalone < milvus 2.6.27 >\n";
+      spawnSync(process.execPath, [join(dist, "milvusc.js"), ...words.split(" ")], {
+        cwd: work,
+        env,
+        input,
+      });
+    }
+    expect(cachesIn(dist)).toHaveLength(5);
+    expect(statSync(cache).ino).toBe(ino);
   });
 
   test("is replaced if it is damaged", () => {
@@ -95,11 +118,11 @@ describe("the cache of compiled code", () => {
 
   // V8 itself only compares the length of the program.
   test("is replaced if another program of the same length wrote it", () => {
-    const program = join(dist, "program.js");
-    const original = readFileSync(program, "utf8");
-    writeFileSync(program, original.replaceAll("unknown statement", "UNKNOWN STATEMENT"));
+    const bundle = join(dist, "hooks.js");
+    const original = readFileSync(bundle, "utf8");
+    writeFileSync(bundle, original.replaceAll("unknown statement", "UNKNOWN STATEMENT"));
     expect(check()).toContain("UNKNOWN STATEMENT");
-    writeFileSync(program, original);
+    writeFileSync(bundle, original);
     expect(check()).toContain("unknown statement");
   });
 
@@ -124,4 +147,14 @@ describe("the cache of compiled code", () => {
     onlyCacheIn(dist);
     check();
   });
+});
+
+test("the bundle of check, build and fmt has no other command, and no example of a rule", () => {
+  const [hooks, whole] = ["hooks.js", "program.js"].map((name) =>
+    readFileSync(join(built, name), "utf8"),
+  );
+  for (const text of ['name:"explain"', 'name:"upgrade"', "distributed < storage etcd(4) >"]) {
+    expect(whole?.includes(text), text).toBe(true);
+    expect(hooks?.includes(text), text).toBe(false);
+  }
 });
