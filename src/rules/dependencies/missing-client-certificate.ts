@@ -1,7 +1,8 @@
 import { defineRule, message } from "../rule.ts";
 
 const mutual =
-  "tls mutual { certificate secret server; ca secret authority }; expose attu 127.0.0.1:3000";
+  "tls mutual { certificate secret server; ca secret authority }; expose standalone.rest off; " +
+  "expose attu 127.0.0.1:3000";
 
 export const missingClientCertificate = defineRule({
   code: "missing-client-certificate",

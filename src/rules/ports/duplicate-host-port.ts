@@ -3,7 +3,7 @@ import { publicationPath, type Resolved } from "../../model/origins.ts";
 import type { Publication } from "../../model/schema.ts";
 import { currentText } from "../../read/value.ts";
 import { addStatements, writeWithin } from "../fixes.ts";
-import { isEveryAddress } from "../queries.ts";
+import { isEveryAddress, runsOnHost } from "../queries.ts";
 import { defineWorkspaceRule, message, type RuleReport } from "../rule.ts";
 import { hostPorts } from "../view-queries.ts";
 
@@ -35,7 +35,7 @@ export const duplicateHostPort = defineWorkspaceRule({
   },
   check({ resolved, report }) {
     const byHost = new Map<string, Published[]>();
-    // Emit one note per pair of clusters, however many ports they share.
+    // Emit one note per pair of clusters, and one per port, however many clusters publish it.
     const perhaps = new Set<string>();
     for (const [index, one] of resolved.entries()) {
       const host = one.deployment.host ?? `\n${machineOf(one) ?? index}`;
@@ -44,9 +44,11 @@ export const duplicateHostPort = defineWorkspaceRule({
         const clashes = earlier.filter((other) => addressesOverlap(other.publication, publication));
         const clash = clashes.find((other) => other.one === one) ?? clashes[0];
         const pair = `${clash?.one.deployment.name} ${one.deployment.name}`;
-        if (clash !== undefined && !perhaps.has(pair)) {
+        const port = `${host}\n${publication.port}`;
+        const isGuess = clash?.one !== one && one.deployment.host === undefined;
+        if (clash !== undefined && !(isGuess && (perhaps.has(pair) || perhaps.has(port)))) {
           reportClash(inOrder(clash, { one, publication }), report);
-          if (clash.one !== one && one.deployment.host === undefined) perhaps.add(pair);
+          if (isGuess) perhaps.add(pair).add(port);
         }
         byHost.set(`${host}\n${publication.port}`, [...earlier, { one, publication }]);
       }
@@ -102,12 +104,13 @@ function reportClash(
 }
 
 /**
- * Identifies the machine of a cluster that has no `host`. Compose clusters in the same file are assumed to share a
- * machine, so this returns the file name.
+ * Identifies the machine of a cluster that has no `host`. Clusters in the same file are assumed to share a machine,
+ * unless they are only for Kubernetes, so this returns the file name.
  */
 function machineOf({ deployment, origins }: Resolved): string | undefined {
-  const isCompose = Object.hasOwn(deployment.targets, "compose");
-  return isCompose ? origins.placeOf([]).source.name : undefined;
+  // An invalid `expose` is already reported, and may be meant to change the port.
+  const isKnown = origins.get(["publications"]) === undefined;
+  return runsOnHost(deployment) && isKnown ? origins.placeOf([]).source.name : undefined;
 }
 
 function addressesOverlap(a: Publication, b: Publication): boolean {

@@ -6,6 +6,7 @@ export { exposedStore } from "./exposed-store.ts";
 export { privilegedHostPort } from "./privileged-host-port.ts";
 export { sharedHostPort } from "./shared-host-port.ts";
 export { unexposedAttu } from "./unexposed-attu.ts";
+export { unexposedRest } from "./unexposed-rest.ts";
 export { unreadMonitor } from "./unread-monitor.ts";
 export { unsentAlerts } from "./unsent-alerts.ts";
 export { wrongMetricsPort } from "./wrong-metrics-port.ts";

@@ -1,3 +1,5 @@
+import { compareVersions } from "../../catalog/version.ts";
+import { accessRole } from "../../model/queries.ts";
 import type { Deployment } from "../../model/schema.ts";
 import type { Span } from "../../text/source.ts";
 import { addStatements, fixAt } from "../fixes.ts";
@@ -28,10 +30,12 @@ export const unexposedAttu = defineRule({
       const { name, product } = component;
       if (product !== "attu" || joined.includes(component)) continue;
       if (publications.some((publication) => publication.component === name)) continue;
+      const { help, fixes } = exposure("attu", deployment, place([]));
       report("closed", {
         at: ["components", name],
         params: { component: name },
-        ...exposure("attu", deployment, place([])),
+        help: help + ownPage(deployment),
+        fixes,
       });
     }
   },
@@ -40,6 +44,13 @@ export const unexposedAttu = defineRule({
     reason: "A reverse proxy or `kubectl port-forward` can reach an Attu that is not published.",
   },
 });
+
+/** Milvus has a read-only WebUI on its metrics port since 2.5 (milvus.io/docs/milvus-webui.md). */
+function ownPage(deployment: Deployment): string {
+  if (compareVersions(deployment.milvusVersion, "2.5.0") < 0) return "";
+  const statement = `expose ${accessRole(deployment)}.metrics 127.0.0.1:9091`;
+  return ` Milvus also has a read-only page of its own: add \`${statement}\` and open http://127.0.0.1:9091/webui/.`;
+}
 
 /** Suggests an `expose` for a web page, on a free port that only this machine can reach. */
 export function exposure(component: string, { publications }: Deployment, cluster: Span) {

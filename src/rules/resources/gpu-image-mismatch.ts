@@ -8,9 +8,10 @@ import { gpuUsers } from "./unused-gpu.ts";
 /** The tag suffix of GPU images. */
 const ending = "-gpu";
 
-/** Adds or removes the `-gpu` suffix to match `hasGpu`. */
+/** Adds or removes the `-gpu` suffix to match `hasGpu`. Drops a digest, which would win over the tag. */
 export function withGpuSuffix(image: string, hasGpu: boolean): string {
-  const plain = image.endsWith(ending) ? image.slice(0, -ending.length) : image;
+  const tagged = image.replace(/@.*/, "");
+  const plain = tagged.endsWith(ending) ? tagged.slice(0, -ending.length) : tagged;
   return hasGpu ? `${plain}${ending}` : plain;
 }
 

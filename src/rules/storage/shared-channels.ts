@@ -15,7 +15,7 @@ export const sharedChannels = defineWorkspaceRule({
   },
   examples: {
     wrong: `cluster one distributed < milvus 2.5.27; external kafka "k:9092" >
-cluster two distributed < milvus 2.5.27; external kafka "k:9092" >`,
+cluster two distributed < milvus 2.5.27; expose client 19531; external kafka "k:9092" >`,
     right:
       `${one}cluster two distributed < milvus 2.5.27; expose client 19531; external kafka ` +
       `"k:9092" { root-path "two" } >`,

@@ -16,9 +16,10 @@ export const sharedWoodpeckerEtcd = defineWorkspaceRule({
   },
   examples: {
     wrong: `cluster one standalone < milvus 2.6.27; storage woodpecker; external etcd "e:2379" { root-path "one" } >
-cluster two standalone < milvus 2.6.27; storage woodpecker; external etcd "e:2379" { root-path "two" } >`,
+cluster two standalone < milvus 2.6.27; expose client 19531;
+  storage woodpecker; external etcd "e:2379" { root-path "two" } >`,
     right: `cluster one standalone < milvus 2.6.27; storage woodpecker; external etcd "e:2379" { root-path "one" } >
-cluster two standalone < milvus 2.6.27; storage woodpecker; external etcd "f:2379" >`,
+cluster two standalone < milvus 2.6.27; expose client 19531; storage woodpecker; external etcd "f:2379" >`,
   },
   check({ resolved, report }) {
     const clashes = sharedServices(resolved, "metadata", (a, b) => {

@@ -13,9 +13,14 @@ export const unusedSpread = defineRule({
     wrong: "distributed < querynode { spread zone } >",
     right: "distributed < querynode x2 { spread zone } >",
   },
-  check({ deployment, report }) {
-    for (const { name, group, count, spread } of deployment.components) {
-      if (spread === undefined || count > 1) continue;
+  check({ deployment: { components }, place, report }) {
+    const settingOf = (name: string) => place(["components", name, "spread"]);
+    // One setting can be for several components, as in `roles { spread zone }`. It is used if one of them uses it.
+    const used = components
+      .filter(({ spread, count, maxCount = count }) => spread !== undefined && maxCount > 1)
+      .map(({ name }) => settingOf(name));
+    for (const { name, group, spread } of components) {
+      if (spread === undefined || used.includes(settingOf(name))) continue;
       report("single", {
         at: ["components", name, "spread"],
         params: { component: group, what: spread },

@@ -24,7 +24,8 @@ export const imageVersionMismatch = defineRule({
     for (const { name, role, image, requirements } of milvusComponents(deployment)) {
       const found = imageVersion(image);
       if (found === undefined || compareVersions(found, version) === 0) continue;
-      const corrected = image.replace(found, version);
+      // A digest wins over the tag, so it would keep the other version running.
+      const corrected = image.replace(/@.*/, "").replace(found, version);
       const hasGpu = requirements.gpu !== undefined && users.includes(role);
       report("other", {
         at: ["components", name, "image"],

@@ -1,0 +1,48 @@
+import { publicationPath } from "../../model/origins.ts";
+import { addStatements, fixAt } from "../fixes.ts";
+import { milvusComponents, runsOnHost } from "../queries.ts";
+import { defineRule, message } from "../rule.ts";
+
+const tls = 'tls server { certificate secret "milvus-tls" }';
+
+export const unexposedRest = defineRule({
+  code: "unexposed-rest",
+  severity: "note",
+  summary: "`tls` moves the REST API to a port that is not published",
+  why: "With TLS, the client port serves only gRPC. The SDKs keep working, but calls of the REST API fail.",
+  help: "Publish the port with `expose`, or write `off` there if no client uses REST.",
+  source: "milvus-io/milvus#46312, #36724",
+  messages: { moved: message`"tls" moves REST to port ${"port"}, which is not published` },
+  examples: {
+    wrong: tls,
+    right: `${tls}; expose standalone.rest 8080`,
+  },
+  check({ deployment, place, written, report }) {
+    if (!runsOnHost(deployment) || written(["publications"]) !== undefined) return;
+    const { publications, configuration } = deployment;
+    const client = publications.find(({ endpoint }) => endpoint === "client");
+    const role = milvusComponents(deployment).find(({ name }) => name === client?.component);
+    const rest = role?.endpoints.find(({ name }) => name === "rest");
+    if (role === undefined || rest === undefined) return;
+    const isPublished = publications.some(({ endpoint }) => endpoint === "rest");
+    const isDeclined = written(publicationPath({ component: role.name, endpoint: "rest" }));
+    const isOff = configuration.settings.some(
+      ({ key, value }) => key === "proxy.http.enabled" && value === false,
+    );
+    if (isPublished || isDeclined || isOff) return;
+    let port = rest.port;
+    while (publications.some((one) => one.port === port)) port += 1;
+    const expose = `expose ${role.name}.rest`;
+    const statement = `${expose} ${client?.address === undefined ? "" : `${client.address}:`}${port}`;
+    report("moved", {
+      at: ["tls"],
+      params: { port: rest.port },
+      help: `Add \`${statement}\`, or \`${expose} off\` if no client uses REST.`,
+      fixes: fixAt(place([]), addStatements(statement)),
+    });
+  },
+  yaml: {
+    via: "never",
+    reason: "A file that sets the port of REST has chosen whether to publish it.",
+  },
+});
