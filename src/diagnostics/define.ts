@@ -61,7 +61,7 @@ export function defineCodes<const T extends CodeTable>(table: T): T {
 }
 
 /** Where a diagnostic is reported, with labels, fixes and overrides. */
-export interface Place {
+export interface Place extends Pick<Diagnostic, "seen" | "commands"> {
   readonly at: Span;
   readonly params?: Values;
   readonly label?: string;
@@ -106,6 +106,7 @@ export function diagnosticOf(
     labels: place.see ?? [],
     why: place.why ?? definition.why,
     help: place.help ?? definition.help,
+    ...(place.seen && { seen: place.seen, commands: place.commands ?? [] }),
     fixes: (place.fixes ?? []).map(unsafeIfCommentLost),
   };
 }

@@ -35,6 +35,9 @@ export interface Diagnostic {
   /** Full sentences: `why` is what would happen at run time, `help` is what to do. */
   readonly why?: string | undefined;
   readonly help?: string | undefined;
+  /** Of `doctor`: the evidence line by line, and the commands that `help` refers to. */
+  readonly seen?: readonly string[] | undefined;
+  readonly commands?: readonly string[] | undefined;
   readonly fixes: readonly Fix[];
   /** The affected component, for `allow … for COMPONENT`. */
   readonly component?: string | undefined;

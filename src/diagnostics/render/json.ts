@@ -26,8 +26,10 @@ function diagnosticJson(diagnostic: Diagnostic) {
       ...place(span),
       message: text,
     })),
+    seen: diagnostic.seen,
     why,
     help,
+    commands: diagnostic.commands,
     fixes: diagnostic.fixes.map(({ title, safe, edits }) => ({
       title,
       safe,

@@ -24,7 +24,9 @@ export function renderPretty(diagnostics: readonly Diagnostic[], style: PrettySt
 
 export function renderDiagnostic(diagnostic: Diagnostic, style: PrettyStyle): string {
   const { severity, code, message } = diagnostic;
-  const blocks = marksBySource(diagnostic);
+  const { seen, commands = [] } = diagnostic;
+  // What `doctor` finds in a container may have no line in any file.
+  const blocks = seen && diagnostic.primary.source.text === "" ? [] : marksBySource(diagnostic);
   const [only, another] = diagnostic.fixes;
   const edits = another === undefined ? (only?.edits ?? []).slice(0, shownEdits) : [];
   const added = edits.reduce((sum, { text }) => sum + breaksIn(text), 0);
@@ -36,8 +38,11 @@ export function renderDiagnostic(diagnostic: Diagnostic, style: PrettyStyle): st
     paint(style, severity, `${severity}[${code}]`) +
       paint(style, "strong", `: ${printable(message, style.ascii)}`),
     ...blocks.flatMap((marks) => excerpt(marks, severity, style, gutter)),
+    ...remark("seen", seen?.join("\n") || undefined, style, gutter),
     ...remark("why", diagnostic.why, style, gutter),
     ...remark("help", diagnostic.help, style, gutter),
+    // Commands are never wrapped, so that they can be pasted.
+    ...commands.map((line) => " ".repeat(gutter + 11) + printable(line, style.ascii)),
     ...diagnostic.fixes.flatMap((fix) => [
       ...remark("fix", fix.safe ? `${fix.title} (applied by --fix)` : fix.title, style, gutter),
       // If there are several fixes, only their titles are shown.
