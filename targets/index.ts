@@ -24,13 +24,13 @@ export const targetEntries: readonly ImportEntry[] = [
     load: async () => (await import("./helm/target.ts")).helm,
     reader: async () => (await import("./helm/read/reader.ts")).reader,
     platform: async () => (await import("./helm/platform.ts")).platform,
-    importer: async () => (await import("./helm/import.ts")).importer,
+    importer: async () => (await import("./helm/import/importer.ts")).importer,
   },
   {
     ...operator,
     load: async () => (await import("./operator/target.ts")).operator,
     reader: async () => (await import("./operator/read/reader.ts")).reader,
     platform: async () => (await import("./operator/platform.ts")).platform,
-    importer: async () => (await import("./operator/import.ts")).importer,
+    importer: async () => (await import("./operator/import/importer.ts")).importer,
   },
 ];

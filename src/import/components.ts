@@ -12,9 +12,10 @@ import { formatBytes, formatCpu, parseBytes } from "../model/quantity.ts";
 import { isMilvus } from "../model/queries.ts";
 import { withRegistry } from "../model/registry.ts";
 import type { Component } from "../model/schema.ts";
-import { resolvedOf } from "../read/value.ts";
+import { known, resolvedOf } from "../read/value.ts";
 import { settingOf, type Variable, type Workload } from "../read/view.ts";
 import type { Draft } from "./draft.ts";
+import { commandParts, etcdVariable } from "./options.ts";
 import { argumentFor, isConfidential } from "./passwords.ts";
 import {
   block,
@@ -39,7 +40,9 @@ export function componentSettings(draft: Draft, workload: Workload, plain: Compo
     disk(draft, workload),
     block("variables", [
       ...(plain.name === "standalone" ? ownFolders(draft, plain) : []),
-      ...[...workload.variables].map(([name, one]) => variable(draft, plain, name, one)),
+      ...[...workload.variables, ...(draft.isCheck ? [] : etcdOptions(workload))].map(
+        ([name, one]) => variable(draft, plain, name, one),
+      ),
     ]),
     ...own,
   ]);
@@ -117,6 +120,17 @@ function ownFolders({ view, version, isCheck }: Draft, plain: Component): Maybe[
   });
 }
 
+/** etcd also takes each option as a variable. Options for files and TLS would need mounts, which a program lacks. */
+function etcdOptions({ product, command, variables, at }: Workload): [string, Variable][] {
+  return (product === "etcd" ? commandParts(command).options : [])
+    .filter(({ name, value }) => !/tls|cert|file|dir/.test(name) && !value.text.includes("$"))
+    .map(({ name, value }): [string, Variable] => [
+      etcdVariable(name),
+      { value: value.text === "" ? known("true", value.at) : value, at: value.at ?? at },
+    ])
+    .filter(([name]) => !variables.has(name));
+}
+
 /** Variables that say where a process listens, stores data or finds the others. The program decides that anew. */
 const wiring = [
   /^ETCD_(?:NAME|DATA_DIR|INITIAL_\w+|\w+_URLS|HEARTBEAT_INTERVAL|ELECTION_TIMEOUT)$/,
@@ -142,11 +156,8 @@ function variable(
     if (given !== undefined || (found && isReadBy(version, found.key))) return undefined;
   } else if (logins.includes(name)) return undefined;
   // A file of variables is often shared with the application, whose passwords may have any name.
-
-  if (isShared && (isMilvus(plain) || !name.startsWith(`${plain.product.toUpperCase()}_`))) {
-    if (!draft.isCheck) draft.omitted.push({ what: `the variable ${name}`, span: at });
+  if (isShared && (isMilvus(plain) || !name.startsWith(`${plain.product.toUpperCase()}_`)))
     return undefined;
-  }
   const argument = argumentFor(draft, name, value, isConfidential(name, value));
   return argument !== undefined && statement(`${word(usual?.name ?? name)} ${argument}`, at);
 }

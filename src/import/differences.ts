@@ -1,13 +1,7 @@
-/** What stays and what changes, read from the old files and from those that the program emits. */
-
-import { findKey, isReadBy } from "../catalog/configuration.ts";
-import { isSameToday, shownStore } from "../changes/stores.ts";
-import { formatBytes } from "../model/quantity.ts";
+import { shownStore } from "../changes/stores.ts";
 import { objectsIn, titleOf } from "../read/kubernetes/objects.ts";
-import { textAt } from "../read/node.ts";
 import { resolvedOf, type Value } from "../read/value.ts";
 import type { View, Workload } from "../read/view.ts";
-import { isDefault, isHiddenKey, isWiring } from "./config.ts";
 import type { Note } from "./draft.ts";
 import { clientRole } from "./values.ts";
 
@@ -64,12 +58,7 @@ export function whatChanges(before: View, after: View): string[] {
   const only = (view: View, other: View) =>
     view.workloads.filter((one) => !partner(other, one)).map(({ name }) => name);
   return [
-    "the containers are replaced, with the health checks of milvusc: Milvus is down meanwhile",
-    ...before.workloads.flatMap((one) => {
-      const next = after.workloads.find(({ name }) => name === one.name) ?? partner(after, one);
-      return next === undefined ? [] : listed(one.name, changedFields(one, next));
-    }),
-    ...after.workloads.flatMap(pulsarProcesses),
+    "the containers are replaced: Milvus is down meanwhile",
     ...listed("new", only(after, before)),
     ...listed("not in the program", only(before, after)),
     ...Object.entries(interfaceOf(before)).flatMap(([title, items]) =>
@@ -78,7 +67,6 @@ export function whatChanges(before: View, after: View): string[] {
         items.filter((item) => !now[title]?.includes(item)),
       ),
     ),
-    ...changedSettings(before, after),
   ];
 }
 
@@ -91,45 +79,4 @@ export function objectsLeft(before: View, after: View): Note[] {
       what: `keep ${titleOf(one)} in a file of your own: Argo CD and Flux delete what leaves the files`,
       span: one.at,
     }));
-}
-
-/** The view has only the bookies of a chart's Pulsar, and a program sizes the other processes after them. */
-function pulsarProcesses({ name, node }: Workload): string[] {
-  const [brokers, proxies] = ["broker", "proxy"].map((part) => textAt(node, part, "replicaCount"));
-  if (brokers === undefined) return [];
-  return [
-    `${name}: brokers x${brokers}, proxies x${proxies}, and the bookies' resources for brokers and ZooKeeper`,
-  ];
-}
-
-function changedFields(before: Workload, after: Workload): string[] {
-  const bytes = (value: Value | undefined) =>
-    Number(today(value)) > 0 ? formatBytes(Number(today(value))) : undefined;
-  const fields: Readonly<Record<string, (one: Workload) => string | undefined>> = {
-    name: ({ name }) => name,
-    replicas: ({ count }) => String(count),
-    image: ({ image }) => today(image),
-    restart: ({ restart }) => today(restart),
-    "memory limit": ({ limits }) => bytes(limits.memory),
-    "cpu limit": ({ limits }) => today(limits.cpu),
-  };
-  return Object.entries(fields).flatMap(([name, read]) =>
-    read(before) === read(after)
-      ? []
-      : `${name} ${read(before) ?? "none"} -> ${read(after) ?? "none"}`,
-  );
-}
-
-/** The keys that the old files set, and that Milvus will see with another value. */
-function changedSettings(before: View, after: View): string[] {
-  const version = today(before.milvus) ?? "";
-  return [...before.settings].flatMap(([name, setting]) => {
-    const { key, value } = setting;
-    const now = after.settings.get(name)?.value;
-    const found = findKey(version, key)?.key;
-    if (!found || !isReadBy(version, found) || isWiring(key, before.stores)) return [];
-    if (isSameToday(value, now) || isDefault(version, key, value)) return [];
-    if (isHiddenKey(version, setting)) return now === undefined ? `${key} is no longer set` : [];
-    return `${key}: ${value.text} -> ${now?.text ?? "the default"}`;
-  });
 }

@@ -9,8 +9,6 @@ export interface Note {
   readonly what: string;
   readonly span?: Span | undefined;
   readonly component?: string | undefined;
-  /** Of a field that is left behind: it belongs to a store, and is not known to be harmless. */
-  readonly mayMoveData?: boolean;
 }
 
 export interface Draft {

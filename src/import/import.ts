@@ -7,12 +7,16 @@ import { readView } from "../read/read.ts";
 import { resolvedOf } from "../read/value.ts";
 import type { Given, View } from "../read/view.ts";
 import type { SourceFile } from "../text/source.ts";
+import { accountsOf } from "./accounts.ts";
 import { decompile } from "./decompile.ts";
 import { objectsLeft, whatChanges, whatStays } from "./differences.ts";
 import { doubts } from "./doubts.ts";
 import type { Note } from "./draft.ts";
+import { commonEntries } from "./entries.ts";
 import type { Imported } from "./imported.ts";
 import type { HandoverFiles, ImportEntry } from "./importer.ts";
+import { differencesOf } from "./ledger.ts";
+import { movedClients } from "./ports.ts";
 import { renderRefusal, renderReport } from "./report.ts";
 import { settle } from "./settle.ts";
 
@@ -93,12 +97,18 @@ export async function importFiles(
       ...program.dropped,
     ]);
 
-  const lost = importer.lost(before, after).filter(({ span }) => !program.covers(span));
-  const unsure = lost.filter(({ mayMoveData }) => mayMoveData);
+  const differences = differencesOf(before, after, (view, workload) => [
+    ...(workload ? commonEntries(view, workload) : []),
+    ...importer.entriesOf(view, workload),
+  ]);
+  const unsure = differences.flatMap(({ before: one }) =>
+    one?.mayMoveData && !program.covers(one.value.at) ? one : [],
+  );
   const why =
     "cannot be carried over, and may decide where data is. If it does not, import a copy without it";
   if (unsure.length > 0)
-    return refused(unsure.map((one) => ({ ...one, what: `${one.what} ${why}` })));
+    return refused(unsure.map(({ name, value }) => ({ what: `${name} ${why}`, span: value.at })));
+  const accounts = accountsOf(differences);
 
   const old = before.files.flatMap(({ source }) => paths.nameOf(source) ?? []);
   const { mainFiles = [], companions = [] } = await entry.reader();
@@ -112,15 +122,17 @@ export async function importFiles(
   });
   const report = renderReport({
     stays: whatStays(before, after),
-    changes: whatChanges(before, after),
+    changes: [...whatChanges(before, after), ...accounts.changed],
+    added: accounts.added,
     lost: [
       ...written.omitted,
       ...program.dropped,
-      ...lost,
+      ...accounts.lost,
       ...before.unread.map(({ why, at }) => ({ what: `not read: ${why}`, span: at })),
     ],
     tasks: [
       ...written.tasks,
+      ...movedClients(before),
       ...objectsLeft(before, after),
       ...(hasErrors(program.diagnostics) ? [{ what: "fix the errors of the program" }] : []),
     ],

@@ -1,7 +1,9 @@
 /** What a target adds to an import. */
+
 import type { TargetEntry } from "../changes/platform.ts";
 import type { Given, View } from "../read/view.ts";
 import type { Dialect, Note } from "./draft.ts";
+import type { EntriesOf } from "./ledger.ts";
 
 /** An entry of the registry. A format without an importer can only be checked and compared. */
 export interface ImportEntry extends TargetEntry {
@@ -11,8 +13,8 @@ export interface ImportEntry extends TargetEntry {
 export interface Importer extends Dialect {
   /** What flags must tell, because the files do not. */
   missing(view: View, given: Given): readonly Note[];
-  /** Fields of the old files that the new ones lack. */
-  lost(before: View, after: View): readonly Note[];
+  /** Everything that the files say, other than the names and variables of workloads and the keys of Milvus. */
+  readonly entriesOf: EntriesOf;
   handover(before: View, after: View, files: HandoverFiles): Handover;
 }
 

@@ -1,22 +1,13 @@
 /** What the importers for Kubernetes share: claims, placement, Services, and the fields that are left behind. */
 
 import { formatBytes, parseBytes } from "../model/quantity.ts";
-import { isSame } from "../read/fields.ts";
-import {
-  entriesAt,
-  flagAt,
-  get,
-  itemsAt,
-  leavesOf,
-  placeOf,
-  textAt,
-  type YamlNode,
-} from "../read/node.ts";
+import { entriesAt, flagAt, get, itemsAt, leavesOf, textAt, type YamlNode } from "../read/node.ts";
 import { known, resolvedOf } from "../read/value.ts";
 import { type Mount, settingOf, type View, type Workload } from "../read/view.ts";
 import { uniqueBy } from "../text/lists.ts";
 import { shellWord } from "../text/shell.ts";
-import type { Draft, Note } from "./draft.ts";
+import type { Draft } from "./draft.ts";
+import { inherited } from "./installer-entries.ts";
 import { isConfidential } from "./passwords.ts";
 import { block, type Maybe, present, quoted, statement, word } from "./statement.ts";
 import { fixedSetting, isTrue } from "./values.ts";
@@ -31,7 +22,7 @@ export function settingAt(keyword: string, node: YamlNode | undefined): Maybe {
 export function pairs(words: string, node: YamlNode | undefined): Maybe[] {
   return entriesAt(node).map(([key, one]) => {
     const text = textAt(one);
-    if (!text || isConfidential(key, known(text))) return undefined;
+    if (text === undefined || isConfidential(key, known(text))) return undefined;
     return statement(`${words} ${quoted(key)} ${quoted(text)}`, one.at);
   });
 }
@@ -80,12 +71,9 @@ function memberOf({ product, component }: Workload): string | undefined {
 export function placements(view: View, shared: YamlNode | undefined): Maybe[] {
   const members = uniqueBy(used(view).filter(memberOf), (one) => memberOf(one) as string);
   const blocks = members.map((workload) => {
-    const nodes =
-      workload.product === "milvus"
-        ? [workload.node, shared]
-        : [get(workload.node, "bookkeeper") ?? workload.node];
-    const field = (name: string) =>
-      nodes.map((node) => get(node, name)).find((node) => !isEmpty(node?.value));
+    const own = get(workload.node, "bookkeeper") ?? workload.node;
+    const isShared = workload.product === "milvus" || workload.product === "attu";
+    const field = (name: string) => inherited(own, isShared ? shared : undefined, name);
     return block(`place ${memberOf(workload)}`, [
       ...pairs("node-label", field("nodeSelector")),
       ...itemsAt(field("tolerations")).map((one) => {
@@ -170,48 +158,6 @@ function isEmpty(value: unknown): boolean {
     value === "" ||
     (typeof value === "object" && Object.keys(value ?? {}).length === 0)
   );
-}
-
-/**
- * The charts of the stores have hundreds of keys, and the readers know only some. So any key counts whose name speaks
- * of places, commands or whole configurations, unless it is in a section about scheduling, probes or access.
- */
-function mayMoveData(key: string): boolean {
-  const [, own = ""] =
-    /^(?:etcd|minio|pulsar\w*|kafka|woodpecker|dependencies\.\w+\.inCluster\.values)\.(.*)/.exec(
-      key,
-    ) ?? [];
-  if (
-    /probe|metrics|monitor|ingress|service|labels|annotations|selector|affinity|context/i.test(own)
-  )
-    return false;
-  return (
-    /(?:dirs?|director(?:y|ies)|path|prefix|root|namespace|command|args|mounts|containers)$/i.test(
-      own,
-    ) ||
-    /(?:config|configuration|configmap|envVars(?:CM|Secret))$|snapshot\.|external|offload/i.test(
-      own,
-    )
-  );
-}
-
-/** The values below `before` that `after` lacks or has otherwise, except those that make no difference. */
-export function lostValues(
-  before: YamlNode | undefined,
-  after: YamlNode | undefined,
-  isHarmless: (path: readonly string[], node: YamlNode) => boolean,
-): Note[] {
-  return leavesOf(before)
-    .filter(([path, node]) => {
-      const isSameText = textAt(node) !== undefined && textAt(node) === textAt(after, ...path);
-      const isKept = isSameText || isSame(node.value, get(after, ...path)?.value);
-      return !isKept && !isEmpty(node.value) && !isHarmless(path, node);
-    })
-    .map(([path, node]) => ({
-      what: path.join("."),
-      span: node.items ? node.at : placeOf(node),
-      mayMoveData: mayMoveData(path.join(".")),
-    }));
 }
 
 /** Saves what is installed, once. The file may hold passwords. */

@@ -4,9 +4,9 @@ import { exposableEndpoints, productOf } from "../catalog/products.ts";
 import { clientPort } from "../catalog/roles.ts";
 import { isMilvus } from "../model/queries.ts";
 import type { Deployment } from "../model/schema.ts";
-import { known, resolvedOf } from "../read/value.ts";
-import { type Port, settingOf, type Workload } from "../read/view.ts";
-import type { Draft } from "./draft.ts";
+import { currentText, known, resolvedOf } from "../read/value.ts";
+import { type Port, settingOf, type View, type Workload } from "../read/view.ts";
+import type { Draft, Note } from "./draft.ts";
 import { type Statement, statement } from "./statement.ts";
 import { clientRole, fixedText } from "./values.ts";
 
@@ -20,9 +20,9 @@ export function publications(draft: Draft, plain: Deployment): Statement[] {
       const number = fixedText(draft, port.published, what, component);
       const address = fixedText(draft, port.address, what, component);
       if (endpoint === undefined || found.has(endpoint) || !/^[1-9]\d*$/.test(number ?? ""))
-        draft.omitted.push({ what, span: port.at, component });
+        continue;
       // Without its address, the port would be open on all of them.
-      else if (port.address === undefined || address !== undefined)
+      if (port.address === undefined || address !== undefined)
         found.set(endpoint, statement(`expose ${endpoint} ${hostOf(address)}${number}`, port.at));
     }
   // In a namespace, `expose client` is the port of a Service, which always exists.
@@ -75,15 +75,49 @@ function endpointOf(
 
 /** The port on which the new container serves what the old one served on `target`. */
 function usualPort({ view }: Draft, workload: Workload, target: number): number {
+  return movedPorts(view, workload).find(([old]) => old === target)?.[1] ?? target;
+}
+
+/** The ports that the old files chose for a container. A program always has the usual ones. */
+function movedPorts(view: View, workload: Workload): [old: number, usual: number][] {
   const variable = (name: string) => resolvedOf(workload.variables.get(name)?.value);
   const command = workload.command.map(resolvedOf).join(" ");
+  const isClient = workload.component === clientRole(view);
   const moved: readonly (readonly [string | undefined, number])[] = [
-    [resolvedOf(settingOf(view, "proxy.port")), clientPort],
+    [isClient ? resolvedOf(settingOf(view, "proxy.port")) : undefined, clientPort],
     [variable("METRICS_PORT"), 9091],
     [variable("SERVER_PORT"), 3000],
-    [/--address[= ](\S+)/.exec(command)?.[1], 9000],
+    [
+      /--address[= ](\S+)/.exec(command)?.[1] ??
+        (workload.product === "milvus" ? undefined : variable("MINIO_ADDRESS")),
+      9000,
+    ],
     [/--console-address[= ](\S+)/.exec(command)?.[1] ?? variable("MINIO_CONSOLE_ADDRESS"), 9001],
-    [/-listen-client-urls[= ](\S+)/.exec(command)?.[1], 2379],
+    [
+      /-listen-client-urls[= ](\S+)/.exec(command)?.[1] ?? variable("ETCD_LISTEN_CLIENT_URLS"),
+      2379,
+    ],
   ];
-  return moved.find(([address]) => Number(address?.split(":").at(-1)) === target)?.[1] ?? target;
+  return moved.map(([address, usual]) => [
+    Number.parseInt(address?.split(":").at(-1) ?? "", 10),
+    usual,
+  ]);
+}
+
+/** Other services that dial a port which the new container does not have. */
+export function movedClients(view: View): Note[] {
+  return view.workloads.flatMap((server) =>
+    movedPorts(view, server)
+      .filter(([old, usual]) => old > 0 && old !== usual)
+      .flatMap(([old, usual]) =>
+        view.neighbours.flatMap(({ name, variables, command }) =>
+          [...command, ...[...variables.values()].map(({ value }) => value)]
+            .filter((value) => currentText(value).split(/\D/).includes(String(old)))
+            .map(({ at }) => ({
+              what: `${name} seems to dial port ${old} of ${server.name}: change that to ${usual}`,
+              span: at,
+            })),
+        ),
+      ),
+  );
 }

@@ -10,6 +10,7 @@ import type { Handover } from "./importer.ts";
 export interface Report extends Handover {
   readonly stays: readonly string[];
   readonly changes: readonly string[];
+  readonly added: readonly string[];
   readonly lost: readonly Note[];
   readonly tasks: readonly Note[];
   readonly folder: string;
@@ -21,6 +22,7 @@ export function renderReport(report: Report): string {
     "Same data: the files that this program emits were read back and compared with yours.\n",
     ...section("Stays", report.stays),
     ...section("Changes", report.changes),
+    ...section("Added", report.added),
     ...section("Not carried over", linesOf(report.lost)),
     ...section("Before you switch", linesOf(report.tasks)),
     ...section("Note", report.advice),

@@ -39,8 +39,6 @@ export function fixedText(
   const text = resolvedOf(value);
   const place = { span: value.at, component };
   if (text === undefined) draft.omitted.push({ what: `${what}: its value is not known`, ...place });
-  else if (!draft.isCheck)
-    draft.omitted.push({ what: `the variable in ${what}: its present value is used`, ...place });
   return text;
 }
 

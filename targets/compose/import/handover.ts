@@ -26,7 +26,7 @@ export function handover(before: View, after: View, files: HandoverFiles): Hando
     after.workloads.some((one) => one.component === component),
   );
   const others = [...before.workloads, ...before.neighbours].filter(
-    (one) => !replaced.includes(one),
+    (one) => !replaced.includes(one) && one.count > 0,
   );
 
   const volumes = before.stores

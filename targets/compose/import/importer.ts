@@ -1,13 +1,12 @@
 /** Imports Compose files: settings that only services have, and which of their fields are left behind. */
 
-import type { Note } from "../../../src/import/draft.ts";
 import type { Importer } from "../../../src/import/importer.ts";
 import { block, type Maybe, quoted, statement, word } from "../../../src/import/statement.ts";
-import { isSame } from "../../../src/read/fields.ts";
-import { entriesAt, get, itemsAt, placeOf, textAt } from "../../../src/read/node.ts";
+import { get, itemsAt, textAt } from "../../../src/read/node.ts";
 import { resolvedOf } from "../../../src/read/value.ts";
 import type { View, Workload } from "../../../src/read/view.ts";
 import { openBackend, targetBlock } from "./block.ts";
+import { entriesOf } from "./entries.ts";
 import { handover } from "./handover.ts";
 import { obstaclesIn } from "./obstacles.ts";
 
@@ -22,7 +21,7 @@ export const importer: Importer = {
     return [openBackend(draft), targetBlock(draft, plain)];
   },
   settings: ({ isCheck }, service) => (isCheck ? [] : [devices(service), logging(service)]),
-  lost: (before, after) => before.workloads.flatMap((service) => lost(service, after)),
+  entriesOf,
   forwarded,
   handover,
 };
@@ -54,59 +53,4 @@ function logging({ node }: Workload): Maybe {
     return text !== usual && statement(`${name} ${word(text)}`, get(node, "logging")?.keyAt);
   });
   return block("logging", settings);
-}
-
-/** Fields that the program says in its own way, or that other parts of the report cover. */
-const translated = new Set(
-  (
-    "image command environment env_file volumes configs ports expose networks container_name hostname restart " +
-    "depends_on healthcheck deploy logging mem_limit mem_reservation cpus scale security_opt"
-  ).split(" "),
-);
-
-/** Options that say where a process listens or keeps its data. */
-const wiring =
-  /-urls$|^(?:name|data-dir|initial-.*|(?:console-)?address|c|no-functions-worker|no-stream-storage)$/;
-
-function lost(service: Workload, after: View): Note[] {
-  const { name, node, component } = service;
-  const successors = after.workloads.filter((one) => one.component === component);
-  const [next] = successors;
-  if (next === undefined || service.product === undefined) return [];
-  const paths = [
-    ...entriesAt(node).flatMap(([key]) => (translated.has(key) || /^x-/.test(key) ? [] : [[key]])),
-    ...["placement", "labels"].map((key) => ["deploy", key]),
-    ["logging", "driver"],
-    ...(devices(service) ? [] : [["deploy", "resources", "reservations", "devices"]]),
-    ...entriesAt(node, "networks").map(([key]) => ["networks", key, "ipv4_address"]),
-  ];
-  const fields = paths.flatMap((path) => {
-    const old = get(node, ...path);
-    if (old === undefined || isSame(old.value, get(next.node, ...path)?.value)) return [];
-    return { what: `${path.join(".")} of ${name}`, span: placeOf(old) };
-  });
-  const sources = successors.flatMap(({ mounts }) =>
-    mounts.map(({ source }) => resolvedOf(source) ?? source.text),
-  );
-  const mounts = service.mounts
-    .filter(({ source }) => !sources.includes(resolvedOf(source) ?? source.text))
-    .filter(({ path }) => !/^\/milvus\/configs\/(?:milvus|user)\.yaml$/.test(path))
-    .map(({ path, at }) => ({ what: `the mount ${path} of ${name}`, span: at }));
-  const options = service.command.flatMap(({ text, at }) => {
-    const option = /^--?([a-z][\w-]*)/.exec(text)?.[1];
-    const isKept = successors.some(({ command }) => command.some((one) => one.text === text));
-    if (option === undefined || wiring.test(option) || isKept) return [];
-    return {
-      what: `the option --${option} of ${name}`,
-      span: at,
-      mayMoveData: /dir$|config|metadata/.test(option),
-    };
-  });
-  const modes = itemsAt(node, "volumes")
-    .filter((one) => /[:,][zZU](?:,\w+)*$/.test(textAt(one) ?? "") || get(one, "bind", "selinux"))
-    .map(({ at }) => ({
-      what: "the mode of this mount: with SELinux, label the folder with `chcon -R -t container_file_t -l s0`",
-      span: at,
-    }));
-  return [...fields, ...modes, ...mounts, ...options];
 }

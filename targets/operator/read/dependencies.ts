@@ -30,22 +30,26 @@ export function queueOf({ spec, isCluster, hasStreaming }: Resource): Value {
   );
 }
 
+/** `name` is the store's field in `spec.dependencies`. */
+export function storeDefaults(name: string, isCluster: boolean, chartVersion: unknown): Defaults {
+  const chart = chartNamed(defaultsChart);
+  const isV3 = name === "pulsar" && chartVersion !== "pulsar-v2";
+  const section = isV3 ? "pulsarv3" : name === "storage" ? "minio" : name;
+  return (...path) => {
+    if (!isCluster && name === "etcd" && path[0] === "replicaCount") return 1;
+    if (!isCluster && name === "storage" && path[0] === "mode") return "standalone";
+    return path[0] === "nameOverride" ? undefined : chart.defaultOf(section, ...path);
+  };
+}
+
 export function storeWorkloads(resource: Resource): readonly Workload[] {
   const { spec, namespace, isCluster } = resource;
-  const chart = chartNamed(defaultsChart);
   const queue = ["pulsar", "kafka"].filter((name) => name === queueOf(resource).text);
   return ["etcd", "storage", ...queue].flatMap((name) => {
     const own = spec.part("dependencies").part(name);
     if (own.isOn("external")) return [];
     const product = name === "storage" ? "minio" : name;
-    const isV3 = own.value("inCluster", "chartVersion")?.text !== "pulsar-v2" && name === "pulsar";
-    const defaults: Defaults = (...path) => {
-      if (!isCluster && name === "etcd" && path[0] === "replicaCount") return 1;
-      if (!isCluster && name === "storage" && path[0] === "mode") return "standalone";
-      return path[0] === "nameOverride"
-        ? undefined
-        : chart.defaultOf(isV3 ? "pulsarv3" : product, ...path);
-    };
+    const defaults = storeDefaults(name, isCluster, own.value("inCluster", "chartVersion")?.text);
     const values = own.part("inCluster", "values").withDefaults(defaults);
     const release = joined([resource.release, `-${product}`]);
     return {

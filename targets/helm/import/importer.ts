@@ -1,16 +1,15 @@
 /** Imports Helm values: `target helm { … }`, and the commands that upgrade the release and take that back. */
 
-import { chartName, chartNamed } from "../../src/catalog/charts/index.ts";
-import { buildCommand } from "../../src/changes/shell.ts";
-import { pulsarSections } from "../../src/emit/charts/slots.ts";
-import type { Draft, Note } from "../../src/import/draft.ts";
-import type { Handover, HandoverFiles, Importer } from "../../src/import/importer.ts";
+import { chartName } from "../../../src/catalog/charts/index.ts";
+import { buildCommand } from "../../../src/changes/shell.ts";
+import { pulsarSections } from "../../../src/emit/charts/slots.ts";
+import type { Draft, Note } from "../../../src/import/draft.ts";
+import type { Handover, HandoverFiles, Importer } from "../../../src/import/importer.ts";
 import {
   askForTheRest,
   claims,
   clientPort,
   identity,
-  lostValues,
   openNetwork,
   pairs,
   placements,
@@ -19,17 +18,23 @@ import {
   secretChecks,
   service,
   settingAt,
-} from "../../src/import/kubernetes.ts";
-import { type Maybe, quoted, statement } from "../../src/import/statement.ts";
-import { clientRole, fixedSetting } from "../../src/import/values.ts";
-import { flagAt, get, itemsAt, textAt } from "../../src/read/node.ts";
-import { resolvedOf } from "../../src/read/value.ts";
-import type { Given, View } from "../../src/read/view.ts";
-import { shellWord } from "../../src/text/shell.ts";
+} from "../../../src/import/kubernetes.ts";
+import { type Maybe, quoted, statement } from "../../../src/import/statement.ts";
+import { clientRole, fixedSetting } from "../../../src/import/values.ts";
+import { flagAt, get, itemsAt, textAt } from "../../../src/read/node.ts";
+import { resolvedOf } from "../../../src/read/value.ts";
+import type { Given, View } from "../../../src/read/view.ts";
+import { shellWord } from "../../../src/text/shell.ts";
+import { woodpeckerSection } from "../names.ts";
+import { entriesOf } from "./entries.ts";
 
-import { woodpeckerSection } from "./names.ts";
-
-export const importer: Importer = { passwordsIn: "secrets", missing, statements, lost, handover };
+export const importer: Importer = {
+  passwordsIn: "secrets",
+  missing,
+  statements,
+  entriesOf,
+  handover,
+};
 
 /** The chart decides the default queue and the names of claims, so its version is never assumed. */
 function missing({ place, chart, workloads, neighbours }: View, given: Given): Note[] {
@@ -109,22 +114,6 @@ function ingress(view: View): Maybe[] {
     ]),
     ...pairs(`annotate ingress ${clientRole(view)}`, get(node, "annotations")),
   ];
-}
-
-/** Values that end up in Milvus' configuration or in variables, which the report compares one by one. */
-const configuration =
-  /^(?:extraConfigFiles|external\w+|log\.(?:level|format|file)|minio\.\w+Key)\b|\.extraEnv(?:Vars)?$/;
-
-function lost(before: View, after: View): Note[] {
-  const chart = chartNamed(resolvedOf(after.chart) ?? "");
-  const isOff = (path: readonly string[]): boolean =>
-    (flagAt(before.root, ...path, "enabled") ?? chart.defaultOf(...path, "enabled")) === false;
-  return lostValues(before.root, after.root, (path, node) => {
-    if (!chart.reads(...path) || configuration.test(path.join("."))) return true;
-    if (path.some((_, index) => index > 0 && isOff(path.slice(0, index)))) return true;
-    if (path.at(-1) === "loadBalancerSourceRanges") return true;
-    return String(chart.defaultOf(...path)) === textAt(node);
-  });
 }
 
 function handover(_before: View, after: View, { program, emitted }: HandoverFiles): Handover {

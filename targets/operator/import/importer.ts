@@ -1,13 +1,12 @@
 /** Imports the operator's resource: `target operator { … }`, and the commands that apply it and take that back. */
 
-import { buildCommand } from "../../src/changes/shell.ts";
-import type { Draft, Note } from "../../src/import/draft.ts";
-import type { Handover, HandoverFiles, Importer } from "../../src/import/importer.ts";
+import { buildCommand } from "../../../src/changes/shell.ts";
+import type { Draft, Note } from "../../../src/import/draft.ts";
+import type { Handover, HandoverFiles, Importer } from "../../../src/import/importer.ts";
 import {
   askForTheRest,
   claims,
   clientPort,
-  lostValues,
   openNetwork,
   pairs,
   placements,
@@ -16,21 +15,22 @@ import {
   secretChecks,
   service,
   settingAt,
-} from "../../src/import/kubernetes.ts";
-import { type Maybe, quoted, statement, word } from "../../src/import/statement.ts";
-import { clientRole, fixedSetting } from "../../src/import/values.ts";
-import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../src/read/node.ts";
-import { resolvedOf } from "../../src/read/value.ts";
-import type { View } from "../../src/read/view.ts";
-import { shellWord } from "../../src/text/shell.ts";
-import { objectSecret } from "./names.ts";
+} from "../../../src/import/kubernetes.ts";
+import { type Maybe, quoted, statement, word } from "../../../src/import/statement.ts";
+import { clientRole, fixedSetting } from "../../../src/import/values.ts";
+import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../../src/read/node.ts";
+import { resolvedOf } from "../../../src/read/value.ts";
+import type { View } from "../../../src/read/view.ts";
+import { shellWord } from "../../../src/text/shell.ts";
+import { objectSecret } from "../names.ts";
+import { entriesOf } from "./entries.ts";
 
 export const importer: Importer = {
   passwordsIn: "secrets",
   loginSecret: ({ place }) => objectSecret(resolvedOf(place.release) ?? ""),
   missing,
   statements,
-  lost,
+  entriesOf,
   handover,
 };
 
@@ -106,19 +106,6 @@ function ingress(node: YamlNode | undefined, role: string): Maybe[] {
     ]),
     ...pairs(`annotate ingress ${role}`, get(node, "annotations")),
   ];
-}
-
-/** Fields that other parts of the report compare one by one, wherever the resource has them. */
-const compared =
-  /^config\.|^components\.(?:\w+\.)?(?:env|resources|nodeSelector|tolerations)\b|\.endpoints?$|\.(?:access|secret)Key$/;
-
-function lost(before: View, after: View): Note[] {
-  const spec = get(after.root, "spec");
-  return lostValues(get(before.root, "spec"), spec, (path, { value }) => {
-    const isUnused =
-      path[0] === "dependencies" && !get(spec, ...path.slice(0, 2)) && path.at(-1) !== "enabled";
-    return isUnused || compared.test(path.join(".")) || (!value && !get(spec, ...path));
-  });
 }
 
 /** Charts and images that the resource leaves to the operator, whose defaults change with its releases. */

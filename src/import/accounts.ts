@@ -1,0 +1,115 @@
+import type { Value } from "../read/value.ts";
+import { groupBy } from "../text/lists.ts";
+import type { Note } from "./draft.ts";
+import type { Difference, Entry } from "./ledger.ts";
+import { isConfidential, isPublicLogin } from "./passwords.ts";
+import { secretOf, variableOf } from "./values.ts";
+
+export interface Accounts {
+  readonly changed: readonly string[];
+  readonly added: readonly string[];
+  readonly lost: readonly Note[];
+}
+
+type Section = "covered" | "changed" | "added" | "idle" | "lost";
+
+/** The sentence that stands for a difference. */
+function classOf({ before, after }: Difference): string | undefined {
+  const old = (before ?? after?.standard)?.value.text;
+  if (old !== undefined && after?.value.text === `docker.io/${old}`)
+    return "the names of images get their registry, docker.io";
+  return (before ?? after)?.covered;
+}
+
+function sectionOf(difference: Difference): Section {
+  const { before, after } = difference;
+  if (classOf(difference) !== undefined) return "covered";
+  if (before === undefined) return after?.standard?.value.text ? "changed" : "added";
+  if (after !== undefined || before.value.at === undefined) return "changed";
+  return before.idle === undefined ? "lost" : "idle";
+}
+
+export function accountsOf(all: readonly Difference[]): Accounts {
+  const sections = groupBy(all, sectionOf);
+  const of = (section: Section) => sections.get(section) ?? [];
+  const covered = of("covered").flatMap((one) => classOf(one) ?? []);
+  return {
+    changed: [...new Set(covered), ...bySubjects(of("changed"), change).map(lineOf)],
+    added: [...groupBy(bySubjects(of("added"), addition), ([subjects]) => subjects)].flatMap(
+      ([subjects, items]) =>
+        rows(items.map(([, text]) => text)).map((row) => lineOf([subjects, row])),
+    ),
+    lost: [
+      ...of("lost").map(loss),
+      ...[...groupBy(of("idle"), ({ before }) => before?.idle)].flatMap(([why, group]) =>
+        rows([...new Set(group.map(({ before }) => before?.name ?? ""))]).map((row) => ({
+          what: `${why}: ${row}`,
+          span: group[0]?.before?.value.at,
+        })),
+      ),
+    ],
+  };
+}
+
+type Item = readonly [subjects: string, text: string];
+
+/** Workloads with the same difference share a line. */
+function bySubjects(all: readonly Difference[], textOf: (one: Difference) => string): Item[] {
+  return [...groupBy(all, textOf)].map(([text, group]) => [
+    [...new Set(group.map(({ subject }) => subject))].join(", "),
+    text,
+  ]);
+}
+
+function lineOf([subjects, text]: Item): string {
+  return subjects === "" ? text : `${subjects}: ${text}`;
+}
+
+const rowWidth = 90;
+
+function rows(texts: readonly string[]): string[] {
+  const lines: string[] = [];
+  for (const text of texts) {
+    const last = lines.at(-1);
+    if (last === undefined || last.length + text.length > rowWidth) lines.push(text);
+    else lines[lines.length - 1] = `${last}, ${text}`;
+  }
+  return lines;
+}
+
+function change({ before, after }: Difference): string {
+  const entry = (before ?? after) as Entry;
+  // A value that has become a reference is a login.
+  const isHidden = before?.isHidden || after?.isHidden || (after && isReference(after.value));
+  const [old, now] = [before ?? after?.standard, after ?? before?.standard].map((side) =>
+    side === undefined ? "none" : shown({ ...entry, isHidden, value: side.value }),
+  );
+  const renamed = after && after.name !== entry.name ? `${after.name} ` : "";
+  return `${entry.name} ${old} -> ${renamed}${now}`;
+}
+
+function addition({ after }: Difference): string {
+  const entry = after as Entry;
+  return entry.value.text === "" ? entry.name : `${entry.name} ${shown(entry)}`;
+}
+
+function loss({ subject, before }: Difference): Note {
+  const { name, value, standard } = before as Entry;
+  const instead = standard?.value.text ? `, which becomes ${shown({ name, ...standard })}` : "";
+  return { what: `${name}${subject && ` of ${subject}`}${instead}`, span: value.at };
+}
+
+/** Fields that name a Secret or a key in one, and numbers such as `proxy.maxPasswordLength`. */
+const noPassword = /(?:existingSecret|secretName|secretRef|\.key|Length)$/;
+
+function isReference(value: Value): boolean {
+  const variable = variableOf(value);
+  return secretOf(value) !== undefined || (variable !== undefined && !variable.standard);
+}
+
+function shown({ name, value, isHidden }: Entry): string {
+  const isOpen = isReference(value) || isPublicLogin(value) || value.text === "";
+  if (!isOpen && (isHidden || isConfidential(noPassword.test(name) ? "" : name, value)))
+    return "(not shown)";
+  return value.text.trim().replace(/\s+/g, " ") || '""';
+}

@@ -1,0 +1,80 @@
+/** Takes the operator's resource apart into entries. */
+import { type Path, treeEntries } from "../../../src/import/entries.ts";
+import {
+  inherited,
+  installerEntries,
+  ownVariables,
+} from "../../../src/import/installer-entries.ts";
+import type { Entry } from "../../../src/import/ledger.ts";
+import { get } from "../../../src/read/node.ts";
+import type { View, Workload } from "../../../src/read/view.ts";
+import { storeDefaults } from "../read/dependencies.ts";
+
+const sharedFields = ["image", "resources", "nodeSelector", "tolerations"];
+
+/** By the last key of a path (zilliztech/milvus-operator apis/milvus.io/v1beta1, the defaults of its CRD and webhook). */
+const defaults: ReadonlyMap<string, string | number | boolean> = new Map(
+  Object.entries({
+    mode: "standalone",
+    replicas: 1,
+    serviceType: "ClusterIP",
+    port: 19530,
+    disableMetric: false,
+    external: false,
+    type: "MinIO",
+    deletionPolicy: "Retain",
+    pvcDeletion: false,
+  }),
+);
+
+/** What `kubectl get` shows, but nobody wrote. */
+const recorded =
+  /^(?:status\.|metadata\.(?:uid|resourceVersion|generation|creationTimestamp|managedFields|finalizers|(?:labels|annotations)\.(?:milvus\.io|kubectl\.kubernetes\.io)\/))/;
+
+export function entriesOf(view: View, workload?: Workload): Entry[] {
+  const { root, workloads, mode } = view;
+  const components = get(root, "spec", "components");
+  if (workload !== undefined)
+    return workload.product === "milvus"
+      ? sharedFields.flatMap((field) =>
+          treeEntries(inherited(workload.node, components, field), [field]),
+        )
+      : ownVariables(workload);
+  const roles = workloads
+    .filter(({ product }) => product === "milvus")
+    .map(({ name }) => `${name}.`);
+  const isShared = ({ name }: Entry): boolean =>
+    ["", ...roles].some((role) =>
+      sharedFields.some((field) => `${name}.`.startsWith(`spec.components.${role}${field}.`)),
+    );
+  const isRun = (name: string | undefined): boolean => workloads.some((one) => one.name === name);
+  const defaultOf = (path: Path) => {
+    const [, , store = "", , values, ...rest] = path;
+    if (values !== "values") return defaults.get(path.at(-1) ?? "");
+    const version = get(root, "spec", "dependencies", store, "inCluster", "chartVersion");
+    return storeDefaults(store, mode === "distributed", version?.value)(...rest);
+  };
+  return installerEntries(view, {
+    isChart: (path) => path[4] === "values",
+    defaultOf,
+    idle: ([, section, name, field]) =>
+      section === "dependencies" && field === "inCluster" && !isRun(name)
+        ? `values of ${name}, which the operator does not install`
+        : undefined,
+    onlyConfigures: ([, section, name, field, , value]) =>
+      section === "config" ||
+      (value === "extraEnvVars" && isRun(name)) ||
+      name === "env" ||
+      (field === "env" && isRun(name)),
+  })
+    .filter((one) => !isShared(one))
+    .map((one) =>
+      recorded.test(one.name)
+        ? {
+            ...one,
+            covered:
+              "status, and the metadata of Kubernetes and the operator: they write these themselves",
+          }
+        : one,
+    );
+}
