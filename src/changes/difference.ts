@@ -1,11 +1,10 @@
 /** What a change does to one cluster: the changes with their causes, what `allow` accepts, and the way out. */
 import type { Diagnostic } from "../diagnostics/diagnostic.ts";
 import type { Resolved } from "../model/origins.ts";
-import { type Doubt, doubtsOf } from "../read/view.ts";
 import type { Span } from "../text/source.ts";
 import { acceptanceOf } from "./allow.ts";
 import { changeOf, compareViews, worstRank } from "./compare.ts";
-import { compareComponents } from "./components.ts";
+import { commonDoubts, harmlessDoubts, type Readable } from "./doubts.ts";
 import { hiddenBy, overridden, uncompared } from "./files/neighbours.ts";
 import type { Pair } from "./files/pairing.ts";
 import { type Snapshot, sideOf, sourcesOf } from "./files/snapshot.ts";
@@ -80,9 +79,11 @@ export async function differenceOf(
     return { ...plain, rank: "data", changes: [explained(change, before, after)], diagnostics };
   }
   const isOurs = after.resolved !== undefined && (before.resolved ?? before.stamp) !== undefined;
-  const doubts = isOurs
-    ? commonDoubts(old.value, now.value)
-    : uncommitted(before, old.value, now.value);
+  // A build does not change the user's files beside its output, so what they leave open stays as it is.
+  const doubts =
+    isOurs && !before.within?.isCommit
+      ? commonDoubts(old.value, now.value)
+      : harmlessDoubts(readable(before, old.value), readable(after, now.value));
   const settled = [...new Set(doubts.map(({ why }) => why))];
   const platform = await after.entry.platform();
   const { comparison, changes } = compareViews(old.value, now.value, platform, settled);
@@ -98,8 +99,9 @@ export async function differenceOf(
   const has = (codes: readonly string[]) => changes.some(({ code }) => codes.includes(code));
   const isChecked = !comparison.isElsewhere && checksData(now.value);
   const accept = isChecked && has(emptying) ? platform.accept?.(now.value) : undefined;
-  // The commands rebuild a program, and rely on the names in our own files.
-  if (!isOurs || !has(moving)) return { ...difference, accept };
+  // The commands rebuild a program, and rely on the names in our own files and on one output folder.
+  if (!isOurs || !has(moving) || before.within?.given.folder !== undefined)
+    return { ...difference, accept };
   const { procedureFor } = await import("./procedures/procedure.ts");
   return { ...difference, accept, procedure: procedureFor(comparison, rebuild, platform) };
 }
@@ -108,19 +110,14 @@ const otherStore = ["moved-metadata", "moved-objects", "moved-queue", "moved-vol
 const emptying = [...otherStore, "recreated-store"];
 const moving = [...otherStore, "moved-files", "renamed-cluster"];
 
-/** What the user's own files beside our output leave open. A build does not change them. */
-function commonDoubts(before: Side, after: Side): readonly Doubt[] {
-  const later = after.stores.flatMap(doubtsOf).map(({ why }) => why);
-  return before.stores.flatMap(doubtsOf).filter(({ why }) => later.includes(why));
-}
-
-/**
- * A file that neither the commit nor the disk has, such as .env in CI, is no part of the change. It can make no
- * difference as long as the containers of the cluster stay as they are.
- */
-function uncommitted({ within }: Snapshot, before: Side, after: Side): readonly Doubt[] {
-  if (!within?.isCommit || compareComponents(before, after).length > 0) return [];
-  return commonDoubts(before, after).filter(({ cause }) => cause?.kind === "missing");
+function readable(snapshot: Snapshot, view: Side): Readable {
+  const [main] = sourcesOf(snapshot);
+  const read = (path: string) => {
+    const file = main && snapshot.within?.given.load?.(path, main);
+    return file && "name" in file ? file.text : undefined;
+  };
+  // The view counts relative folders from the output folder, and the main file may be further down.
+  return { view, read: (path) => read(path.replace(`./${view.folder}`, "./")) };
 }
 
 const usedUp =

@@ -9,6 +9,15 @@ export interface Side extends View {
   readonly folder: string;
   /** The files beside these that the format's tool reads too, such as `.env`. */
   readonly companions?: readonly string[];
+  /** Set if there is no `.env` here. The machine that runs the cluster may have one. */
+  readonly missingEnv?: MissingEnv | undefined;
+}
+
+export interface MissingEnv {
+  /** The variables that a template such as `.env.example` sets. */
+  readonly expected: readonly string[];
+  /** Whether Git ignores `.env`, so that no checkout has it. */
+  readonly isIgnored: boolean;
 }
 
 export interface Comparison {

@@ -4,6 +4,7 @@ import type { Target, TargetSummary } from "../emit/target.ts";
 import type { Deployment } from "../model/schema.ts";
 import type { Format, View, Workload } from "../read/view.ts";
 import type { Level } from "../syntax/edit.ts";
+import type { Span } from "../text/source.ts";
 import type { Comparison } from "./pair.ts";
 import type { Commands, Rebuild } from "./shell.ts";
 
@@ -30,6 +31,8 @@ export interface Platform {
   recreate?(view: View, workloads: readonly Workload[]): Commands;
   /** What stays in effect although the new files no longer have it. */
   leftovers?(before: View, after: View): readonly Leftover[];
+  /** The settings in the files with which the platform deletes data. */
+  deletions?(view: View): readonly Deletion[];
   /** Makes the data check accept the stores of `view`. */
   accept?(view: View): string;
   /** Copies the data to where the new files expect it. Undefined if only a backup can move it. */
@@ -41,6 +44,14 @@ export interface Leftover {
   readonly what: string;
   readonly command: string;
   readonly help?: string;
+}
+
+export interface Deletion {
+  readonly object: string;
+  readonly message: string;
+  /** `applied`: whenever the files are applied. `later`: when something is removed. */
+  readonly when: "applied" | "later";
+  readonly at: Span;
 }
 
 export interface Procedure {

@@ -1,6 +1,6 @@
 /** For `diff --against`: finds what a file or cluster was in the commit, if it was somewhere else. */
 import { targetEntries } from "../../targets/index.ts";
-import type { TargetEntry } from "../changes/platform.ts";
+import type { Snapshot } from "../changes/files/snapshot.ts";
 import type { GitHost } from "../host/git.ts";
 import type { Host } from "../host/host.ts";
 import { build } from "../index.ts";
@@ -64,17 +64,18 @@ export async function movedClusters(
   return moved;
 }
 
-/** A program does not say where its output is, so two programs are compared without the user's files beside it. */
+/** Changed override files and `.env` that are not beside the known output of a program. */
 export async function uncomparedFiles(
   git: GitHost,
   ref: string,
-  entry: TargetEntry,
+  { entry, within, folder }: Snapshot,
 ): Promise<readonly string[]> {
   const { basename } = git.paths;
   const { companions = [] } = await entry.reader();
   return git
     .changedPaths()
     .filter((path) => companions.includes(basename(path)))
+    .filter((path) => within === undefined || path !== within.prefix + folder + basename(path))
     .map((path) => {
       const command = `milvusc diff ${pathWord(path)} --against ${shellWord(ref)}`;
       return `${path} has changed too. If it serves this cluster, run \`${command}\``;

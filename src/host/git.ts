@@ -9,6 +9,44 @@ export interface GitHost extends Host {
   formerPaths(path: string): readonly string[];
   /** The files of the commit that have been edited, renamed or deleted since. */
   changedPaths(): readonly string[];
+  /** The files with this name and text, anywhere in the commit or in the working tree. */
+  find(name: string, text: string, where: "commit" | "disk"): readonly string[];
+  isIgnored(path: string): boolean;
+}
+
+export interface Fork {
+  /** The last commit that the checkout shares with the reference. */
+  readonly commit: string;
+  readonly isBranch: boolean;
+}
+
+/** Undefined unless `ref` has commits that the checkout lacks. */
+export function forkOf(host: Host, ref: string): Fork | undefined {
+  const commit = ask(host, "merge-base", "--end-of-options", "HEAD", ref);
+  const lacking = commit && ask(host, "rev-list", "-1", "--end-of-options", ref, "^HEAD");
+  if (!lacking) return undefined;
+  const name = ask(host, "rev-parse", "--symbolic-full-name", "--verify", "--end-of-options", ref);
+  return { commit, isBranch: /^refs\/(?:heads|remotes)\//.test(name) };
+}
+
+const longestSearch = 30;
+
+/** The commits before `ref` that changed programs or YAML files, the newest first. `isWhole` if there are no others. */
+export function commitsBefore(
+  host: Host,
+  ref: string,
+): { readonly commits: readonly string[]; readonly isWhole: boolean } {
+  const files = [":/*.mvs", ":/*.yaml", ":/*.yml"];
+  const options = ["--first-parent", "--abbrev-commit", `-${longestSearch}`, "--end-of-options"];
+  const commits = ask(host, "rev-list", ...options, ref, "--", ...files).match(/\w+/g) ?? [];
+  const isShallow = ask(host, "rev-parse", "--is-shallow-repository") !== "false";
+  return { commits, isWhole: !isShallow && commits.length < longestSearch };
+}
+
+/** The output of Git, or nothing if it fails. */
+function ask(host: Host, ...words: readonly string[]): string {
+  const result = host.runGit(words, "");
+  return result?.status === 0 ? result.output.trim() : "";
 }
 
 /** Reads files from the commit `ref`. All other operations use the real host. */
@@ -68,6 +106,21 @@ export function createGitHost(host: Host, ref: string): GitHost {
       git(["ls-tree", "--full-tree", "-z", "--name-only", `${commit}:./${relative(path)}`])
         .split("\0")
         .slice(0, -1),
+    find: (name: string, text: string, where: "commit" | "disk") =>
+      git([
+        "grep",
+        "-lzF",
+        "--no-full-name",
+        "-e",
+        text,
+        where === "disk" ? "--untracked" : commit,
+        "--",
+        `:/*${name}`,
+      ])
+        .split("\0")
+        .slice(0, -1)
+        .map((one) => one.replace(`${commit}:`, "")),
+    isIgnored: (path: string) => git(["check-ignore", "--", relative(path)]) !== "",
     changedPaths() {
       const [top, listed] = changes("--name-only", "--no-renames", "--diff-filter=DM");
       return listed

@@ -3,6 +3,7 @@ import { chartFor, chartName } from "../../src/catalog/charts/index.ts";
 import { compareVersions } from "../../src/catalog/version.ts";
 import type { Platform } from "../../src/changes/platform.ts";
 import type { Commands } from "../../src/changes/shell.ts";
+import { deletions } from "../../src/kubectl/deletions.ts";
 import { withSnapshots } from "../../src/kubectl/snapshots.ts";
 import {
   applyOthers,
@@ -38,6 +39,7 @@ export const platform: Platform = {
   look: (view) => [showPods(view)],
   removal: () => "Nothing to do: it is removed with the update.",
   leftovers: leftObjects,
+  deletions,
   recreate: orphanOwners,
   upgrade: {
     // Delete by both labels, because the Milvus chart and the dependency charts label the release differently.

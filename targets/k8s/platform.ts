@@ -1,5 +1,6 @@
 /** The commands that operate plain manifests. */
 import type { Leftover, Platform } from "../../src/changes/platform.ts";
+import { deletions } from "../../src/kubectl/deletions.ts";
 import { withSnapshots } from "../../src/kubectl/snapshots.ts";
 import {
   autoscaled,
@@ -33,6 +34,7 @@ export const platform: Platform = {
   look: (view) => [showPods(view)],
   removal: (view, workloads) => `Run \`${deletion(view, workloads)}\`.`,
   leftovers: (before, after) => [...leftObjects(before, after), ...fixedCounts(before, after)],
+  deletions,
   recreate: (view, workloads) => [`${deletion(view, workloads)} --cascade=orphan`],
   accept: (view) => `${kubectl(view)} delete configmap data-check`,
   upgrade: {

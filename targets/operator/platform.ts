@@ -1,6 +1,7 @@
 /** The commands that operate a resource of the Milvus operator. */
 import type { Platform } from "../../src/changes/platform.ts";
 import type { Commands } from "../../src/changes/shell.ts";
+import { deletions } from "../../src/kubectl/deletions.ts";
 import { withSnapshots } from "../../src/kubectl/snapshots.ts";
 import {
   applyOthers,
@@ -41,6 +42,7 @@ export const platform: Platform = {
       help: "Do that after you apply the files.",
     })),
   ],
+  deletions,
   recreate: orphanOwners,
   upgrade: {
     ...withSnapshots(clear),

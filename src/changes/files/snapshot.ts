@@ -8,7 +8,7 @@ import { fileOf, type YamlFile } from "../../read/node.ts";
 import type { Given, Store, View } from "../../read/view.ts";
 import { once } from "../../text/once.ts";
 import type { SourceFile } from "../../text/source.ts";
-import type { Side } from "../pair.ts";
+import type { MissingEnv, Side } from "../pair.ts";
 import type { TargetEntry } from "../platform.ts";
 
 /** YAML files with their surroundings. Paths are relative to the folder. */
@@ -26,6 +26,7 @@ export interface Folder {
   /** Set if this is the folder of the other side, as a commit has it. */
   readonly isCommit?: boolean;
   has(path: string): boolean;
+  isIgnored?(path: string): boolean;
 }
 
 export interface Snapshot {
@@ -141,9 +142,31 @@ export const sideOf = once(async (snapshot: Snapshot): Promise<Read> => {
           cluster,
           folder,
           companions,
+          missingEnv: reader.companions?.includes(".env") ? missingEnvOf(snapshot) : undefined,
         };
   return { value, diagnostics: log.diagnostics, hidden: view && hiddenIn(view) };
 });
+
+const templates = [
+  ".env.example",
+  ".env.sample",
+  ".env.template",
+  ".env.dist",
+  "env.example",
+  "example.env",
+];
+
+function missingEnvOf(snapshot: Snapshot): MissingEnv | undefined {
+  const { within, folder } = snapshot;
+  const [main] = sourcesOf(snapshot);
+  if (within?.has(`${folder}.env`)) return undefined;
+  const expected = templates.flatMap((name) => {
+    const file = main && within?.given.load?.(name, main);
+    const text = file && "name" in file ? file.text : "";
+    return text.match(/(?<=^[ \t]*(?:export +)?)\w+(?==)/gm) ?? [];
+  });
+  return { expected, isIgnored: within?.isIgnored?.(`${folder}.env`) ?? false };
+}
 
 /** A neighbour whose image is known is no Milvus, whatever else of it is unread. */
 function hiddenIn({ unread, neighbours }: View): string | undefined {

@@ -8,7 +8,7 @@ import type { TargetEntry } from "../platform.ts";
 import type { Rebuild } from "../shell.ts";
 import { counterpartOf, everythingIn, predecessors } from "./folder.ts";
 import { pairUp } from "./pairing.ts";
-import { type Folder, generated, type Loaded, type Snapshot, treeOf } from "./snapshot.ts";
+import { type Folder, generated, type Loaded, type Snapshot, sideOf, treeOf } from "./snapshot.ts";
 
 type Program = readonly Resolved[];
 export type Version = Program | Folder;
@@ -21,6 +21,8 @@ export interface Request {
   readonly cluster?: string | undefined;
   /** The new programs, as stamps in the old folder would name them. */
   readonly sources?: readonly string[];
+  /** For two programs: the old and the new folder of their output, if it is known. */
+  readonly homes?: readonly [Folder, Folder] | undefined;
   /** Set by `build`, where `cluster` and `targets` decide about subfolders. Otherwise they only select. */
   readonly isBuild?: boolean;
   /** For printed commands. The comparison adds `--cluster` and `--target`. */
@@ -78,6 +80,14 @@ async function syntaxErrors(version: Version): Promise<readonly Diagnostic[]> {
   if (isProgram(version) || (!version.isPicked && (await everythingIn(version)).length > 0))
     return [];
   return (await Promise.all(version.files.map(treeOf))).flatMap(({ diagnostics }) => diagnostics);
+}
+
+/** The errors that keep the files of a version from being read. */
+export async function readErrors(version: Version): Promise<readonly Diagnostic[]> {
+  const errors = await syntaxErrors(version);
+  if (errors.length > 0 || isProgram(version)) return errors;
+  const sides = await Promise.all((await everythingIn(version)).map(sideOf));
+  return sides.flatMap(({ diagnostics }) => diagnostics.filter(isError));
 }
 
 function load({ entries }: Request, names: readonly string[]): Promise<Loaded[]> {
@@ -140,8 +150,8 @@ async function ofPrograms(before: Program, after: Program, request: Request): Pr
     ? select(before, request).chosen
     : before.filter((one) => !skipped.includes(nameOf(one)));
   return {
-    earlier: generate(old, targets, folderIn(before, after)).later,
-    ...generate(chosen, targets, folderIn(after, before)),
+    earlier: generate(old, targets, folderIn(before, after), request.homes?.[0]).later,
+    ...generate(chosen, targets, folderIn(after, before), request.homes?.[1]),
   };
 }
 

@@ -13,6 +13,7 @@ import {
   shownStore,
   shownValue,
 } from "../stores.ts";
+import { changedVariables } from "../variables.ts";
 import { describe } from "./outage.ts";
 import { versionOf } from "./versions.ts";
 
@@ -259,6 +260,19 @@ const changedKey = defineChange({
     }),
 });
 
+/** Variables that start or stop deciding where the data is, while the place seems to stay. */
+export function findVariables(comparison: Comparison, isUnknown: boolean): readonly Found[] {
+  const { after, stores, kept, isElsewhere } = comparison;
+  if (isElsewhere || stores.length > 0 || kept.flatMap(unusedDisks).length > 0) return [];
+  const causes = [
+    ["targets", after.target, ""],
+    ["configuration", ""],
+  ] as const;
+  return changedVariables(comparison)
+    .filter((one) => one.isUnknown === isUnknown)
+    .map(({ name, message }) => ({ object: `variable ${name}`, message, causes }));
+}
+
 export const unknownData = defineChange({
   code: "unknown-data",
   rank: "data",
@@ -271,14 +285,23 @@ export const unknownData = defineChange({
     before: "services: { milvus: { image: milvusdb/milvus:v2.6.27, env_file: milvus.env } }",
     after: "services: { milvus: { image: milvusdb/milvus:v2.6.27 } }",
   },
-  find: ({ unknown }) =>
-    unknown.map(({ kind, before, after }) => ({
-      object: contentsOf(before),
-      message: `the place is unknown, because ${listed([...new Set([before, after].flatMap(doubtsAbout))])}`,
-      causes: [["dependencies", kind]],
-      at: after.unread[0]?.at,
-      store: after.product,
+  find: (comparison) => [
+    ...comparison.unknown.map(
+      ({ kind, before, after }): Found => ({
+        object: contentsOf(before),
+        message: `the place is unknown, because ${listed([...new Set([before, after].flatMap(doubtsAbout))])}`,
+        causes: [["dependencies", kind]],
+        at: after.unread[0]?.at,
+        store: after.product,
+      }),
+    ),
+    ...findVariables(comparison, true).map((one) => ({
+      ...one,
+      object: "all data",
+      message: `${one.object} ${one.message}, and the .env that may set it is not here`,
+      help: "Keep the variable, or compare on the machine that has .env.",
     })),
+  ],
 });
 
 export const dataChanges = [

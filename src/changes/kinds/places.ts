@@ -1,15 +1,16 @@
 /** Changes of the names and folders that tie a cluster to its data. */
 import { fieldsOf, isSame } from "../../read/fields.ts";
-import { resolvedOf, type Value } from "../../read/value.ts";
-import type { Store, View } from "../../read/view.ts";
+import type { Value } from "../../read/value.ts";
+import type { Store } from "../../read/view.ts";
 import { printPath } from "../../syntax/edit.ts";
-import { listed, uniqueBy } from "../../text/lists.ts";
+import { listed } from "../../text/lists.ts";
 import { namesOf } from "../components.ts";
 import { defineChange, type Found } from "../kind.ts";
 import { type Comparison, placeNames } from "../pair.ts";
 import type { Platform } from "../platform.ts";
 import { contentsOf, isSameToday, shownValue } from "../stores.ts";
-import { unusedDisks } from "./data.ts";
+import { variablesOf } from "../variables.ts";
+import { findVariables, unusedDisks } from "./data.ts";
 
 /** Whether a cluster in another place gets the same data: all of it is external, or on disks with fixed names. */
 function sharesData({ before, after, kept }: Comparison): boolean {
@@ -195,21 +196,6 @@ function manifest(): string {
   );
 }
 
-/** The variables that decide where the data is, each with one value that it is part of. */
-function variablesOf({ place, stores }: View): readonly { name: string; value: Value }[] {
-  const values = stores.flatMap(({ names, addresses, disks }) => [
-    ...Object.values(names),
-    ...addresses,
-    ...disks.map(({ source }) => source),
-  ]);
-  const all = [...placeNames.flatMap((name) => place[name] ?? []), ...values].flatMap((value) =>
-    (value.kind === "symbolic" ? value.parts : []).flatMap((part) =>
-      typeof part !== "string" && part.kind === "variable" ? { name: part.name, value } : [],
-    ),
-  );
-  return uniqueBy(all, ({ name }) => name);
-}
-
 const movedFiles = defineChange({
   code: "moved-files",
   rank: "data",
@@ -249,26 +235,13 @@ const variablePlace = defineChange({
     before: "standalone < milvus 2.6.27 >",
     after: 'standalone < milvus 2.6.27; target compose { project env PROJECT "a" } >',
   },
-  find(comparison) {
-    const { before, after, stores, kept, isElsewhere } = comparison;
-    if (isElsewhere || stores.length > 0 || kept.flatMap(unusedDisks).length > 0) return [];
-    const only = (one: View, other: View, message: string): Found[] =>
-      variablesOf(one)
-        .filter(({ name }) => !variablesOf(other).some((each) => each.name === name))
-        .filter(({ value }) => resolvedOf(value) !== undefined)
-        .map(({ name }) => ({
-          object: `variable ${name}`,
-          message,
-          causes: [
-            ["targets", after.target, ""],
-            ["configuration", ""],
-          ],
-        }));
-    return [
-      ...only(after, before, "now decides where the data is"),
-      ...only(before, after, "no longer decides where the data is"),
-    ];
-  },
+  find: (comparison) =>
+    findVariables(comparison, false).map((one) => ({
+      ...one,
+      ...(comparison.after.missingEnv && {
+        why: "The place is the same with the defaults, but no .env was found. If one sets the variable, Milvus would not find its data.",
+      }),
+    })),
 });
 
 export const placeChanges = [

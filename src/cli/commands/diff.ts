@@ -18,7 +18,7 @@ import {
 import { namedTargets, report, selectClusters, styleOf } from "../compiler.ts";
 import { sourceFrom } from "../folders.ts";
 import { uncomparedFiles } from "../history.ts";
-import { givenOptions, readVersions } from "../versions.ts";
+import { givenOptions, readVersions, type Versions } from "../versions.ts";
 
 /** The ranks that `--fail-on` accepts. */
 const failures = ranks.filter((rank) => rank !== "nothing");
@@ -33,7 +33,8 @@ export const diff: Command = {
       "the commands.",
     "Each side is a .mvs file, a YAML file (Compose, Helm values, the operator's resource, manifests), or a folder " +
       "of such files, for example from `milvusc build --out`. OLD can also be git:REF:FILE. --against REF compares " +
-      "a file with its version in a Git commit, branch or tag, also after a rename; its imports come from there too.",
+      "a file with its version in a Git commit, branch or tag, also after a rename; its imports come from there too. " +
+      "A branch counts from where your checkout left it.",
   ],
   operands: { least: 1, most: 2, choices: "files", what: "OLD and NEW" },
   options: [
@@ -79,13 +80,14 @@ async function diffFiles(call: Call): Promise<number> {
   const [targets, cluster] = [namedTargets(call).map(({ name }) => name), call.value("cluster")];
   const versions = await readVersions(call, old, now);
   if (versions === undefined) return exitCodes.errors;
-  const { before, after } = versions;
-  const out = ("prefix" in before && before.prefix.slice(0, -1)) || ".";
+  const { before, after, homes } = versions;
+  const out = ("prefix" in before ? before : homes?.[1])?.prefix.slice(0, -1) || ".";
   const program = "prefix" in after ? [] : selectClusters(after, cluster);
   const { value: differences, diagnostics } = await compareVersions(before, after, {
     entries: targetEntries,
     targets,
     cluster,
+    homes,
     sources: program.map((one) => sourceFrom(call.host, out, one)),
     rebuild: { files: [now], options: { root: call.values("root") }, out },
   });
@@ -104,7 +106,7 @@ async function diffFiles(call: Call): Promise<number> {
       "Name a program, a YAML file that deploys Milvus, or a folder that `build --out` wrote. " +
         "Very short Helm values need --chart.",
     );
-  print(call, ref === undefined ? differences : await withUncompared(call, ref, differences));
+  print(call, await withWarnings(call, versions, differences));
   const limit = call.value("fail-on") as Rank | undefined;
   const isBad = differences
     .flatMap(({ changes }) => changes)
@@ -115,16 +117,17 @@ async function diffFiles(call: Call): Promise<number> {
   return isBad || errors.length > 0 ? exitCodes.errors : exitCodes.success;
 }
 
-function withUncompared(
-  { host }: Call,
-  ref: string,
+function withWarnings(
+  { host, has }: Call,
+  { ref, warnings }: Versions,
   differences: readonly Difference[],
 ): Promise<Difference[]> {
-  const git = createGitHost(host, ref);
+  const git = ref !== undefined && has("against") ? createGitHost(host, ref) : undefined;
   return Promise.all(
     differences.map(async (one) => {
-      const more = one.before?.resolved ? await uncomparedFiles(git, ref, one.before.entry) : [];
-      return { ...one, warnings: [...one.warnings, ...more] };
+      const more =
+        git && ref && one.before?.resolved ? await uncomparedFiles(git, ref, one.before) : [];
+      return { ...one, warnings: [...warnings, ...one.warnings, ...more] };
     }),
   );
 }

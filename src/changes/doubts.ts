@@ -1,0 +1,103 @@
+/**
+ * Decides which unread parts cannot have moved data. A part that both sides have is no risk by itself: it is one only
+ * if the change touches something that the part could build on.
+ */
+import { productOf } from "../catalog/products.ts";
+import { isSame } from "../read/fields.ts";
+import { mountOf } from "../read/paths.ts";
+import { currentText, resolvedOf, type Value } from "../read/value.ts";
+import { type Doubt, doubtsOf, type View, type Workload } from "../read/view.ts";
+
+/** A view, and the text of a file by its path from the view's main file. */
+export interface Readable {
+  readonly view: View;
+  read(path: string): string | undefined;
+}
+
+export function commonDoubts(before: View, after: View): readonly Doubt[] {
+  const later = after.stores.flatMap(doubtsOf);
+  return before.stores
+    .flatMap(doubtsOf)
+    .filter((one) => later.some(({ why, cause }) => why === one.why && isSame(cause, one.cause)));
+}
+
+/** The doubts of both sides, unless the change touches what may decide where data is. */
+export function harmlessDoubts(before: Readable, after: Readable): readonly Doubt[] {
+  const doubts = commonDoubts(before.view, after.view);
+  if (doubts.length === 0) return [];
+  return isSame(footingOf(before, doubts), footingOf(after, doubts)) ? doubts : [];
+}
+
+/** Names of variables and keys that may say where data is. Writing even a default can override an unread value. */
+const placing =
+  /dir|volume|path|bucket|prefix|address|endpoint|host|url|port$|broker|storage_?type|(?:mq|store|storage)[._]?type|embed|conf$|tenant|namespace|provider|kms|cluster/i;
+
+/** All that the unread parts could use to find a store. Limits, ports, health checks and labels are not among it. */
+function footingOf({ view, read }: Readable, doubts: readonly Doubt[]): unknown {
+  const causes = doubts.flatMap(({ cause }) => cause ?? []);
+  const named = causes.flatMap(({ kind, subject, written }) =>
+    kind === "file" ? subject : textsIn(written),
+  );
+  const isScripted = ({ name }: Workload) =>
+    causes.some(({ kind, subject }) => kind === "script" && subject === name);
+  // An unread address may lead to any server in the files, and `volumes_from` to any service that it names.
+  const involved = [...view.workloads, ...view.neighbours].filter(
+    (one) => isServer(one) || named.some((text) => text.split(":")[0] === one.name),
+  );
+  const workloads = involved.map((one) => {
+    const isOther = view.neighbours.includes(one);
+    const files = isScripted(one) || isOther ? mountedFiles(one, view, read) : [];
+    const script = isScripted(one) ? JSON.stringify([one.command.map(currentText), files]) : "";
+    const variables = [...one.variables]
+      .filter(([name]) => placing.test(name) || script.includes(name))
+      .map(([name, { value }]) => [name, textsOf(value)]);
+    const footing = {
+      command: one.command.map(textsOf),
+      variables: Object.fromEntries(variables),
+      mounts: one.mounts
+        .filter(({ isReadOnly, kind }) => kind === "file" || !isReadOnly)
+        .map(({ path, source, subPath, backing }) => [path, textsOf(source), subPath, backing]),
+      hosts: one.hostsFile?.map(([host, address]) => [host, textsOf(address)]),
+      files,
+      // Nothing else compares the version and the members of a neighbour.
+      ...(isOther && { image: one.image?.text, count: one.count }),
+    };
+    return [one.name, footing];
+  });
+  const settings = [...view.settings]
+    .filter(([, { key }]) => placing.test(key))
+    .map(([name, { value }]) => [name, textsOf(value)]);
+  return {
+    workloads: Object.fromEntries(workloads),
+    settings: Object.fromEntries(settings),
+    files: named.flatMap((path) => [path, `${path}/Dockerfile`].map(read)),
+  };
+}
+
+function isServer({ product, isTask }: Workload): boolean {
+  return product !== undefined && !isTask && productOf(product)?.kind !== "console";
+}
+
+function textsOf(value: Value): readonly unknown[] {
+  return [value.text, resolvedOf(value)];
+}
+
+function textsIn(value: unknown): readonly string[] {
+  if (typeof value === "string") return [value];
+  return typeof value === "object" && value !== null ? Object.values(value).flatMap(textsIn) : [];
+}
+
+/** What is mounted as a single file, and the files of mounted folders that the command names. */
+function mountedFiles(
+  { mounts, command }: Workload,
+  { others }: View,
+  read: Readable["read"],
+): readonly unknown[] {
+  const paths = command.flatMap((word) => currentText(word).match(/\/[\w./-]+/g) ?? []);
+  return [...mounts.map(({ path }) => path), ...paths].map((path) => {
+    const { mount, below } = mountOf(mounts, path) ?? {};
+    const source = currentText(mount?.source);
+    if (mount?.kind === "file") return others[source] ?? others.configs;
+    return mount?.kind === "folder" ? read(below ? `${source}/${below}` : source) : undefined;
+  });
+}

@@ -1,0 +1,50 @@
+/** The variables that decide where a cluster's data is. */
+import { resolvedOf, type Value } from "../read/value.ts";
+import type { View } from "../read/view.ts";
+import { uniqueBy } from "../text/lists.ts";
+import { type Comparison, placeNames } from "./pair.ts";
+
+/** The variables that decide where the data is, each with one value that it is part of. */
+export function variablesOf({ place, stores }: View): readonly { name: string; value: Value }[] {
+  const values = stores.flatMap(({ names, addresses, disks }) => [
+    ...Object.values(names),
+    ...addresses,
+    ...disks.map(({ source }) => source),
+  ]);
+  const all = [...placeNames.flatMap((name) => place[name] ?? []), ...values].flatMap((value) =>
+    (value.kind === "symbolic" ? value.parts : []).flatMap((part) =>
+      typeof part !== "string" && part.kind === "variable" ? { name: part.name, value } : [],
+    ),
+  );
+  return uniqueBy(all, ({ name }) => name);
+}
+
+export interface VariableChange {
+  readonly name: string;
+  readonly message: string;
+  /** There is no `.env` here, but there are signs that the one beside the running cluster sets the variable. */
+  readonly isUnknown: boolean;
+}
+
+/** The variables that start or stop deciding. Each has a value here, from `.env` or as its default. */
+export function changedVariables({ before, after }: Comparison): readonly VariableChange[] {
+  const missing = [before.missingEnv, after.missingEnv];
+  const only = (one: View, other: View): readonly string[] =>
+    variablesOf(one)
+      .filter(({ name }) => !variablesOf(other).some((each) => each.name === name))
+      .flatMap(({ name, value }) => (resolvedOf(value) === undefined ? [] : name));
+  const isExpected = (name: string) => missing.some((one) => one?.expected.includes(name));
+  return [
+    ...only(after, before).map((name) => ({
+      name,
+      message: "now decides where the data is",
+      isUnknown: after.missingEnv !== undefined && isExpected(name),
+    })),
+    ...only(before, after).map((name) => ({
+      name,
+      message: "no longer decides where the data is",
+      isUnknown:
+        before.missingEnv !== undefined && (before.missingEnv.isIgnored || isExpected(name)),
+    })),
+  ];
+}

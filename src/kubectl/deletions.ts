@@ -1,0 +1,59 @@
+/** Finds the settings with which Kubernetes, a chart or the operator deletes data. */
+import type { Deletion } from "../changes/platform.ts";
+import { flagAt, get, itemsAt, leavesOf, placeOf, textAt, type YamlNode } from "../read/node.ts";
+import { resolvedOf } from "../read/value.ts";
+import type { View } from "../read/view.ts";
+
+export function deletions(view: View): readonly Deletion[] {
+  return [...purges(view), ...claimPolicies(view), ...operatorPolicies(view)];
+}
+
+/** MinIO's chart runs `mc rm -r --force` in a hook after each upgrade (templates/_helper_create_bucket.txt). */
+function purges({ stores, workloads }: View): readonly Deletion[] {
+  const store = stores.find(({ kind }) => kind === "objects");
+  const node = workloads.find(
+    (one) => one.isInstalled && store?.workloads.includes(one.name),
+  )?.node;
+  const single = get(node, "defaultBucket");
+  const buckets = single && flagAt(single, "enabled") ? [single] : itemsAt(node, "buckets");
+  const used = resolvedOf(store?.names.bucket);
+  return buckets.flatMap((one) => {
+    const name = textAt(one, "name") ?? "bucket";
+    if (!flagAt(one, "purge") || name !== (used ?? name)) return [];
+    const message = `\`purge\` empties the bucket ${name}`;
+    return { object: "objects", message, when: "applied", at: placeOf(get(one, "purge") ?? one) };
+  });
+}
+
+const occasions = { whenDeleted: "deleted", whenScaled: "scaled down" };
+
+/** In a StatefulSet, or in the values of a chart that passes the policy on. */
+function claimPolicies({ workloads }: View): readonly Deletion[] {
+  return workloads.flatMap(({ name, node, isInstalled }) => {
+    const policy = get(
+      isInstalled ? node : get(node, "spec"),
+      "persistentVolumeClaimRetentionPolicy",
+    );
+    if (isInstalled && !flagAt(policy, "enabled")) return [];
+    return Object.entries(occasions).flatMap(([key, occasion]) => {
+      const value = get(policy, key);
+      const message = `\`${key}: Delete\` deletes its claims when it is ${occasion}`;
+      return value?.value === "Delete"
+        ? { object: name, message, when: "later", at: value.at }
+        : [];
+    });
+  });
+}
+
+/** zilliztech/milvus-operator pkg/controllers/milvus.go, Finalize. The disk of a built-in queue needs no policy. */
+function operatorPolicies({ root }: View): readonly Deletion[] {
+  const all = get(root, "spec", "dependencies");
+  const isArmed = (section: YamlNode | undefined) =>
+    flagAt(section, "pvcDeletion") &&
+    (textAt(section, "deletionPolicy") === "Delete" || flagAt(section, "enabled"));
+  return leavesOf(all).flatMap(([path, { at }]) => {
+    if (path.at(-1) !== "pvcDeletion" || !isArmed(get(all, ...path.slice(0, -1)))) return [];
+    const message = "`pvcDeletion` deletes its claims with the Milvus resource";
+    return { object: path[0] ?? "", message, when: "later", at };
+  });
+}
