@@ -3,6 +3,7 @@ import type { View } from "../read/view.ts";
 import { type Change, type ChangeKind, type Found, type Rank, ranks } from "./kind.ts";
 import { dataChanges } from "./kinds/data.ts";
 import { deletionChanges } from "./kinds/deletions.ts";
+import { addedMembers } from "./kinds/members.ts";
 import { outages } from "./kinds/outage.ts";
 import { placeChanges } from "./kinds/places.ts";
 import { refusals } from "./kinds/refused.ts";
@@ -18,6 +19,7 @@ export const changeKinds: readonly ChangeKind[] = [
   ...refusals,
   ...outages,
   ...versionChanges,
+  addedMembers,
   ...restarts,
   ...deletionChanges,
 ].sort((one, other) => ranks.indexOf(other.rank) - ranks.indexOf(one.rank));

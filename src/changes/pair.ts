@@ -1,7 +1,7 @@
 /** The old and the new `View` of one cluster with their differences, for the checks in kinds/. */
 import { doubtsAbout, type Place, type Store, type View } from "../read/view.ts";
 import { type ComponentChange, compareComponents } from "./components.ts";
-import { isSameStore, isSameToday } from "./stores.ts";
+import { isGrown, isSameStore, isSameToday } from "./stores.ts";
 
 export interface Side extends View {
   readonly cluster: string;
@@ -29,7 +29,7 @@ export interface Comparison {
   readonly components: readonly ComponentChange[];
   /** The stores that get another product, address, number of members or name. */
   readonly stores: readonly StoreChange[];
-  /** The stores for which all of that stays. Their disks may still change. */
+  /** The stores for which all of that stays. Their disks may still change, and a chart may add members. */
   readonly kept: readonly StoreChange[];
   /** The stores of which one side could not be read. */
   readonly unknown: readonly StoreChange[];
@@ -60,7 +60,9 @@ export function comparisonOf(
     [one.before, one.after].flatMap(doubtsAbout).some((why) => !settled.includes(why)),
   );
   const read = all.filter((one) => !unknown.includes(one));
-  const kept = read.filter((one) => isSameStore(one.before, one.after));
+  const kept = read.filter(
+    (one) => isSameStore(one.before, one.after) || isGrown(one.before, one.after, before, after),
+  );
   return {
     before,
     after,

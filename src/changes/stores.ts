@@ -2,7 +2,7 @@
 import { parseBytes } from "../model/quantity.ts";
 import { withRegistry } from "../model/registry.ts";
 import { joined, resolvedOf, type Value } from "../read/value.ts";
-import type { Disk, Store, Workload } from "../read/view.ts";
+import type { Disk, Store, View, Workload } from "../read/view.ts";
 
 /** Whether two values come to the same text, with `.env` and the defaults of their variables. */
 export function isSameToday(one: Value | undefined, other: Value | undefined): boolean {
@@ -34,6 +34,27 @@ export function isSameStore(before: Store, after: Store): boolean {
   if (before.placement === "external") return sharesAddress(before, after);
   // With another number of members, a store starts empty or refuses to start.
   return before.members === after.members && isDiskOff(before) === isDiskOff(after);
+}
+
+function isInstalled({ workloads }: View, store: Store): boolean {
+  return workloads.some(({ name, isInstalled }) => isInstalled && store.workloads.includes(name));
+}
+
+/** Whether a store that a chart installs changes only its number of members. */
+export function isResized(before: Store, after: Store, old: View, now: View): boolean {
+  return (
+    old.target === now.target &&
+    isInstalled(now, after) &&
+    before.members !== after.members &&
+    isSameStore(before, { ...after, members: before.members })
+  );
+}
+
+/** Whether the store only gets more members, which join the old ones. New members of a single etcd never join it. */
+export function isGrown(before: Store, after: Store, old: View, now: View): boolean {
+  const { product, members } = before;
+  const canGrow = product === "etcd" ? members > 1 : product === "kafka" || product === "pulsar";
+  return canGrow && after.members > members && isResized(before, after, old, now);
 }
 
 export function changedNames(before: Store, after: Store): readonly string[] {

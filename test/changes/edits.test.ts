@@ -18,7 +18,7 @@ describe("data is at risk", () => {
   test.each([
     ["older-milvus unreadable-store", version("3.0.6"), version("2.3.5")],
     ["older-milvus unreadable-store", version("2.6.27"), version("2.5.27")],
-    ["older-milvus", version("2.6.27"), version("2.6.20")],
+    ["older-milvus", version("2.6.27"), version("2.6.8")],
     ["skipped-version", version("2.3.5"), version("3.0.6")],
     ["skipped-version", version("2.5.10"), version("2.6.27")],
     ["moved-objects", S(azure("acct1")), S(azure("acct2"))],

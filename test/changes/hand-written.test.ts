@@ -89,7 +89,7 @@ test.each([
 test("an `include` that is not followed may hide a Milvus", async () => {
   const { changes } = await changed({ "compose.yaml": "include: [db/m.yaml]" }, {});
   expect(changes).toMatchObject([
-    { code: "unknown-data", message: expect.stringContaining("`include`") },
+    { code: "unknown-data", message: expect.stringContaining("db/m.yaml") },
   ]);
 });
 
@@ -117,7 +117,7 @@ test.each([
 test.each([
   ["[gone.yaml]", "the included file gone.yaml cannot be read"],
   ["[broken.yaml]", "the included file broken.yaml is not valid YAML"],
-  ["[db/m.yaml]", "pass db/m.yaml itself"],
+  ["[$DIR/m.yaml]", "through the variable"],
   ["[{ path: m.yaml, env_file: m.env }]", "with options"],
 ])("check and import say why `include: %s` is not followed", async (list, why) => {
   const files = {

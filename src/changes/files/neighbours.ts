@@ -1,8 +1,10 @@
 /** Warnings about the user's own files beside generated ones. */
+import { resolvedOf } from "../../read/value.ts";
 import type { Store } from "../../read/view.ts";
 import { listed } from "../../text/lists.ts";
 import { unusedDisks } from "../kinds/data.ts";
 import { checksData, comparisonOf, type Side } from "../pair.ts";
+import { isSameDisk } from "../stores.ts";
 import { baseName, type Snapshot, sideOf, sourcesOf } from "./snapshot.ts";
 
 export async function hiddenBy(
@@ -27,6 +29,28 @@ export function uncompared(after: Snapshot, earlier: readonly Snapshot[]): reado
     (one) => !one.resolved && sourcesOf(one).some(({ name }) => name === main),
   );
   return exists ? [`${main} deploys no Milvus, so nothing was compared`] : [];
+}
+
+/** Warns if an earlier one of `all` keeps data in the same folder or volume, and may run on the same machine. */
+export async function sharedDisks(
+  after: Snapshot,
+  all: readonly Snapshot[],
+): Promise<readonly string[]> {
+  const disksOf = async (one: Snapshot) =>
+    ((await sideOf(one)).value?.stores ?? [])
+      .flatMap(({ disks }) => disks)
+      .filter(({ kind, source }) => (kind === "folder" || kind === "volume") && resolvedOf(source));
+  const hostOf = ({ resolved }: Snapshot) => resolved?.deployment.host;
+  const own = await disksOf(after);
+  for (const other of own.length === 0 ? [] : all.slice(0, all.indexOf(after))) {
+    if ((hostOf(after) ?? hostOf(other)) !== (hostOf(other) ?? hostOf(after))) continue;
+    const disk = (await disksOf(other)).find((one) => own.some((each) => isSameDisk(one, each)));
+    if (disk !== undefined)
+      return [
+        `cluster ${other.cluster} uses the ${disk.kind} ${resolvedOf(disk.source)} too: on one machine, they would damage each other's data`,
+      ];
+  }
+  return [];
 }
 
 /** The data check looks where the program puts the data, and does not see what an override file has moved. */

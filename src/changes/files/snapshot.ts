@@ -5,7 +5,7 @@ import type { Stamp } from "../../emit/stamp.ts";
 import type { Target } from "../../emit/target.ts";
 import type { Resolved } from "../../model/origins.ts";
 import { fileOf, type YamlFile } from "../../read/node.ts";
-import type { Given, Store, View } from "../../read/view.ts";
+import type { Given, Store, View, Workload } from "../../read/view.ts";
 import { once } from "../../text/once.ts";
 import type { SourceFile } from "../../text/source.ts";
 import type { MissingEnv, Side } from "../pair.ts";
@@ -139,6 +139,7 @@ export const sideOf = once(async (snapshot: Snapshot): Promise<Read> => {
       : {
           ...view,
           stores: view.stores.map((one) => withRelativeFolders(one, within?.path)),
+          workloads: view.workloads.map((one) => withRelativeMounts(one, within?.path)),
           cluster,
           folder,
           companions,
@@ -174,6 +175,13 @@ function hiddenIn({ unread, neighbours }: View): string | undefined {
     ({ hides, workload }) =>
       hides !== "settings" && !neighbours.some(({ name, image }) => name === workload && image),
   )?.why;
+}
+
+function withRelativeMounts(workload: Workload, path: string | undefined): Workload {
+  const text = path === undefined ? "" : JSON.stringify(workload.definition ?? null);
+  const absolute = JSON.stringify(`${path}/`).slice(1, -1);
+  if (!text.includes(absolute)) return workload;
+  return { ...workload, definition: JSON.parse(text.replaceAll(absolute, "./")) };
 }
 
 /** An absolute path into the folder, as `docker compose config` prints it, is another spelling of the relative one. */

@@ -7,6 +7,7 @@ import { isUnaccepted, summarize } from "../kind.ts";
 import type { TargetEntry } from "../platform.ts";
 import type { Rebuild } from "../shell.ts";
 import { counterpartOf, everythingIn, predecessors } from "./folder.ts";
+import { sharedDisks } from "./neighbours.ts";
 import { pairUp } from "./pairing.ts";
 import { type Folder, generated, type Loaded, type Snapshot, sideOf, treeOf } from "./snapshot.ts";
 
@@ -55,7 +56,10 @@ export async function compareVersions(
     const options = { ...selection, ...request.rebuild.options };
     const difference = await differenceOf(pair, { ...request.rebuild, options }, earlier);
     const more = request.targets.length === 0 ? await onOtherTargets(difference, request) : [];
-    differences.push({ ...difference, warnings: [...difference.warnings, ...more] });
+    // `build` reports the rule `shared-data-folder` instead.
+    const shared =
+      request.isBuild || pair.after === undefined ? [] : await sharedDisks(pair.after, later);
+    differences.push({ ...difference, warnings: [...difference.warnings, ...more, ...shared] });
   }
   return { value: differences, diagnostics: [] };
 }

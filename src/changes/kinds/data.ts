@@ -14,6 +14,7 @@ import {
   shownValue,
 } from "../stores.ts";
 import { changedVariables } from "../variables.ts";
+import { resizingRisk } from "./members.ts";
 import { describe } from "./outage.ts";
 import { versionOf } from "./versions.ts";
 
@@ -27,14 +28,15 @@ const keysOf: Readonly<Record<StoreChange["kind"], readonly IrPath[]>> = {
 };
 
 function findStores(
-  { stores }: Comparison,
+  comparison: Comparison,
   wanted: StoreChange["kind"],
   more: (change: StoreChange) => Partial<Found> = () => ({}),
 ): readonly Found[] {
-  const found = stores.filter(({ kind }) => kind === wanted);
+  const found = comparison.stores.filter(({ kind }) => kind === wanted);
   return found.map((change) => {
     const { kind, before, after } = change;
     const isSameStore = before.product === after.product && before.members === after.members;
+    const why = resizingRisk(change, comparison);
     const [name = ""] = changedNames(before, after);
     return {
       object: contentsOf(before),
@@ -48,6 +50,7 @@ function findStores(
       at: after.names[name]?.at ?? after.at,
       store: after.product,
       ...more(change),
+      ...(why !== undefined && { why }),
     };
   });
 }

@@ -1,4 +1,5 @@
 /** Changes of the release that reads the data. */
+import { formatChangeBetween } from "../../catalog/format-changes.ts";
 import { isReleaseAtLeast, releaseOf } from "../../catalog/images.ts";
 import { isAtLeast, lineName, lineNamed } from "../../catalog/version.ts";
 import { resolvedOf, type Value } from "../../read/value.ts";
@@ -49,7 +50,34 @@ const olderMilvus = defineChange({
     before: "standalone < milvus 2.6.27; storage rocksmq >",
     after: "standalone < milvus 2.5.27; storage rocksmq >",
   },
-  find: (comparison) => findVersions(comparison, (old, now) => !isAtLeast(now, old) && {}),
+  find: (comparison) =>
+    findVersions(comparison, (old, now) => {
+      if (isAtLeast(now, old)) return false;
+      if (lineName(old) !== lineName(now)) return {};
+      const change = formatChangeBetween(now, old);
+      return change !== undefined && { why: `${change}, which ${now} may not read.` };
+    }),
+});
+
+const olderPatch = defineChange({
+  code: "older-patch",
+  rank: "outage",
+  needsCare: true,
+  summary: "Milvus goes back to an earlier patch",
+  why: "milvusc knows of no change of format between the two, but Milvus does not promise that a downgrade works.",
+  help: "Read the release notes of the patches in between, and make a backup first.",
+  source: "milvus-io/web-content, release_notes.md of 2.3 to 3.0",
+  example: {
+    target: "compose",
+    before: "standalone < milvus 2.5.27 >",
+    after: "standalone < milvus 2.5.26 >",
+  },
+  find: (comparison) =>
+    findVersions(comparison, (old, now) => {
+      const isPatch = !isAtLeast(now, old) && lineName(old) === lineName(now);
+      if (!isPatch || formatChangeBetween(now, old) !== undefined) return false;
+      return { object: "milvus", message: `${old} becomes ${now}` };
+    }),
 });
 
 const skippedVersion = defineChange({
@@ -81,21 +109,48 @@ const unknownVersion = defineChange({
   source: upgradeSource,
   example: {
     target: "compose",
-    before:
-      "services: { milvus: { image: milvusdb/milvus:latest, volumes: [./m:/var/lib/milvus] } }",
-    after:
-      "services: { milvus: { image: milvusdb/milvus:v2.6.27, volumes: [./m:/var/lib/milvus] } }",
+    before: withTag("v2.6.27"),
+    after: withTag("latest"),
   },
-  find({ before, after }) {
-    if (versionOf(before) !== undefined && versionOf(after) !== undefined) return [];
-    const [old, now] = [before, after].map(
-      ({ workloads }) => workloads.find(({ product }) => product === "milvus")?.image,
-    );
-    if (isSameImage(old, now)) return [];
-    const message = `${old?.text ?? "the default image"} becomes ${now?.text ?? "the default image"}`;
-    return [{ object: "all data", message, causes: [["milvusVersion"]], at: now?.at }];
-  },
+  find: (comparison) => (isPinned(comparison) ? [] : findImages(comparison, "all data")),
 });
+
+const pinnedVersion = defineChange({
+  code: "pinned-version",
+  rank: "outage",
+  needsCare: true,
+  summary: "a Milvus without a fixed version gets one",
+  why: "If a newer or a much older Milvus runs now, the pinned one may not read its data.",
+  help: "Ask the running Milvus for its version, and pin that one. `milvusc diff --milvus X.Y.Z` checks the step.",
+  source: upgradeSource,
+  example: { target: "compose", before: withTag("latest"), after: withTag("v2.6.27") },
+  find: (comparison) => (isPinned(comparison) ? findImages(comparison, "milvus") : []),
+});
+
+function withTag(tag: string): string {
+  return `services: { milvus: { image: milvusdb/milvus:${tag}, volumes: [./m:/var/lib/milvus] } }`;
+}
+
+function milvusImage({ workloads }: View): Value | undefined {
+  return workloads.find(({ product }) => product === "milvus")?.image;
+}
+
+/** Whether a tag that moves, or the installer's default, gives way to a release. */
+function isPinned({ before, after }: Comparison): boolean {
+  const old = milvusImage(before);
+  const text = old === undefined ? "" : resolvedOf(old);
+  const moves = text !== undefined && !text.includes("@") && /^$|latest/.test(releaseOf(text));
+  return moves && versionOf(after) !== undefined;
+}
+
+/** The change of Milvus' image, if one side does not tell its version. */
+function findImages({ before, after }: Comparison, object: string): readonly Found[] {
+  if (versionOf(before) !== undefined && versionOf(after) !== undefined) return [];
+  const [old, now] = [milvusImage(before), milvusImage(after)];
+  if (isSameImage(old, now)) return [];
+  const message = `${old?.text ?? "the default image"} becomes ${now?.text ?? "the default image"}`;
+  return [{ object, message, causes: [["milvusVersion"]], at: now?.at }];
+}
 
 function imageOf(store: Store, { workloads }: View): Value | undefined {
   return workloads.find(({ name, isTask }) => store.workloads.includes(name) && !isTask)?.image;
@@ -200,5 +255,7 @@ export const versionChanges = [
   unknownVersion,
   unreadableStore,
   otherMilvusLine,
+  olderPatch,
+  pinnedVersion,
   fewerChannels,
 ];

@@ -15,6 +15,8 @@ interface DataLocation {
   readonly path: IrPath;
   readonly written: string;
   readonly place: string;
+  /** The place on the machine, if it does not depend on the output folder. For a variable, that is its default. */
+  readonly outside: string | undefined;
 }
 
 export const sharedDataFolder = defineWorkspaceRule({
@@ -34,17 +36,19 @@ export const sharedDataFolder = defineWorkspaceRule({
     right: 'target compose { data etcd "./etcd"; data minio "./minio" }',
   },
   check({ resolved, report }) {
-    const byPlace = new Map<string, DataLocation>();
+    const byPlace = new Map<string, DataLocation[]>();
     for (const [index, one] of resolved.entries()) {
       const reported = new Set<string>();
       for (const stored of placesOf(one)) {
-        // Absolute paths and volume names can clash across clusters on a host. Relative paths are per output folder.
-        const { host } = one.deployment;
-        const isMachineWide = host !== undefined && !/^[.$]/.test(stored.place);
-        const key = `${isMachineWide ? host : `\n${index}`}\n${stored.place}`;
-        const earlier = byPlace.get(key);
+        const keys = [
+          `${index} ${stored.place}`,
+          ...(stored.outside ? [`\n${stored.outside}`] : []),
+        ];
+        const candidates = keys.flatMap((key) => byPlace.get(key) ?? []);
+        const certain = candidates.find((other) => isCertain(stored, other));
+        const earlier = certain ?? candidates.find((other) => mayMeet(one, other.one));
         if (earlier === undefined) {
-          byPlace.set(key, stored);
+          for (const key of keys) byPlace.set(key, [...(byPlace.get(key) ?? []), stored]);
           continue;
         }
         // Report a statement once, even if it applies to several components.
@@ -61,6 +65,7 @@ export const sharedDataFolder = defineWorkspaceRule({
           one.deployment.allowances.some(({ code }) => code === "shared-data-folder");
         report("same", {
           ...(mayShare && { severity: "warning" }),
+          ...(certain === undefined && { severity: "warning", help: uncertainHelp }),
           at: stored.path,
           in: one,
           component: stored.component,
@@ -101,6 +106,21 @@ export const sharedDataFolder = defineWorkspaceRule({
   },
 });
 
+const uncertainHelp =
+  "Use a different folder or volume for each. If the clusters run on different machines, name those with `host`.";
+
+/** A variable can have another value for each cluster, and `..` depends on where each is built. */
+function isCertain(later: DataLocation, earlier: DataLocation): boolean {
+  if (later.place !== earlier.place) return false;
+  const { host } = later.one.deployment;
+  const isSameHost = host !== undefined && host === earlier.one.deployment.host;
+  return later.one === earlier.one || (isSameHost && !/^[.$]/.test(later.place));
+}
+
+function mayMeet({ deployment: one }: Resolved, { deployment: other }: Resolved): boolean {
+  return one !== other && (one.host ?? other.host) === (other.host ?? one.host);
+}
+
 /** The place of each component, or of each member after `each`, in the order of the settings. */
 function placesOf(one: Resolved): readonly DataLocation[] {
   return dataSettingsOf(one.deployment).flatMap((setting) => {
@@ -108,14 +128,16 @@ function placesOf(one: Resolved): readonly DataLocation[] {
     const own = dataPlacesOf(one.deployment).filter((place) => place.setting === setting);
     const locations = own.flatMap(({ component, name, source }) => {
       const given = isEach ? source : sources[0];
-      // Skip locations that come from an environment variable, because they vary by machine. Folders below one
-      // variable can still be compared within the cluster.
-      if (given === undefined || (typeof given.base !== "string" && given.rest === "")) return [];
-      const written =
-        typeof given.base === "string" ? given.base : `$${given.base.variable}${given.rest}`;
-      const place =
-        written.replace(/\/$/, "") +
-        (isEach || components.length === 1 ? "" : `/${component.name}`);
+      if (given === undefined) return [];
+      const { base, rest } = given;
+      const written = typeof base === "string" ? base : `$${base.variable}${rest}`;
+      const below = isEach || components.length === 1 ? "" : `/${component.name}`;
+      const standard = typeof base === "string" ? base : base.default && base.default + rest;
+      const isOutside = standard && !/^\.(?:\/|$)/.test(standard);
+      const outside = isOutside ? standard.replace(/\/$/, "") + below : undefined;
+      // The value of a whole variable varies by machine. Folders below one variable can still be compared.
+      const isOpen = typeof base !== "string" && rest === "";
+      const place = isOpen ? `$${name}` : written.replace(/\/$/, "") + below;
       return [
         {
           one,
@@ -125,6 +147,7 @@ function placesOf(one: Resolved): readonly DataLocation[] {
           path,
           written,
           place,
+          outside,
         },
       ];
     });

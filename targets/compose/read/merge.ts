@@ -45,9 +45,18 @@ export const composeShape = fields({
   configs: mapOf(fields()),
 });
 
-export function mergeFiles(documents: readonly YamlNode[], load: Given["load"]): YamlNode {
+/** By the name of each included file: the folder that its relative paths start from, such as `milvus/`. */
+export type Bases = Map<string, string>;
+
+/** Adds the files that it includes to `bases`. */
+export function mergeFiles(
+  documents: readonly YamlNode[],
+  load: Given["load"],
+  bases: Bases = new Map(),
+): YamlNode {
+  for (const { at } of documents) bases.set(at.source.name, "");
   return documents
-    .flatMap((document) => withIncluded(document, load, new Set([document.at.source.name])))
+    .flatMap((document) => withIncluded(document, load, bases))
     .map((document) => {
       const services = get(document, "services");
       if (services?.fields === undefined) return document;
@@ -69,36 +78,34 @@ function withFields({ at, keyAt, tag }: YamlNode, all: Iterable<Entry>): YamlNod
 const loadOnce = once(loadYaml);
 const longestChain = 20;
 
-/** Only a file in the same folder is followed. The relative paths of any other would have another base. */
-export function isBeside(file: string): boolean {
+/** `extends` is followed only within the folder. */
+function isBeside(file: string): boolean {
   return /^(?:\.\/)?[^/\\$]+$/.test(file);
 }
 
-function documentBeside(
+function documentOf(
   file: string | undefined,
   from: YamlNode,
   load: Given["load"],
 ): YamlNode | undefined {
-  const source = file && isBeside(file) ? load?.(file, from.at.source) : undefined;
+  const source = file && !file.includes("$") ? load?.(file, from.at.source) : undefined;
   return source && "name" in source ? loadOnce(source).value?.documents[0] : undefined;
 }
 
 /** The included documents, and then this one. An entry that cannot be followed stays, and so counts as unread. */
-function withIncluded(
-  document: YamlNode,
-  load: Given["load"],
-  seen: Set<string>,
-): readonly YamlNode[] {
+function withIncluded(document: YamlNode, load: Given["load"], seen: Bases): readonly YamlNode[] {
   const include = get(document, "include");
   if (include?.items === undefined) return [document];
   const left: YamlNode[] = [];
   const included = include.items.flatMap((item) => {
     // With `env_file` or `project_directory`, the file has variables or a base of its own.
     const file = textAt(item) ?? (item.fields?.size === 1 ? textAt(item, "path") : undefined);
-    const other = documentBeside(file, item, load);
+    const other = documentOf(file, item, load);
     if (other?.fields === undefined) left.push(item);
     if (other?.fields === undefined || seen.has(other.at.source.name)) return [];
-    seen.add(other.at.source.name);
+    const folder = file?.replace(/^\.\/|[^/]*$/g, "") ?? "";
+    const base = folder.startsWith("/") ? "" : (seen.get(item.at.source.name) ?? "");
+    seen.set(other.at.source.name, base + folder);
     // Only the including file names the project.
     return withIncluded(
       mapNode(
@@ -126,7 +133,8 @@ function extended(
   const own = entriesAt(service).map(([key, node]): Entry => [key, longForm(key, node)]);
   const name = textAt(service, "extends") ?? textAt(service, "extends", "service");
   const file = textAt(service, "extends", "file");
-  const home = file === undefined ? document : documentBeside(file, service, load);
+  const home =
+    file === undefined ? document : documentOf(isBeside(file) ? file : undefined, service, load);
   const base = name === undefined ? undefined : get(home, "services", name);
   if (base === undefined || home === undefined || depth > longestChain)
     return withFields(service, own);

@@ -12,7 +12,7 @@ import {
   type Value,
 } from "../../../src/read/value.ts";
 import type { Mount } from "../../../src/read/view.ts";
-import { declared, loadFile, type Project, valueAt } from "./project.ts";
+import { baseOf, declared, loadFile, type Project, valueAt } from "./project.ts";
 import { interpolate, splitAtColons } from "./variables.ts";
 
 /** Of two mounts at one path, the later one counts: that is how an override file moves a volume. */
@@ -66,7 +66,7 @@ function volumeMount(node: YamlNode, project: Project): Mount {
   const key = currentText(source);
   // `docker compose config --no-interpolate` calls a path that starts with a variable a volume.
   if (type === "bind" || !/^\w[\w.-]*$/.test(key))
-    return { ...common, kind: "folder", source: hostPath(source, "") };
+    return { ...common, kind: "folder", source: hostPath(source, baseOf(project, node)) };
   const { name, isExternal } = declared(project, "volumes", key);
   const volume = get(project.root, "volumes", key);
   if (textAt(volume, "driver_opts", "type") === "tmpfs")
@@ -134,7 +134,8 @@ export function readMounted({ mount, below }: Mounted, project: Project): Layer 
   const name =
     kind === "file" ? valueAt(project, config, "file") : joined([source, below && `/${below}`]);
   if (name === undefined) return unknown(`the config ${source.text} is not in the files`, at);
-  const file = loadFile(project.root.at.source, project.given, name);
+  const base = baseOf(project, config);
+  const file = loadFile(project.root.at.source, project.given, base ? hostPath(name, base) : name);
   if (!("why" in file)) return layerOfFile(file);
   return file.isMissing && below !== "" ? undefined : file;
 }

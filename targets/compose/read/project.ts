@@ -18,6 +18,8 @@ export interface Project {
   readonly name: Value;
   readonly given: Given;
   readonly environment: Environment;
+  /** By the name of an included file: the folder that its relative paths start from. */
+  readonly bases?: ReadonlyMap<string, string>;
   /** Grows while the services are read. */
   readonly unread: Unread[];
 }
@@ -38,6 +40,11 @@ export function projectOf(root: YamlNode, environment: Environment, given: Given
   return { root, name, given, environment: all, unread: [] };
 }
 
+/** The way from the main file to the folder that a relative path in `node` starts from. */
+export function baseOf({ bases }: Project, node: YamlNode | undefined): string {
+  return bases?.get(node?.at.source.name ?? "") ?? "";
+}
+
 export function valueAt(
   { environment }: Pick<Project, "environment">,
   node: YamlNode | undefined,
@@ -50,7 +57,7 @@ export function valueAt(
 /** Docker's name for a volume or network. It starts with the project, unless it is external or has a `name`. */
 export function declared(
   project: Project,
-  section: "volumes" | "networks",
+  section: "volumes" | "networks" | "configs" | "secrets",
   key: string,
 ): { readonly name: Value; readonly isExternal: boolean } {
   const node = get(project.root, section, key);

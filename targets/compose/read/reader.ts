@@ -5,7 +5,6 @@ import { createCollector, type Result } from "../../../src/diagnostics/diagnosti
 import { findCluster } from "../../../src/read/cluster/cluster.ts";
 import { mountedLayers } from "../../../src/read/cluster/settings.ts";
 import { readCodes } from "../../../src/read/diagnostics.ts";
-import { fieldsOf } from "../../../src/read/fields.ts";
 import {
   entriesAt,
   get,
@@ -16,7 +15,7 @@ import {
   type YamlNode,
 } from "../../../src/read/node.ts";
 import { checkShape } from "../../../src/read/shape.ts";
-import { currentText, known } from "../../../src/read/value.ts";
+import { currentText, known, resolvedOf } from "../../../src/read/value.ts";
 import type {
   Disk,
   Given,
@@ -29,7 +28,8 @@ import type {
 } from "../../../src/read/view.ts";
 import { loadYaml } from "../../../src/read/yaml.ts";
 import { type SourceFile, spanOf, textOf } from "../../../src/text/source.ts";
-import { composeShape, isBeside, mergeFiles } from "./merge.ts";
+import { definitionOf, othersOf } from "./definition.ts";
+import { type Bases, composeShape, mergeFiles } from "./merge.ts";
 import { hostPath, readMounted } from "./mounts.ts";
 import { loadFile, type Project, projectOf, valueAt } from "./project.ts";
 import { readFields, readService } from "./service.ts";
@@ -88,7 +88,7 @@ function read(passed: readonly YamlFile[], given: Given): Result<View | undefine
   const beside: Beside = (name, isRequired = false) => {
     const file = loadFile(main, given, known(name));
     if (!("why" in file)) return [file];
-    const hides = name === ".env" ? "settings" : "all";
+    const hides = name.endsWith(".env") ? "settings" : "all";
     if (isRequired || !file.isMissing)
       unread.push({ why: file.why, cause: file.cause, at: spanOf(main, 0, 0), hides });
     return [];
@@ -99,10 +99,17 @@ function read(passed: readonly YamlFile[], given: Given): Result<View | undefine
   for (const at of files.flatMap(({ repeatedKeys }) => repeatedKeys))
     report("invalid-yaml", "syntax", { at, params: { problem: `duplicate key ${textOf(at)}` } });
   const documents = files.flatMap((file) => file.documents);
-  const root = mergeFiles([mapNode([], spanOf(main, 0, 0)), ...documents], given.load);
+  const bases: Bases = new Map();
+  const root = mergeFiles([mapNode([], spanOf(main, 0, 0)), ...documents], given.load, bases);
   const diagnostics = [...log.diagnostics, ...checkShape(root, composeShape)];
   if (diagnostics.length > 0) return { value: undefined, diagnostics };
-  return { value: viewOf({ ...projectOf(root, environment, given), unread }, files), diagnostics };
+  // The `.env` beside an included file gives defaults, but cannot name the project.
+  const defaults = [...new Set(bases.values())]
+    .flatMap((base) => (base === "" ? [] : beside(`${base}.env`)))
+    .flatMap((one) => [...readVariables(one, environment)])
+    .filter(([name]) => !name.startsWith("COMPOSE_"));
+  const project = projectOf(root, new Map([...defaults, ...environment]), given);
+  return { value: viewOf({ ...project, bases, unread }, files), diagnostics };
 }
 
 /** The files that Compose lays over the main one if no `-f` names any. */
@@ -121,7 +128,7 @@ function viewOf(project: Project, files: readonly YamlFile[]): View {
   const { root, given, unread } = project;
   const services = withLinks(
     entriesAt(root, "services").map(([name, node]) => readService(name, node, project)),
-  );
+  ).map((one) => ({ ...one, definition: definitionOf(one, project) }));
   for (const item of itemsAt(root, "include"))
     unread.push({
       why: whyNotIncluded(item, project),
@@ -141,9 +148,7 @@ function viewOf(project: Project, files: readonly YamlFile[]): View {
   const { folder = "" } = given;
   const rebased = <T extends Disk | Mount>(one: T): T =>
     one.kind === "folder" ? { ...one, source: hostPath(one.source, folder) } : one;
-  const { networks, volumes, configs, secrets } = fieldsOf(root.value);
   const required = new Set(JSON.stringify(root.value).match(/(?<=(?<!\$)\$\{)\w+(?=:?\?)/g));
-  const order = services.map(({ name, node }) => [name, get(node, "depends_on")?.value]);
   return {
     target: "compose",
     files,
@@ -163,8 +168,10 @@ function viewOf(project: Project, files: readonly YamlFile[]): View {
       .flatMap(({ address, published }) =>
         published ? `${address ? `${address.text}:` : ""}${published.text}` : [],
       ),
-    required: [...required].map((name) => `${name} in ${folder}.env`),
-    others: { "start order": order, networks, volumes, configs, secrets },
+    required: [...required]
+      .filter((name) => !resolvedOf(project.environment.get(name)?.value))
+      .map((name) => `${name} in ${folder}.env`),
+    others: othersOf(project, services),
   };
 }
 
@@ -172,8 +179,8 @@ function whyNotIncluded(item: YamlNode, project: Project): string {
   const path = valueAt(project, item) ?? valueAt(project, item, "path");
   if (path === undefined || (item.fields?.size ?? 1) > 1)
     return "an `include` with options or several paths is not followed";
-  if (!isBeside(path.text))
-    return `\`include\` is followed only to plain names in this folder: pass ${path.text} itself`;
+  if (path.kind !== "known")
+    return `\`include\` is not followed through the variable in ${path.text}`;
   const file = loadFile(item.at.source, project.given, path);
   return `the included file ${"why" in file ? file.why : `${path.text} is not valid YAML, or empty`}`;
 }

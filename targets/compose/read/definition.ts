@@ -1,0 +1,96 @@
+/** Services and their surroundings in one spelling, so that the output of `docker compose config` is no change. */
+import { parseDuration } from "../../../src/model/quantity.ts";
+import { type Fields, fieldsOf, without } from "../../../src/read/fields.ts";
+import { entriesAt, get, type YamlNode } from "../../../src/read/node.ts";
+import { currentText } from "../../../src/read/value.ts";
+import type { Workload } from "../../../src/read/view.ts";
+import { declared, type Project } from "./project.ts";
+import { interpolate } from "./variables.ts";
+
+/** Without the fields that do not make Compose recreate a service (docker/compose pkg/compose/hash.go @5.3.1). */
+export function definitionOf(
+  { node, mounts, ports, networks }: Workload,
+  project: Project,
+): Fields {
+  const service = fieldsOf(plainOf(node, project));
+  const { deploy, volumes } = service;
+  const options = new Set(
+    JSON.stringify(volumes ?? "").match(/(?<=[:,]|"selinux":")[zZ](?=[,"])/g),
+  );
+  return pruned({
+    ...without(service, "depends_on", "scale"),
+    deploy: pruned(without(fieldsOf(deploy), "replicas")),
+    volumes: [
+      ...options,
+      ...mounts.map(({ path, kind, source, subPath, isReadOnly }) =>
+        [kind, currentText(source), subPath, path, isReadOnly ? "ro" : ""].join(" "),
+      ),
+    ],
+    ports: [
+      ...ports.map(({ address, published, target }) =>
+        [currentText(address), currentText(published), target].join(":"),
+      ),
+      ...(JSON.stringify(service.ports ?? "").match(/udp/g) ?? []),
+    ],
+    networkDefinitions: networks.map(({ key }) => [key, declarationOf(project, "networks", key)]),
+  });
+}
+
+/** The top-level sections, and the order in which services start. */
+export function othersOf(project: Project, services: readonly Workload[]): Fields {
+  const { root } = project;
+  const used = services.flatMap(({ networks }) => networks.map(({ key }) => key));
+  const all = (section: Section, keys = entriesAt(root, section).map(([key]) => key)) =>
+    Object.fromEntries(keys.map((key) => [key, declarationOf(project, section, key)]));
+  const order = services.map(({ name, waitsFor = [] }) => [
+    name,
+    Object.fromEntries(waitsFor.map(({ workload, until }) => [workload, until])),
+  ]);
+  return {
+    "start order": Object.fromEntries(order),
+    networks: all("networks", used),
+    volumes: all("volumes"),
+    configs: all("configs"),
+    secrets: all("secrets"),
+  };
+}
+
+type Section = "networks" | "volumes" | "configs" | "secrets";
+
+function declarationOf(project: Project, section: Section, key: string): Fields {
+  const own = fieldsOf(plainOf(get(project.root, section, key), project));
+  return { ...own, name: currentText(declared(project, section, key).name) };
+}
+
+const sizes = /^(?:memory|mem_limit|mem_reservation|memswap_limit|shm_size)$/;
+const durations = /^(?:interval|timeout|start_period|start_interval|stop_grace_period)$/;
+/** Their values are the user's own texts. */
+const verbatim = /^(?:environment|labels|options)$/;
+
+/** The value with variables filled in, amounts as numbers, and all scalars as text. */
+function plainOf(node: YamlNode | undefined, project: Project, key = "", isText = false): unknown {
+  if (node === undefined || node.value === null) return null;
+  if (node.items) return node.items.map((one) => plainOf(one, project, key, isText));
+  if (node.fields) {
+    const isOwn = isText || verbatim.test(key);
+    const all = entriesAt(node).map(([name, one]) => [name, plainOf(one, project, name, isOwn)]);
+    // A network without options is still joined.
+    return isOwn || key === "networks" ? Object.fromEntries(all) : pruned(Object.fromEntries(all));
+  }
+  const text = currentText(interpolate(String(node.value), node.at, project.environment));
+  if (isText) return text;
+  const amount = sizes.test(key) ? bytesOf(text) : durations.test(key) ? parseDuration(text) : NaN;
+  return Number.isFinite(amount) ? String(amount) : text;
+}
+
+function pruned(fields: Fields): Fields {
+  const isEmpty = (value: unknown) =>
+    typeof value === "object" && Object.keys(value ?? {}).length === 0;
+  return Object.fromEntries(Object.entries(fields).filter(([, value]) => !isEmpty(value)));
+}
+
+/** All of Docker's units are powers of 1024. */
+export function bytesOf(text: string): number {
+  const [, number, unit = "b"] = /^([\d.]+) ?([kmgtp])?i?b?$/.exec(text.toLowerCase()) ?? [];
+  return Math.round(Number(number) * 1024 ** "bkmgtp".indexOf(unit));
+}
