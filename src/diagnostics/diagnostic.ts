@@ -4,6 +4,9 @@ import { type Span, spanInFile } from "../text/source.ts";
 
 export type Severity = "error" | "warning" | "note";
 
+/** What makes a finding worse than others of its severity: data is lost, or the deployment does not come up. */
+export type Harm = "data" | "start";
+
 /** A secondary source location with a note, such as "imported here". */
 export interface Label {
   readonly span: Span;
@@ -41,6 +44,8 @@ export interface Diagnostic {
   readonly fixes: readonly Fix[];
   /** The affected component, for `allow … for COMPONENT`. */
   readonly component?: string | undefined;
+  /** Set in YAML files, where a warning can be as bad as an error. Such findings come first. */
+  readonly harm?: Harm | undefined;
 }
 
 /** A value, and the diagnostics found while creating it. The value is `undefined` if processing cannot continue. */
@@ -95,7 +100,9 @@ export function inFiles(diagnostics: readonly Diagnostic[]): readonly Diagnostic
   }));
 }
 
-/** Sorts by file, position, severity and code, so that the output does not depend on the order of the rules. */
+const harmRank = ({ harm }: Diagnostic): number => (harm === "data" ? 0 : harm ? 1 : 2);
+
+/** Sorts by harm, file, position, severity and code, so that the output does not depend on the order of the rules. */
 export function sortDiagnostics(diagnostics: readonly Diagnostic[]): Diagnostic[] {
   const fileOrder = new Map<unknown, number>();
   for (const { primary } of diagnostics)
@@ -104,6 +111,7 @@ export function sortDiagnostics(diagnostics: readonly Diagnostic[]): Diagnostic[
     a === b ? 0 : (fileOrder.get(a) as number) - (fileOrder.get(b) as number);
   return [...diagnostics].sort(
     (a, b) =>
+      harmRank(a) - harmRank(b) ||
       compareFiles(a.primary.source, b.primary.source) ||
       a.primary.start - b.primary.start ||
       a.primary.end - b.primary.end ||

@@ -1,6 +1,7 @@
 /** `storage` and `external`: which stores Milvus uses, and how it reaches them. */
 
 import { productOf } from "../catalog/products.ts";
+import { isOwnHost } from "../model/hosts.ts";
 import { resolvedOf, type Value } from "../read/value.ts";
 import { type Store, settingOf, type View, type Workload } from "../read/view.ts";
 import type { Draft } from "./draft.ts";
@@ -46,7 +47,7 @@ function external(draft: Draft, store: Store): Statement {
   const addresses = store.addresses.map((address) => {
     // A name that is reserved for invalid hosts keeps the other rules running.
     const text = fixedText(draft, address, `the address of ${store.product}`, store.product);
-    if (text === undefined || /^(?:localhost|127\.[\d.]+):/.test(text))
+    if (text === undefined || isOwnHost(text.replace(/:\d+$/, "")))
       draft.obstacles.push({
         what: `the files do not say where ${store.product} runs: Milvus dials ${address.text}`,
         span: address.at,

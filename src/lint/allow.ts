@@ -3,49 +3,21 @@
 import { createReport } from "../diagnostics/define.ts";
 import { type Diagnostic, isError } from "../diagnostics/diagnostic.ts";
 import { coversCode, isFormerCode } from "../diagnostics/former-codes.ts";
+import { type Allow, allowsOf, isFor } from "../read/allow.ts";
 import type { View } from "../read/view.ts";
 import { ruleCodes } from "../rules/run.ts";
-import { uniqueBy } from "../text/lists.ts";
-import { type SourceFile, type Span, spanOf } from "../text/source.ts";
 import { fileCodes } from "./diagnostics.ts";
 
-interface Comment {
-  /** Missing if the comment has another form. */
-  readonly code: string | undefined;
-  readonly name: string | undefined;
-  readonly at: Span;
-}
-
-function commentsIn(source: SourceFile): readonly Comment[] {
-  return [...source.text.matchAll(/(?<=^|\s)# ?milvusc: ?allow\b(.*)/gm)].map(
-    ({ 0: whole, 1: rest = "", index }) => {
-      const [, code, name] =
-        /^([\w-]+)(?: +for +(\S+))? +".*\S.*"$/.exec(rest.trim().slice(0, 1000)) ?? [];
-      return { code, name, at: spanOf(source, index, index + whole.length) };
-    },
-  );
-}
-
-/** `for` takes the name in the file or the component. */
 export function applyAllows(
   diagnostics: readonly Diagnostic[],
   view: View,
   knownCodes: readonly string[],
 ): readonly Diagnostic[] {
-  // A workload can come from an included file.
-  const sources = [
-    ...view.files.map(({ source }) => source),
-    ...view.workloads.map(({ at }) => at.source),
-  ];
-  const comments = uniqueBy(sources, ({ name }) => name).flatMap(commentsIn);
-  const accepts = ({ code = "", name }: Comment, diagnostic: Diagnostic): boolean => {
-    const component = view.workloads.find((one) => one.name === name)?.component ?? name;
-    return (
-      !isError(diagnostic) &&
-      coversCode(code, diagnostic.code) &&
-      (name === undefined || component === diagnostic.component)
-    );
-  };
+  const comments = allowsOf(view);
+  const accepts = (comment: Allow, diagnostic: Diagnostic): boolean =>
+    !isError(diagnostic) &&
+    coversCode(comment.code ?? "", diagnostic.code) &&
+    isFor(comment, diagnostic.component, view);
   // The finding may only have been withheld.
   const isComplete = !diagnostics.some(({ code }) => code === "partly-checked");
   const kept = diagnostics.filter((one) => !comments.some((comment) => accepts(comment, one)));

@@ -125,7 +125,7 @@ function checkClusters(first: View, reader: Reader, plan: LintPlan): readonly Di
       const help = typeof yaml.help === "string" ? yaml.help : rule.help;
       yaml.check?.({
         ...context,
-        report: createSpanReport({ ...rule, help }, environment, log.add),
+        report: createSpanReport({ ...rule, help, harm: yaml.harm }, environment, log.add),
       });
     }
     gaps.push(...gapsOf(context), ...ruled.unread);

@@ -97,6 +97,8 @@ function translated(
     {
       ...diagnostic,
       severity: isTolerated && isError(diagnostic) ? "warning" : diagnostic.severity,
+      // A rule lowers its severity in harmless cases.
+      ...(translation.harm && isError(diagnostic) && { harm: translation.harm }),
       primary,
       primaryLabel: undefined,
       labels,

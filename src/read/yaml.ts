@@ -103,6 +103,23 @@ function* tokensOf(source: SourceFile): Generator<CST.Token> {
   yield* parser.end();
 }
 
+/** The comments of a file. A `#` in a string or in a block of text is none. */
+export function commentsIn(source: SourceFile): readonly Span[] {
+  const comments: Span[] = [];
+  let [offset, previous] = [0, ""];
+  for (const lexeme of new Lexer().lex(source.text.replace(/\r(?!\n)/g, "\n"))) {
+    if (lexeme.startsWith("#") && previous !== scalarMark)
+      comments.push(spanOf(source, offset, offset + lexeme.length));
+    if (!marks.includes(lexeme)) offset += lexeme.length;
+    previous = lexeme;
+  }
+  return comments;
+}
+
+/** What the lexer puts before a scalar, before a document and after a broken flow. It is not in the text. */
+const scalarMark = "\x1f";
+const marks = [scalarMark, "\x02", "\x18"];
+
 interface Anchor {
   readonly node: YamlNode;
   readonly values: number;

@@ -6,7 +6,7 @@ import {
   type Place,
   type WithParams,
 } from "../diagnostics/define.ts";
-import type { Diagnostic, Fix, Severity } from "../diagnostics/diagnostic.ts";
+import type { Diagnostic, Fix, Harm, Severity } from "../diagnostics/diagnostic.ts";
 import type { IrPath, Resolved } from "../model/origins.ts";
 import type { Deployment } from "../model/schema.ts";
 import type { Span } from "../text/source.ts";
@@ -131,15 +131,15 @@ export interface FileRule extends Description {
 }
 
 export function defineFileRule<const M extends Messages>(
-  definition: Description<M> & Pick<ViaView<M>, "examples" | "check">,
+  definition: Description<M> & Pick<ViaView<M>, "harm" | "examples" | "check">,
 ): FileRule {
-  const { examples, check, ...rest } = definition;
-  return { ...rest, yaml: { via: "view", examples, check } };
+  const { harm, examples, check, ...rest } = definition;
+  return { ...rest, yaml: { via: "view", harm, examples, check } };
 }
 
 /** The `report` of a check that knows its spans. It adds nothing if the rule is off in this environment. */
 export function createSpanReport<M extends Messages>(
-  rule: Description<M>,
+  rule: Description<M> & { readonly harm?: Harm | undefined },
   environment: Environment,
   add: (diagnostic: Diagnostic) => void,
 ): SpanReport<M> {
@@ -148,7 +148,12 @@ export function createSpanReport<M extends Messages>(
     const severity = place.severity ?? usual;
     if (severity === "off") return;
     const diagnostic = diagnosticOf(rule.code, { ...rule, severity }, variant, place);
-    add({ ...diagnostic, component: place.component });
+    const { component, harm = rule.harm } = place;
+    add({
+      ...diagnostic,
+      component,
+      ...(harm && harm !== "none" && severity !== "note" && { harm }),
+    });
   };
 }
 

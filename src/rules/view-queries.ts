@@ -1,5 +1,6 @@
 /** Questions about a view that several rules ask. */
 import type { Diagnostic } from "../diagnostics/diagnostic.ts";
+import { get } from "../read/node.ts";
 import { currentText } from "../read/value.ts";
 import type { Port, Store, View, Workload } from "../read/view.ts";
 import { groupBy, listed, uniqueBy } from "../text/lists.ts";
@@ -35,6 +36,15 @@ export function lackOf(workloads: readonly Workload[]): Lack | undefined {
 /** On the host's network or in that of another container, `localhost` can be somebody else. */
 export function sharesLoopback({ networks }: Workload): boolean {
   return networks.some(({ key }) => key === "host" || key.includes(":"));
+}
+
+/** Whether only services of the Compose files can answer to a short name that this workload dials. */
+export function hasOnlyServices({ networks, node }: Workload): boolean {
+  return (
+    networks.length > 0 &&
+    !networks.some(({ isExternal }) => isExternal) &&
+    !["extra_hosts", "external_links", "links"].some((key) => get(node, key))
+  );
 }
 
 export function areConnected(one: Workload, other: Workload): boolean {

@@ -1,6 +1,6 @@
 /** How a rule applies to YAML files, and what its own check of the view gets. Only types: no reader is loaded. */
 import type { CodeDefinition, Place, WithParams } from "../diagnostics/define.ts";
-import type { Diagnostic } from "../diagnostics/diagnostic.ts";
+import type { Diagnostic, Harm } from "../diagnostics/diagnostic.ts";
 import type { Deployment } from "../model/schema.ts";
 import type { Reader, Spelled, Store, Unread, View, Workload } from "../read/view.ts";
 import type { Span } from "../text/source.ts";
@@ -36,6 +36,8 @@ interface Never {
 }
 
 interface Applied {
+  /** Marks the findings, and puts them first. */
+  readonly harm?: Harm | undefined;
   /** Replaces the rule's help, if that speaks of statements. */
   readonly help?: string | ((wording: Wording) => string);
   readonly examples: { readonly wrong: YamlExample; readonly right: YamlExample };
@@ -79,6 +81,8 @@ export interface SpanPlace extends Place {
   readonly at: Span;
   /** What `allow … for` names. */
   readonly component?: string | undefined;
+  /** Overrides the harm of the rule. */
+  readonly harm?: Harm | "none" | undefined;
 }
 
 export type SpanReport<M extends Messages> = <V extends keyof M & string>(

@@ -7,7 +7,7 @@ import { changeCodes } from "../../src/changes/diagnostics.ts";
 import { allCodes } from "../../src/codes.ts";
 import type { Message } from "../../src/diagnostics/define.ts";
 import { sharedCodes } from "../../src/emit/kubernetes/codes.ts";
-import { rules } from "../../src/rules/index.ts";
+import { fileRules, rules } from "../../src/rules/index.ts";
 import { ruleCodes } from "../../src/rules/run.ts";
 import { syntaxCodes } from "../../src/syntax/diagnostics.ts";
 import { targetEntries } from "../../targets/index.ts";
@@ -61,7 +61,8 @@ test("every message is in a golden", () => {
     ...textsBelow("test/rules/rendered"),
     ...textsBelow("test/changes/rendered"),
   ].join("\n");
-  const missing = worded.flatMap(([code, { messages }]) =>
+  const ofFiles = fileRules.map((rule) => [rule.code, rule] as const);
+  const missing = [...worded, ...ofFiles].flatMap(([code, { messages }]) =>
     Object.entries(messages)
       .filter(([, { parts }]) => {
         const words = parts.map((part) => part.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&"));

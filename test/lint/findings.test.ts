@@ -147,8 +147,8 @@ test("without a version, rules about versions wait for the option", async () => 
 test("allow accepts no error, and says so", async () => {
   const text = `# milvusc: allow loopback-external "no"\n${compose.replace("S=meta", "S=localhost")}`;
   expect((await checked(text)).map(({ code }) => code)).toEqual([
-    "unused-allow",
     "loopback-external",
+    "unused-allow",
   ]);
 });
 

@@ -1,27 +1,59 @@
-/** Every rule that applies to YAML files finds its wrong example, and not its right one. */
-import { existsSync } from "node:fs";
+/**
+ * Every rule that applies to YAML files finds its wrong examples, and not its right ones. rendered/yaml.txt has the
+ * findings. `UPDATE=1` overwrites it: read the changes as a user would.
+ */
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { expect, test } from "vitest";
+import { renderDiagnostic } from "../../src/diagnostics/render/pretty.ts";
 import { check } from "../../src/index.ts";
 import { fileRules, rules } from "../../src/rules/index.ts";
 import { yamlOf } from "../../src/rules/yaml-examples.ts";
+import { right, wrong } from "./yaml-cases.ts";
+
+const cases = { right, wrong };
 
 const all = [...rules, ...fileRules];
 const applied = all.filter(({ yaml }) => yaml.via !== "never");
 
-test.each(applied.map((rule) => [rule.code, rule]))("%s", async (code, { severity, yaml }) => {
+function checked({ severity }, example) {
   const environment = severity.development === "off" ? "production" : "development";
-  const checked = (example) => check([{ name: "a.yaml", text: yamlOf(example) }], { environment });
-  const [wrong, right] = [await checked(yaml.examples.wrong), await checked(yaml.examples.right)];
-  const codes = (list) => list.map((one) => one.code);
-  expect(codes(wrong)).toContain(code);
-  expect(codes(right)).not.toContain(code);
-  expect(
-    codes(right.filter((one) => one.severity === "error" && environment !== "production")),
-  ).toEqual([]);
+  return check([{ name: "a.yaml", text: yamlOf(example) }], { environment });
+}
+
+const examplesOf = ({ code, yaml }, kind) => [yaml.examples[kind], ...(cases[kind][code] ?? [])];
+const codes = (diagnostics) => diagnostics.map(({ code }) => code);
+
+test.each(applied.map((rule) => [rule.code, rule]))("%s", async (code, rule) => {
+  for (const example of examplesOf(rule, "wrong"))
+    expect
+      .soft(codes(await checked(rule, example)), JSON.stringify(example).slice(-200))
+      .toContain(code);
+  for (const example of examplesOf(rule, "right"))
+    expect
+      .soft(codes(await checked(rule, example)), JSON.stringify(example).slice(-200))
+      .not.toContain(code);
+  const found = await checked({ severity: "warning" }, rule.yaml.examples.right);
+  expect(codes(found.filter(({ severity }) => severity === "error"))).toEqual([]);
+});
+
+test("the findings are those of the golden", async () => {
+  const parts = [];
+  for (const rule of applied)
+    for (const example of examplesOf(rule, "wrong"))
+      for (const one of await checked(rule, example))
+        if (one.code === rule.code)
+          parts.push(renderDiagnostic(one, { colour: false, ascii: false }));
+  const [text, golden] = [parts.join("\n"), join(import.meta.dirname, "rendered/yaml.txt")];
+  if (process.env.UPDATE === "1") writeFileSync(golden, text);
+  expect(text).toBe(readFileSync(golden, "utf8"));
 });
 
 test("each rule for YAML files is in the file of its name, and each code is used once", () => {
   for (const { code, category } of fileRules)
     expect(existsSync(`src/rules/${category}/${code}.ts`), code).toBe(true);
-  expect(new Set(all.map(({ code }) => code)).size).toBe(all.length);
+  expect(new Set(codes(all)).size).toBe(all.length);
+  expect(codes(applied)).toEqual(
+    expect.arrayContaining(Object.keys({ ...cases.wrong, ...cases.right })),
+  );
 });

@@ -27,6 +27,7 @@ function diagnosticJson(diagnostic: Diagnostic) {
       message: text,
     })),
     seen: diagnostic.seen,
+    harm: diagnostic.harm,
     why,
     help,
     commands: diagnostic.commands,

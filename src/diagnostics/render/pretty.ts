@@ -12,6 +12,8 @@ export type { PrettyStyle } from "./style.ts";
 /** The maximum number of edits to preview per fix. That is enough to understand the fix. */
 const shownEdits = 30;
 
+const harms = { data: "can lose data", start: "can stop the start or a connection" };
+
 /** Renders all diagnostics, sorted, with a summary at the end. Empty if there are none. */
 export function renderPretty(diagnostics: readonly Diagnostic[], style: PrettyStyle): string {
   if (diagnostics.length === 0) return "";
@@ -19,7 +21,18 @@ export function renderPretty(diagnostics: readonly Diagnostic[], style: PrettySt
   const parts = shown.map((diagnostic) => renderDiagnostic(diagnostic, style));
   if (omittedCount > 0) parts.push(`${omittedText(omittedCount)}\n`);
   parts.push(`${paint(style, "strong", summaryText(diagnostics))}\n`);
-  return parts.join("\n");
+  return parts.join("\n") + worstOf(shown, style);
+}
+
+/** Names the worst findings again, because a terminal shows only the end of a long report. */
+function worstOf(diagnostics: readonly Diagnostic[], style: PrettyStyle): string {
+  const lines = (["data", "start"] as const).flatMap((harm) => {
+    const codes = new Set(diagnostics.flatMap((one) => (one.harm === harm ? one.code : [])));
+    return codes.size === 0
+      ? []
+      : `${paint(style, "error", `${harms[harm]}:`)} ${[...codes].join(", ")}\n`;
+  });
+  return diagnostics.length > 1 ? lines.join("") : "";
 }
 
 export function renderDiagnostic(diagnostic: Diagnostic, style: PrettyStyle): string {
@@ -39,6 +52,7 @@ export function renderDiagnostic(diagnostic: Diagnostic, style: PrettyStyle): st
       paint(style, "strong", `: ${printable(message, style.ascii)}`),
     ...blocks.flatMap((marks) => excerpt(marks, severity, style, gutter)),
     ...remark("seen", seen?.join("\n") || undefined, style, gutter),
+    ...remark("risk", diagnostic.harm && harms[diagnostic.harm], style, gutter),
     ...remark("why", diagnostic.why, style, gutter),
     ...remark("help", diagnostic.help, style, gutter),
     // Commands are never wrapped, so that they can be pasted.

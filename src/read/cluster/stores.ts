@@ -1,5 +1,6 @@
 /** Finds the workloads behind the addresses that Milvus dials, and makes stores of them. */
 import { productOf } from "../../catalog/products.ts";
+import { isOwnHost } from "../../model/hosts.ts";
 import { uniqueBy } from "../../text/lists.ts";
 import { once } from "../../text/once.ts";
 import { currentText, joined, resolvedOf, type Value } from "../value.ts";
@@ -135,10 +136,6 @@ function canServe({ product = "" }: Workload, { kind, product: wanted }: Dialled
     : product === wanted;
 }
 
-export function isLoopback(host: string): boolean {
-  return /^(?:localhost|127\.[\d.]+|0\.0\.0\.0|\[::1?\])$/.test(host);
-}
-
 /** `etcd-0.etcd-headless.prod.svc.cluster.local:2379` becomes `etcd-0.etcd-headless.prod`. */
 export function hostOf(address: string): string {
   return address.replace(/:(?:\d+|\$.*)$/, "").replace(/\.svc(?:\..*)?$/, "");
@@ -169,7 +166,7 @@ function serversOf(
       isOnHost(one) ||
       one.ports.some(({ published }) => texts[0]?.endsWith(`:${currentText(published)}`)),
   );
-  if ([...hosts].every(isLoopback)) {
+  if ([...hosts].every(isOwnHost)) {
     if (isOnHost(milvus)) return { servers: onHost };
     const inPod = able.filter(({ definition }) => definition === milvus.definition);
     const isHidden = unread.some(({ workload }) => workload === milvus.name);

@@ -1,7 +1,8 @@
 import { isAtLeast } from "../../catalog/version.ts";
+import { isOwnHost } from "../../model/hosts.ts";
 import { etcdOption } from "../../read/cluster/commands.ts";
 import { splitAddresses } from "../../read/cluster/dialled.ts";
-import { hostOf, isLoopback } from "../../read/cluster/stores.ts";
+import { hostOf } from "../../read/cluster/stores.ts";
 import { currentText } from "../../read/value.ts";
 import { defineFileRule, message } from "../rule.ts";
 import { sharesLoopback } from "../view-queries.ts";
@@ -25,7 +26,7 @@ export const advertisedLoopback = defineFileRule({
     for (const server of servers.filter(({ product }) => product === "etcd")) {
       const urls = etcdOption(server, "advertise-client-urls");
       const hosts = splitAddresses(currentText(urls)).map(hostOf);
-      if (!urls?.at || !hosts.every(isLoopback)) continue;
+      if (!urls?.at || !hosts.every(isOwnHost)) continue;
       report("loopback", {
         at: urls.at,
         component: server.component,

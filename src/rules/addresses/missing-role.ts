@@ -5,6 +5,7 @@ import { values } from "../yaml-examples.ts";
 export const missingRole = defineFileRule({
   code: "missing-role",
   severity: "warning",
+  harm: "start",
   summary: "a distributed cluster lacks a role that its version needs",
   why: "Unless the role runs elsewhere, requests that need it wait or fail.",
   help: "Add the role.",

@@ -1,13 +1,14 @@
-import { hostOf, isLoopback } from "../../read/cluster/stores.ts";
-import { get } from "../../read/node.ts";
+import { isOwnHost } from "../../model/hosts.ts";
+import { hostOf } from "../../read/cluster/stores.ts";
 import { currentText } from "../../read/value.ts";
-import type { Workload } from "../../read/view.ts";
 import { dialledHosts } from "../dialled.ts";
 import { defineFileRule, message } from "../rule.ts";
+import { hasOnlyServices } from "../view-queries.ts";
 
 export const unknownHost = defineFileRule({
   code: "unknown-host",
   severity: "warning",
+  harm: "start",
   summary: "Milvus dials a name that nothing in the files has",
   why: "Unless another file adds this service, Milvus cannot start.",
   help: "Add the store, or correct the address.",
@@ -28,14 +29,19 @@ export const unknownHost = defineFileRule({
     for (const { role, store, address, host, what } of dialledHosts(context)) {
       const place = { at: address?.at ?? role.at, component: store.product };
       // `loopback-external` reports this.
-      if (isLoopback(host)) continue;
+      if (isOwnHost(host)) continue;
       if (view.chart !== undefined && host !== "" && address?.at === undefined)
         report("off", {
           ...place,
           params: { what },
           help: "Enable the store or its `external…` section.",
         });
-      else if (unread.length === 0 && isClosed(role) && /^[\w-]+$/.test(host) && !hosts.has(host))
+      else if (
+        unread.length === 0 &&
+        hasOnlyServices(role) &&
+        /^[\w-]+$/.test(host) &&
+        !hosts.has(host)
+      )
         report("dialled", { ...place, params: { host } });
     }
     const names = new Set(all.map(({ name }) => name));
@@ -51,12 +57,3 @@ export const unknownHost = defineFileRule({
           });
   },
 });
-
-/** Whether only services of the files can answer to a short name. */
-function isClosed({ networks, node }: Workload): boolean {
-  return (
-    networks.length > 0 &&
-    !networks.some(({ isExternal }) => isExternal) &&
-    !["extra_hosts", "external_links", "links"].some((key) => get(node, key))
-  );
-}

@@ -38,6 +38,7 @@ export const etcdFlagConflict = defineRule({
   },
   yaml: {
     via: "view",
+    harm: "start",
     help: "Remove the variable or the flag.",
     examples: {
       wrong: { etcd: "ETCD_DATA_DIR: /etcd" },

@@ -41,6 +41,7 @@ export const invalidEtcdLogin = defineRule({
   },
   yaml: {
     via: "program",
+    harm: "start",
     needs: ["version", "settings"],
     help: ({ key }) =>
       `Set ${key("etcd.auth.userName")} and ${key("etcd.auth.password")}, or turn the login off.`,

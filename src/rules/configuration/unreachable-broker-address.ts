@@ -1,12 +1,16 @@
 import { productOf } from "../../catalog/products.ts";
 import { plainText } from "../../catalog/variables.ts";
+import { isOwnHost } from "../../model/hosts.ts";
 import { currentText } from "../../read/value.ts";
 import { atVariable } from "../fixes.ts";
 import { variableOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 import { sharesLoopback } from "../view-queries.ts";
 
-const loopback = /(?:^|\/\/)(localhost|127\.[\d.]+|0\.0\.0\.0)(?=:|$)/;
+/** The host of a listener such as `PLAINTEXT://localhost:9092`, if it is the broker's own. */
+function ownHostIn(listener: string): readonly string[] {
+  return [listener.replace(/^.*\/\/|:\d*$/g, "")].filter(isOwnHost);
+}
 
 export const unreachableBrokerAddress = defineRule({
   code: "unreachable-broker-address",
@@ -30,7 +34,7 @@ export const unreachableBrokerAddress = defineRule({
         const variable = variableOf(component, name);
         if (variable === undefined) continue;
         const listeners = plainText(variable).split(",");
-        const [address, ...others] = listeners.flatMap((one) => loopback.exec(one)?.[1] ?? []);
+        const [address, ...others] = listeners.flatMap(ownHostIn);
         // A loopback address is fine if there are other listeners: it is for clients on the same machine.
         if (address === undefined || others.length + 1 < listeners.length) continue;
         report("loopback", {
@@ -41,6 +45,7 @@ export const unreachableBrokerAddress = defineRule({
   },
   yaml: {
     via: "view",
+    harm: "start",
     help: "Advertise the name that Milvus dials.",
     examples: {
       wrong: {
@@ -63,7 +68,7 @@ export const unreachableBrokerAddress = defineRule({
           const variable =
             variables.get(name) ?? variables.get(name.replace("KAFKA_", "KAFKA_CFG_"));
           const listeners = currentText(variable?.value).split(",");
-          const [address, ...others] = listeners.flatMap((one) => loopback.exec(one)?.[1] ?? []);
+          const [address, ...others] = listeners.flatMap(ownHostIn);
           if (
             variable === undefined ||
             address === undefined ||

@@ -8,6 +8,7 @@ const contents = { metadata: "the metadata", objects: "the objects", queue: "the
 export const unmountedData = defineFileRule({
   code: "unmounted-data",
   severity: "warning",
+  harm: "data",
   summary: "a store keeps its data outside any volume",
   why: "The data is lost when the container is removed, for example by `docker compose down` or a new pod.",
   help: "Copy the data out of the running container, then mount a volume there.",

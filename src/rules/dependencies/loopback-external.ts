@@ -1,10 +1,7 @@
-import { isLoopback } from "../../read/cluster/stores.ts";
+import { isOwnHost } from "../../model/hosts.ts";
 import { dialledHosts } from "../dialled.ts";
 import { within } from "../fixes.ts";
 import { defineRule, message } from "../rule.ts";
-
-/** Matches loopback addresses and the wildcard addresses 0.0.0.0 and [::]. */
-const ownAddress = /^(?:localhost|127\.\d+\.\d+\.\d+|0\.0\.0\.0|\[(?:0*:)*:?0*[01]?\])$/i;
 
 export const loopbackExternal = defineRule({
   code: "loopback-external",
@@ -23,7 +20,7 @@ export const loopbackExternal = defineRule({
   },
   check({ deployment, written, report }) {
     for (const { name, addresses } of deployment.externals) {
-      const own = addresses.find(({ host }) => ownAddress.test(host));
+      const own = addresses.find(({ host }) => isOwnHost(host));
       if (own === undefined) continue;
       const address = `${own.host}:${own.port}`;
       const at = ["externals", name] as const;
@@ -32,13 +29,14 @@ export const loopbackExternal = defineRule({
   },
   yaml: {
     via: "view",
+    harm: "start",
     examples: {
       wrong: { standalone: "ETCD_ENDPOINTS: localhost:2379" },
       right: {},
     },
     check(context) {
       for (const { role, store, address, host, what } of dialledHosts(context)) {
-        if (!isLoopback(host)) continue;
+        if (!isOwnHost(host)) continue;
         const variable = addressVariables[store.product] ?? "MINIO_ADDRESS";
         context.report("dialled", {
           at: address?.at ?? role.at,

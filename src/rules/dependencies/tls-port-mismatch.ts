@@ -45,6 +45,7 @@ export const tlsPortMismatch = defineRule({
   },
   yaml: {
     via: "program",
+    harm: "start",
     needs: ["settings"],
     isTolerated: true,
     help: "Change the port or the TLS setting so that they match.",

@@ -1,6 +1,7 @@
 import { unsafeFix } from "../../diagnostics/define.ts";
 import type { Fix } from "../../diagnostics/diagnostic.ts";
 import type { IrPath } from "../../model/origins.ts";
+import { isLoopback } from "../../model/queries.ts";
 import type { Connection, Deployment } from "../../model/schema.ts";
 import { etcdOption } from "../../read/cluster/commands.ts";
 import { splitAddresses } from "../../read/cluster/dialled.ts";
@@ -48,6 +49,7 @@ export const blockedConnection = defineRule({
   },
   yaml: {
     via: "view",
+    harm: "start",
     examples: {
       wrong: { etcd: "command: etcd --data-dir /etcd" },
       right: {},
@@ -75,7 +77,7 @@ export const blockedConnection = defineRule({
           const hosts = splitAddresses(currentText(urls) || "localhost").map(hostOf);
           if (
             !isPlainEtcd(member) ||
-            hosts.some((host) => !/^(?:localhost|127\.[\d.]+)$/.test(host))
+            hosts.some((host) => host !== "localhost" && !isLoopback(host))
           )
             continue;
           report("deaf", {

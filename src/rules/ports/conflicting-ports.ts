@@ -33,6 +33,7 @@ export const conflictingPorts = defineRule({
   },
   yaml: {
     via: "program",
+    harm: "start",
     needs: ["version", "settings"],
     examples: {
       wrong: { standalone: "PROXY_HTTP_PORT: 9091" },

@@ -56,6 +56,7 @@ export const duplicateHostPort = defineWorkspaceRule({
   },
   yaml: {
     via: "view",
+    harm: "start",
     examples: {
       wrong: { standalone: "ports: [19530:19530]", minio: "ports: [127.0.0.1:19530:9000]" },
       right: { standalone: "ports: [19530:19530]" },

@@ -35,6 +35,7 @@ export const sharedHostPort = defineRule({
   },
   yaml: {
     via: "view",
+    harm: "start",
     help: "Publish the port of a load balancer in front of them.",
     examples: {
       wrong: {

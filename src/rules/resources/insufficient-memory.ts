@@ -45,6 +45,7 @@ export const insufficientMemory = defineRule({
   },
   yaml: {
     via: "program",
+    harm: "start",
     isTolerated: true,
     help: ({ field }) => `Raise ${field("memory")}.`,
     examples: {

@@ -49,6 +49,7 @@ export const oversizedHeap = defineRule({
   },
   yaml: {
     via: "program",
+    harm: "start",
     isTolerated: true,
     help: ({ field }) => `Lower the heap, or raise ${field("memory")}.`,
     examples: {

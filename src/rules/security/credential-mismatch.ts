@@ -59,6 +59,7 @@ export const credentialMismatch = defineRule({
   },
   yaml: {
     via: "view",
+    harm: "start",
     examples: {
       wrong: { minio: "MINIO_ROOT_PASSWORD: long-enough" },
       right: {

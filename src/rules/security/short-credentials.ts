@@ -37,6 +37,7 @@ export const shortCredentials = defineRule({
   },
   yaml: {
     via: "program",
+    harm: "start",
     needs: ["settings"],
     examples: {
       wrong: {

@@ -43,6 +43,7 @@ export const bucketInEndpoint = defineRule({
   },
   yaml: {
     via: "program",
+    harm: "start",
     needs: ["settings"],
     isTolerated: true,
     examples: {

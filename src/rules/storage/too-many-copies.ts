@@ -42,6 +42,7 @@ export const tooManyCopies = defineRule({
   },
   yaml: {
     via: "program",
+    harm: "start",
     isTolerated: true,
     help: "Lower the number of copies, or add members.",
     examples: {

@@ -50,6 +50,7 @@ export const invalidErasureSet = defineRule({
   },
   yaml: {
     via: "program",
+    harm: "start",
     isTolerated: true,
     examples: {
       wrong: values("minio: { mode: distributed, replicas: 17 }"),

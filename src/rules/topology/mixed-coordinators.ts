@@ -54,6 +54,7 @@ export const mixedCoordinators = defineRule({
   },
   yaml: {
     via: "program",
+    harm: "start",
     needs: ["version"],
     isTolerated: true,
     examples: {

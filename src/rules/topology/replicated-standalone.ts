@@ -26,6 +26,7 @@ export const replicatedStandalone = defineRule({
   },
   yaml: {
     via: "program",
+    harm: "data",
     isTolerated: true,
     help: "Run one replica, or a distributed cluster.",
     examples: {

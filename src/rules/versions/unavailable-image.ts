@@ -75,6 +75,7 @@ export const unavailableImage = defineRule({
   },
   yaml: {
     via: "program",
+    harm: "start",
     isTolerated: true,
     help: ({ image }) =>
       `Copy the image into a registry of your own${image ? `, or make a backup and change to ${image}` : ""}.`,

@@ -22,6 +22,7 @@ export const unsupportedMetadataStore = defineRule({
   },
   yaml: {
     via: "program",
+    harm: "start",
     needs: ["settings"],
     help: "Run etcd in a container of its own.",
     examples: {

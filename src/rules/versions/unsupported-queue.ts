@@ -43,6 +43,7 @@ export const unsupportedQueue = defineRule({
   },
   yaml: {
     via: "program",
+    harm: "start",
     needs: ["version", "settings"],
     help: "Use one of the listed queues.",
     examples: {

@@ -63,6 +63,7 @@ export const unsupportedRole = defineRule({
   },
   yaml: {
     via: "program",
+    harm: "start",
     needs: ["version"],
     isTolerated: true,
     help: "Remove the role, or use the one that replaces it.",

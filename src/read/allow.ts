@@ -1,0 +1,43 @@
+/** Reads `# milvusc: allow CODE [for NAME] "reason"` from the comments of a deployment's files. */
+import { uniqueBy } from "../text/lists.ts";
+import { once } from "../text/once.ts";
+import { type SourceFile, type Span, spanOf, textOf } from "../text/source.ts";
+import type { View } from "./view.ts";
+import { commentsIn } from "./yaml.ts";
+
+export interface Allow {
+  /** Missing if the comment has another form. Then it accepts nothing. */
+  readonly code: string | undefined;
+  /** What follows `for`: a name in the files, or a component. */
+  readonly name: string | undefined;
+  readonly reason: string;
+  readonly at: Span;
+}
+
+export function allowsOf({ files, workloads, neighbours }: View): readonly Allow[] {
+  // A workload can come from an included file.
+  const sources = [
+    ...files.map(({ source }) => source),
+    ...[...workloads, ...neighbours].map(({ at }) => at.source),
+  ];
+  return uniqueBy(sources, ({ name }) => name).flatMap(allowsIn);
+}
+
+/** Whether the `for` of a comment, if it has one, names this component or one of its workloads. */
+export function isFor({ name }: Allow, component: string | undefined, view: View): boolean {
+  const named = [...view.workloads, ...view.neighbours].find((one) => one.name === name);
+  return (
+    name === undefined ||
+    (component !== undefined && [name, named?.component, named?.product].includes(component))
+  );
+}
+
+const allowsIn = once((source: SourceFile): readonly Allow[] =>
+  (/milvusc: ?allow/.test(source.text) ? commentsIn(source) : []).flatMap((comment) => {
+    const match = /# ?milvusc: ?allow\b(.*)/.exec(textOf(comment));
+    if (match === null) return [];
+    const [, code, name, reason = ""] =
+      /^([\w-]+)(?: +for +(\S+))? +"(.*\S.*)"$/.exec(match[1]?.trim().slice(0, 1000) ?? "") ?? [];
+    return { code, name, reason, at: spanOf(source, comment.start + match.index, comment.end) };
+  }),
+);

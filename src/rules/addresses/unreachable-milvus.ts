@@ -1,0 +1,165 @@
+import { clientPort } from "../../catalog/roles.ts";
+import { isOwnHost } from "../../model/hosts.ts";
+import { isLoopback } from "../../model/queries.ts";
+import { hostOf } from "../../read/cluster/stores.ts";
+import { get } from "../../read/node.ts";
+import { currentText, resolvedOf } from "../../read/value.ts";
+import type { View, Workload } from "../../read/view.ts";
+import { listed } from "../../text/lists.ts";
+import { listeningOf, portsToDial, servesClients } from "../listening.ts";
+import { objectNamed, podOf, servicesOf } from "../pods.ts";
+import { defineFileRule, message } from "../rule.ts";
+import { areConnected, hasOnlyServices, sharesLoopback } from "../view-queries.ts";
+import type { Viewed } from "../yaml.ts";
+import { type Dial, dialsOf } from "./clients.ts";
+
+export const unreachableMilvus = defineFileRule({
+  code: "unreachable-milvus",
+  severity: "warning",
+  harm: "start",
+  summary: "an application in the files cannot reach Milvus at the address that it is given",
+  why: "Milvus runs, but the application's connections are refused or time out.",
+  help: "Use the name of Milvus' service and the port in its container.",
+  source: "langgenius/dify#8725, #14770; docs.docker.com/compose/how-tos/networking",
+  messages: {
+    loopback: message`${"client"} looks for Milvus at ${"host"}, which is its own container`,
+    unknown: message`${"client"} looks for Milvus at "${"host"}", but no service has this name`,
+    apart: message`${"client"} cannot resolve "${"host"}": it shares no network with ${"server"}`,
+    port: message`${"client"} dials port ${"port"} of ${"host"}, where Milvus does not accept clients`,
+    unpublished: message`${"client"} dials port ${"port"} of the host machine, which is not open to containers`,
+  },
+  examples: {
+    wrong: { app: ["image: example/app:1", "MILVUS_URI: http://localhost:19530"] },
+    right: { app: ["image: example/app:1", "MILVUS_URI: http://standalone:19530"] },
+  },
+  check(context) {
+    const { view, report } = context;
+    const entries = context.servers.filter(
+      (one) => servesClients(one) || one.name.startsWith("balancer"),
+    );
+    for (const dial of dialsOf(view)) {
+      const { client, host, port } = dial;
+      const named = entries.filter(({ hosts }) =>
+        hosts.some((one) => one.toLowerCase() === hostOf(host)),
+      );
+      const candidates = named.length > 0 ? named : entries;
+      const server = candidates.find((one) => areConnected(client, one)) ?? candidates[0];
+      if (server === undefined || server.isInstalled) continue;
+      const params = {
+        client: client.name,
+        host,
+        server: server.name,
+        port: port?.number ?? clientPort,
+      };
+      const place = {
+        at: dial.at,
+        component: client.component,
+        params,
+        help: remedy(context, dial, server),
+      };
+      if (isOwnHost(host)) {
+        if (!sharesLoopback(client)) report("loopback", place);
+      } else if (host === "host.docker.internal") {
+        if (
+          view.target === "compose" &&
+          !sharesLoopback(server) &&
+          !isOpenOnHost(view, params.port)
+        )
+          report("unpublished", place);
+      } else if (named.length === 0) {
+        if (isUnknown(context, client, server, host)) report("unknown", place);
+      } else if (isApart(client, server)) report("apart", place);
+      else if (port !== undefined && isClosedPort(context, server, host, port.number))
+        report("port", { ...place, at: port.at });
+    }
+  },
+});
+
+function isOnHost({ networks }: Workload): boolean {
+  return networks.some(({ key }) => key === "host");
+}
+
+/** In another container's network, a client resolves what that container resolves. */
+function isApart(client: Workload, server: Workload): boolean {
+  if (podOf(client)) return false;
+  if ([client, server].some(({ networks }) => networks.some(({ key }) => key.includes(":"))))
+    return false;
+  const isMapped = get(client.node, "extra_hosts") ?? get(client.node, "links");
+  return !isMapped && (isOnHost(client) || !areConnected(client, server));
+}
+
+/** On Linux, a port that is published on loopback is closed to containers. */
+function isOpenOnHost({ workloads, neighbours }: View, number: number): boolean {
+  return [...workloads, ...neighbours].some(({ ports }) =>
+    ports.some(({ published, address }) => {
+      const text = resolvedOf(published) ?? String(number);
+      return text === String(number) && !isLoopback(currentText(address));
+    }),
+  );
+}
+
+function isUnknown(
+  { view, unread }: Viewed,
+  client: Workload,
+  server: Workload,
+  host: string,
+): boolean {
+  const name = hostOf(host);
+  if (!/^[\w-]+$/.test(name) || unread.some(({ hides }) => hides !== "settings")) return false;
+  if (
+    [...view.workloads, ...view.neighbours].some(({ hosts }) =>
+      hosts.some((one) => one.toLowerCase() === name),
+    )
+  )
+    return false;
+  if (view.target === "compose") return hasOnlyServices(client);
+  // Without a Service for Milvus in these files, another file has it.
+  return servicesOf(view, server).length > 0 && objectNamed(view, "Service", name) === undefined;
+}
+
+function isClosedPort(context: Viewed, server: Workload, host: string, port: number): boolean {
+  const open = portsToDial(context, server, host);
+  // Older releases serve REST on the metrics port.
+  return (
+    open.length > 0 && ![...open, ...(listeningOf(context, server)?.other ?? [])].includes(port)
+  );
+}
+
+/** The edit of the variable, and of the networks if the client needs one more. */
+function remedy(context: Viewed, dial: Dial, server: Workload): string {
+  const { client, variable, text } = dial;
+  const [host, port = clientPort] = addressFor(context, client, server);
+  const scheme = /^[a-z+]+:\/\//i.exec(text)?.[0] ?? "";
+  const hasPort = scheme !== "" || dial.port?.variable === variable;
+  const isSamePort = port === (dial.port?.number ?? clientPort);
+  const edits = [
+    ...(host === dial.host && (isSamePort || !hasPort)
+      ? []
+      : [`${variable} to ${scheme}${host}${hasPort ? `:${port}` : ""}`]),
+    ...(hasPort || isSamePort ? [] : [`${dial.port?.variable ?? "its port"} to ${port}`]),
+  ];
+  const network = server.networks[0]?.key;
+  const needsNetwork = !isOnHost(client) && !isOnHost(server) && isApart(client, server);
+  return [
+    ...(edits.length === 0 ? [] : [`Set ${listed(edits)}.`]),
+    ...(needsNetwork ? [`Add \`${network}\` to the \`networks\` of ${client.name}.`] : []),
+    ...(isOnHost(client) && !isOnHost(server) && server.ports.length === 0
+      ? [`Publish port ${port} of ${server.name}.`]
+      : []),
+  ].join(" ");
+}
+
+function addressFor(
+  context: Viewed,
+  client: Workload,
+  server: Workload,
+): [host: string, port: number | undefined] {
+  const [own] = listeningOf(context, server)?.client ?? [];
+  if (isOnHost(client)) {
+    const published = server.ports.find(({ target }) => target === (own ?? clientPort))?.published;
+    return ["127.0.0.1", Number(currentText(published)) || own];
+  }
+  if (isOnHost(server) && !podOf(server)) return ["host.docker.internal", own];
+  const [host = server.name] = server.hosts;
+  return [host, portsToDial(context, server, host)[0]];
+}

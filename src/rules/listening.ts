@@ -1,0 +1,100 @@
+/** The ports on which the processes of a view listen, and the ports under which others reach them. */
+import { normalizeKey } from "../catalog/configuration.ts";
+import { objectPort } from "../catalog/object-stores.ts";
+import { clientPort, metricsPort } from "../catalog/roles.ts";
+import { etcdOption, flagOf } from "../read/cluster/commands.ts";
+import { variable } from "../read/cluster/disks.ts";
+import { itemsAt, textAt, type YamlNode } from "../read/node.ts";
+import { currentText, type Value } from "../read/value.ts";
+import type { View, Workload } from "../read/view.ts";
+import { containerOf, nameOf, portNumber, servicesOf } from "./pods.ts";
+import type { Viewed } from "./yaml.ts";
+
+export interface Listening {
+  /** The ports for clients, the usual one first. */
+  readonly client: readonly number[];
+  /** Those for metrics, peers and consoles. */
+  readonly other: readonly number[];
+}
+
+export function servesClients({ component }: Workload): boolean {
+  return component === "standalone" || component === "proxy";
+}
+
+/** Undefined if the files do not tell. */
+export function listeningOf({ view, unread }: Viewed, workload: Workload): Listening | undefined {
+  const isHidden = unread.some(
+    (one) => one.workload === workload.name && one.cause?.kind !== "missing",
+  );
+  const found = isHidden || workload.isInstalled ? undefined : portsOf(view, workload);
+  return found && ![...found.client, ...found.other].some(Number.isNaN) ? found : undefined;
+}
+
+function portsOf(view: View, workload: Workload): Listening | undefined {
+  switch (workload.product) {
+    case "milvus":
+      return milvusPorts(view, workload);
+    case "etcd":
+      if (etcdOption(workload, "config-file")) return undefined;
+      return {
+        client: portsIn(etcdOption(workload, "listen-client-urls"), 2379),
+        other: [
+          ...portsIn(etcdOption(workload, "listen-peer-urls"), 2380),
+          ...portsIn(etcdOption(workload, "listen-metrics-urls")),
+        ],
+      };
+    case "minio":
+    case "silo": {
+      const option = (flag: string, ...names: readonly string[]): Value | undefined =>
+        flagOf(workload, flag) ?? variable(workload, ...names);
+      return {
+        client: portsIn(option("address", "MINIO_ADDRESS", "MINIO_API_PORT_NUMBER"), objectPort),
+        other: portsIn(option("console-address", "MINIO_CONSOLE_ADDRESS"), objectPort + 1),
+      };
+    }
+    case "attu":
+      return { client: portsIn(variable(workload, "SERVER_PORT", "PORT"), 3000), other: [] };
+    default:
+      return undefined;
+  }
+}
+
+function milvusPorts(view: View, role: Workload): Listening {
+  const settings = view.roleSettings?.get(role.name) ?? view.settings;
+  const ports = (key: string, usual?: number) =>
+    portsIn(settings.get(normalizeKey(key))?.value, usual);
+  const metrics = portsIn(variable(role, "METRICS_PORT"), metricsPort);
+  const client = [...ports("proxy.port", clientPort), ...ports("proxy.http.port")];
+  return { client: servesClients(role) ? client : [], other: metrics };
+}
+
+/** The ports in `9000`, `:9000` or a list of URLs. */
+function portsIn(value: Value | undefined, usual?: number): readonly number[] {
+  const text = currentText(value);
+  if (text === "") return usual === undefined ? [] : [usual];
+  return text.split(",").map((one) => Number(/(?:^|:)(\d+)\/?$/.exec(one)?.[1]));
+}
+
+/** The Service of a workload that a host name stands for. */
+export function serviceAt(view: View, server: Workload, host: string): YamlNode | undefined {
+  return servicesOf(view, server).find((one) => nameOf(one) === host.split(".")[0]);
+}
+
+/**
+ * The ports to dial at a host name to reach a server as a client. A Service translates them, unless it is headless.
+ * Empty if the files do not tell.
+ */
+export function portsToDial(viewed: Viewed, server: Workload, host: string): readonly number[] {
+  const client = listeningOf(viewed, server)?.client ?? [];
+  if (viewed.view.target === "compose") return client;
+  const service = serviceAt(viewed.view, server, host);
+  if (textAt(service, "spec", "clusterIP") === "None") return client;
+  return itemsAt(service, "spec", "ports")
+    .filter((port) => client.includes(targetOf(server, port)))
+    .map((port) => Number(textAt(port, "port")));
+}
+
+/** The container port behind an entry of a Service's `ports`. */
+export function targetOf(server: Workload, port: YamlNode): number {
+  return portNumber(containerOf(server), textAt(port, "targetPort") ?? textAt(port, "port"));
+}
