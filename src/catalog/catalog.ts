@@ -252,6 +252,8 @@ export interface Product {
   readonly ownSettings?: (members: number) => readonly string[];
   /** The default user and password in the documentation of the product, if it has any. */
   readonly wellKnownCredentials?: Credentials;
+  /** What the product, if it is deployed, demands of the object store's password. A clause for the Secret's hint. */
+  readonly passwordLimit?: string;
   /** Undefined if `external` does not accept the product. */
   readonly external?: ExternalUse;
   /** True for cloud services, which milvusc cannot deploy. */

@@ -43,6 +43,18 @@ const clouds: readonly Cloud[] = [
   },
 ];
 
+/**
+ * The first Milvus whose Woodpecker can write conditionally to a cloud that does not take `If-None-Match`, by the way
+ * in which Milvus logs in. Sources: milvus-io/milvus#44592, #44879, #45144 and #48311, zilliztech/woodpecker#54.
+ */
+export const conditionalWrites: Readonly<
+  Partial<Record<CloudName, { title: string; identity: string; keys: string }>>
+> = {
+  gcp: { title: "Google Cloud Storage", identity: "2.6.3", keys: "2.6.5" },
+  aliyun: { title: "Alibaba OSS", identity: "2.6.5", keys: "2.6.13" },
+  tencent: { title: "Tencent COS", identity: "2.6.5", keys: "2.6.5" },
+};
+
 /** Undefined for other services, such as a self-hosted one. */
 export function cloudAt(
   host: string,
@@ -55,7 +67,10 @@ export function cloudAt(
 }
 
 /** The cloud whose protocol and login an external object store has. */
-export function cloudOf({ kind, endpoints: [first] }: ExternalChoice): CloudName {
+export function cloudOf({
+  kind,
+  endpoints: [first],
+}: Pick<ExternalChoice, "kind" | "endpoints">): CloudName {
   if (kind === "s3") return cloudAt(first?.host ?? "")?.name ?? "aws";
   return kind === "gcs" ? "gcp" : "azure";
 }

@@ -3,8 +3,10 @@ import { componentLabel } from "../model/monitoring.ts";
 import type { Component, External, MetricRule, Monitoring, Template } from "../model/schema.ts";
 import alerts from "./alerts.json" with { type: "json" };
 import board from "./board.json" with { type: "json" };
+import { hasFeature } from "./version.ts";
 
 export function monitoringOf(
+  milvusVersion: string,
   components: readonly Component[],
   { namespace, labels }: Pick<Monitoring, "namespace" | "labels">,
 ): Monitoring {
@@ -17,8 +19,19 @@ export function monitoringOf(
       { name: "processes", rules: processCounts(components) },
       ...used.map(({ products: [name = ""], rules }) => ({ name, rules })),
     ],
-    board,
+    board: boardFor(milvusVersion),
   };
+}
+
+/** The dashboard without lines that would stay empty. */
+function boardFor(milvusVersion: string): Monitoring["board"] {
+  if (hasFeature(milvusVersion, "sendLatency")) return board;
+  const isRecorded = ({ expr }: { readonly expr: string }): boolean =>
+    !expr.includes("milvus_proxy_mutation_send_latency");
+  const panels = board.panels.map((panel) =>
+    panel.targets ? { ...panel, targets: panel.targets.filter(isRecorded) } : panel,
+  );
+  return { ...board, panels } as Monitoring["board"];
 }
 
 /** Records the expected and the running number of processes, because a process that is down reports no metrics. */

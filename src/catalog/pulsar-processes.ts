@@ -1,5 +1,5 @@
 /** The processes of Pulsar: ZooKeeper, bookies and brokers, or all of them in one. */
-import type { Component, Template, Variable } from "../model/schema.ts";
+import type { Component, Endpoint, Template, Variable } from "../model/schema.ts";
 import type { ClusterContext, DefaultSizes, PlannedComponent, Sizes } from "./catalog.ts";
 import { isReleaseAtLeast, releaseOf } from "./images.ts";
 import {
@@ -219,6 +219,19 @@ export function zookeeperOf(request: Request): PlannedComponent {
   });
 }
 
+/**
+ * A bookie sends a Content-Type only from BookKeeper 4.14.9, 4.16.5 and 4.17.2 on (apache/bookkeeper#2161, #4530). Of
+ * Pulsar's lines, only 3.0 is known to have one of these, from 3.0.6 on (apache/pulsar#22963).
+ */
+function bookieMetrics(image: string): Endpoint {
+  const release = releaseOf(image);
+  const isTyped = isReleaseAtLeast(release, "3.0.6") && !isReleaseAtLeast(release, "3.1");
+  return {
+    ...metricsEndpoint("metrics", ports.bookieHttp),
+    ...(!isTyped && { untypedMetrics: true }),
+  };
+}
+
 /** Ledgers and journal share one volume, because the image's user can write to a new volume only at `dataPath`. */
 export function bookieOf(request: Request): PlannedComponent {
   const ledgers = volume(dataPath, request.sizes, defaultSizes(request.count));
@@ -231,7 +244,7 @@ export function bookieOf(request: Request): PlannedComponent {
       variable("httpServerPort", String(ports.bookieHttp)),
       variable("nettyMaxFrameSizeBytes", maxFrameSize),
     ],
-    endpoints: [tcpEndpoint("bookie", ports.bookie), metricsEndpoint("metrics", ports.bookieHttp)],
+    endpoints: [tcpEndpoint("bookie", ports.bookie), bookieMetrics(request.image)],
     health: health(
       {
         ...readyAt(ports.bookieHttp, "/api/v1/bookie/is_ready"),

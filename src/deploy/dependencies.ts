@@ -25,7 +25,7 @@ import type { Dependency } from "../model/schema.ts";
 import { removal } from "../syntax/remove.ts";
 import type { Span } from "../text/source.ts";
 import { type DeployContext, requireSetting } from "./context.ts";
-import { authorityOf, certificateOf, credentialsOf } from "./secrets.ts";
+import { addHint, authorityOf, certificateOf, credentialsOf } from "./secrets.ts";
 
 export interface BoundDependency {
   readonly kind: DependencyKind;
@@ -36,7 +36,7 @@ export interface BoundDependency {
 
 export function selectDependencies(context: DeployContext): readonly BoundDependency[] {
   reportUnknownProducts(context);
-  return (["metadata", "objects", "queue"] as const).map((kind) => {
+  const all = (["metadata", "objects", "queue"] as const).map((kind) => {
     const found = context.cluster.body.get(`dependency:${kind}`);
     const read = found?.keyword === "storage" ? deployedDependency : externalDependency;
     const written = found && read(context, kind, found);
@@ -46,6 +46,10 @@ export function selectDependencies(context: DeployContext): readonly BoundDepend
     const credentials = credentialsOf(context, kind, selected, bound);
     return { kind, bound, selected: { ...selected, credentials } };
   });
+  const [, objects, queue] = all.map(({ selected }) => selected);
+  const limit = queue?.count ? queue.product.passwordLimit : undefined;
+  if (limit && objects?.credentials) addHint(context, objects.credentials.password, limit);
+  return all;
 }
 
 /** Selects the default product for a dependency. `attempt` is the user's invalid statement, if any. */

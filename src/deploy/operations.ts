@@ -28,7 +28,7 @@ export function monitorNames(monitor: Monitor | undefined): readonly string[] {
 }
 
 export function monitoring(
-  { cluster: { body }, record }: DeployContext,
+  { cluster: { body }, record, milvusVersion }: DeployContext,
   components: readonly Component[],
 ): Deployment["monitoring"] {
   const written = enabled(body, "monitor");
@@ -40,7 +40,7 @@ export function monitoring(
     "`monitoring`, because `monitor` has no `from`",
   );
   const labels = entriesOf(written.settings, "label");
-  return monitoringOf(components, {
+  return monitoringOf(milvusVersion, components, {
     namespace: textOf(from, "namespace") ?? "monitoring",
     labels: Object.fromEntries(
       labels.map((one) => [textOf(one, "key") ?? "", textOf(one, "value") ?? ""]),

@@ -1,10 +1,11 @@
 /** Applies written settings to a planned component and records their origin. */
 import { type Body, type Bound, numberOf, textOf, wordOf } from "../bind/bound.ts";
 import type { PlannedComponent } from "../catalog/catalog.ts";
+import { keyOfVariable } from "../catalog/configuration.ts";
 import { exposableEndpoints } from "../catalog/products.ts";
 import { isMilvus } from "../model/queries.ts";
 import { redirected } from "../model/registry.ts";
-import type { Component } from "../model/schema.ts";
+import type { Component, Variable } from "../model/schema.ts";
 import type { DeployContext } from "./context.ts";
 import { settingValue } from "./secrets.ts";
 
@@ -41,11 +42,16 @@ export function overlay(
   const usual = redirected(planned.image, context);
   const pinned = textOf(image, "image")?.match(/^(.*)@/)?.[1];
   const isUsual = image === undefined || pinned === usual || pinned === planned.image;
+  // Milvus reads several spellings of a variable as one key, and an empty default must not hide any of them.
+  const keyOf = (variable: string) => keyOfVariable(variable, context.milvusVersion);
+  const replaces = (written: string, one: Variable) =>
+    written === one.name ||
+    (isMilvus(planned) && one.value === "" && keyOf(written) === keyOf(one.name));
   return {
     ...planned,
     image: textOf(image, "image") ?? usual,
     variables: [
-      ...planned.variables.filter((one) => variables.every((own) => own.name !== one.name)),
+      ...planned.variables.filter((one) => !variables.some((own) => replaces(own.name, one))),
       ...variables.map((one) => ({
         name: one.name,
         value: settingValue(context, `the variable ${one.name}`, one),

@@ -75,6 +75,14 @@ export function credentialsIn(
   return { user: secretKey(name, user), password: secretKey(name, password) };
 }
 
+/** Adds a clause to the hint of the Secret's key from which `value` comes, if it comes from one. */
+export function addHint(context: DeployContext, value: Template, clause: string): void {
+  const [part] = typeof value === "string" ? [] : value;
+  if (typeof part !== "object" || part.kind !== "secret") return;
+  const known = context.secrets.get(part.secret)?.keys.find(({ key }) => key === part.key);
+  if (known) addSecret(context, part.secret, "", [{ ...known, hint: `${known.hint}; ${clause}` }]);
+}
+
 /**
  * Minimum lengths in MinIO, Silo and RustFS (minio/minio internal/auth/credentials.go @RELEASE.2023-03-20T20-16-18Z,
  * @RELEASE.2024-12-18T13-15-44Z; rustfs/rustfs crates/policy/src/auth/credentials.rs).

@@ -1,4 +1,5 @@
 /** Header comments for all formats. */
+import { noticeOf } from "../model/queries.ts";
 import type { Deployment } from "../model/schema.ts";
 
 /** Warnings suppressed with `allow`, with their reasons. */
@@ -7,4 +8,9 @@ export function allowedLines({ allowances }: Deployment): readonly string[] {
     ({ code, component, reason }) =>
       `Allowed: ${code}${component === undefined ? "" : ` for ${component}`}: ${reason}`,
   );
+}
+
+/** What the user must know about components before their first start. */
+export function noticeLines({ components }: Deployment): readonly string[] {
+  return components.flatMap((one) => noticeOf(one) ?? []).map((text) => `Note:   ${text}`);
 }

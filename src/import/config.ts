@@ -1,6 +1,7 @@
 /** `config`, `authorization` and `tls`: Milvus' configuration, without what the program gives anyway. */
 
 import type { Product, SelectedDependency } from "../catalog/catalog.ts";
+import { authorityKey } from "../catalog/components/cloud-stores.ts";
 import { findKey, isReadBy, managedKeysOf, normalizeKey } from "../catalog/configuration.ts";
 import { valuesByKey } from "../catalog/data-names.ts";
 import { productOf } from "../catalog/products.ts";
@@ -89,9 +90,10 @@ export function config(draft: Draft, plain: Deployment): Maybe {
     const { key, value, from, at } = setting;
     const name = normalizeKey(key);
     if (managed.has(name) || isWiring(key, view.stores)) return undefined;
-    // Of the keys that other statements set, only the region of a deployed store is a mere default.
+    // Of the keys that other statements set, only the region of a deployed store and an empty CA are mere defaults.
     const isRegion = key === "minio.region" && view.stores[1]?.placement === "deployed";
-    if (given.has(name) && (!isRegion || given.get(name) === value.text)) return undefined;
+    const isSoft = isRegion || (key === authorityKey && given.get(name) === "");
+    if (given.has(name) && (!isSoft || given.get(name) === value.text)) return undefined;
     if (isDefault(version, key, value)) return undefined;
     const found = findKey(version, key)?.key;
     const isRead = found !== undefined && isReadBy(version, found);

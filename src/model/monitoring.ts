@@ -10,3 +10,6 @@ export function metricLabels(namespace: string, cluster: string): Readonly<Recor
 }
 
 export const componentLabel = "app_kubernetes_io_component";
+
+/** The format of metrics that come without a Content-Type. Prometheus 2 assumes it; Prometheus 3 fails unless told. */
+export const fallbackProtocol = "PrometheusText0.0.4";

@@ -107,6 +107,11 @@ export function clientLogin(deployment: Deployment, kind: Dependency["kind"]): L
   return client && loginIn(client, dependencyOf(deployment, kind).login);
 }
 
+/** The text of the component's notice, unless one of its variables settles the matter. */
+export function noticeOf({ notice, variables }: Component): string | undefined {
+  return variables.some(({ name }) => notice?.unless.includes(name)) ? undefined : notice?.text;
+}
+
 /** The endpoint that a publication makes available outside. */
 export function publishedEndpoint(deployment: Deployment, publication: Publication): Endpoint {
   const component = componentsByName(deployment).get(publication.component);

@@ -23,6 +23,8 @@ export const Endpoint = z.strictObject({
   peers: z.optional(z.boolean()),
   /** The HTTP path of the Prometheus metrics, if this port serves any. */
   metrics: z.optional(Name),
+  /** The metrics come without a Content-Type, so Prometheus 3 must be told their format. */
+  untypedMetrics: z.optional(z.literal(true)),
   /** The largest request that the port accepts. A proxy in front of it must not have a lower limit. */
   maxRequestBytes: z.optional(Bytes),
 });
@@ -171,6 +173,8 @@ export const Component = z.strictObject({
   deadlineSeconds: z.optional(Seconds),
   /** Only one process may run at a time, so an update must stop the old one first. */
   exclusive: z.boolean(),
+  /** What the user must know before the first start, unless the component has one of the variables in `unless`. */
+  notice: z.optional(z.strictObject({ text: Name, unless: z.array(Name) })),
   /** Skipped on Kubernetes, which usually has this component (Prometheus, for example) already. */
   hostOnly: z.optional(z.literal(true)),
 });

@@ -1,6 +1,6 @@
 /** Docker Compose: writes compose.yaml, and .env.example if it needs variables. */
 import { type Artifact, plain, type Yaml, yamlFile } from "../../src/emit/artifact.ts";
-import { allowedLines } from "../../src/emit/header.ts";
+import { allowedLines, noticeLines } from "../../src/emit/header.ts";
 import type { Target } from "../../src/emit/target.ts";
 import { renderTemplate } from "../../src/emit/template.ts";
 import type { Resolved } from "../../src/model/origins.ts";
@@ -68,6 +68,7 @@ function composeHeader(layout: Layout, content: Yaml): readonly string[] {
     "Stop:   docker compose down      (keeps the data)",
     "Manual: milvusc explain compose",
     ...backupLines(deployment),
+    ...noticeLines(deployment),
     ...allowedLines(deployment),
   ];
 }

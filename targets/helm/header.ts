@@ -33,6 +33,9 @@ export function valuesHeader(
       `--namespace ${namespace} --create-namespace --reset-values -f ${valuesFile}`,
     ...(withRepeatedLogin(layout) ? ["        With Helm 4, add --server-side=false."] : []),
     ...(contents === "" ? [] : [also]),
+    ...(form === "files" && contents !== "" && contents !== "network policies"
+      ? ["        Apply this file even if you have no use for network policies."]
+      : []),
     ...graceLines(layout),
     changeLine,
     ...nameLines(layout),

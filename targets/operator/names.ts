@@ -72,9 +72,11 @@ export function isKafka(product: string): boolean {
   return product === "kafka";
 }
 
-/** Maps port variables to the kind of dependency that they refer to. */
+/**
+ * Maps port variables to the kind of dependency that they refer to. MINIO_PORT is always set: before 1.3.8, the
+ * operator lets a Service named `minio` in the namespace set it to `tcp://…` (zilliztech/milvus-operator#504).
+ */
 export const dependencyPorts: Readonly<Record<string, Dependency["kind"]>> = {
-  MINIO_PORT: "objects",
   PULSAR_WEBPORT: "queue",
 };
 

@@ -137,6 +137,7 @@ describe("wiring of external services", () => {
       MINIO_REGION: "r",
       MINIO_BUCKET_NAME: "b",
       MINIO_ROOT_PATH: "team",
+      MINIO_SSL_TLS_CA_CERT: "",
       MINIO_USE_IAM: "true",
     });
   });

@@ -48,6 +48,14 @@ const defaultSizes = (): DefaultSizes => ({
   source: "an estimate: it is a small Node process, and no sizes are published",
 });
 
+/** Attu 3 has a login of its own, and an open form that creates the first account (zilliztech/attu README.md @3.0). */
+const firstVisitor = {
+  text:
+    "The first visitor of Attu becomes its administrator. Open Attu right after the start, or give it the " +
+    "variables ATTU_ADMIN_USER and ATTU_ADMIN_PASSWORD.",
+  unless: ["ATTU_ADMIN_PASSWORD", "ATTU_AUTH_MODE"],
+};
+
 /** Attu 3 has the variables of Attu 2 with a prefix (zilliztech/attu README.md @2.5.12, @3.0). */
 function tlsOf(
   { certificate, attuCertificate }: ClusterContext,
@@ -115,6 +123,7 @@ function plan(context: ClusterContext, count: number, sizes: Sizes): Plan {
     requirements: sizes.requirements,
     stopSeconds: 10,
     exclusive: isVersion3,
+    ...(isVersion3 && { notice: firstVisitor }),
   });
   return {
     ...planOf(component),

@@ -1,6 +1,6 @@
 /** Cloud object stores and S3-compatible services. milvusc connects to them but does not deploy them. */
 import type { Variable } from "../../model/schema.ts";
-import type { ClusterContext, Product } from "../catalog.ts";
+import type { ClusterContext, ExternalChoice, Product } from "../catalog.ts";
 import { cloudAt } from "../clouds.ts";
 import { objectKeys, storageType } from "../object-stores.ts";
 import { withoutProcess } from "../processes.ts";
@@ -32,7 +32,7 @@ function clientVariables(
     variable("MINIO_ADDRESS", `${address}:${endpoint.port}`),
     variable("MINIO_PORT", String(endpoint.port)),
     variable("MINIO_USE_SSL", String(external.tls)),
-    ...optional("MINIO_SSL_TLS_CA_CERT", external.authority && authorityPath(external.kind)),
+    ...(provider === "azure" ? [] : authority(context, external)),
     // Without a region, Milvus' C++ client signs for us-east-1 (milvus-io/milvus#34608).
     ...(external.region === undefined
       ? unlessConfigured(context, "MINIO_REGION", cloud?.region)
@@ -45,6 +45,25 @@ function clientVariables(
     ...optional(clientLogins.objects.user, credentials?.user ?? account),
     ...optional(clientLogins.objects.password, credentials?.password),
   ];
+}
+
+/**
+ * The key for the CA of an object store. While it has any value, Milvus' C++ client, which moves segments and indexes,
+ * accepts every certificate (milvus-io/milvus internal/core/src/storage/ChunkManager.cpp; milvus-io/milvus-storage
+ * cpp/src/filesystem/s3/s3_client.cpp @2.6). Azure has another client, which does not read the key.
+ */
+export const authorityKey = "minio.ssl.tlsCACert";
+
+/**
+ * Empties the placeholder `/path/to/public.crt`, so that the C++ client verifies against the CAs of the image. It finds
+ * them: 3.0 verifies by default, and so did 2.3 before it had the key, with the libcurl 7.86.0 that Milvus keeps up to
+ * 2.6 (internal/core/conanfile.py). A private CA must stay in the key, because the Go client gets it from there.
+ */
+function authority(context: ClusterContext, { tls, kind, authority }: ExternalChoice): Variable[] {
+  const name = "MINIO_SSL_TLS_CA_CERT";
+  if (authority !== undefined) return [variable(name, authorityPath(kind))];
+  const hasPlaceholder = hasFeature(context.milvusVersion, "placeholderAuthority");
+  return tls && hasPlaceholder ? unlessConfigured(context, name, "") : [];
 }
 
 /** `provider` is the value of `minio.cloudProvider`. */

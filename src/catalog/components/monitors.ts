@@ -1,8 +1,8 @@
 /** Prometheus, Grafana and Alertmanager, for platforms that have none of their own. */
-import { componentLabel, metricLabels } from "../../model/monitoring.ts";
+import { componentLabel, fallbackProtocol, metricLabels } from "../../model/monitoring.ts";
 import type { Connection, Data, SettingsFile, Template } from "../../model/schema.ts";
 import type { ClusterContext, PlannedComponent, Product } from "../catalog.ts";
-import { type ImageName, imageOf } from "../images.ts";
+import { type ImageName, imageOf, isReleaseAtLeast, releaseOf } from "../images.ts";
 import { receiverName, urlOf } from "../monitoring.ts";
 import {
   atMost,
@@ -29,6 +29,7 @@ interface Server {
   readonly user: NonNullable<PlannedComponent["user"]>;
   readonly process: (
     context: ClusterContext,
+    image: string,
   ) => Pick<PlannedComponent, "command" | "variables" | "files">;
   readonly connections: (context: ClusterContext) => readonly Connection[];
 }
@@ -50,10 +51,11 @@ function server({ name, memoryBytes, diskBytes, ready, user, ...own }: Server): 
     source: own.source,
     defaultSizes,
     plan: (context, count, sizes) => {
+      const image = sizes.image ?? imageOf(name, context.line.name);
       const component = plannedProcess({
         name,
         count,
-        image: sizes.image ?? imageOf(name, context.line.name),
+        image,
         user,
         capabilities: [],
         endpoints: [tcpEndpoint("web", port, "http")],
@@ -65,7 +67,7 @@ function server({ name, memoryBytes, diskBytes, ready, user, ...own }: Server): 
         requirements: sizes.requirements,
         stopSeconds: 30,
         hostOnly: true,
-        ...own.process(context),
+        ...own.process(context, image),
       });
       return { ...planOf(component), connections: own.connections(context) };
     },
@@ -84,7 +86,7 @@ export const prometheus = server({
   diskBytes: 10 * gibibyte,
   ready: "/-/ready",
   user: nobody,
-  process: (context) => ({
+  process: (context, image) => ({
     command: [
       "--config.file=/etc/prometheus/prometheus.yml",
       "--storage.tsdb.path=/prometheus",
@@ -93,7 +95,7 @@ export const prometheus = server({
     ],
     variables: [],
     files: [
-      { path: "/etc/prometheus/prometheus.yml", content: scraping(context) },
+      { path: "/etc/prometheus/prometheus.yml", content: scraping(context, image) },
       { path: "/etc/prometheus/alerts.yml", content: "rules" },
     ],
   }),
@@ -122,8 +124,11 @@ function monitored(monitor: ClusterContext["monitor"]) {
 type Settings = Exclude<SettingsFile["content"], string>;
 
 /** The Prometheus configuration. Uses DNS discovery, so that added and removed replicas are picked up. */
-function scraping({ cluster, monitor }: ClusterContext): Settings {
+function scraping({ cluster, monitor }: ClusterContext, image: string): Settings {
   const all = monitored(monitor);
+  // Prometheus 2 refuses the key.
+  const needsFallback =
+    all.some(({ endpoint }) => endpoint.untypedMetrics) && isReleaseAtLeast(releaseOf(image), "3");
   const byName = { source_labels: ["__meta_dns_name"] };
   return {
     global: {
@@ -142,6 +147,7 @@ function scraping({ cluster, monitor }: ClusterContext): Settings {
     scrape_configs: [
       {
         job_name: cluster,
+        ...(needsFallback && { fallback_scrape_protocol: fallbackProtocol }),
         dns_sd_configs: all.map(({ name, endpoint: { port } }) => ({
           names: [{ template: [host(name)] }],
           type: "A",

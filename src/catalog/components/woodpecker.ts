@@ -1,5 +1,5 @@
 /** Woodpecker: a log that is stored in the object store. Runs inside Milvus, or from 3.0 on as a separate service. */
-import type { Variable } from "../../model/schema.ts";
+import type { Template, Variable } from "../../model/schema.ts";
 import type {
   ClusterContext,
   DefaultSizes,
@@ -42,6 +42,17 @@ const defaultSizes = (): DefaultSizes => ({
 });
 
 /**
+ * The service pastes the object store's password into its YAML file without quotes (zilliztech/woodpecker
+ * build/docker/scripts/start-woodpecker.sh @2823159), so YAML must read the password as a plain text.
+ */
+export const plainPassword = {
+  breaks: /^[^\p{L}\p{N}_/+=.$(^;<\\-]|^-(?: |$)| #|:(?: |$)|\s$/u,
+  advice: "start with a letter or digit, and have no spaces and no colon at the end",
+} as const;
+
+const passwordLimit = `for Woodpecker it must ${plainPassword.advice}`;
+
+/**
  * Connects Woodpecker to the object store. Its variables differ from Milvus': the address has no port, and the
  * credentials have different names.
  */
@@ -56,6 +67,14 @@ function objectStore(context: ClusterContext): Variable[] {
     variable("MINIO_SECRET_KEY", password),
     variable("MINIO_BUCKET", external?.bucket ?? defaultBucket),
   ];
+}
+
+/** A Secret has the limit in its hint, and a rule checks a password that the program spells out. */
+function isFromEnvironment(password: Template): boolean {
+  return (
+    typeof password !== "string" &&
+    password.some((part) => typeof part !== "string" && part.kind === "environment")
+  );
 }
 
 function plan(context: ClusterContext, count: number, sizes: Sizes): Plan {
@@ -96,6 +115,9 @@ function plan(context: ClusterContext, count: number, sizes: Sizes): Plan {
     volumes: [volume("/woodpecker/data", sizes, defaultSizes())],
     requirements: sizes.requirements,
     stopSeconds: 60,
+    ...(isFromEnvironment(objectLogin(context).password) && {
+      notice: { text: `The password of the object store: ${passwordLimit}.`, unless: [] },
+    }),
   });
   const why = "finds other members and repairs segments";
   const members = planOf(component, ["service", "gossip", "gossip-udp"], why);
@@ -146,6 +168,7 @@ export const woodpecker: Product = {
   survives: (members) => members - 3,
   defaultSizes,
   plan,
+  passwordLimit,
   clientVariables,
   clientEndpoints: () => ({ component: name, endpoints: ["service"] }),
   managedKeys: ["mq.type", "woodpecker.storage.type"],

@@ -30,5 +30,7 @@ export const line22: MilvusLine = {
   features: {
     // Added the key `proxy.http.port` (configs/milvus.yaml).
     restPort: "2.2.13",
+    // The proxy records `milvus_proxy_mutation_send_latency`: internal/proxy/task_insert.go.
+    sendLatency: "2.2.0",
   },
 };

@@ -34,6 +34,8 @@ export const line23: MilvusLine = {
     gpu: "2.3.0",
     // First release with embedded NATS as a message queue: internal/util/dependency/factory.go.
     natsmq: "2.3.0",
+    // Added the key `minio.ssl.tlsCACert`, with a default that turns verification off: milvus-io/milvus#31311.
+    placeholderAuthority: "2.3.13",
     // Added the key `mq.type` (configs/milvus.yaml). Earlier releases use the first queue with an address.
     queueType: "2.3.0",
     // Milvus's own Compose file turns off Docker's seccomp profile: deployments/docker/standalone/docker-compose.yml.

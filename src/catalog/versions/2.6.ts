@@ -54,6 +54,16 @@ export const line26: MilvusLine = {
     // Woodpecker replaces NATS: internal/util/streamingutil/util/wal_selector.go.
     natsmq: undefined,
     woodpecker: "2.6.0",
+    // Earlier patches have no Azure client in Woodpecker: milvus-io/milvus#44592.
+    woodpeckerAzure: "2.6.3",
+    // Nothing records this metric any more: internal/proxy/task_insert_streaming.go, #43651.
+    sendLatency: undefined,
+    // The coordinator stores `mq.type` in etcd at its first start, and that value wins over files and variables:
+    // milvus-io/milvus#47439, pkg/util/paramtable/service_param.go @2.6.14.
+    storedQueue: "2.6.14",
+    // `POST /management/wal/alter` switches a running cluster to or from Woodpecker. Earlier patches have the request,
+    // but keep the old value in memory: milvus-io/milvus#51552. Milvus documents the switch only for 3.0.
+    queueSwitch: "2.6.21",
     // Milvus rejects embedded etcd unless DEPLOY_MODE is set: scripts/standalone_embed.sh.
     deployMode: "2.6.0",
     // `GET /livez` on the metrics port, which does not check dependencies: b948c62413b.

@@ -26,11 +26,13 @@ export const line30: MilvusLine = {
     "GHSA-gg6q-4562-83ww": "3.0.3",
     "GHSA-6hp9-pxpj-9f64": "3.0.4",
   },
-  // The image has had a non-root user since commit 7cb76515239, which is not in 2.6.19. Only this user and its group may
-  // execute Milvus, which has mode 774: build/docker/milvus/ubuntu22.04/Dockerfile, milvus-io/milvus#46897.
+  // The image has had a non-root user since commit 7cb76515239, which is not in 2.6.19. Only this user and its group
+  // may execute Milvus, which has mode 774: build/docker/milvus/ubuntu22.04/Dockerfile, milvus-io/milvus#46897.
   imageUser: { uid: 999, gid: 999 },
   features: {
     ...line26.features,
+    // `minio.ssl.tlsCACert` is empty by default: milvus-io/milvus#49460.
+    placeholderAuthority: undefined,
     // Backups can be restored from this patch on: milvus-io/milvus-docs#3658.
     restore: "3.0.1",
     // Woodpecker always keeps its metadata under the etcd root path (milvus-io/milvus PR #50201). Late 2.6 patches keep

@@ -1,7 +1,8 @@
-/** Which variables of a dependency or of Attu its chart takes. */
-import type { Variable } from "../../model/schema.ts";
+/** Which variables a chart takes for a dependency or for Attu, and which it needs in addition for Milvus. */
+import type { Component, Variable } from "../../model/schema.ts";
 import { knownText, onlySecret, refersToComponents } from "../kubernetes/text.ts";
-import type { Placed } from "./installation.ts";
+import { type Installation, type Placed, slotsOf } from "./installation.ts";
+import { pulsarProxyPorts } from "./slots.ts";
 
 /** Variables that Bitnami's charts always set, with the key that holds the value (templates/statefulset.yaml). */
 export const variableKeys: ReadonlyMap<string, string> = new Map([
@@ -68,4 +69,16 @@ export function passedVariables({ component, slot }: Placed): readonly Variable[
         return true;
     }
   });
+}
+
+/**
+ * The variables of a Milvus role. For a Service named `pulsar` in the namespace, Kubernetes sets PULSAR_PORT to
+ * `tcp://…`, which Milvus would take for `pulsar.port` (zilliztech/milvus-operator#504). Neither installer can turn
+ * these service links off, but a variable of the pod wins over them. Each role has MINIO_PORT anyway.
+ */
+export function roleVariables({ variables }: Component, layout: Installation): readonly Variable[] {
+  const port = { name: "PULSAR_PORT", value: String(pulsarProxyPorts[0]) };
+  const isNeeded =
+    slotsOf(layout, "messages").length > 0 && variables.every(({ name }) => name !== port.name);
+  return isNeeded ? [...variables, port] : variables;
 }

@@ -82,7 +82,9 @@ export function spreadValues(
   const path = [...section, "topologySpreadConstraints"];
   if (chart.reads(...path) && !chart.isMap(...path))
     return { topologySpreadConstraints: spread(component, labels) };
-  return { affinity: { podAntiAffinity: noted(podAntiAffinity(component.spread, labels), {}) } };
+  const before = "Only a preference: this chart has no usable value for a strict spread.";
+  const preference = noted(podAntiAffinity(component.spread, labels), { before });
+  return { affinity: { podAntiAffinity: preference } };
 }
 
 /** Renders variables for a list such as `extraEnv`. */

@@ -1,12 +1,13 @@
 /** Header comments of all Kubernetes targets. */
 import type { Deployment } from "../../model/schema.ts";
 import { copyName, restoreLines } from "../drill.ts";
-import { allowedLines } from "../header.ts";
+import { allowedLines, noticeLines } from "../header.ts";
 import type { Layout } from "./layout.ts";
 
 /** A header line for formats that cannot check at startup whether Milvus finds its data. */
 export const changeLine =
-  "Change: run `milvusc diff` first. Nothing else warns you if Milvus would not find its data.";
+  "Change: use `milvusc build --out`, which refuses a change that would cut Milvus off from its data, or run " +
+  "`milvusc diff` first. Nothing in the cluster checks that.";
 
 /** Header lines that list required Secrets, suppressed warnings, backup commands and a status command. */
 export function instructions(layout: Layout, what = "pods"): readonly string[] {
@@ -14,6 +15,7 @@ export function instructions(layout: Layout, what = "pods"): readonly string[] {
   return [
     ...options.pullSecrets.flatMap((name) => loginLines(name, namespace)),
     ...secretLines(deployment, namespace),
+    ...noticeLines(deployment),
     ...allowedLines(deployment),
     ...backupLines(layout),
     `Look:   kubectl --namespace ${namespace} get ${what}`,

@@ -1,5 +1,5 @@
 /** Objects for an existing Prometheus and Grafana: which pods have metrics, the alerts, and the dashboard. */
-import { componentLabel, metricLabels } from "../../model/monitoring.ts";
+import { componentLabel, fallbackProtocol, metricLabels } from "../../model/monitoring.ts";
 import { longestPause, manual } from "../../model/schedule.ts";
 import type { Component, Endpoint, MetricRule } from "../../model/schema.ts";
 import type { Yaml } from "../artifact.ts";
@@ -89,7 +89,13 @@ function podMonitor(
     ],
   }));
   if (endpoints.length === 0) return [];
-  const spec = { selector: { matchLabels }, podMetricsEndpoints: endpoints };
+  const isUntyped = component.endpoints.some(({ untypedMetrics }) => untypedMetrics);
+  const spec = {
+    selector: { matchLabels },
+    // Only where it is needed, because the Prometheus operator has this field from 0.79.1 on.
+    fallbackScrapeProtocol: isUntyped ? fallbackProtocol : undefined,
+    podMetricsEndpoints: endpoints,
+  };
   return [object("PodMonitor", name, layout, { labels, spec })];
 }
 

@@ -1,5 +1,6 @@
 import { productOf } from "../../catalog/products.ts";
 import { publicationPath } from "../../model/origins.ts";
+import { noticeOf } from "../../model/queries.ts";
 import type { Component, Deployment } from "../../model/schema.ts";
 import type { Workload } from "../../read/view.ts";
 import { onLoopback } from "../fixes.ts";
@@ -39,6 +40,7 @@ export const exposedConsole = defineRule({
         },
         // Only a warning if the password is secret, because the port may be published on purpose.
         ...(kind === "login" ? { severity: "warning" } : {}),
+        ...(component.product === "attu" && noticeOf(component) && { why: noticeOf(component) }),
         fixes: [onLoopback(publication)],
       });
     }
@@ -70,7 +72,7 @@ export const exposedConsole = defineRule({
   },
 });
 
-/** Classifies a console's login. Attu has no login of its own and relies on Milvus authorization. */
+/** Classifies a console's login. For Attu, Milvus' authorization counts: anyone may be the first to open Attu 3. */
 function loginKind({ authorization }: Deployment, component: Component) {
   if (component.product === "attu") return authorization ? "login" : "loginless";
   return loginKindOf(component);

@@ -13,3 +13,4 @@ export { unknownImage } from "./unknown-image.ts";
 export { unpinnedImage } from "./unpinned-image.ts";
 export { unusedRegistry } from "./unused-registry.ts";
 export { unusedSecret } from "./unused-secret.ts";
+export { unverifiedCertificate } from "./unverified-certificate.ts";

@@ -1,10 +1,16 @@
+import { cloudOf, conditionalWrites } from "../../catalog/clouds.ts";
 import { imageOf, isReleaseAtLeast, releaseOf } from "../../catalog/images.ts";
-import { hasFeature, lineName } from "../../catalog/version.ts";
+import { hasFeature, isAtLeast, lineName } from "../../catalog/version.ts";
 import { write } from "../fixes.ts";
-import { dependencyOf, imageName } from "../queries.ts";
+import { dependencyOf, externalOf, imageName } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
 const least = "RELEASE.2024-12-18T13-15-44Z";
+
+const withLocks = {
+  severity: "warning",
+  why: "Milvus works, but relies on etcd alone to prevent concurrent writes to a log.",
+} as const;
 
 export const missingConditionalWrites = defineRule({
   code: "missing-conditional-writes",
@@ -16,6 +22,7 @@ export const missingConditionalWrites = defineRule({
   messages: {
     missing: message`MinIO ${"release"} does not support conditional writes, which woodpecker needs`,
     replaced: message`MinIO ${"release"} does not support conditional writes, so woodpecker uses locks in etcd instead`,
+    cloud: message`the woodpecker of Milvus ${"version"} cannot write conditionally to ${"store"}`,
   },
   examples: {
     wrong:
@@ -28,6 +35,18 @@ export const missingConditionalWrites = defineRule({
     if (dependencyOf(deployment, "queue").product !== "woodpecker") return;
     // Before Milvus 2.6, `unsupported-queue` already rejects woodpecker.
     if (!hasFeature(milvusVersion, "woodpecker")) return;
+    const hasLocks = hasFeature(milvusVersion, "etcdLocks");
+    const { product: kind, login } = dependencyOf(deployment, "objects");
+    const endpoints = externalOf(deployment, "objects")?.addresses;
+    const cloud = endpoints && conditionalWrites[cloudOf({ kind, endpoints })];
+    const since = login === undefined ? cloud?.identity : cloud?.keys;
+    if (cloud !== undefined && since !== undefined && !isAtLeast(milvusVersion, since))
+      report("cloud", {
+        at: ["dependencies", "objects"],
+        params: { version: milvusVersion, store: cloud.title },
+        help: `Use Milvus ${since} or newer. A new cluster can also use another message queue.`,
+        ...(hasLocks && withLocks),
+      });
     for (const { name, image } of deployment.components) {
       const release = releaseOf(image);
       if (imageName(image) !== "minio" || isReleaseAtLeast(release, least)) continue;
@@ -37,12 +56,7 @@ export const missingConditionalWrites = defineRule({
         params: { release },
         fixes: [write(`image "${known}"`)],
       } as const;
-      if (hasFeature(milvusVersion, "etcdLocks"))
-        report("replaced", {
-          ...place,
-          severity: "warning",
-          why: "Milvus works, but relies on etcd alone to prevent concurrent writes to a log.",
-        });
+      if (hasLocks) report("replaced", { ...place, ...withLocks });
       else report("missing", place);
     }
   },

@@ -1,4 +1,5 @@
 import { productOf } from "../../catalog/products.ts";
+import { hasFeature, lineOf } from "../../catalog/version.ts";
 import { rename } from "../fixes.ts";
 import { dependencyOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
@@ -11,11 +12,12 @@ export const unsupportedObjectStore = defineRule({
   why: "Milvus does not start, or does not find its files.",
   help: "Use another object store, such as `minio`.",
   source:
-    "milvus-io/milvus scripts/standalone_embed.sh, internal/storage; milvus-io/milvus#48667, #26398",
+    "milvus-io/milvus scripts/standalone_embed.sh, internal/storage; milvus-io/milvus#48667, #26398, #44592",
   messages: {
     mode: message`"local" stores files on one machine, where other processes of a ${"mode"} cluster cannot read them`,
     queue: message`"local" requires rocksmq or the woodpecker inside Milvus, not ${"queue"}`,
     version: message`Milvus ${"version"} does not support ${"store"}`,
+    woodpecker: message`woodpecker supports Azure from Milvus ${"since"} on, not in ${"version"}`,
   },
   examples: {
     wrong: "distributed < storage local >",
@@ -39,6 +41,17 @@ export const unsupportedObjectStore = defineRule({
         params: { version, store: objects.product },
         help: "Use a newer Milvus, or another object store.",
       });
+    else if (objects.product === "azure" && queue.product === "woodpecker") {
+      // Before Milvus 2.6, `unsupported-queue` already rejects woodpecker.
+      const since = lineOf(version).features.woodpeckerAzure;
+      if (since !== undefined && !hasFeature(version, "woodpeckerAzure"))
+        report("woodpecker", {
+          at,
+          params: { since, version },
+          why: "Woodpecker cannot write its log, so Milvus accepts no data.",
+          help: `Use Milvus ${since} or newer. A new cluster can also use another message queue.`,
+        });
+    }
   },
   yaml: {
     via: "program",

@@ -1,8 +1,10 @@
 /** The Woodpecker service needs Milvus 3.0, distributed mode, three members and an object store it can reach. */
 
+import { plainPassword } from "../../catalog/components/woodpecker.ts";
 import { hasFeature } from "../../catalog/version.ts";
+import { clientLogin } from "../../model/queries.ts";
 import { write } from "../fixes.ts";
-import { dependencyOf, externalOf } from "../queries.ts";
+import { dependencyOf, externalOf, literalOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 import { values } from "../yaml-examples.ts";
 
@@ -24,6 +26,7 @@ export const unsupportedWoodpeckerService = defineRule({
     members: message`woodpecker as a service needs 3 members or more, not ${"count"}`,
     encrypted: message`woodpecker as a service cannot reach ${"store"} over TLS`,
     identity: message`woodpecker as a service needs a user and password for ${"store"}`,
+    password: message`woodpecker as a service cannot read the password of ${"store"}`,
   },
   examples: {
     wrong: "distributed < storage woodpecker(3) >",
@@ -61,6 +64,19 @@ export const unsupportedWoodpeckerService = defineRule({
     else {
       const { product: store, login } = dependencyOf(deployment, "objects");
       const external = externalOf(deployment, "objects");
+      // Only a warning: a later release of the image may quote the password.
+      if (
+        plainPassword.breaks.test(
+          literalOf(clientLogin(deployment, "objects")?.password.value) ?? "",
+        )
+      )
+        report("password", {
+          at: ["dependencies", "objects", "credentials"],
+          params: { store },
+          severity: "warning",
+          why: "Its start script pastes the password into a YAML file without quotes.",
+          help: `Let the password ${plainPassword.advice}.`,
+        });
       if (external === undefined) return;
       const place = {
         at,

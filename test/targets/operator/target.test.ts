@@ -115,7 +115,7 @@ test("a standalone cluster in one line", () => {
   expect(spec.dependencies.storage.inCluster.values).toMatchObject({
     mode: "distributed",
     replicas: 4,
-    image: { repository: "milvusdb/minio" },
+    image: { repository: "docker.io/milvusdb/minio" },
   });
 });
 

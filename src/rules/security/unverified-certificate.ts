@@ -1,0 +1,83 @@
+import { authorityKey } from "../../catalog/components/cloud-stores.ts";
+import { findKey, isReadBy, normalizeKey } from "../../catalog/configuration.ts";
+import { hasFeature } from "../../catalog/version.ts";
+import { resolvedOf } from "../../read/value.ts";
+import { keyPath } from "../configuration/conflicting-config-keys.ts";
+import { withoutStores } from "../examples.ts";
+import { dependencyOf, externalOf, valueOfKey } from "../queries.ts";
+import { defineRule, message } from "../rule.ts";
+
+const store = `${withoutStores}; standalone { memory 8Gi }; storage woodpecker; external s3 "s3.example.com:443"`;
+const settings = 'bucket "data"; region "r"; credentials secret "s"';
+const withTls = [
+  "depends_on: { etcd: { condition: service_healthy } }",
+  "MINIO_ADDRESS: s3.example.com:443",
+  'MINIO_USE_SSL: "true"',
+];
+
+const ownImage = "add the CA to an image of your own with `update-ca-certificates`";
+
+export const unverifiedCertificate = defineRule({
+  code: "unverified-certificate",
+  severity: { development: "off", test: "off", production: "warning" },
+  summary: "in production Milvus accepts any certificate of its object store",
+  why:
+    "While the key has any value, the client that moves segments and indexes does not verify the certificate. " +
+    "Whoever can answer for the store's name gets that data.",
+  help: `Remove the key. For a private CA, ${ownImage}.`,
+  source:
+    "milvus-io/milvus internal/core/src/storage/ChunkManager.cpp, #49436; " +
+    "milvus-io/milvus-storage cpp/src/filesystem/s3/s3_client.cpp",
+  messages: {
+    set: message`Milvus does not verify the certificate of the object store, because "${"key"}" is set`,
+    placeholder: message`Milvus ${"version"} does not verify the store's certificate until "${"key"}" is emptied`,
+  },
+  examples: {
+    wrong: `${store} { ${settings}; tls on { ca secret "ca" } } >`,
+    right: `${store} { ${settings} } >`,
+  },
+  check({ deployment, origins, report }) {
+    const external = externalOf(deployment, "objects");
+    if (!external?.tls || !valueOfKey(deployment, authorityKey)) return;
+    // `unsupported-tls` and `unavailable-config-key` report a version without the key.
+    if (!readsKey(deployment.milvusVersion, dependencyOf(deployment, "objects").product)) return;
+    report("set", {
+      params: { key: authorityKey },
+      ...(external.authority === undefined
+        ? { at: keyPath({ deployment, origins }, authorityKey) }
+        : { at: ["externals", external.name, "tls"], help: `Remove \`ca\`, and ${ownImage}.` }),
+    });
+  },
+  yaml: {
+    via: "view",
+    help: `Set the variable MINIO_SSL_TLS_CA_CERT to "". For a private CA, also ${ownImage}.`,
+    examples: {
+      wrong: { minio: [], standalone: withTls },
+      right: { minio: [], standalone: [...withTls, 'MINIO_SSL_TLS_CA_CERT: ""'] },
+    },
+    check({ view, stores, version, hasSettings, report }) {
+      const objects = stores.find(({ kind }) => kind === "objects");
+      if (objects?.placement !== "external" || version === undefined || !hasSettings) return;
+      const tls = view.settings.get(normalizeKey("minio.useSSL"));
+      if (!/^(?:true|t|1)$/i.test(resolvedOf(tls?.value) ?? "")) return;
+      if (!readsKey(version, objects.product)) return;
+      const authority = view.settings.get(normalizeKey(authorityKey));
+      const at = authority?.at ?? tls?.at ?? objects.at;
+      const key = authorityKey;
+      if (at === undefined) return;
+      if (authority !== undefined) {
+        if (resolvedOf(authority.value)) report("set", { at, params: { key } });
+        return;
+      }
+      // The placeholder stands only in the milvus.yaml of the image.
+      const hasOwnFile = [...view.settings.values()].some(({ from }) => from === "base");
+      if (hasFeature(version, "placeholderAuthority") && !hasOwnFile)
+        report("placeholder", { at, params: { key, version } });
+    },
+  },
+});
+
+function readsKey(version: string, product: string): boolean {
+  const key = findKey(version, authorityKey)?.key;
+  return product !== "azure" && key !== undefined && isReadBy(version, key);
+}
