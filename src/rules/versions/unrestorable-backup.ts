@@ -11,7 +11,7 @@ export const unrestorableBackup = defineRule({
   why: "milvus-backup restores data with import functions that are missing or broken in older releases.",
   help: "Upgrade Milvus, or plan to restore into a newer cluster.",
   source:
-    "zilliztech/milvus-backup README.md, docs/FAQ.md; milvus-io/milvus#47762; zilliztech/milvus-backup#1241",
+    "zilliztech/milvus-backup README.md, docs/FAQ.md; milvus-io/milvus#47762; zilliztech/milvus-backup#1224, #1241",
   messages: {
     older: message`backups of Milvus ${"version"} can only be restored into Milvus ${"first"} or newer`,
     unproven: message`it is unproven that backups of Milvus ${"version"} can be restored`,
@@ -30,8 +30,8 @@ export const unrestorableBackup = defineRule({
           at: ["components", "backup", "schedule"],
           params: { version },
           why:
-            "They have the binlog format, the only one that reaches another storage service. " +
-            "The authors of milvus-backup no longer support it for Milvus 3.",
+            "They have the binlog format. milvus-backup still accepts it for Milvus 3, " +
+            "but its authors recommend snapshots there.",
           help: 'Try a restore (docs/backups.md), then write `allow unrestorable-backup "restored on DATE"`.',
         });
       return;

@@ -1,0 +1,40 @@
+#!/bin/sh
+# Stands in for `docker` and `podman`, for test/targets/folder-backup.test.ts. A container is the folder $ENGINE_STATE/NAME,
+# with the file `running` while it runs and its mounts below `root`. Each call is added to $ENGINE_STATE/log.
+# $BEFORE_COPY and $BEFORE_EXTRACT are commands that disturb a backup and a restore.
+state=$ENGINE_STATE
+echo "${0##*/} $*" >>"$state/log"
+for last; do :; done
+case $1 in
+  compose)
+    echo "$PWD" >"$state/home"
+    case $2 in
+      config) echo "name: ${PROJECT:-shop}" ;;
+      up) cp -Rn "$state/new/." "$state" ;;
+    esac ;;
+  ps)
+    service=${last##*=}
+    for one in "$state/${PROJECT:-shop}-$service"-[0-9]; do [ ! -d "$one" ] || echo "${one##*/}"; done ;;
+  stop) rm -f "$state/$2/running" ;;
+  start) : >"$state/$2/running"; echo x >>"$state/$2/starts" ;;
+  container)
+    case $4 in
+      *Running*) [ -e "$state/$last/running" ] && echo true || echo false ;;
+      *StartedAt*) cat "$state/$last/starts" 2>/dev/null || echo never ;;
+      *Health*) echo "${HEALTH:-healthy}" ;;
+      *Mounts*) path=${4#*\"}; path=$state/$last/root${path%\"*}; [ ! -d "$path" ] || echo "$path" ;;
+      *Image*) echo "${IMAGE:-milvusdb/milvus:v2.6.27}" ;;
+    esac ;;
+  run)
+    while [ "$1" != --entrypoint ]; do [ "$1" != --volumes-from ] || container=${2%:*}; shift; done
+    program=$2
+    shift 3
+    [ "$program" != tar ] || eval "${BEFORE_EXTRACT:-}"
+    # Not every system has `timeout`.
+    [ "$program" != timeout ] || { program=tar; shift 2; eval "${BEFORE_COPY:-}"; }
+    for word; do
+      shift
+      case $word in /*) set -- "$@" "$state/$container/root$word" ;; --sparse) ;; *) set -- "$@" "$word" ;; esac
+    done
+    exec "$program" "$@" ;;
+esac
