@@ -57,6 +57,8 @@ export interface MilvusLine {
   readonly upgrade?: Upgrade;
   /** The first patch that fixes each vulnerability of this line, or `none` if it is unfixed. */
   readonly fixes: Readonly<Partial<Record<AdvisoryId, string>>>;
+  /** The day on which each fact that ages was last compared with its source, which `agingSources` names. */
+  readonly checked: Readonly<Record<keyof typeof agingSources, Day>>;
   /** Roles that a cluster can use, by mode, in the usual start order. */
   readonly roles: Readonly<Record<Mode, readonly RoleName[]>>;
   /** Default roles, for clusters that set none. */
@@ -74,7 +76,17 @@ export interface MilvusLine {
   readonly features: Readonly<Partial<Record<Feature, string | undefined>>>;
 }
 
-/** Versions of the Milvus Helm chart for a line (zilliztech/milvus-helm gh-pages:index.yaml). */
+type Day = `${number}-${number}-${number}`;
+
+/** Where to look up the fields of a line that age. checked.md lists all such facts. */
+export const agingSources = {
+  newest: "github.com/milvus-io/milvus/releases",
+  fixes: "github.com/milvus-io/milvus/security/advisories",
+  charts: "zilliztech/milvus-helm gh-pages:index.yaml",
+  keysKnownUpTo: "milvus-io/milvus configs/milvus.yaml, pkg/util/paramtable",
+} as const;
+
+/** Versions of the Milvus Helm chart for a line. */
 export interface Charts {
   /** `first` is the oldest chart that can deploy this Milvus line, and `last` the newest chart made for it. */
   readonly first: string;

@@ -21,6 +21,12 @@ export const line22: MilvusLine = {
   keysKnownUpTo: "2.2.16",
   charts: { first: "4.0.0", last: "4.0.34", used: "4.0.34" },
   fixes: { "CVE-2025-64513": "none", "CVE-2026-26190": "none" },
+  checked: {
+    newest: "2026-11-23",
+    fixes: "2026-12-17",
+    charts: "2026-11-23",
+    keysKnownUpTo: "2026-12-17",
+  },
   roles: { standalone: ["standalone"], distributed: [...separate, "mixcoord"] },
   defaultRoles: { standalone: ["standalone"], distributed: separate },
   successors: {},

@@ -21,6 +21,12 @@ export const line23: MilvusLine = {
     operator: "0.9.12",
   },
   fixes: { "CVE-2025-64513": "none", "CVE-2026-26190": "none" },
+  checked: {
+    newest: "2026-11-23",
+    fixes: "2026-12-17",
+    charts: "2026-11-23",
+    keysKnownUpTo: "2026-12-17",
+  },
   roles: { standalone: ["standalone"], distributed: [...separate, "indexcoord", "mixcoord"] },
   defaultRoles: { standalone: ["standalone"], distributed: separate },
   // indexcoord has no port and no session, and always reports that it is healthy: cmd/components/index_coord.go @2.4.0.

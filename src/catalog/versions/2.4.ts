@@ -20,6 +20,12 @@ export const line24: MilvusLine = {
     operator: "1.1.9",
   },
   fixes: { "CVE-2025-64513": "2.4.24", "CVE-2026-26190": "none" },
+  checked: {
+    newest: "2026-11-23",
+    fixes: "2026-12-17",
+    charts: "2026-11-23",
+    keysKnownUpTo: "2026-12-17",
+  },
   features: {
     ...line23.features,
     // The image has a file that limits the size and history of embedded etcd: configs/advanced/etcd.yaml.

@@ -20,6 +20,12 @@ export const line25: MilvusLine = {
     operator: "1.2.0",
   },
   fixes: { "CVE-2025-64513": "2.5.21", "CVE-2026-26190": "2.5.27" },
+  checked: {
+    newest: "2026-11-23",
+    fixes: "2026-12-17",
+    charts: "2026-11-23",
+    keysKnownUpTo: "2026-12-17",
+  },
   defaultRoles: {
     standalone: ["standalone"],
     distributed: ["mixcoord", "proxy", "querynode", "datanode", "indexnode"],

@@ -37,6 +37,12 @@ export const line26: MilvusLine = {
     "GHSA-hr46-v5qw-wr2q": "2.6.23",
     "GHSA-gg6q-4562-83ww": "2.6.25",
   },
+  checked: {
+    newest: "2026-12-17",
+    fixes: "2026-12-17",
+    charts: "2026-11-23",
+    keysKnownUpTo: "2026-12-17",
+  },
   roles: { standalone: ["standalone"], distributed },
   defaultRoles: { standalone: ["standalone"], distributed },
   successors: {

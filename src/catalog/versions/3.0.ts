@@ -26,6 +26,12 @@ export const line30: MilvusLine = {
     "GHSA-gg6q-4562-83ww": "3.0.3",
     "GHSA-6hp9-pxpj-9f64": "3.0.4",
   },
+  checked: {
+    newest: "2026-12-17",
+    fixes: "2026-12-17",
+    charts: "2026-12-17",
+    keysKnownUpTo: "2026-12-17",
+  },
   // The image has had a non-root user since commit 7cb76515239, which is not in 2.6.19. Only this user and its group
   // may execute Milvus, which has mode 774: build/docker/milvus/ubuntu22.04/Dockerfile, milvus-io/milvus#46897.
   imageUser: { uid: 999, gid: 999 },
