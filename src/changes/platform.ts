@@ -35,6 +35,8 @@ export interface Platform {
   deletions?(view: View): readonly Deletion[];
   /** Makes the data check accept the stores of `view`. */
   accept?(view: View): string;
+  /** Makes the data check forget which products and names it has recorded. */
+  forget?(view: View): string;
   /** Copies the data to where the new files expect it. Undefined if only a backup can move it. */
   move?(comparison: Comparison, rebuild: Rebuild): Procedure | undefined;
   readonly upgrade: Upgrading;

@@ -37,6 +37,7 @@ export const platform: Platform = {
   deletions,
   recreate: (view, workloads) => [`${deletion(view, workloads)} --cascade=orphan`],
   accept: (view) => `${kubectl(view)} delete configmap data-check`,
+  forget: (view) => `${kubectl(view)} delete configmap data-check`,
   upgrade: {
     ...withSnapshots((view) => [
       // By label, because the newer Milvus may have other roles.

@@ -5,6 +5,7 @@ import { type Disk, doubtsAbout, type Store, type View } from "../../read/view.t
 import { listed, uniqueBy } from "../../text/lists.ts";
 import { defineChange, type Found } from "../kind.ts";
 import type { Comparison, StoreChange } from "../pair.ts";
+import { ignoresNewQueue, switchTarget } from "../procedures/queue-switch.ts";
 import {
   changedNames,
   contentsOf,
@@ -110,7 +111,7 @@ const movedQueue = defineChange({
     "Milvus cannot resume from its old queue position: collections do not load, and unflushed rows are missing. " +
     "Undoing the change brings them back.",
   help: "Keep the queue, or copy the collections.",
-  source: "measured: docs/verification.md; milvus-io/milvus#26002, #43181",
+  source: "measured: docs/verification.md; milvus-io/milvus#26002, #43181, #45286",
   example: {
     target: "compose",
     before: "standalone < milvus 2.5.27; storage rocksmq >",
@@ -122,9 +123,21 @@ const movedQueue = defineChange({
         return {
           help: "RocksMQ exists only in a standalone. Copy the collections into a new cluster.",
         };
-      if (before.placement === "external" || statementOf(before) === statementOf(after)) return {};
+      const otherwise =
+        switchTarget(comparison) === undefined
+          ? "copy the collections into a new cluster"
+          : "first let Milvus switch its queue with `POST /management/wal/alter`";
+      const stored = ignoresNewQueue(comparison) && {
+        why:
+          "This Milvus keeps the kind of its queue in etcd and ignores the new setting, so it would still use " +
+          `${before.product}. Undoing the change brings everything back.`,
+        help: `Keep the queue, or ${otherwise}.`,
+      };
+      if (before.placement === "external" || statementOf(before) === statementOf(after))
+        return { ...stored };
       return {
-        advice: `Keep the old queue with \`${statementOf(before)}\`, or copy the collections into a new cluster.`,
+        ...stored,
+        advice: `Keep the old queue with \`${statementOf(before)}\`, or ${otherwise}.`,
       };
     }),
 });

@@ -3,6 +3,7 @@ import { type Comparison, checksData } from "../pair.ts";
 import type { Platform, Procedure } from "../platform.ts";
 import type { Rebuild } from "../shell.ts";
 import { isSameToday } from "../stores.ts";
+import { queueSwitch } from "./queue-switch.ts";
 
 /** One procedure covers all stores, because Milvus must not start until all data has moved. */
 export function procedureFor(
@@ -11,6 +12,8 @@ export function procedureFor(
   platform: Platform,
 ): Procedure {
   const { before, after, stores, isElsewhere } = comparison;
+  const switching = queueSwitch(comparison, platform);
+  if (switching !== undefined) return switching;
   const moving = isCopyable(comparison) ? platform.move?.(comparison, rebuild) : undefined;
   const procedure = moving ? (obstacle(comparison) ?? moving) : withBackup(before.cluster);
   const isRefused = stores.length > 0 && !isElsewhere && checksData(before) && checksData(after);

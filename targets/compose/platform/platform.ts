@@ -21,6 +21,7 @@ export const platform: Platform = {
   look: () => ["docker compose ps"],
   removal: () => "To remove the old component, add `--remove-orphans` to `docker compose up`.",
   accept: (view) => `docker compose run --rm -e ACCEPT=1 ${dataCheckOf(view)}`,
+  forget: (view) => `docker compose run --rm ${dataCheckOf(view)} 'rm -f /data/is'`,
   move,
   upgrade,
 };

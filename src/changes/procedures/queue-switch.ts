@@ -1,0 +1,71 @@
+/** Milvus' own way to change the message queue of a cluster that runs. */
+import { metricsPort } from "../../catalog/roles.ts";
+import { hasFeature, lineName, lineNamed } from "../../catalog/version.ts";
+import { versionOf } from "../kinds/versions.ts";
+import { type Comparison, checksData } from "../pair.ts";
+import type { Platform, Procedure } from "../platform.ts";
+
+function has(version: string | undefined, feature: "storedQueue" | "queueSwitch"): boolean {
+  return (
+    version !== undefined &&
+    lineNamed(lineName(version)) !== undefined &&
+    hasFeature(version, feature)
+  );
+}
+
+/** Whether the running Milvus keeps the kind of its queue in etcd, and the new files name another kind. */
+export function ignoresNewQueue({ before, stores }: Comparison): boolean {
+  const queue = stores.find(({ kind }) => kind === "queue");
+  return (
+    queue?.before.product !== queue?.after.product &&
+    !stores.some(({ kind }) => kind === "metadata") &&
+    has(versionOf(before), "storedQueue")
+  );
+}
+
+/**
+ * The queue to which Milvus can switch, if that is the whole change. The running Milvus must already have the settings
+ * of the new queue, so it can only be one that runs inside Milvus with its defaults. The switch leads to or from
+ * Woodpecker, and needs a separate etcd (milvus-io/web-content v3.0.x, adminGuide/switch-mq-type.md).
+ */
+export function switchTarget(comparison: Comparison): string | undefined {
+  const { before, after, stores, unknown, isElsewhere } = comparison;
+  const [queue, ...others] = stores;
+  if (queue?.kind !== "queue" || others.length > 0 || unknown.length > 0) return undefined;
+  const [old, now] = [queue.before.product, queue.after.product];
+  const isPossible =
+    !isElsewhere &&
+    before.mode === after.mode &&
+    versionOf(before) === versionOf(after) &&
+    has(versionOf(before), "queueSwitch") &&
+    before.stores.every(({ kind, placement }) => kind === "queue" || placement !== "inside") &&
+    queue.after.placement === "inside" &&
+    (old === "woodpecker") !== (now === "woodpecker");
+  return isPossible ? now : undefined;
+}
+
+export function queueSwitch(comparison: Comparison, platform: Platform): Procedure | undefined {
+  const { before, after } = comparison;
+  const queue = switchTarget(comparison);
+  if (queue === undefined) return undefined;
+  const role = before.mode === "standalone" ? "standalone" : "mixcoord";
+  const forget = checksData(before) && checksData(after) ? platform.forget?.(after) : undefined;
+  return {
+    title:
+      "Milvus can switch its queue while it runs. Milvus documents that for 3.0 only, and calls it a high risk:",
+    commands: [
+      "# 1. Keep the old files running, and make a backup: docs/backups.md.",
+      `# 2. Run this in the container of ${role}:`,
+      `#    curl -X POST localhost:${metricsPort}/management/wal/alter -H 'Content-Type: application/json' ` +
+        `-d '{"target_wal_name": "${queue}"}'`,
+      `# 3. Wait until ${role} logs "successfully updated mq.type configuration in etcd".`,
+      '# 4. Add `allow data-left-behind "Milvus has switched its queue"` to the cluster, and build again.',
+      ...(forget === undefined
+        ? ["# 5. Apply the new files."]
+        : [
+            `# 5. Make the data check forget the old queue: ${forget}`,
+            "# 6. Apply the new files.",
+          ]),
+    ],
+  };
+}
