@@ -28,6 +28,7 @@ import {
 import { applyFixes, type Fixed } from "./diagnostics/fix.ts";
 import { mergeSimilar } from "./diagnostics/merge.ts";
 import type { PrettyStyle } from "./diagnostics/render/style.ts";
+import type { Diagnosis } from "./doctor/diagnosis.ts";
 import type { OutputFile } from "./emit/artifact.ts";
 import type { Output } from "./emit/produce.ts";
 import type { Target, TargetSummary } from "./emit/target.ts";
@@ -42,6 +43,7 @@ import { print } from "./syntax/print.ts";
 import type { FileKeysReader, Load, LoadProblem, SourceFile, Span } from "./text/source.ts";
 
 export type {
+  Diagnosis,
   Diagnostic,
   Diffed,
   DiffOptions,
@@ -251,6 +253,16 @@ export async function diff(
     options,
     targetEntries,
   );
+}
+
+/**
+ * Analyses the text that `milvusc doctor --save` wrote, as `doctor --from` does. It looks at no running system.
+ * Throws a RangeError for any other text.
+ */
+export async function doctor(saved: string): Promise<Diagnosis> {
+  const seen = (await import("./doctor/observations.ts")).parseObservations(saved);
+  if (typeof seen === "string") throw new RangeError(`cannot read the observations: ${seen}`);
+  return await (await import("./doctor/analyse.ts")).analyse(seen);
 }
 
 export type ImportOptions = Omit<DiffOptions, "oldFiles" | "targets" | "cluster">;

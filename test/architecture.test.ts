@@ -113,6 +113,19 @@ const modules: Readonly<Record<string, Allowed>> = {
     modules: ["src/cli", "src/host", "playground"],
     packages: ["vscode", "vscode-languageclient/node"],
   },
+  "src/doctor": {
+    modules: [
+      ...reading,
+      "src/rules",
+      "src/emit",
+      "src/changes",
+      "targets/index.ts",
+      "targets/*/read",
+      "targets/*/platform",
+    ],
+    packages: ["zod/mini"],
+  },
+  "src/host/collect": { modules: [...reading, "src/doctor", "src/host"] },
   "src/host": { modules: ["src/text"], packages: ["node:"] },
   "src/compile.ts": {
     modules: [

@@ -10,6 +10,7 @@ export const commands = {
   compare: async () => (await import("./compare.ts")).compare,
   images: async () => (await import("./images.ts")).images,
   diff: async () => (await import("./diff.ts")).diff,
+  doctor: async () => (await import("./doctor.ts")).doctor,
   upgrade: async () => (await import("./upgrade.ts")).upgrade,
   import: async () => (await import("./import.ts")).importCommand,
   init: async () => (await import("./init.ts")).init,

@@ -1,0 +1,128 @@
+/** `milvusc doctor`: tells why a cluster does not start, and whether what runs is what its files say. */
+import { analyse, subjectOf } from "../../doctor/analyse.ts";
+import {
+  type Observations,
+  parseObservations,
+  printObservations,
+} from "../../doctor/observations.ts";
+import { headline, renderReport, renderReportJson } from "../../doctor/report.ts";
+import { createMachine } from "../../host/machine.ts";
+import {
+  type Call,
+  type Command,
+  exitCodes,
+  formatOption,
+  rootOption,
+  UsageError,
+} from "../command.ts";
+import { styleOf } from "../compiler.ts";
+import { observe } from "../observe.ts";
+import { contentOf, writeAll } from "../write.ts";
+
+const placeOptions = ["engine", "project", "namespace", "release", "context"];
+
+export const doctor: Command = {
+  name: "doctor",
+  summary: "find out why a cluster does not work, and whether it is what its files say",
+  usage: ["[FILE… or DIR]", "--namespace NAME", "--from FILE"],
+  about: [
+    "Looks at the containers or pods of a deployment with your own docker, podman or kubectl, and names the cause " +
+      "of a fault with its evidence and its remedy. Before the first start, it checks the machine. On Docker and " +
+      "Podman, it also compares the containers with the files. It only reads.",
+    "Without an operand, it looks for the deployment of this folder. The exit code is 0 if it finds no error, " +
+      "1 if it does, and 2 if there is nothing to look at.",
+  ],
+  operands: { least: 0, most: Infinity, choices: "files", what: "FILE" },
+  options: [
+    {
+      name: "engine",
+      value: "NAME",
+      choices: ["docker", "podman"],
+      summary: "docker or podman (default: the one that has the containers)",
+    },
+    {
+      name: "project",
+      value: "NAME",
+      summary: "the Compose project, or a container that `docker run` started",
+    },
+    { name: "namespace", value: "NAME", summary: "look at this namespace of Kubernetes" },
+    {
+      name: "release",
+      value: "NAME",
+      summary: "look only at this Helm release or Milvus resource",
+    },
+    {
+      name: "context",
+      value: "NAME",
+      summary: "the context of kubectl or Docker, or the connection of Podman",
+    },
+    {
+      name: "save",
+      value: "FILE",
+      choices: "files",
+      summary: "also write the observations to a file, without passwords",
+    },
+    {
+      name: "from",
+      value: "FILE",
+      choices: "files",
+      summary: "analyse a file of --save, and look at nothing else",
+    },
+    formatOption(["pretty", "json"]),
+    rootOption,
+  ],
+  examples: {
+    "look at the deployment of this folder": "milvusc doctor",
+    "look at a namespace, whichever installer was used": "milvusc doctor --namespace search",
+    "keep what was seen, to send it to somebody": "milvusc doctor --save observations.json",
+    "analyse it on another machine": "milvusc doctor --from observations.json",
+  },
+  run: examine,
+};
+
+async function examine(call: Call): Promise<number> {
+  const { host } = call;
+  const isJson = call.value("format") === "json";
+  const style = styleOf(host, host.output);
+  const [from, save] = [call.value("from"), call.value("save")];
+  const before = save === undefined ? undefined : contentOf(host, save);
+  if (before && !before.includes('"observationsVersion"'))
+    throw new UsageError(
+      `${save} exists and holds no observations`,
+      "Name another file for --save.",
+    );
+  const clear = (): void => {
+    if (from === undefined && host.errors.isTerminal) host.showProgress("");
+  };
+  const onSubject = (subject: string): void => {
+    clear();
+    if (!isJson) host.writeOutput(headline(subject, style));
+  };
+  const onProgress = (done: number, all: number): void => {
+    if (host.errors.isTerminal) host.showProgress(`${done} of ${all} commands have answered`);
+  };
+  const seen =
+    from === undefined
+      ? await observe(call, createMachine(host.variable("PATH") ?? ""), {
+          onSubject,
+          onProgress,
+        }).finally(clear)
+      : saved(call, from);
+  if (from !== undefined) onSubject(subjectOf(seen));
+  const diagnosis = await analyse(seen);
+  host.writeOutput(isJson ? renderReportJson(diagnosis) : renderReport(diagnosis, style));
+  if (save !== undefined) writeAll(host, [{ path: save, before, after: printObservations(seen) }]);
+  if (diagnosis.status === "failing") return exitCodes.errors;
+  return diagnosis.status === "unseen" ? exitCodes.usage : exitCodes.success;
+}
+
+function saved(call: Call, path: string): Observations {
+  const other = placeOptions.find((name) => call.has(name));
+  if (other !== undefined || call.operands.length > 0)
+    throw new UsageError(`--from cannot be combined with ${other ? `--${other}` : "a deployment"}`);
+  const reading = path === "-" ? call.host.readInput() : call.host.read(path);
+  const reason = reading.kind === "failed" ? reading.reason : "it is not a text of at most 64 MiB";
+  const found = reading.kind === "text" ? parseObservations(reading.text) : reason;
+  if (typeof found === "string") throw new UsageError(`cannot read ${path}: ${found}`);
+  return found;
+}

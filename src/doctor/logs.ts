@@ -1,0 +1,104 @@
+/** Reduces a log of any length to its warnings and errors, line by line. */
+import { harmlessTexts, signatures } from "../catalog/signatures.ts";
+import { groupBy } from "../text/lists.ts";
+import type { Container, LogEntry } from "./observations.ts";
+
+export interface Digest {
+  /** Takes a line that starts with the time, as `logs --timestamps` prints it. */
+  add(line: string): void;
+  result(container: Container): Pick<Container, "log" | "lastLines">;
+}
+
+function isWell({ state, health }: Container): boolean {
+  return state === "running" && health === "healthy";
+}
+
+/** How many lines to ask for. The cause of a crash comes before a dump of all threads. */
+export function linesFor(container: Container): number {
+  return isWell(container) && container.restarts === 0 ? 3000 : 30_000;
+}
+
+function anyOf(texts: readonly string[]): RegExp {
+  return new RegExp(texts.map((one) => one.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&")).join("|"), "i");
+}
+
+const ofServers = anyOf(signatures.flatMap(({ from, text }) => (from === "client" ? [] : text)));
+const ofClients = anyOf(signatures.flatMap(({ from, text }) => (from === "client" ? text : [])));
+const harmless = anyOf(harmlessTexts);
+
+/** The level of Milvus, etcd, MinIO and Java, or how Go and C++ start their last words. */
+const levelWord =
+  /\b(DEBUG|INFO|WARN|WARNING|ERROR|FATAL|PANIC)\b|level"?[=:] ?"?(\w+)|^(panic|fatal error|Error|terminate called|SIG[A-Z]+|Exception in thread)[: ]/;
+/** When Milvus crashes, Go prints thousands of lines about its threads and registers. */
+const stackLine =
+  /^(?:\s|$|goroutine \d|created by |[\w./*%-]+[.(].*\)$|(?:r\w{1,5}|[cfg]s) +0x|PC=0x|-----$)/;
+
+const longestText = 400;
+const mostGroups = 2000;
+/** How many entries are kept of each level and of each signature: the latest. */
+const kept = { signature: 3, fatal: 4, error: 10, warning: 4 };
+
+/** An application's log is none of our business, so `isClient` keeps only its failures to reach Milvus. */
+export function createDigest(isClient: boolean): Digest {
+  const groups = new Map<string, LogEntry>();
+  const lastLines: string[] = [];
+  return {
+    add(line) {
+      const gap = line.indexOf(" ");
+      const body = line.slice(gap + 1);
+      if (isClient ? !ofClients.test(body) : stackLine.test(body)) return;
+      if (!isClient && lastLines.push(body) > 4) lastLines.shift();
+      const level = isClient ? "error" : levelOf(body);
+      const at = level && Date.parse(line.slice(0, gap)) / 1000;
+      if (level === undefined || !at) return;
+      const text = shortened(body, isClient ? ofClients : ofServers);
+      const key = text.replace(/\w*\d\w*/g, "0");
+      const { count = 0, first = at } = groups.get(key) ?? {};
+      groups.delete(key);
+      groups.set(key, { level, text, count: count + 1, first, last: at });
+      if (groups.size > mostGroups) keepLatest(groups);
+    },
+    result(container) {
+      keepLatest(groups);
+      return {
+        log: [...groups.values()].sort((one, other) => one.first - other.first),
+        lastLines: isWell(container)
+          ? undefined
+          : lastLines.map((line) => shortened(line, ofServers)),
+      };
+    },
+  };
+}
+
+function levelOf(body: string): LogEntry["level"] | undefined {
+  const [, ...words] = levelWord.exec(body.slice(0, 80)) ?? [];
+  const word = words.find(Boolean)?.toLowerCase();
+  if (word === "info" || word === "debug" || harmless.test(body)) return undefined;
+  // The remedy of the data check follows its refusal, on lines of their own.
+  if (word === undefined)
+    return ofServers.test(body) ? "error" : body.startsWith("data check: ") ? "warning" : undefined;
+  if (word.startsWith("warn")) return "warning";
+  return word === "error" ? "error" : "fatal";
+}
+
+/** Drops the line's own time, its stack and its colours. If the line is still too long, its signature stays. */
+function shortened(body: string, wanted: RegExp): string {
+  const text = body
+    .replace(/^\[\d{4}\/[^\]]*\] | ?\[(?:stack|errorVerbose)=.*|,"stacktrace":.*/gs, "")
+    .replace(/"(?:ts|caller|logger)":"[^"]*",|\p{Cc}\[[\d;]*m/gu, "")
+    .trim();
+  if (text.length <= longestText) return text;
+  const from = Math.max(0, text.search(wanted) - longestText / 2);
+  // Whole words only, because the part of a password would not be recognized and removed.
+  const part = text.slice(from, from + longestText).replace(/\s\S*$/, "");
+  return `${from === 0 ? part : part.replace(/^\S*\s/, "… ")} …`;
+}
+
+function keepLatest(groups: Map<string, LogEntry>): void {
+  const kindOf = ([, { text, level }]: readonly [string, LogEntry]): string =>
+    ofServers.exec(text)?.[0] ?? level;
+  for (const [kind, entries] of groupBy(groups, kindOf)) {
+    const count = Object.hasOwn(kept, kind) ? kept[kind as keyof typeof kept] : kept.signature;
+    for (const [key] of entries.slice(0, -count)) groups.delete(key);
+  }
+}

@@ -1,0 +1,202 @@
+/**
+ * What `milvusc doctor` saw, and the format of `--save`. Times are seconds since 1970, and sizes are bytes.
+ * A later release may add optional fields. Anything else needs a new `observationsVersion` and a conversion here.
+ */
+import * as z from "zod/mini";
+
+const text = z.string();
+const number = z.number();
+const flag = z.optional(z.boolean());
+const texts = z.array(text);
+const maybe = z.optional;
+
+/** Log lines that differ only in their numbers. */
+const LogEntry = z.object({
+  level: z.enum(["warning", "error", "fatal"]),
+  text,
+  count: number,
+  first: number,
+  last: number,
+});
+
+const Space = z.object({ size: number, free: number });
+
+const Mount = z.object({
+  path: text,
+  kind: z.enum(["volume", "folder", "claim", "none"]),
+  source: text,
+  space: maybe(Space),
+});
+
+const Etcd = z.object({
+  alarms: maybe(texts),
+  size: maybe(number),
+  quota: maybe(number),
+  revision: maybe(number),
+  /** The member's ID, in decimal digits. */
+  member: maybe(text),
+  hasLeader: flag,
+  /** How often etcd has flushed its log to the disk, and how many of these took longer than 128 ms. */
+  syncs: maybe(number),
+  slowSyncs: maybe(number),
+});
+
+const Container = z.object({
+  /** On Kubernetes, the pod. */
+  name: text,
+  /** The Compose service, or the Deployment or StatefulSet. */
+  service: text,
+  /** On Kubernetes: the container's name in its pod, and what owns the pod. */
+  pod: maybe(z.object({ container: text, owner: text, isInit: flag })),
+  project: maybe(text),
+  /** The folder from which Compose started it. */
+  folder: maybe(text),
+  image: text,
+  /** Without the entry point of the image. */
+  command: texts,
+  isImageCommand: flag,
+  user: maybe(text),
+  variables: z.record(text, text),
+  /** The names of the variables that the image or the engine sets. Missing if the image was not looked at. */
+  inherited: maybe(texts),
+  /** Only the checksums of configuration files. */
+  labels: maybe(z.record(text, text)),
+  mounts: z.array(Mount),
+  ports: z.array(z.object({ target: number, published: maybe(number), address: maybe(text) })),
+  networks: z.array(z.object({ name: text, aliases: texts, address: maybe(text) })),
+  memoryLimit: maybe(number),
+  cpuLimit: maybe(number),
+  restartPolicy: maybe(text),
+  hasUnlimitedLog: flag,
+
+  state: z.enum(["created", "running", "paused", "restarting", "exited"]),
+  health: maybe(z.enum(["starting", "healthy", "unhealthy"])),
+  healthOutput: maybe(text),
+  /** Kubernetes' word for the state, such as `ImagePullBackOff`. */
+  reason: maybe(text),
+  /** Why the engine or Kubernetes did not start it. */
+  error: maybe(text),
+  restarts: number,
+  createdAt: number,
+  startedAt: maybe(number),
+  /** These three are about its last end, also if it runs again. */
+  endedAt: maybe(number),
+  exitCode: maybe(number),
+  wasOutOfMemory: flag,
+
+  /** The part of its memory limit that it uses, from 0 to 1. */
+  memoryShare: maybe(number),
+  logSize: maybe(number),
+  log: maybe(z.array(LogEntry)),
+  /** Kept only for a container that is not well. */
+  lastLines: maybe(texts),
+  /** What Milvus' own `/healthz` says. */
+  answer: maybe(z.object({ isGood: z.boolean(), text })),
+  etcd: maybe(Etcd),
+});
+
+/** The machine that runs the containers. Only `memory` is known of a remote one. */
+const MachineFacts = z.object({
+  memory: maybe(number),
+  architecture: maybe(text),
+  /** Those of SSE4.2, AVX and AVX2 that the processor has. */
+  instructions: maybe(texts),
+  pageSize: maybe(number),
+  /** The disk of the engine's volumes and logs. */
+  space: maybe(Space),
+  /** Only the ports that the files publish. */
+  listeners: maybe(z.array(z.object({ address: text, port: number }))),
+  /** The data folders of the files. A folder that does not exist has no `owner`. */
+  folders: maybe(
+    z.array(
+      z.object({
+        path: text,
+        owner: maybe(z.object({ user: number, group: number, mode: number })),
+        space: maybe(Space),
+      }),
+    ),
+  ),
+});
+
+const Objects = z.object({
+  /** Deployments and StatefulSets. */
+  workloads: z.array(
+    z.object({ kind: text, name: text, wanted: number, ready: number, createdAt: number }),
+  ),
+  claims: z.array(
+    z.object({ name: text, phase: text, storageClass: maybe(text), createdAt: number }),
+  ),
+  /** The names of the Services that Kubernetes turns into variables of a pod. */
+  services: maybe(texts),
+  /** `object` is such as `Pod/etcd-0`. */
+  events: z.array(z.object({ object: text, reason: text, message: text, last: number })),
+});
+
+const File = z.object({ name: text, text });
+
+const Files = z.object({
+  target: text,
+  main: z.array(File),
+  /** What the main files refer to, such as `.env`, by the path that they use. */
+  loaded: z.record(text, File),
+  /** The absolute path of their folder. */
+  folder: text,
+  /** The program, if the files were built from it only for this run. */
+  builtFrom: maybe(text),
+});
+
+const Observations = z.object({
+  observationsVersion: z.literal(1),
+  at: number,
+  platform: z.object({
+    tool: z.enum(["docker", "podman", "kubectl"]),
+    context: maybe(text),
+    /** Whether `--context` named it, so that printed commands must name it too. */
+    isContextNamed: flag,
+    version: maybe(text),
+    /** `none` if Compose is not installed. */
+    composeVersion: maybe(text),
+    isRootless: flag,
+  }),
+  /** The Compose project or the namespace. */
+  place: maybe(text),
+  /** Whether the project has another name than its files give it. */
+  isPlaceNamed: flag,
+  files: maybe(Files),
+  /** Missing if they could not be listed. */
+  containers: maybe(z.array(Container)),
+  /** Containers of other projects that share a name, a host port or a network with these, or that dial Milvus. */
+  outsiders: maybe(z.array(Container)),
+  machine: maybe(MachineFacts),
+  objects: maybe(Objects),
+  notLookedAt: z.array(z.object({ what: text, why: text })),
+});
+
+export type Observations = z.infer<typeof Observations>;
+export type Container = z.infer<typeof Container>;
+export type LogEntry = z.infer<typeof LogEntry>;
+export type Etcd = z.infer<typeof Etcd>;
+export type Space = z.infer<typeof Space>;
+export type MachineFacts = z.infer<typeof MachineFacts>;
+export type Objects = z.infer<typeof Objects>;
+export type Files = z.infer<typeof Files>;
+export type Gap = Observations["notLookedAt"][number];
+
+/** Returns the observations of a saved file, or a clause that says why it has none. */
+export function parseObservations(saved: string): Observations | string {
+  let value: { readonly observationsVersion?: unknown } | null;
+  try {
+    value = JSON.parse(saved.replace(/^\ufeff/, ""));
+  } catch {
+    return "it is not JSON";
+  }
+  const version = value?.observationsVersion;
+  if (typeof version !== "number") return "it was not written by `milvusc doctor --save`";
+  if (version > 1) return `it has format ${version}, which needs a newer milvusc`;
+  const parsed = Observations.safeParse(value);
+  return parsed.data ?? `${parsed.error?.issues[0]?.path.join(".")} is missing or invalid`;
+}
+
+export function printObservations(observations: Observations): string {
+  return `${JSON.stringify(observations, null, 1)}\n`;
+}

@@ -1,0 +1,64 @@
+/** Prints a diagnosis, for people and as JSON. */
+import { printable } from "../diagnostics/render/cells.ts";
+import { renderJson } from "../diagnostics/render/json.ts";
+import { summaryText } from "../diagnostics/render/limit.ts";
+import { renderDiagnostic } from "../diagnostics/render/pretty.ts";
+import { type PrettyStyle, paint, type Tone } from "../diagnostics/render/style.ts";
+import { counted, groupBy, listed } from "../text/lists.ts";
+import type { Diagnosis } from "./diagnosis.ts";
+
+const tones: Readonly<Record<Diagnosis["containers"][number]["condition"], Tone>> = {
+  ready: "fix",
+  starting: "note",
+  waiting: "note",
+  failing: "error",
+  down: "error",
+};
+
+export function headline(subject: string, style: PrettyStyle): string {
+  return `Looking at ${printable(subject, style.ascii)}\n`;
+}
+
+/** Everything after the headline. */
+export function renderReport(diagnosis: Diagnosis, style: PrettyStyle): string {
+  const { containers, diagnostics, notLookedAt } = diagnosis;
+  const plain = (text: string): string => printable(text, style.ascii);
+  const rows = containers.map(({ name, condition, restarts }) => {
+    const more = restarts === 0 ? "" : ` (${counted(restarts, "restart")})`;
+    return `  ${paint(style, tones[condition], condition.padEnd(8))}  ${plain(name)}${more}\n`;
+  });
+  const gaps = [...groupBy(notLookedAt, ({ why }) => why)].map(
+    ([why, all]) => `  ${plain(`${listed(all.map(({ what }) => what))}: ${why}`)}\n`,
+  );
+  const parts = [
+    rows.join(""),
+    ...diagnostics.map((one) => renderDiagnostic(one, style)),
+    gaps.length === 0 ? "" : `Not looked at:\n${gaps.join("")}`,
+    `${paint(style, "strong", verdict(diagnosis))}\n`,
+  ];
+  return parts.map((part) => part && `\n${part}`).join("");
+}
+
+function verdict({ status, diagnostics, notLookedAt }: Diagnosis): string {
+  if (status === "failing") return summaryText(diagnostics);
+  const scope = notLookedAt.length === 0 ? "" : " in what was looked at";
+  const found =
+    diagnostics.length === 0
+      ? `No problems found${scope}.`
+      : `${summaryText(diagnostics)}, no errors${scope}.`;
+  switch (status) {
+    case "unseen":
+      return "The containers could not be looked at.";
+    case "absent":
+      return `The cluster has not been started. ${found}`;
+    case "starting":
+      return `The cluster is still starting. ${found}`;
+    case "ready":
+      return `Milvus is ready. ${found}`;
+  }
+}
+
+/** The JSON of `check`, with further keys. */
+export function renderReportJson({ diagnostics, ...rest }: Diagnosis): string {
+  return `${JSON.stringify({ version: 1, ...rest, ...JSON.parse(renderJson(diagnostics)) }, null, 2)}\n`;
+}

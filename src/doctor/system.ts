@@ -1,0 +1,118 @@
+/** `System`: observations and views put together, as the doctor's rules read them. */
+import { productOf } from "../catalog/products.ts";
+import { identify } from "../read/cluster/commands.ts";
+import { known } from "../read/value.ts";
+import type { Store, View, Workload } from "../read/view.ts";
+import type { Container, Observations } from "./observations.ts";
+
+export interface System extends Observations {
+  /** What the files deploy. */
+  readonly file: View | undefined;
+  /** What the containers are, on Docker and Podman. */
+  readonly running: View | undefined;
+  /** The containers of the cluster. */
+  readonly members: readonly Member[];
+  /** The other containers of the project. */
+  readonly neighbours: readonly Container[];
+}
+
+export interface Member extends Container {
+  readonly product: string | undefined;
+  readonly component: string;
+  /** `other` is a console or a balancer. */
+  readonly role: "milvus" | Store["kind"] | "task" | "other";
+  /** Its part of the files. */
+  readonly workload: Workload | undefined;
+  /** `waiting` has never been started. `failing` runs, but should have been ready by now. */
+  readonly condition: "ready" | "starting" | "waiting" | "failing" | "down";
+}
+
+/** How long a container without a health check may take to start. */
+export const startSeconds = 180;
+
+export function identityOf({
+  service,
+  image,
+  command,
+  pod,
+}: Container): Pick<Member, "product" | "component" | "role"> {
+  const isTask =
+    pod?.isInit === true ||
+    pod?.owner === "Job" ||
+    /^(?:data-check|backup$)|-(?:init|owner)(?:-\d+)?$/.test(service);
+  const words = command.map((word) => known(word));
+  const { product, component } = identify(service, { image: known(image), command: words });
+  if (isTask) return { product: undefined, component: service, role: "task" };
+  if (product === "milvus") return { product, component, role: "milvus" };
+  const kind = product === "zookeeper" ? "queue" : productOf(product ?? "")?.kind;
+  const isStore = kind === "metadata" || kind === "objects" || kind === "queue";
+  return { product, component, role: isStore ? kind : "other" };
+}
+
+export function systemOf(
+  seen: Observations,
+  file: View | undefined,
+  running: View | undefined,
+): System {
+  const names = new Set(
+    [file, running].flatMap((view) => view?.workloads.map(({ name }) => name) ?? []),
+  );
+  const all = seen.containers ?? [];
+  const isMember = (one: Container): boolean => one.pod !== undefined || names.has(one.service);
+  const members = all.filter(isMember).map((container): Member => {
+    const identity = identityOf(container);
+    const workload = file?.workloads.find(({ name, component }) =>
+      container.pod === undefined ? name === container.service : component === identity.component,
+    );
+    const role = workload?.isTask ? "task" : identity.role;
+    const condition = conditionOf(container, role, seen.at);
+    return { ...container, ...identity, role, workload, condition };
+  });
+  return { ...seen, file, running, members, neighbours: all.filter((one) => !isMember(one)) };
+}
+
+function conditionOf(container: Container, role: Member["role"], now: number): Member["condition"] {
+  const { state, health, answer, error, exitCode, startedAt = now } = container;
+  if (state === "created") return error === undefined ? "waiting" : "down";
+  if (role === "task" && state === "exited" && exitCode === 0) return "ready";
+  if (state !== "running") return "down";
+  if (isLooping(container, now) && !answer?.isGood && health !== "healthy") return "failing";
+  if (role === "task" && container.pod === undefined) return "ready";
+  if (answer?.isGood ?? (health === "healthy" || (health === undefined && role !== "task")))
+    return "ready";
+  const isYoung = now - startedAt < startSeconds;
+  return health === "starting" || (health === undefined && isYoung) ? "starting" : "failing";
+}
+
+/** Whether it ends again and again. Kubernetes and Docker count restarts for ever, so the last one must be recent. */
+export function isLooping({ restarts, startedAt = 0, state }: Container, now: number): boolean {
+  return restarts >= 2 && (state === "restarting" || now - startedAt < startSeconds);
+}
+
+export function isStore({ role }: Member): boolean {
+  return role === "metadata" || role === "objects" || role === "queue";
+}
+
+export function isUnwell({ condition }: Member): boolean {
+  return condition === "failing" || condition === "down";
+}
+
+export function milvusOf({ members }: System): readonly Member[] {
+  return members.filter(({ role }) => role === "milvus");
+}
+
+/** Whether a Milvus exists, and all its containers answer. */
+export function isServing(system: System): boolean {
+  const all = milvusOf(system);
+  return all.length > 0 && all.every(({ condition }) => condition === "ready");
+}
+
+export function storeOf(view: View | undefined, kind: Store["kind"]): Store | undefined {
+  return view?.stores.find((one) => one.kind === kind);
+}
+
+/** What messages call a container: its service, or on Kubernetes its pod. */
+export function nameOf({ pod, name, service }: Container): string {
+  if (pod === undefined) return service;
+  return pod.isInit ? `${name} (${pod.container})` : name;
+}

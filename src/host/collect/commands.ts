@@ -1,0 +1,74 @@
+/**
+ * Every command that `doctor` can run. All of them only read. A word in capitals is replaced by one argument, or with
+ * `…` by several. docs/doctor.md has the same lists, and a test compares them.
+ */
+
+/** For `docker` and `podman`. */
+export const engineCommands = {
+  info: ["info", "--format", "{{json .}}"],
+  composeVersion: ["compose", "version", "--short"],
+  list: ["ps", "--all", "--quiet", "--no-trunc"],
+  inspect: ["container", "inspect", "ID…"],
+  images: ["image", "inspect", "ID…"],
+  logs: ["logs", "--timestamps", "--tail", "LINES", "ID"],
+  memory: ["stats", "--no-stream", "--format", "{{.MemPerc}}", "ID"],
+  events: [
+    "events",
+    "--since",
+    "24h",
+    "--until",
+    "0s",
+    "--filter",
+    "event=oom",
+    "--filter",
+    "event=die",
+    "--format",
+    "{{json .}}",
+  ],
+  exec: ["exec", "ID", "INSIDE…"],
+} as const;
+
+export const kubernetesCommands = {
+  context: ["config", "view", "--minify", "--output=json"],
+  get: ["get", "KIND", "--output=json"],
+  warnings: ["get", "events", "--field-selector=type=Warning", "--output=json"],
+  secrets: ["get", "secrets", "--ignore-not-found", "--output=json", "--", "NAME…"],
+  logs: ["logs", "POD", "--container", "NAME", "--timestamps", "--tail", "LINES"],
+  formerLogs: [
+    "logs",
+    "POD",
+    "--container",
+    "NAME",
+    "--timestamps",
+    "--tail",
+    "LINES",
+    "--previous",
+  ],
+  exec: ["exec", "POD", "--container", "NAME", "--", "INSIDE…"],
+} as const;
+
+/** What `exec` runs in the cluster's containers. */
+export const insideCommands = {
+  fetch: [
+    "curl",
+    "--silent",
+    "--max-time",
+    "2",
+    "--noproxy",
+    "*",
+    "--write-out",
+    "\\n%{http_code}",
+    "URL…",
+  ],
+  space: ["df", "-Pk", "PATH…"],
+  alarms: ["etcdctl", "--command-timeout=2s", "alarm", "list"],
+} as const;
+
+export type Values = readonly (string | number | readonly string[])[];
+
+export function filled(command: readonly string[], values: Values): string[] {
+  const left = [...values];
+  return command.flatMap((word) =>
+    /^[A-Z]+…?$/.test(word) ? [left.shift() ?? []].flat().map(String) : word,
+  );
+}

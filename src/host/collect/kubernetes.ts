@@ -1,0 +1,243 @@
+/** Collects observations of one namespace. It goes by pods, so the installer makes no difference. */
+import { createDigest, linesFor } from "../../doctor/logs.ts";
+import type { Container, Files, Objects, Observations } from "../../doctor/observations.ts";
+import { identityOf, nameOf } from "../../doctor/system.ts";
+import { kubernetesCommands } from "./commands.ts";
+import { lookInside } from "./inside.ts";
+import { containersOf, type Metadata, type Pod, type PodSpec } from "./pods.ts";
+import { parsed, type Session, timeOf } from "./session.ts";
+
+/** The context and namespace that kubectl uses by itself. This reads only its configuration. */
+export async function currentContext(
+  session: Session,
+): Promise<{ context?: string | undefined; namespace?: string | undefined }> {
+  type Config = {
+    contexts?: readonly { name?: string; context?: { namespace?: string } }[] | null;
+  };
+  const [current] =
+    parsed<Config>((await session.run(kubernetesCommands.context)).output)?.contexts ?? [];
+  return { context: current?.name, namespace: current?.context?.namespace };
+}
+
+interface Item {
+  readonly kind?: string;
+  readonly metadata: Metadata;
+  readonly spec?: {
+    replicas?: number;
+    storageClassName?: string;
+    clusterIP?: string;
+    template?: { spec?: PodSpec };
+  };
+  readonly status?: { readonly readyReplicas?: number; readonly phase?: string };
+}
+
+interface Event {
+  readonly metadata: Metadata;
+  readonly involvedObject?: { readonly kind?: string; readonly name?: string };
+  readonly reason?: string;
+  readonly message?: string;
+  readonly lastTimestamp?: string | null;
+  readonly eventTime?: string | null;
+  readonly series?: { readonly lastObservedTime?: string };
+}
+
+export interface Request {
+  readonly platform: Observations["platform"];
+  readonly namespace: string;
+  /** The Helm release, the operator's resource or the cluster. Without it, every Milvus of the namespace counts. */
+  readonly release: string | undefined;
+  readonly files: Files | undefined;
+}
+
+/** `secrets` are the values that must be removed from the observations. */
+export async function observeKubernetes(
+  session: Session,
+  { platform, namespace, release, files }: Request,
+): Promise<{ seen: Observations; secrets: readonly string[] }> {
+  const list = async <T>(kind: string): Promise<readonly T[] | undefined> =>
+    (await session.json<{ items?: T[] }>(kind, kubernetesCommands.get, [kind]))?.items;
+  const [allPods, deployments = [], sets = [], claims = [], services, warnings] = await Promise.all(
+    [
+      list<Pod>("pods"),
+      list<Item>("deployments"),
+      list<Item>("statefulsets"),
+      list<Item>("persistentvolumeclaims"),
+      list<Item>("services"),
+      session.json<{ items?: Event[] }>("events", kubernetesCommands.warnings),
+    ],
+  );
+  const at = session.machine.now();
+  const asPod = ({ metadata, spec }: Item): Pod => ({ metadata, spec: spec?.template?.spec ?? {} });
+  const isOurs = selector([...(allPods ?? []), ...[...deployments, ...sets].map(asPod)], release);
+  const pods = (allPods ?? []).filter((one) => isOurs(one) && !one.metadata.deletionTimestamp);
+  const containers = pods
+    .flatMap((one) => withoutSidecars(containersOf(one, at)))
+    .filter((one) => !isPastTask(one, at));
+  const workloads = [...deployments, ...sets].filter((one) => isOurs(asPod(one)));
+  if (allPods !== undefined && pods.length + workloads.length === 0)
+    session.gaps.push({
+      what: release ?? "Milvus",
+      why: `the namespace ${namespace} has no pods, Deployments or StatefulSets of it`,
+    });
+  const objects: Objects = {
+    workloads: workloads.map(({ kind = "", metadata, spec, status }) => ({
+      kind,
+      name: metadata.name,
+      wanted: spec?.replicas ?? 1,
+      ready: status?.readyReplicas ?? 0,
+      createdAt: timeOf(metadata.creationTimestamp) ?? at,
+    })),
+    claims: claims
+      .filter(({ metadata }) =>
+        containers.some(({ mounts }) => mounts.some(({ source }) => source === metadata.name)),
+      )
+      .map(({ metadata, spec, status }) => ({
+        name: metadata.name,
+        phase: status?.phase ?? "Pending",
+        storageClass: spec?.storageClassName,
+        createdAt: timeOf(metadata.creationTimestamp) ?? at,
+      })),
+    services: services
+      ?.filter(({ spec }) => spec?.clusterIP !== "None")
+      .map(({ metadata }) => metadata.name),
+    events: [],
+  };
+  objects.events = eventsOf(warnings?.items ?? [], [
+    ...objects.workloads,
+    ...objects.claims,
+    ...containers,
+  ]);
+  for (const one of containers.filter(
+    ({ health, restarts }) => health !== "healthy" && (health || restarts > 0),
+  ))
+    one.healthOutput = objects.events.findLast(
+      ({ object, reason, last }) =>
+        object === `Pod/${one.name}` && reason === "Unhealthy" && last >= (one.startedAt ?? 0),
+    )?.message;
+
+  const readLog = async (container: Container): Promise<void> => {
+    const { name, pod, state, restarts } = container;
+    const digest = createDigest(false);
+    const values = [name, pod?.container ?? "", linesFor(container)];
+    // While a container waits for its restart, the plain log is that of its last run.
+    if (restarts > 0 && state === "running")
+      await session.run(kubernetesCommands.formerLogs, values, digest.add);
+    session.note(
+      `the log of ${nameOf(container)}`,
+      await session.run(kubernetesCommands.logs, values, digest.add),
+    );
+    Object.assign(container, digest.result(container));
+  };
+  // In a large cluster, the time may not suffice for all.
+  const logged = containers
+    .filter(({ startedAt, reason }) => startedAt !== undefined && reason !== "Evicted")
+    .sort((one, other) => Number(one.health === "healthy") - Number(other.health === "healthy"));
+  const [secrets] = await Promise.all([
+    secretsOf(pods, session),
+    ...logged.map(readLog),
+    lookInside(
+      containers,
+      ({ name, pod }, words) =>
+        session.run(kubernetesCommands.exec, [name, pod?.container ?? "", words]),
+      session,
+    ),
+  ]);
+  const seen = {
+    observationsVersion: 1,
+    at,
+    platform,
+    place: namespace,
+    files,
+    containers: allPods && containers,
+    objects,
+  } as const;
+  return { seen: { ...seen, notLookedAt: session.gaps }, secrets };
+}
+
+function instanceOf({ metadata: { labels = {} } }: Pod): string | undefined {
+  return labels["app.kubernetes.io/instance"] ?? labels.release;
+}
+
+/** The operator installs the stores of `NAME` as the releases `NAME-etcd` and so on. Pods without such labels all count. */
+function selector(all: readonly Pod[], release: string | undefined): (pod: Pod) => boolean {
+  const rolesOf = (pod: Pod): readonly string[] =>
+    containersOf(pod, 0).map((one) => identityOf(one).role);
+  const milvus = all.filter((one) => rolesOf(one).includes("milvus")).map(instanceOf);
+  const names = release === undefined ? milvus : [release];
+  return (pod) => {
+    const instance = instanceOf(pod);
+    const isKnown = containersOf(pod, 0).some((one) => identityOf(one).product !== undefined);
+    const isOfRelease = (name: string | undefined): boolean =>
+      name === undefined ||
+      instance === name ||
+      instance?.replace(/-(?:etcd|minio|pulsar|kafka)$/, "") === name;
+    if (instance === undefined) return isKnown && names.length > 0;
+    const isOursByLabel = pod.metadata.labels?.["app.kubernetes.io/managed-by"] === "milvusc";
+    return (isKnown || isOursByLabel) && names.some(isOfRelease);
+  };
+}
+
+function withoutSidecars(all: readonly Container[]): readonly Container[] {
+  const main =
+    all.find((one) => identityOf(one).product !== undefined) ?? all.find(({ pod }) => !pod?.isInit);
+  return all.filter((one) => one === main || one.pod?.isInit || one.state === "restarting");
+}
+
+/** Jobs leave their pods behind. */
+function isPastTask({ pod, state, exitCode, endedAt = 0 }: Container, now: number): boolean {
+  return pod?.owner === "Job" && state === "exited" && (exitCode === 0 || now - endedAt > 3600);
+}
+
+function eventsOf(
+  all: readonly Event[],
+  ours: readonly { readonly name: string }[],
+): Objects["events"] {
+  const names = new Set(ours.map(({ name }) => name));
+  return all
+    .filter(({ involvedObject: { kind, name = "" } = {} }) =>
+      names.has(kind === "ReplicaSet" ? name.replace(/-\w+$/, "") : name),
+    )
+    .map(
+      ({
+        involvedObject,
+        reason = "",
+        message = "",
+        lastTimestamp,
+        eventTime,
+        series,
+        metadata,
+      }) => ({
+        object: `${involvedObject?.kind}/${involvedObject?.name}`,
+        reason,
+        message: message.trim().slice(0, 1000),
+        last:
+          timeOf(
+            series?.lastObservedTime ?? lastTimestamp ?? eventTime ?? metadata.creationTimestamp,
+          ) ?? 0,
+      }),
+    )
+    .sort((one, other) => one.last - other.last)
+    .slice(-200);
+}
+
+async function secretsOf(pods: readonly Pod[], session: Session): Promise<readonly string[]> {
+  const specs = pods.flatMap(({ spec }) => [
+    ...(spec?.containers ?? []),
+    ...(spec?.initContainers ?? []),
+  ]);
+  const names = specs.flatMap(({ env = [], envFrom = [] }) => [
+    ...env.flatMap(({ valueFrom }) => valueFrom?.secretKeyRef?.name ?? []),
+    ...envFrom.flatMap(({ secretRef }) => secretRef?.name ?? []),
+  ]);
+  if (names.length === 0) return [];
+  const ended = await session.run(kubernetesCommands.secrets, [[...new Set(names)]]);
+  session.note("the Secrets, whose values are to be removed from logs", ended);
+  type Secret = {
+    readonly data?: Readonly<Record<string, string>>;
+    readonly items?: readonly Secret[];
+  };
+  const found = parsed<Secret>(ended.output) ?? {};
+  return (found.items ?? [found]).flatMap(({ data = {} }) =>
+    Object.values(data).flatMap((value) => [value, Buffer.from(value, "base64").toString().trim()]),
+  );
+}

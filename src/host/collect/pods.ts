@@ -1,0 +1,161 @@
+/** Converts the pods that `kubectl get` prints. */
+import type { Container } from "../../doctor/observations.ts";
+import { parseBytes } from "../../model/quantity.ts";
+import { timeOf } from "./session.ts";
+
+export interface Metadata {
+  readonly name: string;
+  readonly creationTimestamp?: string;
+  readonly deletionTimestamp?: string;
+  readonly labels?: Readonly<Record<string, string>>;
+  readonly ownerReferences?: readonly { readonly kind: string; readonly name: string }[];
+}
+
+export interface Spec {
+  readonly name: string;
+  readonly image?: string;
+  readonly command?: readonly string[];
+  readonly args?: readonly string[];
+  readonly env?: readonly {
+    name: string;
+    value?: string;
+    valueFrom?: { secretKeyRef?: { name?: string } };
+  }[];
+  readonly envFrom?: readonly { readonly secretRef?: { readonly name?: string } }[];
+  readonly volumeMounts?: readonly { readonly name: string; readonly mountPath: string }[];
+  readonly resources?: { readonly limits?: { readonly memory?: string } };
+  readonly securityContext?: { readonly runAsUser?: number };
+  readonly readinessProbe?: unknown;
+  readonly restartPolicy?: string;
+}
+
+interface Terminated {
+  readonly exitCode?: number;
+  readonly reason?: string;
+  readonly message?: string;
+  readonly startedAt?: string;
+  readonly finishedAt?: string;
+}
+
+interface Status {
+  readonly name: string;
+  readonly ready?: boolean;
+  readonly started?: boolean;
+  readonly restartCount?: number;
+  readonly state?: {
+    readonly running?: { readonly startedAt?: string };
+    readonly waiting?: { readonly reason?: string; readonly message?: string };
+    readonly terminated?: Terminated;
+  };
+  readonly lastState?: { readonly terminated?: Terminated };
+}
+
+export interface PodSpec {
+  readonly containers?: readonly Spec[];
+  readonly initContainers?: readonly Spec[];
+  readonly securityContext?: Spec["securityContext"];
+  readonly volumes?: readonly {
+    readonly name: string;
+    readonly persistentVolumeClaim?: { readonly claimName: string };
+  }[];
+}
+
+export interface Pod {
+  readonly metadata: Metadata;
+  readonly spec?: PodSpec;
+  readonly status?: {
+    readonly reason?: string;
+    readonly message?: string;
+    readonly podIP?: string;
+    readonly conditions?: readonly {
+      type: string;
+      status: string;
+      reason?: string;
+      message?: string;
+    }[];
+    readonly containerStatuses?: readonly Status[];
+    readonly initContainerStatuses?: readonly Status[];
+  };
+}
+
+/** How long a container may be unready after its start, if it has no startup probe that says more. */
+const startSeconds = 300;
+
+/** All its containers, except for init containers that have done their work or wait for their turn. */
+export function containersOf(pod: Pod, now: number): readonly Container[] {
+  const main = (pod.spec?.containers ?? []).map((one) => containerOf(pod, one, false, now));
+  const inits = (pod.spec?.initContainers ?? []).filter(
+    ({ restartPolicy }) => restartPolicy !== "Always",
+  );
+  const init = inits
+    .map((one) => containerOf(pod, one, true, now))
+    .find(({ state, exitCode }) => state !== "exited" || exitCode !== 0);
+  return init && (init.state !== "created" || init.error !== main[0]?.error)
+    ? [init, ...main]
+    : main;
+}
+
+function ownerOf({ name, ownerReferences: [owner] = [] }: Metadata): {
+  kind: string;
+  name: string;
+} {
+  if (owner?.kind !== "ReplicaSet") return owner ?? { kind: "Pod", name };
+  return { kind: "Deployment", name: owner.name.replace(/-\w+$/, "") };
+}
+
+function containerOf(
+  { metadata, spec, status = {} }: Pod,
+  own: Spec,
+  isInit: boolean,
+  now: number,
+): Container {
+  const found = (isInit ? status.initContainerStatuses : status.containerStatuses)?.find(
+    ({ name }) => name === own.name,
+  );
+  const { running, waiting, terminated } = found?.state ?? {};
+  const end = terminated ?? found?.lastState?.terminated;
+  const startedAt = timeOf(running?.startedAt ?? end?.startedAt);
+  const unplaced = status.conditions?.find(
+    (one) => one.type === "PodScheduled" && one.status === "False",
+  );
+  const isEvicted = status.reason === "Evicted";
+  const isYoung = found?.started === false || now - (startedAt ?? now) < startSeconds;
+  const probed = found?.ready ? "healthy" : isYoung ? "starting" : "unhealthy";
+  const owner = ownerOf(metadata);
+  const user = own.securityContext?.runAsUser ?? spec?.securityContext?.runAsUser;
+  const failure = /Err|Invalid|Pull/.test(waiting?.reason ?? "")
+    ? (waiting?.message ?? waiting?.reason)
+    : undefined;
+  return {
+    name: metadata.name,
+    service: owner.name,
+    pod: { container: own.name, owner: owner.kind, isInit: isInit || undefined },
+    image: own.image ?? "",
+    command: [...(own.command ?? []), ...(own.args ?? [])],
+    user: user === undefined ? undefined : String(user),
+    variables: Object.fromEntries((own.env ?? []).map(({ name, value = "" }) => [name, value])),
+    mounts: (own.volumeMounts ?? []).flatMap(({ name, mountPath: path }) => {
+      const source = spec?.volumes?.find((one) => one.name === name)?.persistentVolumeClaim
+        ?.claimName;
+      return source === undefined ? [] : { path, kind: "claim" as const, source };
+    }),
+    ports: [],
+    networks: [{ name: "pods", aliases: [], address: status.podIP }],
+    memoryLimit: parseBytes(own.resources?.limits?.memory ?? ""),
+    state:
+      isEvicted || terminated ? "exited" : running ? "running" : end ? "restarting" : "created",
+    health: running && (own.readinessProbe || !found?.ready) ? probed : undefined,
+    reason: isEvicted ? status.reason : (unplaced?.reason ?? waiting?.reason ?? terminated?.reason),
+    error: isEvicted
+      ? status.message
+      : (unplaced?.message ??
+        failure ??
+        (!running && end?.reason === "StartError" ? end.message : undefined)),
+    restarts: found?.restartCount ?? 0,
+    createdAt: timeOf(metadata.creationTimestamp) ?? now,
+    startedAt,
+    endedAt: timeOf(end?.finishedAt),
+    exitCode: end?.exitCode,
+    wasOutOfMemory: end?.reason === "OOMKilled" || undefined,
+  };
+}

@@ -1,0 +1,93 @@
+/** Runs the commands of one `doctor`, a few at a time and within one deadline, and notes what could not be seen. */
+import type { Gap } from "../../doctor/observations.ts";
+import type { Ended, Machine } from "../machine.ts";
+import { filled, type Values } from "./commands.ts";
+
+/** After `allSeconds`, the report has what was seen so far. */
+export const limits = {
+  commandSeconds: 8,
+  allSeconds: 24,
+  bytes: 64 * 2 ** 20,
+  atOnce: 6,
+} as const;
+
+export interface Session {
+  readonly machine: Machine;
+  readonly gaps: Gap[];
+  run(command: readonly string[], values?: Values, onLine?: (line: string) => void): Promise<Ended>;
+  /** Runs a command that prints JSON. After a failure, it notes `what` as not looked at and returns undefined. */
+  json<T>(what: string, command: readonly string[], values?: Values): Promise<T | undefined>;
+  /** Notes `what` as not looked at, if the command has failed. */
+  note(what: string, ended: Ended): void;
+}
+
+/** Returns a function that opens a session for a program with its options. All sessions share the deadline. */
+export function createSessions(
+  machine: Machine,
+  onProgress: (done: number, all: number) => void,
+): (program: string, options: readonly string[]) => Session {
+  const deadline = machine.now() + limits.allSeconds;
+  const waiting: (() => void)[] = [];
+  let [asked, done] = [0, 0];
+  return (program, options) => {
+    const gaps: Gap[] = [];
+    const run: Session["run"] = async (command, values = [], onLine) => {
+      asked += 1;
+      if (asked - done > limits.atOnce) await new Promise<void>((resume) => waiting.push(resume));
+      const seconds = Math.min(limits.commandSeconds, deadline - machine.now());
+      const words = [...options, ...filled(command, values)];
+      const ended: Ended =
+        seconds > 0
+          ? await machine.run(program, words, { seconds, bytes: limits.bytes, onLine })
+          : { status: "late", output: "", errors: "" };
+      done += 1;
+      onProgress(done, asked);
+      waiting.shift()?.();
+      return ended;
+    };
+    const note: Session["note"] = (what, ended) => {
+      if (ended.status !== 0) gaps.push({ what, why: whyOf(program, ended) });
+    };
+    const json = async <T>(
+      what: string,
+      command: readonly string[],
+      values?: Values,
+    ): Promise<T | undefined> => {
+      const ended = await run(command, values);
+      const value = parsed<T>(ended.output);
+      // kubectl prints an empty list after a refusal.
+      if (value !== undefined && (ended.status === 0 || Array.isArray(value))) return value;
+      note(
+        what,
+        ended.status === 0 ? { ...ended, status: 1, errors: `${program} printed no JSON` } : ended,
+      );
+      return undefined;
+    };
+    return { machine, gaps, run, json, note };
+  };
+}
+
+export function parsed<T>(text: string): T | undefined {
+  try {
+    const value: unknown = JSON.parse(text);
+    return typeof value === "object" && value !== null ? (value as T) : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function whyOf(program: string, { status, errors, output }: Ended): string {
+  if (status === "missing") return `${program} is not installed`;
+  if (status === "late") return `${program} did not answer in time`;
+  if (status === "long") return `${program} printed more than ${limits.bytes / 2 ** 20} MiB`;
+  const [, verb, resource] = /cannot (\w+) resource "([^"]+)"/.exec(errors) ?? [];
+  if (verb !== undefined) return `no permission to ${verb} ${resource}`;
+  const line = (errors.trim() || output.trim()).split("\n").at(-1) ?? "";
+  return line.slice(0, 300) || `${program} ended with exit code ${status}`;
+}
+
+/** Seconds since 1970. Engines give the year 1 for what has not happened. */
+export function timeOf(text: string | null | undefined): number | undefined {
+  const time = Date.parse(text ?? "") / 1000;
+  return time > 0 ? time : undefined;
+}

@@ -1,0 +1,148 @@
+/** Lists the containers of an engine, and picks those of one deployment. */
+import type { MachineFacts, Observations } from "../../doctor/observations.ts";
+import { identityOf } from "../../doctor/system.ts";
+import { isWithin } from "../../read/paths.ts";
+import { engineCommands } from "./commands.ts";
+import { containerOf, hostPath, type Inspected, labelOf } from "./inspect.ts";
+import { type Session, timeOf } from "./session.ts";
+
+export interface Survey {
+  readonly session: Session;
+  readonly platform: Observations["platform"];
+  /** Undefined if they could not be listed. */
+  readonly all: readonly Inspected[] | undefined;
+  readonly machine: Pick<MachineFacts, "memory" | "architecture">;
+  /** The engine's folder, if it runs on this machine and not in a virtual one. */
+  readonly localRoot: string | undefined;
+  /** How many seconds the engine's clock is ahead of this machine's. */
+  readonly ahead: number;
+}
+
+/** The fields in capitals are Docker's, and the others Podman's. `docker` may be another name for Podman. */
+interface Info {
+  readonly ServerVersion?: string;
+  readonly Name?: string;
+  readonly MemTotal?: number;
+  readonly Architecture?: string;
+  readonly DockerRootDir?: string;
+  readonly SystemTime?: string;
+  readonly SecurityOptions?: readonly string[] | null;
+  readonly ClientInfo?: { readonly Context?: string };
+  readonly version?: { readonly Version?: string };
+  readonly store?: { readonly graphRoot?: string };
+  readonly host?: {
+    readonly hostname?: string;
+    readonly memTotal?: number;
+    readonly arch?: string;
+    readonly security?: { readonly rootless?: boolean };
+  };
+}
+
+export async function surveyEngine(
+  session: Session,
+  tool: "docker" | "podman",
+  context: string | undefined,
+): Promise<Survey> {
+  const { machine } = session;
+  const [info = {}, all] = await Promise.all([
+    session.json<Info>("the engine", engineCommands.info),
+    listAll(session),
+  ]);
+  const architecture = info.Architecture ?? info.host?.arch;
+  const ahead = (timeOf(info.SystemTime) ?? machine.now()) - machine.now();
+  return {
+    session,
+    platform: {
+      tool,
+      context: context ?? (info.ClientInfo?.Context || undefined),
+      isContextNamed: context === undefined ? undefined : true,
+      version: info.ServerVersion || info.version?.Version,
+      isRootless:
+        info.host?.security?.rootless ||
+        info.SecurityOptions?.some((one) => /rootless|userns/.test(one)) ||
+        undefined,
+    },
+    all,
+    machine: {
+      memory: info.MemTotal || info.host?.memTotal,
+      architecture:
+        architecture?.replace("x86_64", "amd64").replace("aarch64", "arm64") || undefined,
+    },
+    localRoot:
+      (info.Name ?? info.host?.hostname) === machine.name
+        ? (info.DockerRootDir ?? info.store?.graphRoot)
+        : undefined,
+    // Less than this is the time that the commands took.
+    ahead: Math.abs(ahead) > 20 ? ahead : 0,
+  };
+}
+
+/** So many IDs fit into one command line, also on Windows. */
+const idsAtOnce = 200;
+
+async function listAll(session: Session): Promise<readonly Inspected[] | undefined> {
+  const listed = await session.run(engineCommands.list);
+  session.note("the containers", listed);
+  if (listed.status !== 0) return undefined;
+  const ids: readonly string[] = listed.output.match(/^[\da-f]{12,}$/gm) ?? [];
+  const all: Inspected[] = [];
+  for (let start = 0; start < ids.length; start += idsAtOnce) {
+    const part = await session.json<Inspected[]>("the containers", engineCommands.inspect, [
+      ids.slice(start, start + idsAtOnce),
+    ]);
+    if (part === undefined) return undefined;
+    all.push(...part);
+  }
+  return all.filter((one) => !/^true$/i.test(labelOf(one, "oneoff") ?? ""));
+}
+
+export interface Wanted {
+  /** The project of `--project`, or the name of a container outside any project. */
+  readonly named: string | undefined;
+  /** The project that the files name. */
+  readonly project: string | undefined;
+  readonly folder: string;
+}
+
+export interface Picked {
+  readonly place: string | undefined;
+  readonly own: readonly Inspected[];
+}
+
+export function isMilvus(raw: Inspected): boolean {
+  return identityOf(containerOf(raw)).role === "milvus";
+}
+
+export function placeOf(raw: Inspected): string {
+  return labelOf(raw, "project") ?? containerOf(raw).name;
+}
+
+export function pick(
+  { all = [], session: { machine } }: Survey,
+  { named, project, folder }: Wanted,
+): Picked {
+  const inPlace = (place: string): readonly Inspected[] =>
+    all.filter((one) => placeOf(one) === place);
+  if (named !== undefined) return { place: named, own: inPlace(named) };
+  const real = (path: string): string => hostPath(machine.realPath(path));
+  const folderOf = (raw: Inspected): string | undefined => labelOf(raw, "project.working_dir");
+  const isHere = (raw: Inspected): boolean => {
+    const from = folderOf(raw);
+    if (from !== undefined) return real(from) === real(folder);
+    // `docker run`, as in Milvus' standalone_embed.sh, leaves no trace of its folder but the mounts.
+    return (
+      project === undefined &&
+      containerOf(raw).mounts.some(
+        ({ kind, source }) => kind === "folder" && isWithin(real(source), real(folder)),
+      )
+    );
+  };
+  const namesakes = project === undefined ? [] : inPlace(project);
+  if (namesakes.some(isHere)) return { place: project, own: namesakes };
+  // It was started with `-p NAME`, or the name in the file has changed since.
+  const other = all.find((one) => isHere(one) && isMilvus(one));
+  if (other !== undefined) return { place: placeOf(other), own: inPlace(placeOf(other)) };
+  // If their folder is gone or on another machine, the deployment has moved here.
+  const isForeign = namesakes.some((one) => machine.statusOf(folderOf(one) ?? "") !== null);
+  return { place: project, own: isForeign ? [] : namesakes };
+}

@@ -1,0 +1,145 @@
+/** What `doctor` needs of this machine beyond files: other programs, the clock, and facts that Linux tells. */
+import { spawn } from "node:child_process";
+import * as fs from "node:fs";
+import { hostname } from "node:os";
+import { dirname } from "node:path";
+
+export interface Limits {
+  readonly seconds: number;
+  /** The program is ended when it has printed this much. */
+  readonly bytes: number;
+  /** Gets the lines of both streams, which are then not kept. */
+  readonly onLine?: ((line: string) => void) | undefined;
+}
+
+export interface Ended {
+  /** `missing`: the program is not installed. `late` and `long`: it was ended at a limit. */
+  readonly status: number | "missing" | "late" | "long";
+  readonly output: string;
+  readonly errors: string;
+}
+
+/** A fact that cannot be read is undefined. */
+export interface Machine {
+  readonly name: string;
+  /** Seconds since 1970. */
+  now(): number;
+  /** Runs a program without a shell and without input. */
+  run(program: string, words: readonly string[], limits: Limits): Promise<Ended>;
+  /** The flags of an x86 processor. */
+  flags(): readonly string[] | undefined;
+  pageSize(): number | undefined;
+  /** The TCP ports on which something listens. */
+  listeners(): readonly { address: string; port: number }[] | undefined;
+  /** Of the disk that holds the path, or would hold it. */
+  spaceAt(path: string): { size: number; free: number } | undefined;
+  /** `null` if the path does not exist. */
+  statusOf(
+    path: string,
+  ): { user: number; group: number; mode: number; size: number } | null | undefined;
+  realPath(path: string): string;
+}
+
+/** `searched` is the PATH in which programs are looked for. */
+export function createMachine(searched: string): Machine {
+  return {
+    name: hostname(),
+    now: () => Math.round(performance.timeOrigin + performance.now()) / 1000,
+    run: (program, words, limits) => run(program, words, searched, limits),
+    flags: () => /^flags\s*: (.*)/m.exec(read("/proc/cpuinfo") ?? "")?.[1]?.split(" "),
+    pageSize: () =>
+      Number(/^KernelPageSize: *(\d+)/m.exec(read("/proc/self/smaps") ?? "")?.[1]) * 1024 ||
+      undefined,
+    listeners,
+    spaceAt,
+    statusOf: (path) =>
+      attempt(() => {
+        const status = fs.statSync(path, { throwIfNoEntry: false });
+        return status
+          ? { user: status.uid, group: status.gid, mode: status.mode & 0o777, size: status.size }
+          : null;
+      }),
+    realPath: (path) => attempt(() => fs.realpathSync.native(path)) ?? path,
+  };
+}
+
+function attempt<T>(action: () => T): T | undefined {
+  try {
+    return action();
+  } catch {
+    return undefined;
+  }
+}
+
+function read(path: string): string | undefined {
+  return attempt(() => fs.readFileSync(path, "utf8"));
+}
+
+function spaceAt(path: string): ReturnType<Machine["spaceAt"]> {
+  if (!fs.existsSync(path) && dirname(path) !== path) return spaceAt(dirname(path));
+  const status = attempt(() => fs.statfsSync(path));
+  return status?.blocks
+    ? { size: status.blocks * status.bsize, free: status.bavail * status.bsize }
+    : undefined;
+}
+
+/** proc(5): a line has the address in hexadecimal with its bytes reversed, and the state 0A if it listens. */
+function listeners(): ReturnType<Machine["listeners"]> {
+  const table = read("/proc/net/tcp")?.concat(read("/proc/net/tcp6") ?? "");
+  if (table === undefined) return undefined;
+  return [...table.matchAll(/^ *\d+: (\w+):(\w+) \S+ 0A /gm)].map(([, hex = "", port = ""]) => {
+    const bytes = (hex.slice(-8).match(/../g) ?? [])
+      .map((one) => Number.parseInt(one, 16))
+      .reverse();
+    const isSix = hex.length > 8 && !/^0{16}(?:FFFF0000.{8}|0{16})$/.test(hex);
+    return { address: isSix ? `[${hex}]` : bytes.join("."), port: Number.parseInt(port, 16) };
+  });
+}
+
+/** Only so much of one line is looked at. */
+const longestLine = 16 * 1024;
+
+function run(
+  program: string,
+  words: readonly string[],
+  searched: string,
+  { seconds, bytes, onLine }: Limits,
+): Promise<Ended> {
+  return new Promise((resolve) => {
+    const env = { ...process.env, PATH: searched };
+    const child = spawn(program, words, {
+      env,
+      stdio: ["ignore", "pipe", "pipe"],
+      windowsHide: true,
+    });
+    const texts = { stdout: "", stderr: "" };
+    let count = 0;
+    const end = (status: Ended["status"]): void => {
+      clearTimeout(timer);
+      // A plugin that the program has started may still hold the pipes, so they are not waited for.
+      if (typeof status !== "number") child.kill("SIGKILL");
+      child.stdout.destroy();
+      child.stderr.destroy();
+      resolve({ status, output: texts.stdout, errors: texts.stderr });
+    };
+    const timer = setTimeout(() => end("late"), seconds * 1000);
+    for (const name of ["stdout", "stderr"] as const) {
+      let rest = "";
+      child[name].setEncoding("utf8").on("data", (chunk: string) => {
+        count += chunk.length;
+        if (onLine === undefined) texts[name] += chunk;
+        else {
+          const lines = (rest + chunk).split("\n");
+          rest = lines.pop()?.slice(0, longestLine) ?? "";
+          for (const line of lines) onLine(line.slice(0, longestLine));
+          // The program's own complaint comes last.
+          texts[name] = lines.at(-1)?.slice(0, longestLine) ?? texts[name];
+        }
+        if (count > bytes) end("long");
+      });
+      child[name].on("end", () => rest && onLine?.(rest));
+    }
+    child.on("error", () => end("missing"));
+    child.on("close", (status) => end(status ?? 1));
+  });
+}
