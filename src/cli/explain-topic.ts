@@ -3,9 +3,12 @@ import { argumentsOf, settingsOf, usageOf } from "../../grammar/describe.ts";
 import { type Entry, own } from "../../grammar/entry.ts";
 import { environments, roleStatement, statements } from "../../grammar/vocabulary.ts";
 import { isUndeployable, productNames, roleNames } from "../catalog/products.ts";
+import { signatures } from "../catalog/signatures.ts";
 import { allCodes, type Code } from "../codes.ts";
 import { removedCodes, renamedCodes } from "../diagnostics/former-codes.ts";
 import { wrap } from "../diagnostics/render/style.ts";
+import type { SystemRule } from "../doctor/rule.ts";
+import { systemRules } from "../doctor/rules/index.ts";
 import { unknownName } from "./arguments.ts";
 import { block, page, table } from "./help.ts";
 
@@ -22,7 +25,7 @@ const topics: Readonly<Record<string, readonly [name: string, entry: Entry]>> = 
 };
 
 export function topicNames(): string[] {
-  return [...Object.keys(topics), ...allCodes().map(({ code }) => code)];
+  return [...Object.keys(topics), ...[...allCodes(), ...systemRules].map(({ code }) => code)];
 }
 
 export function topicList(): string {
@@ -40,6 +43,10 @@ export function topicList(): string {
       const rows = own.map(({ code, severity, summary }) => [code, severity, summary]);
       return block(`Diagnostic codes, ${group}`, table(rows));
     }),
+    block(
+      "Diagnostic codes, doctor",
+      table(systemRules.map(({ code, severity, summary }) => [code, String(severity), summary])),
+    ),
     "Run `milvusc explain NAME` for details.",
   ]);
 }
@@ -49,6 +56,8 @@ export function topicText(words: readonly string[]): string | undefined {
   const [first = "", ...rest] = words;
   const code = allCodes().find((one) => one.code === first);
   if (code !== undefined) return codeText(code);
+  const fault = systemRules.find((one) => one.code === first);
+  if (fault !== undefined) return faultText(fault);
   const current = renamedCodes.get(first);
   if (current !== undefined) return `${first} is now named ${current}.\n\n${topicText([current])}`;
   if (removedCodes.has(first))
@@ -97,6 +106,17 @@ function codeText(code: Code): string {
     block("Wrong", code.wrong.trim().split("\n")),
     block("Right", code.right.trim().split("\n")),
     code.source ? `Source: ${code.source}` : "",
+  ]);
+}
+
+function faultText({ code, severity, summary, symptoms, why, help, source }: SystemRule): string {
+  const texts = signatures.flatMap((one) => (one.code === code ? `"${one.text}"` : []));
+  return page([
+    `${code} (${severity}, found by \`milvusc doctor\`)\n${summary}`,
+    `Why: ${why}`,
+    `Help: ${help}`,
+    block("Shows as", [...symptoms, ...texts]),
+    `Source: ${source}`,
   ]);
 }
 

@@ -27,8 +27,10 @@ const ofClients = anyOf(signatures.flatMap(({ from, text }) => (from === "client
 const harmless = anyOf(harmlessTexts);
 
 /** The level of Milvus, etcd, MinIO and Java, or how Go and C++ start their last words. */
-const levelWord =
-  /\b(DEBUG|INFO|WARN|WARNING|ERROR|FATAL|PANIC)\b|level"?[=:] ?"?(\w+)|^(panic|fatal error|Error|terminate called|SIG[A-Z]+|Exception in thread)[: ]/;
+const levelWord = new RegExp(
+  String.raw`\b(DEBUG|INFO|WARN|WARNING|ERROR|FATAL|PANIC)\b|level"?[=:] ?"?(\w+)|` +
+    "^(panic|fatal error|Error|terminate called|SIG[A-Z]+|Exception in thread)[: ]",
+);
 /** When Milvus crashes, Go prints thousands of lines about its threads and registers. */
 const stackLine =
   /^(?:\s|$|goroutine \d|created by |[\w./*%-]+[.(].*\)$|(?:r\w{1,5}|[cfg]s) +0x|PC=0x|-----$)/;

@@ -2,10 +2,12 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { commandsPage, rulesPage } from "../../scripts/pages.ts";
+import { troubleshootingPage } from "../../scripts/troubleshooting.ts";
 
 test.each([
   ["docs/commands.md", commandsPage],
   ["docs/rules.md", rulesPage],
+  ["docs/troubleshooting.md", troubleshootingPage],
 ])("%s is current", (path, page) => {
   if (process.env.UPDATE === "1") writeFileSync(path, page());
   expect(readFileSync(path, "utf8"), "`npm run docs` writes it anew").toBe(page());

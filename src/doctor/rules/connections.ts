@@ -1,5 +1,5 @@
 /** Rules about the way from Milvus to its stores. */
-import { isLoopback } from "../../model/queries.ts";
+import { isOwnHost } from "../../model/hosts.ts";
 import { hostOf } from "../../read/cluster/stores.ts";
 import { currentText } from "../../read/value.ts";
 import type { Store } from "../../read/view.ts";
@@ -159,7 +159,7 @@ function obstacle(system: System, milvus: Member, store: Store): string | undefi
       : undefined;
   }
   const hosts = store.addresses.map((one) => hostOf(currentText(one)));
-  if (hosts.length > 0 && hosts.every(isLoopback))
+  if (hosts.length > 0 && hosts.every(isOwnHost))
     return `Milvus dials ${currentText(store.addresses[0])}, which is its own container`;
   const isUnknown = (host: string): boolean =>
     !host.includes(".") && !others.some((one) => hostNames(one, milvus).includes(host));

@@ -138,7 +138,8 @@ export const stalledEtcd = defineSystemRule({
   mayBeEffect: true,
   summary: "etcd did not answer in time, so Milvus lost its session and ended",
   symptoms: [
-    "Milvus ends or restarts now and then, with exit code 1 or 80, and is healthy again afterwards",
+    "exit code 1 or 80 of Milvus, now and then",
+    "Milvus restarts by itself, and is healthy again afterwards",
   ],
   why: "Each role of Milvus holds a lease in etcd, and ends when etcd is silent for longer than `common.session.ttl`.",
   help: `${fasterDisk} To ride out longer stalls, raise \`common.session.ttl\`.`,

@@ -143,7 +143,7 @@ export const smallMachine = defineSystemRule({
   code: "small-machine",
   severity: "warning",
   summary: "the engine has less memory than the cluster needs",
-  symptoms: ["containers end with exit code 137 although they are below their limits"],
+  symptoms: ["exit code 137, although the container is below its limit"],
   why: "Milvus plans with its limit, and the kernel ends it when the machine's memory runs out first.",
   help: "Give the machine more memory (in Docker Desktop: Settings, Resources), or lower the limit.",
   source: "milvus.io/docs/prerequisite-docker.md",

@@ -1,5 +1,5 @@
 /** Rules about settings with which a container ends at once, and about the application's way to Milvus. */
-import { isLoopback } from "../../model/queries.ts";
+import { isOwnHost } from "../../model/hosts.ts";
 import { isWithin } from "../../read/paths.ts";
 import { listed } from "../../text/lists.ts";
 import { shellWord } from "../../text/shell.ts";
@@ -71,7 +71,10 @@ export const refusedStart = defineSystemRule({
   severity: "error",
   mayBeEffect: true,
   summary: "the data check keeps Milvus from starting",
-  symptoms: ["exit code 1", '`service "data-check" didn\'t complete successfully`'],
+  symptoms: [
+    "exit code 1, after lines that start with `data check:`",
+    '`service "data-check" didn\'t complete successfully`',
+  ],
   why: "The stores are not the ones that Milvus last ran with. Milvus would start without its data, or delete it.",
   help: "Do what the data check says. Usually a folder, a volume or a value in `.env` has changed: undo that.",
   source: "docs/data-check.md",
@@ -113,7 +116,7 @@ function obstacle(
   system: System,
 ): "loopback" | "apart" | "unknown" | undefined {
   if (sharesLoopback(client)) return undefined;
-  if (isLoopback(host)) return "loopback";
+  if (isOwnHost(host)) return "loopback";
   const all = [...(system.containers ?? []), ...(system.outsiders ?? [])];
   if (client.networks.length === 0 || all.some((one) => hostNames(one, client).includes(host)))
     return undefined;

@@ -172,7 +172,7 @@ export const failingHealthCheck = defineSystemRule({
   },
 });
 
-/** The first of the worst entries. A crash is logged after the error that led to it, but says more than other errors. */
+/** The first error and the first crash. Without either, the last warning. */
 function firstError(entries: readonly LogEntry[]): readonly string[] {
   const [error, fatal] = (["error", "fatal"] as const).map((level) =>
     entries.find((one) => one.level === level),

@@ -158,7 +158,7 @@ function instanceOf({ metadata: { labels = {} } }: Pod): string | undefined {
   return labels["app.kubernetes.io/instance"] ?? labels.release;
 }
 
-/** The operator installs the stores of `NAME` as the releases `NAME-etcd` and so on. Pods without such labels all count. */
+/** The operator installs the stores of `NAME` as `NAME-etcd` and so on. Pods without such labels all count. */
 function selector(all: readonly Pod[], release: string | undefined): (pod: Pod) => boolean {
   const rolesOf = (pod: Pod): readonly string[] =>
     containersOf(pod, 0).map((one) => identityOf(one).role);
