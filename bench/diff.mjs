@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { count, describeMachine, median, program, timed, worked } from "./lib.mjs";
+import { count, describeMachine, median, program, timed, verdict, worked } from "./lib.mjs";
 
 const text = `cluster prod distributed <
   milvus 2.6.27
@@ -41,7 +41,7 @@ try {
       const [diff, build] = [0, 1].map((at) => median(rounds.map((one) => one[name][at])));
       const times = `diff ${diff.toFixed(0)} ms, build ${build.toFixed(0)} ms`;
       process.stdout.write(
-        `${`${target}: ${name}`.padEnd(37)} ${times}, ratio ${(diff / build).toFixed(2)}\n`,
+        `${`${target}: ${name}`.padEnd(37)} ${times}, ratio ${(diff / build).toFixed(2)}; ${verdict(diff / build, 1.3)}\n`,
       );
     }
   }

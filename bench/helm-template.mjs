@@ -7,7 +7,7 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { count, describeMachine, median, program } from "./lib.mjs";
+import { count, describeMachine, median, program, verdict } from "./lib.mjs";
 
 const { MILVUSC_HELM: helm = "helm", MILVUSC_HELM_CHART: chart } = process.env;
 if (chart === undefined) {
@@ -55,13 +55,13 @@ try {
   for (let run = 0; run < runs; run += 1)
     for (const [name, way] of Object.entries(ways)) times[name].push(way());
   process.stdout.write(`${describeMachine()}, median of ${runs} runs each\n`);
-  if (process.env.NODE_EXTRA_CA_CERTS)
-    process.stdout.write("NODE_EXTRA_CA_CERTS is set, so Node reads certificates at each start\n");
   const [ours] = Object.values(times).map(median);
   for (const [name, all] of Object.entries(times)) {
     const time = `${median(all).toFixed(0).padStart(6)} ms`;
+    const ratio = ours / median(all);
+    const judged = name.includes("same cluster") ? `; ${verdict(ratio, 1)}` : "";
     process.stdout.write(
-      `${name.padEnd(28)} ${time}   milvusc takes ${(ours / median(all)).toFixed(2)} times that\n`,
+      `${name.padEnd(28)} ${time}   milvusc takes ${ratio.toFixed(2)} times that${judged}\n`,
     );
   }
 } finally {

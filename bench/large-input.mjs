@@ -1,6 +1,6 @@
 /** Measures `check` for clusters of 1 MiB that repeat one statement or mistake, and for a quarter of that size. */
 import { spawnSync } from "node:child_process";
-import { describeMachine, program } from "./lib.mjs";
+import { describeMachine, program, verdict } from "./lib.mjs";
 
 const limitSeconds = 2;
 
@@ -32,6 +32,6 @@ function secondsFor([before, part, after], bytes) {
 process.stdout.write(`${describeMachine()}, seconds for 256 KiB and for 1 MiB\n`);
 for (const [name, input] of Object.entries(inputs)) {
   const [small, large] = [2 ** 18, 2 ** 20].map((bytes) => secondsFor(input, bytes));
-  const verdict = `${large <= limitSeconds ? "within" : "above"} ${limitSeconds}`;
-  process.stdout.write(`${name.padEnd(22)} ${small.toFixed(1)}  ${large.toFixed(1)}; ${verdict}\n`);
+  const judged = `${verdict(large, limitSeconds)} s, ${verdict(large / small, 4)} times`;
+  process.stdout.write(`${name.padEnd(22)} ${small.toFixed(1)}  ${large.toFixed(1)}; ${judged}\n`);
 }

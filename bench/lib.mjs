@@ -11,6 +11,15 @@ if (!existsSync(program)) {
   process.exit(2);
 }
 
+// With this variable, each start of Node reads certificates. That hides the differences between programs.
+delete process.env.NODE_EXTRA_CA_CERTS;
+
+/** Says whether a figure keeps its limit. A miss also sets the exit code. */
+export function verdict(figure, limit) {
+  if (figure > limit) process.exitCode = 1;
+  return `${figure > limit ? "ABOVE" : "within"} ${limit}`;
+}
+
 /** The time of one process from start to end, in milliseconds. */
 export function timed(words, options = {}) {
   const start = process.hrtime.bigint();
@@ -52,3 +61,41 @@ export function count(name, otherwise) {
   const at = process.argv.indexOf(`--${name}`);
   return at === -1 ? otherwise : Number(process.argv[at + 1]);
 }
+
+const cluster = `services:
+  etcd:
+    image: quay.io/coreos/etcd:v3.5.25
+    command: etcd -advertise-client-urls=http://etcd:2379 -listen-client-urls http://0.0.0.0:2379 --data-dir /etcd
+    volumes:
+      - \${DATA:-.}/etcd:/etcd
+  minio:
+    image: milvusdb/minio:RELEASE.2024-12-18T13-15-44Z
+    command: minio server /data
+    volumes:
+      - \${DATA:-.}/minio:/data
+  standalone:
+    image: milvusdb/milvus:v2.6.27
+    command: ["milvus", "run", "standalone"]
+    environment:
+      ETCD_ENDPOINTS: etcd:2379
+      MINIO_ADDRESS: minio:9000
+    volumes: ["\${DATA:-.}/milvus:/var/lib/milvus"]
+    ports: ["19530:19530", "9091:9091"]
+    depends_on: [etcd, minio]
+`;
+
+const application = (index) => `  app${index}:
+    image: example/app:1.${index}
+    environment:
+      - MILVUS_URI=http://standalone:19530
+    ports:
+      - "${20000 + index}:80"
+    volumes:
+      - ./app${index}:/app
+    depends_on:
+      - standalone
+`;
+
+export const repeat = (length, text) => Array.from({ length }, (_, index) => text(index)).join("");
+/** A hand-written Compose file with a standalone and applications. */
+export const composeOf = (lines) => cluster + repeat((lines - 20) / 10, application);

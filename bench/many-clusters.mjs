@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { count, describeMachine, median, program, worked } from "./lib.mjs";
+import { count, describeMachine, median, program, verdict, worked } from "./lib.mjs";
 
 const largest = count("most", 1000);
 const runs = count("runs", 5);
@@ -29,13 +29,16 @@ try {
   const file = join(folder, "many.mvs");
   writeFileSync(file, clusters(0));
   const start = median(Array.from({ length: runs }, () => worked([program, "check", file])));
+  let first;
   for (const size of sizes) {
     writeFileSync(file, clusters(size));
     const all = median(Array.from({ length: runs }, () => worked([program, "check", file])));
-    const each = (all - start) / size;
+    const each = Number(((all - start) / size).toFixed(2));
+    const judged = first === undefined ? "" : `; ${verdict(each, first)}`;
+    first ??= each;
     process.stdout.write(
       `${String(size).padStart(6)} clusters ${all.toFixed(0).padStart(7)} ms, ` +
-        `${each.toFixed(2)} ms each beyond the start (${start.toFixed(0)} ms)\n`,
+        `${each.toFixed(2)} ms each beyond the start (${start.toFixed(0)} ms)${judged}\n`,
     );
   }
 } finally {

@@ -1,15 +1,91 @@
-/** Compares the time of `check` with another built release: `node bench/release.mjs OTHER/dist/milvusc.js`. */
+/**
+ * Compares the time of `check` with another built release: `node bench/release.mjs OTHER/dist/milvusc.js`. The time
+ * depends on what the cache of compiled code holds, so each program runs from a fresh copy.
+ */
+import { spawnSync } from "node:child_process";
+import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { count, describeMachine, median, program, timed } from "./lib.mjs";
+import {
+  composeOf,
+  count,
+  describeMachine,
+  median,
+  program,
+  timed,
+  verdict,
+  worked,
+} from "./lib.mjs";
 
 const [other] = process.argv.slice(2);
 const runs = count("runs", 41);
+const measure = process.argv.includes("--cpu") ? worked : timed;
+const folder = mkdtempSync(join(tmpdir(), "milvusc-bench-"));
+const fixture = (name) => fileURLToPath(new URL(`../fixtures/${name}/main.mvs`, import.meta.url));
+const [small, large] = ["valid/distributed-one-line", "releases/6148f940/production"].map(fixture);
+const compose = join(folder, "compose.yaml");
 
-process.stdout.write(`${describeMachine()}, median of ${runs} pairs\n`);
-for (const name of ["valid/distributed-one-line", "releases/6148f940/production"]) {
-  const file = fileURLToPath(new URL(`../fixtures/${name}/main.mvs`, import.meta.url));
-  const ratio = () => timed([program, "check", file]) / timed([other, "check", file]);
-  // The first runs fill the cache of compiled code.
-  const ratios = Array.from({ length: runs + 3 }, ratio).slice(3);
-  process.stdout.write(`${name}: ${median(ratios).toFixed(2)} times as long\n`);
+const allCommands = [
+  ...["compose", "k8s", "helm", "operator"].map(
+    (name) => `build a.mvs --target ${name} --out ${name}`,
+  ),
+  ...[
+    "check compose.yaml",
+    "check helm/values.yaml",
+    "check --format sarif a.mvs",
+    "fmt a.mvs",
+    "explain",
+    "init",
+  ],
+  ...[
+    "graph a.mvs",
+    "compare a.mvs cluster.mvs",
+    "images a.mvs",
+    "diff compose a.mvs",
+    "import compose.yaml",
+  ],
+  ...["upgrade a.mvs --to 3.0.6", "completion bash", "doctor --help", "--help"],
+];
+
+/** A copy of a program, which has run these commands. An older release refuses some of them. */
+function used(name, original, commands) {
+  const cwd = join(folder, name);
+  cpSync(dirname(original), join(cwd, "dist"), {
+    recursive: true,
+    filter: (path) => !path.endsWith(".cache"),
+  });
+  cpSync(large, join(cwd, "a.mvs"));
+  cpSync(compose, join(cwd, "compose.yaml"));
+  const copy = join(cwd, "dist/milvusc.js");
+  for (const line of commands) spawnSync(process.execPath, [copy, ...line.split(" ")], { cwd });
+  return copy;
+}
+
+try {
+  writeFileSync(compose, composeOf(100));
+  const ours = used("ours", program, allCommands);
+  const others = [used("other", other, allCommands), used("fresh", other, [])];
+  process.stdout.write(`${describeMachine()}, median of ${runs} rounds\n`);
+  process.stdout.write(
+    "times as long as the other release after all commands (and after nothing but check)\n",
+  );
+  for (const [name, file, theirs, limit] of [
+    ["a program of one line", small, small, 1],
+    ["a production program", large, large, 1],
+    ["100 lines of Compose", compose, small, 1.5],
+  ]) {
+    const round = () => {
+      const time = measure([ours, "check", file]);
+      return others.map((one) => time / measure([one, "check", theirs]));
+    };
+    // The first runs fill the caches.
+    const rounds = Array.from({ length: runs + 2 }, round).slice(2);
+    const [ratio, fresh] = [0, 1].map((at) => median(rounds.map((one) => one[at])));
+    process.stdout.write(
+      `${name.padEnd(22)} ${ratio.toFixed(2)} (${fresh.toFixed(2)}); ${verdict(ratio, limit)}\n`,
+    );
+  }
+} finally {
+  rmSync(folder, { recursive: true });
 }

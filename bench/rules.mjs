@@ -10,7 +10,8 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { Script } from "node:vm";
 import { build } from "esbuild";
-import { count, describeMachine, median } from "./lib.mjs";
+import { shared } from "../scripts/bundle.mjs";
+import { count, describeMachine, median, verdict } from "./lib.mjs";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 const fixture = join(root, "fixtures/valid/tutorial-distributed/main.mvs");
@@ -48,14 +49,18 @@ async function compare() {
   try {
     await prepare(place);
     process.stdout.write(`${describeMachine()}, median of ${runs} processes each\n`);
+    let first;
     for (const number of copies) {
       const found = Array.from({ length: runs }, () => timed(place, number));
       const [{ components }] = found;
       const milliseconds = median(found.map((one) => one.milliseconds));
-      const verdict = number > 1 ? "" : `; ${milliseconds <= limit ? "within" : "above"} ${limit}`;
+      const each = Math.round((milliseconds * 1000) / components);
+      first ??= each;
+      const judged =
+        number > 1 ? `${verdict(each, first)} µs` : `${verdict(milliseconds, limit)} ms`;
       process.stdout.write(
         `${String(components).padStart(5)} components ${milliseconds.toFixed(1).padStart(6)} ms, ` +
-          `${((milliseconds * 1000) / components).toFixed(0)} µs each${verdict}\n`,
+          `${each} µs each; ${judged}\n`,
       );
     }
   } finally {
@@ -67,13 +72,12 @@ async function compare() {
 async function prepare(place) {
   const { outputFiles } = await build({
     stdin: { contents: timing, resolveDir: root, loader: "ts" },
-    bundle: true,
-    minify: true,
+    ...shared,
+    absWorkingDir: root,
     write: false,
     format: "cjs",
     platform: "node",
     charset: "ascii",
-    loader: { ".ejs": "text" },
   });
   writeFileSync(join(place, "code"), `(function(module,require){${outputFiles[0].text}\n})`);
   const { script, module } = load(place);

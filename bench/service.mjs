@@ -7,7 +7,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { build } from "esbuild";
-import { count, describeMachine, median } from "./lib.mjs";
+import { shared } from "../scripts/bundle.mjs";
+import { count, describeMachine, median, verdict } from "./lib.mjs";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 const runs = count("runs", 200);
@@ -22,12 +23,10 @@ try {
   await build({
     stdin: { contents: contents.join("\n"), resolveDir: root, loader: "ts" },
     outfile,
-    bundle: true,
-    minify: true,
+    ...shared,
+    absWorkingDir: root,
     format: "esm",
     platform: "node",
-    loader: { ".ejs": "text" },
-    alias: { yaml: join(root, "node_modules/yaml/browser/index.js") },
   });
   await measure(await import(pathToFileURL(outfile)));
 } finally {
@@ -74,9 +73,8 @@ async function measure({ Program, complete, hover }) {
     process.stdout.write(`${text.split("\n").length} lines, ${components} components\n`);
     for (const [what, found] of Object.entries(times)) {
       const milliseconds = median(found);
-      const verdict = milliseconds <= limits[what] ? "within" : "above";
       process.stdout.write(
-        `  ${what.padEnd(32)} ${milliseconds.toFixed(2)} ms; ${verdict} ${limits[what]}\n`,
+        `  ${what.padEnd(32)} ${milliseconds.toFixed(2)} ms; ${verdict(milliseconds, limits[what])}\n`,
       );
     }
   }

@@ -5,7 +5,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { count, describeMachine, median, program, timed, worked } from "./lib.mjs";
+import { count, describeMachine, median, program, timed, verdict, worked } from "./lib.mjs";
 
 const small = `cluster prod distributed <
   milvus 2.6.27;
@@ -72,10 +72,9 @@ process.stdout.write(`${describeMachine()}, ${runs} runs each\n`);
 for (const [index, { name, limit }] of commands.entries()) {
   const { ratios, work, times, floors } = figures[index];
   const ratio = median(ratios);
-  const verdict =
-    limit === undefined ? "" : `; ${ratio <= limit ? "within" : "above"} ${limit.toFixed(2)}`;
+  const judged = limit === undefined ? "" : `; ${verdict(ratio, Number(limit.toFixed(2)))}`;
   process.stdout.write(
     `${name.padEnd(24)} ${ratio.toFixed(2)} x node -e 0  (median; ${median(times).toFixed(0)} ms against ` +
-      `${median(floors).toFixed(0)} ms; CPU time ${median(work).toFixed(2)} x${verdict})\n`,
+      `${median(floors).toFixed(0)} ms; CPU time ${median(work).toFixed(2)} x${judged})\n`,
   );
 }

@@ -3,44 +3,7 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { count, describeMachine, median, program } from "./lib.mjs";
-
-const cluster = `services:
-  etcd:
-    image: quay.io/coreos/etcd:v3.5.25
-    command: etcd -advertise-client-urls=http://etcd:2379 -listen-client-urls http://0.0.0.0:2379 --data-dir /etcd
-    volumes:
-      - \${DATA:-.}/etcd:/etcd
-  minio:
-    image: milvusdb/minio:RELEASE.2024-12-18T13-15-44Z
-    command: minio server /data
-    volumes:
-      - \${DATA:-.}/minio:/data
-  standalone:
-    image: milvusdb/milvus:v2.6.27
-    command: ["milvus", "run", "standalone"]
-    environment:
-      ETCD_ENDPOINTS: etcd:2379
-      MINIO_ADDRESS: minio:9000
-    volumes: ["\${DATA:-.}/milvus:/var/lib/milvus"]
-    ports: ["19530:19530", "9091:9091"]
-    depends_on: [etcd, minio]
-`;
-
-const application = (index) => `  app${index}:
-    image: example/app:1.${index}
-    environment:
-      - MILVUS_URI=http://standalone:19530
-    ports:
-      - "${20000 + index}:80"
-    volumes:
-      - ./app${index}:/app
-    depends_on:
-      - standalone
-`;
-
-const repeat = (length, text) => Array.from({ length }, (_, index) => text(index)).join("");
-const composeOf = (lines) => cluster + repeat((lines - 20) / 10, application);
+import { composeOf, count, describeMachine, median, program, repeat, verdict } from "./lib.mjs";
 
 const inputs = {
   "program.mvs":
@@ -84,11 +47,13 @@ try {
     const of = (field) => median(rounds.map((round) => round[index][field])).toFixed(0);
     const limit = [undefined, 1.5, 10, 10][index];
     const ratio = limit && median(rounds.map((round) => round[index].time / round[index - 1].time));
-    const verdict = limit
-      ? `; ${ratio.toFixed(2)} x the row above, ${ratio <= limit ? "within" : "above"} ${limit}`
-      : "";
+    const limits = [
+      ...(limit ? [`${ratio.toFixed(2)} x the row above, ${verdict(ratio, limit)}`] : []),
+      ...(index === 1 ? [`${verdict(Number(of("megabytes")), 150)} MB`] : []),
+      ...(name.startsWith("refused") ? [`${verdict(Number(of("time")), 2000)} ms`] : []),
+    ];
     process.stdout.write(
-      `${name.padEnd(22)} ${of("time")} ms, CPU ${of("work")} ms, ${of("megabytes")} MB${verdict}\n`,
+      `${name.padEnd(22)} ${of("time")} ms, CPU ${of("work")} ms, ${of("megabytes")} MB${["", ...limits].join("; ")}\n`,
     );
   }
 } finally {

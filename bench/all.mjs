@@ -1,0 +1,28 @@
+/** Runs all benchmarks with few repetitions: `node bench/all.mjs [OTHER/dist/milvusc.js]`. */
+import { spawnSync } from "node:child_process";
+import { fileURLToPath } from "node:url";
+
+const [other] = process.argv.slice(2);
+const benchmarks = [
+  ["release.mjs", other, "--runs", "21"],
+  ["start.mjs", "--runs", "5"],
+  ["diff.mjs", "--runs", "3"],
+  ["yaml.mjs", "--runs", "3"],
+  ["rules.mjs", "--runs", "5"],
+  ["many-clusters.mjs", "--runs", "3"],
+  ["large-input.mjs"],
+  ["service.mjs"],
+  ["helm-template.mjs", "--runs", "7"],
+];
+const lacking = {
+  "release.mjs": other === undefined && "another release",
+  "helm-template.mjs": process.env.MILVUSC_HELM_CHART === undefined && "MILVUSC_HELM_CHART",
+};
+
+for (const [name, ...words] of benchmarks) {
+  process.stdout.write(`\n== ${name}${lacking[name] ? `: skipped, needs ${lacking[name]}` : ""}\n`);
+  if (lacking[name]) continue;
+  const script = fileURLToPath(new URL(name, import.meta.url));
+  const { status } = spawnSync(process.execPath, [script, ...words], { stdio: "inherit" });
+  if (status !== 0) process.exitCode = 1;
+}
