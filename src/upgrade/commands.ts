@@ -124,7 +124,10 @@ export function cleanCommands(way: Way): Commands {
 
 function copyOthers({ platform }: Way, from: string, to: string): Commands {
   const { otherFiles = [] } = platform.upgrade;
-  return otherFiles.map((name) => `[ ! -e ${from}/${name} ] || cp ${from}/${name} ${to}`);
+  // A file of the same name may be the user's own.
+  return otherFiles.map(
+    (name) => `! grep -qs milvusc:hash ${from}/${name} || cp ${from}/${name} ${to}`,
+  );
 }
 
 function stateFile({ copy }: Way): string {

@@ -142,6 +142,8 @@ function script(comparison: Comparison, moves: Moves, rebuild: Rebuild): Command
     "fi",
     "rm -f compose.next.places",
     `[ ! -e ${staged(".env.example")} ] || cp ${staged(".env.example")} .`,
+    // Keeps a script of that name that is the user's own.
+    `[ ! -e ${staged("backup.sh")} ] || grep -sL milvusc:hash backup.sh | grep -q . || cp ${staged("backup.sh")} .`,
     up,
   ]);
 }

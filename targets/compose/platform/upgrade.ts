@@ -17,7 +17,7 @@ export const upgrade: Upgrading = {
   needs: "as much free disk space as the volumes use: `docker system df -v` shows it",
   copying: "Copying takes as long as the disk needs for all data.",
   starting: "one or two minutes",
-  otherFiles: [".env.example"],
+  otherFiles: [".env.example", "backup.sh"],
   changesOwner: "A container that runs once",
   isDocumented: ({ coversComposeClusters }, { mode }) =>
     mode === "standalone" || coversComposeClusters === true,
