@@ -12,6 +12,7 @@ export interface Call {
 
 /** A feature that only some Milvus releases have. The files in versions/ give its first release and a source. */
 export type Feature =
+  | "backup"
   | "alwaysStandby"
   | "azure"
   | "channelSection"

@@ -13,8 +13,8 @@ import { recover } from "./recover.ts";
 import { findWrapped } from "./wrapped.ts";
 
 /**
- * Chevrotain's step that makes the parser an object with fast properties. It comes before the grammar is recorded, which
- * adds and deletes 90 properties. Running the step afterwards saves 4 % of a whole `check`.
+ * Chevrotain's step that makes the parser an object with fast properties. It comes before the grammar is recorded,
+ * which adds and deletes 90 properties. Running the step afterwards saves 4 % of a whole `check`.
  */
 let makeFast: (() => unknown) | undefined;
 

@@ -34,6 +34,8 @@ export const line22: MilvusLine = {
   calls: [...separateCalls, ...indexcoordCalls],
   ownVariables: [],
   features: {
+    // milvus-backup can read this release: zilliztech/milvus-backup README.md.
+    backup: "2.2.0",
     // Added the key `proxy.http.port` (configs/milvus.yaml).
     restPort: "2.2.13",
     // The proxy records `milvus_proxy_mutation_send_latency`: internal/proxy/task_insert.go.

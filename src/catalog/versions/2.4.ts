@@ -35,8 +35,6 @@ export const line24: MilvusLine = {
     // The storage type `remote`. Only some 2.3 patches have it, so 2.3 uses `minio`, which always works
     // (internal/storage/factory.go).
     remoteStorage: "2.4.0",
-    // First release that milvus-backup can restore into: zilliztech/milvus-backup README.md.
-    restore: "2.4.0",
     // Added the key `common.security.defaultRootPassword` (configs/milvus.yaml).
     rootPassword: "2.4.7",
     // user.yaml overrides milvus.yaml: 6055a897130, pkg/util/paramtable/base_table.go. Earlier releases only support

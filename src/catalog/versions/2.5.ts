@@ -38,5 +38,7 @@ export const line25: MilvusLine = {
     ...line24.features,
     // `msgChannel.chanNamePrefix` replaces `common.chanNamePrefix`. In 2.4, the key depends on the patch.
     channelSection: "2.5.0",
+    // First release that milvus-backup 0.6 restores into: zilliztech/milvus-backup#1224.
+    restore: "2.5.0",
   },
 };

@@ -39,7 +39,8 @@ export const line30: MilvusLine = {
     ...line26.features,
     // `minio.ssl.tlsCACert` is empty by default: milvus-io/milvus#49460.
     placeholderAuthority: undefined,
-    // Backups can be restored from this patch on: milvus-io/milvus-docs#3658.
+    // milvus-backup supports 3.0.0 in neither direction: zilliztech/milvus-backup#1224.
+    backup: "3.0.1",
     restore: "3.0.1",
     // Woodpecker always keeps its metadata under the etcd root path (milvus-io/milvus PR #50201). Late 2.6 patches keep
     // using the old, fixed prefix if metadata already exists there.

@@ -22,8 +22,8 @@ export const unrestorableBackup = defineRule({
   },
   check({ deployment, report }) {
     const { backup, milvusVersion: version } = deployment;
-    // `unsupported-backup` reports Storage V3.
-    if (backup === undefined || usesStorageV3(deployment)) return;
+    // `unsupported-backup` reports Storage V3, and the releases that milvus-backup cannot read.
+    if (backup === undefined || usesStorageV3(deployment) || !hasFeature(version, "backup")) return;
     if (hasFeature(version, "restore")) {
       if (isAtLeast(version, "3.0.0"))
         report("unproven", {
@@ -31,7 +31,7 @@ export const unrestorableBackup = defineRule({
           params: { version },
           why:
             "They have the binlog format. milvus-backup still accepts it for Milvus 3, " +
-            "but its authors recommend snapshots there.",
+            "but its default there is the snapshot format.",
           help: 'Try a restore (docs/backups.md), then write `allow unrestorable-backup "restored on DATE"`.',
         });
       return;

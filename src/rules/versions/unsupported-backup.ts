@@ -1,4 +1,5 @@
 import { isTrue } from "../../catalog/keys/values.ts";
+import { hasFeature, lineOf } from "../../catalog/version.ts";
 import type { Deployment } from "../../model/schema.ts";
 import { dataPlacesOf } from "../../model/target-settings.ts";
 import { keyPath, keyValuesOf } from "../configuration/conflicting-config-keys.ts";
@@ -38,11 +39,12 @@ export const unsupportedBackup = defineRule({
   help: "Change this setting, or remove `backup`.",
   source:
     "zilliztech/milvus-backup configs/backup-local-milvus.yaml; internal/client/milvus/restful.go: " +
-    "it shows no certificate; milvus-io/milvus#52930",
+    "it shows no certificate; milvus-io/milvus#52930; zilliztech/milvus-backup#1224",
   messages: {
     disk: message`milvus-backup cannot read objects that Milvus stores on its own disk`,
     mutual: message`milvus-backup sends no client certificate when it restores`,
-    format: message`backups of segments in the format Storage V3 cannot be restored`,
+    format: message`backups in the binlog format cannot restore segments of Storage V3`,
+    version: message`milvus-backup cannot back up Milvus ${"version"}`,
     external: message`a backup to a folder cannot copy the external ${"product"}`,
     ephemeral: message`a backup to a folder cannot copy ${"component"}, which has no disk`,
     inside: message`the backups are inside the data folder of ${"component"}`,
@@ -81,6 +83,14 @@ export const unsupportedBackup = defineRule({
         });
     }
     if (deployment.backup === undefined) return;
+    const { milvusVersion: version } = deployment;
+    const first = lineOf(version).features.backup;
+    if (!hasFeature(version, "backup"))
+      report("version", {
+        at: ["components", "backup", "schedule"],
+        params: { version },
+        help: `Upgrade to Milvus ${first} or newer, or back up to a folder on Compose: \`to "./backups"\`.`,
+      });
     if (usesStorageV3(deployment))
       report("format", {
         at: keyPath({ deployment, origins }, storageV3),
