@@ -2,6 +2,7 @@
 import fc from "fast-check";
 import type { RoleName } from "../../src/catalog/lines.ts";
 import { roles as allRoles, autoscalingRoles, isIdle } from "../../src/catalog/roles.ts";
+import { hasFeature } from "../../src/catalog/version.ts";
 import { type Dependencies, dependencies } from "./dependencies.ts";
 import { all, type Choice, type Draw, type Head, headOf, maybe, rarely } from "./facts.ts";
 import {
@@ -142,6 +143,7 @@ export function clusterNamed(name: string): fc.Arbitrary<Cluster> {
     // for REST with TLS.
     const hasCharts = head.targets.some((target) => target === "helm" || target === "operator");
     const mayBackUp =
+      hasFeature(head.milvusVersion, "backup") &&
       chosen.objects?.place !== "inside" &&
       general.every(
         ({ name: word, items }) =>
