@@ -32,8 +32,10 @@ test.each(programs)("%s builds without a warning", (path) => {
 test("the laptop's application shares a network with Milvus, and with no store", () => {
   const { services } = parse(build("laptop/cluster.mvs").files[0]?.text ?? "", { merge: true });
   const { app } = parse(read("laptop/compose.override.yaml")).services;
-  const reached = Object.keys(services).filter((name) =>
-    JSON.stringify(services[name].networks)?.includes('"default"'),
+  const reached = Object.keys(services).filter(
+    (name) =>
+      services[name].profiles === undefined &&
+      JSON.stringify(services[name].networks)?.includes('"default"'),
   );
   expect(reached).toEqual([new URL(app.environment.MILVUS_URI).hostname]);
 });

@@ -11,6 +11,7 @@ import { Workspace } from "../src/model/schema.ts";
 import { targets } from "../targets/all.ts";
 import { k8s } from "../targets/k8s/target.ts";
 import { described } from "./support/compile.ts";
+import { containerOf } from "./support/data-check.ts";
 import {
   checkForAllTargets,
   compileFixture,
@@ -106,9 +107,16 @@ function withoutOrigin(text: string): string {
   return text.split("\n").slice(2).join("\n").trimStart();
 }
 
+/** Shortens the script of the data check to its first line. `data-check/` has it once for each target. */
+function withoutScript(text: string): string {
+  return text.replace(/^( +)(# Milvus deletes the objects).*?\n\1exec "\$+@"$/gms, "$1$2 …");
+}
+
 /** All files of a cluster as one YAML stream. */
 function joined(files: readonly OutputFile[]): string {
-  return files.map(({ path, text }) => `--- # ${path}\n${withoutOrigin(text)}`).join("\n");
+  return files
+    .map(({ path, text }) => `--- # ${path}\n${withoutScript(withoutOrigin(text))}`)
+    .join("\n");
 }
 
 describe("valid programs", () => {
@@ -144,6 +152,15 @@ describe("valid programs", () => {
 function headerOf(text: string): string {
   return text.slice(0, text.indexOf("\n\n")).replace(/(?<=milvusc:hash ).+/, "HASH PATH");
 }
+
+test("the script of the data check", () => {
+  const scriptOf = (target: string) =>
+    containerOf("cluster a standalone < milvus 2.6.27 >", target).script;
+  compare(
+    join(root, "data-check"),
+    new Map(["compose", "k8s"].map((name) => [`${name}.sh`, scriptOf(name)])),
+  );
+});
 
 test("headers", () => {
   const [one] = resolveFixture(join(root, "valid/external-services")).resolved;

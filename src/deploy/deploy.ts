@@ -108,6 +108,8 @@ export function deploy(written: BoundCluster, plan: DeployPlan): Result<Resolved
   const dependencies = chosen.map(toDependency);
   for (const name of ["host", "authorization", "tls"] as const)
     record.written([name], body.get(name)?.words);
+  const dataCheck = body.get("data-check");
+  record.written(["dataCheck"], dataCheck?.words);
   const deployment: Deployment = {
     name: cluster.name,
     file: cluster.document.source.name.replace(/^.*[\\/]/, ""),
@@ -141,6 +143,7 @@ export function deploy(written: BoundCluster, plan: DeployPlan): Result<Resolved
     rootPassword: clusterContext.rootPassword,
     tls: clusterContext.tls,
     configuration,
+    dataCheck: dataCheck && (hasWord(dataCheck, "off") ? "off" : "on"),
     workload: workload?.workload,
     monitoring: monitoring(context, components),
     backup: backup && {

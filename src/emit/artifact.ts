@@ -14,6 +14,8 @@ export interface Notes {
   readonly quote?: true;
   /** Anchor `&name`, so that other maps can merge this one. */
   readonly anchor?: string;
+  /** Prints `*name` in place of the value, which must equal the anchored one. */
+  readonly alias?: string;
   /** Prints `<<: *name`, which merges the anchored map into this one. */
   readonly merge?: string;
   /** The value is inherited through `<<`, so it is not printed. */

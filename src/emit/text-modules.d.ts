@@ -5,6 +5,11 @@ declare module "*.ejs?raw" {
   export = text;
 }
 
+declare module "*.sh?raw" {
+  const text: string;
+  export = text;
+}
+
 declare module "ejs" {
   interface Options {
     readonly strict: boolean;

@@ -24,6 +24,7 @@ function printValue(value: Yaml, indent: string): string {
 function printNoted(noted: Noted, indent: string): string {
   const [inner, notes] = unwrap(noted);
   const after = notes.after === undefined ? "" : ` ${comment(notes.after.replace(/\s+/g, " "))}`;
+  if (notes.alias !== undefined) return ` *${notes.alias}${after}`;
   const printed = printBare(inner, notes, indent, after);
   return notes.anchor === undefined ? printed : ` &${notes.anchor}${printed}`;
 }
@@ -85,6 +86,7 @@ function printFlow(collection: List | Entries): string {
 
 function printInFlow(value: Yaml): string {
   const [inner, notes] = unwrap(value);
+  if (notes.alias !== undefined) return `*${notes.alias}`;
   if (!isPrimitive(inner)) return printFlow(inner);
   return printOnLine(inner, notes);
 }

@@ -199,6 +199,8 @@ export const Deployment = z.strictObject({
   rootPassword: z.optional(Template),
   tls: z.enum(["off", "server", "mutual"]),
   configuration: Configuration,
+  /** Only if written. Without it, Compose and Kubernetes manifests have the data check. */
+  dataCheck: z.optional(z.enum(["on", "off"])),
   workload: z.optional(Workload),
   monitoring: z.optional(Monitoring),
   /** The location of the backups in the external object store named `backups`. */

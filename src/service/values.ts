@@ -49,6 +49,7 @@ export function clusterValues(deployment: Deployment): NamedValue[] {
     }),
     ["authorization", ["authorization"], authorization ? "on" : "off"],
     ["tls", ["tls"], tls],
+    ["data-check", ["dataCheck"], deployment.dataCheck],
     ["workload", ["workload"], workload && workloadText(workload)],
     ["backup.to", ["folderBackup", "folder"], backup && JSON.stringify(backup.folder)],
     ["backup.schedule", ["folderBackup", "schedule"], backup?.schedule],

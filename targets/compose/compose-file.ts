@@ -5,7 +5,7 @@ import { printYaml } from "../../src/emit/yaml.ts";
 import type { Component, Deployment, Job } from "../../src/model/schema.ts";
 import { projectOf } from "../../src/model/target-settings.ts";
 import { balancer } from "./balancer.ts";
-import { dataCheck } from "./data-check.ts";
+import { withDataCheck } from "./data-check.ts";
 import type { Layout } from "./layout.ts";
 import { configName } from "./names.ts";
 import { networkDeclarations } from "./network.ts";
@@ -17,13 +17,13 @@ import { volumeDeclarations } from "./volume.ts";
 export function composeFile(layout: Layout): Yaml {
   const { deployment } = layout;
   const front = balancer(layout);
-  const { blocks, services } = share([
+  const all = [
     ...withJobs(deployment).flatMap((one) =>
       "done" in one ? jobService(one, layout) : componentServices(one, layout),
     ),
     ...(front === undefined ? [] : [front.service]),
-    ...dataCheck(layout),
-  ]);
+  ];
+  const { blocks, services } = share(withDataCheck(all, layout));
   const sections = {
     services: section(services),
     networks: section(networkDeclarations(layout)),

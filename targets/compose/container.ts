@@ -112,8 +112,9 @@ function testOf(check: Check): readonly string[] {
 /** A condition in `depends_on`. */
 export function waitFor(
   condition: "service_started" | "service_healthy" | "service_completed_successfully",
+  restart?: true,
 ): Yaml {
-  return noted({ condition }, { flow: true });
+  return noted({ condition, restart }, { flow: true });
 }
 
 /** Writes short lists on one line. */

@@ -1,164 +1,103 @@
-/** The services that keep Milvus from starting without its data. docs/data-check.md has their rules. */
-import { noted, type Yaml } from "../../src/emit/artifact.ts";
-import { renderTemplate } from "../../src/emit/template.ts";
-import { storedData, storedValues } from "../../src/model/data-line.ts";
-import { externalOf, isMilvus } from "../../src/model/queries.ts";
-import type { Component, Deployment, Template, Variable } from "../../src/model/schema.ts";
-import {
-  bucketAccess,
-  hasOwnLayout,
-  listSegments,
-  type StoreFiles,
-  storeFiles,
-} from "../../src/model/store-files.ts";
-import { type DataPlace, restartOf } from "../../src/model/target-settings.ts";
-import { list, privileges, waitFor } from "./container.ts";
+/** The data check on Compose: Milvus' command, and the service that runs it by hand. */
+import { Noted, noted, type Yaml } from "../../src/emit/artifact.ts";
+import { checkScript } from "../../src/emit/data-check/script.ts";
+import { checkPrefix, checkVariables, dutyOf, isChecked } from "../../src/model/data-check.ts";
+import { storedValues } from "../../src/model/data-line.ts";
+import type { Component, Variable } from "../../src/model/schema.ts";
+import { once } from "../../src/text/once.ts";
+import { list, privileges } from "./container.ts";
 import type { Layout } from "./layout.ts";
-import { dataCheckName, ownName } from "./names.ts";
+import { dataCheckName } from "./names.ts";
 import { type Fields, fieldsOf, type Service } from "./shared.ts";
-import scriptTemplate from "./templates/data-check.sh.ejs?raw";
-import { literal, renderText } from "./text.ts";
-import { helperPlace, mount, placesOf, sourceText } from "./volume.ts";
+import { literal } from "./text.ts";
+import { helperPlace, mount } from "./volume.ts";
 
-/** What the check can see of the stores. */
-interface Visible {
-  readonly metadata: StoreFiles | undefined;
-  readonly objects: StoreFiles | undefined;
-  /** Whether `objects` has a folder for each bucket. */
-  readonly hasBucket: boolean;
-  /** The login of an external bucket, which is asked in place of `objects`. */
-  readonly access: readonly Variable[] | undefined;
-}
+const anchor = "data-check";
 
-function visibleIn(deployment: Deployment): Visible {
-  const [metadata, objects] = [
-    storeFiles(deployment, "metadata"),
-    storeFiles(deployment, "objects"),
+const scriptOf = once((layout: Layout): string => {
+  const service = dataCheckName(layout.deployment) ?? "";
+  const hasRecordFolder = helperPlace(service, layout).source !== undefined;
+  return literal(checkScript(layout.deployment, { kind: "compose", service, hasRecordFolder }));
+});
+
+/** The variables that the check adds to those of a component. */
+export function dataCheckVariables(
+  component: Component,
+  { deployment }: Layout,
+): readonly Variable[] {
+  if (!isChecked(component, deployment)) return [];
+  return [
+    { name: `${checkPrefix}STORES`, value: storedValues(deployment) },
+    ...checkVariables(dutyOf(component, deployment), deployment),
   ];
-  const access = metadata && externalOf(deployment, "objects") && bucketAccess(deployment);
-  return { metadata, objects, hasBucket: objects?.folder === "", access };
 }
 
 /**
- * The check runs before Milvus, so at the first start it sees no data. Without a service that looks again, a project
- * that ran once and lost its folders would look like one whose first start was interrupted.
+ * Puts the check before the command of each Milvus service. These services come last, and the command last in each, so
+ * that a reader meets all settings before the script.
  */
-function watchName(deployment: Deployment): string | undefined {
-  const { metadata, objects } = visibleIn(deployment);
-  return (metadata ?? objects) && ownName("data-check-watch", deployment);
-}
-
-/** Entries of `depends_on` for the services that start first. */
-export function dataCheckConditions(deployment: Deployment): readonly [string, Yaml][] {
-  const check = dataCheckName(deployment);
-  if (check === undefined) return [];
-  const watch = watchName(deployment);
-  const first: [string, Yaml] = [check, waitFor("service_completed_successfully")];
-  // `docker compose up SERVICE` starts only what that service depends on.
-  return watch === undefined ? [first] : [first, [watch, waitFor("service_started")]];
-}
-
-export function dataCheck(layout: Layout): readonly Service[] {
+export function withDataCheck(services: readonly Service[], layout: Layout): readonly Service[] {
   const { deployment } = layout;
   const name = dataCheckName(deployment);
-  if (name === undefined) return [];
-  const watch = watchName(deployment);
-  // Reuse the Milvus image: it is pulled anyway and has a shell.
-  const milvus = deployment.components.find(isMilvus) as Component;
-  const visible = visibleIn(deployment);
-  const stores = storeMounts(visible, layout);
-  const variables = environment(visible, [...stores.values()], layout);
-  const fields = fieldsOf({
-    image: literal(milvus.image),
-    user: noted("0:0", { quote: true }),
-    restart: noted("no", { quote: true }),
-    // The stores may belong to other users. They are mounted read-only.
-    ...privileges({ capabilities: ["DAC_OVERRIDE"] }),
-    environment: variables,
-    volumes: [
-      mount(helperPlace(name, layout), "/data"),
-      `${name}:/project`,
-      ...[...stores].map(([path, place]) => mount(place, path, true)),
-    ],
-    ...(visible.access === undefined
-      ? { network_mode: "none" }
-      : { networks: networksToBucket(layout) }),
-    entrypoint: list(["sh", "-c"]),
-    command: [literal(script(name, visible, deployment))],
-  });
-  const before = `Nothing starts if the data would be left behind: docker compose logs ${name}`;
-  if (watch === undefined) return [{ name, before, fields }];
-  const own = fieldsOf({
-    restart: restartOf(deployment) ?? milvus.restart,
-    environment: noted(new Map([...inherited(variables), ["WATCH", "1"]]), {
-      merge: `${name}-environment`,
-    }),
-    depends_on: new Map([[name, waitFor("service_completed_successfully")]]),
-  });
-  const anchored = new Map([
-    ...fields,
-    ["environment", noted(variables, { anchor: `${name}-environment` })],
-  ]);
+  if (name === undefined) return services;
+  const checked = services.filter(({ runs }) => runs && isChecked(runs, deployment));
+  const marker =
+    checked.find(({ runs }) => runs && dutyOf(runs, deployment) === "mark") ?? checked[0];
+  if (marker === undefined) return services;
+  const isAlone = checked.length === 1;
   return [
-    { name, before, fields: anchored, notes: { anchor: name } },
-    {
-      name: watch,
-      before: `Tells ${name} when the first data exists, and is idle after that.`,
-      fields: new Map([...inherited(fields), ...own]),
-      notes: { merge: name },
-    },
+    ...services.filter((one) => !checked.includes(one)),
+    ...checked.map((one, index) => ({
+      ...one,
+      fields: withScript(isAlone ? anchored(one) : one.fields, index === 0, layout),
+    })),
+    byHand(name, marker, isAlone, layout),
   ];
 }
 
-function inherited(fields: Fields): Fields {
-  return new Map([...fields].map(([key, value]) => [key, noted(value, { merged: true })]));
+function withScript(fields: Fields, isFirst: boolean, layout: Layout): Fields {
+  const script = noted(scriptOf(layout), isFirst ? { anchor } : { alias: anchor });
+  const words = ["bash", "-c", script, anchor, ...wordsOf(fields.get("command"))];
+  const before = "The data check. It ends by running the words that follow it.";
+  const command = noted(words, isFirst ? { before } : { flow: true });
+  return new Map([...[...fields].filter(([key]) => key !== "command"), ["command", command]]);
 }
 
-function script(name: string, visible: Visible, deployment: Deployment): string {
-  const subPath = hasOwnLayout(deployment, "metadata") ? "[!-~]*" : "meta";
-  const view = { ...visible, name, subPath, listSegments: visible.access && listSegments };
-  // Nothing to escape: the user's text reaches the script only in variables.
-  return renderTemplate(scriptTemplate, view, (text) => text);
+function wordsOf(command: Yaml): readonly Yaml[] {
+  if (command instanceof Noted) return wordsOf(command.value);
+  return Array.isArray(command) ? command : [];
 }
 
-function storeMounts(visible: Visible, layout: Layout): ReadonlyMap<string, DataPlace> {
-  return new Map(
-    (["metadata", "objects"] as const).flatMap((kind) => {
-      const component = visible[kind]?.component;
-      return (component === undefined ? [] : placesOf(component, layout))
-        .filter(({ volume }) => volume === component?.volumes[0])
-        .map((place) => [`/stores/${kind}/${place.member}`, place] as const);
+function anchored({ name, fields }: Service): Fields {
+  const environment = noted(fields.get("environment"), { anchor: `${name}-environment` });
+  return new Map([...fields, ["environment", environment]]);
+}
+
+/** Without `depends_on`, with which `run` would replace the stores of a running Milvus. */
+function byHand(name: string, marker: Service, isAlone: boolean, layout: Layout): Service {
+  const { fields, runs } = marker;
+  const variables = fields.get("environment") as Fields;
+  const isRead = ([key]: readonly [string, Yaml]) =>
+    /^(?:ETCD|MINIO|METASTORE|DATA_CHECK)_/.test(key);
+  return {
+    name,
+    before: `Never starts by itself. To check the running stores: docker compose run --rm ${name}`,
+    fields: fieldsOf({
+      image: fields.get("image"),
+      profiles: noted([name], { flow: true }),
+      user: noted("0:0", { quote: true }),
+      restart: noted("no", { quote: true }),
+      // The record and the data may belong to the user of Milvus.
+      ...privileges({ capabilities: ["DAC_OVERRIDE"] }),
+      entrypoint: list(["bash", "-c"]),
+      command: noted([noted(scriptOf(layout), { alias: anchor })], { flow: true }),
+      environment: isAlone
+        ? noted(variables, { alias: `${marker.name}-environment` })
+        : new Map([...variables].filter(isRead)),
+      secrets: fields.get("secrets"),
+      // `/data` is the path in the command that forgets the record.
+      volumes: [...wordsOf(fields.get("volumes")), mount(helperPlace(name, layout), "/data")],
+      networks: noted(layout.attachments.networksOf.get(runs?.name ?? "") ?? [], { flow: true }),
     }),
-  );
-}
-
-function environment(
-  { metadata, hasBucket, access }: Visible,
-  stores: readonly DataPlace[],
-  layout: Layout,
-): Fields {
-  const { deployment } = layout;
-  const { metadataPrefix, bucket, objectPrefix } = deployment.dataNames;
-  const render = (text: Template) => renderText(text, { name: "", number: 0 }, layout);
-  const places = new Set(
-    stores.map(({ name, source }) => (source === undefined ? name : sourceText(source))),
-  );
-  return fieldsOf({
-    DATA: literal(storedData(deployment)),
-    VALUES: render(storedValues(deployment)),
-    PLACES: places.size === 0 ? undefined : `in ${[...places].join(", ")}`,
-    ROOT: metadata && render(metadataPrefix),
-    ...((hasBucket || access) && { BUCKET: render(bucket), PREFIX: render(objectPrefix) }),
-    ...Object.fromEntries((access ?? []).map(({ name, value }) => [name, render(value)])),
-  });
-}
-
-function networksToBucket({ deployment, attachments }: Layout): Yaml {
-  const store = externalOf(deployment, "objects")?.name;
-  const client = deployment.components.find(
-    (one) =>
-      isMilvus(one) &&
-      deployment.connections.some(({ from, to }) => from === one.name && to === store),
-  );
-  return noted(attachments.networksOf.get(client?.name ?? "") ?? [], { flow: true });
+  };
 }

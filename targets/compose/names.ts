@@ -1,6 +1,5 @@
 /** Names in the Compose file, derived from names in the IR. */
 import { takeName } from "../../src/emit/target.ts";
-import { hasOwnData } from "../../src/model/data-line.ts";
 import type { Component, Deployment } from "../../src/model/schema.ts";
 
 /** Whether the component gets one service per member (`etcd-0`, `etcd-1`, …). Replicas share a single service. */
@@ -38,9 +37,9 @@ export function ownName(wanted: string, deployment: Deployment): string {
   return takeName(wanted, taken);
 }
 
-/** Name of the `data-check` service and its volume. Undefined if all stores are external. */
+/** Name of the `data-check` service and its volume. Undefined with `data-check off`. */
 export function dataCheckName(deployment: Deployment): string | undefined {
-  return hasOwnData(deployment) ? ownName("data-check", deployment) : undefined;
+  return deployment.dataCheck === "off" ? undefined : ownName("data-check", deployment);
 }
 
 /** A file's key under `configs`, derived from its base name. */

@@ -1,6 +1,7 @@
 /** Builds the Compose services for components, jobs and one-off helpers. */
 import { nonEmpty, noted, type Yaml } from "../../src/emit/artifact.ts";
 import { settingsText } from "../../src/emit/settings-file.ts";
+import { isChecked, isCheckedStore } from "../../src/model/data-check.ts";
 import { formatDuration } from "../../src/model/quantity.ts";
 import { isMilvus } from "../../src/model/queries.ts";
 import type {
@@ -14,7 +15,7 @@ import type {
 import { restartOf } from "../../src/model/target-settings.ts";
 import { contentHash } from "../../src/text/hash.ts";
 import { deploy, healthcheck, list, logging, privileges, scale, waitFor } from "./container.ts";
-import { dataCheckConditions } from "./data-check.ts";
+import { dataCheckVariables } from "./data-check.ts";
 import type { Layout } from "./layout.ts";
 import { configName, isSplit, ownName, serviceName, serviceNames } from "./names.ts";
 import { directPorts, serviceNetworks } from "./network.ts";
@@ -33,6 +34,7 @@ export function componentServices(component: Component, layout: Layout): Service
   const members = serviceNames(component).map((name, member) => ({
     name,
     fields: memberService(component, member, layout, owner?.name),
+    runs: component,
     group: isSplit(component) ? component.name : component.product,
     ...(isSplit(component) && member === 0 ? { before: membersComment(component) } : {}),
   }));
@@ -65,7 +67,11 @@ function memberService(
     ...privileges(component),
     entrypoint: texts(component.entrypoint, reader, layout),
     command: texts(component.command, reader, layout),
-    environment: environment(component.variables, reader, layout),
+    environment: environment(
+      [...component.variables, ...dataCheckVariables(component, layout)],
+      reader,
+      layout,
+    ),
     configs: nonEmpty(
       settingsPaths(component, layout).map((path) => ({
         source: configName(path),
@@ -142,11 +148,8 @@ function startedWith(component: Component, { deployment }: Layout): readonly str
 }
 
 /** Builds `depends_on`. A dependency on `etcd(3)` expands to `etcd-0`, `etcd-1` and `etcd-2`. */
-function dependsOn(
-  names: readonly string[],
-  { deployment, componentByName }: Layout,
-  owner?: string,
-): Yaml {
+function dependsOn(names: readonly string[], layout: Layout, owner?: string): Yaml {
+  const { deployment, componentByName } = layout;
   const conditions = new Map<string, Yaml>();
   if (owner !== undefined) conditions.set(owner, waitFor("service_completed_successfully"));
   const own = deployment.startDependencies.filter(({ component }) => names.includes(component));
@@ -154,12 +157,20 @@ function dependsOn(
     for (const service of waitedFor(wait, componentByName))
       conditions.set(
         service,
-        waitFor(wait.until === "ready" ? "service_healthy" : "service_completed_successfully"),
+        wait.until === "ready"
+          ? waitFor("service_healthy", restartsWith(wait, layout))
+          : waitFor("service_completed_successfully"),
       );
-  // Only services without dependencies wait for the data check. All others start after those services anyway.
-  if (own.length === 0)
-    for (const entry of dataCheckConditions(deployment)) conditions.set(...entry);
   return nonEmpty(conditions);
+}
+
+/** `up` would otherwise replace a store under a running Milvus, past the data check. */
+function restartsWith(wait: StartDependency, layout: Layout): true | undefined {
+  const { deployment, componentByName } = layout;
+  const [client, store] = [wait.component, wait.for].map((name) => componentByName.get(name));
+  const isGuarded =
+    client && store && isChecked(client, deployment) && isCheckedStore(store, deployment);
+  return isGuarded || undefined;
 }
 
 function waitedFor(

@@ -1,6 +1,7 @@
 /** Moves common fields of services into a YAML anchor, which the services merge. */
-import { Noted, type Notes, noted, type Yaml } from "../../src/emit/artifact.ts";
+import { Noted, noted, type Yaml } from "../../src/emit/artifact.ts";
 import { printYaml } from "../../src/emit/yaml.ts";
+import type { Component } from "../../src/model/schema.ts";
 
 /** Fields of a service or of its environment, without undefined values. */
 export type Fields = ReadonlyMap<string, Yaml>;
@@ -14,7 +15,8 @@ export interface Service {
   readonly fields: Fields;
   /** Comment above the service. */
   readonly before?: string;
-  readonly notes?: Pick<Notes, "anchor" | "merge">;
+  /** The component that the service runs, unless it is a helper. */
+  readonly runs?: Component;
   /** Services in the same group share one `x-GROUP` block of common fields. */
   readonly group?: string;
 }
@@ -38,11 +40,8 @@ export function share(all: readonly Service[]): Shared {
     blocks.set(`x-${group}`, noted(merged.block, { gap: true }));
     for (const [at, name] of names.entries()) services.set(name, merged.services[at]);
   }
-  for (const { name, before, notes } of all)
-    services.set(
-      name,
-      noted(services.get(name), { gap: true, ...notes, ...(before && { before }) }),
-    );
+  for (const { name, before } of all)
+    services.set(name, noted(services.get(name), { gap: true, ...(before && { before }) }));
   return { blocks, services };
 }
 

@@ -1,5 +1,7 @@
 /** Data volumes: named volumes by default, or the folders and volumes given in `data` settings. */
 import { nonEmpty, noted, type Yaml } from "../../src/emit/artifact.ts";
+import { dutyOf, isChecked } from "../../src/model/data-check.ts";
+import { isMilvus } from "../../src/model/queries.ts";
 import type { Component } from "../../src/model/schema.ts";
 import {
   type DataPlace,
@@ -20,26 +22,42 @@ export function placesOf({ name }: Component, { deployment }: Layout): readonly 
 
 export function volumes(component: Component, member: number, layout: Layout): Yaml {
   const own = placesOf(component, layout).filter((place) => place.member === member);
-  return nonEmpty(
-    own.map((place) => {
+  const record = [...recordPlaces(component, layout)].map(([path, place]) => mount(place, path));
+  return nonEmpty([
+    ...own.map((place) => {
       const target = literal(place.volume.path);
       return isAnonymous(component)
         ? noted(target, { after: "one for each replica, lost with its container" })
         : mount(place, target);
     }),
-  );
+    ...record,
+  ]);
+}
+
+/**
+ * The record of the data check, by the paths that data-check.sh reads. That the project has held data is kept outside
+ * all data folders. The names of the stores travel with the data.
+ */
+function recordPlaces(component: Component, layout: Layout): ReadonlyMap<string, Mounted> {
+  const name = dataCheckName(layout.deployment);
+  if (name === undefined || !isMilvus(component)) return new Map();
+  const places = new Map<string, Mounted>([["/data-check", { name, source: undefined }]]);
+  const names = helperPlace(name, layout);
+  return names.source === undefined ? places : places.set("/data-check-names", names);
 }
 
 /** Mounts for the `chown` helper container, keyed by path: all data that the image's user may not own yet. */
 export function mountsToChown(component: Component, layout: Layout): ReadonlyMap<string, Yaml> {
   const { user } = component;
-  if (user === undefined || isAnonymous(component)) return new Map();
-  return new Map(
-    placesOf(component, layout)
-      // A new named volume inherits its owner from the image, whereas a new host folder belongs to root.
-      .filter(({ source }) => source?.kind === "folder" || user.followsRoot)
-      .map((place) => [`/${place.name}`, mount(place, `/${place.name}`)]),
-  );
+  if (user === undefined) return new Map();
+  const data = (isAnonymous(component) ? [] : placesOf(component, layout))
+    // A new named volume inherits its owner from the image, whereas a new host folder belongs to root.
+    .filter(({ source }) => source?.kind === "folder" || user.followsRoot)
+    .map((place) => [`/${place.name}`, place] as const);
+  const { deployment } = layout;
+  const writesRecord = isChecked(component, deployment) && dutyOf(component, deployment) === "mark";
+  const record = writesRecord ? recordPlaces(component, layout) : [];
+  return new Map([...data, ...record].map(([path, place]) => [path, mount(place, path)]));
 }
 
 /** The top-level `volumes`. */

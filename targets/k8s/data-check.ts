@@ -1,65 +1,71 @@
-/** The part of the data check that looks at the stores. docs/data-check.md has its rules. */
+/** The data check on Kubernetes: its script and its record are ConfigMaps. docs/data-check.md has its rules. */
 import { noted, type Yaml } from "../../src/emit/artifact.ts";
+import { checkScript } from "../../src/emit/data-check/script.ts";
 import type { Layout } from "../../src/emit/kubernetes/layout.ts";
-import { container } from "../../src/emit/kubernetes/pod.ts";
-import { literal, renderTexts } from "../../src/emit/kubernetes/text.ts";
-import type { Component } from "../../src/model/schema.ts";
+import { type KubernetesObject, neverPruned, object } from "../../src/emit/kubernetes/objects.ts";
+import { literal } from "../../src/emit/kubernetes/text.ts";
 import {
-  bucketAccess,
-  hasOwnLayout,
-  listSegments,
-  openMetadataUrl,
-  runsAllCoordinators,
-} from "../../src/model/store-files.ts";
-import { partRenderer } from "./names.ts";
+  checkPrefix,
+  checkVariables,
+  dutyOf,
+  isChecked,
+  storeParts,
+} from "../../src/model/data-check.ts";
+import { hasOwnData, storedData } from "../../src/model/data-line.ts";
+import type { Component, Deployment, Variable } from "../../src/model/schema.ts";
 
+const recordName = "data-check";
+const scriptName = "data-check-script";
 const afreshName = "data-check-afresh";
+const [folder, file] = ["/data-check", "data-check.sh"];
 
-/**
- * Fails only on two clear answers: no coordinator has ever written to etcd, and the bucket has segments. The consent to
- * start afresh names the newest collection that it gives up, so it does not cover later ones.
- */
-const storeScript = (namespace: string): string => String.raw`${listSegments}
-key() { printf %s "$ROOT/meta/root-coord$1" | sed 's|//*|/|g; s|^\./||' | base64 | tr -d '\n'; }
-range=$(printf '{"key":"%s","range_end":"%s","limit":1,"keys_only":true}' "$(key /)" "$(key 0)")
-case $(curl -fsS -m 10 --retry 3 "$ETCD_URL/v3/kv/range" -d "$range") in
-  *'"key"'*) exit 0 ;;
-  *'"revision"'*) ;;
-  *) echo "etcd did not answer, so the stores are not checked."; exit 0 ;;
-esac
-newest=$(segments | tail -n 1)
-[ -z "$newest" ] || [ "$newest" = "$AFRESH" ] && exit 0
-echo "The bucket $BUCKET has segments, but etcd has no metadata under $ROOT. Milvus would DELETE them."
-echo "No data was changed. Restore the volumes of etcd, or undo the change: see docs/data-check.md of milvusc."
-echo "To start afresh: kubectl create configmap ${afreshName} --from-literal=newest=$newest --dry-run=client -o yaml" \
-  "| kubectl -n ${namespace} apply -f -"
-exit 1
-`;
+function hasCheck(deployment: Deployment): boolean {
+  const hasWork = hasOwnData(deployment) || storeParts(deployment).includes("objects");
+  return deployment.dataCheck !== "off" && hasWork;
+}
 
-/** Asks the stores over the network, because their claims cannot be mounted on another node. They must be ready. */
-export function storeCheck(component: Component, layout: Layout, resources: Yaml): readonly Yaml[] {
+export function dataCheckObjects(layout: Layout): readonly KubernetesObject[] {
   const { deployment, namespace } = layout;
-  const { metadataPrefix, bucket, objectPrefix } = deployment.dataNames;
-  if (
-    !runsAllCoordinators(component) ||
-    hasOwnLayout(deployment, "metadata") ||
-    metadataPrefix === ""
-  )
-    return [];
-  const [url, access] = [openMetadataUrl(deployment), bucketAccess(deployment)];
-  if (url === undefined || access === undefined) return [];
-  const names = { ETCD_URL: url, ROOT: metadataPrefix, BUCKET: bucket, PREFIX: objectPrefix };
-  const variables = [...Object.entries(names).map(([name, value]) => ({ name, value })), ...access];
-  const consent = { configMapKeyRef: { name: afreshName, key: "newest", optional: true } };
-  const check = container(component, resources, {
-    name: "data-check-stores",
-    command: ["sh", "-c", literal(storeScript(namespace))],
-    env: [
-      ...renderTexts(variables, partRenderer(layout, component)).environment,
-      { name: "AFRESH", valueFrom: consent },
-    ],
-  });
+  if (!hasCheck(deployment)) return [];
+  const script = checkScript(deployment, { kind: "k8s", namespace });
+  const record = {
+    annotations: neverPruned,
+    immutable: true,
+    data: { is: storedData(deployment) },
+  };
   return [
-    noted(check, { before: "Milvus does not start with an empty etcd beside its segments." }),
+    ...(hasOwnData(deployment) ? [object("ConfigMap", recordName, layout, record)] : []),
+    object("ConfigMap", scriptName, layout, { data: { [file]: script } }),
   ];
+}
+
+/** What the check adds to a container and its pod. */
+interface Added {
+  /** The words before the container's command. */
+  readonly words: readonly string[];
+  readonly variables: readonly Variable[];
+  readonly environment: readonly Yaml[];
+  readonly mounts: readonly Yaml[];
+  readonly volumes: readonly Yaml[];
+}
+
+export function dataCheck(component: Component, { deployment }: Layout): Added {
+  if (!isChecked(component, deployment) || !hasCheck(deployment))
+    return { words: [], variables: [], environment: [], mounts: [], volumes: [] };
+  // Optional, so that a missing ConfigMap stops no healthy cluster.
+  const from = (variable: string, name: string, key: string): Yaml => ({
+    name: checkPrefix + variable,
+    valueFrom: { configMapKeyRef: noted({ name, key, optional: true }, { flow: true }) },
+  });
+  const record = [
+    { name: `${checkPrefix}STORES`, value: literal(storedData(deployment)) },
+    from("RECORDED", recordName, "is"),
+  ];
+  return {
+    words: ["bash", `${folder}/${file}`],
+    variables: checkVariables(dutyOf(component, deployment), deployment),
+    environment: [...(hasOwnData(deployment) ? record : []), from("AFRESH", afreshName, "newest")],
+    mounts: [{ name: scriptName, mountPath: folder, readOnly: true }],
+    volumes: [{ name: scriptName, configMap: { name: scriptName } }],
+  };
 }

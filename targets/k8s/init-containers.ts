@@ -1,19 +1,18 @@
-/** Init containers: they wait for dependencies, and stop Milvus from starting without its data. */
+/** Init containers: they wait for dependencies. */
 import { nonEmpty, noted, type Yaml } from "../../src/emit/artifact.ts";
 import type { Layout } from "../../src/emit/kubernetes/layout.ts";
-import { type KubernetesObject, neverPruned, object } from "../../src/emit/kubernetes/objects.ts";
 import { container } from "../../src/emit/kubernetes/pod.ts";
 import { renderTexts } from "../../src/emit/kubernetes/text.ts";
 import type { NamedFolder } from "../../src/emit/kubernetes/volumes.ts";
-import { hasOwnData, storedData } from "../../src/model/data-line.ts";
-import { isMilvus } from "../../src/model/queries.ts";
 import type { Component, Endpoint, Job, StartDependency } from "../../src/model/schema.ts";
-import { storeCheck } from "./data-check.ts";
 import { ownerOf, partRenderer } from "./names.ts";
 
-/** Waits until each Service accepts a TCP connection (via Bash's /dev/tcp), which means that it has a ready pod. */
+/**
+ * Waits until each Service accepts a TCP connection (via Bash's /dev/tcp), which means that it has a ready pod.
+ * It has no `${…}`, which Flux would replace.
+ */
 const waitForPorts = `for at in "$@"; do
-  until timeout 3 bash -c 'exec 3<>"/dev/tcp/\${0%:*}/\${0##*:}"' "$at" 2>/dev/null; do
+  until timeout 3 bash -c 'exec 3<>"/dev/tcp/$0"' "$(echo "$at" | tr : /)" 2>/dev/null; do
     echo "waiting for $at"
     sleep 2
   done
@@ -53,11 +52,7 @@ export function waitContainers(
           }),
         ];
   const forJobs = own.flatMap((wait) => jobs.filter(({ name }) => name === wait.for));
-  return [
-    ...forPorts,
-    ...forJobs.flatMap((job) => waitForJob(job, layout, frame)),
-    ...("done" in waiting ? [] : storeCheck(waiting, layout, frame.resources)),
-  ];
+  return [...forPorts, ...forJobs.flatMap((job) => waitForJob(job, layout, frame))];
 }
 
 /** The endpoint to poll for a start dependency. Empty if the waiting pod is not allowed to connect to it. */
@@ -95,42 +90,4 @@ function waitForJob(job: Job, layout: Layout, { resources, folders }: Frame): re
       { before: `Waits for the Job ${job.name}.` },
     ),
   ];
-}
-
-const checkName = "data-check";
-
-/** Fails if the data location changed. Passes if the ConfigMap is missing, so as not to stop a healthy cluster. */
-const checkScript = `[ "\${RECORDED:-$DATA}" = "$DATA" ] && exit 0
-echo "Milvus would start without its data, which is in: $RECORDED. This pod uses: $DATA."
-echo "To go back, apply the old manifests."
-echo "If the data was copied: kubectl delete configmap ${checkName}, and apply these manifests again."
-exit 1
-`;
-
-/** An immutable ConfigMap that records where the data is. */
-export function dataRecord(layout: Layout): readonly KubernetesObject[] {
-  const { deployment } = layout;
-  if (!hasOwnData(deployment)) return [];
-  const data = { is: storedData(deployment) };
-  return [
-    object("ConfigMap", checkName, layout, { annotations: neverPruned, immutable: true, data }),
-  ];
-}
-
-export function dataCheck(
-  component: Component,
-  { deployment }: Layout,
-  resources: Yaml,
-): readonly Yaml[] {
-  if (!isMilvus(component) || !hasOwnData(deployment)) return [];
-  const record = { configMapKeyRef: { name: checkName, key: "is", optional: true } };
-  const check = container(component, resources, {
-    name: checkName,
-    command: ["sh", "-c", checkScript],
-    env: [
-      { name: "DATA", value: storedData(deployment) },
-      { name: "RECORDED", valueFrom: record },
-    ],
-  });
-  return [noted(check, { before: "Milvus does not start if it would leave its data behind." })];
 }

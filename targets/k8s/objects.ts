@@ -11,7 +11,7 @@ import { nestSettings } from "../../src/emit/settings-file.ts";
 import { printYaml } from "../../src/emit/yaml.ts";
 import { isMilvus } from "../../src/model/queries.ts";
 import type { Component, Job } from "../../src/model/schema.ts";
-import { dataRecord } from "./init-containers.ts";
+import { dataCheckObjects } from "./data-check.ts";
 import { firstOrdinal, headlessName, labelsOf, ownerOf, partRenderer, selector } from "./names.ts";
 import { networkPolicies } from "./network.ts";
 import { componentPod, jobPod } from "./pod.ts";
@@ -26,7 +26,7 @@ export function objects(layout: Layout): readonly KubernetesObject[] {
       serviceAccount(component, layout, labelsOf(component, layout)),
     ),
     ...configMap(layout),
-    ...dataRecord(layout),
+    ...dataCheckObjects(layout),
     ...components.flatMap((component) => services(component, layout)),
     ...components.map((component) => workload(component, layout)),
     ...jobs.map((job) => jobWorkload(job, layout)),

@@ -70,8 +70,10 @@ function readNode(
       ))
         settings.set(reduced(key), value);
   for (const [name, value] of Object.entries(first.environment ?? {}))
-    settings.set(isConfigured(component) ? reduced(name) : name, read(value));
-  const command = [...(first.entrypoint ?? []), ...(first.command ?? [])];
+    if (!name.startsWith("DATA_CHECK_"))
+      settings.set(isConfigured(component) ? reduced(name) : name, read(value));
+  const words = [...(first.entrypoint ?? []), ...(first.command ?? [])];
+  const command = words.slice(words.indexOf("data-check") + 1);
   return {
     image: interpolated(first.image),
     replicas: members.length > 1 ? members.length : (first.deploy?.replicas ?? first.scale ?? 1),
@@ -79,7 +81,7 @@ function readNode(
     ...(command.length === 0 ? {} : { command: command.map(read).join(" ") }),
     kept: (first.volumes ?? [])
       .map(targetOf)
-      .filter((path: string) => !path.startsWith("/tmp"))
+      .filter((path: string) => !/^\/(?:tmp|data-check)/.test(path))
       .sort(),
     amounts: readAmounts(first.deploy?.resources ?? {}),
   };

@@ -89,9 +89,11 @@ function readNode(
   if (isConfigured)
     for (const [key, value] of configuration(object, container, reading.objects))
       settings.set(reduced(key), collapsed(hosts(value)));
-  for (const [key, value] of environment) settings.set(isConfigured ? reduced(key) : key, value);
+  for (const [key, value] of environment)
+    if (!key.startsWith("DATA_CHECK_")) settings.set(isConfigured ? reduced(key) : key, value);
   const kept = keptFolders(object, container, reading.objects);
-  const command = [...(container.command ?? []), ...(container.args ?? [])];
+  const words = [...(container.command ?? []), ...(container.args ?? [])];
+  const command = words.slice(words.indexOf("/data-check/data-check.sh") + 1);
   return {
     image: container.image,
     replicas: object.spec.replicas ?? 1,

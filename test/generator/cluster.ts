@@ -127,6 +127,7 @@ const desired = fc.record({
   allow: maybe(allow, 4),
   shared: maybe(sharedSettings, 4),
   off: rarely(fc.constantFrom("attu", "monitor", "backup"), 5),
+  isUnchecked: rarely(fc.constant(true), 8),
 });
 
 export function clusterNamed(name: string): fc.Arbitrary<Cluster> {
@@ -183,6 +184,9 @@ export function clusterNamed(name: string): fc.Arbitrary<Cluster> {
       ...size,
       ...written,
       ...(shared.length > 0 ? [withBlock("roles", [], shared)] : []),
+      ...(choice.isUnchecked && head.environment !== "production"
+        ? [entry("data-check", "off")]
+        : []),
       ...(choice.off && isOff ? [entry(choice.off, "off")] : []),
       ...Object.values(chosen).map((dependency) => dependency.entry),
       ...console,

@@ -1,112 +1,114 @@
-/** Runs the data check of Kubernetes in a real shell. compose/data-check.test.ts does it for Compose. */
+/** Where the data check is in the output. test/oracles/data-check.test.ts runs it against real stores. */
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
-import { plain } from "../../src/emit/artifact.ts";
-import type { Target } from "../../src/emit/target.ts";
-import type { Resolved } from "../../src/model/origins.ts";
-import { targets } from "../../targets/all.ts";
-import { compileText } from "../support/compile.ts";
+import { milvusc } from "../support/command-line.ts";
+import { containerOf, documentsOf } from "../support/data-check.ts";
 
-// biome-ignore lint/suspicious/noExplicitAny: parsed YAML has no type
-type Tree = any;
+const emitted = (body, target) => documentsOf(`cluster a ${body}`, target);
+const servicesOf = (body) => emitted(body, "compose")[0].services;
+const podsOf = (body) => emitted(body, "k8s").flatMap(({ spec }) => spec?.template?.spec ?? []);
 
-function emitted(body: string, name: string) {
-  const { resolved } = compileText(`cluster a ${body}`);
-  const target = targets.find((one) => one.name === name) as Target;
-  const files = target.emit(resolved[0] as Resolved);
-  return {
-    documents: files.flatMap((file): Tree[] =>
-      file.kind === "yaml" ? file.documents.map(plain) : [],
-    ),
-  };
-}
-
-/** What the script prints; undefined if it lets the cluster start. */
-function refusal(script: string, env: Record<string, string>): string | undefined {
-  try {
-    execFileSync("sh", ["-c", script], { env, encoding: "utf8", stdio: "pipe" });
-    return undefined;
-  } catch (error) {
-    return String((error as { stdout?: string }).stdout);
-  }
-}
-
-test("Kubernetes compares with an immutable ConfigMap", () => {
-  const objects = emitted("distributed < milvus 2.6.27 >", "k8s").documents as Tree[];
-  const record = objects.find(({ metadata }) => metadata?.name === "data-check");
-  expect(record).toMatchObject({ kind: "ConfigMap", immutable: true });
-  const pods = objects.flatMap(({ spec }) => spec?.template?.spec?.initContainers ?? []);
-  const checks = pods.filter(({ name }) => name === "data-check");
-  expect(checks).toHaveLength(5);
-  const [{ command, env }] = checks;
-  const run = (RECORDED: string) => refusal(command.at(-1), { DATA: env[0].value, RECORDED });
-  expect(env[0].value).toBe(record.data.is);
-  expect(run(record.data.is)).toBeUndefined();
-  expect(run("")).toBeUndefined();
-  expect(run("etcd(3)/by-dev")).toContain("which is in: etcd(3)/by-dev");
+test("Milvus runs the check itself, and no service depends on the one that runs it by hand", () => {
+  const services = servicesOf("standalone < milvus 2.6.27; attu >");
+  const { standalone, "data-check": byHand } = services;
+  expect(Object.keys(services)).toEqual(["etcd", "minio", "attu", "standalone", "data-check"]);
+  expect(Object.keys(standalone).at(-1)).toBe("command");
+  expect(standalone.command.slice(-4)).toEqual(["data-check", "milvus", "run", "standalone"]);
+  expect(standalone.command).toContain(byHand.command[0]);
+  expect(standalone.depends_on).toEqual({
+    etcd: { condition: "service_healthy", restart: true },
+    minio: { condition: "service_healthy", restart: true },
+  });
+  expect([byHand.profiles, byHand.depends_on]).toEqual([["data-check"], undefined]);
 });
 
-test("a deployment without its own data has no check", () => {
-  const body =
-    'distributed < milvus 2.5.27; external etcd "e:2379"; external pulsar "p:6650"; ' +
-    'external s3 "s:443" { bucket "b" } >';
-  expect((emitted(body, "compose").documents[0] as Tree).services["data-check"]).toBeUndefined();
+test.each([
+  [
+    "2.6.27",
+    { mixcoord: undefined, proxy: "record", streamingnode: "compare", datanode: "compare" },
+  ],
+  ["2.3.22; rootcoord; datacoord; querycoord", { datacoord: undefined, rootcoord: "record" }],
+])("only the role that deletes objects writes marks: %s", (version, duties) => {
+  for (const target of ["compose", "k8s"])
+    for (const [role, duty] of Object.entries(duties)) {
+      const { variables } = containerOf(
+        `cluster a distributed < milvus ${version} >`,
+        target,
+        role,
+      );
+      expect([role, variables.DATA_CHECK_DOES]).toEqual([role, duty]);
+    }
+});
+
+test("on Kubernetes, only Milvus has the check, and its record is immutable", () => {
+  const body = "distributed < milvus 2.5.27 >";
+  const record = emitted(body, "k8s").find(({ metadata }) => metadata?.name === "data-check");
+  expect(record).toMatchObject({ kind: "ConfigMap", immutable: true });
+  for (const pod of podsOf(body))
+    expect(JSON.stringify(pod).includes("data-check")).toBe(
+      pod.containers[0].image.includes("/milvus:"),
+    );
+});
+
+test.each([
+  "standalone < milvus 2.6.27 >",
+  "distributed < milvus 2.5.27; storage pulsar(3) >",
+  "distributed < milvus 2.4.24; storage kafka(3) >",
+  "distributed < milvus 3.0.6; storage woodpecker(3); monitor >",
+  'standalone < milvus 2.6.27; backup "0 2 * * *" { keep 2; to s3 "s3.example.com:443" { bucket dumps; credentials secret d } } >',
+])("Flux finds no variable to replace in the manifests: %s", (body) => {
+  // Flux takes two dollar signs for one, as Kubernetes does.
+  const text = JSON.stringify(emitted(body, "k8s")).replaceAll("$$", "");
+  expect(text.match(/.{0,30}\$\{.{0,30}/g)).toBeNull();
+});
+
+test("a user who is not root gets the record", () => {
+  const services = servicesOf('standalone < milvus 3.0.6; target compose { data all "./v" } >');
+  expect(services["standalone-owner"].volumes).toEqual(
+    expect.arrayContaining(services.standalone.volumes.slice(1)),
+  );
+  expect(services.standalone.volumes.slice(1)).toEqual([
+    "data-check:/data-check",
+    "./v/data-check:/data-check-names",
+  ]);
+});
+
+test.each(["compose", "k8s"])("`data-check off` leaves all of it out: %s", (target) => {
+  const text = JSON.stringify(emitted("distributed < milvus 2.6.27; data-check off >", target));
+  expect(text).not.toMatch(/data.check|"restart":true/i);
+});
+
+test.each(["helm", "operator"])("`data-check on` is a warning for %s", async (target) => {
+  const files = { "a.mvs": "cluster a standalone < milvus 2.6.27; data-check on >" };
+  const { exit, errors } = await milvusc(["build", "a.mvs", "--target", target], { files });
+  expect([exit, errors]).toEqual([0, expect.stringContaining("has no data check")]);
+});
+
+test("the script has only the parts that its cluster needs", () => {
+  const scriptOf = (body) => containerOf(`cluster a standalone < ${body} >`).script;
+  const usual = scriptOf("milvus 2.6.27");
+  const parts = [
+    ["milvus 2.4.24", "hmac"],
+    ["storage rocksmq", "compare_queue"],
+    ["storage embedded-etcd", "ETCD_DATA_DIR"],
+    ['external etcd "e:2379" { credentials secret e }', "log_in"],
+  ];
+  for (const [body, word] of parts) {
+    expect([usual.includes(word), scriptOf(body).includes(word)]).toEqual([false, true]);
+    execFileSync("bash", ["-n"], { input: scriptOf(body) });
+  }
+  expect(usual).not.toMatch(/^#(?:if|end)|@\w+@|kubectl/m);
 });
 
 test("one more replica leaves the check and the running replica as they are", () => {
   const [one, two] = [1, 2].map(
     (count) => `distributed < milvus 2.6.27; querynode x${count} { memory 32Gi } >`,
   ) as [string, string];
-  const pods = (body: string) =>
-    emitted(body, "k8s").documents.flatMap(({ spec }) => spec?.template ?? []);
+  const pods = (body: string) => emitted(body, "k8s").flatMap(({ spec }) => spec?.template ?? []);
   expect(pods(two)).toEqual(pods(one));
-  const { services } = emitted(one, "compose").documents[0];
-  expect(emitted(two, "compose").documents[0].services).toEqual({
+  const { services } = emitted(one, "compose")[0];
+  expect(emitted(two, "compose")[0].services).toEqual({
     ...services,
     querynode: { ...services.querynode, scale: 2 },
   });
-});
-
-const storeChecks = (body: string) =>
-  emitted(body, "k8s")
-    .documents.flatMap(({ spec }) => spec?.template?.spec?.initContainers?.at(-1) ?? [])
-    .filter(({ name }) => name === "data-check-stores");
-
-const noKeys = '{"header":{"revision":"1"}}';
-const someKeys = '{"header":{"revision":"9"},"kvs":[{"key":"YQ=="}],"count":"1"}';
-const noSegments = "<Prefix>files/insert_log/</Prefix>";
-const segments = `${noSegments}<Prefix>files/insert_log/41/</Prefix><Prefix>files/insert_log/42/</Prefix>`;
-
-test.each([
-  ["a first start", noKeys, noSegments, "", true],
-  ["a cluster with data", someKeys, segments, "", true],
-  ["no answer from etcd", "", segments, "", true],
-  ["no answer from the bucket", noKeys, "", "", true],
-  ["an empty etcd beside segments", noKeys, segments, "", false],
-  ["the consent to start afresh", noKeys, segments, "42", true],
-  ["the consent of an earlier time", noKeys, segments, "41", false],
-])("Kubernetes asks the stores: %s", (_, ETCD, S3, AFRESH, starts) => {
-  const [{ command, env }] = storeChecks("standalone < milvus 2.6.27 >");
-  const curl = 'curl() { case "$*" in *kv/range*) echo "$ETCD" ;; *) echo "$S3" ;; esac; }\n';
-  const own = Object.fromEntries(env.map(({ name, value }: Tree) => [name, value]));
-  const said = refusal(curl + command[2].replaceAll("$$", "$"), {
-    ...own,
-    PATH: process.env.PATH,
-    ETCD,
-    S3,
-    AFRESH,
-  });
-  expect(said).toEqual(
-    starts ? undefined : expect.stringMatching(/newest=42 .* \| kubectl -n a apply/),
-  );
-});
-
-test.each([
-  ["distributed < milvus 2.6.27 >", 1],
-  ['standalone < milvus 2.6.27; external s3 "s:443" { bucket abc; credentials secret k } >', 1],
-  ['standalone < milvus 2.6.27; external s3 "s:443" { bucket abc } >', 0],
-  ["standalone < milvus 2.6.27; storage embedded-etcd >", 0],
-  ["standalone < milvus 2.6.27; config { etcd.metaSubPath m } >", 0],
-])("Kubernetes asks only where the answer is certain: %s", (body, count) => {
-  expect(storeChecks(body)).toHaveLength(count);
 });

@@ -10,5 +10,6 @@ export const subchartMessages = {
   account: message`all Milvus roles share one ServiceAccount, so "${"key"}" has the value "${"value"}" for all`,
   unused: message`"${"setting"}" has no effect, because the cluster has no ${"what"}`,
   identity: message`the charts ignore "cluster-name", and name the queue after their release`,
+  dataCheck: message`--target ${"target"} has no data check`,
   claim: message`${"component"} cannot use the existing claim ${"claim"}`,
 };

@@ -32,6 +32,10 @@ export function checkSubcharts(layout: Installation, output: Output, limits: Rep
   for (const placed of layout.slots) checkStore(placed, limits);
   checkPlacement(layout, output, limits);
   checkClaims(layout, limits);
+  if (layout.deployment.dataCheck === "on") {
+    const help = "Remove `data-check on`, or use `--target k8s`.";
+    limits.dropped("dataCheck", ["dataCheck"], { target: layout.target }, help);
+  }
   for (const added of layout.options.metadata) checkMetadata(added, layout, output, limits);
 }
 

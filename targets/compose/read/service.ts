@@ -1,6 +1,7 @@
 /** Reads one Compose service. */
 import { parseDuration } from "../../../src/model/quantity.ts";
 import { identify, splitWords, withoutScript } from "../../../src/read/cluster/commands.ts";
+import { withoutCheck, withoutCheckSettings } from "../../../src/read/cluster/data-check.ts";
 import { fieldsOf, without } from "../../../src/read/fields.ts";
 import {
   entriesAt,
@@ -26,7 +27,9 @@ export const readFields: ReadonlySet<string> = new Set(
 export function readService(name: string, node: YamlNode, project: Project): Workload {
   const value = (...path: readonly string[]) => valueAt(project, node, ...path);
   const image = value("image");
-  const written = ["entrypoint", "command"].flatMap((key) => wordsOf(get(node, key), project));
+  const written = withoutCheck(
+    ["entrypoint", "command"].flatMap((key) => wordsOf(get(node, key), project)),
+  );
   const stated = project.given.scripts?.get(name);
   const command = stated ? withoutScript(written) : written;
   const policy = get(node, "deploy", "restart_policy");
@@ -85,8 +88,7 @@ export function readService(name: string, node: YamlNode, project: Project): Wor
     countAt: replicas?.at,
     image,
     command,
-    variables: variablesOf(name, node, project),
-    mounts,
+    ...withoutCheckSettings({ variables: variablesOf(name, node, project), mounts }),
     ports: itemsAt(node, "ports").flatMap((one) => portsOf(one, project)),
     limits: { ...resourcesOf(node, project, "limits"), gpu: gpusOf(node) },
     requests: resourcesOf(node, project, "reservations"),

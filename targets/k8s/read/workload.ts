@@ -1,6 +1,7 @@
 /** Reads a Deployment, StatefulSet, Job or Pod, with the Services that lead to it. */
 import { plainWorkload } from "../../../src/read/cluster/cluster.ts";
 import { identify } from "../../../src/read/cluster/commands.ts";
+import { withoutCheck, withoutCheckSettings } from "../../../src/read/cluster/data-check.ts";
 import { fieldsOf, without } from "../../../src/read/fields.ts";
 import {
   claimOf,
@@ -163,9 +164,11 @@ function containerOf(
     { env: itemsAt(container, "env"), envFrom: itemsAt(container, "envFrom") },
     manifests,
   );
-  const command = ["command", "args"]
-    .flatMap((key) => itemsAt(container, key))
-    .map((word) => expanded(word, variables));
+  const command = withoutCheck(
+    ["command", "args"]
+      .flatMap((key) => itemsAt(container, key))
+      .map((word) => expanded(word, variables)),
+  );
   const image = knownAt(container, "image");
   const label = isOurs(object)
     ? textAt(object, "metadata", "labels", "app.kubernetes.io/component")
@@ -189,13 +192,15 @@ function containerOf(
     component: label ?? (product === undefined ? objectName : component),
     image,
     command,
-    variables,
-    mounts: mountsOf(
-      itemsAt(container, "volumeMounts"),
-      itemsAt(template, "spec", "volumes"),
-      manifests,
-      new Map(claims),
-    ),
+    ...withoutCheckSettings({
+      variables,
+      mounts: mountsOf(
+        itemsAt(container, "volumeMounts"),
+        itemsAt(template, "spec", "volumes"),
+        manifests,
+        new Map(claims),
+      ),
+    }),
     ...resourcesOf(get(container, "resources")),
     startSeconds: startSeconds(get(container, "startupProbe") ?? get(container, "livenessProbe")),
     hasHealthCheck:

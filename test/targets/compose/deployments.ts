@@ -27,6 +27,7 @@ export function deployment(draft: Draft): Deployment {
     registries: [],
     jobs: [],
     dependencies: [],
+    dataCheck: "off",
     externals: [],
     connections: [],
     networks: [

@@ -147,6 +147,7 @@ const others: Readonly<Record<string, string>> = {
   "workload index max-degree": vectors("index diskann { «max-degree 512» }"),
   "workload scalars": vectors("«scalars 16Ki»"),
   config: "«config { proxy.maxNameLength 128 }»",
+  "data-check": "data-check «off|on»",
   authorization: "«authorization on»",
   "authorization root": "authorization on { «root secret r» }",
   "tls certificate": "tls server { certificate secret «a|b» }",

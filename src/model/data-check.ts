@@ -1,0 +1,147 @@
+/** What the data check can ask in a deployment, and which part each Milvus role has in it. */
+import { clientLogin, dependencyOf, externalOf, isMilvus } from "./queries.ts";
+import type { Component, Configuration, Dependency, Deployment, Variable } from "./schema.ts";
+
+/** Variables that only the check reads start with this. */
+export const checkPrefix = "DATA_CHECK_";
+
+/**
+ * `mark`: compares the stores and renews their mark. `compare`: only compares them.
+ * `record`: only compares the record, because the role may not connect to the object store.
+ */
+export type Duty = "mark" | "compare" | "record";
+
+/** The roles that delete the objects which the metadata does not know. */
+const collectors: readonly string[] = ["standalone", "mixcoord", "datacoord"];
+
+export function isChecked(component: Component, { dataCheck }: Deployment): boolean {
+  return isMilvus(component) && dataCheck !== "off";
+}
+
+export function dutyOf(component: Component, deployment: Deployment): Duty {
+  if (collectors.includes(component.role)) return "mark";
+  const { product } = dependencyOf(deployment, "objects");
+  const connects = deployment.connections.some(
+    ({ from, to }) => from === component.name && to === product,
+  );
+  return connects ? "compare" : "record";
+}
+
+/** The components that hold the metadata and the objects. */
+export function isCheckedStore({ product }: Component, deployment: Deployment): boolean {
+  return deployment.dependencies.some((one) => one.kind !== "queue" && one.product === product);
+}
+
+/** Whether the store's data outlives its containers. */
+function lasts(deployment: Deployment, kind: Dependency["kind"]): boolean {
+  const { product, placement } = dependencyOf(deployment, kind);
+  const holder = placement === "inside" ? "milvus" : product;
+  return (
+    placement === "external" ||
+    deployment.components.some(
+      (one) => one.product === holder && one.volumes.some(({ persistent }) => persistent),
+    )
+  );
+}
+
+/** The parts of data-check.sh that the stores of this deployment need. */
+export function storeParts(deployment: Deployment): readonly string[] {
+  const { product: queue } = dependencyOf(deployment, "queue");
+  const hasQueueFolder = ["rocksmq", "natsmq"].includes(queue) && lasts(deployment, "queue");
+  return [
+    ...metadataParts(deployment),
+    ...objectParts(deployment),
+    ...(hasQueueFolder ? ["queue", queue] : []),
+    // With `disk off` for both, empty stores are what the program asks for.
+    ...(lasts(deployment, "metadata") || lasts(deployment, "objects") ? ["lasting"] : []),
+    ...(deployment.mode === "distributed" ? ["roles"] : []),
+    ...(deployment.dataNames.others?.some(({ kind }) => kind === "metadata") ? ["own-layout"] : []),
+    ...(namesInFile(deployment).length > 0 ? ["names-in-file"] : []),
+  ];
+}
+
+function metadataParts(deployment: Deployment): readonly string[] {
+  const { placement } = dependencyOf(deployment, "metadata");
+  if (placement === "inside") return ["embedded", "own-etcd", "etcd-plain"];
+  const security = [
+    ...(externalOf(deployment, "metadata")?.tls ? ["etcd-tls"] : []),
+    ...(clientLogin(deployment, "metadata") ? ["etcd-login"] : []),
+  ];
+  return [
+    "etcd-server",
+    placement === "external" ? "external-etcd" : "own-etcd",
+    ...(security.length === 0 ? ["etcd-plain"] : security),
+  ];
+}
+
+/**
+ * curl signs requests to S3 since 7.75. Images of Milvus up to 2.4 may be built on Ubuntu 20.04, whose curl is 7.68
+ * (milvus-io/milvus build/docker/milvus/ubuntu20.04/Dockerfile).
+ */
+const withOldCurl = /^2\.[0-4]\./;
+
+function objectParts(deployment: Deployment): readonly string[] {
+  const { product, placement } = dependencyOf(deployment, "objects");
+  if (placement === "inside") return ["objects", "local"];
+  if (product === "azure" || clientLogin(deployment, "objects") === undefined)
+    return ["no-objects"];
+  const { objectPrefix } = deployment.dataNames;
+  const isPlain = typeof objectPrefix === "string" && /^[\w./-]*$/.test(objectPrefix);
+  return [
+    "objects",
+    "s3",
+    placement === "external" ? "external-s3" : "own-s3",
+    withOldCurl.test(deployment.milvusVersion) ? "own-signature" : "curl-signs",
+    ...(isPlain ? [] : ["odd-prefix"]),
+    ...(authorityFile(deployment) === undefined ? [] : ["private-ca"]),
+  ];
+}
+
+/** Where Milvus has the certificate of the object store's private authority. */
+function authorityFile(deployment: Deployment): string | undefined {
+  const secret = externalOf(deployment, "objects")?.authority;
+  return deployment.components
+    .find(isMilvus)
+    ?.secretFiles.find((one) => one.secret === secret && one.key === "ca.crt")?.path;
+}
+
+/** The keys that the script reads with `setting`. */
+const readKeys: readonly string[] = [
+  "etcd.rootPath",
+  "etcd.metaSubPath",
+  "etcd.auth.userName",
+  "etcd.ssl.tlsCACert",
+  "etcd.ssl.tlsCert",
+  "etcd.ssl.tlsKey",
+  "metastore.type",
+  "minio.bucketName",
+  "minio.rootPath",
+  "minio.region",
+  "localStorage.path",
+];
+
+/** These are repeated as variables, because the script reads only simple values from a file. */
+function namesInFile({ configuration }: Deployment): Configuration["settings"] {
+  const { file, settings } = configuration;
+  return file === undefined ? [] : settings.filter(({ key }) => readKeys.includes(key));
+}
+
+/** What the script cannot learn from Milvus' own variables. */
+export function checkVariables(duty: Duty, deployment: Deployment): readonly Variable[] {
+  const values: readonly (readonly [string, string | undefined])[] = [
+    ["DOES", duty === "mark" ? undefined : duty],
+    ["CA", authorityFile(deployment)],
+    ...namesInFile(deployment).map(
+      ({ key, value }) => [key.toUpperCase().replaceAll(".", "_"), String(value)] as const,
+    ),
+  ];
+  return values.flatMap(([name, value]) =>
+    value === undefined ? [] : { name: checkPrefix + name, value },
+  );
+}
+
+/** Seconds between two looks at the stores. Large clusters have many keys to count, and clouds bill each request. */
+export function lookSeconds(deployment: Deployment): number {
+  const isSmall = deployment.mode === "standalone" && !externalOf(deployment, "objects");
+  return isSmall ? 10 : 60;
+}

@@ -1,0 +1,641 @@
+/** The data check against a real etcd and a real MinIO, through the states that stores can be in. */
+import { existsSync, mkdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
+import { dirname } from "node:path";
+import { afterAll, test as base, beforeAll, describe, vi } from "vitest";
+import { containerOf, Machine } from "../support/data-check.ts";
+import {
+  collectionKeys,
+  freePort,
+  login,
+  segmentKeys,
+  segmentObjects,
+  startEtcd,
+  startMinio,
+  usedKeys,
+} from "./stores.ts";
+import { isThere, run, withOracle } from "./support.ts";
+
+let etcd: Awaited<ReturnType<typeof startEtcd>>;
+let minio: Awaited<ReturnType<typeof startMinio>>;
+let clusters = 0;
+
+/** A cluster with its own root path, bucket and record. */
+class Cluster extends Machine {
+  readonly name = `cluster-${++clusters}`;
+  program = "standalone < milvus 2.6.27 >";
+  target = "compose";
+  /** What an override file sets. */
+  variables = {
+    ETCD_ENDPOINTS: etcd.address,
+    ETCD_ROOT_PATH: this.name,
+    MINIO_ADDRESS: minio.address,
+    MINIO_BUCKET_NAME: this.name,
+    MINIO_ACCESS_KEY_ID: login.user,
+    MINIO_SECRET_ACCESS_KEY: login.password,
+  };
+
+  container({ program = this.program, role, values, ...more } = {}) {
+    const { script, variables } = containerOf(`cluster a ${program}`, this.target, role, values);
+    const all = Object.entries({ ...variables, ...this.variables, ...more });
+    return {
+      script,
+      variables: Object.fromEntries(all.filter(([, value]) => value !== undefined)),
+    };
+  }
+  up = (options) => this.run(this.container(options));
+  /** `docker compose run --rm data-check` */
+  byHand = (options) => this.run(this.container(options), []);
+  /** Returns once Milvus runs. */
+  async keepRunning(options) {
+    const container = this.container({ DATA_CHECK_SECONDS: "1", ...options });
+    const running = this.start(container, ["sh", "-c", "echo runs; exec sleep 600"]);
+    await until(() => running.log.includes("runs"));
+    return running;
+  }
+
+  async fill(id = 41) {
+    await minio.create(this.name).catch(() => undefined);
+    await minio.add(this.name, segmentObjects(id));
+    await etcd.add(this.name, [...usedKeys, ...segmentKeys(id)]);
+  }
+  async copy() {
+    return { keys: await etcd.read(this.name), objects: await minio.read(this.name) };
+  }
+  async restore({ keys, objects }) {
+    if (keys) await etcd.clear(this.name).then(() => etcd.add(this.name, keys));
+    if (objects) await minio.clear(this.name).then(() => minio.add(this.name, objects));
+  }
+  /** Fills and starts it, and returns a copy of its stores. */
+  async used(id) {
+    await this.fill(id);
+    if ((await this.up()) !== "starts") throw new Error(await this.up());
+    return this.copy();
+  }
+  write(path, text) {
+    mkdirSync(dirname(this.at(path)), { recursive: true });
+    writeFileSync(this.at(path), text);
+  }
+}
+
+const fixture = async (use) => {
+  const cluster = new Cluster();
+  await use(cluster);
+  cluster.remove();
+};
+const test = base.extend({
+  // biome-ignore lint/correctness/noEmptyPattern: Vitest requires the pattern
+  cluster: ({}, use) => fixture(use),
+  // biome-ignore lint/correctness/noEmptyPattern: Vitest requires the pattern
+  other: ({}, use) => fixture(use),
+});
+
+const until = (condition) => vi.waitUntil(condition, { timeout: 50_000, interval: 100 });
+/** Marks tell the time in seconds. */
+const nextSecond = () => new Promise((resolve) => setTimeout(resolve, 1000));
+const unmarked = ({ keys, objects }) => ({
+  keys: keys.filter((key) => !key.startsWith("milvusc/")),
+  objects: Object.fromEntries(Object.entries(objects).filter(([name]) => !name.endsWith("mark"))),
+});
+
+/** What is restored over stores that have been started twice, from the first start and from another cluster. */
+const states = [
+  ["nothing", () => ({}), /^starts$/],
+  ["both from one earlier copy", ({ old }) => old, /^starts .* older than the last ones/],
+  ["a bucket without its mark", ({ now }) => ({ objects: unmarked(now).objects }), /^starts$/],
+  ["both without marks", ({ now }) => unmarked(now), /^starts$/],
+  [
+    "an etcd whose collections were all dropped",
+    ({ now }) => ({ keys: now.keys.filter((key) => !/\/4[12]\b/.test(key)) }),
+    /^starts$/,
+  ],
+  ["an empty etcd", () => ({ keys: [] }), /not started: etcd is empty .* was in use on 2/],
+  ["the etcd of an empty Milvus", () => ({ keys: usedKeys }), /not started: etcd is empty/],
+  [
+    "an older etcd",
+    ({ old }) => ({ keys: old.keys }),
+    /not started: etcd is a copy from 2.*, older/,
+  ],
+  [
+    "an etcd from before the first mark",
+    ({ old }) => ({ keys: unmarked(old).keys }),
+    /not started: etcd is of another cluster .* or a copy from before 2/,
+  ],
+  [
+    "a foreign etcd",
+    ({ foreign }) => ({ keys: foreign.keys }),
+    /not started: etcd is of another cluster/,
+  ],
+  [
+    "a foreign etcd, and no mark",
+    ({ foreign, now }) => ({ keys: foreign.keys, objects: unmarked(now).objects }),
+    /not started: .* has segments that etcd does not know/,
+  ],
+  ["an empty bucket", () => ({ objects: {} }), /not started: etcd has collections, but the bucket/],
+  [
+    "an older bucket",
+    ({ old }) => ({ objects: old.objects }),
+    /not started: the bucket .* is a copy from 2/,
+  ],
+  [
+    "a foreign bucket",
+    ({ foreign }) => ({ objects: foreign.objects }),
+    /not started: etcd is of another/,
+  ],
+];
+
+function storeStates() {
+  describe.for([
+    ["compose", "2.6.27"],
+    ["k8s", "2.4.24"],
+  ])("%s, Milvus %s", ([target, version]) => {
+    test.for(states)("%s", async ([, restored, expected], { cluster, other, expect }) => {
+      Object.assign(cluster, { target, program: `standalone < milvus ${version} >` });
+      cluster.write("var/lib/milvus/rdb_data/CURRENT", "");
+      const old = await cluster.used(41);
+      const foreign = await other.used(77);
+      await nextSecond();
+      const now = await cluster.used(42);
+      await cluster.restore(restored({ old, now, foreign }));
+      const before = await cluster.copy();
+      const said = await cluster.up();
+      // Kubernetes has no record of the last start.
+      const isStart = expected.source.startsWith("^starts");
+      expect(said).toMatch(isStart && target === "k8s" ? /^starts$/ : expected);
+      if (isStart) return;
+      expect(said).toMatch(/No data was changed\.\n.*Check.*\n.*To start afresh.*\n.*\n$/);
+      expect(await cluster.copy()).toEqual(before);
+      await cluster.restore(now);
+      expect(await cluster.up()).toBe("starts");
+    });
+  });
+
+  test("a first start leaves no mark and no record, however far it came", async ({
+    cluster,
+    expect,
+  }) => {
+    expect(await cluster.up()).toBe("starts");
+    await minio.create(cluster.name);
+    await minio.add(cluster.name, { "files/wp/1/0/0.blk": "log" });
+    await etcd.add(cluster.name, usedKeys);
+    expect(await cluster.up()).toBe("starts");
+    expect((await cluster.copy()).keys).toEqual(usedKeys);
+    expect(await cluster.up({ program: "standalone < storage etcd(3), kafka >" })).toBe("starts");
+  });
+
+  test("an adoption under wrong names is refused, and not remembered", async ({
+    cluster,
+    expect,
+  }) => {
+    await cluster.fill();
+    expect(await cluster.up({ ETCD_ROOT_PATH: "cluster" })).toContain("etcd does not know");
+    expect(await cluster.up({ MINIO_BUCKET_NAME: "absent" })).toContain("empty or missing");
+    expect(await cluster.up({ MINIO_ROOT_PATH: "file" })).toContain("empty or missing");
+    expect(await cluster.up()).toBe("starts");
+  });
+
+  test("collections without segments need their bucket", async ({ cluster, expect }) => {
+    await etcd.add(cluster.name, collectionKeys(41));
+    expect(await cluster.up()).toContain("empty or missing");
+    await minio.create(cluster.name);
+    expect(await cluster.up()).toBe("starts");
+  });
+
+  test("an empty RocksMQ is refused beside collections", async ({ cluster, expect }) => {
+    cluster.program = "standalone < milvus 2.6.27; storage rocksmq >";
+    expect(await cluster.up()).toBe("starts");
+    await cluster.fill();
+    expect(await cluster.up()).toContain("the queue in /var/lib/milvus/rdb_data");
+    cluster.write("var/lib/milvus/rdb_data/CURRENT", "");
+    expect(await cluster.up()).toBe("starts");
+  });
+
+  test("stores inside Milvus are compared by their files", async ({ cluster, expect }) => {
+    cluster.program = "standalone < milvus 2.6.27; storage embedded-etcd, local >";
+    const [db, mark] = ["var/lib/milvus/etcd/member/snap/db", "var/lib/milvus/data/milvusc-mark"];
+    // The script asks this address while the embedded etcd runs.
+    const up = async () => {
+      const { script, variables } = cluster.container();
+      return cluster.run({
+        script: script.replace("localhost:2379", `127.0.0.1:${await freePort()}`),
+        variables,
+      });
+    };
+    expect(await up()).toBe("starts");
+    cluster.write("var/lib/milvus/data/files/insert_log/41/1/2/0/3", "rows");
+    cluster.write(db, `\0${cluster.name}/${collectionKeys(77)}\0`);
+    expect(await up()).toContain("etcd does not know");
+    cluster.write(db, `\0${cluster.name}/${collectionKeys(41)}\0`);
+    expect(await up()).toBe("starts");
+    const old = readFileSync(cluster.at(mark));
+    expect(await up()).toBe("starts");
+    cluster.write(mark, old);
+    expect(await up()).toMatch(/not started: the folder .* is a copy/);
+    rmSync(cluster.at("var/lib/milvus/etcd"), { recursive: true });
+    expect(await up()).toContain("etcd is empty");
+    rmSync(cluster.at("var/lib/milvus/data"), { recursive: true });
+    expect(await up()).toContain("has held collections");
+  });
+}
+
+function record() {
+  const rocksmq = "standalone < milvus 2.6.27; storage rocksmq >";
+
+  test("a project that has held data does not start empty", async ({ cluster, expect }) => {
+    await cluster.used();
+    await cluster.restore({ keys: usedKeys, objects: {} });
+    expect(await cluster.up()).toMatch(/has held collections.*down -v/s);
+  });
+
+  test("nor if its bucket cannot be asked", async ({ cluster, expect }) => {
+    cluster.program = 'standalone < milvus 2.6.27; external s3 "127.0.0.1:9" { bucket abc } >';
+    await cluster.fill();
+    expect(await cluster.up()).toMatch(/^starts .*not checked: the object store/);
+    await cluster.restore({ keys: [] });
+    expect(await cluster.up()).toContain("has held collections");
+  });
+
+  test("unless no store has a disk", async ({ cluster, expect }) => {
+    cluster.program = "standalone < milvus 2.6.27; storage etcd { disk off }, minio { disk off } >";
+    await cluster.used();
+    await cluster.restore({ keys: [], objects: {} });
+    expect(await cluster.up()).toBe("starts");
+  });
+
+  test("every role refuses another queue, until the record is forgotten", async ({
+    cluster,
+    expect,
+  }) => {
+    await cluster.used();
+    const program = "distributed < milvus 2.6.27; storage kafka >";
+    for (const role of ["mixcoord", "proxy", "datanode"])
+      expect(await cluster.up({ program, role })).toMatch(
+        /data is in ".*woodpecker.*rm -f \/data\/is/s,
+      );
+    rmSync(cluster.at("data-check/is"));
+    expect(await cluster.up({ program, role: "mixcoord" })).toBe("starts");
+    expect(await cluster.up()).toMatch(/data is in ".*kafka/);
+  });
+
+  test.for([
+    ["0.2", { is: "etcd(1)/$R minio(1)/a-bucket/files woodpecker\n" }],
+    [
+      "0.3",
+      {
+        is: "etcd(1)/$R minio(1)/a-bucket/files woodpecker\n",
+        values: "etcd(1)/by-dev minio(1)/a-bucket/files woodpecker/by-dev\n",
+        held: "etcd(1)/by-dev minio(1)/a-bucket/files woodpecker/by-dev in etcd, minio\n",
+      },
+    ],
+  ])("the record of %s protects", async ([, files], { cluster, expect }) => {
+    for (const [name, text] of Object.entries(files)) cluster.write(`data-check/${name}`, text);
+    if (files.held) expect(await cluster.up()).toContain("has held collections");
+    await cluster.fill();
+    expect(await cluster.up({ program: rocksmq })).toContain("the data is in");
+    expect(await cluster.up()).toBe("starts");
+  });
+
+  test.for([
+    ["etcd", { keys: [] }],
+    ["the objects", { objects: {} }],
+    ["both stores", { keys: [], objects: {} }],
+  ])("ACCEPT=1 starts afresh without %s, once", async ([, lost], { cluster, expect }) => {
+    await cluster.used();
+    await cluster.restore(lost);
+    expect(await cluster.byHand()).toContain("  docker compose run --rm -e ACCEPT=1 data-check\n");
+    expect(await cluster.byHand({ ACCEPT: "1" })).toBe("starts");
+    expect([await cluster.up(), await cluster.up()]).toEqual(["starts", "starts"]);
+    await cluster.used(42);
+    await cluster.restore(lost);
+    expect(await cluster.up()).toContain("not started");
+  });
+
+  test("ACCEPT=1 counts neither for other stores, nor later, nor for a running Milvus", async ({
+    cluster,
+    expect,
+  }) => {
+    await cluster.used();
+    const running = await cluster.keepRunning();
+    await cluster.byHand({ ACCEPT: "1" });
+    await cluster.restore({ keys: [] });
+    expect(await running.ended).toBe("SIGKILL");
+    expect(await cluster.up({ program: rocksmq })).toContain("not started");
+    utimesSync(cluster.at("data-check/afresh"), 0, 0);
+    expect(await cluster.up()).toContain("not started");
+  });
+
+  test("by hand, and in other roles, the check writes nothing", async ({ cluster, expect }) => {
+    await cluster.fill();
+    const before = await cluster.copy();
+    expect(await cluster.byHand()).toBe("starts");
+    expect(await cluster.up({ program: "distributed < milvus 2.6.27 >", role: "datanode" })).toBe(
+      "starts",
+    );
+    expect([await cluster.copy(), existsSync(cluster.at("data-check/is"))]).toEqual([
+      before,
+      false,
+    ]);
+    expect(await cluster.byHand({ ETCD_ENDPOINTS: `127.0.0.1:${await freePort()}` })).toMatch(
+      /^starts .*not checked/,
+    );
+  });
+
+  test("Kubernetes takes the printed consent once, and that of 0.3", async ({
+    cluster,
+    expect,
+  }) => {
+    cluster.target = "k8s";
+    const consenting = (newest) => cluster.up({ values: { "data-check-afresh": newest } });
+    await cluster.fill(41);
+    await cluster.restore({ keys: [] });
+    expect(await consenting("40")).toContain("newest=41 ");
+    expect(await consenting("41")).toBe("starts");
+    await cluster.restore({ keys: [] });
+    const [, newest] = /newest=(\S+) .* kubectl -n a apply/.exec(await consenting("41"));
+    expect(readFileSync(cluster.at("dev/termination-log"), "utf8")).toContain("etcd is empty");
+    expect([await consenting(newest), await cluster.up()]).toEqual(["starts", "starts"]);
+    await cluster.restore({ keys: [] });
+    expect(await consenting(newest)).toContain("not started");
+    expect(await cluster.up({ values: { "data-check": "etcd(3)/x" } })).toContain(
+      'data is in "etcd(3)/x"',
+    );
+  });
+}
+
+function settings() {
+  const unset = { ETCD_ROOT_PATH: undefined, MINIO_BUCKET_NAME: undefined };
+
+  test.for([
+    [
+      "user.yaml",
+      (name) => `etcd:\n  rootPath: "${name}" # ours\r\nminio:\n  bucketName: ${name}\n`,
+    ],
+    ["user.yaml", (name) => `etcd.rootPath: ${name}\nminio: {bucketName: '${name}', port: 9000}\n`],
+    [
+      "milvus.yaml",
+      (name) =>
+        `etcd:\n  rootPath: ${name}\n# a\ntikv:\n  rootPath: b\nminio:\n  bucketName: ${name}\n`,
+    ],
+  ])("names in a mounted %s", async ([file, text], { cluster, expect }) => {
+    cluster.write(`milvus/configs/${file}`, text(cluster.name));
+    Object.assign(cluster.variables, unset);
+    expect((await cluster.used()).objects).toHaveProperty(["files/milvusc-mark"]);
+  });
+
+  test("names in other spellings, and in the program", async ({ cluster, expect }) => {
+    cluster.program = `standalone < milvus 2.6.27; config { etcd.rootPath "${cluster.name}"; minio.bucketName absent } >`;
+    Object.assign(cluster.variables, unset, { "minio.bucketName": cluster.name });
+    expect((await cluster.used()).objects).toHaveProperty(["files/milvusc-mark"]);
+  });
+
+  test.for([
+    ["/a//b/", "/a/b", "a/b"],
+    ...["a b (c)+[d]{2}|*?^", "$HOME`x`", "数据"].map((name) => [name, name, name]),
+  ])("the root path and prefix %s", async ([name, root, prefix], { cluster, expect }) => {
+    cluster.program =
+      "standalone < milvus 2.6.27; config { etcd.rootPath env R; minio.rootPath env R } >";
+    await minio.create(cluster.name);
+    await minio.add(cluster.name, segmentObjects(41, prefix));
+    const options = { values: { R: name }, ETCD_ROOT_PATH: undefined };
+    expect(await cluster.up(options)).toContain("etcd does not know");
+    await etcd.add(root, segmentKeys(41));
+    expect([await cluster.up(options), await cluster.up(options)]).toEqual(["starts", "starts"]);
+    expect(await minio.read(cluster.name)).toHaveProperty([`${prefix}/milvusc-mark`]);
+  });
+
+  test("Milvus gets its variables unchanged, also those with dots", async ({ cluster, expect }) => {
+    const container = cluster.container({ "credential.a.key": "x" });
+    const lines = (await cluster.run(container, ["env"])).replace("starts ", "").split("\n");
+    const expected = Object.entries(container.variables).map((one) => one.join("="));
+    expect(lines.filter((line) => !/^(?:PATH|PWD|SHLVL|_)=/.test(line)).sort()).toEqual(
+      expected.sort(),
+    );
+  });
+
+  test("an etcd with TLS and a login", async ({ cluster, expect, onTestFinished }) => {
+    const [key, certificate] = [cluster.at("key"), cluster.at("certificate")];
+    const subject = ["-subj", "/O=test", "-addext", "subjectAltName=IP:127.0.0.1"];
+    run("openssl", [
+      "req",
+      "-x509",
+      "-newkey",
+      "rsa:2048",
+      "-nodes",
+      "-keyout",
+      key,
+      "-out",
+      certificate,
+      ...subject,
+    ]);
+    const address = `127.0.0.1:${await freePort()}`;
+    const own = await startEtcd(await freePort(), [
+      `https://${address}`,
+      `--cert-file=${certificate}`,
+      `--key-file=${key}`,
+    ]);
+    onTestFinished(own.stop);
+    await cluster.fill();
+    await own.add(cluster.name, segmentKeys(41));
+    await own.call("auth/user/add", { name: "root", password: login.password });
+    await own.call("auth/role/add", { name: "root" });
+    await own.call("auth/user/grant", { user: "root", role: "root" });
+    await own.call("auth/enable", {});
+    cluster.program = `standalone < milvus 2.6.27; external etcd "${address}" { tls on { certificate secret c }; credentials secret e } >`;
+    const emitted = Object.keys(cluster.container().variables);
+    const values = [
+      [/CA_?CERT$|TLS_?CERT$/, certificate],
+      [/TLS_?KEY$/, key],
+      [/AUTH_USER/, "root"],
+      [/AUTH_PASSWORD/, login.password],
+    ];
+    for (const [pattern, value] of values)
+      for (const name of emitted.filter((one) => pattern.test(one)))
+        cluster.variables[name] = value;
+    cluster.variables.ETCD_ENDPOINTS = address;
+    expect(await cluster.up()).toBe("starts");
+    expect(await minio.read(cluster.name)).toHaveProperty(["files/milvusc-mark"]);
+    expect(await cluster.up({ ETCD_AUTH_PASSWORD: "wrong" })).toMatch(
+      /^starts .*not checked: etcd answered auth/,
+    );
+  });
+}
+
+/** A folder for the PATH, with a program that runs `script` and can call the real one as `real`. */
+function wrapped(cluster, programs, script) {
+  for (const program of programs) {
+    const real = run("sh", ["-c", `command -v ${program}`]).stdout.trim();
+    mkdirSync(cluster.at("bin"), { recursive: true });
+    writeFileSync(cluster.at(`bin/${program}`), `#!/bin/bash\nreal=${real}\n${script}\n`, {
+      mode: 0o755,
+    });
+  }
+  return { PATH: `${cluster.at("bin")}:${process.env.PATH}` };
+}
+
+function troubles() {
+  test("waits for its own stores, tries each endpoint, and ends at a signal", async ({
+    cluster,
+    expect,
+    onTestFinished,
+  }) => {
+    await cluster.fill();
+    const [dead, port] = [await freePort(), await freePort()];
+    const container = cluster.container({ ETCD_ENDPOINTS: `127.0.0.1:${dead},127.0.0.1:${port}` });
+    const [stopped, patient] = [cluster.start(container), cluster.start(container)];
+    await until(() => [stopped, patient].every(({ log }) => log.includes("waiting for etcd")));
+    stopped.child.kill("SIGTERM");
+    expect(await stopped.ended).toBe("SIGTERM");
+    onTestFinished((await startEtcd(port)).stop);
+    expect([await patient.ended, patient.log]).toEqual([
+      1,
+      expect.stringContaining("etcd does not know"),
+    ]);
+  });
+
+  test("gives up on an external store after 60 seconds", async ({ cluster, expect }) => {
+    const address = `127.0.0.1:${await freePort()}`;
+    const program = `standalone < milvus 2.6.27; external etcd "${address}" >`;
+    // Bash counts its seconds from this value.
+    expect(await cluster.up({ program, ETCD_ENDPOINTS: address, SECONDS: "57" })).toMatch(
+      /^starts .*not checked: no answer/s,
+    );
+  });
+
+  test.for([
+    [403, "<Error><Code>AccessDenied</Code></Error>"],
+    [404, "not found"],
+    [200, "<html>a proxy</html>"],
+    [0, "a connection that is closed"],
+  ])(
+    "a strange answer is no empty store: %s %s",
+    async ([status, text], { cluster, expect, onTestFinished }) => {
+      const server = createServer((_, answer) =>
+        status ? answer.writeHead(status).end(text) : answer.destroy(),
+      );
+      const port = await freePort();
+      server.listen(port, "127.0.0.1");
+      onTestFinished(() => void server.close());
+      const before = await cluster.used();
+      for (const name of ["ETCD_ENDPOINTS", "MINIO_ADDRESS"])
+        expect(await cluster.up({ [name]: `127.0.0.1:${port}` })).toMatch(
+          /^starts data check: not checked/,
+        );
+      expect(await cluster.copy()).toEqual(before);
+    },
+  );
+
+  test("a refused login starts Milvus, and no password is in a log or a command", async ({
+    cluster,
+    expect,
+  }) => {
+    await cluster.fill();
+    const path = wrapped(
+      cluster,
+      ["curl", "sed", "od", "sha256sum"],
+      `echo "$*" >>${cluster.at("commands")}; exec $real "$@"`,
+    );
+    for (const program of ["standalone < milvus 2.6.27 >", "standalone < milvus 2.4.24 >"])
+      expect(await cluster.up({ ...path, program, MINIO_SECRET_ACCESS_KEY: "secret-word" })).toBe(
+        "starts data check: not checked: the object store answered with HTTP 403",
+      );
+    expect(readFileSync(cluster.at("commands"), "utf8")).not.toContain("secret-word");
+  });
+
+  test("an HTTP proxy is not used for its own stores", async ({ cluster, expect }) => {
+    cluster.variables.http_proxy = `http://127.0.0.1:${await freePort()}`;
+    expect((await cluster.used()).objects).toHaveProperty(["files/milvusc-mark"]);
+  });
+
+  test.for([
+    ["is refused", 'printf " HTTP 507"', /^starts .*warning: the mark cannot be written/, 1],
+    ["arrives without an answer", '$real "$@" >/dev/null; exit 56', /^starts .*not checked/, 3],
+  ])("a mark that %s stops no start", async ([, script, expected, most], { cluster, expect }) => {
+    await cluster.used();
+    const path = wrapped(
+      cluster,
+      ["curl"],
+      `case "$*" in *PUT*) ${script} ;; *) exec $real "$@" ;; esac`,
+    );
+    expect(await cluster.up(path)).toMatch(expected);
+    const marks = (await cluster.copy()).keys.filter((key) => key.startsWith("milvusc/"));
+    expect(marks.length).toBeLessThanOrEqual(most);
+    expect(await cluster.up()).toBe("starts");
+  });
+
+  test.for(["first", "later"])(
+    "a kill after any request or write of a %s start",
+    async (start, { cluster, expect }) => {
+      await cluster.fill();
+      const fresh = await cluster.copy();
+      const steps = cluster.at("steps");
+      const path = wrapped(
+        cluster,
+        ["curl", "mv"],
+        `$real "$@"; code=$?; echo >>${steps}; [ "$(wc -l <${steps})" -lt "$STEPS" ] || kill -KILL 0; exit $code`,
+      );
+      let killed = 0;
+      for (let isKilled = true; isKilled; killed++) {
+        if (start === "first") await cluster.restore(fresh);
+        writeFileSync(steps, "");
+        isKilled =
+          (await cluster.start(cluster.container({ ...path, STEPS: String(killed + 1) })).ended) !==
+          0;
+        expect(await cluster.up()).toBe("starts");
+      }
+      expect(killed).toBeGreaterThan(8);
+    },
+  );
+}
+
+function beside() {
+  const markOf = async (cluster) => (await minio.read(cluster.name))["files/milvusc-mark"];
+
+  test("the first collection gets a mark and a record, and later ones a new mark", async ({
+    cluster,
+    expect,
+  }) => {
+    const running = await cluster.keepRunning();
+    await minio.create(cluster.name);
+    await etcd.add(cluster.name, collectionKeys(41));
+    await until(() => existsSync(cluster.at("data-check/held")));
+    const old = await cluster.copy();
+    await etcd.add(cluster.name, collectionKeys(42));
+    await until(async () => (await markOf(cluster)) !== old.objects["files/milvusc-mark"]);
+    await cluster.restore({ keys: old.keys });
+    expect(await running.ended).toBe("SIGKILL");
+    expect(running.log).toContain("Milvus is stopped: etcd is a copy");
+  });
+
+  test("two coordinators renew the mark at once", async ({ cluster, expect }) => {
+    await cluster.fill();
+    const options = { program: "distributed < milvus 2.6.27; mixcoord x2 >", role: "mixcoord" };
+    const both = await Promise.all([cluster.keepRunning(options), cluster.keepRunning(options)]);
+    for (let round = 0; round < 6; round++) {
+      const before = await markOf(cluster);
+      await etcd.add(cluster.name, collectionKeys(100 + round));
+      await until(async () => (await markOf(cluster)) !== before);
+    }
+    expect(both.map(({ log, child }) => [log, child.signalCode])).toEqual(
+      Array(2).fill(["runs\n", null]),
+    );
+  });
+}
+
+const missing = ["etcd", "minio", "curl"].find((program) => !isThere(program));
+
+withOracle(
+  "stores",
+  () => (missing === undefined ? { oracle: undefined } : { reason: `there is no ${missing}` }),
+  () => {
+    beforeAll(async () => {
+      [etcd, minio] = [await startEtcd(await freePort()), await startMinio(await freePort())];
+    }, 120_000);
+    afterAll(() => Promise.all([etcd?.stop(), minio?.stop()]));
+    const options = { concurrent: true, timeout: 180_000 };
+    describe("states of the stores", options, storeStates);
+    describe("the record", options, record);
+    describe("Milvus' settings", options, settings);
+    describe("troubles", options, troubles);
+    describe("beside Milvus", options, beside);
+  },
+);

@@ -1,0 +1,51 @@
+/** ShellCheck reads the data check: its source, and the scripts that are made from it. */
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { containerOf } from "../support/data-check.ts";
+import { isThere, run, withOracle } from "./support.ts";
+
+const bucket = 'external s3 "s3.example.com:443" { bucket abc';
+const programs = [
+  "standalone < milvus 2.6.27 >",
+  'standalone < milvus 2.4.24; storage natsmq; config { minio.rootPath "a b"; etcd.metaSubPath m } >',
+  'standalone < storage embedded-etcd, local, rocksmq; target compose { data all "./v" } >',
+  "standalone < storage embedded-etcd >",
+  "standalone < storage local >",
+  "standalone < storage etcd { disk off }, minio { disk off } >",
+  `standalone < ${bucket} } >`,
+  `standalone < storage rocksmq; ${bucket} } >`,
+  `standalone < ${bucket}; credentials secret s; tls on { ca secret c } } >`,
+  'standalone < external etcd "e:2379" { credentials secret e; tls on { certificate secret c } } >',
+  "distributed < >",
+  `distributed < ${bucket} } >`,
+];
+
+function findings(script) {
+  const { stdout, stderr } = run("shellcheck", ["--shell=bash", "--format=gcc", "-"], {
+    input: script,
+  });
+  return stdout + stderr;
+}
+
+withOracle(
+  "shellcheck",
+  () => (isThere("shellcheck") ? { oracle: undefined } : { reason: "there is no shellcheck" }),
+  () => {
+    test("data-check.sh", () => {
+      expect(findings(readFileSync("src/emit/data-check/data-check.sh", "utf8"))).toBe("");
+    });
+
+    test.each(programs)("%s", (program) => {
+      const role = program.startsWith("standalone") ? "standalone" : "mixcoord";
+      for (const target of ["compose", "k8s"]) {
+        const { script } = containerOf(`cluster a ${program}`, target, role);
+        expect([target, findings(script)]).toEqual([target, ""]);
+        // ShellCheck does not notice a call of a function whose part was left out.
+        const defined = (text) => [...text.matchAll(/^(\w+_\w+)\(\) /gm)].map(([, name]) => name);
+        const all = defined(readFileSync("src/emit/data-check/data-check.sh", "utf8"));
+        const lacking = all.filter((name) => !defined(script).includes(name));
+        expect(lacking.filter((name) => new RegExp(`\\b${name}\\b`).test(script))).toEqual([]);
+      }
+    });
+  },
+);

@@ -1,0 +1,142 @@
+/** A real etcd and a real MinIO on loopback, with what Milvus would write to them. */
+import { execFile, spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, rmSync } from "node:fs";
+import { createServer } from "node:net";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { vi } from "vitest";
+import { oracleFolder } from "./support.ts";
+
+export const login = { user: "operator", password: 'pass "word" \\1:$x' };
+
+export async function freePort() {
+  const server = createServer().listen(0, "127.0.0.1");
+  await once(server, "listening");
+  const { port } = server.address();
+  await promisify(server.close).call(server);
+  return port;
+}
+
+async function launch(program, words, env, isReady) {
+  const cwd = mkdtempSync(join(oracleFolder(), `${program}-`));
+  const child = spawn(program, words, { cwd, env: { ...process.env, ...env }, stdio: "ignore" });
+  await vi.waitUntil(() => isReady().catch(() => false), { timeout: 60_000, interval: 200 });
+  return async () => {
+    child.kill("SIGKILL");
+    await once(child, "exit");
+    rmSync(cwd, { recursive: true, force: true });
+  };
+}
+
+const base64 = (text) => Buffer.from(text).toString("base64");
+
+export async function startEtcd(port, more = []) {
+  const [client, peer] = [port, await freePort()].map((one) => `http://127.0.0.1:${one}`);
+  const call = async (method, body) => {
+    const answer = await fetch(`${client}/v3/${method}`, {
+      method: "POST",
+      body: JSON.stringify(body),
+    });
+    if (!answer.ok) throw new Error(`${method}: ${await answer.text()}`);
+    return answer.json();
+  };
+  const words = [
+    `--listen-client-urls=${[client, ...more.filter((one) => !one.startsWith("-"))]}`,
+    `--advertise-client-urls=${client}`,
+    `--listen-peer-urls=${peer}`,
+    `--initial-advertise-peer-urls=${peer}`,
+    `--initial-cluster=default=${peer}`,
+    ...more.filter((one) => one.startsWith("-")),
+  ];
+  const below = (root) => ({ key: base64(`${root}/`), range_end: base64(`${root}0`) });
+  return {
+    stop: await launch("etcd", words, {}, () => call("kv/range", below("none"))),
+    address: `127.0.0.1:${port}`,
+    call,
+    /** The keys below a root path, without it. */
+    async read(root) {
+      const { kvs = [] } = await call("kv/range", below(root));
+      return kvs.map(({ key }) =>
+        Buffer.from(key, "base64")
+          .toString()
+          .slice(root.length + 1),
+      );
+    },
+    async add(root, keys) {
+      for (const key of keys) await call("kv/put", { key: base64(`${root}/${key}`) });
+    },
+    clear: (root) => call("kv/deleterange", below(root)),
+  };
+}
+
+/** Anybody may use its buckets, so that the tests need no signatures. A wrong signature is still refused. */
+export async function startMinio(port) {
+  const url = `http://127.0.0.1:${port}`;
+  const env = {
+    MINIO_ROOT_USER: login.user,
+    MINIO_ROOT_PASSWORD: login.password,
+    MINIO_BROWSER: "off",
+    MINIO_UPDATE: "off",
+  };
+  const signed = (...words) =>
+    promisify(execFile)("curl", [
+      ...["-fsS", "--noproxy", "*", "--aws-sigv4", "aws:amz:us-east-1:s3"],
+      ...["-u", `${login.user}:${login.password}`, "-H", "x-amz-content-sha256: UNSIGNED-PAYLOAD"],
+      ...words,
+    ]);
+  const request = async (method, path, body) => {
+    const escaped = path.split("/").map(encodeURIComponent).join("/");
+    const answer = await fetch(`${url}/${escaped}`, { method, body });
+    if (!answer.ok) throw new Error(`${method} ${path}: ${await answer.text()}`);
+    return answer.text();
+  };
+  const names = async (bucket) => {
+    const listed = await (await fetch(`${url}/${bucket}?list-type=2`)).text();
+    return [...listed.matchAll(/<Key>(.*?)<\/Key>/g)].map(([, name]) => name);
+  };
+  const words = ["server", "data", "--address", `127.0.0.1:${port}`];
+  return {
+    stop: await launch("minio", words, env, () => signed(`${url}/`)),
+    address: `127.0.0.1:${port}`,
+    async create(bucket) {
+      const Resource = [`arn:aws:s3:::${bucket}`, `arn:aws:s3:::${bucket}/*`];
+      const Statement = [{ Effect: "Allow", Principal: "*", Action: "s3:*", Resource }];
+      const policy = JSON.stringify({ Version: "2012-10-17", Statement });
+      await signed("-X", "PUT", `${url}/${bucket}`);
+      await signed(
+        "-X",
+        "PUT",
+        "-d",
+        policy,
+        "-H",
+        "Content-Type: text/plain",
+        `${url}/${bucket}?policy=`,
+      );
+    },
+    /** The objects of a bucket, by name. */
+    async read(bucket) {
+      const read = async (name) => [name, await request("GET", `${bucket}/${name}`)];
+      return Object.fromEntries(await Promise.all((await names(bucket)).map(read)));
+    },
+    async add(bucket, objects) {
+      for (const [name, text] of Object.entries(objects))
+        await request("PUT", `${bucket}/${name}`, text);
+    },
+    async clear(bucket) {
+      for (const name of await names(bucket)) await request("DELETE", `${bucket}/${name}`);
+    },
+  };
+}
+
+/** The keys of a Milvus that has started, and of one with a flushed collection. */
+export const usedKeys = ["meta/root-coord/credential/users/root"];
+export const collectionKeys = (id) => [`meta/root-coord/database/collection-info/1/${id}`];
+export const segmentKeys = (id) => [
+  ...collectionKeys(id),
+  `meta/datacoord-meta/s/${id}/1/2`,
+  `meta/datacoord-meta/binlog/${id}/1/2/0`,
+];
+export const segmentObjects = (id, prefix = "files") => ({
+  [`${prefix}/insert_log/${id}/1/2/0/3`]: "rows",
+});
