@@ -20,7 +20,11 @@ export function security(draft: Draft): Maybe[] {
   const [logins, tls] = ["authorizationEnabled", "tlsMode"].map((name) => {
     const value = settingOf(draft.view, `common.security.${name}`);
     if (value !== undefined && fixedText(draft, value, name) === undefined)
-      draft.obstacles.push({ what: `${name} is not known: set it in .env`, span: value.at });
+      draft.obstacles.push({
+        what: `${name} is not known`,
+        span: value.at,
+        help: "Set its variable in .env.",
+      });
     return value;
   });
   const mode = [undefined, "server", "mutual"][Number(resolvedOf(tls))];
@@ -99,10 +103,7 @@ export function config(draft: Draft, plain: Deployment): Maybe {
     const isRead = found !== undefined && isReadBy(version, found);
     // A copied milvus.yaml is full of keys of other releases, and nobody chose them.
     if (!isRead && from !== "file") return undefined;
-    if (!isRead && !isCheck) {
-      draft.omitted.push({ what: `${key}: Milvus ${version} does not read it`, span: at });
-      return undefined;
-    }
+    if (!isRead && !isCheck) return undefined;
     const isFlag = found?.type === "bool" && /^(?:true|false|[tf01])$/i.test(value.text);
     const argument = isFlag
       ? String(isTrue(value))

@@ -12,7 +12,7 @@ import { groupBy } from "../text/lists.ts";
 import type { SourceFile, Span } from "../text/source.ts";
 import { componentSettings } from "./components.ts";
 import { config, security } from "./config.ts";
-import type { Dialect, Draft, Note } from "./draft.ts";
+import type { Dialect, Draft, Note, Obstacle } from "./draft.ts";
 import { publications } from "./ports.ts";
 import {
   block,
@@ -38,7 +38,7 @@ export interface Decompiled {
   /** The place in the YAML that a span of the program comes from. */
   origin(span: Span): Span | undefined;
   readonly omitted: readonly Note[];
-  readonly obstacles: readonly Note[];
+  readonly obstacles: readonly Obstacle[];
   readonly tasks: readonly Note[];
 }
 

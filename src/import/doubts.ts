@@ -1,63 +1,128 @@
 /** What keeps any program from being proven right for a view. */
+
 import { isReleaseAtLeast, releaseOf } from "../catalog/images.ts";
-import { lineName, lineNamed } from "../catalog/version.ts";
+import { lineName, lineNamed, lines } from "../catalog/version.ts";
 import { resolvedOf, type Value } from "../read/value.ts";
-import { doubtsAbout, type Store, type View, type Workload } from "../read/view.ts";
-import type { Note } from "./draft.ts";
+import { type Doubt, doubtsOf, type Store, type View, type Workload } from "../read/view.ts";
+import { type Span, textOf } from "../text/source.ts";
+import type { Obstacle } from "./draft.ts";
 import { serversOf } from "./stores.ts";
 
-export function doubts(view: View): Note[] {
+export function doubts(view: View): Obstacle[] {
   // The version decides which stores Milvus uses by default.
   const version = aboutVersion(view.milvus);
   if (version.length > 0) return version;
-  return view.stores.flatMap((store) => [
-    ...aboutData(view, store),
-    ...serversOf(view, store).flatMap(aboutImage),
-  ]);
+  return [
+    ...view.workloads
+      .filter(({ count, product }) => count === 0 && isNeeded(view, product))
+      .map(turnedOff),
+    ...view.stores.flatMap((store) => [
+      ...aboutData(view, store),
+      ...serversOf(view, store).flatMap(aboutImage),
+    ]),
+  ];
 }
 
-function aboutVersion(milvus: Value): Note[] {
+function aboutVersion(milvus: Value): Obstacle[] {
   const version = resolvedOf(milvus);
   if (version !== undefined && lineNamed(lineName(version))) return [];
-  const what =
-    version === undefined
-      ? "the Milvus version is not known: pass the one that runs as --milvus VERSION"
-      : `milvusc does not support Milvus ${version}`;
-  return [{ what, span: milvus.at }];
+  const span = milvus.at;
+  if (version === undefined) {
+    const help = "Pass the version that runs as --milvus VERSION.";
+    return [{ what: "the Milvus version is not known", span, help, kind: "version" }];
+  }
+  const help = `Move to one of ${lines.map(({ name }) => name).join(", ")} first, as Milvus' manual describes.`;
+  return [{ what: `milvusc does not support Milvus ${version}`, span, help }];
 }
 
-function aboutData({ workloads }: View, store: Store): Note[] {
-  const unknown = doubtsAbout(store).map((why) => ({
-    what: `it is not known where the data is: ${why}`,
-    span: store.unread.find((one) => one.why === why)?.at,
+/** Whether nothing else does the work of the product's workloads that have no containers. */
+function isNeeded({ workloads, stores }: View, product: string | undefined): boolean {
+  const isUsed = product === "milvus" || stores.some((store) => store.product === product);
+  return isUsed && !workloads.some((one) => one.product === product && one.count > 0);
+}
+
+function turnedOff({ name, countAt, at }: Workload): Obstacle {
+  return {
+    what: `${name} is turned off: it has no replicas, or its profile is not active`,
+    span: countAt ?? at,
+    help: "Turn it on as it is when Milvus runs. Put the variables that do so into .env.",
+  };
+}
+
+function aboutData(view: View, store: Store): Obstacle[] {
+  const unknown = doubtsOf(store).map((doubt) => ({
+    what: `it is not known where the data is: ${doubt.why}`,
+    span: doubt.at ?? store.at,
+    ...cureOf(doubt, view),
   }));
   if (unknown.length > 0) return unknown;
 
-  const isInPod = store.kind === "queue" && workloads.some(({ isInstalled }) => isInstalled);
+  const isInPod = store.kind === "queue" && view.workloads.some(({ isInstalled }) => isInstalled);
   const help = isInPod
-    ? "first stop all writers, flush every collection, and turn its `persistence` on"
-    : "copy it to a volume first";
+    ? "First stop all writers, flush every collection, and turn its `persistence` on."
+    : "Restore a backup into a new cluster: see docs/backups.md.";
   return store.disks
     .filter(({ kind }) => kind === "none")
     .map(({ path, workload }) => ({
-      what: `${store.product} keeps ${path} inside the container of ${workload}: ${help}`,
-      span: workloads.find(({ name }) => name === workload)?.at,
+      what: `${store.product} keeps ${path} inside the container of ${workload}`,
+      span: view.workloads.find(({ name }) => name === workload)?.at,
+      help,
+      kind: "unsaved",
+      workload,
     }));
+}
+
+function cureOf({ cause, at }: Doubt, view: View): Pick<Obstacle, "help" | "kind" | "workload"> {
+  const other = view.neighbours.find((one) => one.product === "milvus" && one.at === at);
+  if (other !== undefined || (cause === undefined && (view.clusters ?? 1) > 1))
+    return {
+      help: "Import a copy that has only one of them.",
+      kind: "foreign",
+      workload: other?.name,
+    };
+  if (cause?.kind === "script")
+    return {
+      help: "Import a copy that has the script's effect as variables.",
+      kind: "script",
+      workload: cause.subject,
+    };
+  if (cause?.kind === "missing")
+    return {
+      help: `Put ${cause.subject} in its place, or run the import where the cluster is started.`,
+    };
+  if (cause?.kind === "file")
+    return {
+      help: `Make ${cause.subject} readable. --root FOLDER allows files outside this folder.`,
+    };
+  if (cause?.subject === "build") {
+    const workload = view.workloads.find(({ node }) => node?.fields?.has("build"))?.name;
+    return { help: "Import a copy that names the built image.", kind: "script", workload };
+  }
+  if (cause?.subject === "volumes_from") return { help: "Write the mounts in `volumes`." };
+  return {
+    help: "Write the value out, as it is when Milvus runs.",
+    kind: cause?.kind === "field" || hasVariable(at) ? "unresolved" : undefined,
+  };
+}
+
+function hasVariable(at: Span | undefined): boolean {
+  return at !== undefined && textOf(at).includes("$");
 }
 
 /** Earlier releases exit on `--console-address`, with which programs start MinIO. */
 const oldestMinio = "RELEASE.2021-07-08T01-15-01Z";
 
 /** Another release of a store may not read its data, so the image must be known. */
-function aboutImage({ name, product, image, isInstalled, at }: Workload): Note[] {
+function aboutImage({ name, product, image, isInstalled, at }: Workload): Obstacle[] {
   const text = resolvedOf(image);
   const release = releaseOf(text ?? "");
-  const span = image?.at ?? at;
-  if (text === undefined || (isInstalled && release === "" && !text.includes("@")))
-    return [
-      { what: `the image of ${name} is not known: write the one that runs, with its tag`, span },
-    ];
+  const place = { span: image?.at ?? at, kind: "foreign", workload: name } as const;
+  if (text === undefined || (isInstalled && release === "" && !text.includes("@"))) {
+    const help = "Write the image that runs, with its tag.";
+    return [{ what: `the image of ${name} is not known`, help, ...place }];
+  }
   const isOld =
     product === "minio" && release.startsWith("RELEASE") && !isReleaseAtLeast(release, oldestMinio);
-  return isOld ? [{ what: `programs need MinIO ${oldestMinio} or later`, span }] : [];
+  const help = "Update MinIO first.";
+  return isOld ? [{ what: `programs need MinIO ${oldestMinio} or later`, help, ...place }] : [];
 }

@@ -11,6 +11,20 @@ export interface Note {
   readonly component?: string | undefined;
 }
 
+/** Why there is no program, and what to do about it. */
+export interface Obstacle {
+  readonly what: string;
+  /** Without it, the report names the first line of the files. */
+  readonly span: Span | undefined;
+  readonly help: string;
+  /**
+   * Lets a format offer a better way on. `script`: the workload sets things that the files do not show. `unsaved`: its
+   * data is in its container. `foreign`: no program can run it. `unresolved`: the format's tool can fill in the value.
+   */
+  readonly kind?: "version" | "script" | "unsaved" | "foreign" | "unresolved" | undefined;
+  readonly workload?: string | undefined;
+}
+
 export interface Draft {
   readonly view: View;
   readonly name: string;
@@ -21,7 +35,7 @@ export interface Draft {
   /** What the program does not say. */
   readonly omitted: Note[];
   /** Why the program must not replace the files. */
-  readonly obstacles: Note[];
+  readonly obstacles: Obstacle[];
   /** What to do before the switch. */
   readonly tasks: Note[];
 }

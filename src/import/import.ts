@@ -1,6 +1,5 @@
 /** `import`: read the files, write the program, emit it, read that back, and compare the two views. */
 
-import { compareViews } from "../changes/compare.ts";
 import { type Diagnostic, hasErrors, invariant } from "../diagnostics/diagnostic.ts";
 import { produce } from "../emit/produce.ts";
 import { readView } from "../read/read.ts";
@@ -11,12 +10,13 @@ import { accountsOf } from "./accounts.ts";
 import { decompile } from "./decompile.ts";
 import { objectsLeft, whatChanges, whatStays } from "./differences.ts";
 import { doubts } from "./doubts.ts";
-import type { Note } from "./draft.ts";
+import type { Obstacle } from "./draft.ts";
 import { commonEntries } from "./entries.ts";
 import type { Imported } from "./imported.ts";
-import type { HandoverFiles, ImportEntry } from "./importer.ts";
+import type { ImportEntry, Importer, OldFiles, WayOn } from "./importer.ts";
 import { differencesOf } from "./ledger.ts";
 import { movedClients } from "./ports.ts";
+import { inexpressible, movedData, unreadable, unsure } from "./refusals.ts";
 import { renderRefusal, renderReport } from "./report.ts";
 import { settle } from "./settle.ts";
 
@@ -26,7 +26,7 @@ export interface ImportPlan {
   readonly given: Given;
 
   /** Where the files are, for the commands. By default all are in the current folder. */
-  readonly paths?: Pick<HandoverFiles, "folder" | "program" | "exists"> & {
+  readonly paths?: Pick<OldFiles, "folder" | "program" | "root" | "exists"> & {
     nameOf(source: SourceFile): string | undefined;
   };
 }
@@ -45,82 +45,74 @@ export async function importFiles(
   plan: ImportPlan,
 ): Promise<Imported> {
   const { entries, given, paths = here } = plan;
-  const refused = (notes: readonly Note[], diagnostics: readonly Diagnostic[] = []): Imported => ({
-    report: renderRefusal(sources, notes),
+  const refused = (
+    wayOn: Pick<WayOn, "obstacles">,
+    diagnostics: readonly Diagnostic[] = [],
+  ): Imported => ({
+    report: renderRefusal(sources, { steps: [], ...wayOn }, paths.folder),
     diagnostics,
   });
-  // A failed `helm get values` prints nothing, which must not pass for the chart's defaults.
-  if (sources.every(({ text }) => text.trim() === ""))
-    return refused([{ what: "it is empty. For a release without values, pass `{}`" }]);
-  const { value: before, diagnostics } = await readView(sources, entries, given);
-  if (hasErrors(diagnostics)) return refused([{ what: "the file has errors" }], diagnostics);
-  if (before?.mode === undefined)
-    return refused([
-      { what: "it deploys no Milvus, or is in no format that milvusc reads" },
-      ...(before?.unread ?? []).map(({ why, at }) => ({ what: why, span: at })),
-    ]);
-  const entry = entries.find(({ name }) => name === before.target) as ImportEntry;
-  const importer = await entry.importer?.();
-  if (importer === undefined)
-    return refused([
-      { what: "manifests can only be checked: ours have other names and selectors" },
-    ]);
-  const unclear = [...importer.missing(before, given), ...doubts(before)];
-  if (unclear.length > 0) return refused(unclear);
+  const { value: view, diagnostics } = await readView(sources, entries, given);
+  const entry = entries.find(({ name }) => name === view?.target);
+  const importer = await entry?.importer?.();
+  const isEmpty = sources.every(({ text }) => text.trim() === "");
+  if (isEmpty || view?.mode === undefined || entry === undefined || importer === undefined)
+    return refused({ obstacles: unreadable(sources, view, diagnostics) }, diagnostics);
+
+  const { mainFiles = [], companions = [] } = await entry.reader();
+  const old = view.files.flatMap(({ source }) => paths.nameOf(source) ?? []);
+  const files: OldFiles = { ...paths, old, mainFiles, overrides: companions.filter(isYamlName) };
+  const result = await attempt(view, { plan, entry, importer, files });
+  if ("report" in result) return result;
+  return refused(importer.wayOn?.(view, result, files, given) ?? { obstacles: result });
+}
+
+interface Context {
+  readonly plan: ImportPlan;
+  readonly entry: ImportEntry;
+  readonly importer: Importer;
+  readonly files: OldFiles;
+}
+
+async function attempt(
+  before: View,
+  { plan, entry, importer, files }: Context,
+): Promise<Imported | readonly Obstacle[]> {
+  const { given } = plan;
+  const unclear = [...importer.obstacles(before, given), ...doubts(before)];
+  if (unclear.length > 0) return unclear;
 
   const name = resolvedOf(before.place.release ?? before.place.project) ?? "";
   const written = decompile(before, { name, purpose: "import", importer });
-  if (written.obstacles.length > 0) return refused(written.obstacles);
+  if (written.obstacles.length > 0) return written.obstacles;
   const target = await entry.load();
-  const program = settle(written.cluster, paths.program, target);
-  if (program.resolved === undefined) return refused(program.dropped);
+  const program = settle(written.cluster, files.program, target);
+  if (program.resolved === undefined)
+    return program.dropped.map((note) => inexpressible(note, before));
 
-  const files = produce(program.resolved, target, plan);
-  const emitted = files.filter(({ path }) => isYamlName(path));
+  const emitted = produce(program.resolved, target, plan);
   const after = await readBack(
-    emitted.map(({ path, text }) => ({ name: path, text })),
+    emitted.filter(({ path }) => isYamlName(path)).map(({ path, text }) => ({ name: path, text })),
     entry,
     before,
     given,
   );
-  const { changes } = compareViews(before, after, await entry.platform());
-  // The switch deletes no object, and the report lists those that the user has to keep.
-  const risks = changes.filter(
-    ({ rank, code }) =>
-      (rank === "data" && code !== "pruned-namespace") || code === "immutable-field",
-  );
-  if (risks.length > 0)
-    return refused([
-      ...risks.map(({ object, message }) => ({
-        what: `the closest program differs: ${object}: ${message}`,
-      })),
-      ...program.dropped,
-    ]);
-
   const differences = differencesOf(before, after, (view, workload) => [
     ...(workload ? commonEntries(view, workload) : []),
     ...importer.entriesOf(view, workload),
   ]);
-  const unsure = differences.flatMap(({ before: one }) =>
-    one?.mayMoveData && !program.covers(one.value.at) ? one : [],
-  );
-  const why =
-    "cannot be carried over, and may decide where data is. If it does not, import a copy without it";
-  if (unsure.length > 0)
-    return refused(unsure.map(({ name, value }) => ({ what: `${name} ${why}`, span: value.at })));
-  const accounts = accountsOf(differences);
+  const risks = [
+    ...movedData(before, after, await entry.platform()),
+    ...unsure(differences, before, program.covers),
+  ];
+  if (risks.length > 0) return risks;
 
-  const old = before.files.flatMap(({ source }) => paths.nameOf(source) ?? []);
-  const { mainFiles = [], companions = [] } = await entry.reader();
-  const handover = importer.handover(before, after, {
-    ...paths,
-    old,
-    mainFiles,
-    overrides: companions.filter(isYamlName),
-    isPlaceGiven: Object.values(given.place ?? {}).some(Boolean),
-    emitted: files.map(({ path }) => path),
-  });
+  const isPlaceGiven = Object.values(given.place ?? {}).some(Boolean);
+  const handoverFiles = { ...files, isPlaceGiven, emitted: emitted.map(({ path }) => path) };
+  const handover = importer.handover(before, after, handoverFiles, given);
+  const accounts = accountsOf(differences);
   const report = renderReport({
+    stated: [...(given.scripts?.keys() ?? [])],
     stays: whatStays(before, after),
     changes: [...whatChanges(before, after), ...accounts.changed],
     added: accounts.added,
@@ -136,7 +128,7 @@ export async function importFiles(
       ...objectsLeft(before, after),
       ...(hasErrors(program.diagnostics) ? [{ what: "fix the errors of the program" }] : []),
     ],
-    folder: paths.folder,
+    folder: files.folder,
     ...handover,
     advice: [...program.advice, ...handover.advice],
   });

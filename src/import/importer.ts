@@ -2,7 +2,7 @@
 
 import type { TargetEntry } from "../changes/platform.ts";
 import type { Given, View } from "../read/view.ts";
-import type { Dialect, Note } from "./draft.ts";
+import type { Dialect, Obstacle } from "./draft.ts";
 import type { EntriesOf } from "./ledger.ts";
 
 /** An entry of the registry. A format without an importer can only be checked and compared. */
@@ -11,33 +11,52 @@ export interface ImportEntry extends TargetEntry {
 }
 
 export interface Importer extends Dialect {
-  /** What flags must tell, because the files do not. */
-  missing(view: View, given: Given): readonly Note[];
+  /** What the format alone shows to be in the way, such as a flag that is missing. */
+  obstacles(view: View, given: Given): readonly Obstacle[];
+  wayOn?(view: View, obstacles: readonly Obstacle[], files: OldFiles, given: Given): WayOn;
   /** Everything that the files say, other than the names and variables of workloads and the keys of Milvus. */
   readonly entriesOf: EntriesOf;
-  handover(before: View, after: View, files: HandoverFiles): Handover;
+  handover(before: View, after: View, files: HandoverFiles, given: Given): Handover;
 }
 
-export interface HandoverFiles {
+export interface OldFiles {
   /** The folder of the old file, in which all commands run. */
   readonly folder: string;
   /** The program, relative to that folder. */
   readonly program: string;
   /** The old files, relative to that folder. Empty if they came from standard input. */
   readonly old: readonly string[];
-  /** What `build --out` writes, the main file first. */
-  readonly emitted: readonly string[];
   /** The names that the format's tool finds by itself. */
   readonly mainFiles: readonly string[];
   readonly overrides: readonly string[];
+  /** The option `--root`, relative to that folder. */
+  readonly root?: string | undefined;
+  exists(name: string): boolean;
+}
+
+export interface HandoverFiles extends OldFiles {
+  /** What `build --out` writes, the main file first. */
+  readonly emitted: readonly string[];
   /** A flag names the place, so `build` would read another from the old files. */
   readonly isPlaceGiven: boolean;
-  exists(name: string): boolean;
+}
+
+export interface WayOn {
+  /** The same obstacles, with the help of this format. */
+  readonly obstacles: readonly Obstacle[];
+  readonly steps: readonly Step[];
+}
+
+export interface Step {
+  readonly title: string;
+  readonly commands: readonly string[];
 }
 
 export interface Handover {
   /** Sentences about other services, and about what to avoid. */
   readonly advice: readonly string[];
   readonly forward: readonly string[];
+  /** Sentences about what remains to be done by hand after `forward`. */
+  readonly manual?: readonly string[];
   readonly back: readonly string[];
 }

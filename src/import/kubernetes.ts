@@ -100,7 +100,14 @@ export function claims(draft: Draft): Maybe[] {
       !isEmpty(value) &&
       String(value) !== "ReadWriteOnce"
     )
-      obstacles.push({ what: `a program cannot set ${key}, and claims cannot change`, span: at });
+      obstacles.push({
+        what: `a program cannot set ${key}, and claims cannot change`,
+        span: at,
+        help:
+          key === "global.storageClass"
+            ? "Write the class for each store instead."
+            : "Restore a backup into a new cluster: see docs/backups.md.",
+      });
   }
   const all = used(view).flatMap((workload) =>
     workload.mounts.filter(({ kind }) => kind === "claim").map((mount) => ({ ...mount, workload })),

@@ -82,7 +82,8 @@ export function credentials(draft: Draft, store: Store, login: Store["login"]): 
     // The account says where the data is. In a Secret, it could no longer be compared.
     if (store.product === "azure")
       draft.obstacles.push({
-        what: "move the Azure account and its key to one Secret first",
+        what: "the Azure key is in plain text",
+        help: "First move the Azure account and its key to one Secret.",
         span: at,
       });
     const dictated = isDeployed ? draft.importer.loginSecret?.(draft.view) : undefined;

@@ -2,12 +2,15 @@
 
 import { untilFailure } from "../changes/shell.ts";
 import { positionAt } from "../text/lines.ts";
+import { groupBy, listed } from "../text/lists.ts";
 import { shellWord } from "../text/shell.ts";
-import type { SourceFile } from "../text/source.ts";
+import { type SourceFile, spanOf } from "../text/source.ts";
 import type { Note } from "./draft.ts";
-import type { Handover } from "./importer.ts";
+import type { Handover, WayOn } from "./importer.ts";
 
 export interface Report extends Handover {
+  /** The workloads whose start script was not read, but stated. */
+  readonly stated: readonly string[];
   readonly stays: readonly string[];
   readonly changes: readonly string[];
   readonly added: readonly string[];
@@ -17,23 +20,44 @@ export interface Report extends Handover {
 }
 
 export function renderReport(report: Report): string {
-  const enter = report.folder === "." ? [] : [`cd -- ${shellWord(report.folder)}`];
+  const proviso =
+    report.stated.length === 0
+      ? ""
+      : `, if the script of ${listed(report.stated)} sets only what you stated`;
   return [
-    "Same data: the files that this program emits were read back and compared with yours.\n",
+    `Same data${proviso}: the files that this program emits were read back and compared with yours.\n`,
     ...section("Stays", report.stays),
     ...section("Changes", report.changes),
     ...section("Added", report.added),
     ...section("Not carried over", linesOf(report.lost)),
     ...section("Before you switch", linesOf(report.tasks)),
     ...section("Note", report.advice),
-    ...section("To switch", untilFailure([...enter, ...report.forward])),
-    ...section("To go back", untilFailure([...enter, ...report.back])),
+    ...section("To switch", inFolder(report.folder, report.forward)),
+    ...section("Then", report.manual ?? []),
+    ...section("To go back", inFolder(report.folder, report.back)),
   ].join("\n");
 }
 
-export function renderRefusal(sources: readonly SourceFile[], notes: readonly Note[]): string {
+export function renderRefusal(
+  sources: readonly SourceFile[],
+  { obstacles, steps }: WayOn,
+  folder: string,
+): string {
   const names = sources.map(({ name }) => name).join(", ");
-  return section(`Cannot import ${names}`, linesOf(notes)).join("");
+  const start = sources[0] && spanOf(sources[0], 0, 0);
+  const lines = [...groupBy(obstacles, ({ help }) => help)].flatMap(([help, group]) => [
+    ...linesOf(group.map(({ what, span = start }) => ({ what, span }))),
+    `  help: ${help}`,
+  ]);
+  return [
+    ...section(`Cannot import ${names}`, lines),
+    ...steps.flatMap(({ title, commands }) => section(title, inFolder(folder, commands))),
+  ].join("\n");
+}
+
+function inFolder(folder: string, commands: readonly string[]): readonly string[] {
+  const enter = folder === "." || commands.length === 0 ? [] : [`cd -- ${shellWord(folder)}`];
+  return untilFailure([...enter, ...commands]);
 }
 
 function linesOf(notes: readonly Note[]): string[] {

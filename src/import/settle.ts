@@ -59,9 +59,9 @@ export function settle(
   const [resolved] = resolution.resolved;
   const errors = [...resolution.diagnostics, ...(resolved ? target.supports(resolved) : [])]
     .filter(({ severity }) => severity === "error")
-    .map(({ message, primary }) => {
+    .map(({ message, primary, component }) => {
       const chain = around(primary);
-      const note = { what: message, span: chain.find(({ at }) => at)?.at };
+      const note = { what: message, span: chain.find(({ at }) => at)?.at, component };
       return { note, chain, isOptional: chain.some(({ keyword }) => optional.has(keyword)) };
     });
   const covers = (span: Span | undefined): boolean =>

@@ -51,6 +51,7 @@ function external(draft: Draft, store: Store): Statement {
       draft.obstacles.push({
         what: `the files do not say where ${store.product} runs: Milvus dials ${address.text}`,
         span: address.at,
+        help: "Set the address that Milvus uses when it runs. In a container, localhost is that container.",
       });
     const host = text ?? `${store.product}.invalid:443`;
     if (account && !host.includes(".blob.")) return quoted(`${account}.blob.${host}`);

@@ -27,10 +27,25 @@ export const importCommand: Command = {
       summary: "write the program to this new file (default: standard output)",
     },
     ...givenOptions,
+    {
+      name: "script-sets",
+      value: "SERVICE[:NAME=VALUE]",
+      many: true,
+      summary:
+        "a key or variable that the start script of a Compose service sets; SERVICE alone if it sets none",
+    },
+    {
+      name: "external",
+      value: "SERVICE",
+      many: true,
+      summary: "leave a Compose service in the old file; a store that it serves becomes `external`",
+    },
     rootOption,
   ],
   examples: {
     "import a Compose file": "milvusc import docker-compose.yml --out cluster.mvs",
+    "state what a start script sets":
+      "milvusc import compose.yaml --script-sets milvus:minio.bucketName=docs",
     "import a Helm release": "milvusc import values.yaml --release a --namespace b --chart 5.0.19",
   },
   run,
@@ -51,7 +66,8 @@ async function run(call: Call): Promise<number> {
     (name) => name.endsWith(".mvs") || host.kindFollowingLinks(name) === "directory",
   );
   if (wrong !== undefined) throw new UsageError(`${wrong} is not a YAML file`);
-  const sources = new Sources(host, call.value("root"));
+  const root = call.value("root");
+  const sources = new Sources(host, root);
   const files = sources.open(operands);
   const [main] = files;
   if (main === undefined || sources.diagnostics.length > 0) {
@@ -68,12 +84,15 @@ async function run(call: Call): Promise<number> {
     toolVersion: version,
     given: {
       ...givenOf(call),
+      scripts: scriptsOf(call.values("script-sets")),
+      external: call.values("external"),
       load: sources.load,
       folderName: pathOf(main) && paths.basename(folder),
     },
     paths: {
       folder: paths.relative(cwd, folder) || ".",
       program: paths.relative(folder, path),
+      root: root && (paths.relative(folder, paths.resolve(cwd, root)) || "."),
       exists: (name) => host.kindOf(paths.join(folder, name)) !== "nothing",
       nameOf: (source) => pathOf(source) && paths.relative(folder, paths.resolve(cwd, source.name)),
     },
@@ -90,4 +109,19 @@ async function run(call: Call): Promise<number> {
       : `\ncreated ${out}\n`,
   );
   return exitCodes.success;
+}
+
+function scriptsOf(options: readonly string[]): Map<string, Record<string, string>> {
+  const scripts = new Map<string, Record<string, string>>();
+  for (const option of options) {
+    const [, service, name, value = ""] = /^([\w.-]+)(?::([\w.-]+)=(.*))?$/s.exec(option) ?? [];
+    // The command that a refusal prints has these words in place of the real ones.
+    if (service === undefined || name === "NAME" || value === "VALUE")
+      throw new UsageError(
+        "--script-sets needs a service, and a name with its value",
+        "Example: --script-sets milvus:minio.bucketName=docs",
+      );
+    scripts.set(service, { ...scripts.get(service), ...(name && { [name]: value }) });
+  }
+  return scripts;
 }

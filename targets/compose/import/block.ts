@@ -2,6 +2,7 @@
 
 import { productOf } from "../../../src/catalog/products.ts";
 import type { Draft } from "../../../src/import/draft.ts";
+import { membersOf } from "../../../src/import/ledger.ts";
 import { type Maybe, quoted, statement, word } from "../../../src/import/statement.ts";
 import { clientRole, fixedSetting, fixedText, reference } from "../../../src/import/values.ts";
 import { isMilvus } from "../../../src/model/queries.ts";
@@ -38,11 +39,8 @@ export function openBackend({ view, isCheck }: Draft): Maybe {
 }
 
 /** In the order of their numbers, which is that of the drives of an object store. */
-function servicesOf({ workloads }: View, { name }: Component): readonly Workload[] {
-  const numberOf = (one: Workload): number => Number(/\d*$/.exec(one.name)?.[0]);
-  return workloads
-    .filter((one) => one.component === name && one.product && !one.isTask)
-    .sort((a, b) => numberOf(a) - numberOf(b));
+function servicesOf(view: View, { name }: Component): readonly Workload[] {
+  return membersOf(view, name).filter(({ product, isTask }) => product && !isTask);
 }
 
 function nameArgument(draft: Draft, value: Value, write = quoted): string | undefined {
@@ -115,8 +113,13 @@ function placeOf(draft: Draft, mount: Mount): { argument: string; below?: string
   // The commands of the switch verify that a volume of this name exists.
   const name = kind === "volume" ? nameArgument(draft, source) : undefined;
   if (name !== undefined) return { argument: name };
-  const help = "import the output of `docker compose config`, which has the values of variables";
-  draft.obstacles.push({ what: `a program cannot name ${source.text}: ${help}`, span: at });
+  const help = "Import the output of `docker compose config`, which has the values of variables.";
+  draft.obstacles.push({
+    what: `a program cannot name ${source.text}`,
+    span: at,
+    help,
+    kind: "unresolved",
+  });
   return undefined;
 }
 

@@ -4,7 +4,6 @@ import { type Path, textOfNode, treeEntries, valuesBelow } from "../../../src/im
 import { type Entry, entryOf, standardOf } from "../../../src/import/ledger.ts";
 import { commandParts, etcdVariable } from "../../../src/import/options.ts";
 import { isConfidential } from "../../../src/import/passwords.ts";
-import { programOf } from "../../../src/read/cluster/commands.ts";
 import { entriesAt, get, itemsAt, placeOf, textAt, type YamlNode } from "../../../src/read/node.ts";
 import { currentText, known, type Value } from "../../../src/read/value.ts";
 import type { View, Workload } from "../../../src/read/view.ts";
@@ -106,13 +105,18 @@ const optionDefaults: ReadonlyMap<string, string> = new Map([["--address", ":900
 /** Options that say where a process keeps its data. The comparison of the stores has only `--data-dir`. */
 const movingOption = /^(?!--data-dir$).*(?:dir$|config|metadata)/;
 
-function command({ command: words, product }: Workload): Entry[] {
+function command({ command: words, product, node }: Workload): Entry[] {
   const { operands, options } = commandParts(words);
   const at = words[0]?.at;
   const textOf = (all: readonly Value[]): string => all.map(({ text }) => text).join(" ");
-  const hasScript = programOf(words).words !== words;
+  const written = ["entrypoint", "command"].flatMap((key) => get(node, key) ?? []);
+  const script = written.map(textOfNode).join(" ");
+  // The workload has no script that its owner has stated, and none of the data check.
+  const hasScript = /\b(?:ba|a|da)?sh\b/.test(script) && !written.flatMap(dataCheck)[0];
   return [
-    ...(hasScript ? [entryOf("the script in command", textOf(words), at, { isHidden: true })] : []),
+    ...(hasScript
+      ? [entryOf("the script in command", script, written.at(-1)?.at, { isHidden: true })]
+      : []),
     ...(words.length === 0
       ? []
       : [entryOf("command", textOf(operands), at, { isHidden: hasScript })]),

@@ -1,7 +1,7 @@
 /** The commands that replace the services of a hand-written Compose file by ours, and the way back. */
 
 import { buildCommand } from "../../../src/changes/shell.ts";
-import type { Handover, HandoverFiles } from "../../../src/import/importer.ts";
+import type { Handover, HandoverFiles, OldFiles } from "../../../src/import/importer.ts";
 import { resolvedOf } from "../../../src/read/value.ts";
 import type { View, Workload } from "../../../src/read/view.ts";
 import { shellWord } from "../../../src/text/shell.ts";
@@ -19,8 +19,7 @@ export function handover(before: View, after: View, files: HandoverFiles): Hando
   const aside = (name: string): string =>
     moved.includes(name) ? `before-import.${name.replace(/^\./, "")}` : name;
   const project = shellWord(resolvedOf(before.place.project) ?? "");
-  const compose = (all: readonly string[]): string =>
-    [`docker compose -p ${project}`, ...all.map(shellWord)].join(" -f ");
+  const compose = (all: readonly string[]): string => composeCommand(before, all);
   const [oldCompose, newCompose] = [compose(old.map(aside)), compose([ours])];
   const replaced = before.workloads.filter(({ component }) =>
     after.workloads.some((one) => one.component === component),
@@ -66,8 +65,17 @@ export function handover(before: View, after: View, files: HandoverFiles): Hando
   };
 }
 
+export function composeCommand({ place }: View, files: readonly string[]): string {
+  const project = resolvedOf(place.project);
+  const options = [
+    ...(project ? [`-p ${shellWord(project)}`] : []),
+    ...files.map((one) => `-f ${shellWord(one)}`),
+  ];
+  return `docker compose ${options.join(" ")}`;
+}
+
 /** Standard input usually comes from the files that Compose finds by itself. */
-function oldFiles({ old, exists, mainFiles, overrides }: HandoverFiles): readonly string[] {
+export function oldFiles({ old, exists, mainFiles, overrides }: OldFiles): readonly string[] {
   if (old.length > 0) return old;
   return [mainFiles.find(exists) ?? "docker-compose.yml", ...overrides.filter(exists).slice(0, 1)];
 }

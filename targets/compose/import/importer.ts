@@ -3,19 +3,17 @@
 import type { Importer } from "../../../src/import/importer.ts";
 import { block, type Maybe, quoted, statement, word } from "../../../src/import/statement.ts";
 import { get, itemsAt, textAt } from "../../../src/read/node.ts";
-import { resolvedOf } from "../../../src/read/value.ts";
 import type { View, Workload } from "../../../src/read/view.ts";
 import { openBackend, targetBlock } from "./block.ts";
 import { entriesOf } from "./entries.ts";
 import { handover } from "./handover.ts";
-import { obstaclesIn } from "./obstacles.ts";
+import { obstaclesIn, obstaclesOfFiles } from "./obstacles.ts";
+import { wayOn } from "./way-on.ts";
 
 export const importer: Importer = {
   passwordsIn: "variables",
-  missing: ({ place }) =>
-    resolvedOf(place.project) === undefined
-      ? [{ what: "the project is not known: pass --project NAME, as `docker compose ls` shows it" }]
-      : [],
+  obstacles: obstaclesOfFiles,
+  wayOn,
   statements: (draft, plain) => {
     draft.obstacles.push(...obstaclesIn(draft.view, plain));
     return [openBackend(draft), targetBlock(draft, plain)];

@@ -1,51 +1,90 @@
 /** Compose deployments that would keep their data under a program, but would not run with it. */
-import type { Note } from "../../../src/import/draft.ts";
+import type { Obstacle } from "../../../src/import/draft.ts";
 import { serversOf } from "../../../src/import/stores.ts";
 import { isMilvus } from "../../../src/model/queries.ts";
 import type { Deployment } from "../../../src/model/schema.ts";
-import { get, itemsAt, placeOf, textAt } from "../../../src/read/node.ts";
+import { entriesAt, get, itemsAt, placeOf, textAt } from "../../../src/read/node.ts";
 import { resolvedOf } from "../../../src/read/value.ts";
-import type { Store, View, Workload } from "../../../src/read/view.ts";
+import type { Given, Store, View, Workload } from "../../../src/read/view.ts";
 import { serviceNames } from "../names.ts";
 
-export function obstaclesIn(view: View, plain: Deployment): Note[] {
+export function obstaclesOfFiles(view: View, given: Given): Obstacle[] {
+  const help = "Pass --project NAME, as `docker compose ls` shows it.";
+  const isNamed = resolvedOf(view.place.project) !== undefined;
   return [
-    ...missingRoles(view, plain),
-    ...takenNames(view, plain),
+    ...(isNamed ? [] : [{ what: "the project is not known", span: undefined, help }]),
+    ...misnamed(view, given),
     ...view.workloads.flatMap((service) => undeclared(view, service)),
     ...view.workloads
       .filter(({ product }) => product)
       .flatMap((service) => ofService(view, service)),
     ...view.stores.flatMap((store) => [
-      ...renamedMembers(view, store, plain),
       ...ownHosts(view, store),
+      ...hiddenServers(view, store, given),
     ]),
   ];
 }
 
-function missingRoles({ workloads }: View, { components }: Deployment): Note[] {
+/** `plain` is the cluster that the program would have. */
+export function obstaclesIn(view: View, plain: Deployment): Obstacle[] {
+  return [
+    ...missingRoles(view, plain),
+    ...takenNames(view, plain),
+    ...view.stores.flatMap((store) => renamedMembers(view, store, plain)),
+  ];
+}
+
+function misnamed({ root }: View, { external = [], scripts = new Map() }: Given): Obstacle[] {
+  const services = entriesAt(root, "services").map(([name]) => name);
+  return [...external, ...scripts.keys()]
+    .filter((name) => !services.includes(name))
+    .map((name) => ({
+      what: `an option names the service ${name}, which is not in the files`,
+      span: get(root, "services")?.keyAt,
+      help: `Name one of ${services.join(", ")}.`,
+    }));
+}
+
+/** A store's folder stands in the words that start it, which a stated script may have in another file. */
+function hiddenServers(view: View, store: Store, { scripts }: Given): Obstacle[] {
+  return serversOf(view, store)
+    .filter(({ name, command }) => scripts?.has(name) && command.length === 0)
+    .filter(
+      ({ variables }) =>
+        ![...variables.keys()].some((name) => /^ETCD_DATA_DIR$|_VOLUMES$/.test(name)),
+    )
+    .map(({ name, at }) => ({
+      what: `the files do not show in which folder ${name} keeps its data`,
+      span: at,
+      help: `State it: --script-sets ${name}:${store.kind === "metadata" ? "ETCD_DATA_DIR" : "MINIO_VOLUMES"}=FOLDER.`,
+    }));
+}
+
+function missingRoles({ workloads }: View, { components }: Deployment): Obstacle[] {
   const names = components
     .filter((role) => isMilvus(role) && !workloads.some(({ component }) => component === role.name))
     .map(({ name }) => name);
   const what = `this is only a part of a cluster: it has no ${names.join(", ")}`;
-  return names.length === 0 ? [] : [{ what }];
+  const help = "Pass all files of the cluster. A program describes a cluster on one machine.";
+  return names.length === 0 ? [] : [{ what, span: workloads[0]?.at, help }];
 }
 
 /** Compose would replace that service by ours, or Milvus would dial it in place of its own store. */
-function takenNames({ neighbours }: View, { components }: Deployment): Note[] {
+function takenNames({ neighbours }: View, { components }: Deployment): Obstacle[] {
   const ours = components.flatMap(serviceNames);
   return neighbours.flatMap(({ hosts, at }) =>
     hosts
       .filter((host) => ours.includes(host))
       .map((host) => ({
-        what: `the program needs the name ${host} for a service of its own: rename this one first`,
+        what: `the program needs the name ${host} for a service of its own`,
+        help: "Rename this service first, and start it under its new name.",
         span: at,
       })),
   );
 }
 
 /** The file that declares a volume or network may give it any name. */
-function undeclared({ root }: View, { node, networks, at }: Workload): Note[] {
+function undeclared({ root }: View, { node, networks, at }: Workload): Obstacle[] {
   const volumes = itemsAt(node, "volumes").flatMap(
     (one) =>
       (textAt(one, "type") === "volume"
@@ -57,51 +96,60 @@ function undeclared({ root }: View, { node, networks, at }: Workload): Note[] {
     keys
       .filter((key) => key !== "default" && !get(root, section)?.fields?.has(key))
       .map((key) => ({
-        what: `${key} is not in \`${section}\`: also pass the file that declares it`,
+        what: `${key} is not in \`${section}\``,
+        help: "Declare it, or also pass the file that declares it.",
         span: at,
       })),
   );
 }
 
-function ofService(view: View, { name, node, image, at }: Workload): Note[] {
+function ofService(view: View, { name, node, image, at }: Workload): Obstacle[] {
   const mode = get(node, "network_mode");
   // Roles on other machines may join a distributed cluster through the host's network.
   if (mode !== undefined && !(mode.value === "host" && view.mode === "standalone"))
     return [
       {
-        what: `a program cannot keep the network_mode of ${name}: use networks and ports first`,
+        what: `a program cannot keep the network_mode of ${name}`,
         span: mode.at,
+        help: "Use networks and ports first.",
       },
     ];
   if (image === undefined || image.kind === "unknown")
-    return [{ what: `a program builds no images: give ${name} an \`image\` first`, span: at }];
+    return [
+      {
+        what: `${name} has no image, and a program builds none`,
+        span: at,
+        help: "Give the service an `image`, and build it once.",
+        kind: "foreign",
+        workload: name,
+      },
+    ];
   if (!/(?:^|\/)(?:bitnami\w*\/|confluentinc\/|milvusdb\/etcd)/.test(resolvedOf(image) ?? ""))
     return [];
   return [
     {
       what: `the image of ${name} has start scripts of its own, which a program cannot use`,
       span: image.at,
+      help: "Restore a backup into a new cluster: see docs/backups.md.",
+      kind: "foreign",
+      workload: name,
     },
   ];
 }
 
 /** Members of etcd, Kafka and Pulsar store each other's host names with their data. Object stores do not. */
-function renamedMembers(view: View, store: Store, { components }: Deployment): Note[] {
+function renamedMembers(view: View, store: Store, { components }: Deployment): Obstacle[] {
   const servers = serversOf(view, store);
   const ours = components.filter(({ group }) => group === store.product).flatMap(serviceNames);
   const renamed = servers.find(({ name }) => !ours.includes(name));
   if (store.kind === "objects" || servers.length < 2 || renamed === undefined) return [];
   const what = `the members of ${store.product} know each other by name, and would become ${ours.join(", ")}`;
-  return [
-    {
-      what: `${what}: move them to a file of their own, so that they become \`external\``,
-      span: renamed.at,
-    },
-  ];
+  const help = "Move them to a file of their own, so that they become `external`.";
+  return [{ what, span: renamed.at, help, kind: "foreign", workload: renamed.name }];
 }
 
 /** With `extra_hosts` or `links`, the same address would lead elsewhere in the new container. */
-function ownHosts({ workloads }: View, { addresses, product }: Store): Note[] {
+function ownHosts({ workloads }: View, { addresses, product }: Store): Obstacle[] {
   const hosts = addresses.map((one) => (resolvedOf(one) ?? one.text).replace(/:\d+$/, ""));
   return workloads
     .flatMap(({ node }) =>
@@ -109,7 +157,8 @@ function ownHosts({ workloads }: View, { addresses, product }: Store): Note[] {
     )
     .filter(({ value }) => hosts.some((host) => JSON.stringify(value).toLowerCase().includes(host)))
     .map((node) => ({
-      what: `a program cannot define the host name of ${product}: dial its real address first`,
+      what: `a program cannot define the host name of ${product}`,
+      help: "Let Milvus dial the real address first.",
       span: placeOf(node),
     }));
 }

@@ -1,4 +1,5 @@
 /** Takes Helm values apart into entries. Both sides have the same chart, so a value that neither writes is the same. */
+
 import { chartNamed } from "../../../src/catalog/charts/index.ts";
 import { type Path, treeEntries } from "../../../src/import/entries.ts";
 import {
@@ -11,6 +12,7 @@ import { flagAt } from "../../../src/read/node.ts";
 import { resolvedOf } from "../../../src/read/value.ts";
 import type { View, Workload } from "../../../src/read/view.ts";
 import { workloadSections } from "../read/workloads.ts";
+import { isInParent } from "./parent.ts";
 
 const sharedFields = ["nodeSelector", "tolerations"];
 
@@ -48,7 +50,7 @@ export function entriesOf(view: View, workload?: Workload): Entry[] {
       return off && `values of ${off.join(".")}, which is off`;
     },
     onlyConfigures: (path) => configuring.test(path.join(".")),
-  }).filter((one) => !isShared(one));
+  }).filter((one) => !isShared(one) && !(isInParent(view) && one.name === "enabled"));
 }
 
 /** `streaming.enabled` and `metrics.enabled` turn off only a part of their sections. */

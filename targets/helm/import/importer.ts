@@ -1,10 +1,8 @@
 /** Imports Helm values: `target helm { … }`, and the commands that upgrade the release and take that back. */
 
-import { chartName } from "../../../src/catalog/charts/index.ts";
-import { buildCommand } from "../../../src/changes/shell.ts";
 import { pulsarSections } from "../../../src/emit/charts/slots.ts";
-import type { Draft, Note } from "../../../src/import/draft.ts";
-import type { Handover, HandoverFiles, Importer } from "../../../src/import/importer.ts";
+import type { Draft, Obstacle } from "../../../src/import/draft.ts";
+import type { Importer } from "../../../src/import/importer.ts";
 import {
   askForTheRest,
   claims,
@@ -13,9 +11,7 @@ import {
   openNetwork,
   pairs,
   placements,
-  saveCommand,
   secondService,
-  secretChecks,
   service,
   settingAt,
 } from "../../../src/import/kubernetes.ts";
@@ -24,33 +20,37 @@ import { clientRole, fixedSetting } from "../../../src/import/values.ts";
 import { flagAt, get, itemsAt, textAt } from "../../../src/read/node.ts";
 import { resolvedOf } from "../../../src/read/value.ts";
 import type { Given, View } from "../../../src/read/view.ts";
-import { shellWord } from "../../../src/text/shell.ts";
-import { woodpeckerSection } from "../names.ts";
 import { entriesOf } from "./entries.ts";
+import { handover } from "./handover.ts";
+import { parentObstacles } from "./parent.ts";
 
 export const importer: Importer = {
   passwordsIn: "secrets",
-  missing,
+  obstacles,
   statements,
   entriesOf,
   handover,
 };
 
 /** The chart decides the default queue and the names of claims, so its version is never assumed. */
-function missing({ place, chart, workloads, neighbours }: View, given: Given): Note[] {
+function obstacles(view: View, given: Given): Obstacle[] {
+  const { place, chart, workloads, neighbours } = view;
+  const parent = parentObstacles(view, given);
+  if (parent.length > 0) return parent;
   const flags = [
     resolvedOf(place.release) === undefined && "--release NAME",
     resolvedOf(place.namespace) === undefined && "--namespace NAME",
     (given.chart ?? chart?.at) === undefined && "--chart VERSION",
   ].filter(Boolean);
-  const what = `values do not say where they are installed: pass ${flags.join(" ")}, as \`helm list -A\` shows`;
-  if (flags.length > 0) return [{ what }];
+  const help = `Pass ${flags.join(" ")}, as \`helm list -A\` shows them.`;
+  if (flags.length > 0)
+    return [{ what: "values do not say where they are installed", span: undefined, help }];
   const [first, second] = [...workloads, ...neighbours].filter(({ name }) =>
     name.startsWith(pulsarSections[0]),
   );
   const both = `chart ${chart?.text} runs both ${first?.name} and ${second?.name} with these values`;
   return second
-    ? [{ what: `${both}: check --chart, or turn ${second.name} off`, span: first?.at }]
+    ? [{ what: both, span: first?.at, help: `Check --chart, or turn ${second.name} off.` }]
     : [];
 }
 
@@ -114,44 +114,4 @@ function ingress(view: View): Maybe[] {
     ]),
     ...pairs(`annotate ingress ${clientRole(view)}`, get(node, "annotations")),
   ];
-}
-
-function handover(_before: View, after: View, { program, emitted }: HandoverFiles): Handover {
-  const { place, target } = after;
-  const [release, namespace, chart] = [place.release, place.namespace, after.chart].map((value) =>
-    shellWord(resolvedOf(value) ?? ""),
-  );
-  const out = `${release}-${target}`;
-  const [values, ...objects] = emitted.map((name) => `${out}/${name}`);
-  const saved = `before-import.${release}.yaml`;
-  // In an upgraded release, the chart keeps the old queue in place of Woodpecker (templates/_helpers.tpl).
-  const mayDiffer =
-    after.mode === "standalone" && after.stores.at(-1)?.product === woodpeckerSection;
-  const queueCheck = `helm get manifest ${release} --namespace ${namespace} | grep 'message-queue:.*woodpecker'`;
-  // Without `--install`, a wrong name fails instead of starting a second, empty release.
-  const upgrade = `helm upgrade ${release} ${chartName} --version ${chart} --namespace ${namespace} --reset-values -f`;
-  return {
-    advice: [
-      "The commands also compare with the installed values, which include those of --set.",
-      ...(mayDiffer
-        ? [
-            "If they stop at `grep`, the release kept an older queue: import it with standalone.messageQueue set.",
-          ]
-        : []),
-      "To keep a value that is not carried over, pass it in a second -f file: see docs/own-settings.md.",
-    ],
-    forward: [
-      ...secretChecks(after),
-      ...(mayDiffer ? [queueCheck] : []),
-      saveCommand(`helm get values ${release} --namespace ${namespace} -o yaml`, saved),
-      buildCommand([program], { target: [target], out: [out] }),
-      `milvusc diff ${saved} ${values} --release ${release} --namespace ${namespace} --chart ${chart} --fail-on data`,
-      ...objects.map((file) => `kubectl apply -f ${file}`),
-      `${upgrade} ${values}`,
-    ],
-    back: [
-      `${upgrade} ${saved}`,
-      ...objects.map((file) => `kubectl delete --ignore-not-found -f ${file}`),
-    ],
-  };
 }

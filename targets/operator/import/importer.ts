@@ -1,7 +1,7 @@
 /** Imports the operator's resource: `target operator { … }`, and the commands that apply it and take that back. */
 
 import { buildCommand } from "../../../src/changes/shell.ts";
-import type { Draft, Note } from "../../../src/import/draft.ts";
+import type { Draft, Obstacle } from "../../../src/import/draft.ts";
 import type { Handover, HandoverFiles, Importer } from "../../../src/import/importer.ts";
 import {
   askForTheRest,
@@ -20,7 +20,7 @@ import { type Maybe, quoted, statement, word } from "../../../src/import/stateme
 import { clientRole, fixedSetting } from "../../../src/import/values.ts";
 import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../../src/read/node.ts";
 import { resolvedOf } from "../../../src/read/value.ts";
-import type { View } from "../../../src/read/view.ts";
+import type { Place, View } from "../../../src/read/view.ts";
 import { shellWord } from "../../../src/text/shell.ts";
 import { objectSecret } from "../names.ts";
 import { entriesOf } from "./entries.ts";
@@ -28,33 +28,25 @@ import { entriesOf } from "./entries.ts";
 export const importer: Importer = {
   passwordsIn: "secrets",
   loginSecret: ({ place }) => objectSecret(resolvedOf(place.release) ?? ""),
-  missing,
+  obstacles,
   statements,
   entriesOf,
   handover,
 };
 
-function missing({ place, root }: View): Note[] {
+function obstacles({ place, root }: View): Obstacle[] {
   const kind = get(root, "kind");
-  if (kind?.value !== "Milvus")
-    return [
-      {
-        what: "this kind is obsolete: import the output of `kubectl get milvus NAME -o yaml`",
-        span: kind?.at,
-      },
-    ];
-  return [
-    ...(resolvedOf(place.release)
-      ? []
-      : [{ what: "the resource has no name: pass --release NAME" }]),
-    ...(resolvedOf(place.namespace)
-      ? []
-      : [
-          {
-            what: "the resource has no namespace: pass --namespace NAME, as `kubectl get milvus -A` shows it",
-          },
-        ]),
-  ];
+  if (kind?.value !== "Milvus") {
+    const help = "Import the output of `kubectl get milvus NAME -o yaml`.";
+    return [{ what: "this kind is obsolete", span: kind?.at, help }];
+  }
+  return Object.entries({ release: "name", namespace: "namespace" })
+    .filter(([flag]) => !resolvedOf(place[flag as keyof Place]))
+    .map(([flag, field]) => ({
+      what: `the resource has no ${field}`,
+      span: get(root, "metadata")?.keyAt,
+      help: `Pass --${flag} NAME, as \`kubectl get milvus -A\` shows it.`,
+    }));
 }
 
 /** The charts with which the operator deploys stores, by their field in `spec.dependencies`. */

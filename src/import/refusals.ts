@@ -1,0 +1,98 @@
+/** Obstacles that show before there is a view, or only after the program is written. */
+import { compareViews } from "../changes/compare.ts";
+import type { Platform } from "../changes/platform.ts";
+import { type Diagnostic, isError } from "../diagnostics/diagnostic.ts";
+import type { View, Workload } from "../read/view.ts";
+import type { SourceFile, Span } from "../text/source.ts";
+import type { Note, Obstacle } from "./draft.ts";
+import type { Difference } from "./ledger.ts";
+
+const viaBackup = "Restore a backup into a new cluster: see docs/backups.md.";
+
+export function unreadable(
+  sources: readonly SourceFile[],
+  view: View | undefined,
+  diagnostics: readonly Diagnostic[],
+): Obstacle[] {
+  const error = diagnostics.find(isError);
+  if (error)
+    return [
+      { what: "the file has errors", span: error.primary, help: "Correct them, and import again." },
+    ];
+  // A failed `helm get values` prints nothing, which must not pass for the chart's defaults.
+  if (sources.every(({ text }) => text.trim() === ""))
+    return [
+      {
+        what: "it is empty",
+        span: undefined,
+        help: "For a Helm release without values, pass `{}`.",
+      },
+    ];
+  if (view?.mode !== undefined) {
+    const what = "manifests can only be checked: ours have other names and selectors";
+    return [{ what, span: view.workloads[0]?.at, help: viaBackup }];
+  }
+  const what = "it deploys no Milvus, or is in no format that milvusc reads";
+  const help = view
+    ? "Also pass the file that has Milvus."
+    : "Pass a whole Compose file, with `services:`, or the operator's resource. For Helm values, pass --chart VERSION.";
+  const unread = (view?.unread ?? []).map(({ why, at }) => ({ what: why, span: at, help }));
+  return [{ what, span: undefined, help }, ...unread];
+}
+
+/** An error of the program, in a statement that cannot be left out. */
+export function inexpressible({ what, span, component }: Note, view: View): Obstacle {
+  const workload = view.workloads.find((one) => one.component === component);
+  const help = `Change this in your file first. If the data depends on it: ${viaBackup}`;
+  return { what: `a program cannot have this: ${what}`, span, help, ...ofStore(workload) };
+}
+
+function ofStore(workload: Workload | undefined): Pick<Obstacle, "kind" | "workload"> {
+  return workload?.product === "milvus" || !workload
+    ? {}
+    : { kind: "foreign", workload: workload.name };
+}
+
+export function movedData(before: View, after: View, platform: Platform): Obstacle[] {
+  // The switch does not touch a neighbour that serves a store, or its disks.
+  const stores = before.stores.map((one) =>
+    one.placement === "external" ? { ...one, disks: [] } : one,
+  );
+  return (
+    compareViews({ ...before, stores }, after, platform)
+      // The switch deletes no object, and the report lists those that the user has to keep.
+      .changes.filter(
+        ({ rank, code }) =>
+          (rank === "data" && code !== "pruned-namespace") || code === "immutable-field",
+      )
+      .map(({ object, message, store: product }): Obstacle => {
+        const store = before.stores[after.stores.findIndex((one) => one.product === product)];
+        const workload = before.workloads.find(
+          ({ name }) => name === store?.workloads[0] || object.endsWith(name),
+        );
+        return {
+          what: `the closest program differs: ${object}: ${message}`,
+          span: store?.disks[0]?.source.at ?? workload?.at ?? store?.at,
+          help: `A program has no words for this layout. ${viaBackup}`,
+          ...ofStore(workload),
+        };
+      })
+  );
+}
+
+/** `covers` tells whether a statement of the program comes from a place in the files. */
+export function unsure(
+  differences: readonly Difference[],
+  view: View,
+  covers: (span: Span | undefined) => boolean,
+): Obstacle[] {
+  return differences.flatMap(({ subject, before }) => {
+    if (!before?.mayMoveData || covers(before.value.at)) return [];
+    return {
+      what: `${before.name} cannot be carried over, and may decide where data is`,
+      span: before.value.at,
+      help: "If it does not, import a copy without it, and keep it in settings of your own.",
+      ...ofStore(view.workloads.find(({ name }) => name === subject)),
+    };
+  });
+}

@@ -1,0 +1,53 @@
+/** Values below `milvus:` belong to a chart that has Milvus' chart as a dependency, and that deploys more than Milvus. */
+import type { Obstacle } from "../../../src/import/draft.ts";
+import { flagAt, get, itemsAt, textAt, type YamlNode } from "../../../src/read/node.ts";
+import type { Given, View } from "../../../src/read/view.ts";
+import { loadYaml } from "../../../src/read/yaml.ts";
+
+export function isInParent({ root }: View): boolean {
+  return root.keyAt !== undefined;
+}
+
+/** The Chart.yaml beside the first file, if that file has the chart's own values. */
+export function parentChart({ files: [first] }: View, { load }: Given): YamlNode | undefined {
+  const isOwn = first !== undefined && /(?:^|[\\/])values\.yaml$/.test(first.source.name);
+  const source = isOwn ? load?.("Chart.yaml", first.source) : undefined;
+  return source && "name" in source ? loadYaml(source).value?.documents[0] : undefined;
+}
+
+export function parentObstacles(view: View, given: Given): Obstacle[] {
+  if (!isInParent(view)) return [];
+  const span = view.root.keyAt;
+  const chart = parentChart(view, given);
+  if (chart === undefined) {
+    const what = "these are values of a parent chart, whose own values may deploy another cluster";
+    const help =
+      "Pass the parent's values.yaml first, from the folder that has its Chart.yaml, and then this file.";
+    return [{ what, span, help }];
+  }
+  const dependency = itemsAt(chart, "dependencies").find(
+    (one) => (textAt(one, "alias") ?? textAt(one, "name")) === "milvus",
+  );
+  if (
+    textAt(dependency, "name") !== "milvus" ||
+    /bitnami/.test(textAt(dependency, "repository") ?? "")
+  ) {
+    const what =
+      "Chart.yaml does not name the chart of zilliztech/milvus-helm as the dependency `milvus`";
+    const help =
+      "If requirements.yaml does, copy its `dependencies` to Chart.yaml. Other charts cannot be imported.";
+    return [{ what, span: dependency?.at ?? span, help }];
+  }
+  const version = get(dependency, "version");
+  if (
+    given.chart &&
+    /^\d+\.\d+\.\d+$/.test(String(version?.value)) &&
+    version?.value !== given.chart
+  ) {
+    const what = `the parent chart uses chart ${version?.value}, not ${given.chart}`;
+    return [{ what, span: version?.at, help: "Leave out --chart." }];
+  }
+  if (flagAt(view.root, "enabled") !== false) return [];
+  const help = "Also pass the file that turns it on.";
+  return [{ what: "these values turn Milvus off", span: get(view.root, "enabled")?.at, help }];
+}
