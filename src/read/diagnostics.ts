@@ -1,5 +1,7 @@
 /** What keeps a YAML file from being read. */
+
 import { defineCodes, message } from "../diagnostics/define.ts";
+import { positionAt } from "../text/lines.ts";
 import type { Span } from "../text/source.ts";
 
 const right = "services:\n  standalone:\n    image: milvusdb/milvus:v2.6.27\n";
@@ -33,21 +35,33 @@ export const readCodes = defineCodes({
   },
 });
 
-const pasted: readonly (readonly [RegExp, string])[] = [
-  [/^\s*```/, "Remove the lines with ```, which belong to Markdown."],
+const pasted: readonly (readonly [RegExp, (line: string) => string])[] = [
+  [/^\s*```/, () => "Remove the lines with ```, which belong to Markdown."],
   [
     /[\u00a0\u3000]/,
-    "This line has a no-break or full-width space. Replace it with a plain space.",
+    (line) => `${line} has a no-break or full-width space. Replace it with a plain space.`,
   ],
-  [/\uff1a/, "This line has a full-width colon. Replace it with `: `."],
+  [/\uff1a/, (line) => `${line} has a full-width colon. Replace it with \`: \`.`],
 ];
 
-/** Names a cause that is hard to see, if the line of a problem has one. */
-export function pasteHelp({ source: { text }, start }: Span): string | undefined {
-  const before = text
-    .slice(Math.max(0, start - 200), start)
-    .split("\n")
-    .at(-1);
-  const [line = ""] = `${before}${text.slice(start, start + 200)}`.split(/\n| #/);
-  return pasted.find(([pattern]) => pattern.test(line))?.[1];
+/** The parser often notices such a cause only some lines later, or earlier. */
+const reach = 400;
+
+/** Names a cause that is hard to see, if there is one in the line of a problem or in a key near it. */
+export function pasteHelp({ source, start }: Span): string | undefined {
+  const from = Math.max(0, start - reach);
+  const first = positionAt(source, from).line;
+  const { line } = positionAt(source, start);
+  const found = source.text
+    .slice(from, start + reach)
+    .split(/\r\n?|\n/)
+    .flatMap((text, index) => {
+      const number = first + index;
+      const [code = ""] = text.split(/(?:^| )#/, 1);
+      const [key = ""] = /^[\s-]*[^\s:]*:?.?/.exec(code) ?? [];
+      const cause = pasted.find(([pattern]) => pattern.test(number === line ? code : key));
+      return cause ? [{ number, help: cause[1] }] : [];
+    });
+  const [nearest] = found.sort((a, b) => Math.abs(a.number - line) - Math.abs(b.number - line));
+  return nearest?.help(nearest.number === line ? "This line" : `Line ${nearest.number}`);
 }

@@ -16,13 +16,14 @@ export async function imported(files: Record<string, string>, ...flags: string[]
   return { program: output, report: errors };
 }
 
-/** Returns the reason. Nothing may be written. */
+/** Returns the reason. Nothing may be written, and each obstacle has a line and a help. */
 export async function refused(files: Record<string, string>, ...flags: string[]) {
   const ran = await milvusc(["import", Object.keys(files)[0] ?? "", "--out", "a.mvs", ...flags], {
     files,
   });
   expect(ran, ran.errors).toMatchObject({ exit: 1, output: "" });
   expect(ran.files).toEqual(files);
+  expect(ran.errors).toMatch(/^Cannot import .*:\n(?:(?: {2}\S+:\d+: .*\n)+ {4}help: .*\n)+(?:\n|(?!.))/m);
   return ran.errors;
 }
 
