@@ -37,6 +37,11 @@ export const helmWords: Entries = {
     "the chart's `fullnameOverride`, with which the names of its objects start",
     "NAME:label-name",
   ),
+  "node-disk": entry(
+    "whether standalone, querynode and indexnode keep disk indexes on their node, as in the chart's own values",
+    "on | off",
+    { default: "`off`" },
+  ),
   ...subcharts,
 };
 

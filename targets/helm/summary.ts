@@ -16,6 +16,7 @@ const codes = defineCodes({
     messages: {
       ...subchartMessages,
       scratch: message`the chart gives ${"component"} its node's disk, not a volume of class ${"class"}`,
+      hidden: message`the chart would mount the node's disk over the folder that holds the objects`,
       scaling: message`chart ${"chart"} cannot leave the replicas of ${"component"} to an autoscaler`,
       repeated: message`the chart repeats two variables of ${"component"} for its Secret, which Helm 4 refuses`,
       encrypted: message`the chart cannot give TLS settings to ${"component"}, so its preset connection fails`,

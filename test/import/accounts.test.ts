@@ -7,13 +7,19 @@ import { imported, installed } from "./support.ts";
 const file = (text) => ({ "docker-compose.yml": text });
 
 test.each([
-  ["--address of minio, which becomes :9000", { minio: { command: "minio server /objects --address :9010" } }],
+  [
+    "--address of minio, which becomes :9000",
+    { minio: { command: "minio server /objects --address :9010" } },
+  ],
   ["a_field_of_tomorrow.depth of etcd", { etcd: { a_field_of_tomorrow: { depth: 1 } } }],
   ["security_opt label:disable of minio", { minio: { security_opt: ["label:disable"] } }],
   ["ports 53:53/udp of milvus", { milvus: { ports: ["19530:19530", "53:53/udp"] } }],
   ["depends_on app of milvus", { milvus: { depends_on: ["app"] }, app: { image: "a:1" } }],
   ["logging.options.tag of milvus", { milvus: { logging: { options: { tag: "" } } } }],
-  [String.raw`image \S+TAG:-v2.6.27\} -> milvusdb/milvus:v2.6.27`, { milvus: { image: `milvusdb/milvus:${variable("TAG:-v2.6.27")}` } }],
+  [
+    String.raw`image \S+TAG:-v2.6.27\} -> milvusdb/milvus:v2.6.27`,
+    { milvus: { image: `milvusdb/milvus:${variable("TAG:-v2.6.27")}` } },
+  ],
 ])("the report has %s", async (pattern, services) => {
   expect((await imported(file(standalone(services)))).report).toMatch(new RegExp(pattern));
 });
@@ -54,7 +60,9 @@ test("a node label without a value is kept", async () => {
 test("values without an effect are named too", async () => {
   const text = "queryNode: {replicaz: 2}\nkafka: {replicaCount: 5}\netcd: {extraEnvVars: []}";
   const { report } = await imported({ "values.yaml": text }, ...installed("4.2.58"));
-  expect(report).toContain("values.yaml:1: values that chart 4.2.58 does not read: queryNode.replicaz");
+  expect(report).toContain(
+    "values.yaml:1: values that chart 4.2.58 does not read: queryNode.replicaz",
+  );
   expect(report).toContain("values.yaml:2: values of kafka, which is off: kafka.replicaCount");
   expect(report).toContain("etcd.extraEnvVars");
   expect(report).toContain("pulsarv3.broker.replicaCount 2 -> 3");
@@ -68,12 +76,15 @@ test.each(["true", "false"])("the chart's disk indexes stay on: cluster %s", asy
   const build = (input) => milvusc(["build", "-", "--target", "helm"], { input });
   expect((await build(program)).output).toContain("disk:\n    enabled: true");
   const words = ["diff", "values.yaml", "new.yaml", ...installed("4.2.58")];
-  const { output } = await milvusc(words, { files: { ...files, "new.yaml": (await build(off)).output } });
+  const { output } = await milvusc(words, {
+    files: { ...files, "new.yaml": (await build(off)).output },
+  });
   expect(output).toContain("enableDisk");
 });
 
 test("the node's disk is refused where it would hide objects", async () => {
-  const input = "cluster a standalone < milvus 2.5.27; storage local; target helm { node-disk on } >";
+  const input =
+    "cluster a standalone < milvus 2.5.27; storage local; target helm { node-disk on } >";
   const { exit, errors } = await milvusc(["build", "-", "--target", "helm"], { input });
   expect([exit, errors]).toEqual([1, expect.stringContaining("the folder that holds the objects")]);
 });

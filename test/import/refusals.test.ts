@@ -5,15 +5,27 @@ import { embedded, standalone, variable } from "./files.ts";
 import { expectRendered, imported, installed, refused } from "./support.ts";
 
 const file = (text, more = {}) => ({ "docker-compose.yml": text, ...more });
-const sed = ["bash", "-c", "sed -i s/a-bucket/docs/ /milvus/configs/milvus.yaml && milvus run standalone"];
-const withScript = { minio: { command: undefined, entrypoint: ["sh", "-c", "(sleep 9; mc mb a/b) & exec minio server /objects"] } };
+const sed = [
+  "bash",
+  "-c",
+  "sed -i s/a-bucket/docs/ /milvus/configs/milvus.yaml && milvus run standalone",
+];
+const withScript = {
+  minio: {
+    command: undefined,
+    entrypoint: ["sh", "-c", "(sleep 9; mc mb a/b) & exec minio server /objects"],
+  },
+};
 const lineOf = (text, words) => text.split("\n").findIndex((line) => line.includes(words)) + 1;
 
 /** Writes the file of the printed commands, and runs the import that they end with. */
 async function followed(files) {
   const report = await refused(files);
   const [, lines, name] = /printf '%s\\n' services: \\\n(.*?) >(\S+)/s.exec(report) ?? [];
-  const text = ["services:", ...[...(lines ?? "").matchAll(/'(.*)'/g)].map(([, line]) => line)].join("\n");
+  const text = [
+    "services:",
+    ...[...(lines ?? "").matchAll(/'(.*)'/g)].map(([, line]) => line),
+  ].join("\n");
   const words = /^ {2}milvusc (import .*)$/m.exec(report)[1].split(" ");
   const ran = await milvusc(words, { files: { ...files, ...(name && { [name]: text }) } });
   expect(ran.exit, ran.errors).toBe(0);
@@ -30,14 +42,26 @@ test.each([
   ['data etcd "./copied-data/etcd"', standalone({ etcd: { volumes: ["./etcd:/etcd-data"] } })],
   ['data minio "./copied-data/minio"', standalone({ minio: { volumes: ["/objects"] } })],
   ['data standalone "./copied-data/milvus"', standalone({ milvus: { volumes: [] } })],
-  ['data standalone "./copied-data/milvus"', standalone({ milvus: { volumes: ["./m:/var/lib/milvus/data"] } })],
+  [
+    'data standalone "./copied-data/milvus"',
+    standalone({ milvus: { volumes: ["./m:/var/lib/milvus/data"] } }),
+  ],
   ['ETCD_DATA_DIR "/var/lib/milvus/copied-etcd"', embedded()],
-  ['data standalone "./copied-data/milvus"', embedded().replace(":/var/lib/milvus", ":/var/lib/milvus/data")],
+  [
+    'data standalone "./copied-data/milvus"',
+    embedded().replace(":/var/lib/milvus", ":/var/lib/milvus/data"),
+  ],
   ['external etcd "etcd:2379"', standalone({ etcd: { image: "bitnami/etcd:3.5", volumes: [] } })],
   ['external s3 "minio:9000"', standalone(withScript)],
-  ['external s3 "minio:9000"', standalone({ minio: { image: "minio/minio:RELEASE.2020-12-03T00-03-10Z" } })],
+  [
+    'external s3 "minio:9000"',
+    standalone({ minio: { image: "minio/minio:RELEASE.2020-12-03T00-03-10Z" } }),
+  ],
   ['external etcd "etcd:2379"', standalone({ etcd: { volumes: [], tmpfs: "/etcd" } })],
-  ["storage etcd", standalone({ other: { image: "milvusdb/milvus:v2.6.27", command: "milvus run standalone" } })],
+  [
+    "storage etcd",
+    standalone({ other: { image: "milvusdb/milvus:v2.6.27", command: "milvus run standalone" } }),
+  ],
 ])("the way on leads to a program with %s", async (words, text) => {
   expect((await followed(file(text))).program).toContain(words);
 });
@@ -49,7 +73,9 @@ test("a store that stays in the old file is neither stopped nor removed", async 
 });
 
 test("no command stops a container whose data is in memory", async () => {
-  const report = await refused(file(standalone({ milvus: { volumes: [], tmpfs: "/var/lib/milvus" } })));
+  const report = await refused(
+    file(standalone({ milvus: { volumes: [], tmpfs: "/var/lib/milvus" } })),
+  );
   expect(report).not.toContain(" stop ");
   expect(report).toContain("Restore a backup");
 });
@@ -57,8 +83,14 @@ test("no command stops a container whose data is in memory", async () => {
 test("the owner states what a script sets, and the report says that it rests on that", async () => {
   const files = file(standalone({ milvus: { command: sed } }));
   expect(await refused(files)).toContain("--script-sets milvus:NAME=VALUE");
-  const settings = [`minio.bucketName=${variable("BUCKET:-docs")}`, "minio.secretAccessKey=hunter2-key"];
-  const { program, report } = await imported(files, ...settings.flatMap((one) => ["--script-sets", `milvus:${one}`]));
+  const settings = [
+    `minio.bucketName=${variable("BUCKET:-docs")}`,
+    "minio.secretAccessKey=hunter2-key",
+  ];
+  const { program, report } = await imported(
+    files,
+    ...settings.flatMap((one) => ["--script-sets", `milvus:${one}`]),
+  );
   expect(program).toContain('minio.bucketName env BUCKET "docs"');
   expect(report).toContain("Same data, if the script of milvus sets only what you stated");
   expect(report).toContain("the script in command of milvus");
@@ -69,15 +101,21 @@ test("the printed placeholders and unknown services are not taken for a statemen
   const files = file(standalone({ milvus: { command: sed } }));
   const words = ["import", "docker-compose.yml", "--script-sets", "milvus:NAME=VALUE"];
   expect((await milvusc(words, { files })).exit).toBe(2);
-  expect(await refused(files, "--script-sets", "milvs")).toContain("Name one of etcd, minio, milvus");
+  expect(await refused(files, "--script-sets", "milvs")).toContain(
+    "Name one of etcd, minio, milvus",
+  );
 });
 
 test("the script of a store is reported at its line, and its folder is never guessed", async () => {
   const text = standalone(withScript);
   expect(await refused(file(text))).toContain(`docker-compose.yml:${lineOf(text, "sleep 9")}: `);
-  expect((await imported(file(text), "--script-sets", "minio")).program).toContain('data minio "volumes/minio"');
+  expect((await imported(file(text), "--script-sets", "minio")).program).toContain(
+    'data minio "volumes/minio"',
+  );
   const hidden = standalone({ minio: { command: "sh -c './prepare && ./start'" } });
-  expect(await refused(file(hidden), "--script-sets", "minio")).toContain("minio:MINIO_VOLUMES=FOLDER");
+  expect(await refused(file(hidden), "--script-sets", "minio")).toContain(
+    "minio:MINIO_VOLUMES=FOLDER",
+  );
 });
 
 test("a service without replicas is named at its line", async () => {
@@ -87,7 +125,9 @@ test("a service without replicas is named at its line", async () => {
 });
 
 test("Compose fills in the variables that a program cannot have", async () => {
-  const text = standalone({ etcd: { volumes: [`${variable(`DATA:-${variable("PWD")}`)}/etcd:/etcd`] } });
+  const text = standalone({
+    etcd: { volumes: [`${variable(`DATA:-${variable("PWD")}`)}/etcd:/etcd`] },
+  });
   expect(await refused(file(text))).toContain("-f docker-compose.yml config | milvusc import - ");
 });
 
@@ -100,7 +140,10 @@ const parent = {
 test.each([
   ["Pass the parent's values.yaml first", { "prod.yaml": "milvus: {enabled: true}", ...parent }],
   ["Pass the parent's values.yaml first", { "values.yaml": parent["values.yaml"] }],
-  ["does not name the chart", { ...parent, "Chart.yaml": chart.replace("}", ", repository: oci://example.org/bitnami}") }],
+  [
+    "does not name the chart",
+    { ...parent, "Chart.yaml": chart.replace("}", ", repository: oci://example.org/bitnami}") },
+  ],
   ["uses chart 5.0.4", { ...parent, "Chart.yaml": chart.replace("5.0.19", "5.0.4") }],
 ])("values of a parent chart are refused: %s", async (words, files) => {
   expect(await refused(files, ...installed("5.0.19"))).toContain(words);

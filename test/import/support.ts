@@ -23,7 +23,9 @@ export async function refused(files: Record<string, string>, ...flags: string[])
   });
   expect(ran, ran.errors).toMatchObject({ exit: 1, output: "" });
   expect(ran.files).toEqual(files);
-  expect(ran.errors).toMatch(/^Cannot import .*:\n(?:(?: {2}\S+:\d+: .*\n)+ {4}help: .*\n)+(?:\n|(?!.))/m);
+  expect(ran.errors).toMatch(
+    /^Cannot import .*:\n(?:(?: {2}\S+:\d+: .*\n)+ {4}help: .*\n)+(?:\n|(?!.))/m,
+  );
   return ran.errors;
 }
 

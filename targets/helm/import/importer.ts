@@ -1,5 +1,6 @@
 /** Imports Helm values: `target helm { … }`, and the commands that upgrade the release and take that back. */
 
+import { chartNamed } from "../../../src/catalog/charts/index.ts";
 import { pulsarSections } from "../../../src/emit/charts/slots.ts";
 import type { Draft, Obstacle } from "../../../src/import/draft.ts";
 import type { Importer } from "../../../src/import/importer.ts";
@@ -19,7 +20,7 @@ import { type Maybe, quoted, statement } from "../../../src/import/statement.ts"
 import { clientRole, fixedSetting } from "../../../src/import/values.ts";
 import { flagAt, get, itemsAt, textAt } from "../../../src/read/node.ts";
 import { resolvedOf } from "../../../src/read/value.ts";
-import type { Given, View } from "../../../src/read/view.ts";
+import type { Given, View, Workload } from "../../../src/read/view.ts";
 import { entriesOf } from "./entries.ts";
 import { handover } from "./handover.ts";
 import { parentObstacles } from "./parent.ts";
@@ -71,6 +72,7 @@ function statements(draft: Draft): Maybe[] {
     statement("target helm", undefined, [
       ...installation,
       ...claims(draft),
+      nodeDisk(draft),
       ...access(draft),
       ...pairs(`annotate ${client}`, get(root, "service", "annotations")),
       ...pairs(`label ${client}`, get(root, "service", "labels")),
@@ -81,6 +83,14 @@ function statements(draft: Draft): Maybe[] {
       openNetwork(draft),
     ]),
   ];
+}
+
+/** The chart mounts that disk at the folder of Milvus' cache, unless the values turn it off. */
+function nodeDisk({ view, isCheck }: Draft): Maybe {
+  const { defaultOf } = chartNamed(resolvedOf(view.chart) ?? "");
+  const isOn = ({ name, node }: Workload) =>
+    flagAt(node, "disk", "enabled") ?? defaultOf(name, "disk", "enabled");
+  return !isCheck && view.workloads.some(isOn) && statement("node-disk on");
 }
 
 function access(draft: Draft): Maybe[] {
