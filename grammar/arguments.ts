@@ -40,6 +40,7 @@ export const argumentTypes = {
   schedule: 'a cron schedule such as "0 2 * * *" (daily at 02:00)',
   "secret-key": 'a key of a Secret (letters, digits, `.`, `_` and `-`) such as "ca.crt"',
   target: "a target such as compose",
+  "optional-text": "a string, which may be empty",
   text: "a string",
   url: 'a URL such as "https://alerts.example.com/hook"',
   variable: "the name of an environment variable",

@@ -37,6 +37,10 @@ export const helmWords: Entries = {
     "the chart's `fullnameOverride`, with which the names of its objects start",
     "NAME:label-name",
   ),
+  parent: entry(
+    "the name of a chart of yours that has Milvus' chart as a dependency. The values go below `milvus`",
+    "CHART:text",
+  ),
   "node-disk": entry(
     "whether standalone, querynode and indexnode keep disk indexes on their node, as in the chart's own values",
     "on | off",

@@ -84,7 +84,7 @@ const kubernetes: Entries = {
     keyBy: ["component"],
     child: "merges",
     settings: {
-      "node-label": entry("a label that the node must have", "KEY:label-key VALUE:text", {
+      "node-label": entry("a label that the node must have", "KEY:label-key VALUE:optional-text", {
         keyBy: ["key"],
       }),
       tolerate: entry(

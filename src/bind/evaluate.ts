@@ -137,6 +137,7 @@ export const types: Readonly<Record<ArgumentType, Reader>> = {
   schedule: { read: (text) => (longestPause(text) === undefined ? undefined : text) },
   "secret-key": matching(/^(?!\.$|\.\.)[\w.-]{1,253}$/),
   target: matching(label),
+  "optional-text": { read: (text) => (hasControl(text) ? undefined : text) },
   text: anyText,
   url: {
     read: (text) => (/^https?:\/\/[^\s"\\]+$/.test(text) && URL.canParse(text) ? text : undefined),

@@ -48,11 +48,24 @@ function compareComponent(name: string, before: View, after: View): readonly Com
       before: old,
       after: now,
       replaced: replaced.map(([one]) => one),
-      what: [...new Set(what)],
+      what: [...new Set([...lostDefaults(old, before, after), ...what])],
       isOptional:
         productOf(name)?.kind === "console" || [...old, ...now].every(({ isTask }) => isTask),
     },
   ];
+}
+
+/** Keys of Milvus that an installer turned on by default, and that are now off. No old line shows them. */
+function lostDefaults(workloads: readonly Workload[], before: View, after: View): string[] {
+  return workloads.flatMap(({ name }) =>
+    [...(before.roleSettings?.get(name) ?? [])].flatMap(
+      ([normalized, { key, value, from, at }]) => {
+        const now = after.roleSettings?.get(name)?.get(normalized)?.value;
+        const isSwitch = from === "installer" && at === undefined && value.text === "true";
+        return isSwitch && now?.text === "false" ? key : [];
+      },
+    ),
+  );
 }
 
 /** The containers are replaced all the same, but nothing new is pulled or run. */

@@ -7,7 +7,7 @@ import { lineName, lineNamed, stableVersion } from "../catalog/version.ts";
 import { type Resolution, resolve } from "../compile.ts";
 import type { Deployment } from "../model/schema.ts";
 import { resolvedOf } from "../read/value.ts";
-import type { View, Workload } from "../read/view.ts";
+import type { Given, View, Workload } from "../read/view.ts";
 import { groupBy } from "../text/lists.ts";
 import type { SourceFile, Span } from "../text/source.ts";
 import { componentSettings } from "./components.ts";
@@ -28,6 +28,7 @@ import { serversOf, storeStatement } from "./stores.ts";
 export interface DecompilePlan {
   /** Any text. It is made a valid name of a cluster. */
   readonly name: string;
+  readonly given?: Given;
   readonly purpose: "check" | "import";
   readonly importer?: Dialect | undefined;
 }
@@ -53,6 +54,7 @@ export function decompile(view: View, plan: DecompilePlan): Decompiled {
   const version = resolvedOf(view.milvus) ?? stableVersion;
   const draft: Draft = {
     view,
+    given: plan.given ?? {},
     name: clusterName(plan.name),
     version: lineNamed(lineName(version)) === undefined ? stableVersion : version,
     isCheck: plan.purpose === "check",

@@ -1,6 +1,6 @@
 /** What the parts of the decompiler share, and what a target adds to it. */
 import type { Deployment } from "../model/schema.ts";
-import type { View, Workload } from "../read/view.ts";
+import type { Given, View, Workload } from "../read/view.ts";
 import type { Span } from "../text/source.ts";
 import type { Maybe } from "./statement.ts";
 
@@ -27,6 +27,7 @@ export interface Obstacle {
 
 export interface Draft {
   readonly view: View;
+  readonly given: Given;
   readonly name: string;
   readonly version: string;
   /** A program for `check` is never shown. It keeps passwords and defaults, so that rules can point at them. */

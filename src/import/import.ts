@@ -83,7 +83,7 @@ async function attempt(
   if (unclear.length > 0) return unclear;
 
   const name = resolvedOf(before.place.release ?? before.place.project) ?? "";
-  const written = decompile(before, { name, purpose: "import", importer });
+  const written = decompile(before, { name, given, purpose: "import", importer });
   if (written.obstacles.length > 0) return written.obstacles;
   const target = await entry.load();
   const program = settle(written.cluster, files.program, target);

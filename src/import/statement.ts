@@ -87,11 +87,12 @@ function isShort({ words, settings }: Statement): boolean {
   return width <= 90 && settings.length <= 3 && settings.every((one) => one.settings.length === 0);
 }
 
-/** The statement without some of the settings below it. A block of only a keyword goes with its last setting. */
+/** The statement without some of the settings below it. A block without a place goes with its last setting. */
 export function withoutStatements(one: Statement, removed: ReadonlySet<Statement>): Statement {
-  const settings = one.settings
-    .filter((setting) => !removed.has(setting))
-    .map((setting) => withoutStatements(setting, removed))
-    .filter(({ keyword, words, settings, at }) => settings.length > 0 || at || words !== keyword);
+  const settings = one.settings.flatMap((setting) => {
+    const rest = withoutStatements(setting, removed);
+    const isEmptied = setting.settings.length > 0 && rest.settings.length === 0 && !rest.at;
+    return removed.has(setting) || isEmptied ? [] : rest;
+  });
   return { ...one, settings };
 }

@@ -76,6 +76,8 @@ export interface View {
   readonly milvus: Value;
   /** The version of the Helm chart whose defaults were used. Without `at` or `Given.chart`, it is assumed. */
   readonly chart?: Value | undefined;
+  /** The values are those of a chart that has Milvus' chart as a dependency, and deploys more. */
+  readonly hasParent?: boolean;
   /** Metadata, objects and queue, in this order. */
   readonly stores: readonly Store[];
   /** Milvus, the stores that it dials, and what serves them: consoles, tasks, balancers. */

@@ -22,15 +22,11 @@ export function valuesHeader(
   form: Form,
 ): readonly string[] {
   const { name, chart, namespace } = layout;
-  const { once, source } = chartSource(layout);
   const also = leftOut(contents, form) ?? `Also:   kubectl apply -f ${objectsFile}  # ${contents}`;
   return [
     // The values contain none of these three, and readers of the file need them.
     `milvusc:place release=${name} namespace=${namespace} chart=${chart.version}`,
-    `Once:   ${once}`,
-    // The Milvus docs use `--reset-then-reuse-values`, but that would keep settings that were removed from the file.
-    `Start:  helm upgrade --install ${name} ${source} --version ${chart.version} ` +
-      `--namespace ${namespace} --create-namespace --reset-values -f ${valuesFile}`,
+    ...startLines(layout),
     ...(withRepeatedLogin(layout) ? ["        With Helm 4, add --server-side=false."] : []),
     ...(contents === "" ? [] : [also]),
     ...(form === "files" && contents !== "" && contents !== "network policies"
@@ -41,6 +37,23 @@ export function valuesHeader(
     ...nameLines(layout),
     ...instructions(layout),
     "Manual: docs/helm.md in the package milvusc",
+  ];
+}
+
+function startLines(layout: Installation): readonly string[] {
+  const { name, chart, namespace, options } = layout;
+  const parent = options.textOf("parent");
+  // An upgrade with Milvus' chart would delete everything else that the parent deploys.
+  if (parent !== undefined)
+    return [
+      `Start:  upgrade the release ${name} with its chart ${parent} as you always do, with this file as the last -f.`,
+    ];
+  const { once, source } = chartSource(layout);
+  return [
+    `Once:   ${once}`,
+    // The Milvus docs use `--reset-then-reuse-values`, but that would keep settings that were removed from the file.
+    `Start:  helm upgrade --install ${name} ${source} --version ${chart.version} ` +
+      `--namespace ${namespace} --create-namespace --reset-values -f ${valuesFile}`,
   ];
 }
 

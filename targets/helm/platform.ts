@@ -1,4 +1,5 @@
 /** The commands that operate a release of the Milvus chart. */
+
 import { chartFor, chartName } from "../../src/catalog/charts/index.ts";
 import { compareVersions } from "../../src/catalog/version.ts";
 import type { Platform } from "../../src/changes/platform.ts";
@@ -20,6 +21,7 @@ import {
 import { writtenChartOf } from "../../src/model/target-settings.ts";
 import { textAt } from "../../src/read/node.ts";
 import type { View } from "../../src/read/view.ts";
+import { shellWord } from "../../src/text/shell.ts";
 
 export const platform: Platform = {
   name: "Helm",
@@ -27,6 +29,8 @@ export const platform: Platform = {
   stop: (view) => scaleDown(view, releaseOf(view), textAt(view.root, "nameOverride")),
   start: (before, after) => {
     const waking = wakeAutoscaled(after);
+    if (after.hasParent)
+      return [...applyOthers(after), byOwner(after), ...waking, ...deleteGone(before, after)];
     return [
       // A machine without internet has the chart beside the values.
       `chart=./milvus-${after.chart?.text}.tgz; [ -e $chart ] || { helm repo update; chart=${chartName}; }`,
@@ -59,6 +63,12 @@ export const platform: Platform = {
     },
   },
 };
+
+/** Only the owner knows where the parent chart is, and which other values it needs. */
+function byOwner(view: View): string {
+  const request = `Upgrade ${releaseOf(view)} with its own chart in another terminal, then press Enter`;
+  return `echo ${shellWord(request)}; read -r _ </dev/tty`;
+}
 
 function install(view: View, options: string): Commands {
   const { chart, place } = view;

@@ -37,7 +37,9 @@ export function values(layout: Installation): Yaml {
   const sections = [...root].map(([key, value]) => {
     return [key, value instanceof Map ? noted(value as Yaml, { gap: true }) : value] as const;
   });
-  return new Map(sections);
+  if (layout.options.textOf("parent") === undefined) return new Map(sections);
+  // Most parents name `milvus.enabled` as the condition of the dependency.
+  return { milvus: new Map<string, Yaml>([["enabled", true], ...sections]) };
 }
 
 /** Sets every on/off flag explicitly, even to its default, because `helm upgrade` may reuse earlier values. */

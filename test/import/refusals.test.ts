@@ -156,6 +156,18 @@ test("values of a parent chart lead to no command that changes the chart", async
   expect(program).toContain("etcd(3)");
   expect(report).not.toMatch(/^ *helm (?:upgrade|install)/m);
   expect(report).toContain(`grep -F '"chart":"shop-'`);
+  const built = await milvusc(["build", "a.mvs", "--target", "helm", "--out", "out"], {
+    files: { "a.mvs": program },
+  });
+  expect(built.files["out/values.yaml"]).toContain("\nmilvus:\n  enabled: true\n");
+  expect(built.files["out/values.yaml"] + built.errors + built.output).not.toContain(
+    "helm upgrade",
+  );
+  const upgrade = await milvusc(["upgrade", "a.mvs", "--to", "2.6.27", "--target", "helm"], {
+    files: built.files,
+  });
+  expect(upgrade.output).toContain("with its own chart");
+  expect(upgrade.output).not.toContain("helm upgrade");
 });
 
 test("a Pulsar without bookies does not have the same data as one with them", async () => {

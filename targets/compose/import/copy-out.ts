@@ -117,7 +117,7 @@ function ofMilvus(
     afterwards: (all) =>
       user
         ? [
-            `${all} run --rm --no-deps --user 0 --entrypoint chown ${shellWord(service.name)} -R ${user.uid}:${user.gid} ${milvusFolder}`,
+            `${all} run --rm --no-deps --user 0 --entrypoint chown ${shellWord(service.name)} ` + `-R ${user.uid}:${user.gid} ${milvusFolder}`,
           ]
         : [],
   };

@@ -65,7 +65,7 @@ export function wayOn(
     const advice = files.overrides.includes(file)
       ? ""
       : `. From then on, always pass -f ${file} too`;
-    const title = `To copy the data to ${copyFolder}/, while the containers still exist (Milvus is down meanwhile${advice})`;
+    const title = `To copy the data out of the containers to ${copyFolder}/ (Milvus is down meanwhile${advice})`;
     steps.push({ title, commands: copyCommands(view, [...copies.values()], compose, file) });
     again = [importing([...old, file])];
   } else if (has("unresolved")) {

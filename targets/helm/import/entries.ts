@@ -12,12 +12,14 @@ import { flagAt } from "../../../src/read/node.ts";
 import { resolvedOf } from "../../../src/read/value.ts";
 import type { View, Workload } from "../../../src/read/view.ts";
 import { workloadSections } from "../read/workloads.ts";
-import { isInParent } from "./parent.ts";
 
 const sharedFields = ["nodeSelector", "tolerations"];
 
-const configuring =
-  /^(?:extraConfigFiles\.user\.yaml$|external\w+\.|log\.(?:level|format|file)|minio\.(?:bucketName|rootPath|region|environment)|\w+\.extraEnv(?:Vars)?\.)/;
+/** Values that end up only in Milvus' configuration or in variables. */
+const configuring = [
+  /^extraConfigFiles\.user\.yaml$|^external\w+\.|^log\.(?:level|format|file)/,
+  /^minio\.(?:bucketName|rootPath|region|environment)|^\w+\.extraEnv(?:Vars)?\./,
+];
 
 const takesShared = ({ product }: Workload): boolean => product === "milvus" || product === "attu";
 
@@ -49,8 +51,8 @@ export function entriesOf(view: View, workload?: Workload): Entry[] {
       const off = offSection(path);
       return off && `values of ${off.join(".")}, which is off`;
     },
-    onlyConfigures: (path) => configuring.test(path.join(".")),
-  }).filter((one) => !isShared(one) && !(isInParent(view) && one.name === "enabled"));
+    onlyConfigures: (path) => configuring.some((pattern) => pattern.test(path.join("."))),
+  }).filter((one) => !isShared(one) && !(view.hasParent && one.name === "enabled"));
 }
 
 /** `streaming.enabled` and `metrics.enabled` turn off only a part of their sections. */

@@ -3,12 +3,11 @@ import { chartName } from "../../../src/catalog/charts/index.ts";
 import { buildCommand, refuse } from "../../../src/changes/shell.ts";
 import type { Handover, HandoverFiles } from "../../../src/import/importer.ts";
 import { saveCommand, secretChecks } from "../../../src/import/kubernetes.ts";
-import { flagAt, textAt } from "../../../src/read/node.ts";
 import { resolvedOf } from "../../../src/read/value.ts";
 import type { Given, View } from "../../../src/read/view.ts";
 import { shellWord } from "../../../src/text/shell.ts";
 import { woodpeckerSection } from "../names.ts";
-import { isInParent, parentChart } from "./parent.ts";
+import { parentName } from "./parent.ts";
 
 export function handover(
   before: View,
@@ -20,9 +19,7 @@ export function handover(
   const [release, namespace, chart] = [place.release, place.namespace, after.chart].map((value) =>
     shellWord(resolvedOf(value) ?? ""),
   );
-  const parent = isInParent(before)
-    ? (textAt(parentChart(before, given), "name") ?? "")
-    : undefined;
+  const parent = parentName(before, given);
   const out = `${release}-${target}`;
   const [values, ...objects] = emitted.map((name) => `${out}/${name}`);
   const saved = `before-import.${release}.yaml`;
@@ -36,7 +33,7 @@ export function handover(
     "The commands also compare with the installed values, which include those of --set.",
     ...(mayDiffer
       ? [
-          "If they stop at `grep` for the queue, the release kept an older one: import it with standalone.messageQueue set.",
+          "If they stop at the queue, the release kept an older one: import it with standalone.messageQueue set.",
         ]
       : []),
     `\`helm show values ${chartName} --version ${chart}\` prints the chart's defaults.`,
@@ -52,38 +49,29 @@ export function handover(
       saved,
     ),
     buildCommand([program], { target: [target], out: [out] }),
+    `milvusc diff ${saved} ${values} --release ${release} --namespace ${namespace} --chart ${chart} --fail-on data`,
+    ...objects.map((file) => `kubectl apply -f ${file}`),
   ];
-  const compare = (file = ""): string =>
-    `milvusc diff ${saved} ${file} --release ${release} --namespace ${namespace} --chart ${chart} --fail-on data`;
-  const apply = objects.map((file) => `kubectl apply -f ${file}`);
   const remove = objects.map((file) => `kubectl delete --ignore-not-found -f ${file}`);
   if (parent === undefined) {
     // Without `--install`, a wrong name fails instead of starting a second, empty release.
-    const upgrade = `helm upgrade ${release} ${chartName} --version ${chart} --namespace ${namespace} --reset-values -f`;
+    const upgrade = `helm upgrade ${release} ${chartName} --version ${chart} ` + `--namespace ${namespace} --reset-values -f`;
     return {
       advice,
-      forward: [...prepare, compare(values), ...apply, `${upgrade} ${values}`],
+      forward: [...prepare, `${upgrade} ${values}`],
       back: [`${upgrade} ${saved}`, ...remove],
     };
   }
-  const nested = `${release}-milvus-values.yaml`;
-  const head = flagAt(before.root, "enabled") ? "milvus: '  enabled: true'" : "milvus:";
   return {
     advice: [
       ...advice,
-      `Milvus is a part of the chart ${parent}. Never run the \`helm upgrade\` in the head of ${values}: it would replace that chart.`,
       `Helm packs the files in a chart's folder: add ${out} and ${saved} to .helmignore.`,
     ],
-    forward: [
-      ...prepare,
-      `{ printf '%s\\n' ${head}; sed '/^#/d; s/^./  &/' ${values}; } >${nested}`,
-      compare(nested),
-      ...apply,
-    ],
+    forward: prepare,
     manual: [
-      `Replace the section \`milvus\` of values.yaml by ${nested}, and remove that section from your other files.`,
-      `Keep the keys in it that ${parent} itself reads. Then upgrade the release with its own chart, as you always do.`,
-      "To go back, put your old values back and upgrade again.",
+      `Remove the section \`milvus\` from your values, except for the keys that ${parent} itself reads.`,
+      `Upgrade the release with its own chart as you always do, and add -f ${values} as the last file.`,
+      "To go back, put the section back, and upgrade without that file.",
     ],
     back: remove,
   };

@@ -23,7 +23,7 @@ import { resolvedOf } from "../../../src/read/value.ts";
 import type { Given, View, Workload } from "../../../src/read/view.ts";
 import { entriesOf } from "./entries.ts";
 import { handover } from "./handover.ts";
-import { parentObstacles } from "./parent.ts";
+import { parentName, parentObstacles } from "./parent.ts";
 
 export const importer: Importer = {
   passwordsIn: "secrets",
@@ -59,11 +59,13 @@ function statements(draft: Draft): Maybe[] {
   const { view } = draft;
   const { root, place } = view;
   const client = clientRole(view);
+  const parent = parentName(view, draft.given);
   askForTheRest(draft, get(root, "serviceAccount", "name"));
   const installation = [
     place.release?.kind === "known" && fixedSetting(draft, "release", place.release),
     place.namespace?.kind === "known" && fixedSetting(draft, "namespace", place.namespace),
     fixedSetting(draft, "chart", view.chart),
+    parent !== undefined && statement(`parent ${quoted(parent)}`, root.keyAt),
     settingAt("name-override", get(root, "nameOverride")),
     settingAt("fullname-override", get(root, "fullnameOverride")),
   ];

@@ -1,22 +1,22 @@
-/** Values below `milvus:` belong to a chart that has Milvus' chart as a dependency, and that deploys more than Milvus. */
+/** Values below `milvus:` belong to a chart that has Milvus' chart as a dependency, and that deploys more. */
 import type { Obstacle } from "../../../src/import/draft.ts";
 import { flagAt, get, itemsAt, textAt, type YamlNode } from "../../../src/read/node.ts";
 import type { Given, View } from "../../../src/read/view.ts";
 import { loadYaml } from "../../../src/read/yaml.ts";
 
-export function isInParent({ root }: View): boolean {
-  return root.keyAt !== undefined;
-}
-
 /** The Chart.yaml beside the first file, if that file has the chart's own values. */
-export function parentChart({ files: [first] }: View, { load }: Given): YamlNode | undefined {
+function parentChart({ files: [first] }: View, { load }: Given): YamlNode | undefined {
   const isOwn = first !== undefined && /(?:^|[\\/])values\.yaml$/.test(first.source.name);
   const source = isOwn ? load?.("Chart.yaml", first.source) : undefined;
   return source && "name" in source ? loadYaml(source).value?.documents[0] : undefined;
 }
 
+export function parentName(view: View, given: Given): string | undefined {
+  return view.hasParent ? (textAt(parentChart(view, given), "name") ?? "parent") : undefined;
+}
+
 export function parentObstacles(view: View, given: Given): Obstacle[] {
-  if (!isInParent(view)) return [];
+  if (!view.hasParent) return [];
   const span = view.root.keyAt;
   const chart = parentChart(view, given);
   if (chart === undefined) {

@@ -181,6 +181,7 @@ function read(files: readonly YamlFile[], given: Given): Result<View | undefined
     root,
     place,
     chart: named ?? known(chart.version),
+    hasParent: files.some(({ documents }) => documents.some((one) => get(one, "milvus") === first)),
     ...cluster,
     ...(isOpen && {
       milvus: unknown(

@@ -12,7 +12,7 @@ import { storeDefaults } from "../read/dependencies.ts";
 
 const sharedFields = ["image", "resources", "nodeSelector", "tolerations"];
 
-/** By the last key of a path (zilliztech/milvus-operator apis/milvus.io/v1beta1, the defaults of its CRD and webhook). */
+/** By the last key of a path (zilliztech/milvus-operator apis/milvus.io/v1beta1, its CRD and webhook). */
 const defaults: ReadonlyMap<string, string | number | boolean> = new Map(
   Object.entries({
     mode: "standalone",
@@ -28,8 +28,10 @@ const defaults: ReadonlyMap<string, string | number | boolean> = new Map(
 );
 
 /** What `kubectl get` shows, but nobody wrote. */
-const recorded =
-  /^(?:status\.|metadata\.(?:uid|resourceVersion|generation|creationTimestamp|managedFields|finalizers|(?:labels|annotations)\.(?:milvus\.io|kubectl\.kubernetes\.io)\/))/;
+const recorded = [
+  /^status\.|^metadata\.(?:uid|resourceVersion|generation|creationTimestamp|managedFields|finalizers)/,
+  /^metadata\.(?:labels|annotations)\.(?:milvus\.io|kubectl\.kubernetes\.io)\//,
+];
 
 export function entriesOf(view: View, workload?: Workload): Entry[] {
   const { root, workloads, mode } = view;
@@ -69,7 +71,7 @@ export function entriesOf(view: View, workload?: Workload): Entry[] {
   })
     .filter((one) => !isShared(one))
     .map((one) =>
-      recorded.test(one.name)
+      recorded.some((pattern) => pattern.test(one.name))
         ? {
             ...one,
             covered:
