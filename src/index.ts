@@ -265,16 +265,22 @@ export async function doctor(saved: string): Promise<Diagnosis> {
   return await (await import("./doctor/analyse.ts")).analyse(seen);
 }
 
-export type ImportOptions = Omit<DiffOptions, "oldFiles" | "targets" | "cluster">;
+export interface ImportOptions extends Omit<DiffOptions, "oldFiles" | "targets" | "cluster"> {
+  /** Compose services that stay in the old file, as with `--external`. */
+  readonly external?: readonly string[];
+  /** By Compose service, the keys and variables that its start script sets, as with `--script-sets`. */
+  readonly scriptSets?: Readonly<Record<string, Readonly<Record<string, string>>>>;
+}
 
 /** Writes the program for the YAML files of a deployment, as `milvusc import` does. */
 export async function importDeployment(
   sources: readonly SourceFile[],
   options: ImportOptions = {},
 ): Promise<Imported> {
-  const { files, milvus, chart, ...place } = options;
+  const { files, milvus, chart, external, scriptSets = {}, ...place } = options;
+  const scripts = new Map(Object.entries(scriptSets));
   const { importFiles } = await import("./import/import.ts");
-  const given = { load: loaderOf(sources, files), milvus, chart, place };
+  const given = { load: loaderOf(sources, files), milvus, chart, place, external, scripts };
   return await importFiles(sources, { entries: targetEntries, toolVersion: version, given });
 }
 

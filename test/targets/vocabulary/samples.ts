@@ -185,6 +185,8 @@ const others: Readonly<Record<string, string>> = {
     name: "«name other»",
     "name-override": "«name-override other»",
     "fullname-override": "«fullname-override other»",
+    "node-disk": "«node-disk on»",
+    parent: '«parent "shop"»',
     "etcd-chart": "«etcd-chart v6»",
     "claims existing": "«claims { existing minio old }»",
   }),
