@@ -10,6 +10,7 @@ import { shellWord } from "../../src/text/shell.ts";
 import type { Layout } from "./layout.ts";
 import { serviceName, serviceNames } from "./names.ts";
 import scriptTemplate from "./templates/backup.sh.ejs?raw";
+import { recordPlaces } from "./volume.ts";
 
 const script = "backup.sh";
 
@@ -20,18 +21,24 @@ interface Archive {
   readonly path: string;
 }
 
-export function backupScript({ deployment }: Layout): Artifact[] {
+export function backupScript(layout: Layout): Artifact[] {
+  const { deployment } = layout;
   const { folderBackup: backup, milvusVersion } = deployment;
   if (backup === undefined) return [];
-  const { name: milvus } = deployment.components.find(isMilvus) as Component;
+  const milvus = deployment.components.find(isMilvus) as Component;
   const view = {
     folder: folderWord(backup.folder),
     keep: backup.keep ?? "all",
     deadlineSeconds: backup.deadlineSeconds,
-    milvus,
+    milvus: milvus.name,
     line: milvusVersion.replace(/\.\d+$/, ""),
     stores: storeArchives(deployment),
-    records: [],
+    // All roles mount the same record.
+    records: [...recordPlaces(milvus, layout).keys()].map((path) => ({
+      name: path.slice(1),
+      service: milvus.name,
+      path,
+    })),
     stages: stagesOf(deployment),
   };
   const header = [

@@ -38,7 +38,7 @@ export function volumes(component: Component, member: number, layout: Layout): Y
  * The record of the data check, by the paths that data-check.sh reads. That the project has held data is kept outside
  * all data folders. The names of the stores travel with the data.
  */
-function recordPlaces(component: Component, layout: Layout): ReadonlyMap<string, Mounted> {
+export function recordPlaces(component: Component, layout: Layout): ReadonlyMap<string, Mounted> {
   const name = dataCheckName(layout.deployment);
   if (name === undefined || !isMilvus(component)) return new Map();
   const places = new Map<string, Mounted>([["/data-check", { name, source: undefined }]]);

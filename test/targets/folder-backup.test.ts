@@ -229,6 +229,16 @@ describe("a backup", () => {
     expect(readFileSync(join(one.state, "home"), "utf8").trim()).toBe(join(one.root, home));
   });
 
+  test("works for containers from before the data check, and its restore clears the record", async () => {
+    const one = await machine();
+    const record = one.volumes.get("standalone:/data-check");
+    rmSync(record, { recursive: true });
+    expect(one.run()).toMatchObject({ exit: 0, errors: "" });
+    write(join(record, "is"), "other stores");
+    expect(one.run(`restore --replace ${one.list()[0]}`).exit).toBe(0);
+    expect(readdirSync(record)).toEqual([]);
+  });
+
   test("uses Podman if told to", async () => {
     const one = await machine();
     expect(one.run("", { ENGINE: "podman" }).exit).toBe(0);
@@ -252,6 +262,7 @@ describe("a restore", () => {
     ["standalone", "storage local, embedded-etcd, rocksmq", /^standalone:/],
     ["standalone", 'target compose { data all "./volumes" }', /^(?:etcd|minio|standalone):/],
     ["distributed", "storage etcd(3), minio(4), kafka(3); monitor", /^(?:etcd|minio|kafka)-\d:/],
+    ["standalone", "data-check off", /^(?:etcd|minio|standalone):/],
     ["distributed", "storage pulsar(3)", /^(?:etcd|minio|zookeeper|bookie|pulsar)[\w-]*:/],
   ])("brings back every store of a %s with %j", async (mode, more, isStore) => {
     const one = await machine(undefined, mode, more);
