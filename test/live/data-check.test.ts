@@ -1,162 +1,210 @@
-/** The data check on real stores: no wrong start gets through, and no good start is refused. */
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
-import { afterAll, describe, expect, test } from "vitest";
-import { Cluster, production, productionValues } from "./cluster.ts";
+/** The data check with a real Milvus: however it is started, no wrong store gets through, and nothing is deleted. */
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { Checked, down, seconds, slow, standalone, twoDisks, up } from "./checked.ts";
+import { production, productionValues } from "./cluster.ts";
 import { smoke, withClusters } from "./smoke.ts";
 
-const slow = { timeout: 1_800_000 };
-const down = "docker compose down --timeout 5";
+const all = "$(docker compose ps -aq)";
+const replace = (folder, copy) => `rm -rf ${folder}; cp -a copies/${copy}/${folder} ${folder}`;
 
-/** Returns the log of the check. */
-async function refused(cluster: Cluster): Promise<string> {
-  expect((await cluster.up()).isGood).toBe(false);
-  expect((await cluster.containers()).join()).not.toContain("standalone");
-  return cluster.shell("docker compose logs --no-log-prefix data-check");
-}
-
-async function expectRows(cluster: Cluster): Promise<void> {
-  await cluster.start();
-  await smoke(cluster.place, "--check");
-}
-
-function setValues(cluster: Cluster, ...values: string[]): Promise<string> {
-  return cluster.shell(`echo '${productionValues}${values.join("\n")}' >.env`);
-}
-
-async function fill(cluster: Cluster, program: string, ...values: string[]): Promise<void> {
-  await cluster.remove();
-  await cluster.emit(program);
-  await setValues(cluster, ...values);
-  await cluster.start();
-  await smoke(cluster.place, "--keep");
-}
-
-function inFolders(): void {
-  const program = (data = "", config = "") =>
-    production(
-      "compose-folders",
-      20400,
-      `config { etcd.rootPath env ROOT; ${config} }; target compose { data all env DATA_DIR "./data"; ${data} }`,
-    );
-  const values = ["ROOT=one", "DATA_DIR=./volumes"];
-  const cluster = new Cluster(program());
-  afterAll(() => cluster.remove(), slow.timeout);
-
-  test("other values in .env are refused, already after the first start", async () => {
-    await fill(cluster, program(), ...values);
-    await setValues(cluster, "ROOT=one");
-    expect(await refused(cluster)).toContain("This project has held collections");
-    await setValues(cluster, "ROOT=two", "DATA_DIR=./volumes");
-    expect(await refused(cluster)).toContain("which is in: etcd(1)/one");
-    await setValues(cluster, ...values);
-  });
-
-  test("files that moved without their data are refused", async () => {
-    await cluster.shell("mkdir moved && cp compose.yaml .env moved");
-    expect((await cluster.tryShell("cd moved && docker compose up -d --wait")).isGood).toBe(false);
-    expect(await cluster.shell("docker compose logs data-check")).toContain("has held collections");
-    await expectRows(cluster);
-  });
-
-  test("`down -v` with the folders kept", async () => {
-    await cluster.shell(`${down} -v`);
-    await expectRows(cluster);
-  });
-
-  test("adoption is refused with a wrong folder or bucket, and starts once they are corrected", async () => {
-    await cluster.shell(`${down} -v`);
-    await cluster.asRoot("rm -r volumes/data-check");
-    await cluster.emit(program('data etcd "./volume/etcd"'));
-    expect(await refused(cluster)).toContain("Milvus would DELETE them");
-    await cluster.emit(program("", "minio.bucketName milvus-bucket"));
-    expect(await refused(cluster)).toContain("no bucket milvus-bucket");
-    await cluster.emit(program());
-    await expectRows(cluster);
-  });
-
-  test("a restored copy starts", async () => {
+function wrongStores(): void {
+  const [name, port] = ["data-check-wrong", 20400];
+  const cluster = new Checked(standalone(name, port));
+  const save = async (copy) => {
     await cluster.shell(down);
-    await cluster.asRoot("cp -a volumes restored; rm -r volumes");
-    await setValues(cluster, "ROOT=one", "DATA_DIR=./restored");
-    await expectRows(cluster);
-  });
+    await cluster.asRoot(`mkdir -p copies/${copy}; cp -a ssd hdd copies/${copy}`);
+  };
 
-  test("a cluster starts after all collections were dropped, also without its record", async () => {
-    await smoke(cluster.place);
-    await cluster.shell(`docker compose run --rm data-check && ${down} -v`);
-    await cluster.asRoot("rm -r restored/data-check");
-    await cluster.start();
-  });
-
-  test("`down -v` with the folders deleted, and an interrupted first start", async () => {
+  beforeAll(async () => {
+    await cluster.emit(standalone(name, port));
+    await cluster.fill();
+    await save("foreign");
     await cluster.shell(`${down} -v`);
-    await cluster.asRoot("rm -r restored");
-    await cluster.shell("docker compose up -d minio && docker compose kill");
-    await cluster.shell("docker compose up -d && docker compose kill");
+    await cluster.asRoot("rm -r ssd hdd");
+    await cluster.fill();
+    await save("older");
     await cluster.start();
-    await smoke(cluster.place);
+    await cluster.shell("docker compose pause etcd");
+    await cluster.asRoot("mkdir copies/running; cp -a ssd copies/running");
+    await cluster.shell("docker compose unpause etcd");
+    await smoke(cluster.place, "--keep");
+    await save("good");
+  }, slow.timeout);
+  beforeEach(async () => {
+    await cluster.shell(`${down}; rm -f .env compose.override.yaml`);
+    await cluster.asRoot(`${replace("ssd", "good")}; ${replace("hdd", "good")}`);
+  }, slow.timeout);
+  afterAll(() => cluster.remove(), slow.timeout);
+
+  const noMark = "rm -r hdd/minio/a-bucket/files/milvusc-mark";
+  test.each([
+    ["an etcd of another cluster", "ssd", replace("ssd", "foreign"), "etcd is of another cluster"],
+    [
+      "the same, without a mark",
+      "ssd",
+      `${replace("ssd", "foreign")}; ${noMark}`,
+      "etcd does not know",
+    ],
+    ["an etcd of an earlier start", "ssd", replace("ssd", "older"), "etcd is a copy from"],
+    [
+      "an etcd that was copied during the last run",
+      "ssd",
+      replace("ssd", "running"),
+      "etcd is a copy from",
+    ],
+    ["an empty MinIO", "hdd/minio", "rm -r hdd/minio; mkdir hdd/minio", "is empty or missing"],
+    ["an older MinIO", "hdd/minio", replace("hdd/minio", "older"), "older than etcd"],
+    [
+      "a newer MinIO",
+      "ssd hdd/milvus",
+      `${replace("ssd", "older")}; ${replace("hdd/milvus", "older")}`,
+      "etcd is a copy",
+    ],
+    ["an empty RocksMQ", "hdd/milvus", "rm -r hdd/milvus", "the queue in"],
+    ["empty stores", "ssd hdd", "rm -r ssd hdd; mkdir -p hdd/minio", "has held collections"],
+  ])("%s", async (_, folders, mistake, cause) => {
+    await cluster.asRoot(mistake);
+    const objects = await cluster.objects();
+    expect(await cluster.refusalOf(up)).toContain(cause);
+    expect(await cluster.tryShell("docker compose run --rm data-check")).toMatchObject({
+      isGood: false,
+    });
+    expect(await cluster.objects()).toEqual(objects);
+    await cluster.shell(down);
+    await cluster.asRoot(
+      folders
+        .split(" ")
+        .map((folder) => replace(folder, "good"))
+        .join(";"),
+    );
+    await cluster.expectRows();
+  });
+
+  test("an empty etcd, through up, restart, docker start and --no-deps", async () => {
+    const objects = await cluster.objects();
+    await cluster.start();
+    await cluster.shell(`docker stop --time 3 ${all}`);
+    await cluster.asRoot("mv ssd ssd.away; mkdir ssd");
+    for (const commands of [
+      `docker start ${all}`,
+      `${down}; ${up}`,
+      "docker compose restart",
+      "docker compose rm -sf standalone; docker compose up -d --no-deps standalone",
+    ])
+      expect(await cluster.refusalOf(commands)).toContain("etcd is empty");
+    await seconds(30);
+    expect(await cluster.objects()).toEqual(objects);
+    await cluster.shell(down);
+    await cluster.asRoot("rm -r ssd; mv ssd.away ssd");
+    await cluster.expectRows();
+  });
+
+  test("a lost .env, which falls back to the old copy of etcd", async () => {
+    await cluster.asRoot("cp -a ssd/etcd ssd/moved");
+    await cluster.shell("echo ETCD_DIR=./ssd/moved >.env");
+    await cluster.fill();
+    await cluster.shell(`${down}; mv .env env.away`);
+    const objects = await cluster.objects();
+    expect(await cluster.refusalOf(up)).toContain("etcd is a copy from");
+    expect(await cluster.objects()).toEqual(objects);
+    await cluster.shell("mv env.away .env");
+    await cluster.expectRows();
+  });
+
+  test.each([up, "docker compose up -d --no-deps minio"])(
+    "another MinIO under a running Milvus: %s",
+    async (command) => {
+      await cluster.asRoot("rm -rf other; cp -a copies/foreign/hdd/minio other");
+      const objects = await cluster.objects("other");
+      await cluster.start();
+      await cluster.shell(
+        "echo 'services: {minio: {volumes: [./other:/data]}}' >compose.override.yaml",
+      );
+      expect(await cluster.refusalOf(command)).toContain("of another cluster");
+      await seconds(30);
+      expect(await cluster.objects("other")).toEqual(objects);
+      await cluster.shell("rm compose.override.yaml");
+      await cluster.expectRows();
+    },
+  );
+
+  test("the printed command starts afresh, once", async () => {
+    await cluster.asRoot("rm -r ssd");
+    const [afresh] = /docker compose run .*ACCEPT.*/.exec(await cluster.refusalOf(up));
+    await cluster.shell(`${afresh} && docker compose restart standalone`);
+    await cluster.fill();
+    await cluster.shell(down);
+    await cluster.asRoot("rm -r ssd");
+    expect(await cluster.refusalOf(up)).toContain("etcd is empty");
+  });
+
+  test("the control: with `data-check off`, an empty etcd deletes the objects", async () => {
+    await cluster.emit(standalone(name, port, `${twoDisks}; data-check off`));
+    await cluster.asRoot("rm -r ssd");
+    expect(await cluster.objects()).not.toEqual([]);
+    await cluster.start();
+    await expect.poll(() => cluster.objects(), { timeout: 120_000, interval: 5000 }).toEqual([]);
   });
 }
 
-function inVolumes(): void {
-  const name = "compose-volumes";
+function otherStores(): void {
+  const name = "data-check-other";
   const program = production(name, 20401);
-  const cluster = new Cluster(program);
+  const cluster = new Checked(program);
+  const fill = async (text, ...values) => {
+    await cluster.remove();
+    await cluster.emit(text);
+    await cluster.shell(`echo '${productionValues}${values.join("\n")}' >.env`);
+    await cluster.fill();
+  };
   afterAll(() => cluster.remove(), slow.timeout);
 
-  test("a deleted etcd is refused, and the printed command starts afresh once", async () => {
-    await fill(cluster, program);
-    await cluster.shell(`${down} && docker volume rm ${name}_etcd`);
-    const [afresh = "false"] = /docker compose run .*/.exec(await refused(cluster)) ?? [];
-    await cluster.shell(afresh);
-    await cluster.start();
-    await smoke(cluster.place, "--keep");
-    await cluster.shell(`${down} && docker volume rm ${name}_etcd`);
-    expect(await refused(cluster)).toContain("Milvus would DELETE them");
+  test("another root path in .env, and another queue", async () => {
+    const text = production(name, 20401, "config { etcd.rootPath env ROOT }");
+    await fill(text, "ROOT=one");
+    expect(await cluster.refusalOf(`${down}; ROOT=two ${up}`)).toContain(
+      'the data is in "etcd(1)/one',
+    );
+    await cluster.emit(text.replace("rocksmq", "pulsar"));
+    expect(await cluster.tryShell("docker compose run --rm data-check")).toMatchObject({
+      isGood: false,
+    });
+    await cluster.shell(
+      "docker compose run --rm data-check 'rm -f /data/is' && docker compose run --rm data-check",
+    );
+    await cluster.emit(text);
+    await cluster.expectRows();
   });
 
-  test("one replaced member starts, and a replaced majority is refused", async () => {
-    await fill(cluster, program.replace("etcd, minio", "etcd(3), minio(4)"));
-    await cluster.shell(`${down} && docker volume rm ${name}_etcd-0 ${name}_minio-0`);
-    await cluster.shell("docker compose run --rm data-check");
-    const manual = readFileSync(join(import.meta.dirname, "../../docs/compose.md"), "utf8");
-    await cluster.shell(`set -e\n${/## Replace a member.*?```sh\n(.*?)```/s.exec(manual)?.[1]}`);
-    await expectRows(cluster);
-    await cluster.shell(`${down} && docker volume rm ${name}_etcd-1 ${name}_etcd-2`);
-    expect(await refused(cluster)).toContain("Milvus would DELETE them");
-  });
-
-  test("`down -v` beside an external bucket is refused", async ({ onTestFinished }) => {
-    const store = new Cluster("cluster compose-bucket");
+  test("`down -v` beside an external bucket", async ({ onTestFinished }) => {
+    const store = new Checked("cluster data-check-bucket");
     onTestFinished(() => store.remove(), slow.timeout);
     const address = await store.startBucket("vectors", 20406);
     const external = `external s3 "${address}" { bucket vectors; region us-east-1; tls off; credentials secret "s3" }`;
     await fill(
-      cluster,
       program.replace(/, minio.*/, `; ${external}`),
       "S3_ACCESSKEY=minioadmin",
       "S3_SECRETKEY=minioadmin",
     );
-    await cluster.shell(
-      `${down} && docker volume rm ${name}_data-check && docker compose run --rm data-check`,
-    );
-    await cluster.shell(`${down} -v`);
-    expect(await refused(cluster)).toContain("Milvus would DELETE them");
+    expect(await cluster.refusalOf(`${down} -v; ${up}`)).toContain("etcd is empty");
   });
 
-  test("stores inside Milvus are checked too", async () => {
-    await fill(cluster, program.replace(/etcd, minio.*/, "embedded-etcd, local"));
-    await cluster.shell(down);
-    await expectRows(cluster);
-    await cluster.shell(
-      `${down} && docker compose run --rm --no-deps --entrypoint rm standalone -r /var/lib/milvus/etcd`,
-    );
-    expect(await refused(cluster)).toContain("Milvus would DELETE them");
+  test("stores inside Milvus", async () => {
+    const inside = (script) =>
+      `${down} && docker compose run --rm data-check 'cd /var/lib/milvus; ${script}'`;
+    await fill(program.replace(/etcd, minio.*/, "embedded-etcd, local"));
+    await cluster.shell(inside("cp -a etcd older"));
+    await cluster.expectRows();
+    await cluster.shell(inside("mv etcd good"));
+    expect(await cluster.refusalOf(up)).toContain("etcd is empty");
+    await cluster.shell(inside("mv older etcd"));
+    expect(await cluster.refusalOf(up)).toContain("etcd is a copy from");
+    await cluster.shell(inside("rm -r etcd; mv good etcd"));
+    await cluster.expectRows();
   });
 }
 
 await withClusters(() => {
-  describe("data in folders", slow, inFolders);
-  describe("data in volumes", slow, inVolumes);
+  describe("wrong stores", slow, wrongStores);
+  describe("other stores", slow, otherStores);
 });

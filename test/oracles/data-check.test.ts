@@ -327,7 +327,7 @@ function record() {
   test("by hand, and in other roles, the check writes nothing", async ({ cluster, expect }) => {
     await cluster.fill();
     const before = await cluster.copy();
-    expect(await cluster.byHand()).toBe("starts");
+    expect(await cluster.byHand()).toBe("starts data check: the stores belong together");
     expect(await cluster.up({ program: "distributed < milvus 2.6.27 >", role: "datanode" })).toBe(
       "starts",
     );

@@ -503,6 +503,12 @@ if [ $# = 0 ]; then
   look_until_sure
   [[ $finding != waiting* ]] || finding="not checked: the stores do not run"
   report "not started"
+#if objects
+  [ -n "$finding" ] || say "the stores belong together"
+#end
+#if no-objects
+  [ -n "$finding" ] || say "not checked: the object store. etcd agrees with the record."
+#end
   [[ $finding != refused* ]]
   exit
 fi
