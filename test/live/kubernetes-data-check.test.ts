@@ -12,7 +12,7 @@ withOracle(
   "kubernetes-node",
   () => (kubeconfig ? { oracle: kubeconfig } : { reason: "MILVUSC_NODE_KUBECONFIG is not set" }),
   () => {
-    test("a restart passes, a deleted etcd is refused, and the printed command starts afresh", {
+    test("a restart passes, a new claim for etcd is refused in the same pod, and the printed command starts afresh", {
       timeout: 1_800_000,
     }, async ({ onTestFinished }) => {
       const program = production(name, 19530);
@@ -36,13 +36,20 @@ withOracle(
       await shell(`k delete pod standalone-0 --grace-period=5; sleep 5; ${ready}`);
       await smoke(place, "--check");
 
-      await shell(`k scale statefulset standalone etcd --replicas=0
-        k wait --for=delete pod/standalone-0 pod/etcd-0 --timeout=300s
+      const ofPod = (path: string) => shell(`k get pod standalone-0 -o jsonpath={${path}}`);
+      const pod = await ofPod(".metadata.uid");
+      await shell(`k scale statefulset etcd --replicas=0
+        k wait --for=delete pod/etcd-0 --timeout=300s
         k delete pvc data-etcd-0
-        k scale statefulset standalone etcd --replicas=1`);
-      const log = () => shell("k logs standalone-0 -c data-check-stores || true");
-      await expect.poll(log, { timeout: 300_000, interval: 5000 }).toContain("To start afresh");
-      await shell(`${/kubectl create .*/.exec(await log())?.[0]}\n${ready}`);
+        k scale statefulset etcd --replicas=1`);
+      const log = () => shell("k logs standalone-0 || true");
+      const slowly = { timeout: 300_000, interval: 2000 };
+      await expect.poll(log, slowly).toContain("Milvus is not started: etcd is empty");
+      const reason = () => ofPod(".status.containerStatuses[0].lastState.terminated.message");
+      await expect.poll(reason, slowly).toContain("etcd is empty");
+      expect(await ofPod(".metadata.uid")).toBe(pod);
+      await shell(`${/kubectl create .*/.exec(await reason())?.[0]}
+        k wait --for=condition=Ready pod/standalone-0 --timeout=600s`);
       await smoke(place);
     });
   },
