@@ -4,6 +4,7 @@ import { type Change, type ChangeKind, type Found, type Rank, ranks } from "./ki
 import { dataChanges } from "./kinds/data.ts";
 import { deletionChanges } from "./kinds/deletions.ts";
 import { addedMembers } from "./kinds/members.ts";
+import { movedNeighbour } from "./kinds/neighbours.ts";
 import { outages } from "./kinds/outage.ts";
 import { placeChanges } from "./kinds/places.ts";
 import { refusals } from "./kinds/refused.ts";
@@ -16,6 +17,7 @@ import type { Platform } from "./platform.ts";
 export const changeKinds: readonly ChangeKind[] = [
   ...dataChanges,
   ...placeChanges,
+  movedNeighbour,
   ...refusals,
   ...outages,
   ...versionChanges,

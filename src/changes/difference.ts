@@ -5,13 +5,17 @@ import type { Span } from "../text/source.ts";
 import { acceptanceOf } from "./allow.ts";
 import { changeOf, compareViews, worstRank } from "./compare.ts";
 import { commonDoubts, harmlessDoubts, type Readable } from "./doubts.ts";
+import { effectOnApplication } from "./files/application.ts";
 import { hiddenBy, overridden, uncompared } from "./files/neighbours.ts";
 import type { Pair } from "./files/pairing.ts";
-import { type Snapshot, sideOf, sourcesOf } from "./files/snapshot.ts";
-import type { Change, Rank } from "./kind.ts";
+import { type Snapshot, sideOf, sourcesOf, withoutFiles } from "./files/snapshot.ts";
+import { type Change, isUnaccepted, type Rank } from "./kind.ts";
 import { unknownData } from "./kinds/data.ts";
+import { movedNeighbour } from "./kinds/neighbours.ts";
 import { checksData, type Side } from "./pair.ts";
 import type { Procedure } from "./platform.ts";
+import { consentsFor, procedureFor } from "./procedures/procedure.ts";
+import type { Removal } from "./reported.ts";
 import type { Rebuild } from "./shell.ts";
 
 /** The changes of one cluster for one target. */
@@ -22,13 +26,16 @@ export interface Difference {
   readonly after: Snapshot | undefined;
   readonly rank: Rank;
   /** Why nothing was compared, for example because the cluster is new. */
-  readonly note?: string;
+  readonly note?: string | undefined;
   /** The worst change first. */
   readonly changes: readonly Change[];
   /** Commands that apply the change without losing data. Only set if data moves. */
-  readonly procedure?: Procedure;
-  /** The command that makes the data check start Milvus after an accepted loss. */
-  readonly accept?: string | undefined;
+  readonly procedure?: Procedure | undefined;
+  /** Set if `procedure` is about an application whose file is in the way. */
+  readonly isBlocked?: boolean;
+  /** What the data check needs to start Milvus after an accepted change, the safe way first. */
+  readonly consents?: readonly Procedure[];
+  readonly removal?: Removal | undefined;
   /** What limits the comparison. */
   readonly warnings: readonly string[];
   /** Errors in files that could not be read. */
@@ -37,6 +44,35 @@ export interface Difference {
 
 /** `earlier` has all old files, also those that deploy no Milvus. */
 export async function differenceOf(
+  pair: Pair,
+  rebuild: Rebuild,
+  earlier: readonly Snapshot[],
+): Promise<Difference> {
+  const own = await ofCluster(pair, rebuild, earlier);
+  const { before, after } = pair;
+  const now = after?.resolved && after.within ? (await sideOf(after)).value : undefined;
+  if (after === undefined || now === undefined) return own;
+  const old = before && (await sideOf(before)).value;
+  const effect = await effectOnApplication(
+    after,
+    [old, now],
+    await after.entry.platform(),
+    rebuild,
+  );
+  const added = effect.found.map((one) => explained(changeOf(movedNeighbour, one), before, after));
+  const changes = [...added, ...own.changes];
+  // The commands for a move copy only the data of Milvus, and nothing stops them.
+  const isHeld = changes.some((one) => one.code === movedNeighbour.code && isUnaccepted(one));
+  return {
+    ...own,
+    ...(added.length > 0 && { rank: "data", note: undefined, changes }),
+    procedure: effect.recipe ?? (isHeld ? undefined : own.procedure),
+    isBlocked: effect.recipe !== undefined,
+    warnings: [...own.warnings, ...effect.warnings],
+  };
+}
+
+async function ofCluster(
   pair: Pair,
   rebuild: Rebuild,
   earlier: readonly Snapshot[],
@@ -98,15 +134,26 @@ export async function differenceOf(
   };
   const has = (codes: readonly string[]) => changes.some(({ code }) => codes.includes(code));
   const isChecked = !comparison.isElsewhere && checksData(now.value);
-  const accept = isChecked && has(emptying) ? platform.accept?.(now.value) : undefined;
+  const consents = isChecked && has(emptying) ? consentsFor(comparison, platform) : [];
   // The commands rebuild a program, and rely on the names in our own files and on one output folder.
   if (!isOurs || !has(moving) || before.within?.given.folder !== undefined)
-    return { ...difference, accept };
-  const { procedureFor } = await import("./procedures/procedure.ts");
-  return { ...difference, accept, procedure: procedureFor(comparison, rebuild, platform) };
+    return { ...difference, consents };
+  // The procedure says how the data moves, and the help must not name another way.
+  const guided = changes.map((one) =>
+    copied.includes(one.code)
+      ? { ...one, help: "Undo the change, or follow the steps below." }
+      : one,
+  );
+  return {
+    ...difference,
+    changes: guided.map((change) => explained(change, before, after)),
+    consents,
+    procedure: procedureFor(comparison, rebuild, platform),
+  };
 }
 
-const otherStore = ["moved-metadata", "moved-objects", "moved-queue", "moved-volume"];
+const copied = ["moved-metadata", "moved-objects", "moved-volume"];
+const otherStore = [...copied, "moved-queue"];
 const emptying = [...otherStore, "recreated-store"];
 const moving = [...otherStore, "moved-files", "renamed-cluster"];
 
@@ -123,9 +170,9 @@ function readable(snapshot: Snapshot, view: Side): Readable {
 const usedUp =
   "The `allow` came with an earlier change and is used up. To accept this one, write a new reason.";
 
-function explained(change: Change, before: Snapshot, after: Snapshot): Change {
+function explained(change: Change, before: Snapshot | undefined, after: Snapshot): Change {
   const { resolved } = after;
-  const acceptance = acceptanceOf(change, before, after);
+  const acceptance = acceptanceOf(change, before ?? withoutFiles(after), after);
   const help = (resolved && change.advice) ?? change.help;
   return {
     ...change,

@@ -29,8 +29,11 @@ export function harmlessDoubts(before: Readable, after: Readable): readonly Doub
 }
 
 /** Names of variables and keys that may say where data is. Writing even a default can override an unread value. */
-const placing =
-  /dir|volume|path|bucket|prefix|address|endpoint|host|url|port$|broker|storage_?type|(?:mq|store|storage)[._]?type|embed|conf$|tenant|namespace|provider|kms|cluster/i;
+const placing = new RegExp(
+  "dir|volume|path|bucket|prefix|address|endpoint|host|url|port$|broker|(?:mq|store|storage)[._]?type|" +
+    "embed|conf$|tenant|namespace|provider|kms|cluster",
+  "i",
+);
 
 /** All that the unread parts could use to find a store. Limits, ports, health checks and labels are not among it. */
 function footingOf({ view, read }: Readable, doubts: readonly Doubt[]): unknown {

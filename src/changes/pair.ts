@@ -1,4 +1,6 @@
 /** The old and the new `View` of one cluster with their differences, for the checks in kinds/. */
+import { textAt } from "../read/node.ts";
+import { currentText } from "../read/value.ts";
 import { doubtsAbout, type Place, type Store, type View } from "../read/view.ts";
 import { type ComponentChange, compareComponents } from "./components.ts";
 import { isGrown, isSameStore, isSameToday } from "./stores.ts";
@@ -9,6 +11,8 @@ export interface Side extends View {
   readonly folder: string;
   /** The files beside these that the format's tool reads too, such as `.env`. */
   readonly companions?: readonly string[];
+  /** The file that includes these, and so names the project. */
+  readonly includer?: string | undefined;
   /** Set if there is no `.env` here. The machine that runs the cluster may have one. */
   readonly missingEnv?: MissingEnv | undefined;
 }
@@ -78,4 +82,11 @@ export function comparisonOf(
 export function checksData({ workloads, others }: View): boolean {
   const names = [...workloads.map(({ name }) => name), ...Object.keys(others)];
   return names.some((name) => /^(?:ConfigMap )?data-check/.test(name));
+}
+
+/** The name in our file, if it is included by a project with another name. */
+export function ignoredName({ root, place, includer }: Side): string | undefined {
+  const written = textAt(root, "name");
+  const isOther = written !== currentText(place.project) && !written?.includes("$");
+  return includer !== undefined && isOther ? written : undefined;
 }

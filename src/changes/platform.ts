@@ -6,6 +6,7 @@ import type { Format, View, Workload } from "../read/view.ts";
 import type { Level } from "../syntax/edit.ts";
 import type { Span } from "../text/source.ts";
 import type { Comparison } from "./pair.ts";
+import type { Removal } from "./reported.ts";
 import type { Commands, Rebuild } from "./shell.ts";
 
 /** An entry of the registry, which loads each part of a target only when it is needed. */
@@ -33,8 +34,12 @@ export interface Platform {
   leftovers?(before: View, after: View): readonly Leftover[];
   /** The settings in the files with which the platform deletes data. */
   deletions?(view: View): readonly Deletion[];
-  /** Makes the data check accept the stores of `view`. */
-  accept?(view: View): string;
+  /** Makes the data check start Milvus with stores that do not belong together. */
+  afresh?(view: View): string;
+  /** Removes a cluster whose files are gone. */
+  remove(view: View, context: RemovalContext): Pick<Removal, "stop" | "erase">;
+  /** How to add a cluster to an application whose file has the name of ours. */
+  addTo?(application: View, cluster: View, rebuild: Rebuild): Procedure;
   /** Makes the data check forget which products and names it has recorded. */
   forget?(view: View): string;
   /** Copies the data to where the new files expect it. Undefined if only a backup can move it. */
@@ -46,6 +51,14 @@ export interface Leftover {
   readonly what: string;
   readonly command: string;
   readonly help?: string;
+}
+
+export interface RemovalContext {
+  /** Whether other services run in the same project. */
+  readonly isShared: boolean;
+  /** The workloads that stay. Their volumes and folders must stay too. */
+  readonly others: readonly Workload[];
+  readonly rebuild: Rebuild;
 }
 
 export interface Deletion {

@@ -5,6 +5,8 @@ import { groupBy } from "../text/lists.ts";
 import { escaped, fenced } from "../text/markdown.ts";
 import type { Difference } from "./difference.ts";
 import { type Change, type Rank, ranks } from "./kind.ts";
+import type { Procedure } from "./platform.ts";
+import { blocksOf } from "./procedures/removal.ts";
 import type { ReportedDifference } from "./reported.ts";
 
 const titles: Readonly<Record<Rank, string>> = {
@@ -22,12 +24,16 @@ const tones: Readonly<Record<Rank, Tone>> = {
   data: "error",
 };
 
+function blocksIn({ procedure, removal }: Difference): readonly Procedure[] {
+  return [...(procedure ? [procedure] : []), ...(removal ? blocksOf(removal) : [])];
+}
+
 export function renderPretty(all: readonly Difference[], style: PrettyStyle): string {
   return all.map((one) => prettyDifference(one, style)).join("\n");
 }
 
 function prettyDifference(one: Difference, style: PrettyStyle): string {
-  const { cluster, target, rank, procedure } = one;
+  const { cluster, target, rank } = one;
   const title = paint(style, tones[rank], one.note ?? titles[rank]);
   const remarks = (text: string) =>
     (style.columns === undefined ? [text] : wrap(text, Math.max(30, style.columns - 4))).map(
@@ -41,7 +47,7 @@ function prettyDifference(one: Difference, style: PrettyStyle): string {
       ...all.flatMap(remarks),
     ]),
   ]);
-  const steps = procedure === undefined ? [] : ["", procedure.title, "", ...procedure.commands];
+  const steps = blocksIn(one).flatMap(({ title, commands }) => ["", title, "", ...commands]);
   const warnings = one.warnings.map((text) => `${paint(style, "warning", "warning")}: ${text}`);
   const heading = paint(style, "strong", `${cluster}, ${target}: `) + title;
   return `${[heading, ...warnings, ...sections, ...steps].join("\n")}\n`;
@@ -51,7 +57,7 @@ function prettyDifference(one: Difference, style: PrettyStyle): string {
 export function renderMarkdown(all: readonly Difference[]): string {
   return all
     .map((one) => {
-      const { cluster, target, rank, procedure } = one;
+      const { cluster, target, rank } = one;
       const sections = byRank(one).flatMap(([level, lines]) => [
         `\n**${titles[level]}**\n`,
         ...lines.map(({ text, place, remarks }) =>
@@ -61,10 +67,10 @@ export function renderMarkdown(all: readonly Difference[]): string {
           ].join("<br>"),
         ),
       ]);
-      const steps =
-        procedure === undefined
-          ? []
-          : [`\n${withCode(procedure.title)}\n`, ...fenced("sh", procedure.commands)];
+      const steps = blocksIn(one).flatMap(({ title, commands }) => [
+        `\n${withCode(title)}\n`,
+        ...fenced("sh", commands),
+      ]);
       const warnings = one.warnings.map((text) => `\n**warning:** ${withCode(text)}`);
       const heading = `### ${escaped(cluster)}, ${target}: ${one.note ?? titles[rank]}`;
       return `${[heading, ...warnings, ...sections, ...steps].join("\n")}\n`;
@@ -78,7 +84,7 @@ export function renderJson(all: readonly Difference[]): string {
 }
 
 export function reportOf(difference: Difference): ReportedDifference {
-  const { cluster, target, rank, note, procedure, warnings } = difference;
+  const { cluster, target, rank, note, procedure, removal, warnings } = difference;
   const changes = difference.changes.map(
     ({ code, rank, object, message, why, help, allowed, at }) => ({
       code,
@@ -91,7 +97,7 @@ export function reportOf(difference: Difference): ReportedDifference {
       ...(at === undefined ? {} : { file: at.source.name, range: rangeOf(at) }),
     }),
   );
-  return { cluster, target, rank, note, changes, procedure, warnings };
+  return { cluster, target, rank, note, changes, procedure, removal, warnings };
 }
 
 interface Line {

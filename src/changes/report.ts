@@ -5,13 +5,13 @@ import { isFormat1 } from "../emit/stamp.ts";
 import { allowancePath, type Resolved } from "../model/origins.ts";
 import { isKubernetes } from "../model/queries.ts";
 import type { Allowance } from "../model/schema.ts";
-import { edit, withStatements } from "../rules/fixes.ts";
 import { unusedAllowances } from "../rules/run.ts";
 import { groupBy, uniqueBy } from "../text/lists.ts";
 import type { Span } from "../text/source.ts";
 import { acceptanceOf, holdersOf } from "./allow.ts";
 import { changeCodes } from "./diagnostics.ts";
 import type { Difference } from "./difference.ts";
+import { withoutFiles } from "./files/snapshot.ts";
 import { type Change, isUnaccepted, type Rank, summarize } from "./kind.ts";
 
 /**
@@ -35,11 +35,12 @@ export function diagnose(differences: readonly Difference[]): readonly Diagnosti
 }
 
 function diagnoseOne(
-  { before, after, changes, diagnostics }: Difference,
+  { after, changes, diagnostics, ...difference }: Difference,
   used: Set<Allowance>,
 ): readonly Diagnostic[] {
   const about = after?.resolved;
-  if (before === undefined || after === undefined || about === undefined) return [];
+  if (after === undefined || about === undefined) return [];
+  const before = difference.before ?? withoutFiles(after);
   const errors = changes.flatMap((change) => {
     const allowance = acceptanceOf(change, before, after)?.allowance;
     if (allowance !== undefined) used.add(allowance);
@@ -66,7 +67,6 @@ function errorFor(change: Change, about: Resolved, usedUp: Allowance | undefined
   return diagnosticOf("data-left-behind", changeCodes["data-left-behind"], variant, {
     at: placeFor(change, about),
     see: usedUp ? [{ span: about.origins.placeOf(allowancePath(usedUp)), message: "used up" }] : [],
-    fixes: usedUp ? [] : acceptance(change, about),
     why,
     help,
     params: { data: object, what: message },
@@ -125,12 +125,12 @@ function placeFor(change: Change, about: Resolved): Span {
   return change.at ?? about.origins.placeOf([]);
 }
 
-/** Suggests the statement that accepts the change. */
-function acceptance(change: Change, about: Resolved) {
-  const group = holdersOf(change, about.deployment)[0]?.group;
-  const statement = `allow data-left-behind${group === undefined ? "" : ` for ${group}`} "REASON"`;
-  const accept = edit(`accept the change with \`${statement}\``, (cluster) =>
-    withStatements(cluster, statement),
-  );
-  return accept(about.origins.placeOf([]));
+/** The statements that would accept the changes that put data at risk. */
+export function allowancesFor({ after, changes }: Difference): readonly string[] {
+  const deployment = after?.resolved?.deployment;
+  const groups = changes
+    .filter(isUnaccepted)
+    .map((one) => deployment && holdersOf(one, deployment)[0]?.group);
+  const scopes = groups.includes(undefined) ? [""] : groups.map((group) => ` for ${group}`);
+  return [...new Set(scopes)].map((scope) => `allow data-left-behind${scope} "REASON"`);
 }

@@ -41,7 +41,19 @@ export interface ReportedDifference {
   readonly procedure?:
     | { readonly title: string; readonly commands: readonly string[]; readonly accept?: string }
     | undefined;
+  /** For a cluster that the new files no longer have. */
+  readonly removal?: Removal | undefined;
   readonly warnings: readonly string[];
+}
+
+export interface Removal {
+  readonly cluster: string;
+  /** Commands that remove its containers, and keep its data. */
+  readonly stop: readonly string[];
+  /** Commands that delete its data for good. */
+  readonly erase: readonly string[];
+  /** The stores that these commands leave alone, because they are external. */
+  readonly external: readonly string[];
 }
 
 export interface ReportedChange {

@@ -3,20 +3,31 @@ import type { Difference } from "../changes/difference.ts";
 import type { Folder } from "../changes/files/snapshot.ts";
 import { compareVersions } from "../changes/files/versions.ts";
 import { isUnaccepted, summarize } from "../changes/kind.ts";
-import { diagnose } from "../changes/report.ts";
+import type { Procedure } from "../changes/platform.ts";
+import { blocksOf } from "../changes/procedures/removal.ts";
+import { allowancesFor, diagnose } from "../changes/report.ts";
 import { hasErrors } from "../diagnostics/diagnostic.ts";
 import type { Resolved } from "../model/origins.ts";
 import type { Call } from "./command.ts";
 import { report } from "./compiler.ts";
 import type { Run } from "./output.ts";
 
-/** Reports outages and data at risk. Returns false if data would be left behind, so that nothing is written. */
+export interface Consequences {
+  /** Whether data would be left behind, so that nothing may be written. */
+  readonly isRefused: boolean;
+  /** Whether the file of an application is in the way. */
+  readonly isBlocked: boolean;
+  /** What to print at the very end, if the files are written or refused. */
+  readonly ending: string;
+}
+
+/** Reports outages and data at risk. */
 export async function reportConsequences(
   { host, operands, value, values }: Call,
   folder: Folder,
   program: readonly Resolved[],
   { targets, sources }: Run,
-): Promise<boolean> {
+): Promise<Consequences> {
   const options = { root: values("root"), as: values("as") };
   const { value: differences, diagnostics: errors } = await compareVersions(folder, program, {
     entries: folder.entries,
@@ -35,31 +46,49 @@ export async function reportConsequences(
       ? [`${one.cluster}, ${one.target}:`, ...own]
       : own;
   });
-  host.writeError(lines.map((line) => `${line}\n`).join(""));
-  return !isRefused;
+  host.writeError(textOf(lines));
+  const isBlocked = differences.some((one) => one.isBlocked);
+  const removals = differences.flatMap(({ removal }) => (removal ? blocksOf(removal) : []));
+  const ending = isRefused
+    ? lastResorts(differences, isBlocked)
+    : removals.flatMap(({ title, commands }) => ["", title, "", ...commands]);
+  return { isRefused, isBlocked, ending: textOf(ending) };
+}
+
+function textOf(lines: readonly string[]): string {
+  return lines.map((line) => `${line}\n`).join("");
+}
+
+function block({ title, commands }: Procedure): readonly string[] {
+  return [title, "", ...commands, ""];
 }
 
 function linesOf(
-  { changes, procedure, accept, warnings }: Difference,
+  { changes, procedure, consents = [], warnings, isBlocked }: Difference,
   isRefused: boolean,
 ): readonly string[] {
   const lines = warnings.map((text) => `warning: ${text}`);
   for (const { object, message, allowed } of changes)
     if (allowed !== undefined)
       lines.push(`accepted data at risk: ${object}: ${message} (allowed: ${allowed})`);
-  if (isRefused)
-    return procedure && changes.some(isUnaccepted)
-      ? [...lines, procedure.title, "", ...procedure.commands, ""]
-      : lines;
+  if (procedure && (isBlocked || changes.some(isUnaccepted))) lines.push(...block(procedure));
+  if (isRefused) return lines;
   const restarts = changes.filter(({ rank, needsCare }) => rank === "restart" && !needsCare);
   if (restarts.length > 0)
     lines.push(`changes that do not interrupt Milvus: ${summarize(restarts)}`);
-  if (accept !== undefined)
-    lines.push(
-      "The data check refuses other or empty stores. To start with what is there, run:",
-      "",
-      accept,
-      "",
-    );
-  return lines;
+  return [...lines, ...consents.flatMap(block)];
+}
+
+/** The ways that give up data come after all remedies. */
+function lastResorts(differences: readonly Difference[], isBlocked: boolean): readonly string[] {
+  const statements = [...new Set(differences.flatMap(allowancesFor))];
+  if (isBlocked || statements.length === 0) return [];
+  const areOurs = differences.every(
+    ({ before, changes }) => before?.stamp || !changes.some(isUnaccepted),
+  );
+  return [
+    ...(areOurs ? ["If no cluster ever ran from the old files, delete them and build again."] : []),
+    "If the data is already in its new place, or you want to give it up, write into the cluster:",
+    ...statements.map((one) => `  ${one}`),
+  ];
 }

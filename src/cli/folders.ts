@@ -1,6 +1,7 @@
 /** Reads the YAML files that `build` and `diff` compare, from the disk or from a commit. */
 
 import { targetEntries } from "../../targets/index.ts";
+import { levelsAbove } from "../changes/files/above.ts";
 import type { Folder } from "../changes/files/snapshot.ts";
 import type { Host } from "../host/host.ts";
 import type { Resolved } from "../model/origins.ts";
@@ -59,8 +60,19 @@ export function folderWith(
     entries: targetEntries,
     path: paths.resolve(cwd, folder),
     given: { folderName, ...given, load: loadWithin(host, [folder, root ?? cwd]) },
+    loadAbove: loadWithin(host, [paths.join(folder, "../".repeat(levelsAbove))]),
     has: (path) => host.read(paths.join(folder, path)).kind !== "failed",
   };
+}
+
+/** Whether Compose files that milvusc did not write are in the folder or above it. */
+export function hasApplication({ paths, kindOf }: Host, { files, path = "." }: Folder): boolean {
+  const names = ["compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml"];
+  const ways = Array.from({ length: levelsAbove }, (_, level) => "../".repeat(level + 1));
+  return (
+    files.some(({ path: name }) => /compose\.override\.ya?ml$/.test(name)) ||
+    ways.some((way) => names.some((name) => kindOf(paths.join(path, way, name)) !== "nothing"))
+  );
 }
 
 /** Loads the files that a YAML file refers to, if they are in one of the folders. */

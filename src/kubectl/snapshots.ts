@@ -48,10 +48,23 @@ export function withSnapshots(clear: (view: View) => Commands): Omit<Upgrading, 
 }
 
 /** Claims are chosen by name: a label such as `release` may also be on those of other applications. */
-function prepare({ stores }: View): Commands {
+function claimsOf({ stores }: View): string {
   const disks = stores.flatMap((store) => store.disks).filter(({ kind }) => kind === "claim");
-  const names = new Set(disks.map(({ source }) => source.text));
-  return names.size === 0 ? [] : [`claims=${shellWord([...names].join("|"))}`];
+  return [...new Set(disks.map(({ source }) => source.text))].join("|");
+}
+
+function prepare(view: View): Commands {
+  return claimsOf(view) === "" ? [] : [`claims=${shellWord(claimsOf(view))}`];
+}
+
+export function deleteClaims(view: View): Commands {
+  if (claimsOf(view) === "") return [];
+  return [
+    ...prepare(view),
+    `for one in $(${kubectl(view)} get pvc -o name | grep -Ex ".*/${claimPattern}"); do`,
+    `  ${kubectl(view)} delete $one`,
+    "done",
+  ];
 }
 
 const claimPattern = "($claims)(-[0-9]+)?";

@@ -5,7 +5,7 @@ import { compareVersions } from "../../src/catalog/version.ts";
 import type { Platform } from "../../src/changes/platform.ts";
 import type { Commands } from "../../src/changes/shell.ts";
 import { deletions } from "../../src/kubectl/deletions.ts";
-import { withSnapshots } from "../../src/kubectl/snapshots.ts";
+import { deleteClaims, withSnapshots } from "../../src/kubectl/snapshots.ts";
 import {
   applyOthers,
   deleteGone,
@@ -44,6 +44,10 @@ export const platform: Platform = {
   removal: () => "Nothing to do: it is removed with the update.",
   leftovers: leftObjects,
   deletions,
+  remove: (view) => ({
+    stop: [`helm uninstall ${releaseOf(view)} --namespace ${view.place.namespace?.text}`],
+    erase: deleteClaims(view),
+  }),
   recreate: orphanOwners,
   upgrade: {
     // Delete by both labels, because the Milvus chart and the dependency charts label the release differently.

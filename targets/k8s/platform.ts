@@ -1,7 +1,7 @@
 /** The commands that operate plain manifests. */
 import type { Leftover, Platform } from "../../src/changes/platform.ts";
 import { deletions } from "../../src/kubectl/deletions.ts";
-import { withSnapshots } from "../../src/kubectl/snapshots.ts";
+import { deleteClaims, withSnapshots } from "../../src/kubectl/snapshots.ts";
 import {
   autoscaled,
   deleteGone,
@@ -35,8 +35,15 @@ export const platform: Platform = {
   removal: (view, workloads) => `Run \`${deletion(view, workloads)}\`.`,
   leftovers: (before, after) => [...leftObjects(before, after), ...fixedCounts(before, after)],
   deletions,
+  remove(view) {
+    const own = `-l app.kubernetes.io/instance=${instanceOf(view)},app.kubernetes.io/managed-by=milvusc`;
+    const kinds = "deployment,statefulset,cronjob,job,hpa,pdb,service,ingress,networkpolicy";
+    return {
+      stop: [`${kubectl(view)} delete ${kinds} ${own}`],
+      erase: [...deleteClaims(view), `${kubectl(view)} delete configmap,serviceaccount ${own}`],
+    };
+  },
   recreate: (view, workloads) => [`${deletion(view, workloads)} --cascade=orphan`],
-  accept: (view) => `${kubectl(view)} delete configmap data-check`,
   forget: (view) => `${kubectl(view)} delete configmap data-check`,
   upgrade: {
     ...withSnapshots((view) => [

@@ -2,7 +2,7 @@
 import type { Platform } from "../../src/changes/platform.ts";
 import type { Commands } from "../../src/changes/shell.ts";
 import { deletions } from "../../src/kubectl/deletions.ts";
-import { withSnapshots } from "../../src/kubectl/snapshots.ts";
+import { deleteClaims, withSnapshots } from "../../src/kubectl/snapshots.ts";
 import {
   applyOthers,
   deleteGone,
@@ -43,6 +43,7 @@ export const platform: Platform = {
     })),
   ],
   deletions,
+  remove: (view) => ({ stop: clear(view), erase: deleteClaims(view) }),
   recreate: orphanOwners,
   upgrade: {
     ...withSnapshots(clear),

@@ -77,7 +77,7 @@ describe("data is at risk", () => {
       compose('data etcd "./volume/etcd"'),
       compose('data etcd "./volumes/etcd"'),
     );
-    expect(errors).toContain("If the new one already has your data, accept the change.");
+    expect(errors).toContain("If the data is already in its new place");
   });
 
   test("on a target that the program does not name, which gives a warning", async () => {

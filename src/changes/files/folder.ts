@@ -76,6 +76,18 @@ export async function counterpartOf(other: Snapshot, within: Folder): Promise<Sn
   return { ...plain, files, counterpart: (await treesOf(other.files)).value };
 }
 
+/** The user's file that the tool would read in the folder of `output`. Without a main file, an override file counts. */
+export async function handWrittenAt({
+  within,
+  folder,
+  entry,
+}: Snapshot): Promise<Snapshot | undefined> {
+  const { mainFiles = [], companions = [] } = await entry.reader();
+  const here = within?.files.filter((file) => folderOf(file) === folder) ?? [];
+  const [file] = [...mainFiles, ...companions].flatMap((name) => named(here, name));
+  return within && file && !stampOf(file) ? snapshotOf([file], entry, within) : undefined;
+}
+
 function named(files: readonly File[], name: string): readonly File[] {
   return files.filter(({ path }) => baseName(path) === name);
 }

@@ -47,7 +47,8 @@ export async function sharedDisks(
     const disk = (await disksOf(other)).find((one) => own.some((each) => isSameDisk(one, each)));
     if (disk !== undefined)
       return [
-        `cluster ${other.cluster} uses the ${disk.kind} ${resolvedOf(disk.source)} too: on one machine, they would damage each other's data`,
+        `cluster ${other.cluster} uses the ${disk.kind} ${resolvedOf(disk.source)} too: ` +
+          "on one machine, they would damage each other's data",
       ];
   }
   return [];

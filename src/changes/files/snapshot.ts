@@ -5,11 +5,13 @@ import type { Stamp } from "../../emit/stamp.ts";
 import type { Target } from "../../emit/target.ts";
 import type { Resolved } from "../../model/origins.ts";
 import { fileOf, type YamlFile } from "../../read/node.ts";
+import { resolvedOf } from "../../read/value.ts";
 import type { Given, Store, View, Workload } from "../../read/view.ts";
 import { once } from "../../text/once.ts";
-import type { SourceFile } from "../../text/source.ts";
+import type { Load, SourceFile } from "../../text/source.ts";
 import type { MissingEnv, Side } from "../pair.ts";
 import type { TargetEntry } from "../platform.ts";
+import { applicationAbove } from "./above.ts";
 
 /** YAML files with their surroundings. Paths are relative to the folder. */
 export interface Folder {
@@ -26,6 +28,8 @@ export interface Folder {
   /** Set if this is the folder of the other side, as a commit has it. */
   readonly isCommit?: boolean;
   has(path: string): boolean;
+  /** Loads files of the folders above, where an application may include these. */
+  readonly loadAbove?: Load | undefined;
   isIgnored?(path: string): boolean;
 }
 
@@ -81,6 +85,11 @@ export function generated(
   };
 }
 
+/** The old side of a new cluster. */
+export function withoutFiles({ target, entry, cluster, folder, within }: Snapshot): Snapshot {
+  return { target, entry, cluster, folder, within, files: [] };
+}
+
 export function sourcesOf({ files }: Snapshot): readonly SourceFile[] {
   return files.map((file) => ("source" in file ? file.source : file));
 }
@@ -107,6 +116,8 @@ export async function treesOf(files: Snapshot["files"]): Promise<Result<readonly
 interface Read extends Result<Side | undefined> {
   /** What could not be read, and so may hide a Milvus. */
   readonly hidden?: string | undefined;
+  /** Also for files without Milvus. */
+  readonly view?: View | undefined;
 }
 
 /** There is no value after an error, or if the files deploy no Milvus. */
@@ -123,7 +134,10 @@ export const sideOf = once(async (snapshot: Snapshot): Promise<Read> => {
   // Flags fill in what hand-written files lack. They must not override what a program says.
   const facts = milvus === undefined ? given : { load: given.load, milvus };
   const folderName = snapshot.folder.split("/").at(-2) ?? given.folderName;
-  const all = { ...facts, folder, folderName };
+  const above = await applicationAbove(snapshot);
+  const includer = above?.includes ? above : undefined;
+  const place = includer && { place: { project: resolvedOf(includer.view.place.project) } };
+  const all = { ...facts, ...place, folder, folderName };
   // Only a hand-written file can be an unfilled template.
   const view = log.take(
     milvus === undefined
@@ -143,9 +157,10 @@ export const sideOf = once(async (snapshot: Snapshot): Promise<Read> => {
           cluster,
           folder,
           companions,
+          includer: includer?.name,
           missingEnv: reader.companions?.includes(".env") ? missingEnvOf(snapshot) : undefined,
         };
-  return { value, diagnostics: log.diagnostics, hidden: view && hiddenIn(view) };
+  return { value, view, diagnostics: log.diagnostics, hidden: view && hiddenIn(view) };
 });
 
 const templates = [

@@ -5,6 +5,7 @@ import { isSame } from "../../read/fields.ts";
 import { type Difference, differenceOf } from "../difference.ts";
 import { isUnaccepted, summarize } from "../kind.ts";
 import type { TargetEntry } from "../platform.ts";
+import { removalFor } from "../procedures/removal.ts";
 import type { Rebuild } from "../shell.ts";
 import { counterpartOf, everythingIn, predecessors } from "./folder.ts";
 import { sharedDisks } from "./neighbours.ts";
@@ -59,7 +60,11 @@ export async function compareVersions(
     // `build` reports the rule `shared-data-folder` instead.
     const shared =
       request.isBuild || pair.after === undefined ? [] : await sharedDisks(pair.after, later);
-    differences.push({ ...difference, warnings: [...difference.warnings, ...more, ...shared] });
+    differences.push({
+      ...difference,
+      removal: await removalFor(difference, later, request.rebuild),
+      warnings: [...difference.warnings, ...more, ...shared],
+    });
   }
   return { value: differences, diagnostics: [] };
 }

@@ -6,7 +6,7 @@ const purgedBucket = defineChange({
   code: "purged-bucket",
   rank: "data",
   summary: "the chart empties the bucket of Milvus",
-  why: "MinIO's chart deletes all objects of the bucket after each upgrade. Undoing the change does not bring them back.",
+  why: "MinIO's chart deletes all objects of the bucket after each upgrade. They cannot be brought back.",
   help: "Remove `purge`.",
   source: "zilliztech/milvus-helm charts/minio/templates/_helper_create_bucket.txt",
   example: {

@@ -239,7 +239,7 @@ const variablePlace = defineChange({
     findVariables(comparison, false).map((one) => ({
       ...one,
       ...(comparison.after.missingEnv && {
-        why: "The place is the same with the defaults, but no .env was found. If one sets the variable, Milvus would not find its data.",
+        why: "The place is the same with the defaults, but no .env was found. One that sets the variable may move it.",
       }),
     })),
 });

@@ -1,8 +1,10 @@
 /** Chooses how to make a change that moves data: by copying, in two steps, or with a backup. */
-import { type Comparison, checksData } from "../pair.ts";
+import { currentText } from "../../read/value.ts";
+import { unusedDisks } from "../kinds/data.ts";
+import { type Comparison, checksData, ignoredName } from "../pair.ts";
 import type { Platform, Procedure } from "../platform.ts";
 import type { Rebuild } from "../shell.ts";
-import { isSameToday } from "../stores.ts";
+import { isSameToday, shownStore } from "../stores.ts";
 import { queueSwitch } from "./queue-switch.ts";
 
 /** One procedure covers all stores, because Milvus must not start until all data has moved. */
@@ -15,9 +17,11 @@ export function procedureFor(
   const switching = queueSwitch(comparison, platform);
   if (switching !== undefined) return switching;
   const moving = isCopyable(comparison) ? platform.move?.(comparison, rebuild) : undefined;
-  const procedure = moving ? (obstacle(comparison) ?? moving) : withBackup(before.cluster);
+  const procedure = moving
+    ? (obstacle(comparison) ?? moving)
+    : (withMirror(comparison) ?? withBackup(before.cluster));
   const isRefused = stores.length > 0 && !isElsewhere && checksData(before) && checksData(after);
-  const accept = isRefused ? platform.accept?.(after) : undefined;
+  const accept = isRefused ? platform.forget?.(after) : undefined;
   return accept === undefined ? procedure : { ...procedure, accept };
 }
 
@@ -33,6 +37,14 @@ function isCopyable({ before, after, unknown }: Comparison): boolean {
 
 /** What would make a copy useless, although all files can be copied. */
 function obstacle({ before, after, kept }: Comparison): Procedure | undefined {
+  if (ignoredName(before) !== undefined)
+    return inSteps(
+      `${before.includer} names the project, and the commands would work on another one.`,
+      [
+        `Undo the change, and build with \`target compose { project "${currentText(before.place.project)}" }\`.`,
+        "Make the change that you want.",
+      ],
+    );
   if (!isSameToday(before.milvus, after.milvus))
     return inSteps("An upgrade needs its own way back.", [
       `Move the data with \`milvus ${before.milvus.text}\`.`,
@@ -55,6 +67,45 @@ export function inSteps(why: string, steps: readonly string[]): Procedure {
     title: `${why} Make this change in two steps, and run the commands that milvusc prints for each:`,
     commands: steps.map((step, index) => `# ${index + 1}. ${step}`),
   };
+}
+
+/** Objects can go to another server or bucket. Not to another prefix, because the metadata has it in their paths. */
+function withMirror({ stores, kept, unknown, isElsewhere }: Comparison): Procedure | undefined {
+  const [store, ...more] = [...stores, ...unknown];
+  if (store?.kind !== "objects" || more.length > 0 || isElsewhere) return undefined;
+  const { before, after } = store;
+  const isReachable = after.placement === "external" && before.placement !== "inside";
+  const isAlone = unknown.length === 0 && kept.flatMap(unusedDisks).length === 0;
+  if (!isReachable || !isAlone || !isSameToday(before.names.prefix, after.names.prefix))
+    return undefined;
+  return {
+    title: "Only the objects move. Copy them yourself, while Milvus is stopped:",
+    commands: [
+      "# 1. Stop Milvus, and leave its stores running.",
+      `# 2. Copy all of ${shownStore(before, after)} to ${shownStore(after, before)}.`,
+      "#    docs/moving-data.md shows how, with `mc mirror`.",
+      '# 3. Write `allow data-left-behind "the objects are copied"` into the cluster, and build again.',
+      "# 4. If the build prints a command for data that you have copied, run it. Then apply the new files.",
+    ],
+  };
+}
+
+/** The commands after which the data check starts Milvus with other stores. The one that gives up data comes last. */
+export function consentsFor(
+  { after, stores }: Comparison,
+  platform: Platform,
+): readonly Procedure[] {
+  const accept = stores.length > 0 ? platform.forget?.(after) : undefined;
+  const afresh = platform.afresh?.(after);
+  const copied =
+    "The data check refuses other stores. If you have copied the data, let it compare the new ones:";
+  const empty =
+    "If the data is not in the new place, the data check refuses to start. To start afresh, and let Milvus DELETE " +
+    "the objects that its metadata does not know:";
+  return [
+    ...(accept === undefined ? [] : [{ title: copied, commands: [accept] }]),
+    ...(afresh === undefined ? [] : [{ title: empty, commands: [afresh] }]),
+  ];
 }
 
 function withBackup(cluster: string): Procedure {

@@ -4,7 +4,7 @@ import type { TargetEntry } from "../../changes/platform.ts";
 import type { Built } from "../../index.ts";
 import { type Call, exitCodes, UsageError } from "../command.ts";
 import { selectClusters } from "../compiler.ts";
-import { sourceFrom } from "../folders.ts";
+import { hasApplication, sourceFrom } from "../folders.ts";
 import { compareWithDisk } from "../output.ts";
 import { compare, isChange, reportRefused, write } from "./files.ts";
 import { printNextSteps } from "./next-steps.ts";
@@ -46,17 +46,31 @@ export async function updateFolder(
     deployment.allowances.some(({ code }) => code === "data-left-behind"),
   );
   const differs = states.some((one) => isChange(one) || one.state === "refused");
-  if (earlier !== undefined && earlier.files.length > 0 && (acceptsLoss || differs)) {
-    const { reportConsequences } = await import("../consequences.ts");
-    if (!(await reportConsequences(call, earlier, built.resolved, run))) {
-      reportRefused(host, folder, states);
-      host.writeError(
-        "No files were written. If no cluster ever ran from the old files, delete them and build again.\n",
-      );
-      return exitCodes.errors;
-    }
+  const isCompared =
+    earlier !== undefined &&
+    ((earlier.files.length > 0 && (acceptsLoss || differs)) ||
+      (run.targets.includes("compose") && hasApplication(host, earlier)));
+  const {
+    isRefused,
+    isBlocked,
+    ending = "",
+  } = isCompared
+    ? await (await import("../consequences.ts")).reportConsequences(
+        call,
+        earlier,
+        built.resolved,
+        run,
+      )
+    : {};
+  // `--force` is no remedy if the file in the way is that of an application.
+  if (isRefused || (isBlocked && states.some(({ state }) => state === "refused"))) {
+    reportRefused(host, folder, states);
+    host.writeError(`No files were written.\n${isRefused ? ending : ""}`);
+    return exitCodes.errors;
   }
   const exit = write(host, folder, states);
-  if (exit === exitCodes.success) await printNextSteps(host, folder, states, resolved, targets);
+  if (exit !== exitCodes.success) return exit;
+  await printNextSteps(host, folder, states, resolved, targets);
+  host.writeError(ending);
   return exit;
 }

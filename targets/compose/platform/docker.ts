@@ -20,13 +20,17 @@ export function projectOf(compose: string): string {
 
 /** Removes the containers of services that the file does not have. */
 export function removeServices(compose: string, names: string): Commands {
-  if (names === "") return [];
+  return names === "" ? [] : removeFrom(projectOf(compose), names);
+}
+
+/** `project` and `names` are words for the shell. */
+export function removeFrom(project: string, names: string): Commands {
   const label = "--filter label=com.docker.compose";
   return [
-    `project=${projectOf(compose)}`,
+    `project=${project}`,
     `for name in ${names}; do`,
     `  for id in $(docker ps -aq ${label}.project="$project" ${label}.service=$name); do`,
-    '    docker rm -fv "$id"',
+    '    docker stop "$id" && docker rm -v "$id"',
     "  done",
     "done",
   ];

@@ -4,6 +4,7 @@ import type { Value } from "../../../src/read/value.ts";
 import { quoted } from "../../../src/syntax/tokens.ts";
 import { dataCheckOf, goneServices, removeServices, up } from "./docker.ts";
 import { move } from "./move.ts";
+import { addTo, remove } from "./project.ts";
 import { upgrade } from "./upgrade.ts";
 
 export const platform: Platform = {
@@ -20,7 +21,9 @@ export const platform: Platform = {
   ],
   look: () => ["docker compose ps"],
   removal: () => "To remove the old component, add `--remove-orphans` to `docker compose up`.",
-  accept: (view) => `docker compose run --rm -e ACCEPT=1 ${dataCheckOf(view)}`,
+  remove,
+  addTo,
+  afresh: (view) => `docker compose run --rm -e ACCEPT=1 ${dataCheckOf(view)}`,
   forget: (view) => `docker compose run --rm ${dataCheckOf(view)} 'rm -f /data/is'`,
   move,
   upgrade,

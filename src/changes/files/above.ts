@@ -1,0 +1,65 @@
+/** Finds the application in a folder above our output, whose Compose file may include ours. */
+import { readStamp } from "../../emit/stamp.ts";
+import { normalPath } from "../../read/paths.ts";
+import type { View } from "../../read/view.ts";
+import { once } from "../../text/once.ts";
+import type { Load } from "../../text/source.ts";
+import type { TargetEntry } from "../platform.ts";
+
+export interface Above {
+  /** The path of its main file, as the user would type it. */
+  readonly name: string;
+  /** Its own services, without ours. */
+  readonly view: View;
+  /** Whether it includes our main file. Its project is then the one that runs. */
+  readonly includes: boolean;
+}
+
+/** What is needed of a `Snapshot`. */
+interface Output {
+  readonly entry: TargetEntry;
+  readonly folder: string;
+  readonly within:
+    | {
+        readonly prefix: string;
+        readonly path?: string | undefined;
+        readonly loadAbove?: Load | undefined;
+      }
+    | undefined;
+  readonly resolved?: unknown;
+  readonly stamp?: unknown;
+}
+
+/** As many as `--out deploy` with `CLUSTER/TARGET/` has. */
+export const levelsAbove = 3;
+
+const plain = (path: string): string => normalPath(path.replaceAll("\\", "/"));
+
+/** The file that includes ours, or else the nearest one. */
+export const applicationAbove = once(async (snapshot: Output): Promise<Above | undefined> => {
+  const { within, folder, entry, resolved, stamp } = snapshot;
+  const reader = await entry.reader();
+  const { mainFiles = [] } = reader;
+  const outer = within?.loadAbove;
+  if (!(resolved ?? stamp) || within?.path === undefined || outer === undefined) return undefined;
+  const ours = { name: plain(`${within.path}/${folder}${mainFiles[0]}`), text: "" };
+  const found: Above[] = [];
+  for (let level = 1; level <= levelsAbove; level += 1) {
+    const way = "../".repeat(level);
+    const [source] = mainFiles.map((one) => outer(way + one, ours)).filter((one) => "name" in one);
+    if (source === undefined || readStamp(source.text) !== undefined) continue;
+    const { value: file } = (await import("../../read/yaml.ts")).loadYaml(source);
+    let includes = false;
+    const load: Load = (path, from) => {
+      const name = path.startsWith("/") ? path : `${from.name}/../${path}`;
+      if (plain(name) !== ours.name) return outer(path, from);
+      includes = true;
+      return { problem: "missing", text: "" };
+    };
+    const [folderName, base] = plain(source.name).split("/").slice(-2);
+    const view = file && reader.read([file], { load, folderName }).value;
+    const name = plain(within.prefix + folder + way + base).replace(/^\.\//, "");
+    if (view !== undefined) found.push({ name, view, includes });
+  }
+  return found.find(({ includes }) => includes) ?? found[0];
+});

@@ -1,0 +1,112 @@
+/** Changes that cut other services off from their data. */
+import { normalPath } from "../../read/paths.ts";
+import { currentText } from "../../read/value.ts";
+import type { Mount, View, Workload } from "../../read/view.ts";
+import { type Level, printPath } from "../../syntax/edit.ts";
+import { listed } from "../../text/lists.ts";
+import { defineChange, type Found } from "../kind.ts";
+
+type Placed = View & { readonly folder: string };
+
+const causes = [["targets", "compose", "project"], []] as const;
+
+function dataOf({ mounts }: Workload): readonly Mount[] {
+  return mounts.filter(
+    ({ kind, isReadOnly }) => (kind === "volume" || kind === "folder") && !isReadOnly,
+  );
+}
+
+function shown({ kind, source }: Mount, folder = ""): string {
+  const text = currentText(source);
+  return `the ${kind} ${kind === "folder" && text.startsWith(".") ? normalPath(folder + text) : text}`;
+}
+
+/** The volumes and folders of neighbours that get another name. `keep` has the statements that prevent it. */
+export function relocated(
+  before: Placed,
+  after: Placed,
+  keep: readonly (readonly Level[])[],
+): readonly Found[] {
+  const [from, to] = [before, after].map(({ place }) => currentText(place.project));
+  const statements = listed(keep.map((path) => `\`${printPath(path)}\``));
+  const advice =
+    `Keep the project with ${statements}. If the service already runs in the project ${to}, ` +
+    `write \`name: ${to}\` into the override file.`;
+  return before.neighbours.flatMap((old) => {
+    const now = after.neighbours.find(({ name }) => name === old.name);
+    return dataOf(old).flatMap((mount) => {
+      const other = now?.mounts.find(({ path }) => path === mount.path);
+      const [one, next] = [shown(mount, before.folder), other && shown(other, after.folder)];
+      if (next === undefined || one === next) return [];
+      const message = `${one} becomes ${next}`;
+      return { object: `data of ${old.name}`, message, causes, ...(from !== to && { advice }) };
+    });
+  });
+}
+
+/** The services with data that Compose no longer starts, because our file takes the place of theirs. */
+export function orphaned(before: View, after: View, fate: "replaced" | "hidden"): readonly Found[] {
+  return before.neighbours.flatMap((one) => {
+    const [mount] = dataOf(one);
+    const stays = after.neighbours.some(({ name, image }) => name === one.name && image);
+    if (mount === undefined || stays) return [];
+    return {
+      object: `data of ${one.name}`,
+      message: `${before.files[0]?.source.name} would be ${fate}, and nothing would use ${shown(mount)}`,
+      why: `Compose would no longer start ${one.name}.`,
+      help:
+        before.mode === undefined
+          ? "Add Milvus to the application as shown below."
+          : "Move the application's services to compose.override.yaml first.",
+      causes: [[]],
+    };
+  });
+}
+
+/** The services and volumes of an application that have the name of one that the cluster did not have before. */
+export function clashes(
+  application: View,
+  before: View | undefined,
+  after: View,
+): readonly Found[] {
+  const had = before?.workloads ?? [];
+  const volumesOf = (all: readonly Workload[]) =>
+    all
+      .flatMap(dataOf)
+      .flatMap(({ kind, source }) => (kind === "volume" ? currentText(source) : []));
+  const added = volumesOf(after.workloads).filter((name) => !volumesOf(had).includes(name));
+  const has = (all: readonly Workload[], name: string) => all.some((one) => one.name === name);
+  const isNew = (name: string) => has(after.workloads, name) && !has(had, name);
+  return application.neighbours
+    .filter((one) => one.image !== undefined && dataOf(one).length > 0)
+    .flatMap((one) => {
+      const volume = volumesOf([one]).find((name) => added.includes(name));
+      if (!isNew(one.name) && volume === undefined) return [];
+      return {
+        object: `data of ${one.name}`,
+        message: `the cluster has a ${isNew(one.name) ? `service ${one.name}` : `volume ${volume}`} too`,
+        why: "In one project, Compose takes the two for the same.",
+        help: "Give Milvus a project of its own, and `join` the network of the application.",
+        causes,
+      };
+    });
+}
+
+const project = (name: string): string =>
+  `{ name: ${name}, services: { milvus: { image: milvusdb/milvus:v2.6.27, volumes: [./m:/var/lib/milvus] }, ` +
+  "db: { image: postgres, volumes: [pg:/var/lib/postgresql] } } }";
+
+export const movedNeighbour = defineChange({
+  code: "moved-neighbour",
+  rank: "data",
+  summary: "another service of the project loses its volume",
+  why: "The service starts empty. Its data stays in the old place.",
+  help: "Keep the project and the folder. Or give the service a volume with a fixed `name`, or an absolute folder.",
+  source: "docs.docker.com/compose/how-tos/project-name",
+  example: { target: "compose", before: project("a"), after: project("b") },
+  // Any other change of a neighbour's volume is one that the user wrote for that service.
+  find: ({ before, after, isElsewhere }, platform) =>
+    before.place.project !== undefined && (isElsewhere || before.folder !== after.folder)
+      ? relocated(before, after, platform.keepPlace(before))
+      : [],
+});

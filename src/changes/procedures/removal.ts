@@ -1,0 +1,53 @@
+/** How to stop a cluster that the new files no longer have, and how to delete its data. */
+import type { Difference } from "../difference.ts";
+import { applicationAbove } from "../files/above.ts";
+import { type Snapshot, sideOf } from "../files/snapshot.ts";
+import type { Procedure } from "../platform.ts";
+import type { Removal } from "../reported.ts";
+import type { Rebuild } from "../shell.ts";
+import { isSameToday, shownStore } from "../stores.ts";
+
+/** After an accepted rename, the old cluster runs on too. `later` has all new files. */
+export async function removalFor(
+  { before, after, changes }: Difference,
+  later: readonly Snapshot[],
+  rebuild: Rebuild,
+): Promise<Removal | undefined> {
+  const isGone =
+    !after || changes.some(({ code, allowed }) => code === "renamed-cluster" && allowed);
+  // Hand-written files may not say where the cluster runs.
+  if (!isGone || before === undefined || !(before.resolved ?? before.stamp)) return undefined;
+  const { value: view } = await sideOf(before);
+  if (view === undefined) return undefined;
+  const above = (await applicationAbove(before))?.view;
+  const staying = (await Promise.all(later.map(sideOf))).flatMap(({ value }) => value ?? []);
+  const isShared =
+    view.neighbours.length > 0 ||
+    [above, ...staying].some((one) => one && isSameToday(one.place.project, view.place.project));
+  const others = [
+    view.neighbours,
+    above?.neighbours ?? [],
+    ...staying.map((one) => one.workloads),
+  ].flat();
+  const commands = (await before.entry.platform()).remove(view, { isShared, others, rebuild });
+  const external = view.stores.filter(({ placement }) => placement === "external");
+  return {
+    cluster: before.cluster,
+    ...commands,
+    external: external.map((one) => shownStore(one, one)),
+  };
+}
+
+/** Two separate blocks, so that nobody pastes the second with the first. */
+export function blocksOf({ cluster, stop, erase, external }: Removal): readonly Procedure[] {
+  const remark = external.length === 0 ? "" : ` What it has in ${external.join(" and ")} stays.`;
+  return [
+    {
+      title: `Cluster ${cluster} still runs.${remark} To stop it, and keep its data:`,
+      commands: stop,
+    },
+    ...(erase.length === 0
+      ? []
+      : [{ title: "To DELETE its data for good, afterwards:", commands: erase }]),
+  ];
+}
