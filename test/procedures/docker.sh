@@ -34,13 +34,13 @@ stand_in_compose() {
     exec*) stand_in_stopped; cp "$VOLUMES/$mounted/rows" "$VOLUMES/snapshot" ;;
     run*etcdutl*) [ ! -e "$VOLUMES/$mounted/rows" ] && cp "$VOLUMES/snapshot" "$VOLUMES/$mounted/rows" ;;
     'run -d'*) : >"$VOLUMES/$mounted.started" ;;
-    'up -d --wait') stand_in_check && stand_in_start ;;
+    'up -d --wait') stand_in_check && echo "$data" >"$VOLUMES/record" && stand_in_start ;;
   esac
 }
 
 stand_in_check() {
   read -r record <"$VOLUMES/record"
-  [ "${record:-$data}" = "$data" ] && echo "$data" >"$VOLUMES/record"
+  [ "${record:-$data}" = "$data" ]
 }
 
 stand_in_stopped() {

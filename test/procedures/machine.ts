@@ -32,7 +32,7 @@ function reduced(text) {
         return `#= ${service} ${/^\w/.test(source) ? `${name}_${source}` : source.replace(/\W/g, "")}\n`;
       },
     );
-  return `${text.split("\n")[0]}\n#= data ${services["data-check"].environment.DATA}\n${mounts.join("")}`;
+  return `${text.split("\n")[0]}\n#= data ${services["data-check"].environment.DATA_CHECK_STORES}\n${mounts.join("")}`;
 }
 
 const cache = new Map();

@@ -46,9 +46,9 @@ test.each([
   [
     "the new folder has files",
     'mkdir "$VOLUMES/new"; echo mine >"$VOLUMES/new/file"',
-    /If it already has your data.*mine/s,
+    /To DELETE them.*docker volume rm .new.\n.*mine/s,
   ],
-  ["compose.old.yaml is from an earlier change", "touch compose.old.yaml", /Rename or delete it/],
+  ["the old places are empty", 'rm "$VOLUMES"/a_*/rows', /The old places are empty/],
   ["the build fails", "milvusc() { echo refused; false; }", /refused/],
 ])(
   "Milvus keeps running from the old file if %s, also at a second attempt",
@@ -60,6 +60,30 @@ test.each([
     expect(output).toMatch(/running\n#= etcd a_etcd\n$/);
   },
 );
+
+test("going back is a move that keeps the newer rows, and deletes the old copy only on request", async () => {
+  const there = await change(program(""), program("storage etcd(3)"));
+  const back = await change(program("storage etcd(3)"), program(""));
+  const undo = 'cp compose.old.yaml "$BUILT/compose.yaml"';
+  const lines = [
+    up,
+    ...there.commands,
+    up,
+    undo,
+    ...back.commands,
+    "docker volume rm -f a_etcd",
+    ...back.commands,
+  ];
+  const { output } = run(there, [
+    ...lines,
+    succeeded,
+    "grep a_etcd compose.yaml; ls | grep -c compose.old",
+  ]);
+  expect(output).toMatch(
+    /^Nothing was changed.*\n {2}docker volume rm 'a_etcd'\n.*\n#= etcd a_etcd\n2\n$/s,
+  );
+  expect(output).not.toMatch(/LOST|failed/);
+});
 
 test("a renamed cluster takes .env along, and other clusters and targets keep their files", async () => {
   const other = program("expose client 19531", "other");

@@ -53,6 +53,7 @@ export function mountsOf({ workloads }: View): readonly Mounted[] {
     .flatMap((workload) =>
       workload.mounts
         .filter(({ kind, isReadOnly }) => (kind === "volume" || kind === "folder") && !isReadOnly)
+        .filter(({ path }) => !isRecord(path))
         .map(({ path, source }, index) => ({
           workload,
           path,
@@ -60,6 +61,11 @@ export function mountsOf({ workloads }: View): readonly Mounted[] {
           key: (workload.name + (index === 0 ? "" : path)).replace(/\W/g, "_"),
         })),
     );
+}
+
+/** Where Milvus' containers have the record of the data check. Each start writes it anew. */
+export function isRecord(path: string): boolean {
+  return path.startsWith("/data-check");
 }
 
 function isDataCheck({ name }: Workload): boolean {

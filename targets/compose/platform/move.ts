@@ -130,8 +130,6 @@ function script(comparison: Comparison, moves: Moves, rebuild: Rebuild): Command
     ...placeHelpers,
     `if ! cmp -s ${staged("compose.yaml")} compose.yaml; then`,
     ...indented([
-      `[ ! -e ${home}compose.old.yaml ] || cmp -s ${home}compose.yaml ${home}compose.old.yaml ||`,
-      `  ${refuse("compose.old.yaml is from an earlier change. Rename or delete it.")}`,
       ...(home === "" ? [] : takeAlong(home)),
       `cp ${staged("compose.yaml")} compose.next.yaml`,
       "new config --quiet",
@@ -165,20 +163,32 @@ function takeAlong(home: string): Commands {
 
 /**
  * `claim` empties a destination, but only if compose.next.places says that an earlier run found it empty. So it deletes
- * nothing but its own unfinished copy.
+ * nothing but its own unfinished copy. For a destination with other files, it notes the command that would delete them.
  */
 const placeHelpers: Commands = [
+  `files() { tool 'find /new ! -type d -print -quit' -v "$1":/new:ro; }`,
   "claim() {",
   '  [ "$1" != "$2" ] || return 0',
   `  if grep -qsFx "$1 $2" compose.next.places; then tool 'find /new -mindepth 1 -delete' -v "$2":/new; fi`,
-  `  found=$(tool 'find /new ! -type d -print -quit' -v "$2":/new)`,
-  '  [ -z "$found" ] || {',
-  '    echo "$2 is not empty. If it already has your data, write allow data-left-behind and build again."',
-  '    echo "If nobody needs it, delete it and run these commands again."; tidy; exit 1',
-  "  } >&2",
-  `  printf '%s\\n' "$1 $2" >>compose.next.places`,
+  '  found=$(files "$2")',
+  `  [ -n "$found" ] || { printf '%s\\n' "$1 $2" >>compose.next.places; return; }`,
+  `  case $2 in /*) delete="sudo rm -r" ;; *) delete="docker volume rm" ;; esac`,
+  String.raw`  printf "  %s '%s'\n" "$delete" "$(printf %s "$2" | sed "s/'/'\\\\''/g")" >>"$stage"/full`,
   "}",
-  `copy() { [ "$1" = "$2" ] || tool 'cp -a /old/. /new/; sync -f /new' -v "$1":/old:ro -v "$2":/new; }`,
+  "copy() {",
+  '  [ "$1" != "$2" ] || return 0',
+  `  [ -z "$(docker ps -q --filter volume="$1")" ] || ${refuse("Another project still uses the data. Check the name of the project.")}`,
+  `  tool 'cp -a /old/. /new/; sync -f /new' -v "$1":/old:ro -v "$2":/new`,
+  "}",
+];
+
+const refuseFull: Commands = [
+  '[ ! -e "$stage"/full ] || {',
+  '  echo "Nothing was changed, because a new place has files. If they are left from an earlier move,"',
+  '  echo "they lack the newer rows. To DELETE them, run this, and then paste the commands again:"',
+  '  cat "$stage"/full',
+  '  echo "To start with these files instead, write allow data-left-behind and build again."; exit 1',
+  "} >&2",
 ];
 
 function copyAll({ before, after, isElsewhere }: Comparison, moves: Moves, home: string): Commands {
@@ -188,21 +198,29 @@ function copyAll({ before, after, isElsewhere }: Comparison, moves: Moves, home:
   ];
   const places = ({ from, to }: Moves["files"][number]) =>
     `${placeOf("old", from)} ${placeOf("new", to)}`;
+  const sources = [...new Set(pairs.map(({ from }) => placeOf("old", from)))];
+  const former = `${home}compose.old.yaml`;
   const gone = goneServices([before], after);
   const [oldCheck, newCheck] = [dataCheckOf(before), dataCheckOf(after)];
   return [
     "tidy",
     ...new Set(pairs.map(({ from }) => findPlace("old", from))),
+    // Under a wrong project name, Docker has just created empty volumes.
+    `found=$(for one in ${sources.join(" ")}; do files "$one"; done)`,
+    "tidy",
+    `[ -n "$found" ] || ${refuse("The old places are empty. Check .env and the name of the project.")}`,
     ...pairs.map((pair) => `${findPlace("new", pair.to)}; claim ${places(pair)}`),
-    // Once compose.old.yaml exists, the record may already name the new stores.
-    ...(oldCheck ? [`[ -e ${home}compose.old.yaml ] || old run --rm ${oldCheck}`] : []),
+    "tidy",
+    ...refuseFull,
+    ...(oldCheck ? [`old run --rm ${oldCheck}`] : []),
     "old stop",
     ...moves.members.flatMap(({ product, from, to }) => memberCopies[product]?.(from, to) ?? []),
     ...moves.files.map((pair) => `copy ${places(pair)}`),
     "tidy",
-    `cp ${home}compose.yaml ${home}compose.old.yaml`,
-    ...(newCheck && moves.members.length > 0 ? [`new run --rm ${newCheck} 'rm -f /data/is'`] : []),
-    ...(newCheck ? [`new run --rm ${newCheck}`] : []),
+    `[ ! -e ${former} ] || cmp -s ${home}compose.yaml ${former} || mv ${former} ${home}"compose.old.$(date +%s).yaml"`,
+    `cp ${home}compose.yaml ${former}`,
+    // The marks are copied with the stores, so the next start compares these all the same.
+    ...(newCheck ? [`new run --rm ${newCheck} 'rm -f /data/is'`] : []),
     ...(isElsewhere ? ["old down"] : gone === "" ? [] : [`old rm -f ${gone}`]),
   ];
 }

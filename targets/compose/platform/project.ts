@@ -5,7 +5,7 @@ import { currentText, resolvedOf } from "../../../src/read/value.ts";
 import type { Workload } from "../../../src/read/view.ts";
 import { quoted } from "../../../src/syntax/tokens.ts";
 import { pathWord, shellWord } from "../../../src/text/shell.ts";
-import { removeFrom } from "./docker.ts";
+import { isRecord, removeFrom } from "./docker.ts";
 
 export const addTo: NonNullable<Platform["addTo"]> = (application, cluster, rebuild) => {
   const file = application.files[0]?.source.name;
@@ -39,7 +39,7 @@ export const remove: Platform["remove"] = (view, { isShared, others, rebuild }) 
   // Other folders may hold backups, or files of the user.
   const data = [
     ...view.stores.flatMap(({ disks }) => disks),
-    ...view.workloads.flatMap(({ mounts }) => mounts).filter(({ path }) => path === "/data-check"),
+    ...view.workloads.flatMap(({ mounts }) => mounts).filter(({ path }) => isRecord(path)),
   ].flatMap(({ kind, source }) => (kind === "folder" && resolvedOf(source)) || []);
   const folders = free(data, "folder").map((one) =>
     one.startsWith(".") ? folderIn(rebuild, one.replace(/^\.\//, "")) : one,

@@ -9,7 +9,7 @@ import { interpolate } from "./variables.ts";
 
 /** Without the fields that do not make Compose recreate a service (docker/compose pkg/compose/hash.go @5.3.1). */
 export function definitionOf(
-  { node, mounts, ports, networks }: Workload,
+  { node, mounts, ports, networks }: Pick<Workload, "node" | "mounts" | "ports" | "networks">,
   project: Project,
 ): Fields {
   const service = fieldsOf(plainOf(node, project));

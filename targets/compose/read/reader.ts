@@ -28,7 +28,7 @@ import type {
 } from "../../../src/read/view.ts";
 import { loadYaml } from "../../../src/read/yaml.ts";
 import { type SourceFile, spanOf, textOf } from "../../../src/text/source.ts";
-import { definitionOf, othersOf } from "./definition.ts";
+import { othersOf } from "./definition.ts";
 import { type Bases, composeShape, mergeFiles } from "./merge.ts";
 import { hostPath, readMounted } from "./mounts.ts";
 import { loadFile, type Project, projectOf, valueAt } from "./project.ts";
@@ -128,7 +128,7 @@ function viewOf(project: Project, files: readonly YamlFile[]): View {
   const { root, given, unread } = project;
   const services = withLinks(
     entriesAt(root, "services").map(([name, node]) => readService(name, node, project)),
-  ).map((one) => ({ ...one, definition: definitionOf(one, project) }));
+  );
   for (const item of itemsAt(root, "include"))
     unread.push({
       why: whyNotIncluded(item, project),

@@ -2,7 +2,6 @@
 import { parseDuration } from "../../../src/model/quantity.ts";
 import { identify, splitWords, withoutScript } from "../../../src/read/cluster/commands.ts";
 import { withoutCheck, withoutCheckSettings } from "../../../src/read/cluster/data-check.ts";
-import { fieldsOf, without } from "../../../src/read/fields.ts";
 import {
   entriesAt,
   flagAt,
@@ -14,8 +13,9 @@ import {
 } from "../../../src/read/node.ts";
 import { amountOf, type Cause, currentText, known, type Value } from "../../../src/read/value.ts";
 import type { Network, Port, Resources, Variable, Wait, Workload } from "../../../src/read/view.ts";
-import { mountsOf } from "./mounts.ts";
-import { declared, loadFile, type Project, valueAt } from "./project.ts";
+import { bytesOf, definitionOf } from "./definition.ts";
+import { hostPath, mountsOf } from "./mounts.ts";
+import { baseOf, declared, loadFile, type Project, valueAt } from "./project.ts";
 import { interpolate, readVariables, splitAtColons } from "./variables.ts";
 
 /** The fields of a service that its workload describes, or that have no effect. */
@@ -79,7 +79,7 @@ export function readService(name: string, node: YamlNode, project: Project): Wor
   const hosts = [get(node, "container_name"), get(node, "hostname"), ...aliases].map((one) =>
     currentText(valueAt(project, one)),
   );
-  return {
+  const workload = {
     name,
     ...identity,
     at: placeOf(node),
@@ -99,21 +99,11 @@ export function readService(name: string, node: YamlNode, project: Project): Wor
     startSeconds: startSeconds(get(node, "healthcheck")),
     restart,
     waitsFor: entriesAt(node, "depends_on").map(([workload, one]) => waitOf(workload, one)),
-    definition: definitionOf(node, networks, project),
     // All replicas of a service are recreated at the same time.
     isRolling: false,
     isTask: mayEnd && identity.product === undefined,
   };
-}
-
-/** Without the fields that do not make Compose recreate a service (docker/compose pkg/compose/hash.go @5.3.1). */
-function definitionOf(node: YamlNode, networks: readonly Network[], { root }: Project): unknown {
-  const service = fieldsOf(node.value);
-  return {
-    ...without(service, "deploy", "depends_on", "scale"),
-    ...(service.deploy !== undefined && { deploy: without(fieldsOf(service.deploy), "replicas") }),
-    networkDefinitions: networks.map(({ key }) => get(root, "networks", key)?.value ?? {}),
-  };
+  return { ...workload, definition: definitionOf(workload, project) };
 }
 
 function wordsOf(node: YamlNode | undefined, project: Project): readonly Value[] {
@@ -130,10 +120,14 @@ function variablesOf(
 ): ReadonlyMap<string, Variable> {
   const variables = new Map<string, Variable>();
   for (const item of itemsAt(node, "env_file")) {
+    const [path, base] = [
+      valueAt(project, get(item, "path") ?? item) ?? known(""),
+      baseOf(project, item),
+    ];
     const file = loadFile(
       project.root.at.source,
       project.given,
-      valueAt(project, get(item, "path") ?? item) ?? known(""),
+      base ? hostPath(path, base) : path,
     );
     if (!("why" in file))
       for (const [name, variable] of readVariables(file, project.environment))
@@ -210,12 +204,6 @@ function resourcesOf(node: YamlNode, project: Project, side: "limits" | "reserva
     memory: amountOf(valueAt(project, memory), bytesOf),
     cpu: amountOf(valueAt(project, cpus), Number),
   };
-}
-
-/** All of Docker's units are powers of 1024. */
-function bytesOf(text: string): number {
-  const [, number, unit = "b"] = /^([\d.]+) ?([kmgtp])?i?b?$/.exec(text.toLowerCase()) ?? [];
-  return Math.round(Number(number) * 1024 ** "bkmgtp".indexOf(unit));
 }
 
 function gpusOf(node: YamlNode): Value | undefined {
