@@ -150,7 +150,7 @@ function variable(
   const usual = plain.variables.find((one) => one.name.replace("PULSAR_PREFIX_", "") === name);
   const given = (usual ?? plain.variables.find((one) => one.name === name))?.value;
   if (typeof given === "object" || given === value.text) return undefined;
-  if (wiring.some((pattern) => pattern.test(name))) return undefined;
+  if (name === "" || wiring.some((pattern) => pattern.test(name))) return undefined;
   if (isMilvus(plain)) {
     const found = findKey(version, keyOfVariable(name, version)) ?? findKey(version, name);
     if (given !== undefined || (found && isReadBy(version, found.key))) return undefined;

@@ -6,7 +6,8 @@ import { known, resolvedOf } from "../read/value.ts";
 import { type Mount, settingOf, type View, type Workload } from "../read/view.ts";
 import { uniqueBy } from "../text/lists.ts";
 import { shellWord } from "../text/shell.ts";
-import type { Draft } from "./draft.ts";
+import { textOf } from "../text/source.ts";
+import type { Draft, Obstacle } from "./draft.ts";
 import { inherited } from "./installer-entries.ts";
 import { isConfidential } from "./passwords.ts";
 import { block, type Maybe, present, quoted, statement, word } from "./statement.ts";
@@ -165,6 +166,23 @@ function isEmpty(value: unknown): boolean {
     value === "" ||
     (typeof value === "object" && Object.keys(value ?? {}).length === 0)
   );
+}
+
+/** Helm's templates take `""` for false and `"false"` for true, and its conditions for subcharts ignore both. */
+export function mistyped({ root }: View): Obstacle[] {
+  return leavesOf(root).flatMap(([path, node]) => {
+    const [key, last] = [path.join("."), path.at(-1) ?? ""];
+    const isSwitch = flagAt(node) !== undefined && !/^["']/.test(textOf(node.at));
+    if (last === "enabled" && !isSwitch && !/^spec\.config\.|configData/.test(key))
+      return {
+        what: `${key} is neither true nor false`,
+        span: node.at,
+        help: "Write what is in effect, without quotes.",
+      };
+    if (/^(?:replicas|replicaCount)$/.test(last) && !/^-?\d+$/.test(String(node.value)))
+      return { what: `${key} is not a number`, span: node.at, help: "Write the number that runs." };
+    return [];
+  });
 }
 
 /** Saves what is installed, once. The file may hold passwords. */

@@ -65,6 +65,8 @@ test("release, namespace, chart and version are never assumed", async () => {
 test.each([
   "etcd: {persistence: {accessModes: [ReadWriteMany]}}",
   "etcd: {fullnameOverride: meta}",
+  'etcd: {replicaCount: ""}',
+  'minio: {persistence: {enabled: "false"}}',
   "minio: {drivesPerNode: 2}",
   "minio: {zones: 2}",
   "minio: {mode: standalone, s3gateway: {enabled: true}}",

@@ -4,7 +4,7 @@ import { build, type ImportOptions, importDeployment } from "../../src/index.ts"
 import { composeFiles, helmValues } from "../import/files.ts";
 import { findHelms } from "./charts/render.ts";
 import { findCompose } from "./compose-tool.ts";
-import { dataMounts, releaseFacts } from "./import-facts.ts";
+import { dataMounts, releaseFacts } from "./import/data-facts.ts";
 import { run, withOracle } from "./support.ts";
 
 async function rebuilt(text: string, target: string, options: ImportOptions): Promise<string> {

@@ -9,6 +9,7 @@ import {
   claims,
   clientPort,
   identity,
+  mistyped,
   openNetwork,
   pairs,
   placements,
@@ -36,8 +37,8 @@ export const importer: Importer = {
 /** The chart decides the default queue and the names of claims, so its version is never assumed. */
 function obstacles(view: View, given: Given): Obstacle[] {
   const { place, chart, workloads, neighbours } = view;
-  const parent = parentObstacles(view, given);
-  if (parent.length > 0) return parent;
+  const unclear = [...parentObstacles(view, given), ...mistyped(view)];
+  if (unclear.length > 0) return unclear;
   const flags = [
     resolvedOf(place.release) === undefined && "--release NAME",
     resolvedOf(place.namespace) === undefined && "--namespace NAME",

@@ -26,6 +26,10 @@ export function chartLayers(release: Release, workloads: readonly Workload[]): r
     ...written(values.part("log"), "log", ["level", "format"]),
     ...written(values.part("log", "file"), "log.file", ["maxSize", "maxAge", "maxBackups"]),
     ...diskIndexes(values),
+    ...["root", "query", "index", "data"].flatMap((name) => {
+      const port = values.value(`${name}Coordinator`, "service", "port");
+      return port && values.isOn("cluster", "enabled") ? installed(`${name}Coord.port`, port) : [];
+    }),
   ];
   const custom = values.value("customConfigMap");
   if (custom !== undefined) {

@@ -7,6 +7,7 @@ import {
   askForTheRest,
   claims,
   clientPort,
+  mistyped,
   openNetwork,
   pairs,
   placements,
@@ -34,19 +35,21 @@ export const importer: Importer = {
   handover,
 };
 
-function obstacles({ place, root }: View): Obstacle[] {
+function obstacles(view: View): Obstacle[] {
+  const { place, root } = view;
   const kind = get(root, "kind");
   if (kind?.value !== "Milvus") {
     const help = "Import the output of `kubectl get milvus NAME -o yaml`.";
     return [{ what: "this kind is obsolete", span: kind?.at, help }];
   }
-  return Object.entries({ release: "name", namespace: "namespace" })
+  const unnamed = Object.entries({ release: "name", namespace: "namespace" })
     .filter(([flag]) => !resolvedOf(place[flag as keyof Place]))
     .map(([flag, field]) => ({
       what: `the resource has no ${field}`,
       span: get(root, "metadata")?.keyAt,
       help: `Pass --${flag} NAME, as \`kubectl get milvus -A\` shows it.`,
     }));
+  return [...unnamed, ...mistyped(view)];
 }
 
 /** The charts with which the operator deploys stores, by their field in `spec.dependencies`. */
