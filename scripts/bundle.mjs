@@ -6,7 +6,7 @@ export const shared = {
   minify: true,
   legalComments: "none",
   metafile: true,
-  loader: { ".ejs": "text", ".sh": "text" },
+  loader: { ".ejs": "text", ".sh": "text", ".md": "text" },
   // Use yaml's browser build: its Node build is CommonJS, which esbuild cannot tree-shake.
   alias: { yaml: "./node_modules/yaml/browser/index.js" },
 };

@@ -31,7 +31,7 @@ export interface Code {
   readonly right: string;
 }
 
-const language = "the language: docs/language.md";
+const language = "the language: milvusc explain language";
 
 type Group = readonly [name: string, table: CodeTable];
 

@@ -3,7 +3,7 @@
  * documentation.
  */
 import { execFileSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
@@ -52,4 +52,16 @@ test("pages are in the package, with those that they link to", () => {
   const pages = listFiles(installed).filter((path) => path.endsWith(".md"));
   expect(pages).toEqual(expect.arrayContaining(["README.md", "docs/rules.md"]));
   expect(pages.flatMap((page) => deadLinks(join(installed, page)))).toEqual([]);
+});
+
+test("the program prints the manual by itself, and the bundle for hooks does not carry it", () => {
+  const alone = join(folder, "program.cjs");
+  copyFileSync(join(installed, "dist/program.js"), alone);
+  const title = "# Upgrading Milvus";
+  for (const program of [join(installed, "dist/milvusc.js"), alone])
+    expect(String(execFileSync(process.execPath, [program, "explain", "upgrades"]))).toContain(
+      title,
+    );
+  for (const file of ["hooks.js", "lsp.js", "api/index.js"])
+    expect(readFileSync(join(installed, "dist", file), "utf8").includes(title), file).toBe(false);
 });

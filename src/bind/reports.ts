@@ -120,7 +120,7 @@ export function reportUnknown(report: BindReport, written: ast.Entry, scope: Sco
   report("unknown-statement", scope.owner === undefined ? "statement" : "setting", place);
 }
 
-const ownSettings = "To set anything else, see docs/own-settings.md.";
+const ownSettings = "To set anything else, see `milvusc explain own-settings`.";
 
 export function reportUnknownTarget(
   report: BindReport,

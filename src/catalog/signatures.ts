@@ -76,7 +76,7 @@ const rows: Readonly<Record<string, readonly Row[]>> = {
     ["milvus", "i/o timeout", "golang/go net/net.go"],
     ["milvus", "retrying of unary invoker failed", seen, "2.3"],
     ["milvus", "Failed to resolve '", "confluentinc/librdkafka src/rdkafka_broker.c"],
-    ["milvus", "data check: waiting for", "docs/data-check.md"],
+    ["milvus", "data check: waiting for", "milvusc explain data-check"],
   ],
   "missing-objects": [
     ["milvus", "The specified key does not exist", milvus(16997, 17146)],
@@ -132,7 +132,7 @@ const rows: Readonly<Record<string, readonly Row[]>> = {
   ],
   "refused-start": [
     ["server", "data check: Milvus is not started", seen],
-    ["server", "data check: Milvus is stopped", "docs/data-check.md"],
+    ["server", "data check: Milvus is stopped", "milvusc explain data-check"],
   ],
   "occupied-host-port": [
     ["engine", "port is already allocated", seen],

@@ -9,7 +9,7 @@ export const changeCodes = defineCodes({
       "All containers would start healthy, but the collections would be gone. `allow` accepts the change: it is a " +
       "decision and not a mistake. It counts only for the change that it arrives with.",
     help: "Copy the data first, or undo the change.",
-    source: "measured: docs/verification.md",
+    source: "measured: milvusc explain verification",
     messages: {
       moved: message`${"data"} would be left behind: ${"what"}`,
       risked: message`${"data"} would be at risk: ${"what"}`,
@@ -30,7 +30,7 @@ export const changeCodes = defineCodes({
       "Its defaults for members, sizes, disks and the operator's data names were different. `allow` accepts the new " +
       "meaning, but not a loss of data.",
     help: "Build again with --fix.",
-    source: "docs/changes.md",
+    source: "milvusc explain changes",
     messages: {
       found: message`cluster ${"cluster"} meant something else to the milvusc that wrote the old files`,
     },
@@ -45,7 +45,7 @@ export const changeCodes = defineCodes({
     severity: "warning",
     summary: "applying the files is not enough for this change",
     background: "Something must be checked, stopped or removed by hand.",
-    source: "docs/changes.md",
+    source: "milvusc explain changes",
     messages: { needed: message`this change needs a step by hand (${"what"})` },
     examples: {
       wrong:
@@ -58,7 +58,7 @@ export const changeCodes = defineCodes({
     severity: "warning",
     summary: "a part of this change would not be applied",
     background: "The rest is applied, and may not work with the old part.",
-    source: "measured: docs/verification.md",
+    source: "measured: milvusc explain verification",
     messages: { refused: message`this change cannot be applied as it is (${"what"})` },
     examples: {
       wrong:
@@ -72,7 +72,7 @@ export const changeCodes = defineCodes({
     summary: "Milvus is not available while this change is applied",
     background: "All containers of a component are replaced at the same time.",
     help: "Plan a maintenance window.",
-    source: "measured: docs/verification.md",
+    source: "measured: milvusc explain verification",
     messages: { outage: message`applying this change interrupts Milvus (${"what"})` },
     examples: {
       wrong:

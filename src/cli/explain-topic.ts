@@ -10,6 +10,7 @@ import { wrap } from "../diagnostics/render/style.ts";
 import type { SystemRule } from "../doctor/rule.ts";
 import { systemRules } from "../doctor/rules/index.ts";
 import { unknownName } from "./arguments.ts";
+import { pageLine, pageList, pageNames } from "./explain-page.ts";
 import { block, page, table } from "./help.ts";
 
 /** Maps each topic to the statement that documents it: `etcd`, for example, maps to `storage`. */
@@ -25,7 +26,8 @@ const topics: Readonly<Record<string, readonly [name: string, entry: Entry]>> = 
 };
 
 export function topicNames(): string[] {
-  return [...Object.keys(topics), ...[...allCodes(), ...systemRules].map(({ code }) => code)];
+  const codes = [...allCodes(), ...systemRules].map(({ code }) => code);
+  return [...new Set([...Object.keys(topics), ...codes, ...pageNames()])];
 }
 
 export function topicList(): string {
@@ -47,6 +49,7 @@ export function topicList(): string {
       "Diagnostic codes, doctor",
       table(systemRules.map(({ code, severity, summary }) => [code, String(severity), summary])),
     ),
+    pageList(),
     "Run `milvusc explain NAME` for details.",
   ]);
 }
@@ -83,6 +86,7 @@ export function topicText(words: readonly string[]): string | undefined {
       block("Settings", Object.entries(settingsOf(entry)).flatMap(settingLines)),
       block("To change it in a running cluster", changeLines(entry)),
       block("Example", entry.example ? [entry.example] : []),
+      pageLine(words.join(" ")),
     ])
   );
 }

@@ -41,7 +41,7 @@ export function restoreLines(
   const build = `milvusc build ${pathWord(file)} ${copy}.mvs --cluster ${copy} --target ${target} --out ${copy}`;
   // A second cluster in the original's file would move the original's output into a subfolder.
   return [
-    "Restore: into a new cluster. This one stays as it is. Try it before you need it: docs/backups.md",
+    "Restore: into a new cluster. This one stays as it is. Try it before you need it: milvusc explain backups",
     `        1. Save these two lines as ${copy}.mvs, beside ${file}:`,
     `           import ${quoted(file)}`,
     `           cluster ${copy} extends ${name} < ${statements.join("; ")} >`,

@@ -1,4 +1,4 @@
-/** Types of ejs and of templates imported as text (`?raw` works with vite and esbuild). */
+/** Types of ejs and of templates and pages imported as text (`?raw` works with vite and esbuild). */
 
 declare module "*.ejs?raw" {
   const text: string;
@@ -6,6 +6,11 @@ declare module "*.ejs?raw" {
 }
 
 declare module "*.sh?raw" {
+  const text: string;
+  export = text;
+}
+
+declare module "*.md?raw" {
   const text: string;
   export = text;
 }

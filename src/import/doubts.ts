@@ -60,7 +60,7 @@ function aboutData(view: View, store: Store): Obstacle[] {
   const isInPod = store.kind === "queue" && view.workloads.some(({ isInstalled }) => isInstalled);
   const help = isInPod
     ? "First stop all writers, flush every collection, and turn its `persistence` on."
-    : "Restore a backup into a new cluster: see docs/backups.md.";
+    : "Restore a backup into a new cluster: see `milvusc explain backups`.";
   return store.disks
     .filter(({ kind }) => kind === "none")
     .map(({ path, workload }) => ({

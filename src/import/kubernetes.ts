@@ -107,7 +107,7 @@ export function claims(draft: Draft): Maybe[] {
         help:
           key === "global.storageClass"
             ? "Write the class for each store instead."
-            : "Restore a backup into a new cluster: see docs/backups.md.",
+            : "Restore a backup into a new cluster: see `milvusc explain backups`.",
       });
   }
   const all = used(view).flatMap((workload) =>

@@ -7,7 +7,7 @@ import type { SourceFile, Span } from "../text/source.ts";
 import type { Note, Obstacle } from "./draft.ts";
 import type { Difference } from "./ledger.ts";
 
-const viaBackup = "Restore a backup into a new cluster: see docs/backups.md.";
+const viaBackup = "Restore a backup into a new cluster: see `milvusc explain backups`.";
 
 export function unreadable(
   sources: readonly SourceFile[],

@@ -20,7 +20,7 @@ export const fileCodes = defineCodes({
     summary: "a `# milvusc: allow` comment has an unknown code or no reason",
     background: "The comment suppresses nothing.",
     help: 'Write `# milvusc: allow CODE "reason"` or `# milvusc: allow CODE for COMPONENT "reason"`.',
-    source: "docs/checking-yaml.md",
+    source: "milvusc explain checking-yaml",
     messages: {
       form: message`expected a code and a reason in double quotes`,
       unknown: message`unknown code "${"code"}"`,
@@ -34,7 +34,7 @@ export const fileCodes = defineCodes({
     severity: "note",
     summary: "something that decides what runs could not be read",
     why: "Findings that depend on it are not reported.",
-    source: "docs/checking-yaml.md",
+    source: "milvusc explain checking-yaml",
     messages: { gaps: message`not everything was checked: ${"gaps"}` },
     examples: {
       wrong: "queryNode: { replicas: 2 }\n",
@@ -46,7 +46,7 @@ export const fileCodes = defineCodes({
     summary: "a YAML file deploys no Milvus",
     background:
       "milvusc checks Compose files, manifests, values of the Milvus chart and the operator's resource.",
-    source: "docs/checking-yaml.md",
+    source: "milvusc explain checking-yaml",
     messages: {
       none: message`no Milvus found in this file`,
       because: message`no Milvus found in this file: ${"reason"}`,

@@ -36,7 +36,7 @@ export function valuesHeader(
     changeLine,
     ...nameLines(layout),
     ...instructions(layout),
-    "Manual: docs/helm.md in the package milvusc",
+    "Manual: milvusc explain helm",
   ];
 }
 
@@ -67,7 +67,7 @@ function chartSource({
     return { once: `helm repo add ${alias} ${chartRepository}`, source: chartName };
   const file = `${name}-${chart.version}.tgz`;
   return {
-    once: `copy the chart ${file} here. The manual says how to download it.`,
+    once: `copy the chart ${file} here. Where to get it: milvusc explain helm`,
     source: `./${file}`,
   };
 }

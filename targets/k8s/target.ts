@@ -41,7 +41,7 @@ function checkSupport(input: Resolved): readonly Diagnostic[] {
   return [...limits.diagnostics, ...checkShared(input, layout, emitted)];
 }
 
-const manualLine = "Manual: docs/kubernetes.md of milvusc";
+const manualLine = "Manual: milvusc explain kubernetes";
 
 function streamHeader(layout: Layout): readonly string[] {
   return [

@@ -80,7 +80,7 @@ function resourceHeader(layout: Installation, also: readonly string[]): readonly
     changeLine,
     ...nameLines(layout),
     ...instructions(layout, `milvus ${layout.name}`),
-    "Manual: docs/operator.md in the package milvusc",
+    "Manual: milvusc explain operator",
   ];
 }
 

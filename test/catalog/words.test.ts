@@ -139,8 +139,8 @@ test.each([
 
 test.each([
   ['target compose { data "./volumes" }', "data all"],
-  ["target k8s { sidecar x }", "docs/own-settings.md"],
-  ["querynode { sidecar x }", "docs/own-settings.md"],
+  ["target k8s { sidecar x }", "milvusc explain own-settings"],
+  ["querynode { sidecar x }", "milvusc explain own-settings"],
   ["querynode { autoscaling on }", "x2..8"],
 ])("the help for %s names %s", (body, way) => {
   expect(distributed(body).diagnostics[0].help).toContain(way);

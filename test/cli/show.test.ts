@@ -46,7 +46,7 @@ Wrong:
 Right:
   cluster a standalone < milvus 2.6.27; tls off >
 
-Source: the language: docs/language.md
+Source: the language: milvusc explain language
 `);
   });
 

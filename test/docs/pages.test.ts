@@ -26,13 +26,13 @@ test("links lead to a file and a heading", () => {
   expect(pages.filter(isPage).flatMap(deadLinks)).toEqual([]);
 });
 
-test("the pages that messages and headers name exist", () => {
+test("the pages that comments name exist", () => {
   // A `source` cites the pages of other projects.
   const own = (text) => text.replace(/\bsource"?:[\s\S]*?",?\n/g, "");
   const named = product.flatMap(
     (path) => own(read(path)).match(/(?<![\w/])docs\/[a-z-]+\.md(?:#[\w-]+)?/g) ?? [],
   );
-  expect(named).toContain("docs/own-settings.md");
+  expect(named).toContain("docs/language.md");
   expect(named.filter((link) => !leadsSomewhere(link))).toEqual([]);
 });
 

@@ -68,7 +68,7 @@ const movedMetadata = defineChange({
   why: "The new store is empty: Milvus would show no collections, and later delete the files of the old ones.",
   help: "Copy the metadata first.",
   source:
-    "measured: docs/verification.md; milvus-io/milvus internal/datacoord/garbage_collector.go",
+    "measured: milvusc explain verification; milvus-io/milvus internal/datacoord/garbage_collector.go",
   example: {
     target: "compose",
     before: "standalone < milvus 2.6.27 >",
@@ -94,7 +94,7 @@ const movedObjects = defineChange({
     "The files of the collections stay in the old place, so Milvus cannot load them. Until Milvus has written new " +
     "data, undoing the change brings everything back.",
   help: "Copy the objects first.",
-  source: "measured: docs/verification.md; milvus-io/milvus#45267",
+  source: "measured: milvusc explain verification; milvus-io/milvus#45267",
   example: {
     target: "compose",
     before: "standalone < milvus 2.6.27 >",
@@ -111,7 +111,7 @@ const movedQueue = defineChange({
     "Milvus cannot resume from its old queue position: collections do not load, and unflushed rows are missing. " +
     "Undoing the change brings them back.",
   help: "Keep the queue, or copy the collections.",
-  source: "measured: docs/verification.md; milvus-io/milvus#26002, #43181, #45286",
+  source: "measured: milvusc explain verification; milvus-io/milvus#26002, #43181, #45286",
   example: {
     target: "compose",
     before: "standalone < milvus 2.5.27; storage rocksmq >",
@@ -221,7 +221,7 @@ const recreatedStore = defineChange({
   summary: "a store without a disk gets a new container",
   why: "The data is only in the container, and is deleted with it. Undoing the change does not bring it back.",
   help: "Make a backup first, and give the store a disk.",
-  source: "measured: docs/verification.md",
+  source: "measured: milvusc explain verification",
   example: {
     target: "compose",
     before: "standalone < milvus 2.6.27; storage etcd { disk off } >",
@@ -295,7 +295,7 @@ export const unknownData = defineChange({
   summary: "the files do not tell where the data is",
   why: "The change may leave data behind, and milvusc cannot rule that out.",
   help: "Make the files readable, or compare the places of the data yourself.",
-  source: "docs/changes.md",
+  source: "milvusc explain changes",
   example: {
     target: "compose",
     before: "services: { milvus: { image: milvusdb/milvus:v2.6.27, env_file: milvus.env } }",

@@ -32,7 +32,7 @@ const replacedTogether = defineChange({
   rank: "outage",
   summary: "all containers of a component are replaced at the same time",
   why: "Requests fail or return partial results until the new containers are ready.",
-  source: "measured: docs/verification.md; docker/compose pkg/compose/hash.go @5.3.1",
+  source: "measured: milvusc explain verification; docker/compose pkg/compose/hash.go @5.3.1",
   example: {
     target: "compose",
     before: "standalone < milvus 2.6.27 >",
@@ -82,7 +82,7 @@ const movedAddress = defineChange({
   summary: "clients must connect to another address or port",
   why: "Clients that use the old address cannot connect any more.",
   help: "Change the clients at the same time.",
-  source: "measured: docs/verification.md",
+  source: "measured: milvusc explain verification",
   example: {
     target: "k8s",
     before: "standalone < milvus 2.6.27 >",
@@ -106,7 +106,7 @@ const changedLogin = defineChange({
   summary: "clients need a login that they did not need before, or no longer need one",
   why: "With authorization on, clients must log in; with it off, anyone has full access.",
   help: "Update the clients first. Then change the `root` password: it dates from the first start (default `Milvus`).",
-  source: "measured: docs/verification.md; milvus.io/docs/authenticate.md",
+  source: "measured: milvusc explain verification; milvus.io/docs/authenticate.md",
   example: {
     target: "k8s",
     before: "standalone < milvus 2.6.27 >",
@@ -178,7 +178,7 @@ const movedSegments = defineChange({
   why:
     "Milvus moves loaded segments between query nodes. Meanwhile, searches can fail or miss rows for " +
     "a minute.",
-  source: "measured: docs/verification.md",
+  source: "measured: milvusc explain verification",
   example: {
     target: "compose",
     before: "distributed < milvus 2.6.27; querynode x2 >",

@@ -15,7 +15,7 @@ const immutableField = defineChange({
   why: "Kubernetes rejects this object but updates the others, so the change is only partly applied.",
   help: "Undo the change.",
   source:
-    "kubernetes/kubernetes pkg/apis/apps/validation/validation.go; measured: docs/verification.md",
+    "kubernetes/kubernetes pkg/apis/apps/validation/validation.go; measured: milvusc explain verification",
   example: {
     target: "k8s",
     before: "standalone < milvus 2.6.27 >",
@@ -125,7 +125,7 @@ const missingSecret = defineChange({
   summary: "a variable or a Secret must exist before the start",
   why: "The new containers cannot start without it.",
   help: "Set the variable or create the Secret first. The comments at the top of the files say how.",
-  source: "measured: docs/verification.md",
+  source: "measured: milvusc explain verification",
   example: {
     target: "compose",
     before: "standalone < milvus 2.6.27 >",

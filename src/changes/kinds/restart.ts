@@ -33,7 +33,7 @@ const otherReplicas = defineChange({
   rank: "restart",
   summary: "the number of replicas changes",
   why: "Replicas are started or stopped, and the others keep running.",
-  source: "measured: docs/verification.md",
+  source: "measured: milvusc explain verification",
   example: {
     target: "k8s",
     before: "distributed < milvus 2.6.27; proxy x2 >",

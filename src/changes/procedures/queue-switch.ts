@@ -54,7 +54,7 @@ export function queueSwitch(comparison: Comparison, platform: Platform): Procedu
     title:
       "Milvus can switch its queue while it runs. Milvus documents that for 3.0 only, and calls it a high risk:",
     commands: [
-      "# 1. Keep the old files running, and make a backup: docs/backups.md.",
+      "# 1. Keep the old files running, and make a backup. Manual: milvusc explain backups",
       `# 2. Run this in the container of ${role}:`,
       `#    curl -X POST localhost:${metricsPort}/management/wal/alter -H 'Content-Type: application/json' ` +
         `-d '{"target_wal_name": "${queue}"}'`,

@@ -1,4 +1,4 @@
-/** `milvusc explain`: describes statements, diagnostic codes and the origins of values. */
+/** `milvusc explain`: describes statements, diagnostic codes and the origins of values, and prints the manual. */
 import { lineOf } from "../../catalog/version.ts";
 import { phaseOf } from "../../codes.ts";
 import { excerpt, gutterOf } from "../../diagnostics/render/excerpt.ts";
@@ -10,22 +10,26 @@ import type { Span } from "../../text/source.ts";
 import { unknownName } from "../arguments.ts";
 import { type Call, type Command, exitCodes, rootOption, UsageError } from "../command.ts";
 import { clustersOf, selectClusters, styleOf } from "../compiler.ts";
+import { pageText } from "../explain-page.ts";
 import { topicList, topicNames, topicText } from "../explain-topic.ts";
 
 export const explain: Command = {
   name: "explain",
-  summary: "explain a statement, a diagnostic code, or where a value comes from",
+  summary: "explain a statement, a code or a value, or print a page of the manual",
   usage: [
     "",
     "STATEMENT [SETTING…]",
     "CODE",
+    "PAGE",
     "FILE CLUSTER.COMPONENT.SETTING",
     "FILE CLUSTER.config.KEY",
     "FILE CLUSTER.SETTING",
   ],
   about: [
-    "Without arguments, lists all statements and diagnostic codes. With a file and a path, shows " +
-      "the value and whether it is written in the file, a default or derived from other values.",
+    "Without arguments, lists all statements, diagnostic codes and pages of the manual. For a " +
+      "name of both a statement and a page, such as data-check, prints both.",
+    "With a file and a path, shows the value and whether it is written in the file, a default " +
+      "or derived from other values.",
     "Settings of a component: replicas (or members), cpu, memory, disk, gpu, image, " +
       "spread, alias, variables, healthcheck, logging, ports, restart. Of a cluster: mode, " +
       "milvus, environment, storage, expose, network, authorization, tls, registry, host, " +
@@ -37,6 +41,7 @@ export const explain: Command = {
     "show the form, settings and default of a statement": "milvusc explain storage",
     "show what can be set for Docker Compose": "milvusc explain target compose",
     "explain one code, with examples": "milvusc explain duplicate-host-port",
+    "read a page of the manual": "milvusc explain backups | less",
     "show why a query node has this much memory":
       "milvusc explain cluster.mvs prod.querynode.memory",
     "list all values of a component": "milvusc explain cluster.mvs prod.querynode",
@@ -47,9 +52,12 @@ export const explain: Command = {
 async function explainOperands(call: Call): Promise<number> {
   const { host, operands } = call;
   const [first, path] = operands;
-  const text = first === undefined ? topicList() : topicText(operands);
-  if (text !== undefined) {
-    host.writeOutput(text);
+  const texts = [
+    first === undefined ? topicList() : topicText(operands),
+    first !== undefined && path === undefined ? pageText(first) : undefined,
+  ].filter((text) => text !== undefined);
+  if (texts.length > 0) {
+    host.writeOutput(texts.join("\n"));
     return exitCodes.success;
   }
   if (path !== undefined) return await explainPath(call, first as string, path);

@@ -8,7 +8,7 @@ export const lsp: Command = {
   about: [
     "Shows problems while you type, completes names and values, and explains them. Editors start " +
       "it and speak the Language Server Protocol over standard input and output. " +
-      "docs/editors.md has the settings for Neovim, Helix and Emacs.",
+      "`milvusc explain editors` has the settings for Neovim, Helix and Emacs.",
   ],
   operands: { least: 0, most: 0, choices: [], what: "nothing" },
   options: [{ name: "stdio", summary: "does nothing: some editors always pass it" }],

@@ -52,8 +52,10 @@ export const driftedData = defineSystemRule({
   why:
     "The containers have their data somewhere else than the files say. After the next `up`, Milvus " +
     "would not find it.",
-  help: "Do not run `up`. Make the files and `.env` name what runs, or move the data first: see docs/moving-data.md.",
-  source: "docs/changes.md",
+  help:
+    "Do not run `up`. Make the files and `.env` name what runs, or move the data first: " +
+    "see `milvusc explain moving-data`.",
+  source: "milvusc explain changes",
   messages: {
     data: message`what runs differs from the files, and applying them puts data at risk`,
   },
@@ -80,7 +82,7 @@ export const unappliedChange = defineSystemRule({
   symptoms: ["a change of the file has no effect, also after `docker compose restart`"],
   why: "The files changed after the last `up`, or somebody changed a container by hand.",
   help: "Apply the files, or write into them what runs.",
-  source: "docs/changes.md",
+  source: "milvusc explain changes",
   messages: { differs: message`what runs differs from the files, and ${"effect"}` },
   check(system, report) {
     const changes = changesOf(system);

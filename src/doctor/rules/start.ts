@@ -77,7 +77,7 @@ export const refusedStart = defineSystemRule({
   ],
   why: "The stores are not the ones that Milvus last ran with. Milvus would start without its data, or delete it.",
   help: "Do what the data check says. Usually a folder, a volume or a value in `.env` has changed: undo that.",
-  source: "docs/data-check.md",
+  source: "milvusc explain data-check",
   messages: { refused: message`the data check refuses to start Milvus${"cause"}` },
   check(system, report) {
     const [found] = loggedByUnready(system, "refused-start").toSorted(

@@ -141,7 +141,7 @@ function checkMetadata(
     const names = missed.map(({ component }) => component.name).join(", ");
     const help = isChartLabel(added)
       ? "The charts use this label themselves. Choose another key."
-      : "See docs/own-settings.md for what each component takes, and name those. Or use `--target k8s`.";
+      : "See `milvusc explain own-settings` for what each component takes, and name those. Or use `--target k8s`.";
     dropped("metadata", at, { target, key, kind, components: names }, help);
   }
   const value = accountMetadata(layout)?.[field]?.get(key) ?? "";

@@ -7,7 +7,7 @@ export const unusedRegistry = defineRule({
   summary: "no image comes from the original registry that `registry` replaces",
   why: "Images may still be pulled from a registry that your machines cannot reach.",
   help: `Name the registry to replace: ${upstreams.join(" or ")}.`,
-  source: "the language: docs/language.md",
+  source: "the language: milvusc explain language",
   messages: {
     upstream: message`this \`registry\` has no effect: no default image comes from ${"upstream"}`,
   },

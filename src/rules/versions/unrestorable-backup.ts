@@ -32,7 +32,9 @@ export const unrestorableBackup = defineRule({
           why:
             "They have the binlog format. milvus-backup still accepts it for Milvus 3, " +
             "but its default there is the snapshot format.",
-          help: 'Try a restore (docs/backups.md), then write `allow unrestorable-backup "restored on DATE"`.',
+          help:
+            "Try a restore (see `milvusc explain backups`), " +
+            'then write `allow unrestorable-backup "restored on DATE"`.',
         });
       return;
     }

@@ -130,7 +130,7 @@ function ofService(view: View, { name, node, image, at }: Workload): Obstacle[] 
     {
       what: `the image of ${name} has start scripts of its own, which a program cannot use`,
       span: image.at,
-      help: "Restore a backup into a new cluster: see docs/backups.md.",
+      help: "Restore a backup into a new cluster: see `milvusc explain backups`.",
       kind: "foreign",
       workload: name,
     },

@@ -37,7 +37,7 @@ export function handover(
         ]
       : []),
     `\`helm show values ${chartName} --version ${chart}\` prints the chart's defaults.`,
-    "To keep a value that is not carried over, pass it in a second -f file: see docs/own-settings.md.",
+    "To keep a value that is not carried over, pass it in a second -f file: see `milvusc explain own-settings`.",
   ];
   const prepare = [
     `helm list --namespace ${namespace} --filter ${shellWord(`^${release}$`)} -o json | grep -F ${pattern} ||`,
@@ -55,7 +55,9 @@ export function handover(
   const remove = objects.map((file) => `kubectl delete --ignore-not-found -f ${file}`);
   if (parent === undefined) {
     // Without `--install`, a wrong name fails instead of starting a second, empty release.
-    const upgrade = `helm upgrade ${release} ${chartName} --version ${chart} ` + `--namespace ${namespace} --reset-values -f`;
+    const upgrade =
+      `helm upgrade ${release} ${chartName} --version ${chart} ` +
+      `--namespace ${namespace} --reset-values -f`;
     return {
       advice,
       forward: [...prepare, `${upgrade} ${values}`],

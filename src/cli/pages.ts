@@ -1,0 +1,62 @@
+/** The pages of docs/ by name, for `milvusc explain PAGE`. They are bundled, because the wheel has no other file. */
+import api from "../../docs/api.md?raw";
+import backups from "../../docs/backups.md?raw";
+import changes from "../../docs/changes.md?raw";
+import checkingYaml from "../../docs/checking-yaml.md?raw";
+import commands from "../../docs/commands.md?raw";
+import compatibility from "../../docs/compatibility.md?raw";
+import compose from "../../docs/compose.md?raw";
+import configuration from "../../docs/configuration.md?raw";
+import dataCheck from "../../docs/data-check.md?raw";
+import doctor from "../../docs/doctor.md?raw";
+import editors from "../../docs/editors.md?raw";
+import existingDeployments from "../../docs/existing-deployments.md?raw";
+import helm from "../../docs/helm.md?raw";
+import hooksAndCi from "../../docs/hooks-and-ci.md?raw";
+import install from "../../docs/install.md?raw";
+import kubernetes from "../../docs/kubernetes.md?raw";
+import language from "../../docs/language.md?raw";
+import monitoring from "../../docs/monitoring.md?raw";
+import movingData from "../../docs/moving-data.md?raw";
+import offline from "../../docs/offline.md?raw";
+import operator from "../../docs/operator.md?raw";
+import ownSettings from "../../docs/own-settings.md?raw";
+import production from "../../docs/production.md?raw";
+import reference from "../../docs/reference.md?raw";
+import rules from "../../docs/rules.md?raw";
+import targets from "../../docs/targets.md?raw";
+import troubleshooting from "../../docs/troubleshooting.md?raw";
+import upgrades from "../../docs/upgrades.md?raw";
+import verification from "../../docs/verification.md?raw";
+
+export const pages: Readonly<Record<string, string>> = {
+  api,
+  backups,
+  changes,
+  "checking-yaml": checkingYaml,
+  commands,
+  compatibility,
+  compose,
+  configuration,
+  "data-check": dataCheck,
+  doctor,
+  editors,
+  "existing-deployments": existingDeployments,
+  helm,
+  "hooks-and-ci": hooksAndCi,
+  install,
+  kubernetes,
+  language,
+  monitoring,
+  "moving-data": movingData,
+  offline,
+  operator,
+  "own-settings": ownSettings,
+  production,
+  reference,
+  rules,
+  targets,
+  troubleshooting,
+  upgrades,
+  verification,
+};

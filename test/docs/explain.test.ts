@@ -1,0 +1,78 @@
+/** `milvusc explain` prints each page of the manual, and everything that a message or header tells users to look up. */
+import { readdirSync, readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { pages } from "../../src/cli/pages.ts";
+import { milvusc } from "../support/command-line.ts";
+import { listFiles } from "../support/fixture.ts";
+
+const read = (path) => readFileSync(path, "utf8");
+const below = (...folders) =>
+  folders.flatMap((folder) => listFiles(folder).map((name) => `${folder}/${name}`));
+const explain = async (...words) => (await milvusc(["explain", ...words])).output;
+
+const names = readdirSync("docs").flatMap((file) => /^(.*)\.md$/.exec(file)?.[1] ?? []);
+const source = below("src", "targets", "grammar", "examples");
+
+test("src/cli/pages.ts has each page of docs/", () => {
+  expect(Object.keys(pages).sort()).toEqual(names.sort());
+  for (const name of names) expect(pages[name] === read(`docs/${name}.md`), name).toBe(true);
+});
+
+test.each(names)("prints %s, with its code unchanged and commands for its links", async (name) => {
+  const [page, output] = [read(`docs/${name}.md`), await explain(name)];
+  expect(output).toContain(page.split("\n")[0]);
+  for (const code of page.match(/^```[\s\S]*?^```/gm) ?? []) expect(output).toContain(code);
+  expect(output.match(/\]\([\w-]+\.md.*/g)).toBeNull();
+});
+
+test("lists the pages, and suggests one for a misspelt name", async () => {
+  expect(await explain()).toMatch(
+    /Pages of the manual:\n(?:.+\n)* {2}upgrades +Upgrading Milvus\n/,
+  );
+  const { exit, errors } = await milvusc(["explain", "troubleshoting"]);
+  expect([exit, errors]).toEqual([2, expect.stringContaining('"troubleshooting"')]);
+});
+
+test("a link becomes the command that prints the page", async () => {
+  expect(await explain("compatibility")).toContain("(milvusc explain upgrades)");
+});
+
+test("a name of both a statement and a page shows both", async () => {
+  expect(await explain("data-check")).toMatch(/^data-check: .*\nUsage:\n.*\n# The data check\n/s);
+});
+
+test("a statement and its page lead to each other", async () => {
+  expect(await explain("target", "compose")).toMatch(/\nManual: milvusc explain compose\n$/);
+  expect(await explain("compose")).toMatch(/\nAll settings: milvusc explain target compose\n$/);
+});
+
+test("takes the file name that the headers of earlier releases give", async () => {
+  expect(await explain("docs/helm.md")).toBe(await explain("helm"));
+});
+
+test("a program may have the name of a page", async () => {
+  const files = { production: "cluster a standalone < milvus 2.6.27 >" };
+  const { output } = await milvusc(["explain", "production", "a.milvus"], { files });
+  expect(output).toMatch(/^a\.milvus = 2\.6\.27/);
+});
+
+test("each `milvusc explain NAME` in the source, the manual and emitted files works", async () => {
+  const emitted = below("fixtures/valid", "fixtures/invalid", "fixtures/headers");
+  const mention = /(?<=milvusc explain )(?:target [a-z\d]+|[a-z][a-z\d-]*)(?![\w-]|\.\w)/g;
+  const mentioned = new Set(
+    [...source, ...emitted, ...below("docs")].flatMap((path) => read(path).match(mention) ?? []),
+  );
+  expect([...mentioned]).toEqual(expect.arrayContaining(["compose", "kubernetes", "own-settings"]));
+  for (const words of mentioned)
+    expect((await milvusc(["explain", ...words.split(" ")])).exit, words).toBe(0);
+});
+
+test("no message or header names a file of docs/, which a user may not have", () => {
+  const file = new RegExp(`(?<![\\w/])docs/(?:${names.join("|")})\\.md`);
+  const isComment = (line) => /^\s*(?:\/\/|\/?\*)/.test(line);
+  const named = source
+    .filter((path) => /\.(?:ts|ejs|mvs)$/.test(path) && path !== "src/cli/pages.ts")
+    .flatMap((path) => read(path).split("\n"))
+    .filter((line) => !isComment(line) && file.test(line));
+  expect(named).toEqual([]);
+});
