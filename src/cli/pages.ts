@@ -1,5 +1,6 @@
 /** The pages of docs/ by name, for `milvusc explain PAGE`. They are bundled, because the wheel has no other file. */
 import api from "../../docs/api.md?raw";
+import application from "../../docs/application.md?raw";
 import backups from "../../docs/backups.md?raw";
 import changes from "../../docs/changes.md?raw";
 import checkingYaml from "../../docs/checking-yaml.md?raw";
@@ -31,6 +32,7 @@ import verification from "../../docs/verification.md?raw";
 
 export const pages: Readonly<Record<string, string>> = {
   api,
+  application,
   backups,
   changes,
   "checking-yaml": checkingYaml,

@@ -25,7 +25,8 @@ describe("explain", () => {
   test("lists all codes, each once", async () => {
     const { exit, output } = await milvusc(["explain"]);
     expect(exit).toBe(0);
-    const codes = [...output.matchAll(/^ {2}([a-z0-9-]+) /gm)].map(([, code]) => code);
+    const [list] = output.split("Pages of the manual:");
+    const codes = [...list.matchAll(/^ {2}([a-z0-9-]+) /gm)].map(([, code]) => code);
     expect(codes).toContain("duplicate-host-port");
     expect(codes).toContain("invalid-body");
     expect(new Set(codes).size).toBe(codes.length);

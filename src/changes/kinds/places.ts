@@ -73,7 +73,7 @@ const renamedCluster = defineChange({
   summary: "the cluster starts under another project, namespace, release or target",
   why: "The new files start a second, empty cluster. The old one keeps running, with the data.",
   help: "Keep the old name.",
-  source: "measured: docs/verification.md",
+  source: "measured: milvusc explain verification",
   example: {
     target: "compose",
     before: "cluster a standalone < milvus 2.6.27 >",
@@ -202,7 +202,7 @@ const movedFiles = defineChange({
   summary: "the files move to another folder, without the files that belong to them",
   why: "The cluster would start without these settings, which can decide where its data is.",
   help: "Copy them to the new folder first. Or keep the folder: build each cluster and target with its own --out.",
-  source: "measured: docs/verification.md",
+  source: "measured: milvusc explain verification",
   example: {
     target: "compose",
     before: 'standalone < milvus 2.6.27; target compose { data all env DATA "/srv/a" } >',

@@ -83,7 +83,7 @@ function withMirror({ stores, kept, unknown, isElsewhere }: Comparison): Procedu
     commands: [
       "# 1. Stop Milvus, and leave its stores running.",
       `# 2. Copy all of ${shownStore(before, after)} to ${shownStore(after, before)}.`,
-      "#    docs/moving-data.md shows how, with `mc mirror`.",
+      "#    `milvusc explain moving-data` shows how, with `mc mirror`.",
       '# 3. Write `allow data-left-behind "the objects are copied"` into the cluster, and build again.',
       "# 4. If the build prints a command for data that you have copied, run it. Then apply the new files.",
     ],
@@ -115,7 +115,7 @@ function withBackup(cluster: string): Procedure {
     commands: [
       `# 1. Undo the change. If ${cluster} has no \`backup\`, add one and apply it: \`milvusc explain backup\`.`,
       "# 2. Stop all writes, and make a backup.",
-      "# 3. Restore it into a new cluster that has your change. docs/backups.md has the steps.",
+      "# 3. Restore it into a new cluster that has your change. `milvusc explain backups` has the steps.",
     ],
   };
 }

@@ -12,7 +12,7 @@ export const addTo: NonNullable<Platform["addTo"]> = (application, cluster, rebu
   const member = cluster.mode === "standalone" ? "standalone" : "proxy";
   const project = quoted(currentText(application.place.project));
   return {
-    title: `${file} belongs to an application. To add Milvus to it (docs/application.md):`,
+    title: `${file} belongs to an application. To add Milvus to it (\`milvusc explain application\`):`,
     commands: [
       "# 1. In the program, keep the application's project, and join its network:",
       `#      target compose { project ${project}; network default { members ${member} } }`,
