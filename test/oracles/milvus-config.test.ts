@@ -49,6 +49,24 @@ withOracle("milvus-config", findMilvusReader, (read) => {
     expect(differences(wanted, read(wanted))).toEqual([]);
   }
 
+  test("the empty variable replaces the placeholder for the CA of an object store", () => {
+    const key = "minio.ssl.tlsCACert";
+    const questions = ["443", "9000"].flatMap((port) => {
+      const store = `external s3 "s3.example.com:${port}" { bucket vectors; credentials secret s }`;
+      const { resolved } = compileProgram(`cluster a standalone < milvus ${release}; ${store} >`);
+      return resolved
+        .flatMap((one) => [...composeContainers(one), ...kubernetesContainers(one)])
+        .map((container) => ({ ...container, reads: { [key]: "text" as const } }));
+    });
+    const placeholder = "/path/to/public.crt";
+    expect(read(questions).map(({ values }) => values?.[key])).toEqual([
+      "",
+      "",
+      placeholder,
+      placeholder,
+    ]);
+  });
+
   test("a variable overrides the file", () => {
     const files = { "user.yaml": "log: { level: warn }" };
     const [answer] = read([
