@@ -6,7 +6,7 @@ import { milvusVersion, smoke, withClusters } from "./smoke.ts";
 
 const project = "import-shop";
 const password = "test-password-1";
-const place = { host: "127.0.0.1", port: 20801, user: "", password: "" };
+const place = { host: "127.0.0.1", port: 21501, user: "", password: "" };
 
 // The application is a TCP proxy, so every row that the client finds came through the old name and network.
 const proxy = [
@@ -23,7 +23,7 @@ const services = {
   milvus: {
     image: `milvusdb/milvus:v${milvusVersion}`,
     container_name: `${project}_milvus`,
-    ports: ["127.0.0.1:20800:19530"],
+    ports: ["127.0.0.1:21500:19530"],
     restart: "on-failure",
     environment: {
       MINIO_ACCESS_KEY_ID: "shop",
@@ -48,6 +48,46 @@ const top = (network: object) => ({
 });
 const ready = `for i in $(seq 180); do docker exec ${project}_milvus curl -fs localhost:9091/healthz && break; sleep 1; done`;
 
+const prepare = process.env.MILVUSC_LIVE_PREPARE ?? ":";
+
+function start(cluster: Cluster, file: string, text: string) {
+  return cluster.shell(
+    `cat >${file} <<'END'\n${text}END\n${prepare} ${file} && docker compose up -d && ${ready}`,
+  );
+}
+
+/** The commands below each title that starts with "To". */
+const commandsIn = (report: string) =>
+  [...report.matchAll(/^To .*:\n((?: {2}.*\n)+)/gm)].map(([, lines]) => lines);
+
+const direct = { ...place, port: 21500 };
+const { environment: _, ...milvus } = services.milvus;
+const named = { name: project };
+const script = ["sh", "-c", "touch /tmp/prepared && exec minio server /objects"];
+const inside = {
+  ETCD_ENDPOINTS: undefined,
+  MINIO_ADDRESS: undefined,
+  ETCD_USE_EMBED: "true",
+  COMMON_STORAGETYPE: "local",
+};
+
+const refusedFiles = {
+  "all three stores are in their containers": {
+    etcd: {
+      command:
+        "etcd -listen-client-urls http://0.0.0.0:2379 -advertise-client-urls=http://etcd:2379",
+    },
+    minio: { volumes: [] },
+    milvus: { ...milvus, volumes: [] },
+  },
+  "an embedded etcd is beside the volume": {
+    etcd: undefined,
+    minio: undefined,
+    milvus: { ...milvus, environment: inside, depends_on: undefined },
+  },
+  "the object store has a script": { minio: { command: undefined, entrypoint: script }, milvus },
+};
+
 await withClusters(() => {
   test.each([
     ["folders", "docker-compose.yml", standalone(services, top({ name: project }))],
@@ -57,19 +97,16 @@ await withClusters(() => {
     { timeout: 1_200_000 },
     async (_, file, text) => {
       const cluster = new Cluster(`cluster ${project}`);
-      const prepare = process.env.MILVUSC_LIVE_PREPARE ?? ":";
       const application = () =>
         cluster.shell(`docker inspect -f '{{.State.StartedAt}}' ${project}-app-1`);
       const running = async () =>
         (await cluster.containers()).map((line) => line.split(" ")[0]).sort();
       try {
-        await cluster.shell(
-          `cat >${file} <<'END'\n${text}END\n${prepare} ${file} && docker compose up -d && ${ready}`,
-        );
+        await start(cluster, file, text);
         await smoke(place, "--keep");
         const started = await application();
         const report = await cluster.shell(`milvusc import ${file} --out cluster.mvs 2>&1`);
-        const [forward = "", back = ""] = report.match(/^ {2}\(set -e$.*?^ {2}\)$/gms) ?? [];
+        const [forward, back] = commandsIn(report);
 
         // Without the passwords, the commands stop before they touch a container.
         expect((await cluster.tryShell(forward)).errors).toContain("MILVUS_MINIO_");
@@ -82,7 +119,7 @@ await withClusters(() => {
         expect(await running()).toContain("standalone");
         expect(await running()).not.toContain("milvus");
         await smoke(place, "--check");
-        await smoke({ ...place, port: 20800 }, "--check");
+        await smoke({ ...place, port: 21500 }, "--check");
 
         await cluster.shell(back);
         await cluster.shell(ready);
@@ -90,9 +127,72 @@ await withClusters(() => {
         await smoke(place, "--check");
         expect(await application()).toBe(started);
         expect(await cluster.shell(`cat ${file}`)).toBe(text);
+
+        // The marks of the data check have stayed in the stores meanwhile.
+        await cluster.shell(forward);
+        await smoke(place, "--check");
       } finally {
         await cluster.remove();
       }
     },
   );
+
+  test.each(Object.entries(refusedFiles))(
+    "the commands of a refusal lead to an import with all rows: %s",
+    { timeout: 1_200_000 },
+    async (_, own) => {
+      const cluster = new Cluster(`cluster ${project}`);
+      try {
+        await start(cluster, "docker-compose.yml", standalone(own, named));
+        await smoke(direct, "--keep");
+        const steps = commandsIn(
+          (await cluster.tryShell("milvusc import docker-compose.yml")).errors,
+        );
+        const again = steps.pop();
+        for (const step of steps) await cluster.shell(`${step}\n${ready}`);
+        await smoke(direct, "--check");
+
+        const [forward, back] = commandsIn(await cluster.shell(`{ ${again} } 2>&1`));
+        await cluster.shell(forward);
+        await smoke(direct, "--check");
+        await cluster.shell(`${back}\n${ready}`);
+        await smoke(direct, "--check");
+      } finally {
+        await cluster.remove();
+      }
+    },
+  );
+
+  test("the switch does not start a Milvus that would delete objects", {
+    timeout: 1_200_000,
+  }, async () => {
+    const cluster = new Cluster(`cluster ${project}`);
+    const objects = () =>
+      cluster.shell(
+        `docker run --rm -v "$PWD/volumes/minio:/objects" --entrypoint find ${milvus.image} /objects/a-bucket -type f | sort`,
+      );
+    try {
+      await start(cluster, "docker-compose.yml", standalone({ milvus }, named));
+      await smoke(direct, "--keep");
+      await cluster.shell("sed 's|:v[0-9.]*$|:latest|' docker-compose.yml >latest.yml");
+      const [version] = commandsIn((await cluster.tryShell("milvusc import latest.yml")).errors);
+      expect(await cluster.shell(version)).toContain(milvusVersion);
+
+      await cluster.shell("docker compose down");
+      await cluster.asRoot("rm -r volumes/etcd");
+      const before = await objects();
+      expect(before).toContain("insert_log");
+      const report = await cluster.shell(
+        "milvusc import docker-compose.yml --out cluster.mvs 2>&1",
+      );
+      expect(report).toContain("Milvus DELETES the objects");
+      expect((await cluster.tryShell(commandsIn(report)[0])).isGood).toBe(false);
+      expect(await cluster.shell("docker compose logs standalone")).toContain(
+        "data check: Milvus is not started",
+      );
+      expect(await objects()).toBe(before);
+    } finally {
+      await cluster.remove();
+    }
+  });
 });

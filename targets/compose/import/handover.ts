@@ -9,6 +9,10 @@ import { shellWord } from "../../../src/text/shell.ts";
 const ours = "compose.yaml";
 const isBuilt = `grep -qs milvusc:hash ${ours}`;
 
+const withoutCheck =
+  "Your old file has no data check. If the check refuses to start Milvus, read its log before you go back: " +
+  "with your file, Milvus DELETES the objects that its metadata does not know.";
+
 const names = (services: readonly Workload[]): string =>
   services.map(({ name }) => shellWord(name)).join(" ");
 
@@ -39,6 +43,7 @@ export function handover(before: View, after: View, files: HandoverFiles): Hando
       ...aboutFiles({ ...files, old }),
       ...aboutNetworks(before, after),
       ...aboutOthers(others, replaced, oldCompose),
+      ...(after.workloads.some(({ name }) => name === "data-check") ? [withoutCheck] : []),
       `After the switch, never start ${names(replaced)} from the old file: two servers would use the same data.`,
     ],
     forward: [

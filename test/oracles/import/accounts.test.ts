@@ -120,15 +120,17 @@ withOracle("helm", findHelms, ([helm]) => {
   const [chart, folder] = [...helm.charts].at(-1);
   const additions = helmAdditions(folder);
   const render = (values) => template(helm, "search", "shop", folder, printed(values)).objects;
+  const renderOld = (values) => {
+    try {
+      return render(values);
+    } catch {
+      return undefined;
+    }
+  };
   judgeAll([...helmSamples, ...mutations(helmSamples, () => additions, 0.5)], async ({ tree }) => {
     const source = { name: "values.yaml", text: printed(tree) };
     const result = await rebuilt(source, "helm", { release: "search", namespace: "shop", chart });
-    let old;
-    try {
-      old = result && render(tree);
-    } catch {
-      // Helm refuses the old values.
-    }
+    const old = result && renderOld(tree);
     if (old === undefined) return false;
     const now = parse(result.files[0].text);
     const rendered = (values) => (values === tree ? old : render(values));

@@ -8,13 +8,22 @@ const configFiles = ["milvus", "default", "user"].map((name) => `/milvus/configs
 const isCheck = (word) => /^data-check|^DATA_CHECK_|\/data-check/.test(word);
 
 export function unreported(old, now, report) {
-  const lines = accounts(report);
-  const [removed] = /(?<=before-import\S* rm --stop --force |-f (?!compose\.yaml)\S+ rm --stop --force ).*/.exec(report);
+  // Compose replaces a variable that has no value by nothing.
+  const lines = accounts(report).flatMap((line) => [
+    line,
+    line.replace(/(?<=host name \S*)\$\{\w+\}/g, ""),
+  ]);
+  const [removed] =
+    /(?<=before-import\S* rm --stop --force |-f (?!compose\.yaml)\S+ rm --stop --force ).*/.exec(
+      report,
+    );
   const version = /^ {2}Milvus (\S+),/m.exec(report)[1];
   const successors = new Set();
   const found = removed.split(" ").flatMap((name) => {
     const own = lines.filter((line) => wordsOf(line).includes(name));
-    const next = own.map((line) => new RegExp(`: name ${name} -> (\\S+)$`).exec(line)?.[1]).find(Boolean) ?? name;
+    const next =
+      own.map((line) => new RegExp(`: name ${name} -> (\\S+)$`).exec(line)?.[1]).find(Boolean) ??
+      name;
     successors.add(next);
     const [was, is] = [factsOf(old, name), factsOf(now, next)];
     const isMilvus = /\bmilvus\W+run\b/.test(String(now.services[next].command));
@@ -27,10 +36,17 @@ export function unreported(old, now, report) {
       })
       .map((key) => `${key}: ${was.get(key)?.value} -> ${is.get(key)?.value}`);
     const [before, after] = [variablesOf(old, name), variablesOf(now, next)];
-    return [...fields, ...unnamedSettings(before, after, own, isMilvus && version)].map((one) => `${name}: ${one}`);
+    return [...fields, ...unnamedSettings(before, after, own, isMilvus && version)].map(
+      (one) => `${name}: ${one}`,
+    );
   });
   const added = Object.keys(now.services).filter((name) => !successors.has(name));
-  return [...found, ...added.filter((name) => !lines.some((line) => line.startsWith("new:") && wordsOf(line).includes(name)))];
+  return [
+    ...found,
+    ...added.filter(
+      (name) => !lines.some((line) => line.startsWith("new:") && wordsOf(line).includes(name)),
+    ),
+  ];
 }
 
 /** The words of the command, without the data check before them. */
@@ -41,15 +57,21 @@ function commandOf({ entrypoint, command }) {
 
 function optionsOf(service) {
   const line = commandOf(service).join("\n");
-  return [...line.matchAll(/^--?([a-z][\w-]*)(?:=(.*)|\n(?!-)(.*))?$/gm)].map(([, name, inline, next]) => [name, inline ?? next ?? "true"]);
+  return [...line.matchAll(/^--?([a-z][\w-]*)(?:=(.*)|\n(?!-)(.*))?$/gm)].map(
+    ([, name, inline, next]) => [name, inline ?? next ?? "true"],
+  );
 }
 
 function variablesOf({ services, configs }, name) {
   const service = services[name];
   const files = configFiles.map((path) => {
     const config = configs?.[service.configs?.find(({ target }) => target === path)?.source];
-    const mount = service.volumes?.find(({ target }) => target === path || target === "/milvus/configs");
-    const file = config?.file ?? (mount && (mount.target === path ? mount.source : `${mount.source}/${basename(path)}`));
+    const mount = service.volumes?.find(
+      ({ target }) => target === path || target === "/milvus/configs",
+    );
+    const file =
+      config?.file ??
+      (mount && (mount.target === path ? mount.source : `${mount.source}/${basename(path)}`));
     try {
       return config?.content?.replaceAll("$$", "$") ?? (file && readFileSync(file, "utf8"));
     } catch {
@@ -57,11 +79,22 @@ function variablesOf({ services, configs }, name) {
     }
   });
   const options = commandOf(service)[0]?.endsWith("etcd") ? optionsOf(service) : [];
-  const variables = [...Object.entries(service.environment ?? {}), ...options.map(([key, value]) => [`etcd_${key.replaceAll("-", "_")}`, value])];
+  const variables = [
+    ...Object.entries(service.environment ?? {}),
+    ...options.map(([key, value]) => [`etcd_${key.replaceAll("-", "_")}`, value]),
+  ];
   // MinIO reads the older names only without the newer ones.
   const newer = { MINIO_ACCESS_KEY: "MINIO_ROOT_USER", MINIO_SECRET_KEY: "MINIO_ROOT_PASSWORD" };
-  const renamed = (key) => (commandOf(service).includes("server") && !service.environment?.[newer[key]] && newer[key]) || key;
-  return settingsOf(files, Object.fromEntries(variables.filter(([key]) => !isCheck(key)).map(([key, value]) => [renamed(key), value])));
+  const renamed = (key) =>
+    (/minio/.test(service.image) && !service.environment?.[newer[key]] && newer[key]) || key;
+  return settingsOf(
+    files,
+    Object.fromEntries(
+      variables
+        .filter(([key]) => key !== "" && !isCheck(key))
+        .map(([key, value]) => [renamed(key), value]),
+    ),
+  );
 }
 
 /** Fields with two spellings. */
@@ -75,40 +108,83 @@ const defaults = { restart: "no", "deploy.replicas": "1", stop_grace_period: "10
 
 /** By a key that both sides share: the value, the words of which a line must have one, and the class that covers it. */
 function factsOf(project, name) {
-  const { environment, command, entrypoint, volumes = [], configs = [], ports = [], networks = {}, depends_on = {}, ...rest } = project.services[name];
+  const {
+    environment,
+    command,
+    entrypoint,
+    volumes = [],
+    configs = [],
+    ports = [],
+    networks = {},
+    depends_on = {},
+    ...rest
+  } = project.services[name];
   const service = project.services[name];
   const facts = new Map();
-  const add = (key, value, names, stated) => facts.set(key, { value: JSON.stringify(value), names, stated });
+  const add = (key, value, names, stated) =>
+    facts.set(key, { value: JSON.stringify(value), names, stated });
   for (const [path, value] of leaves(rest, true)) {
     const isItem = /^\d+$/.test(path.at(-1));
     const written = (isItem ? path.slice(0, -1) : path).join(".");
     const key = spellings[written] ?? written;
     const stated = ["healthcheck", "container_name"].includes(path[0]) && `${path[0]}: `;
     // Compose has a long form for these.
-    const short = ["ulimits", "extra_hosts", "devices", "gpus", "build", "secrets"].includes(path[0]) ? [path[0]] : [];
-    const names = [written, key, ...Object.keys(spellings).filter((one) => spellings[one] === key), ...short];
-    if (String(value) !== defaults[key]) add(isItem ? `${key} ${value}` : key, String(value), names, stated);
+    const short = ["ulimits", "extra_hosts", "devices", "gpus", "build", "secrets"].includes(
+      path[0],
+    )
+      ? [path[0]]
+      : [];
+    const names = [
+      written,
+      key,
+      ...Object.keys(spellings).filter((one) => spellings[one] === key),
+      ...short,
+    ];
+    if (String(value) !== defaults[key])
+      add(isItem ? `${key} ${value}` : key, String(value), names, stated);
   }
   const words = commandOf(service);
-  if (words.some((word) => /(?:^|\/)(?:ba)?sh$/.test(word))) add("script", words, ["the script in command"]);
+  if (words.some((word) => /(?:^|\/)(?:ba)?sh$/.test(word)))
+    add("script", words, ["the script in command"]);
   else {
-    add("operands", words.filter((word, index) => !word.startsWith("-") && !/^-[^=]*$/.test(words[index - 1] ?? "")), ["command"]);
-    if (!words[0]?.endsWith("etcd")) for (const [option, value] of optionsOf(service)) add(`--${option}`, value, [`--${option}`]);
+    add(
+      "operands",
+      words.filter(
+        (word, index) => !word.startsWith("-") && !/^-[^=]*$/.test(words[index - 1] ?? ""),
+      ),
+      ["command"],
+    );
+    if (!words[0]?.endsWith("etcd"))
+      for (const [option, value] of optionsOf(service)) add(`--${option}`, value, [`--${option}`]);
   }
   if (command?.includes("data-check")) add("data check", true, [], "data check");
   for (const { type, source, target, read_only, bind, volume, tmpfs } of [...volumes, ...configs]) {
-    const place = type === "volume" ? (project.volumes?.[source]?.name ?? target) : (source ?? target);
-    const value = [target, read_only, bind?.selinux, bind?.propagation, volume?.subpath, volume?.nocopy, tmpfs];
+    const place =
+      type === "volume" ? (project.volumes?.[source]?.name ?? target) : (source ?? target);
+    const value = [
+      target,
+      read_only,
+      bind?.selinux,
+      bind?.propagation,
+      volume?.subpath,
+      volume?.nocopy,
+      tmpfs,
+    ];
     if (isCheck(target)) add(target, value, [], "data check");
     else if (configFiles.includes(target)) add(target, true, [], `${target}: `);
     else add(`mount ${place}`, value, [basename(place), target]);
   }
   for (const { host_ip = "0.0.0.0", published, target, protocol, mode } of ports)
-    add(`port ${host_ip}:${published}/${protocol}`, [target, mode], [`${published ?? target}`, `:${target}`, "ports."]);
+    add(
+      `port ${host_ip}:${published}/${protocol}`,
+      [target, mode],
+      [`${published ?? target}`, `:${target}`, "ports."],
+    );
   for (const [key, options] of Object.entries(networks)) {
     const { aliases = [], ...others } = options ?? {};
     add(`network ${project.networks[key].name}`, true, [`network ${project.networks[key].name}`]);
-    for (const [field, value] of Object.entries(others)) add(`networks.${key}.${field}`, value, [`networks.${key}.${field}`]);
+    for (const [field, value] of Object.entries(others))
+      add(`networks.${key}.${field}`, value, [`networks.${key}.${field}`]);
   }
   const aliases = Object.values(networks).flatMap((one) => one?.aliases ?? []);
   for (const host of [name, rest.container_name, rest.hostname, ...aliases].filter(Boolean))
