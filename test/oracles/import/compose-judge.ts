@@ -20,7 +20,9 @@ export function unreported(old, now, report) {
   const version = /^ {2}Milvus (\S+),/m.exec(report)[1];
   const successors = new Set();
   const found = removed.split(" ").flatMap((name) => {
-    const own = lines.filter((line) => wordsOf(line).includes(name));
+    const own = lines.filter(
+      (line) => wordsOf(line).includes(name) || line.includes("keys that Milvus"),
+    );
     const next =
       own.map((line) => new RegExp(`: name ${name} -> (\\S+)$`).exec(line)?.[1]).find(Boolean) ??
       name;
@@ -104,7 +106,12 @@ const spellings = {
   cpus: "deploy.resources.limits.cpus",
   scale: "deploy.replicas",
 };
-const defaults = { restart: "no", "deploy.replicas": "1", stop_grace_period: "10s" };
+const defaults = {
+  "--address": ":9000",
+  restart: "no",
+  "deploy.replicas": "1",
+  stop_grace_period: "10s",
+};
 
 /** By a key that both sides share: the value, the words of which a line must have one, and the class that covers it. */
 function factsOf(project, name) {
@@ -155,7 +162,8 @@ function factsOf(project, name) {
       ["command"],
     );
     if (!words[0]?.endsWith("etcd"))
-      for (const [option, value] of optionsOf(service)) add(`--${option}`, value, [`--${option}`]);
+      for (const [option, value] of optionsOf(service))
+        if (value !== defaults[`--${option}`]) add(`--${option}`, value, [`--${option}`]);
   }
   if (command?.includes("data-check")) add("data check", true, [], "data check");
   for (const { type, source, target, read_only, bind, volume, tmpfs } of [...volumes, ...configs]) {
@@ -190,7 +198,9 @@ function factsOf(project, name) {
   for (const host of [name, rest.container_name, rest.hostname, ...aliases].filter(Boolean))
     add(`host ${host}`, true, [`host name ${host}`, `-> ${host}`, `name ${host} ->`]);
   for (const [other, value] of Object.entries(depends_on)) {
-    const isOurs = /milvus|etcd|minio|pulsar|kafka|attu/.test(project.services[other]?.image ?? "");
+    const isOurs = /milvus|etcd|minio|rustfs|silo|pulsar|kafka|attu/.test(
+      project.services[other]?.image ?? "",
+    );
     add(`depends_on ${other}`, value, [`depends_on ${other}`], isOurs && "depends_on: ");
   }
   return facts;
