@@ -42,10 +42,7 @@ export function accountsOf(all: readonly Difference[]): Accounts {
     lost: [
       ...of("lost").map(loss),
       ...[...groupBy(of("idle"), ({ before }) => before?.idle)].flatMap(([why, group]) =>
-        rows([...new Set(group.map(({ before }) => before?.name ?? ""))]).map((row) => ({
-          what: `${why}: ${row}`,
-          span: group[0]?.before?.value.at,
-        })),
+        idleNotes(why, group),
       ),
     ],
   };
@@ -75,6 +72,15 @@ function rows(texts: readonly string[]): string[] {
     else lines[lines.length - 1] = `${last}, ${text}`;
   }
   return lines;
+}
+
+/** Each row has the line of its first name. */
+function idleNotes(why: string | undefined, group: readonly Difference[]): Note[] {
+  const places = new Map(group.map(({ before }) => [before?.name ?? "", before?.value.at]));
+  return rows([...places.keys()]).map((row) => ({
+    what: `${why}: ${row}`,
+    span: places.get(row.split(", ")[0] ?? ""),
+  }));
 }
 
 function change({ before, after }: Difference): string {

@@ -3,6 +3,7 @@ import { objectsIn, titleOf } from "../read/kubernetes/objects.ts";
 import { resolvedOf, type Value } from "../read/value.ts";
 import type { View, Workload } from "../read/view.ts";
 import type { Note } from "./draft.ts";
+import { successorOf } from "./ledger.ts";
 import { clientRole } from "./values.ts";
 
 const today = (value: Value | undefined): string | undefined => resolvedOf(value) ?? value?.text;
@@ -78,5 +79,16 @@ export function objectsLeft(before: View, after: View): Note[] {
     .map((one) => ({
       what: `keep ${titleOf(one)} in a file of your own: Argo CD and Flux delete what leaves the files`,
       span: one.at,
+    }));
+}
+
+/** An installer removes what its input no longer has. On Compose, such a service stays in the old file. */
+export function claimsAtRisk(before: View, after: View): Note[] {
+  return before.workloads
+    .filter((one) => one.isInstalled && successorOf(one, before, after) === undefined)
+    .filter(({ mounts }) => mounts.some(({ kind }) => kind === "claim"))
+    .map(({ name, at }) => ({
+      what: `the switch removes ${name}, which Milvus does not use, and may DELETE its claim: save its data`,
+      span: at,
     }));
 }

@@ -94,6 +94,7 @@ test("a Pulsar that Milvus does not dial is reported, and leaves no settings", a
   const { program, report } = await imported(files, ...installed("4.2.58"));
   expect(program).not.toMatch(/claims|zookeepers/);
   expect(report).toContain("not in the program: pulsarv3");
+  expect(report).toContain("values.yaml:2: the switch removes pulsarv3");
 });
 
 test("other objects in the file are left to the user", async () => {

@@ -114,12 +114,10 @@ function ofMilvus(
         ),
     etcdFolder,
     // A copy belongs to the user who made it.
-    afterwards: (all) =>
-      user
-        ? [
-            `${all} run --rm --no-deps --user 0 --entrypoint chown ${shellWord(service.name)} ` + `-R ${user.uid}:${user.gid} ${milvusFolder}`,
-          ]
-        : [],
+    afterwards: (all) => {
+      const chown = `${all} run --rm --no-deps --user 0 --entrypoint chown ${shellWord(service.name)}`;
+      return user ? [`${chown} -R ${user.uid}:${user.gid} ${milvusFolder}`] : [];
+    },
   };
 }
 

@@ -16,7 +16,9 @@ export function unreported(old, now, report, render) {
     .map((key) => `${key}: ${was.get(key)} -> ${is.get(key)}`);
   const successors = containersOf(after);
   const settings = [...containersOf(before)].flatMap(([name, { settings: own, isMilvus }]) =>
-    unnamedSettings(own, successors.get(name)?.settings ?? own, lines, isMilvus && version).map((one) => `${name}: ${one}`),
+    unnamedSettings(own, successors.get(name)?.settings ?? own, lines, isMilvus && version).map(
+      (one) => `${name}: ${one}`,
+    ),
   );
   return [...fields, ...settings];
 }
@@ -29,25 +31,44 @@ function setBack(old, now, lines) {
     const [section, ...rest] = path;
     const startsWith = (word, start) => word === start || word.startsWith(`${start}.`);
     if (/^\w+Probe$/.test(section)) return isStated("probes: ");
-    if (String(at(now, path)).startsWith("docker.io/") && isStated("the names of images")) return true;
+    if (String(at(now, path)).startsWith("docker.io/") && isStated("the names of images"))
+      return true;
     return (
-      [...words].some((word) => startsWith(word, name) && word !== section || word === name) ||
-      lines.some((line) => wordsOf(line).includes(section) && (/^(?:new|not in the program):/.test(line) || wordsOf(line).some((word) => rest.length > 0 && startsWith(word, rest.join(".")))))
+      [...words].some((word) => (startsWith(word, name) && word !== section) || word === name) ||
+      lines.some(
+        (line) =>
+          wordsOf(line).includes(section) &&
+          (/^(?:new|not in the program):/.test(line) ||
+            wordsOf(line).some((word) => rest.length > 0 && startsWith(word, rest.join(".")))),
+      )
     );
   };
   let values = now;
   for (const [path] of [...leaves(old), ...leaves(now)]) {
     // A role without a value of its own has that of the whole release.
-    const shared = ["nodeSelector", "tolerations"].includes(path[1]) ? at(old, path.slice(1)) : undefined;
-    if (isNamed(path)) values = withValue(values, path, at(old, path) === undefined ? shared : at(old, path));
-    else if (["nodeSelector", "tolerations"].includes(path[0]) && [...words].some((word) => word.startsWith(path.join("."))))
-      for (const section of Object.keys(now).filter((one) => lines.some((line) => wordsOf(line).includes(one))))
-        if (at(old, [section, path[0]]) === undefined && !/^(?:etcd|minio|pulsar|kafka)/.test(section)) values = withValue(values, [section, ...path], at(old, path));
+    const shared = ["nodeSelector", "tolerations"].includes(path[1])
+      ? at(old, path.slice(1))
+      : undefined;
+    if (isNamed(path))
+      values = withValue(values, path, at(old, path) === undefined ? shared : at(old, path));
+    else if (
+      ["nodeSelector", "tolerations"].includes(path[0]) &&
+      [...words].some((word) => word.startsWith(path.join(".")))
+    )
+      for (const section of Object.keys(now).filter((one) =>
+        lines.some((line) => wordsOf(line).includes(one)),
+      ))
+        if (
+          at(old, [section, path[0]]) === undefined &&
+          !/^(?:etcd|minio|pulsar|kafka)/.test(section)
+        )
+          values = withValue(values, [section, ...path], at(old, path));
   }
   return values;
 }
 
-const isMilvusConfig = ({ kind, data }) => kind === "ConfigMap" && ("user.yaml" in (data ?? {}) || "milvus.yaml" in (data ?? {}));
+const isMilvusConfig = ({ kind, data }) =>
+  kind === "ConfigMap" && ("user.yaml" in (data ?? {}) || "milvus.yaml" in (data ?? {}));
 
 function containersOf(objects) {
   const data = objects.find(isMilvusConfig)?.data ?? {};
@@ -55,8 +76,13 @@ function containersOf(objects) {
   const all = objects.flatMap(({ kind, metadata, spec }) =>
     (spec?.template?.spec.containers ?? []).map(({ name, args = [], env }) => {
       const isMilvus = args?.includes("run") && args.includes("milvus");
-      const variables = Object.fromEntries((env ?? []).map((one) => [one.name, one.value ?? JSON.stringify(one.valueFrom)]));
-      return [`${kind} ${metadata.name} ${name}`, { isMilvus, settings: settingsOf(isMilvus ? files : [], variables) }];
+      const variables = Object.fromEntries(
+        (env ?? []).map((one) => [one.name, one.value ?? JSON.stringify(one.valueFrom)]),
+      );
+      return [
+        `${kind} ${metadata.name} ${name}`,
+        { isMilvus, settings: settingsOf(isMilvus ? files : [], variables) },
+      ];
     }),
   );
   return new Map(all);
@@ -67,14 +93,23 @@ const units = { m: 0.001, Ki: 2 ** 10, Mi: 2 ** 20, Gi: 2 ** 30, Ti: 2 ** 40, M:
 /** Without checksums, and without the Secrets that a chart fills with random values. */
 function flattened(objects) {
   const all = objects
-    .filter((one) => !isMilvusConfig(one) && !/-jwt-token$/.test(one.metadata.name))
+    .filter(
+      (one) =>
+        !isMilvusConfig(one) && !/-(?:jwt-token|pulsar-manager-secret)$/.test(one.metadata.name),
+    )
     .flatMap((one) =>
       leaves(one, true)
         .map(([path, value]) => [path.join("."), value])
-        .filter(([name, value]) => value !== null && !/\bchecksum\b|\.containers\.\d+\.env\./.test(name))
+        .filter(
+          ([name, value]) => value !== null && !/\bchecksum\b|\.containers\.\d+\.env\./.test(name),
+        )
         .map(([name, value]) => {
-          const [, number, unit] = (/(?:cpu|memory|storage)$/.test(name) && /^([\d.]+)(\D*)$/.exec(value)) || [];
-          return [`${one.kind} ${one.metadata.name} ${name}`, number ? number * (units[unit] ?? 1) : String(value)];
+          const [, number, unit] =
+            (/(?:cpu|memory|storage)$/.test(name) && /^([\d.]+)(\D*)$/.exec(value)) || [];
+          return [
+            `${one.kind} ${one.metadata.name} ${name}`,
+            number ? number * (units[unit] ?? 1) : String(value),
+          ];
         }),
     );
   return new Map(all);
