@@ -24,6 +24,8 @@ export function compareComponents(before: View, after: View): readonly Component
 function compareComponent(name: string, before: View, after: View): readonly ComponentChange[] {
   const of = ({ workloads }: View) => workloads.filter(({ component }) => component === name);
   const [old, now] = [of(before), of(after)];
+  // `docker compose config` leaves out what never starts by itself.
+  if ([...old, ...now].every(({ count }) => count === 0)) return [];
   const pairs = old.map((one) => [one, now.find((other) => other.name === one.name)] as const);
   const replaced = pairs.filter(([one, other]) => !isSame(one.definition, other?.definition));
   const counts = (all: readonly Workload[]) => all.map((one) => [one.name, one.count]);

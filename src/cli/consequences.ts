@@ -8,6 +8,7 @@ import { blocksOf } from "../changes/procedures/removal.ts";
 import { allowancesFor, diagnose } from "../changes/report.ts";
 import { hasErrors } from "../diagnostics/diagnostic.ts";
 import type { Resolved } from "../model/origins.ts";
+import { checkClients } from "./build/clients.ts";
 import type { Call } from "./command.ts";
 import { report } from "./compiler.ts";
 import type { Run } from "./output.ts";
@@ -37,7 +38,10 @@ export async function reportConsequences(
     isBuild: true,
     rebuild: { files: operands, options, out: value("out") ?? "." },
   });
-  const diagnostics = [...errors, ...diagnose(differences)];
+  const found = [...errors, ...diagnose(differences)];
+  const outputs = hasErrors(found) ? [] : differences.flatMap(({ after }) => after ?? []);
+  const clients = await Promise.all([...new Set(outputs)].map(checkClients));
+  const diagnostics = [...found, ...clients.flat()];
   await report(host, diagnostics);
   const isRefused = hasErrors(diagnostics);
   const lines = differences.flatMap((one) => {

@@ -166,6 +166,36 @@ describe("the application includes the output", () => {
   });
 });
 
+describe.each([
+  ["an override file", "compose.override.yaml", "", "shop"],
+  ["an include", "compose.yaml", "include: [milvus/compose.yaml]\n", "shop/milvus"],
+])("a client in %s", (_, name, start, out) => {
+  const dialling = (host, comment = "") => ({
+    [name]: `${comment}${start}services: { app: { image: app, environment: { MILVUS_URI: "http://${host}:19530" } } }`,
+  });
+  const apart = standalone('target compose { project "shop" }');
+
+  test.each([
+    ["127.0.0.1", program(), /its own container.*Set MILVUS_URI to http:\/\/standalone:19530/s],
+    ["standalone", apart, /shares no network.*`network default { members standalone }`/s],
+    ["localhost", apart, /Connect to standalone:19530, and write `network default/],
+  ])(
+    "gets the right address in place of %s, also if no file changes",
+    async (host, text, warning) => {
+      const { build } = shop(dialling(host));
+      for (const ran of [await build(text, out), await build(text, out)])
+        expect(ran).toMatchObject({ exit: 0, errors: expect.stringMatching(warning) });
+    },
+  );
+
+  test.each([
+    ["a right address", dialling("standalone")],
+    ["an allow comment", dialling("localhost", '# milvusc: allow unreachable-milvus "a tunnel"\n')],
+  ])("gets no warning with %s", async (_, files) => {
+    expect((await shop(files).build(program(), out)).errors).not.toContain("warning");
+  });
+});
+
 describe("a removed cluster", () => {
   const others = standalone("expose client 19532", "b") + standalone("expose client 19533", "c");
 

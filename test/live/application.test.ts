@@ -7,7 +7,7 @@ import { milvusVersion, smoke, withClusters } from "./smoke.ts";
 
 const patience = 1_800_000;
 const prepare = process.env.MILVUSC_LIVE_PREPARE ?? ":";
-const [project, port] = ["milvusc-shop", 21000];
+const [project, port] = ["guard-shop", 21000];
 const page = readFileSync("docs/application.md", "utf8");
 
 function blocksOf(heading) {

@@ -13,7 +13,7 @@ const next = lines
   .find((version) => version !== milvusVersion);
 
 await withClusters(() => {
-  let program = production("procedures", 20300);
+  let program = production("guard-procedures", 21010);
   const cluster = new Cluster(program);
   const hasRows = () => smoke(cluster.place, "--check");
   const paste = (commands) => cluster.shell(commands.join("\n"));
@@ -22,7 +22,6 @@ await withClusters(() => {
   async function commandsAfter(find, replacement) {
     program = program.replace(find, replacement);
     cluster.write(program);
-    await cluster.shell("rm -f compose.old.yaml");
     const { errors } = await cluster.build();
     expect(errors).toContain("(set -e");
     return /^\(set -e$.*?^\)$/ms.exec(errors)[0].split("\n");
@@ -49,7 +48,7 @@ await withClusters(() => {
   }, patience);
   afterAll(async () => {
     await cluster.remove();
-    await cluster.shell(`docker volume rm --force {,renamed-}procedures-${milvusVersion}`);
+    await cluster.shell(`docker volume rm --force {,renamed-}guard-procedures-${milvusVersion}`);
   }, patience);
 
   test(
@@ -105,7 +104,7 @@ await withClusters(() => {
         "expose",
         'target compose { data all env DATA_DIR "./default" }\n  expose',
       );
-      await stopAfter("new run --rm data-check", commands);
+      await stopAfter("rm -f /data/is", commands);
       await finish(commands);
       await cluster.shell("[ -d 'my data/etcd' ] && [ ! -e default ]");
     },
@@ -144,7 +143,7 @@ await withClusters(() => {
   test(
     "a second cluster, which moves the files away from .env and the data",
     async () => {
-      await paste(await commandsAfter(/$/, production("second", 20301)));
+      await paste(await commandsAfter(/$/, production("guard-second", 21011)));
       await hasRows();
       expect(await cluster.build()).toMatchObject({ isGood: true });
     },

@@ -9,6 +9,7 @@ pymilvus must be of the same line as Milvus. The other three limits are for its 
 
 --keep does not delete the collection at the end. --check only counts the rows of such a collection, for example after a
 restart. --watch counts until standard input ends, and prints the longest time in seconds without a correct answer.
+--collection uses another collection.
 """
 import argparse
 import random
@@ -74,6 +75,7 @@ def watch(address):
 
 
 def main():
+    global NAME
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("host")
     parser.add_argument("port")
@@ -82,7 +84,9 @@ def main():
     parser.add_argument("--keep", action="store_true")
     parser.add_argument("--check", action="store_true")
     parser.add_argument("--watch", action="store_true")
+    parser.add_argument("--collection", default=NAME)
     options = parser.parse_args()
+    NAME = options.collection
     address = {name: getattr(options, name) for name in ("host", "port", "user", "password")}
     if options.watch:
         watch(address)

@@ -1,0 +1,49 @@
+/** Warns if a service in the user's own Compose files cannot reach the Milvus that is built. */
+
+import { clientPort } from "../../catalog/roles.ts";
+import { applicationAbove } from "../../changes/files/above.ts";
+import { type Snapshot, sideOf } from "../../changes/files/snapshot.ts";
+import { knownCodes } from "../../codes.ts";
+import type { Diagnostic } from "../../diagnostics/diagnostic.ts";
+import { applyAllows } from "../../lint/allow.ts";
+import { contextOf } from "../../lint/context.ts";
+import type { View } from "../../read/view.ts";
+import { unreachableMilvus } from "../../rules/addresses/unreachable-milvus.ts";
+import { createSpanReport } from "../../rules/rule.ts";
+import { areConnected } from "../../rules/view-queries.ts";
+
+export async function checkClients(output: Snapshot): Promise<readonly Diagnostic[]> {
+  const { value: own } = await sideOf(output);
+  const above = await applicationAbove(output);
+  const outer = above?.includes ? above.view : undefined;
+  const neighbours = [...(own?.neighbours ?? []), ...(outer?.neighbours ?? [])];
+  if (own === undefined || neighbours.length === 0) return [];
+  const view = { ...own, neighbours, files: [...own.files, ...(outer?.files ?? [])] };
+  const found: Diagnostic[] = [];
+  const { yaml, ...rule } = unreachableMilvus;
+  const report = createSpanReport(rule, "development", (one) => found.push(one));
+  yaml.check?.({
+    ...contextOf(view, await output.entry.reader(), "development"),
+    report: (variant, place) =>
+      report(variant, { ...place, ...networkHelp(view, place.component) }),
+  });
+  // Comments about other codes are for `check`.
+  return applyAllows(found, view, knownCodes()).filter(({ code }) => code === rule.code);
+}
+
+/** The rule would send the client into a network of Milvus, and the first of these is that of the stores. */
+function networkHelp(
+  { workloads, neighbours, mode }: View,
+  component: string | undefined,
+): { help?: string } {
+  const client = neighbours.find((one) => one.component === component);
+  const key = client?.networks[0]?.key;
+  if (!client || !key || key === "host" || workloads.some((one) => areConnected(client, one)))
+    return {};
+  const role = mode === "standalone" ? "standalone" : "proxy";
+  const [network] = client.networks;
+  const setting = network?.isExternal ? `join "${network.name.text}"` : `network ${key}`;
+  return {
+    help: `Connect to ${role}:${clientPort}, and write \`${setting} { members ${role} }\` into \`target compose\`.`,
+  };
+}
