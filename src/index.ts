@@ -239,6 +239,7 @@ export async function diff(
   const { diffInputs } = await import("./changes/api.ts");
   const input = (sources: readonly SourceFile[], load: Load, phases: number) => ({
     sources,
+    yaml: sources.filter((source) => !isIr(source) && isYaml(source)),
     load,
     async compile() {
       const { resolved, diagnostics } = await compile(sources, { files: load });

@@ -11,6 +11,8 @@ import type { Diffed, DiffOptions } from "./reported.ts";
 
 export interface Input {
   readonly sources: readonly SourceFile[];
+  /** Those of the sources that are YAML by their content. */
+  readonly yaml: readonly SourceFile[];
   readonly load: Load;
   /** Called if the sources are programs. Its errors prevent the comparison. */
   compile(): Promise<{
@@ -40,11 +42,13 @@ export async function diffInputs(
 }
 
 async function versionOf(
-  { sources, load, compile }: Input,
+  { sources, yaml: recognized, load, compile }: Input,
   options: DiffOptions,
   entries: readonly TargetEntry[],
 ): Promise<Result<Version>> {
-  const yaml = sources.filter(({ name }) => /\.ya?ml$/i.test(name));
+  const named = sources.filter(({ name }) => /\.ya?ml$/i.test(name));
+  // Beside emitted YAML there are scripts and other texts, which can look like it.
+  const yaml = named.some(({ text }) => readStamp(text) !== undefined) ? named : recognized;
   if (yaml.length === 0) {
     const { resolved, diagnostics } = await compile();
     return { value: resolved, diagnostics };

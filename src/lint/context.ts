@@ -1,14 +1,27 @@
 /** What the checks of one deployment share: its view, and how much of it could be read. */
+import { originOf } from "../catalog/image-traits.ts";
 import { lineName, lineNamed } from "../catalog/version.ts";
-import type { Reader, Store, Unread, View, Workload } from "../read/view.ts";
+import { get } from "../read/node.ts";
+import { currentText } from "../read/value.ts";
+import type { Given, Reader, Store, Unread, View, Workload } from "../read/view.ts";
+import { isWhole } from "../rules/pods.ts";
 import type { Environment } from "../rules/rule.ts";
 import type { Viewed } from "../rules/yaml.ts";
+import { mountedFile } from "./mounted.ts";
 
-export function contextOf(view: View, { spell }: Reader, environment: Environment): Viewed {
+export function contextOf(
+  view: View,
+  { spell, mainFiles = [] }: Reader,
+  environment: Environment,
+  load?: Given["load"],
+): Viewed {
+  const name = view.files[0]?.source.name.split(/[\\/]/).at(-1) ?? "";
+  const isMain = mainFiles.includes(name) || get(view.root, "name") !== undefined;
   const milvus = view.workloads.filter(({ product }) => product === "milvus");
-  // Milvus' image starts nothing by itself, so such a service only adds to one in another file.
   const fragments = milvus
-    .filter(({ command, image, isInstalled }) => !isInstalled && (command.length === 0 || !image))
+    .filter((one) =>
+      isFragment(one, isMain || view.workloads.some(({ command }) => command.length > 0)),
+    )
     .map(
       ({ name, at, image }): Unread => ({
         why: `${name} has no ${image ? "command" : "image"}`,
@@ -22,16 +35,41 @@ export function contextOf(view: View, { spell }: Reader, environment: Environmen
   const servers = view.workloads.filter(
     (one) => !one.isTask && one.count > 0 && about(one).every(({ hides }) => hides !== "all"),
   );
+  const readable = fragments.length > 0 ? [] : view.stores;
   const isRead = (store: Store) => store.unread.every(({ hides }) => hides === "clusters");
+  // What Milvus reads at its start cannot change how a store of the files is set up.
+  const isLocated = ({ placement, unread: gaps, workloads }: Store) =>
+    placement === "deployed" &&
+    gaps.every(({ hides, workload = "" }) => hides !== "all" && !workloads.includes(workload));
   return {
     view,
     spell,
     environment,
     version: lineNamed(lineName(view.milvus.text)) && view.milvus.text,
     unread,
+    isMain,
     servers,
     roles: servers.filter(({ product }) => product === "milvus"),
     hasSettings: milvus.every((one) => about(one).length === 0),
-    stores: fragments.length > 0 ? [] : view.stores.filter(isRead),
+    stores: readable.filter((store) => isRead(store) || isLocated(store)),
+    earlier: [],
+    planned: [],
+    fileAt: (workload, path) => mountedFile(view, load, workload, path),
   };
+}
+
+/** Whether a service or object only adds to one in another file, or takes its command from an image of its own. */
+function isFragment(
+  { command, image, isInstalled, node }: Workload,
+  isWholeFile: boolean,
+): boolean {
+  if (isInstalled || (image && command.length > 0)) return false;
+  if (originOf(currentText(image)) !== "milvus" || get(node, "build") || get(node, "extends"))
+    return true;
+  const has = (key: string) => get(node, key) !== undefined;
+  return !(
+    isWhole(node) ||
+    isWholeFile ||
+    (has("ports") && (has("volumes") || has("environment")))
+  );
 }

@@ -106,6 +106,9 @@ function noMilvus(source: SourceFile, view: View | undefined): Diagnostic {
   return diagnosticOf("no-milvus", fileCodes["no-milvus"], reason ? "because" : "none", {
     at: hidden?.at ?? spanOf(source, 0, 0),
     params: { reason: reason ?? "" },
+    help: view
+      ? undefined
+      : "If these are values of the Milvus chart, name its version with --chart.",
   });
 }
 
@@ -114,11 +117,14 @@ function checkClusters(first: View, reader: Reader, plan: LintPlan): readonly Di
   const { clusters = 1, files } = first;
   const log = createCollector();
   const gaps: Gap[] = [];
+  const earlier: View[] = [];
   for (let cluster = 0; cluster < Math.min(clusters, mostClusters); cluster += 1) {
     const view = cluster === 0 ? first : log.take(readFiles(reader, files, { ...plan, cluster }));
     if (view === undefined) continue;
-    const context = contextOf(view, reader, environment);
-    const ruled = checkAsProgram(context);
+    const viewed = contextOf(view, reader, environment, plan.load);
+    const ruled = checkAsProgram(viewed);
+    const context = { ...viewed, earlier: [...earlier], planned: ruled.components };
+    earlier.push(view);
     for (const diagnostic of ruled.diagnostics) log.add(diagnostic);
     for (const { yaml, ...rule } of [...rules, ...fileRules]) {
       if (yaml.via === "never") continue;

@@ -1,10 +1,12 @@
 /** Runs the rules for programs on a view: decompiles it, checks the program, and moves the findings to the YAML. */
+
 import { environmentName } from "../catalog/configuration.ts";
 import { roleNames } from "../catalog/products.ts";
+import { lineOf, stableVersion } from "../catalog/version.ts";
 import { check } from "../compile.ts";
 import { type Diagnostic, isError } from "../diagnostics/diagnostic.ts";
 import { type Decompiled, decompile, resolveProgram } from "../import/decompile.ts";
-import { resolvedOf, type Value } from "../read/value.ts";
+import { currentText, known, resolvedOf, type Value } from "../read/value.ts";
 import { settingOf, type Unread, type View } from "../read/view.ts";
 import { rules } from "../rules/index.ts";
 import { isCopiedKey } from "../rules/view-queries.ts";
@@ -19,7 +21,7 @@ const translations = new Map<string, Translation>([
   [
     "invalid-config",
     {
-      needs: ["version", "settings"],
+      needs: ["version"],
       isTolerated: true,
       unless: isCopiedKey,
       help: "Compare it with the milvus.yaml of this release.",
@@ -31,12 +33,28 @@ export interface Ruled {
   readonly diagnostics: readonly Diagnostic[];
   /** What the language cannot say, so that the rules did not see it. */
   readonly unread: readonly Unread[];
+  readonly components: Viewed["planned"];
 }
 
+/** The oldest line that many deployments still run. */
+const oldVersion = lineOf("2.4.0").newest;
+
+/** Without a version, a finding that needs one counts only if it holds for both the default and an old version. */
 export function checkAsProgram(context: Viewed): Ruled {
+  const ruled = checkAs(context, context.version ?? stableVersion);
+  const needsVersion = ({ code }: Diagnostic) => translations.get(code)?.needs?.includes("version");
+  if (context.version !== undefined || !ruled.diagnostics.some(needsVersion)) return ruled;
+  const { diagnostics: old } = checkAs(context, oldVersion);
+  const holds = (one: Diagnostic): boolean =>
+    !needsVersion(one) ||
+    (one.component !== "attu" &&
+      old.some(({ code, primary }) => code === one.code && primary === one.primary));
+  return { ...ruled, diagnostics: ruled.diagnostics.filter(holds) };
+}
+
+function checkAs(context: Viewed, version: string): Ruled {
   const { view, environment } = context;
-  const milvus =
-    context.version === undefined ? ({ kind: "unknown", text: "", why: "" } as const) : view.milvus;
+  const milvus = context.version === undefined ? known(version) : view.milvus;
   const program = decompile({ ...view, milvus }, { name: "milvus", purpose: "check" });
   const resolution = resolveProgram(program.source);
   const { diagnostics } = check(resolution, {
@@ -57,6 +75,7 @@ export function checkAsProgram(context: Viewed): Ruled {
     at: value.at,
   }));
   return {
+    components: resolution.resolved[0]?.deployment.components ?? [],
     diagnostics: diagnostics.flatMap((one) => translated(one, program, context)),
     unread: [...open, ...refused].map(({ why, at = view.root.at }) => ({
       why,
@@ -75,12 +94,8 @@ function translated(
   const primary = program.origin(diagnostic.primary);
   if (translation === undefined || primary === undefined) return [];
   const { needs = [], help = diagnostic.help, isTolerated } = translation;
-  const isKnown = {
-    version: context.version !== undefined,
-    settings: hasAllSettings(context),
-  };
   if (
-    !needs.every((need) => isKnown[need]) ||
+    (needs.includes("settings") && !hasAllSettings(context)) ||
     translation.unless?.({ ...diagnostic, primary }, context.view)
   )
     return [];
@@ -89,10 +104,7 @@ function translated(
     const origin = program.origin(span);
     return origin === undefined || origin === primary ? [] : [{ span: origin, message }];
   });
-  const [, meant] =
-    diagnostic.code === "invalid-config"
-      ? (/^write (`.*`)$/.exec(diagnostic.fixes[0]?.title ?? "") ?? [])
-      : [];
+  const meant = diagnostic.code === "invalid-config" && diagnostic.fixes[0]?.edits[0]?.text;
   return [
     {
       ...diagnostic,
@@ -103,7 +115,7 @@ function translated(
       primaryLabel: undefined,
       labels,
       help: meant
-        ? `Did you mean ${meant}?`
+        ? `Did you mean \`${meant}\`?`
         : typeof help === "function"
           ? help(wordingFor(diagnostic, context))
           : help,
@@ -114,7 +126,10 @@ function translated(
 
 /** The program has placeholders for addresses and switches that are only known at run time. */
 function hasAllSettings({ view, hasSettings, stores }: Viewed): boolean {
-  return hasSettings && stores.length === view.stores.length && openValues(view).length === 0;
+  const isRead =
+    stores.length === view.stores.length &&
+    stores.every(({ unread }) => unread.every(({ hides }) => hides === "clusters"));
+  return hasSettings && isRead && openValues(view).length === 0;
 }
 
 function openValues(view: View): readonly Value[] {
@@ -137,7 +152,10 @@ function isInvented({ component = "" }: Diagnostic, { view }: Viewed): boolean {
   );
 }
 
-function wordingFor({ component, fixes }: Diagnostic, { view, spell, roles }: Viewed): Wording {
+function wordingFor(
+  { component }: Diagnostic,
+  { view, spell, roles, version = stableVersion }: Viewed,
+): Wording {
   const workload =
     view.workloads.find(
       (one) => one.component === component || component?.startsWith(`${one.component}-`),
@@ -148,6 +166,7 @@ function wordingFor({ component, fixes }: Diagnostic, { view, spell, roles }: Vi
     key: (name) =>
       section ? `\`${name}\` in \`${section}\`` : `the variable ${environmentName(name)}`,
     secret: view.place.namespace === undefined ? "variables in .env" : "a Secret",
-    image: /^image "(.*)"$/.exec(fixes[0]?.edits[0]?.text ?? "")?.[1],
+    image: currentText(workload?.image),
+    version,
   };
 }

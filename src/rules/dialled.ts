@@ -1,8 +1,11 @@
 /** The hosts at which Milvus looks for its stores. */
+
+import { productOf } from "../catalog/products.ts";
 import { splitAddresses } from "../read/cluster/dialled.ts";
 import { hostOf } from "../read/cluster/stores.ts";
-import { resolvedOf, type Value } from "../read/value.ts";
-import type { Store, Workload } from "../read/view.ts";
+import { currentText, resolvedOf, type Value } from "../read/value.ts";
+import { type Store, settingOf, type View, type Workload } from "../read/view.ts";
+import type { Span } from "../text/source.ts";
 import { sharesLoopback } from "./view-queries.ts";
 import type { Viewed } from "./yaml.ts";
 
@@ -24,4 +27,35 @@ export function dialledHosts({ stores, roles: [role] }: Viewed): readonly Dialle
     const what = store.kind === "objects" ? "its object store" : store.product;
     return { role, store, address, host, what };
   });
+}
+
+export interface Written {
+  readonly key: string;
+  readonly value: Value;
+  readonly at: Span;
+  /** The first address of the list, as it is written. */
+  readonly text: string;
+  readonly host: string;
+  /** From the address, or else from the key for the port. NaN if neither is known. */
+  readonly port: number;
+}
+
+const usualPorts = { etcd: "2379", minio: "9000", pulsar: "6650", kafka: "9092" };
+
+/** The address of a store in Milvus' settings, whether or not it leads to a workload of the files. */
+export function writtenAddress(
+  view: View,
+  { kind, product, placement }: Store,
+): Written | undefined {
+  const section = kind === "objects" ? "minio" : product;
+  const key = productOf(section)?.addressKey ?? "";
+  const value = settingOf(view, key);
+  const [text] = resolvedOf(value)?.split(",") ?? [];
+  if (placement === "inside" || !text || value?.at === undefined) return undefined;
+  const [address = ""] = splitAddresses(text);
+  const usual =
+    currentText(settingOf(view, `${section}.port`)) ||
+    usualPorts[section as keyof typeof usualPorts];
+  const port = Number(/:(\d+)$/.exec(address)?.[1] ?? usual);
+  return { key, value, at: value.at, text, host: address.replace(/:\d+$/, ""), port };
 }

@@ -70,3 +70,16 @@ export function portNumber(container: YamlNode | undefined, text: string | undef
 export function isWhole(object: YamlNode | undefined): boolean {
   return textAt(object, "kind") === "Pod" || get(object, "spec", "selector") !== undefined;
 }
+
+/** A field of the container's `securityContext`, or else of the pod's. */
+export function securityOf(workload: Workload, key: string): YamlNode | undefined {
+  return (
+    get(containerOf(workload), "securityContext", key) ??
+    get(podOf(workload), "securityContext", key)
+  );
+}
+
+export function runAsUser(workload: Workload): number | undefined {
+  const text = textAt(securityOf(workload, "runAsUser"));
+  return text === undefined ? undefined : Number(text);
+}

@@ -1,5 +1,10 @@
 /** Questions about a view that several rules ask. */
+
+import { normalizeKey } from "../catalog/configuration.ts";
+import { releaseOf } from "../catalog/images.ts";
+import { lineNamed } from "../catalog/version.ts";
 import type { Diagnostic } from "../diagnostics/diagnostic.ts";
+import { suggest } from "../diagnostics/suggest.ts";
 import { get } from "../read/node.ts";
 import { currentText } from "../read/value.ts";
 import type { Port, Store, View, Workload } from "../read/view.ts";
@@ -111,4 +116,21 @@ export function openingsOf(
       params: { service: via.replace("-", " "), name, field: spell("ports", server) ?? "type" },
     }));
   });
+}
+
+/** A help that names the nearest of the names, if one is near. */
+export function didYouMean(word: string, names: readonly string[]): string | undefined {
+  const near = suggest(word, names);
+  return near && `Did you mean \`${near.name}\`?`;
+}
+
+/** The version, or else the newest one of the line that a tag such as `v3.0-beta` names. */
+export function likelyVersion({ version, roles }: Viewed): string | undefined {
+  const [line = ""] = /^\d+\.\d+/.exec(releaseOf(currentText(roles[0]?.image))) ?? [];
+  return version ?? lineNamed(line)?.newest;
+}
+
+/** Whether a variable or the installer gives the key its value, so that no unread file can change it. */
+export function isSettled({ view, hasSettings }: Viewed, key: string): boolean {
+  return hasSettings || view.settings.get(normalizeKey(key))?.from === "variable";
 }

@@ -10,7 +10,7 @@ const services: Readonly<Record<string, readonly string[]>> = {
   etcd: [
     "image: quay.io/coreos/etcd:v3.5.25",
     "command: etcd --data-dir /etcd --listen-client-urls http://0.0.0.0:2379 --advertise-client-urls http://etcd:2379",
-    "healthcheck: { test: etcdctl endpoint health }",
+    "healthcheck: { test: [CMD, etcdctl, endpoint, health] }",
     "restart: unless-stopped",
     "volumes: [./etcd:/etcd]",
     "ETCD_AUTO_COMPACTION_MODE: revision",
@@ -65,6 +65,38 @@ export function values(...lines: readonly string[]): string {
 /** Values that set keys of milvus.yaml. */
 export function userYaml(keys: string): string {
   return `extraConfigFiles:\n  user.yaml: |\n    ${keys}`;
+}
+
+const standalone = `apiVersion: apps/v1
+kind: Deployment
+metadata: { name: milvus }
+spec:
+  strategy: { type: Recreate }
+  selector: { matchLabels: { app: milvus } }
+  template:
+    metadata: { labels: { app: milvus } }
+    spec:
+      containers:
+        - name: milvus
+          image: milvusdb/milvus:v2.6.27
+          args: [milvus, run, standalone]
+          env:
+            - { name: ETCD_ENDPOINTS, value: "etcd:2379" }
+            - { name: MINIO_ADDRESS, value: "minio:9000" }
+          readinessProbe: { httpGet: { path: /healthz, port: 9091 } }
+          volumeMounts: [{ name: data, mountPath: /var/lib/milvus }]
+      volumes: [{ name: data, persistentVolumeClaim: { claimName: milvus } }]
+`;
+
+/** The Deployment of a standalone with one text replaced, followed by further objects. */
+export function manifests(from = "", to = "", ...objects: readonly string[]): string {
+  return [standalone.replace(from, to), ...objects].join("---\n");
+}
+
+/** A core object, such as `object("Service milvus", "spec: { … }")`. */
+export function object(title: string, body: string): string {
+  const [kind, name] = title.split(" ");
+  return `apiVersion: v1\nkind: ${kind}\nmetadata: { name: ${name} }\n${body}\n`;
 }
 
 /** The operator's resource, with these lines in its `spec`. */

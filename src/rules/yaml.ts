@@ -2,6 +2,7 @@
 import type { CodeDefinition, Place, WithParams } from "../diagnostics/define.ts";
 import type { Diagnostic, Harm } from "../diagnostics/diagnostic.ts";
 import type { Deployment } from "../model/schema.ts";
+import type { Layer } from "../read/cluster/settings.ts";
 import type { Reader, Spelled, Store, Unread, View, Workload } from "../read/view.ts";
 import type { Span } from "../text/source.ts";
 import type { YamlExample } from "./yaml-examples.ts";
@@ -51,8 +52,10 @@ export interface Wording {
   readonly key: (name: string) => string;
   /** How to keep a password out of the file. */
   readonly secret: string;
-  /** The image that the rule's fix would write. */
-  readonly image: string | undefined;
+  /** The image of the affected component. */
+  readonly image: string;
+  /** The Milvus version, or the default one. */
+  readonly version: string;
 }
 
 /** One deployment in YAML files, and how much of it could be read. */
@@ -69,8 +72,16 @@ export interface Viewed {
   readonly roles: readonly Workload[];
   /** Whether all of Milvus' configuration was read. */
   readonly hasSettings: boolean;
-  /** The stores about which nothing is unread. */
+  /** The stores about which nothing is unread, and those that the files deploy although settings of Milvus are. */
   readonly stores: readonly Store[];
+  /** Whether Compose starts from this file. Any other file may be one of several that `-f` names. */
+  readonly isMain: boolean;
+  /** The clusters that come before this one in the same files. */
+  readonly earlier: readonly View[];
+  /** What milvusc would deploy with the same images, such as their users. */
+  readonly planned: Deployment["components"];
+  /** The keys of a mounted YAML file. Undefined if no mount has this file. */
+  readonly fileAt: (workload: Workload, path: string) => Layer | undefined;
 }
 
 export interface ViewContext<M extends Messages> extends Viewed {

@@ -35,7 +35,10 @@ test.each([
   ["warning exposed-metrics «9091:9091»", overridden("milvus: { ports: [9091:9091] }")],
   ["error duplicate-host-port «19530:80»", overridden("app: { image: app, ports: [19530:80] }")],
   ["warning duplicate-host-name «app»", overridden("app: { image: app, container_name: meta }")],
-  ["error blocked-connection «milvus»", overridden("meta: { networks: [back] }")],
+  [
+    "error blocked-connection «milvus»",
+    overridden("meta: { networks: [back] }}\nnetworks: { back: {}"),
+  ],
   [
     "error loopback-external «localhost»",
     overridden("milvus: { environment: { ETCD_ENDPOINTS: localhost } }"),
@@ -58,7 +61,10 @@ test.each([
   ],
   ["error unsupported-queue «natsmq»", overridden("milvus: { environment: { MQ_TYPE: natsmq } }")],
   ["error unsupported-queue «rabbit»", overridden("milvus: { environment: { MQ_TYPE: rabbit } }")],
-  ["error blocked-connection «meta»", overridden("meta: { command: etcd --data-dir /etcd }")],
+  [
+    "error blocked-connection «meta»",
+    overridden("meta: { command: etcd --data-dir /etcd --auto-compaction-retention=1 }"),
+  ],
   ["warning unknown-host «db»", overridden("milvus: { depends_on: [db] }")],
   [
     "warning shared-data-folder «./volumes/etcd:/minio_data»",

@@ -6,8 +6,8 @@ import { targetEntries } from "../../targets/index.ts";
 export const compose = `services:
   meta:
     image: quay.io/coreos/etcd:v3.5.25
-    command: etcd -advertise-client-urls=http://meta:2379 -listen-client-urls http://0.0.0.0:2379 --data-dir /etcd
-    healthcheck: { test: etcdctl endpoint health }
+    command: etcd -advertise-client-urls=http://meta:2379 -listen-client-urls http://0.0.0.0:2379 --data-dir /etcd --auto-compaction-retention=1
+    healthcheck: { test: [CMD, etcdctl, endpoint, health] }
     restart: always
     volumes: [./volumes/etcd:/etcd]
   blobs:
@@ -69,7 +69,9 @@ items:
         spec:
           containers:
             - image: milvusdb/etcd:3.5.25-r1
+              envFrom: [{ configMapRef: { name: etcd } }]
               volumeMounts: [{ name: data, mountPath: /bitnami/etcd }]
+          securityContext: { fsGroup: 1001 }
       volumeClaimTemplates: [{ metadata: { name: data } }]
   - apiVersion: apps/v1
     kind: Deployment
@@ -88,6 +90,10 @@ items:
           volumes:
             - { name: data, persistentVolumeClaim: { claimName: vectors } }
             - { name: settings, configMap: { name: settings } }
+  - apiVersion: v1
+    kind: ConfigMap
+    metadata: { name: etcd }
+    data: { ALLOW_NONE_AUTHENTICATION: "yes", ETCD_AUTO_COMPACTION_RETENTION: "1" }
 `;
 
 /** Reads the first of the files. A file whose text is null exists, but cannot be read. */

@@ -1,4 +1,9 @@
 export { advertisedLoopback } from "./advertised-loopback.ts";
+export { invalidAddress } from "./invalid-address.ts";
 export { missingRole } from "./missing-role.ts";
+export { missingStandby } from "./missing-standby.ts";
+export { serviceLinkConflict } from "./service-link-conflict.ts";
 export { unknownHost } from "./unknown-host.ts";
+export { unmatchedService } from "./unmatched-service.ts";
 export { unreachableMilvus } from "./unreachable-milvus.ts";
+export { wrongPort } from "./wrong-port.ts";

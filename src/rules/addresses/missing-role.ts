@@ -1,5 +1,9 @@
+import { separateCoordinators } from "../../catalog/roles.ts";
 import { lineOf } from "../../catalog/version.ts";
+import { catalogVersion } from "../../read/cluster/cluster.ts";
+import { flagAt, get } from "../../read/node.ts";
 import { defineFileRule, message } from "../rule.ts";
+import { sharesLoopback } from "../view-queries.ts";
 import { values } from "../yaml-examples.ts";
 
 export const missingRole = defineFileRule({
@@ -11,19 +15,61 @@ export const missingRole = defineFileRule({
   help: "Add the role.",
   source: "milvus-io/milvus cmd/milvus/util.go",
   messages: {
-    missing: message`Milvus ${"version"} needs the role ${"role"}, which is not deployed`,
+    missing: message`${"milvus"} needs the role ${"role"}, which is not deployed`,
+    part: message`Pulsar needs its ${"part"}, which is turned off`,
   },
   examples: {
     wrong: values("queryNode: { enabled: false }"),
     right: values("queryNode: { replicas: 2 }"),
   },
   check({ view, roles, version, report }) {
-    const has = (name: string) => view.workloads.some(({ component }) => component === name);
-    const coordinator = roles.find(({ component }) => component.endsWith("coord"));
-    // A file without proxy or coordinator is one machine's part of a cluster.
-    if (version === undefined || coordinator === undefined || !has("proxy")) return;
-    for (const role of lineOf(version).defaultRoles.distributed)
-      if (role.endsWith("node") && !has(role))
-        report("missing", { at: coordinator.at, params: { version, role } });
+    const has = (name: string): boolean =>
+      view.workloads.some(
+        ({ component, count, isInstalled }) => component === name && (count > 0 || !isInstalled),
+      );
+    const pulsar = view.workloads.find(
+      ({ product, isInstalled }) => product === "pulsar" && isInstalled,
+    );
+    for (const part of view.stores[2]?.product === "pulsar"
+      ? ["zookeeper", "bookkeeper", "broker"]
+      : []) {
+      const field = get(pulsar?.node, "components", part);
+      if (field && flagAt(field) === false)
+        report("part", {
+          at: field.at,
+          component: "pulsar",
+          params: { part },
+          why: "Pulsar cannot store messages, and Milvus does not start.",
+          help: "Turn it on.",
+        });
+    }
+    const first = roles.find(({ component }) => component.endsWith("coord")) ?? roles[0];
+    if (first === undefined || view.mode === "standalone") return;
+    // A file that lacks the proxy or the coordinators, and the stores too, is often one machine's part of a cluster.
+    const isWholeCluster =
+      first.isInstalled ||
+      (has("proxy") && first.component.endsWith("coord")) ||
+      (view.stores[0]?.placement === "deployed" && !roles.some(sharesLoopback));
+    if (!isWholeCluster && !(has("proxy") && roles.length > 1)) return;
+    const line = lineOf(catalogVersion(view.milvus));
+    const separate = separateCoordinators(line);
+    const coordinators = has("mixcoord")
+      ? []
+      : separate.some(has)
+        ? separate
+        : [first.component.endsWith("coord") ? "" : "mixcoord"];
+    // Without a version, only the nodes of every line count.
+    const nodes =
+      version === undefined
+        ? ["querynode", "datanode"]
+        : line.defaultRoles.distributed.filter((role) => role.endsWith("node"));
+    for (const role of [...coordinators, "proxy", ...nodes].filter(
+      (name) => name !== "" && !has(name),
+    ))
+      report("missing", {
+        at: first.at,
+        params: { milvus: `Milvus ${version ?? ""}`.trim(), role },
+        severity: isWholeCluster ? "warning" : "note",
+      });
   },
 });

@@ -45,7 +45,6 @@ export const configValueOutOfRange = defineRule({
   },
   yaml: {
     via: "program",
-    needs: ["version", "settings"],
     isTolerated: true,
     examples: {
       wrong: { standalone: "COMMON_SESSION_TTL: 0" },

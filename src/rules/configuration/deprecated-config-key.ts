@@ -43,7 +43,7 @@ export const deprecatedConfigKey = defineRule({
   },
   yaml: {
     via: "program",
-    needs: ["version", "settings"],
+    needs: ["version"],
     unless: isCopiedKey,
     examples: {
       wrong: values("image: { all: { tag: v2.5.27 } }", userYaml("common: { topKLimit: 8192 }")),

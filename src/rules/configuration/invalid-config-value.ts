@@ -33,7 +33,6 @@ export const invalidConfigValue = defineRule({
   },
   yaml: {
     via: "program",
-    needs: ["version", "settings"],
     isTolerated: true,
     examples: {
       wrong: { standalone: "LOG_LEVEL: verbose" },

@@ -53,7 +53,6 @@ export const invertedWaterLevels = defineRule({
   },
   yaml: {
     via: "program",
-    needs: ["version", "settings"],
     examples: {
       wrong: values(
         userYaml(

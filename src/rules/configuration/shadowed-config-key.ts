@@ -2,9 +2,14 @@ import { keyOfVariable, normalizeKey } from "../../catalog/configuration.ts";
 import { plainText } from "../../catalog/variables.ts";
 import type { IrPath, Origins } from "../../model/origins.ts";
 import type { Deployment, Template } from "../../model/schema.ts";
+import { catalogVersion } from "../../read/cluster/cluster.ts";
+import { configPaths } from "../../read/cluster/settings.ts";
+import { get } from "../../read/node.ts";
+import { settingOf } from "../../read/view.ts";
 import { remove } from "../fixes.ts";
 import { literalOf, milvusComponents, readSettings } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
+import { resource } from "../yaml-examples.ts";
 
 export const shadowedConfigKey = defineRule({
   code: "shadowed-config-key",
@@ -17,6 +22,7 @@ export const shadowedConfigKey = defineRule({
     other: message`"${"key"}" is "${"value"}" in \`config\`, but "${"found"}" in ${"variable"} of ${"component"}`,
     decided: message`"${"key"}" has no effect: another statement already sets this value`,
     hidden: message`"${"key"}" has no effect: ${"variable"} of ${"component"} overrides it`,
+    replaced: message`"${"key"}" has no effect: the operator replaces it`,
   },
   examples: {
     wrong: "config { log.level warn }; standalone { variables { LOG_LEVEL debug } }",
@@ -56,7 +62,57 @@ export const shadowedConfigKey = defineRule({
         else report("other", { ...place, params: { ...params, value: shown(value), found } });
       }
   },
-  yaml: { via: "never", reason: "The view does not show it." },
+  yaml: {
+    via: "view",
+    examples: {
+      wrong: resource(
+        "components: { image: milvusdb/milvus:v2.6.27 }",
+        "config: { minio: { address: s3.example.com } }",
+      ),
+      right: resource(
+        "components: { image: milvusdb/milvus:v2.6.27 }",
+        "dependencies: { storage: { external: true, endpoint: s3.example.com } }",
+      ),
+    },
+    check({ view, roles, fileAt, report }) {
+      const config = view.target === "operator" ? get(view.root, "spec", "config") : undefined;
+      for (const key of view.target === "operator" ? setByOperator : []) {
+        const node = get(config, ...key.split("."));
+        const value = settingOf(view, key);
+        if (
+          node?.keyAt &&
+          value &&
+          !value.text.includes(String(node.value)) &&
+          !settingOf(view, "minio.address")?.text.endsWith(`:${node.value}`)
+        )
+          report("replaced", {
+            at: node.keyAt,
+            params: { key },
+            severity: "warning",
+            why: "The operator writes this key itself.",
+            help: "Set it in `spec.dependencies`.",
+          });
+      }
+      for (const role of roles.slice(0, 1)) {
+        const file = fileAt(role, configPaths(role, catalogVersion(view.milvus))[2] ?? "") ?? [];
+        for (const { key, value, at } of "why" in file ? [] : file) {
+          const winner = view.roleSettings?.get(role.name)?.get(normalizeKey(key));
+          if (!at || !winner?.at || winner.from !== "variable" || winner.value.kind !== "known")
+            continue;
+          // An address may have its port in the variable, and in a key of its own in the file.
+          if (winner.value.text.includes(value.text)) continue;
+          report("hidden", {
+            at,
+            component: role.component,
+            params: { key, variable: "a variable", component: role.name },
+            see: [{ span: winner.at, message: "set here" }],
+            severity: "warning",
+            why: "The variable wins, so the value in the file is ignored.",
+          });
+        }
+      }
+    },
+  },
 });
 
 /** The path of the statement that determines a key, such as `external etcd` for `etcd.rootPath`. */
@@ -109,3 +165,13 @@ export function isShadowed(deployment: Deployment, key: string, value: string): 
     variables.some((one) => isKey(one.name) && plainText(one.value) !== value),
   );
 }
+
+/** zilliztech/milvus-operator pkg/controllers/configmaps.go. */
+const setByOperator = [
+  "etcd.endpoints",
+  "minio.address",
+  "minio.port",
+  "pulsar.address",
+  "kafka.brokerList",
+  "mq.type",
+];

@@ -45,7 +45,7 @@ export const unavailableConfigKey = defineRule({
   },
   yaml: {
     via: "program",
-    needs: ["version", "settings"],
+    needs: ["version"],
     isTolerated: true,
     examples: {
       wrong: values(

@@ -6,6 +6,7 @@ import {
   normalizeKey,
 } from "../../catalog/configuration.ts";
 import { hasFeature, isAtLeast, lineName, lineOf, lines } from "../../catalog/version.ts";
+import type { View } from "../../read/view.ts";
 import { uniqueBy } from "../../text/lists.ts";
 import { atVariable } from "../fixes.ts";
 import { milvusComponents } from "../queries.ts";
@@ -48,14 +49,21 @@ export const unknownVariable = defineRule({
       wrong: { standalone: "MINIO_BUCKET: vectors" },
       right: { standalone: "MINIO_BUCKET_NAME: vectors" },
     },
-    check({ roles, version, unread, report }) {
+    check({ view, roles, version, unread, report }) {
       // A script or a built image can read anything.
-      const plain = roles.filter(({ name }) => !unread.some(({ workload }) => workload === name));
+      const plain = roles.filter(
+        ({ name }) =>
+          !unread.some(
+            ({ workload, cause }) =>
+              workload === name && (cause?.kind === "script" || cause?.kind === "field"),
+          ),
+      );
       const all = plain.flatMap(({ variables, component }) =>
         [...variables].map(([name, one]) => ({ name, component, ...one })),
       );
       for (const { name, at, isShared, component } of uniqueBy(all, ({ name }) => name)) {
-        const found = isShared ? undefined : unreadVariable(name, version);
+        const found =
+          isShared && isForOthers(view, name) ? undefined : unreadVariable(name, version);
         if (found === undefined || at.source.text.includes(`$(${name})`)) continue;
         const moves = /bucket|path|mq\.type|storageType/i.test(found.meant ?? "")
           ? " That hides the data that Milvus has stored so far."
@@ -102,11 +110,20 @@ const addressesOfCoordinators = ["ROOT", "DATA", "QUERY", "INDEX"].map(
   (name) => `${name}COORDADDRESS`,
 );
 
+/** An env_file also feeds Compose and the application. A ConfigMap is for the workloads that take it. */
+function isForOthers({ target, workloads, neighbours }: View, name: string): boolean {
+  const takes = [...workloads, ...neighbours].some(
+    ({ product, variables }) => product !== "milvus" && variables.has(name),
+  );
+  return target === "compose" || takes || /^MILVUS_/.test(name);
+}
+
 /** Names that are meant for Milvus. Any other variable may be read by a library or the runtime. */
 const meantForMilvus = [
   /^(?:ETCD|MINIO|PULSAR|KAFKA|ROCKSMQ|MQ|COMMON|LOG|QUOTA_?AND_?LIMITS)[_.]/i,
   /^(?:ROOT|DATA|QUERY|INDEX)_?(?:COORD|NODE)[_.]/i,
-  /^MILVUS_(?:ROOT_)?(?:USER|USERNAME|PASSWORD)$/,
+  /^MILVUS_(?!SERVER_LABEL_|STREAMING_SERVICE_|OPERATOR_|ENABLE_PPROF|CONF_|NAME$)/,
+  /^(?:PROXY|NATSMQ|WOODPECKER|LOCAL_?STORAGE(?!_SIZE)|S3|STORAGE|SECURITY|AUTH(?:ORIZATION)?)[_.]/i,
 ];
 
 /** Keys that people mean by names which other programs use. */
@@ -116,6 +133,10 @@ const meantKeys: readonly (readonly [RegExp, string])[] = [
   [/^MINIO_BUCKET$/, "minio.bucketName"],
   [/^MINIO_(?:ENDPOINT|HOST)$/, "minio.address"],
   [/^ETCD_(?:ENDPOINT|ADDRESS|HOST)$/, "etcd.endpoints"],
+  [/AUTH(?:ORIZATION|ENTICATION)?_?ENABLED?$|ENABLE_AUTH/i, "common.security.authorizationEnabled"],
+  [/^(?:MILVUS_)?STORAGE_TYPE$/, "common.storageType"],
+  [/^MINIO_(?:SECURE|SSL)$/, "minio.useSSL"],
+  [/^KAFKA_(?:ADDRESS|BROKERS|BOOTSTRAP_SERVERS)$/, "kafka.brokerList"],
   [/^MILVUS_(?:ROOT_)?PASSWORD$/, "common.security.defaultRootPassword"],
 ];
 

@@ -1,5 +1,10 @@
-import { findKey } from "../../catalog/configuration.ts";
+import { findKey, normalizeKey } from "../../catalog/configuration.ts";
+import { originOf } from "../../catalog/image-traits.ts";
 import { fileKeys } from "../../catalog/keys/checks.ts";
+import { mountOf } from "../../read/paths.ts";
+import { currentText, resolvedOf } from "../../read/value.ts";
+import type { Workload } from "../../read/view.ts";
+import { podOf } from "../pods.ts";
 import { imageName, milvusComponents, readSettings } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
@@ -37,5 +42,51 @@ export const unmountedFile = defineRule({
       });
     }
   },
-  yaml: { via: "never", reason: "The view does not show it." },
+  yaml: {
+    via: "view",
+    help: "Mount the file at this path.",
+    examples: {
+      wrong: { standalone: "MINIO_SSL_TLSCACERT: /certs/ca.crt" },
+      right: {
+        standalone: [
+          "MINIO_SSL_TLSCACERT: /certs/ca.crt",
+          "volumes: [./milvus:/var/lib/milvus, ./certs:/certs]",
+        ],
+      },
+    },
+    check({ view, roles, fileAt, unread, report }) {
+      if (unread.some(({ cause }) => cause?.kind === "script" || cause?.kind === "field")) return;
+      if (!roles.every(({ image }) => originOf(currentText(image)) === "milvus")) return;
+      const isEmbedded = view.stores[0]?.product === "embedded-etcd";
+      for (const key of [...fileKeys, ...(isEmbedded ? [etcdFile] : [])]) {
+        const { value, from } = view.settings.get(normalizeKey(key)) ?? {};
+        const path = resolvedOf(value) ?? "";
+        // A copied milvus.yaml has sample paths.
+        if (
+          !value?.at ||
+          from === "base" ||
+          !path.startsWith("/") ||
+          ofImage.test(path) ||
+          path.startsWith("/milvus/configs/advanced/")
+        )
+          continue;
+        const isThere = (role: Workload): boolean =>
+          key === etcdFile && podOf(role)
+            ? fileAt(role, path) !== undefined
+            : mountOf(role.mounts, path) !== undefined;
+        if (roles.some(isThere)) continue;
+        report("missing", {
+          at: value.at,
+          params: { key, path },
+          ...(key === etcdFile && {
+            severity: "error",
+            harm: "start",
+            why: "Embedded etcd cannot read its file, and Milvus panics.",
+          }),
+        });
+      }
+    },
+  },
 });
+
+const etcdFile = "etcd.config.path";

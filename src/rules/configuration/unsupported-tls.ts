@@ -1,7 +1,10 @@
 import { productOf } from "../../catalog/products.ts";
+import { currentText, resolvedOf } from "../../read/value.ts";
+import { settingOf } from "../../read/view.ts";
 import { atKey } from "../fixes.ts";
 import { valueOfKey } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
+import { isSettled, serversOf } from "../view-queries.ts";
 import { keyValuesOf } from "./conflicting-config-keys.ts";
 
 const authorityKeys: Readonly<Record<string, string>> = {
@@ -46,5 +49,43 @@ export const unsupportedTls = defineRule({
         report("plain", { ...atKey(key, "safe"), params: { key, value, product } });
       }
   },
-  yaml: { via: "never", reason: "The view does not show it." },
+  yaml: {
+    via: "view",
+    help: "Turn TLS off for this connection, or give the store a certificate.",
+    examples: {
+      wrong: { standalone: 'MINIO_USE_SSL: "true"' },
+      right: {},
+    },
+    check(context) {
+      for (const store of context.stores) {
+        const [server] = serversOf(context, store);
+        // A store that speaks TLS is given certificates.
+        if (
+          server === undefined ||
+          /tls|cert|ssl|https:/i.test(
+            JSON.stringify([server.node?.value ?? "", [...server.variables.keys()]]).replace(
+              /"useSSL":\w+/,
+              "",
+            ),
+          )
+        )
+          continue;
+        for (const key of productOf(store.product)?.securityKeys ?? []) {
+          const value = settingOf(context.view, key);
+          if (
+            !value?.at ||
+            !on.test(resolvedOf(value) ?? "") ||
+            store.kind === "queue" ||
+            !isSettled(context, key)
+          )
+            continue;
+          context.report("plain", {
+            at: value.at,
+            component: server.component,
+            params: { key, value: currentText(value), product: store.product },
+          });
+        }
+      }
+    },
+  },
 });

@@ -28,5 +28,30 @@ export const unusedQueueKey = defineRule({
       report("unused", { ...atKey(key), params: { key, queue } });
     }
   },
-  yaml: { via: "never", reason: "The view does not show it." },
+  yaml: {
+    via: "view",
+    examples: {
+      wrong: { standalone: "KAFKA_BROKER_LIST: kafka.internal:9092" },
+      right: { standalone: ["KAFKA_BROKER_LIST: kafka.internal:9092", "MQ_TYPE: kafka"] },
+    },
+    check({ view, hasSettings, report }) {
+      const queue = view.stores[2]?.product ?? "";
+      const written = [...view.settings.values()].filter(
+        ({ from }) => from === "variable" || from === "file",
+      );
+      for (const other of hasSettings ? queues.filter((name) => name !== queue) : []) {
+        const { key, at } =
+          written.find(
+            ({ key, value }) =>
+              key.startsWith(`${other}.`) && !shared.includes(key) && value.text !== "",
+          ) ?? {};
+        if (key && at)
+          report("unused", {
+            at,
+            params: { key, queue },
+            help: `Remove the key. A new cluster uses ${other} if \`mq.type\` (MQ_TYPE) says so.`,
+          });
+      }
+    },
+  },
 });

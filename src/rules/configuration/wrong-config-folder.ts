@@ -1,3 +1,8 @@
+import { originOf } from "../../catalog/image-traits.ts";
+import { programOf } from "../../read/cluster/commands.ts";
+import { variable } from "../../read/cluster/disks.ts";
+import { mountOf } from "../../read/paths.ts";
+import { currentText, resolvedOf } from "../../read/value.ts";
 import { atVariable } from "../fixes.ts";
 import { milvusComponents, variableOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
@@ -26,5 +31,37 @@ export const wrongConfigFolder = defineRule({
       });
     }
   },
-  yaml: { via: "never", reason: "The view does not show it." },
+  yaml: {
+    via: "view",
+    help: "Remove the variable, or mount a complete milvus.yaml in that folder.",
+    examples: {
+      wrong: { standalone: "MILVUSCONF: /etc/milvus" },
+      right: {},
+    },
+    check({ roles, report }) {
+      for (const role of roles) {
+        const value = variable(role, "MILVUSCONF");
+        const folder = resolvedOf(value)?.replace(/\/$/, "");
+        if (
+          !value?.at ||
+          !folder?.startsWith("/") ||
+          folder === "/milvus/configs" ||
+          role.isInstalled
+        )
+          continue;
+        if (
+          originOf(currentText(role.image)) !== "milvus" ||
+          mountOf(role.mounts, `${folder}/milvus.yaml`) ||
+          programOf(role.command).script
+        )
+          continue;
+        report("moved", {
+          at: value.at,
+          component: role.component,
+          params: { component: role.name, folder },
+          why: "No milvus.yaml is mounted there, so Milvus lacks its defaults.",
+        });
+      }
+    },
+  },
 });

@@ -1,3 +1,4 @@
+import { podOf } from "../pods.ts";
 import { defineFileRule, message } from "../rule.ts";
 import { lackOf } from "../view-queries.ts";
 
@@ -8,7 +9,10 @@ export const missingHealthCheck = defineFileRule({
   why: "Milvus counts as ready as soon as its container runs, long before it accepts requests.",
   help: "Check http://localhost:9091/healthz, and allow 90 seconds for the start.",
   source: "milvus-io/milvus deployments/docker/standalone/docker-compose.yml",
-  messages: { missing: message`${"subject"} no health check` },
+  messages: {
+    missing: message`${"subject"} no health check`,
+    unready: message`${"subject"} no readiness probe`,
+  },
   examples: {
     wrong: { standalone: "healthcheck:" },
     right: {},
@@ -18,6 +22,6 @@ export const missingHealthCheck = defineFileRule({
     if (lack === undefined) return;
     const field = spell("health", lack.first);
     const help = `Set \`${field}\` to check /healthz on port 9091. Allow 90 seconds for the start.`;
-    report("missing", { ...lack, help });
+    report(podOf(lack.first) ? "unready" : "missing", { ...lack, help });
   },
 });

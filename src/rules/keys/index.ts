@@ -1,3 +1,7 @@
 export { ignoredConfigFile } from "./ignored-config-file.ts";
+export { ignoredSection } from "./ignored-section.ts";
+export { invalidField } from "./invalid-field.ts";
+export { undefinedReference } from "./undefined-reference.ts";
 export { unknownChartKey } from "./unknown-chart-key.ts";
+export { unknownField } from "./unknown-field.ts";
 export { unusedStore } from "./unused-store.ts";

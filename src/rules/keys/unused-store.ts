@@ -1,3 +1,4 @@
+import { normalizeKey } from "../../catalog/configuration.ts";
 import { productOf } from "../../catalog/products.ts";
 import { get } from "../../read/node.ts";
 import { defineFileRule, message } from "../rule.ts";
@@ -6,17 +7,31 @@ import { values } from "../yaml-examples.ts";
 export const unusedStore = defineFileRule({
   code: "unused-store",
   severity: "warning",
-  summary: "the chart deploys a store that Milvus does not use",
+  summary: "the files deploy or name a store that Milvus does not use",
   why: "Its pods and volumes cost memory and disk for nothing.",
   help: "Turn it off, if it never held data of this cluster.",
   source: "zilliztech/milvus-helm charts/milvus/templates/config.tpl",
-  messages: { unused: message`the chart deploys ${"name"}, but Milvus uses ${"used"}` },
+  messages: {
+    address: message`"${"key"}" has no effect: Milvus uses ${"used"}`,
+    unused: message`the chart deploys ${"name"}, but Milvus uses ${"used"}`,
+  },
   examples: {
     wrong: values("woodpecker: { enabled: true }"),
     right: values("woodpecker: { enabled: true }", "pulsarv3: { enabled: false }"),
   },
   check({ view, servers, hasSettings, report }) {
-    if (!view.chart || !hasSettings) return;
+    if (!hasSettings) return;
+    for (const [index, key] of ["etcd.endpoints", "minio.address"].entries()) {
+      const [{ from, at } = {}, store] = [view.settings.get(normalizeKey(key)), view.stores[index]];
+      if (at && (from === "variable" || from === "file") && store?.placement === "inside")
+        report("address", {
+          at,
+          params: { key, used: store.product },
+          why: "Milvus keeps this data on its own disk, and not in that store.",
+          help: "Remove the address, and the store if nothing else uses it.",
+        });
+    }
+    if (!view.chart) return;
     for (const { name, product = "", at, node, isInstalled } of servers) {
       const store = view.stores.find(({ kind }) => kind === productOf(product)?.kind);
       if (!isInstalled || store === undefined || store.workloads.includes(name)) continue;

@@ -6,10 +6,13 @@ import type { Connection, Deployment } from "../../model/schema.ts";
 import { etcdOption } from "../../read/cluster/commands.ts";
 import { splitAddresses } from "../../read/cluster/dialled.ts";
 import { hostOf } from "../../read/cluster/stores.ts";
+import { get } from "../../read/node.ts";
 import { currentText } from "../../read/value.ts";
 import type { Workload } from "../../read/view.ts";
 import { type Span, textOf } from "../../text/source.ts";
+import { writtenAddress } from "../dialled.ts";
 import { append } from "../fixes.ts";
+import { podOf } from "../pods.ts";
 import { blockedConnections, counted, listed, networksOf, portsOf } from "../queries.ts";
 import { type DeploymentContext, defineRule, message } from "../rule.ts";
 import { areConnected, serversOf, sharesLoopback } from "../view-queries.ts";
@@ -28,6 +31,7 @@ export const blockedConnection = defineRule({
   source: "milvus-io/milvus internal/distributed/*/service.go: who dials whom",
   messages: {
     ...messages,
+    unnamed: message`${"role"} cannot resolve "${"host"}": ${"outsider"} has a \`network_mode\``,
     apart: message`${"role"} shares no network with ${"server"}`,
     deaf: message`${"role"} cannot reach ${"server"}, which listens only on ${"host"}`,
   },
@@ -71,6 +75,24 @@ export const blockedConnection = defineRule({
             params: { role: role.name, server: server.name },
             help: `Add \`${server.networks[0]?.key}\` to the \`networks\` of ${role.name}.`,
           });
+        const { host = "", at = role.at } = writtenAddress(context.view, store) ?? {};
+        const outsider = [role, server].find(({ networks }) =>
+          networks.some(({ key }) => key === "host" || key === "bridge"),
+        );
+        if (
+          outsider &&
+          !podOf(role) &&
+          server.hosts.includes(host) &&
+          !/^\d/.test(host) &&
+          !get(role.node, "extra_hosts") &&
+          !get(role.node, "links")
+        )
+          report("unnamed", {
+            at,
+            params: { role: role.name, host, outsider: outsider.name },
+            why: "Names of services exist only in the networks of a project.",
+            help: "Remove `network_mode`, or dial a port of the host.",
+          });
         if (store.product !== "etcd" || sharesLoopback(role)) continue;
         for (const member of members) {
           const urls = etcdOption(member, "listen-client-urls");
@@ -80,11 +102,12 @@ export const blockedConnection = defineRule({
             hosts.some((host) => host !== "localhost" && !isLoopback(host))
           )
             continue;
+          const own = `http://${member.hosts[0]}:2379`;
           report("deaf", {
             at: urls?.at ?? member.at,
             params: { role: role.name, server: member.name, host: hosts[0] ?? "" },
             why: "Milvus exits if it cannot connect to etcd.",
-            help: `Start it with \`--listen-client-urls http://0.0.0.0:2379 --advertise-client-urls http://${member.hosts[0]}:2379\`.`,
+            help: `Start it with \`--listen-client-urls http://0.0.0.0:2379 --advertise-client-urls ${own}\`.`,
           });
         }
       }

@@ -1,3 +1,4 @@
+import { get } from "../../read/node.ts";
 import { textOf } from "../../text/source.ts";
 import { append } from "../fixes.ts";
 import { networksOf } from "../queries.ts";
@@ -32,5 +33,19 @@ export const isolatedComponent = defineRule({
       });
     }
   },
-  yaml: { via: "never", reason: "The view does not show it." },
+  yaml: {
+    via: "view",
+    help: "Remove `network_mode`.",
+    examples: {
+      wrong: { etcd: "network_mode: none" },
+      right: {},
+    },
+    check({ servers, report }) {
+      for (const { name, component, node } of servers) {
+        const mode = get(node, "network_mode");
+        if (mode?.value === "none")
+          report("nowhere", { at: mode.at, component, params: { component: name } });
+      }
+    },
+  },
 });

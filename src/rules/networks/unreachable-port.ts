@@ -2,6 +2,7 @@ import { publicationPath } from "../../model/origins.ts";
 import { fixAt, writeWithin } from "../fixes.ts";
 import { laterFirst, listed, networksOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
+import { yamlOf } from "../yaml-examples.ts";
 
 export const unreachablePort = defineRule({
   code: "unreachable-port",
@@ -45,5 +46,39 @@ export const unreachablePort = defineRule({
       });
     }
   },
-  yaml: { via: "never", reason: "The view does not show it." },
+  yaml: {
+    via: "view",
+    help: "Add a network that is not internal, or remove `ports`.",
+    examples: {
+      wrong: withNetwork(true),
+      right: withNetwork(false),
+    },
+    check({ servers, report }) {
+      for (const {
+        name,
+        component,
+        networks,
+        ports: [port],
+      } of servers) {
+        if (
+          port === undefined ||
+          networks.length === 0 ||
+          !networks.every(({ isInternal }) => isInternal)
+        )
+          continue;
+        const params = { component: name, networks: networks.map(({ key }) => key).join(", ") };
+        // Only a warning, because the containers start and reach each other.
+        report(networks.length > 1 ? "several" : "one", {
+          at: port.at,
+          component,
+          params,
+          severity: "warning",
+        });
+      }
+    },
+  },
 });
+
+function withNetwork(isInternal: boolean): string {
+  return `${yamlOf({ standalone: "ports: [19530:19530]" })}networks:\n  default: { internal: ${isInternal} }\n`;
+}

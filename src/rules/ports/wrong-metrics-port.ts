@@ -1,3 +1,7 @@
+import { metricsPort } from "../../catalog/roles.ts";
+import { variable } from "../../read/cluster/disks.ts";
+import { resolvedOf } from "../../read/value.ts";
+import { probesOf } from "../containers/probes.ts";
 import { remove } from "../fixes.ts";
 import { literalOf, milvusComponents, variableOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
@@ -28,5 +32,33 @@ export const wrongMetricsPort = defineRule({
       });
     }
   },
-  yaml: { via: "never", reason: "The view does not show it." },
+  yaml: {
+    via: "view",
+    help: "Remove the variable, or change the port of the health checks.",
+    examples: {
+      wrong: { standalone: "METRICS_PORT: 9095" },
+      right: { standalone: "METRICS_PORT: 9091" },
+    },
+    check({ roles, report }) {
+      for (const role of roles) {
+        const value = variable(role, "METRICS_PORT");
+        const written = resolvedOf(value) ?? "";
+        // An installer's probes use the usual port.
+        const ports = role.isInstalled ? [metricsPort] : probesOf(role).map(({ port }) => port);
+        if (
+          !value?.at ||
+          !/^\d+$/.test(written) ||
+          Number(written) === metricsPort ||
+          !ports.includes(metricsPort)
+        )
+          continue;
+        report("moved", {
+          at: value.at,
+          component: role.component,
+          params: { component: role.name, written, port: metricsPort },
+          severity: "warning",
+        });
+      }
+    },
+  },
 });

@@ -75,6 +75,7 @@ export const credentialMismatch = defineRule({
         !store ||
         !server ||
         !role ||
+        store.unread.some(({ hides }) => hides !== "clusters") ||
         [...server.variables.keys()].some((name) => name.endsWith("_FILE"))
       )
         return;

@@ -23,7 +23,6 @@ export const enabledIntrospection = defineRule({
   },
   yaml: {
     via: "program",
-    needs: ["settings"],
     examples: {
       wrong: { standalone: 'COMMON_SECURITY_EXPR_ENABLED: "true"' },
       right: {},

@@ -32,7 +32,6 @@ export const secretInConfig = defineRule({
   },
   yaml: {
     via: "program",
-    needs: ["settings"],
     help: ({ secret }) => `Take the value from ${secret}.`,
     examples: {
       wrong: {

@@ -38,7 +38,6 @@ export const shortCredentials = defineRule({
   yaml: {
     via: "program",
     harm: "start",
-    needs: ["settings"],
     examples: {
       wrong: {
         minio: ["MINIO_ROOT_USER: milvus", "MINIO_ROOT_PASSWORD: short"],

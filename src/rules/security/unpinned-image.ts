@@ -1,4 +1,5 @@
 import { releaseOf } from "../../catalog/images.ts";
+import { currentText } from "../../read/value.ts";
 import { remove } from "../fixes.ts";
 import { defineRule, message } from "../rule.ts";
 
@@ -36,6 +37,13 @@ export const unpinnedImage = defineRule({
     examples: {
       wrong: { etcd: "image: quay.io/coreos/etcd:latest" },
       right: {},
+    },
+    check({ roles: [role], version, report }) {
+      // `v2.4-latest` follows the patches of a line.
+      const [image, at] = [currentText(role?.image), role?.image?.at];
+      const tag = /:([^:/@]+)$/.exec(image)?.[1] ?? "";
+      if (at && version === undefined && /\d-latest$/.test(tag))
+        report("floating", { at, params: { tag }, severity: "warning" });
     },
   },
 });

@@ -1,4 +1,6 @@
+import { currentText } from "../../read/value.ts";
 import { defineWorkspaceRule, message } from "../rule.ts";
+import { hasSameNames, sharersOf, twoStandalones } from "./shared-place.ts";
 import { bucketOf, objectPrefix, placeOfSharing, sharedServices } from "./sharing.ts";
 
 export const sharedBucket = defineWorkspaceRule({
@@ -35,5 +37,21 @@ cluster two standalone < milvus 2.5.27; expose client 19531; external s3 "s3:900
       });
     }
   },
-  yaml: { via: "never", reason: "The view does not show it." },
+  yaml: {
+    via: "view",
+    help: "Give each cluster its own `minio.rootPath` or bucket before it stores data.",
+    examples: {
+      wrong: twoStandalones([]),
+      right: twoStandalones([], "MINIO_ROOT_PATH: second"),
+    },
+    check(context) {
+      for (const one of sharersOf(context, "objects").filter(hasSameNames)) {
+        const { prefix, bucket } = one.store.names;
+        context.report("same", {
+          ...one,
+          params: { ...one.params, prefix: currentText(prefix), bucket: currentText(bucket) },
+        });
+      }
+    },
+  },
 });

@@ -1,4 +1,5 @@
 import { defineWorkspaceRule, message } from "../rule.ts";
+import { hasSameNames, sharersOf, twoStandalones } from "./shared-place.ts";
 import { channelPrefix, haveSameRootPath, placeOfSharing, sharedServices } from "./sharing.ts";
 
 const one = 'cluster one distributed < milvus 2.5.27; external kafka "k:9092" >\n';
@@ -38,5 +39,19 @@ cluster two distributed < milvus 2.5.27; expose client 19531; external kafka "k:
       });
     }
   },
-  yaml: { via: "never", reason: "The view does not show it." },
+  yaml: {
+    via: "view",
+    help: "Give each cluster its own `msgChannel.chanNamePrefix.cluster` before it stores data.",
+    examples: {
+      wrong: twoStandalones(["MQ_TYPE: kafka", "KAFKA_BROKER_LIST: kafka.internal:9092"]),
+      right: twoStandalones(
+        ["MQ_TYPE: kafka", "KAFKA_BROKER_LIST: kafka.internal:9092"],
+        "MSG_CHANNEL_CHAN_NAME_PREFIX_CLUSTER: second",
+      ),
+    },
+    check(context) {
+      for (const one of sharersOf(context, "queue").filter(hasSameNames))
+        context.report("same", { ...one, params: { ...one.params, kind: one.store.product } });
+    },
+  },
 });

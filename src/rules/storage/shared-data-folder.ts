@@ -77,6 +77,7 @@ export const sharedDataFolder = defineWorkspaceRule({
   },
   yaml: {
     via: "view",
+    harm: "data",
     examples: {
       wrong: { minio: "volumes: [./etcd:/data]" },
       right: {},

@@ -1,4 +1,6 @@
+import { currentText } from "../../read/value.ts";
 import { defineWorkspaceRule, message } from "../rule.ts";
+import { hasSameNames, sharersOf, twoStandalones } from "./shared-place.ts";
 import { haveSameRootPath, metadataPrefix, placeOfSharing, sharedServices } from "./sharing.ts";
 
 export const sharedRootPath = defineWorkspaceRule({
@@ -27,5 +29,19 @@ cluster two standalone < milvus 2.5.27; expose client 19531; external etcd "e:23
       });
     }
   },
-  yaml: { via: "never", reason: "The view does not show it." },
+  yaml: {
+    via: "view",
+    help: "Give each cluster its own `etcd.rootPath` before it stores data.",
+    examples: {
+      wrong: twoStandalones([]),
+      right: twoStandalones([], "ETCD_ROOT_PATH: second"),
+    },
+    check(context) {
+      for (const one of sharersOf(context, "metadata").filter(hasSameNames))
+        context.report("same", {
+          ...one,
+          params: { ...one.params, prefix: currentText(one.store.names.prefix) },
+        });
+    },
+  },
 });

@@ -2,6 +2,7 @@ import { hasFeature } from "../../catalog/version.ts";
 import type { Deployment } from "../../model/schema.ts";
 import { dependencyOf } from "../queries.ts";
 import { defineWorkspaceRule, message } from "../rule.ts";
+import { hasSameNames, sharersOf, twoStandalones } from "./shared-place.ts";
 import { haveSameRootPath, placeOfSharing, sharedServices } from "./sharing.ts";
 
 export const sharedWoodpeckerEtcd = defineWorkspaceRule({
@@ -38,7 +39,24 @@ cluster two standalone < milvus 2.6.27; expose client 19531; storage woodpecker;
       });
     }
   },
-  yaml: { via: "never", reason: "The view does not show it." },
+  yaml: {
+    via: "view",
+    help: "Give each cluster its own etcd.",
+    examples: {
+      wrong: twoStandalones(["MQ_TYPE: woodpecker"], "ETCD_ROOT_PATH: second"),
+      right: twoStandalones(["MQ_TYPE: woodpecker"], "ETCD_ENDPOINTS: second.internal:2379"),
+    },
+    check(context) {
+      const { view, version } = context;
+      if (version === undefined || hasFeature(version, "woodpeckerRootPath")) return;
+      for (const one of sharersOf(context, "metadata"))
+        if (
+          !hasSameNames(one) &&
+          [view, one.other].every(({ stores }) => stores[2]?.product === "woodpecker")
+        )
+          context.report("same", one);
+    },
+  },
 });
 
 function usesWoodpecker(deployment: Deployment): boolean {

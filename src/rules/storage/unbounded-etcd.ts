@@ -1,6 +1,10 @@
+import { etcdOption } from "../../read/cluster/commands.ts";
+import { currentText } from "../../read/value.ts";
+import { settingOf } from "../../read/view.ts";
 import { atVariable } from "../fixes.ts";
 import { literalOf, variableOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
+import { serversOf } from "../view-queries.ts";
 
 /** The largest quota that etcd recommends (etcd-io/website dev-guide/limit). */
 const most = 8 * 2 ** 30;
@@ -15,6 +19,7 @@ export const unboundedEtcd = defineRule({
   messages: {
     history: message`with ${"variable"} "${"value"}", etcd never compacts its history`,
     quota: message`${"variable"} is ${"value"}, but should be from 1 to 8589934592 (8Gi)`,
+    never: message`${"name"} never compacts its history`,
   },
   examples: {
     wrong: 'milvus 2.5.27; storage etcd { variables { ETCD_AUTO_COMPACTION_RETENTION "0" } }',
@@ -44,6 +49,45 @@ export const unboundedEtcd = defineRule({
     examples: {
       wrong: { etcd: "ETCD_AUTO_COMPACTION_RETENTION: 0" },
       right: {},
+    },
+    check(context) {
+      const {
+        view,
+        roles: [role],
+        fileAt,
+        report,
+      } = context;
+      const [store] = context.stores.filter(({ kind }) => kind === "metadata");
+      if (store?.product === "embedded-etcd" && role) {
+        const path = currentText(settingOf(view, "etcd.config.path"));
+        const file = fileAt(role, path);
+        const compacts =
+          file === undefined
+            ? path !== ""
+            : "why" in file || file.some(({ key }) => key === "auto-compaction-retention");
+        if (!compacts)
+          report("never", {
+            at: store.at ?? role.at,
+            params: { name: "embedded etcd" },
+            help:
+              "Name a file with `auto-compaction-mode: revision` and `auto-compaction-retention: '1000'` in " +
+              "ETCD_CONFIG_PATH.",
+          });
+      }
+      const server =
+        store &&
+        serversOf(context, store).find(
+          (one) =>
+            !one.isInstalled &&
+            !["auto-compaction-retention", "config-file"].some((flag) => etcdOption(one, flag)),
+        );
+      if (server)
+        report("never", {
+          at: server.at,
+          component: server.component,
+          params: { name: server.name },
+          help: "Set ETCD_AUTO_COMPACTION_MODE to revision, and ETCD_AUTO_COMPACTION_RETENTION to 1000.",
+        });
     },
   },
 });

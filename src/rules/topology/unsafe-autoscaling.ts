@@ -1,7 +1,11 @@
 import { autoscalingRoles } from "../../catalog/roles.ts";
+import { ofKind } from "../../read/kubernetes/objects.ts";
+import { get, textAt } from "../../read/node.ts";
 import { write } from "../fixes.ts";
+import { nameOf, objectsOf } from "../pods.ts";
 import { milvusComponents } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
+import { manifests } from "../yaml-examples.ts";
 
 export const unsafeAutoscaling = defineRule({
   code: "unsafe-autoscaling",
@@ -24,5 +28,42 @@ export const unsafeAutoscaling = defineRule({
           fixes: [write(`${role} x${count}`)],
         });
   },
-  yaml: { via: "never", reason: "The view does not show it." },
+  yaml: {
+    via: "view",
+    help: "Remove the autoscaler. Only proxies and query, data and index nodes can follow their load.",
+    examples: {
+      wrong: manifests("", "", autoscaler(4)),
+      right: manifests("", "", autoscaler(1)),
+    },
+    check({ view, servers, report }) {
+      for (const scaler of ofKind(objectsOf(view), "HorizontalPodAutoscaler")) {
+        const [target = "", most] = [
+          textAt(scaler, "spec", "scaleTargetRef", "name"),
+          get(scaler, "spec", "maxReplicas"),
+        ];
+        const server = servers.find(({ node, component, isInstalled }) =>
+          isInstalled ? target.endsWith(`-milvus-${component}`) : nameOf(node) === target,
+        );
+        if (
+          !server ||
+          !most ||
+          !(Number(most.value) > 1) ||
+          server.product === "attu" ||
+          autoscalingRoles.includes(server.component)
+        )
+          continue;
+        report("role", {
+          at: most.at,
+          component: server.component,
+          params: { role: server.component },
+          severity: server.component === "standalone" ? "error" : "warning",
+        });
+      }
+    },
+  },
 });
+
+function autoscaler(most: number): string {
+  const spec = `{ scaleTargetRef: { kind: Deployment, name: milvus }, maxReplicas: ${most} }`;
+  return `apiVersion: autoscaling/v2\nkind: HorizontalPodAutoscaler\nmetadata: { name: milvus }\nspec: ${spec}\n`;
+}

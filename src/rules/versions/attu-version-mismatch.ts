@@ -34,7 +34,7 @@ export const attuVersionMismatch = defineRule({
   yaml: {
     via: "program",
     needs: ["version"],
-    help: ({ image }) => `Use ${image ?? "the Attu release for your Milvus version"}.`,
+    help: ({ version }) => `Use ${imageOf("attu", lineName(version))}.`,
     examples: {
       wrong: { attu: ["image: zilliz/attu:v2.3.10", "MILVUS_URL: standalone:19530"] },
       right: { attu: ["image: zilliz/attu:v2.6.3", "MILVUS_URL: standalone:19530"] },

@@ -2,6 +2,7 @@ import { compareVersions, lineOf, readVersion } from "../../catalog/version.ts";
 import { writtenChartOf } from "../../model/target-settings.ts";
 import { write } from "../fixes.ts";
 import { defineRule, message } from "../rule.ts";
+import { values } from "../yaml-examples.ts";
 
 /** Older charts cannot start streaming nodes and mixcoord. */
 const firstWithStreaming = "5.0.0";
@@ -50,5 +51,38 @@ export const chartVersionMismatch = defineRule({
     else if (isOld || (!supportsNewerCharts && compareVersions(chart, last) > 0))
       report("other", { at, params, fixes, severity: "warning" });
   },
-  yaml: { via: "never", reason: "The view does not show it." },
+  yaml: {
+    via: "view",
+    help: "Install that chart with `helm upgrade --version`.",
+    examples: {
+      wrong: values("# milvusc:place chart=4.2.58"),
+      right: values("# milvusc:place chart=5.0.19"),
+    },
+    check({ view: { chart, milvus }, version, report }) {
+      if (
+        version === undefined ||
+        chart === undefined ||
+        readVersion(chart.text).kind !== "version"
+      )
+        return;
+      const {
+        name: line,
+        charts: { first, last },
+        roles,
+      } = lineOf(version);
+      // A chart that is only assumed fits the version.
+      if (
+        !roles.distributed.includes("streamingnode") ||
+        compareVersions(chart.text, firstWithStreaming) >= 0
+      )
+        return;
+      const at = chart.at ?? milvus.at;
+      if (at)
+        report("old", {
+          at,
+          params: { chart: chart.text, line, first, last },
+          severity: "warning",
+        });
+    },
+  },
 });

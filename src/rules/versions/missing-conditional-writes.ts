@@ -62,6 +62,7 @@ export const missingConditionalWrites = defineRule({
   },
   yaml: {
     via: "program",
+    harm: "start",
     needs: ["version", "settings"],
     isTolerated: true,
     examples: {

@@ -1,6 +1,8 @@
+import { originOf } from "../../catalog/image-traits.ts";
 import { imageOf, isReleaseAtLeast, releaseOf } from "../../catalog/images.ts";
 import { lines } from "../../catalog/version.ts";
 import type { Severity } from "../../diagnostics/diagnostic.ts";
+import { currentText } from "../../read/value.ts";
 import { write } from "../fixes.ts";
 import { defineRule, message } from "../rule.ts";
 
@@ -77,11 +79,23 @@ export const unavailableImage = defineRule({
     via: "program",
     harm: "start",
     isTolerated: true,
-    help: ({ image }) =>
-      `Copy the image into a registry of your own${image ? `, or make a backup and change to ${image}` : ""}.`,
+    help: ({ image }) => {
+      const there = moved.find(({ from }) => from.test(image))?.to(image);
+      return `Copy the image into a registry of your own${there ? `, or make a backup and change to ${there}` : ""}.`;
+    },
     examples: {
       wrong: { minio: "image: minio/minio:RELEASE.2024-12-18T13-15-44Z" },
       right: {},
+    },
+    check({ roles: [role], report }) {
+      const [image, at] = [currentText(role?.image), role?.image?.at];
+      if (!at || originOf(image) !== "milvus" || !/:\d+\.\d+\.\d+(?:-gpu)?$/.test(image)) return;
+      report("moved", {
+        at,
+        params: { image, because: 'the tags of releases start with "v"' },
+        severity: "warning",
+        help: `Write ${image.replace(/:(?=[^:]*$)/, ":v")}.`,
+      });
     },
   },
 });

@@ -55,6 +55,7 @@ export const unsupportedObjectStore = defineRule({
   },
   yaml: {
     via: "program",
+    harm: "start",
     needs: ["version", "settings"],
     isTolerated: true,
     help: "Use an object store such as MinIO.",

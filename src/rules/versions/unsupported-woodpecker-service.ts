@@ -94,6 +94,7 @@ export const unsupportedWoodpeckerService = defineRule({
   },
   yaml: {
     via: "program",
+    harm: "start",
     needs: ["version", "settings"],
     isTolerated: true,
     help: "Run Woodpecker inside Milvus.",

@@ -1,0 +1,50 @@
+/** What the usual images of Milvus and its stores contain. The emitted commands and health checks respect the same. */
+import { isReleaseAtLeast, releaseOf } from "./images.ts";
+
+export type Origin = "milvus" | "etcd" | "minio" | "bitnami";
+
+/** Who built an image, also behind a mirror. Undefined for any other image, which may contain anything. */
+export function originOf(image: string): Origin | undefined {
+  const name = image.replace(/@.*|:[^/]*$/, "");
+  if (/(?:^|\/)milvusdb\/milvus$/.test(name)) return "milvus";
+  if (/(?:^|\/)(?:coreos|etcd-development)\/etcd$/.test(name)) return "etcd";
+  if (/(?:^|\/)(?:minio|milvusdb)\/minio$/.test(name)) return "minio";
+  return /(?:^|\/)(?:bitnami(?:legacy)?\/[\w-]+|milvusdb\/etcd)$/.test(name)
+    ? "bitnami"
+    : undefined;
+}
+
+/** bitnami/containers: every Dockerfile ends with `USER 1001`. */
+export const bitnamiUser = 1001;
+
+/** minio/minio Dockerfile.release, commits 3aa3d9cf1 and 72c7845f7. */
+export const minioWithoutCurl = {
+  from: "RELEASE.2023-10-28T00-00-00Z",
+  until: "RELEASE.2024-03-29T00-00-00Z",
+};
+
+/** etcd-io/etcd Dockerfile-release: from this release on, the image has only etcd's own programs. */
+const etcdWithoutShell = "3.5.14";
+
+/** Whether an image certainly lacks a program that health checks often call. */
+export function lacksProgram(image: string, program: string): boolean {
+  const release = releaseOf(image);
+  const isAmong = (names: string): boolean => names.split(" ").includes(program);
+  switch (originOf(image)) {
+    case "milvus":
+      // milvus-io/milvus build/docker/milvus/ubuntu22.04/Dockerfile installs curl only.
+      return isAmong("wget nc netcat grpc_health_probe grpc-health-probe");
+    case "etcd":
+      return (
+        isAmong("curl wget nc netcat") ||
+        (isAmong("sh bash") && isReleaseAtLeast(release, etcdWithoutShell))
+      );
+    case "minio": {
+      const { from, until } = minioWithoutCurl;
+      const isInGap = isReleaseAtLeast(release, from) && !isReleaseAtLeast(release, until);
+      return isAmong("wget nc netcat") || (program === "curl" && isInGap);
+    }
+    default:
+      return false;
+  }
+}

@@ -1,0 +1,44 @@
+import { hasFeature } from "../../catalog/version.ts";
+import { flagAt } from "../../read/node.ts";
+import { defineFileRule, message } from "../rule.ts";
+import { values } from "../yaml-examples.ts";
+
+export const missingStandby = defineFileRule({
+  code: "missing-standby",
+  severity: "warning",
+  harm: "start",
+  summary: "a coordinator has several replicas, but standby is off",
+  why: "The second replica cannot register in etcd, and is restarted again and again.",
+  help: "Run one replica, or turn on `enableActiveStandby` for all coordinators.",
+  source: "milvus-io/milvus#28063, #33421; zilliztech/milvus-helm#14",
+  messages: {
+    off: message`${"name"} has ${"count"} replicas, but standby is off`,
+  },
+  examples: {
+    wrong: values("image: { all: { tag: v2.5.27 } }", "mixCoordinator: { replicas: 2 }"),
+    right: values(
+      "image: { all: { tag: v2.5.27 } }",
+      "mixCoordinator: { replicas: 2, activeStandby: { enabled: true } }",
+    ),
+  },
+  check({ view, roles, version, hasSettings, report }) {
+    // The operator turns standby on by itself.
+    if (
+      view.target === "operator" ||
+      !hasSettings ||
+      (version !== undefined && hasFeature(version, "alwaysStandby"))
+    )
+      return;
+    const isOn = [...view.settings].some(
+      ([key, { value }]) => key.endsWith("enableactivestandby") && value.text !== "false",
+    );
+    for (const { name, component, count, countAt, at, node, isInstalled } of isOn ? [] : roles)
+      if (component.endsWith("coord") && count > 1 && !flagAt(node, "activeStandby", "enabled"))
+        report("off", {
+          at: countAt ?? at,
+          component,
+          params: { name, count },
+          help: isInstalled ? `Write \`${name}.activeStandby.enabled: true\`.` : undefined,
+        });
+  },
+});

@@ -1,0 +1,108 @@
+import { lacksProgram, originOf } from "../../catalog/image-traits.ts";
+import { hasFeature } from "../../catalog/version.ts";
+import { variable } from "../../read/cluster/disks.ts";
+import { get } from "../../read/node.ts";
+import { currentText } from "../../read/value.ts";
+import { listeningOf } from "../listening.ts";
+import { podOf } from "../pods.ts";
+import { defineFileRule, message } from "../rule.ts";
+import type { Viewed } from "../yaml.ts";
+import { probesOf } from "./probes.ts";
+
+const checks: Readonly<Record<string, string>> = {
+  milvus: "`test: [CMD, curl, -f, http://localhost:9091/healthz]`",
+  etcd: "`test: [CMD, etcdctl, endpoint, health]`",
+  minio: "`test: [CMD, mc, ready, local]`",
+};
+const probes: Readonly<Record<string, string>> = {
+  milvus: "`httpGet: { path: /healthz, port: 9091 }`",
+  etcd: "`httpGet: { path: /health, port: 2379 }`",
+  minio: "`httpGet: { path: /minio/health/live, port: 9000 }`",
+};
+
+export const failingHealthCheck = defineFileRule({
+  code: "failing-health-check",
+  severity: "warning",
+  harm: "start",
+  summary: "a health check can never succeed",
+  why:
+    "The container never counts as healthy. What waits for it does not start, and Kubernetes " +
+    "restarts it or sends it no traffic.",
+  help: "Correct the check.",
+  source:
+    "etcd-io/etcd Dockerfile-release; minio/minio#18389; milvus-io/milvus internal/http/router.go",
+  messages: {
+    program: message`the ${"field"} of ${"name"} runs ${"program"}, which its image does not have`,
+    port: message`the ${"field"} of ${"name"} asks port ${"port"}, where nothing listens`,
+    named: message`the ${"field"} of ${"name"} names a port that the container does not have`,
+    path: message`the ${"field"} of ${"name"} asks for ${"path"}, which port ${"port"} does not serve`,
+    none: message`${"waiter"} waits until ${"name"} is healthy, but ${"name"} has no health check`,
+  },
+  examples: {
+    wrong: { etcd: "healthcheck: { test: [CMD, curl, -f, localhost:2379/health] }" },
+    right: { etcd: "healthcheck: { test: [CMD, etcdctl, endpoint, health] }" },
+  },
+  check(context) {
+    const { view, servers, isMain, report } = context;
+    for (const server of servers) {
+      const { name, component, product = "", image, node } = server;
+      const origin = get(node, "build") ? undefined : originOf(currentText(image));
+      const waiter = [...view.workloads, ...view.neighbours].find(
+        ({ waitsFor = [], count }) =>
+          count > 0 && waitsFor.some((one) => one.workload === name && one.until === "healthy"),
+      );
+      const help = `Use ${(podOf(server) ? probes : checks)[product] ?? "a check that the image can run"}.`;
+      if (waiter && !server.hasHealthCheck && origin !== undefined)
+        report("none", {
+          at: server.at,
+          component,
+          params: { waiter: waiter.name, name },
+          help,
+          severity: isMain ? "error" : "warning",
+        });
+      const open = listeningOf(context, server);
+      for (const { field, at, programs, port, path } of probesOf(server)) {
+        const place = {
+          at,
+          component,
+          help,
+          ...(!waiter && !podOf(server) && { harm: "none" as const }),
+        };
+        const program = programs.find((one) => origin && lacksProgram(currentText(image), one));
+        if (program)
+          report("program", {
+            ...place,
+            params: { field, name, program },
+            severity: waiter ? "error" : "warning",
+          });
+        else if (Number.isNaN(port)) report("named", { ...place, params: { field, name } });
+        else if (port === undefined || open === undefined) continue;
+        else if (![...open.client, ...open.other].includes(port)) {
+          // `wrong-metrics-port` reports a moved port. A role of a cluster has a port for its peers too.
+          const isOther =
+            product === "milvus" &&
+            (variable(server, "METRICS_PORT") || (!path && component !== "standalone"));
+          if (!isOther) report("port", { ...place, params: { field, name, port } });
+        } else if (
+          path !== undefined &&
+          !serves(context, product, path, !open.other.includes(port))
+        )
+          report("path", { ...place, params: { field, name, path, port } });
+      }
+    }
+  },
+});
+
+function serves(
+  { version }: Viewed,
+  product: string,
+  path: string,
+  isClientPort: boolean,
+): boolean {
+  if (product === "minio") return !isClientPort || path.startsWith("/minio/");
+  if (product === "etcd") return /^\/(?:health|livez|readyz|version|metrics)/.test(path);
+  if (product !== "milvus") return true;
+  if (isClientPort) return /^\/v[12]\//.test(path);
+  if (path === "/livez") return version === undefined || hasFeature(version, "livez");
+  return /^\/(?:healthz$|metrics|api\/v1\/|webui|management\/)/.test(path);
+}

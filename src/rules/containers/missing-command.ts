@@ -1,0 +1,56 @@
+import { originOf } from "../../catalog/image-traits.ts";
+import { commandOf } from "../../catalog/roles.ts";
+import { lineOf } from "../../catalog/version.ts";
+import { catalogVersion } from "../../read/cluster/cluster.ts";
+import { get } from "../../read/node.ts";
+import { currentText } from "../../read/value.ts";
+import { isWhole, podOf } from "../pods.ts";
+import { isRole } from "../queries.ts";
+import { defineFileRule, message } from "../rule.ts";
+
+export const missingCommand = defineFileRule({
+  code: "missing-command",
+  severity: "error",
+  harm: "start",
+  summary: "a container of Milvus or MinIO has no command",
+  why: "The image starts no server by itself, so the container exits at once.",
+  help: "Add the command.",
+  source:
+    "milvus-io/milvus build/docker/milvus/ubuntu22.04/Dockerfile; minio/minio Dockerfile.release",
+  messages: {
+    none: message`${"name"} has no command, and its image starts no server by itself`,
+  },
+  examples: {
+    wrong: { standalone: "command:" },
+    right: {},
+  },
+  check({ view, servers, isMain, report }) {
+    for (const server of servers) {
+      const { name, component, command, image, node, isInstalled } = server;
+      const origin = originOf(currentText(image));
+      if (
+        isInstalled ||
+        command.length > 0 ||
+        get(node, "build") ||
+        (origin !== "milvus" && origin !== "minio")
+      )
+        continue;
+      const words =
+        origin === "milvus"
+          ? commandOf(
+              isRole(component) ? component : "standalone",
+              lineOf(catalogVersion(view.milvus)),
+            )
+          : ["server", server.mounts[0]?.path ?? "/data"];
+      // A Compose file without any command may be laid over one that has them.
+      const isCertain = isMain || isWhole(node) || servers.some((one) => one.command.length > 0);
+      report("none", {
+        at: image?.at ?? server.at,
+        component,
+        params: { name },
+        severity: isCertain ? "error" : "warning",
+        help: `Add \`${podOf(server) ? "args" : "command"}: [${words.join(", ")}]\`.`,
+      });
+    }
+  },
+});

@@ -1,0 +1,53 @@
+import { releaseOf } from "../../catalog/images.ts";
+import { hasFeature } from "../../catalog/version.ts";
+import { variable } from "../../read/cluster/disks.ts";
+import { currentText, resolvedOf } from "../../read/value.ts";
+import { settingOf } from "../../read/view.ts";
+import { defineFileRule, message } from "../rule.ts";
+import { likelyVersion } from "../view-queries.ts";
+
+const embedded = [
+  "depends_on:",
+  "ETCD_ENDPOINTS:",
+  'ETCD_USE_EMBED: "true"',
+  "ETCD_DATA_DIR: /var/lib/milvus/etcd",
+];
+
+export const missingDeployMode = defineFileRule({
+  code: "missing-deploy-mode",
+  severity: "error",
+  harm: "start",
+  summary: "embedded etcd runs on Milvus 2.6 or newer without DEPLOY_MODE",
+  why: 'Milvus panics with "embedded etcd can not be used under distributed mode".',
+  help: "Set the variable DEPLOY_MODE to STANDALONE.",
+  source: "milvus-io/milvus#43760; scripts/standalone_embed.sh",
+  messages: {
+    missing: message`embedded etcd needs DEPLOY_MODE=STANDALONE from Milvus 2.6 on`,
+  },
+  examples: {
+    wrong: { etcd: [], standalone: [...embedded] },
+    right: { etcd: [], standalone: [...embedded, "DEPLOY_MODE: STANDALONE"] },
+  },
+  check(context) {
+    const {
+      view,
+      roles: [role],
+      unread,
+      report,
+    } = context;
+    if (view.stores[0]?.product !== "embedded-etcd" || role?.component !== "standalone") return;
+    const version = likelyVersion(context);
+    const isLatest = releaseOf(currentText(role.image)) === "latest";
+    if (!isLatest && (version === undefined || !hasFeature(version, "deployMode"))) return;
+    const mode = variable(role, "DEPLOY_MODE");
+    if (mode && (resolvedOf(mode) ?? "STANDALONE") === "STANDALONE") return;
+    // An unread env_file or a script may set it.
+    const isCertain =
+      context.version !== undefined && !unread.some(({ workload }) => workload === role.name);
+    report("missing", {
+      at: mode?.at ?? settingOf(view, "etcd.use.embed")?.at ?? role.at,
+      component: role.component,
+      severity: isCertain ? "error" : "warning",
+    });
+  },
+});

@@ -1,0 +1,35 @@
+import { textAt } from "../../read/node.ts";
+import { isWhole } from "../pods.ts";
+import { defineFileRule, message } from "../rule.ts";
+import { lackOf } from "../view-queries.ts";
+import { manifests } from "../yaml-examples.ts";
+
+export const overlappingUpdate = defineFileRule({
+  code: "overlapping-update",
+  severity: "warning",
+  summary: "an update starts a second pod on the same data",
+  why: "The new pod cannot get the volume or its lock, so the update hangs. Two standalones also compete in etcd.",
+  help: "Write `strategy: { type: Recreate }`.",
+  source: "zilliztech/milvus-helm charts/milvus/templates/standalone-deployment.yaml",
+  messages: {
+    rolling: message`${"subject"} the strategy RollingUpdate, but only one pod can use the data`,
+  },
+  examples: {
+    wrong: manifests("  strategy: { type: Recreate }\n", ""),
+    right: manifests(),
+  },
+  check({ view, servers, report }) {
+    const disks = view.stores.flatMap((store) => store.disks).filter(({ kind }) => kind !== "none");
+    const lack = lackOf(
+      servers.filter(
+        ({ name, component, node, isRolling }) =>
+          isRolling &&
+          textAt(node, "kind") === "Deployment" &&
+          isWhole(node) &&
+          textAt(node, "spec", "strategy", "rollingUpdate", "maxSurge") !== "0" &&
+          (component === "standalone" || disks.some(({ workload }) => workload === name)),
+      ),
+    );
+    if (lack) report("rolling", lack);
+  },
+});

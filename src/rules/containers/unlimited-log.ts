@@ -1,0 +1,29 @@
+import { get, textAt } from "../../read/node.ts";
+import type { Workload } from "../../read/view.ts";
+import { defineFileRule, message } from "../rule.ts";
+import { lackOf } from "../view-queries.ts";
+
+const limit = "logging: { options: { max-size: 50m } }";
+
+export const unlimitedLog = defineFileRule({
+  code: "unlimited-log",
+  severity: { development: "off", test: "off", production: "warning" },
+  summary: "in production the log of a container has no size limit",
+  why: "Docker keeps the whole log by default, and Milvus writes enough to fill the disk.",
+  help: 'Add `logging: { options: { max-size: 50m, max-file: "3" } }`. If the daemon has a limit, write `allow`.',
+  source: "milvus-io/milvus#24889",
+  messages: {
+    unlimited: message`${"subject"} no limit for the log`,
+  },
+  examples: {
+    wrong: {},
+    right: { etcd: limit, minio: limit, standalone: limit },
+  },
+  check({ view, servers, report }) {
+    const isUnlimited = ({ node }: Workload): boolean =>
+      (textAt(node, "logging", "driver") ?? "json-file") === "json-file" &&
+      !get(node, "logging", "options", "max-size");
+    const lack = view.target === "compose" && lackOf(servers.filter(isUnlimited));
+    if (lack) report("unlimited", lack);
+  },
+});

@@ -1,0 +1,109 @@
+import { bitnamiUser, originOf } from "../../catalog/image-traits.ts";
+import { lineOf } from "../../catalog/version.ts";
+import { flagAt, get, itemsAt, textAt } from "../../read/node.ts";
+import { isWithin, mountOf } from "../../read/paths.ts";
+import { currentText } from "../../read/value.ts";
+import type { Mount, View, Workload } from "../../read/view.ts";
+import { containerOf, podOf, runAsUser } from "../pods.ts";
+import { defineFileRule, message } from "../rule.ts";
+import { likelyVersion } from "../view-queries.ts";
+import type { Viewed } from "../yaml.ts";
+
+export const unwritableData = defineFileRule({
+  code: "unwritable-data",
+  severity: "warning",
+  harm: "start",
+  summary: "a process cannot write to its data folder",
+  why: 'The process exits with "permission denied" or "read-only file system".',
+  help: "Give the folder to the user of the image.",
+  source: "milvus-io/milvus#49775, #51221, #46897",
+  messages: {
+    folder: message`${"name"} runs as user ${"user"}, but Docker creates ${"source"} for root`,
+    claim: message`${"name"} runs as user ${"user"}, but a new volume belongs to root`,
+    readOnly: message`${"name"} cannot write to ${"path"}, which is read-only`,
+  },
+  examples: {
+    wrong: { standalone: "image: milvusdb/milvus:v3.0.6" },
+    right: { standalone: ["image: milvusdb/milvus:v3.0.6", "user: root"] },
+  },
+  check(context) {
+    const { view, servers, report } = context;
+    for (const server of servers.filter(({ isInstalled }) => !isInstalled)) {
+      const { name, component, mounts } = server;
+      const disks = view.stores
+        .flatMap((store) => store.disks)
+        .filter(({ workload }) => workload === name);
+      const folders = [
+        ...disks.map(({ path }) => path),
+        ...(server.product === "milvus" ? ["/var/lib/milvus/data"] : []),
+      ];
+      const holders = folders.map((path) => ({ path, mount: mountOf(mounts, path)?.mount }));
+      const isSealed =
+        flagAt(server.node, "read_only") ??
+        flagAt(containerOf(server), "securityContext", "readOnlyRootFilesystem");
+      const sealed = holders.find(
+        ({ path, mount }) => path.startsWith("/") && (mount ? mount.isReadOnly : isSealed),
+      );
+      if (sealed) {
+        report("readOnly", {
+          at: sealed.mount?.at ?? server.at,
+          component,
+          params: { name, path: sealed.path },
+          help: "Mount a writable volume there.",
+        });
+        continue;
+      }
+      const user = userOf(context, server);
+      const mount = holders.find(
+        (one) => one.mount?.kind === "folder" || one.mount?.kind === "claim",
+      )?.mount;
+      if (!user || mount?.at === undefined || isPrepared(view, server, mount)) continue;
+      const [place, source] = [{ at: mount.at, component }, currentText(mount.source)];
+      if (podOf(server))
+        report("claim", {
+          ...place,
+          params: { name, user },
+          help: `Write \`fsGroup: ${user}\` in the pod's \`securityContext\`.`,
+        });
+      else
+        report("folder", {
+          ...place,
+          params: { name, user, source },
+          help: `Create the folder, and \`chown\` it to ${user}. Or use a named volume.`,
+        });
+    }
+  },
+});
+
+/** Undefined for root. Whoever writes `user` in a Compose file has chosen the owner of the folder. */
+function userOf(context: Viewed, server: Workload): number | undefined {
+  const written = runAsUser(server);
+  if (written !== undefined || get(server.node, "user") || get(server.node, "build"))
+    return written;
+  const image = currentText(server.image);
+  const version = likelyVersion(context);
+  if (originOf(image) === "bitnami") return bitnamiUser;
+  if (originOf(image) === "milvus") return version ? lineOf(version).imageUser?.uid : undefined;
+  return context.planned.find((one) => one.name === server.component && one.image === image)?.user
+    ?.uid;
+}
+
+/** Whether the platform or another container changes the owner. */
+function isPrepared({ workloads, neighbours }: View, server: Workload, { source }: Mount): boolean {
+  const changesOwner = (value: unknown): boolean =>
+    /\bch(?:own|mod)\b/.test(JSON.stringify(value ?? ""));
+  const pod = podOf(server);
+  if (pod)
+    return (
+      get(pod, "securityContext", "fsGroup") !== undefined ||
+      changesOwner(get(pod, "initContainers")?.value)
+    );
+  // `:U` makes Podman change the owner.
+  if (itemsAt(server.node, "volumes").some((one) => /[:,]U(?:,|$)/.test(textAt(one) ?? "")))
+    return true;
+  return [...workloads, ...neighbours].some(
+    ({ command, mounts }) =>
+      changesOwner(command.map(({ text }) => text)) &&
+      mounts.some((one) => isWithin(source.text, one.source.text)),
+  );
+}

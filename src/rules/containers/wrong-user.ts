@@ -1,0 +1,65 @@
+import { originOf } from "../../catalog/image-traits.ts";
+import { lineOf } from "../../catalog/version.ts";
+import { flagAt, get, itemsAt, textAt } from "../../read/node.ts";
+import { currentText } from "../../read/value.ts";
+import { runAsUser, securityOf } from "../pods.ts";
+import { defineFileRule, message } from "../rule.ts";
+
+export const wrongUser = defineFileRule({
+  code: "wrong-user",
+  severity: "warning",
+  harm: "start",
+  summary: "a container runs as a user that its image does not support",
+  why:
+    "Before Milvus 3.0, only root and its group may run the program. The container fails with " +
+    '"permission denied", or is not created.',
+  help: "Run it with the group 0.",
+  source: "milvus-io/milvus build/docker/milvus/ubuntu22.04/Dockerfile; milvus-io/milvus#25565",
+  messages: {
+    root: message`${"name"} must not run as root, but its image has no other user`,
+    group: message`${"name"} runs without the group 0, which may start Milvus ${"version"}`,
+  },
+  examples: {
+    wrong: { standalone: 'user: "1000:1000"' },
+    right: { standalone: 'user: "1000:0"' },
+  },
+  check({ servers, version, report }) {
+    for (const server of servers) {
+      const { name, component, node } = server;
+      const origin = originOf(currentText(server.image));
+      const isRootImage =
+        origin === "milvus"
+          ? version !== undefined && !lineOf(version).imageUser
+          : origin === "etcd" || origin === "minio";
+      if (!isRootImage || server.isInstalled) continue;
+      const nonRoot = securityOf(server, "runAsNonRoot");
+      if (nonRoot && flagAt(nonRoot) && runAsUser(server) === undefined)
+        report("root", {
+          at: nonRoot.at,
+          component,
+          params: { name },
+          help: "Add `runAsUser`. OpenShift does that by itself.",
+        });
+      const written = get(node, "user") ?? securityOf(server, "runAsGroup");
+      const [user, group] = textAt(node, "user")?.split(":") ?? [
+        textAt(securityOf(server, "runAsUser")),
+        textAt(written),
+      ];
+      const more = [
+        ...itemsAt(node, "group_add"),
+        ...itemsAt(securityOf(server, "supplementalGroups")),
+        securityOf(server, "fsGroup"),
+      ];
+      const isOther = (id: string | undefined): boolean => /^[1-9]\d*$/.test(id ?? "");
+      if (
+        origin === "milvus" &&
+        version &&
+        written &&
+        isOther(user) &&
+        isOther(group) &&
+        !more.some((one) => /^(?:0|root)$/.test(textAt(one) ?? ""))
+      )
+        report("group", { at: written.at, component, params: { name, version } });
+    }
+  },
+});

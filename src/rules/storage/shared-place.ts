@@ -1,0 +1,72 @@
+/** Two clusters of the same YAML files that keep their data in one place. */
+import { currentText } from "../../read/value.ts";
+import type { Store, View } from "../../read/view.ts";
+import type { Span } from "../../text/source.ts";
+import type { Viewed } from "../yaml.ts";
+import type { YamlExample } from "../yaml-examples.ts";
+
+export interface Shared {
+  readonly at: Span;
+  readonly other: View;
+  readonly store: Store;
+  readonly params: { readonly names: string; readonly address: string };
+  readonly severity: "warning";
+}
+
+/** The earlier clusters that use the same server of this kind. */
+export function sharersOf(
+  { view, earlier, roles: [role] }: Viewed,
+  kind: Store["kind"],
+): readonly Shared[] {
+  const storeOf = ({ stores }: View) => stores.find((one) => one.kind === kind);
+  const store = storeOf(view);
+  const address = store ? serverOf(store) : "";
+  // The operator installs stores for each resource, and they have the same names in all views.
+  if (role?.isInstalled && store?.placement === "deployed") return [];
+  if (role === undefined || store === undefined || address === "") return [];
+  return earlier.flatMap((other) => {
+    const theirs = storeOf(other);
+    if (
+      theirs === undefined ||
+      serverOf(theirs) !== address ||
+      view.place.namespace?.text !== other.place.namespace?.text
+    )
+      return [];
+    const names = [other, view].map(
+      ({ workloads, place }) =>
+        place.release?.text ?? workloads.find(({ product }) => product === "milvus")?.name,
+    );
+    // Only a warning, because the two may never run at the same time.
+    return {
+      at: role.at,
+      other,
+      store,
+      params: { names: names.join(" and "), address },
+      severity: "warning",
+    };
+  });
+}
+
+/** Empty for a store that belongs to one cluster by its nature. */
+function serverOf({ placement, workloads, addresses, at }: Store): string {
+  if (placement === "external") return currentText(addresses[0]);
+  return placement === "deployed" && at !== undefined ? (workloads[0] ?? "") : "";
+}
+
+export function hasSameNames({ store, other }: Shared): boolean {
+  const theirs = other.stores.find(({ kind }) => kind === store.kind)?.names ?? {};
+  return Object.entries(store.names).every(
+    ([name, value]) => value.kind !== "unknown" && value.text === theirs[name]?.text,
+  );
+}
+
+/** An example with a second standalone. Both have the first lines, and only the second has the others. */
+export function twoStandalones(both: readonly string[], ...own: readonly string[]): YamlExample {
+  const second = [
+    "image: milvusdb/milvus:v2.6.15",
+    "command: milvus run standalone",
+    "ETCD_ENDPOINTS: etcd:2379",
+    "MINIO_ADDRESS: minio:9000",
+  ];
+  return { ...(both.length > 0 && { standalone: both }), second: [...second, ...both, ...own] };
+}
