@@ -107,8 +107,11 @@ async function attempt(
   ];
   if (risks.length > 0) return risks;
 
-  const isPlaceGiven = Object.values(given.place ?? {}).some(Boolean);
-  const handoverFiles = { ...files, isPlaceGiven, emitted: emitted.map(({ path }) => path) };
+  const { place = {}, milvus, scripts, external } = given;
+  const hasOptions = [...Object.values(place), milvus, scripts?.size, external?.length].some(
+    Boolean,
+  );
+  const handoverFiles = { ...files, hasOptions, emitted: emitted.map(({ path }) => path) };
   const handover = importer.handover(before, after, handoverFiles, given);
   const accounts = accountsOf(differences);
   const report = renderReport({

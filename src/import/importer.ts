@@ -37,8 +37,8 @@ export interface OldFiles {
 export interface HandoverFiles extends OldFiles {
   /** What `build --out` writes, the main file first. */
   readonly emitted: readonly string[];
-  /** A flag names the place, so `build` would read another from the old files. */
-  readonly isPlaceGiven: boolean;
+  /** Options said how to read the old files, so `build` would read them otherwise. */
+  readonly hasOptions: boolean;
 }
 
 export interface WayOn {

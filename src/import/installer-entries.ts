@@ -20,6 +20,8 @@ export interface Installer {
 }
 
 const unknownDefault = "(the chart's default)";
+/** Arguments of MinIO that give its console a port, and nothing else. */
+const onlyConsole = /^\["--console-address[ =",\\]+[\w.]*:\d+[\\"]+\]$/;
 const probes = "probes: Milvus gets the health checks of milvusc";
 
 export function installerEntries(view: View, installer: Installer): Entry[] {
@@ -45,7 +47,11 @@ export function installerEntries(view: View, installer: Installer): Entry[] {
             : { value: known(standard), meaning: meaningOf(path, standard) },
         covered: /^(?:\w+Probe|spec\.components\.probes)\./.test(name) ? probes : undefined,
         idle: installer.idle(path) ?? (isEmpty && usual === undefined ? "empty values" : undefined),
-        mayMoveData: !isEmpty && installer.idle(path) === undefined && mayMoveData(name),
+        mayMoveData:
+          !isEmpty &&
+          installer.idle(path) === undefined &&
+          mayMoveData(name) &&
+          !onlyConsole.test(text),
       }),
     ];
   });

@@ -18,6 +18,16 @@ const withScript = {
 };
 const lineOf = (text, words) => text.split("\n").findIndex((line) => line.includes(words)) + 1;
 
+/** The switch renames some files, and then builds into their folder. */
+async function expectBuild(all, report) {
+  const files = { ...all };
+  for (const [name] of report.matchAll(/(?<=\|\| mv )\S+(?= before-import)/g)) delete files[name];
+  const { exit, errors } = await milvusc(["build", "a.mvs", "--target", "compose", "--out", "."], {
+    files,
+  });
+  expect(exit, errors).toBe(0);
+}
+
 /** Writes the file of the printed commands, and runs the import that they end with. */
 async function followed(files) {
   const report = await refused(files);
@@ -29,6 +39,7 @@ async function followed(files) {
   const words = /^ {2}milvusc (import .*)$/m.exec(report)[1].split(" ");
   const ran = await milvusc(words, { files: { ...files, ...(name && { [name]: text }) } });
   expect(ran.exit, ran.errors).toBe(0);
+  await expectBuild(ran.files, ran.errors);
   return { program: ran.files["a.mvs"], report: ran.errors };
 }
 
@@ -94,6 +105,7 @@ test("the owner states what a script sets, and the report says that it rests on 
   expect(program).toContain('minio.bucketName env BUCKET "docs"');
   expect(report).toContain("Same data, if the script of milvus sets only what you stated");
   expect(report).toContain("the script in command of milvus");
+  await expectBuild({ ...files, "a.mvs": program }, report);
   expect(program + report).not.toContain("hunter");
 });
 
@@ -173,4 +185,23 @@ test("values of a parent chart lead to no command that changes the chart", async
 test("a Pulsar without bookies does not have the same data as one with them", async () => {
   const files = { "values.yaml": "pulsarv3: {components: {bookkeeper: false}}" };
   expect(await refused(files, ...installed("4.2.58"))).toContain("components.bookkeeper");
+});
+
+const seaweed = {
+  minio: undefined,
+  seaweed: { image: "example.org/objects:1", volumes: ["./objects:/data"] },
+  milvus: { environment: { MINIO_ADDRESS: "seaweed:8333" }, depends_on: undefined },
+};
+
+test.each([
+  [
+    "an image without a version",
+    { milvus: { image: "milvusdb/milvus:latest" } },
+    ["--milvus", "2.5.27"],
+  ],
+  ["an object store of another make", seaweed, []],
+])("the switch builds in the folder of the old file: %s", async (_, services, flags) => {
+  const files = file(standalone(services));
+  const { program, report } = await imported(files, ...flags);
+  await expectBuild({ ...files, "a.mvs": program }, report);
 });

@@ -19,7 +19,7 @@ const names = (services: readonly Workload[]): string =>
 /** `down` is never used: it would stop the application, and remove the network that others are attached to. */
 export function handover(before: View, after: View, files: HandoverFiles): Handover {
   const old = oldFiles(files);
-  const moved = inTheWay(old, files);
+  const moved = inTheWay(before, old, files);
   const aside = (name: string): string =>
     moved.includes(name) ? `before-import.${name.replace(/^\./, "")}` : name;
   const project = shellWord(resolvedOf(before.place.project) ?? "");
@@ -86,8 +86,12 @@ export function oldFiles({ old, exists, mainFiles, overrides }: OldFiles): reado
 }
 
 /** The files that ours would replace or be merged with, and those that `build` would read otherwise than we did. */
-function inTheWay(old: readonly string[], files: HandoverFiles): string[] {
-  const isMisread = files.isPlaceGiven || files.old.length !== 1;
+function inTheWay({ stores }: View, old: readonly string[], files: HandoverFiles): string[] {
+  // `build` does not know that a service which serves a store stays, with its disks.
+  const hasServer = stores.some(
+    ({ placement, disks }) => placement === "external" && disks.length > 0,
+  );
+  const isMisread = hasServer || files.hasOptions || files.old.length !== 1;
   const names = [ours, ...files.overrides, ...(isMisread ? files.mainFiles : [])];
   return [
     ...old.filter((name) => names.includes(name)),
