@@ -32,7 +32,7 @@ import type { Diagnosis } from "./doctor/diagnosis.ts";
 import type { OutputFile } from "./emit/artifact.ts";
 import type { Output } from "./emit/produce.ts";
 import type { Target, TargetSummary } from "./emit/target.ts";
-import type { Imported } from "./import/imported.ts";
+import type { Imported, ServiceOptions } from "./import/imported.ts";
 import { isYaml } from "./lint/diagnostics.ts";
 import type { Resolved } from "./model/origins.ts";
 import type { Deployment } from "./model/schema.ts";
@@ -266,12 +266,7 @@ export async function doctor(saved: string): Promise<Diagnosis> {
   return await (await import("./doctor/analyse.ts")).analyse(seen);
 }
 
-export interface ImportOptions extends Omit<DiffOptions, "oldFiles" | "targets" | "cluster"> {
-  /** Compose services that stay in the old file, as with `--external`. */
-  readonly external?: readonly string[];
-  /** By Compose service, the keys and variables that its start script sets, as with `--script-sets`. */
-  readonly scriptSets?: Readonly<Record<string, Readonly<Record<string, string>>>>;
-}
+export type ImportOptions = Omit<DiffOptions, "oldFiles" | "targets" | "cluster"> & ServiceOptions;
 
 /** Writes the program for the YAML files of a deployment, as `milvusc import` does. */
 export async function importDeployment(

@@ -9,3 +9,11 @@ export interface Imported {
   /** Errors in the YAML, or findings about the program. */
   readonly diagnostics: readonly Diagnostic[];
 }
+
+/** What the owner of a Compose file states about its services. */
+export interface ServiceOptions {
+  /** Compose services that stay in the old file, as with `--external`. */
+  readonly external?: readonly string[];
+  /** By Compose service, the keys and variables that its start script sets, as with `--script-sets`. */
+  readonly scriptSets?: Readonly<Record<string, Readonly<Record<string, string>>>>;
+}
