@@ -125,7 +125,7 @@ describe("a backup", () => {
     const { output } = one.run();
     const made = /(?<=Wrote .*\/)shop_\w+/.exec(output)?.[0];
     expect(readdirSync(one.backups).sort()).toEqual([made, second, short, bare, ...others].sort());
-    expect(one.list()).not.toContain(short);
+    expect(one.list()).toEqual([others[0], others[1], second, made]);
   });
 
   test("is kept although the clock was wrong for earlier ones", async () => {
