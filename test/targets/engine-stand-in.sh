@@ -15,7 +15,7 @@ case $1 in
   ps)
     service=${last##*=}
     for one in "$state/${PROJECT:-shop}-$service"-[0-9]; do [ ! -d "$one" ] || echo "${one##*/}"; done ;;
-  stop) rm -f "$state/$2/running" ;;
+  stop) rm -f "$state/$last/running" ;;
   start) : >"$state/$2/running"; echo x >>"$state/$2/starts" ;;
   container)
     case $4 in
