@@ -25,17 +25,19 @@ const separateServer = {
   },
 };
 
-/** Leaves out all commands except those for which src/cli/start.ts loads hooks.js. */
-const onlyHooks = {
-  name: "only-hooks",
+/** The commands that have a bundle of their own, as src/cli/start.ts expects. */
+const hooks = ["check", "build", "fmt"];
+/** Leaves out all other commands. */
+const only = (command) => ({
+  name: "only-one-command",
   setup({ onResolve }) {
     onResolve({ filter: /^\.\/\w+\.ts$/ }, ({ path, importer }) =>
-      /commands.index\.ts$/.test(importer) && !/^\.\/(?:check|build|fmt)\.ts$/.test(path)
+      /commands.index\.ts$/.test(importer) && path !== `./${command}.ts`
         ? { path, external: true }
         : undefined,
     );
   },
-};
+});
 // start.ts runs a bundle as a script that has `require`, but no `import()`.
 const supported = { "dynamic-import": false };
 
@@ -46,14 +48,15 @@ const { metafile } = await build({
   plugins: [separateServer],
   supported,
 });
-await build({
-  ...program,
-  entryPoints: { hooks: "src/cli/main.ts" },
-  plugins: [onlyHooks, withoutExamples],
-  supported,
-});
+for (const command of hooks)
+  await build({
+    ...program,
+    entryPoints: { [command]: "src/cli/main.ts" },
+    plugins: [only(command), withoutExamples],
+    supported,
+  });
 const server = await build({ ...program, entryPoints: { lsp: "src/cli/lsp/server.ts" } });
-for (const file of [`${folder}/program.js`, `${folder}/hooks.js`])
+for (const file of ["program", ...hooks].map((name) => `${folder}/${name}.js`))
   writeFileSync(file, asciiOnly(readFileSync(file, "utf8")));
 chmodSync(`${folder}/milvusc.js`, 0o755);
 writeFileSync(`${folder}/package.json`, '{ "type": "commonjs" }\n');

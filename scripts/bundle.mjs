@@ -17,8 +17,11 @@ export const withoutExamples = {
   setup({ onLoad }) {
     onLoad({ filter: /src\/rules\/\w+\/.*\.ts$/ }, ({ path }) => {
       const text = readFileSync(path, "utf8");
-      const examples = /(?<=\n {2}examples: )\{\n.*?\n {2}\}(?=,\n)/s;
-      return { contents: text.replace(examples, '{ wrong: "", right: "" }'), loader: "ts" };
+      const examples = /^( {2}| {4})examples: \{\n.*?\n\1\},$/gms;
+      return {
+        contents: text.replace(examples, 'examples: { wrong: "", right: "" },'),
+        loader: "ts",
+      };
     });
   },
 };

@@ -28,14 +28,14 @@ import { crc32 } from "node:zlib";
 const worthSaving = 50_000;
 
 const [command = "", ...words] = process.argv.slice(2);
-// scripts/build.mjs puts these commands into a smaller bundle. They run in Git hooks, where each start counts.
+// scripts/build.mjs gives each of these commands a smaller bundle. They run in Git hooks, where each start counts.
 const isHook = ["check", "build", "fmt"].includes(command);
 // Loading a cache takes time for all code in it, so each kind of work has its own.
 const work = isHook
   ? command + (words.some((word) => /\.ya?ml$/i.test(word)) ? "-yaml" : "")
   : "other";
 
-const filename = join(__dirname, isHook ? "hooks.js" : "program.js");
+const filename = join(__dirname, isHook ? `${command}.js` : "program.js");
 const program = readFileSync(filename);
 // The file size distinguishes builds of the same Node version, such as those for different C libraries.
 const executable = `${process.version}-${process.arch}-${statSync(process.execPath).size}`;

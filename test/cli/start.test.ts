@@ -30,7 +30,7 @@ beforeEach(() => {
     rmSync(folder, { recursive: true, force: true });
     mkdirSync(folder, { mode: 0o755 });
   }
-  for (const file of ["milvusc.js", "program.js", "hooks.js", "package.json"])
+  for (const file of ["milvusc.js", "program.js", "check.js", "build.js", "fmt.js", "package.json"])
     cpSync(join(built, file), join(dist, file));
 });
 
@@ -118,7 +118,7 @@ describe("the cache of compiled code", () => {
 
   // V8 itself only compares the length of the program.
   test("is replaced if another program of the same length wrote it", () => {
-    const bundle = join(dist, "hooks.js");
+    const bundle = join(dist, "check.js");
     const original = readFileSync(bundle, "utf8");
     writeFileSync(bundle, original.replaceAll("unknown statement", "UNKNOWN STATEMENT"));
     expect(check()).toContain("UNKNOWN STATEMENT");
@@ -149,12 +149,21 @@ describe("the cache of compiled code", () => {
   });
 });
 
-test("the bundle of check, build and fmt has no other command, and no example of a rule", () => {
-  const [hooks, whole] = ["hooks.js", "program.js"].map((name) =>
-    readFileSync(join(built, name), "utf8"),
-  );
-  for (const text of ['name:"explain"', 'name:"upgrade"', "distributed < storage etcd(4) >"]) {
-    expect(whole?.includes(text), text).toBe(true);
-    expect(hooks?.includes(text), text).toBe(false);
-  }
-});
+test.each(["check", "build", "fmt"])(
+  "the bundle of %s has no other command, page or example",
+  (name) => {
+    const [own, whole] = [name, "program"].map((one) =>
+      readFileSync(join(built, `${one}.js`), "utf8"),
+    );
+    const page = "### Move to another machine";
+    for (const text of [
+      'name:"explain"',
+      'name:"doctor"',
+      page,
+      "distributed < storage etcd(4) >",
+    ]) {
+      expect(whole?.includes(text), text).toBe(true);
+      expect(own?.includes(text), text).toBe(false);
+    }
+  },
+);
