@@ -7,6 +7,7 @@ export const argumentTypes = {
   cidr: 'a range of addresses such as "10.0.0.0/8"',
   code: "a diagnostic code such as unpinned-version",
   "config-value": "a value as in milvus.yaml",
+  "container-path": 'an absolute path in the container such as "/milvus/dicts"',
   "cpu-range": "a number of cores such as 2, 500m or 1..2",
   duration: "a duration such as 30s or 1m30s",
   endpoint: 'an address and port such as "etcd-0:2379"',

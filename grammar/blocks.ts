@@ -1,4 +1,5 @@
 /** Settings of `target NAME { … }`, the only statement that is specific to one output format. */
+import { image } from "./component-settings.ts";
 import { type Entries, entry, memberForms, orEnv } from "./entry.ts";
 import { clusterName, kubernetesBlocks } from "./kubernetes-blocks.ts";
 
@@ -67,6 +68,15 @@ export const targetBlocks = {
         "COMPONENT:member NAME:text",
         { keyBy: ["name"] },
       ),
+      selinux: entry(
+        "SELinux label of all bind mounts: `shared` is `z`, `private` is `Z` for a folder of one container",
+        "shared | private | off",
+        { default: "`off`" },
+      ),
+      balancer: entry("HAProxy, which is in front of proxies and of other published replicas", "", {
+        child: "merges",
+        settings: { image },
+      }),
       restart: entry(
         "restart policy of all containers",
         "always | unless-stopped | on-failure | no",

@@ -50,6 +50,23 @@ export const variables = entry("environment variables, except those for Milvus c
     { keyword: "variable" },
   ),
 });
+const keyed = "NAME:object-name KEY:secret-key | NAME:object-name";
+export const mount = entry(
+  "a file or folder of your own, read-only at this path in the containers",
+  "PATH:container-path",
+  {
+    example: 'standalone { mount "/milvus/dicts" { from "./dicts"; configmap dicts } }',
+    keyBy: ["path"],
+    settings: {
+      from: entry("Compose: the file or folder, relative to compose.yaml", "SOURCE:path"),
+      configmap: entry("Kubernetes: a ConfigMap as a folder, or one of its keys as a file", keyed),
+      secret: entry(
+        "the same from a Secret. Without `from`, Compose mounts ./secrets/NAME or ./secrets/NAME/KEY",
+        keyed,
+      ),
+    },
+  },
+);
 const spread = entry("run replicas on different hosts or in different zones", "zone | host");
 export const newValue =
   "Put the new value into `.env`. On Kubernetes, change the Secret: add `--dry-run=client -o yaml | " +

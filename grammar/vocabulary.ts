@@ -13,6 +13,7 @@ import {
   image,
   logging,
   memory,
+  mount,
   newValue,
   restartMilvus,
   sizes,
@@ -37,6 +38,7 @@ export const roleStatement = entry(
         { list: "values" },
       ),
       ...common,
+      mount,
     },
   },
 );
@@ -63,7 +65,7 @@ export const statements = {
   roles: entry("settings for all Milvus roles, unless the block of a role has its own", "", {
     example: 'roles { variables { TZ "Europe/Berlin" } }',
     child: "merges",
-    settings: { cpu, memory, spread: common.spread, image, variables, healthcheck, logging },
+    settings: { cpu, memory, spread: common.spread, image, variables, healthcheck, logging, mount },
   }),
   storage: entry(
     "dependencies to deploy: metadata store, object store and message queue",
@@ -314,7 +316,7 @@ export const statements = {
     },
   }),
   tls: entry(
-    "TLS for clients, with a server certificate only or also with client certificates",
+    "TLS for clients, with a server certificate only or also with client certificates. REST moves to port 8080",
     "server | mutual | off",
     {
       default: "`off`",

@@ -32,6 +32,7 @@ export const bindCodes = defineCodes({
       items: message`missing "," between the items of "${"name"}"`,
       nameless: message`missing "${"name"}" before this list`,
       list: message`"${"name"}" does not take a list`,
+      either: message`"${"name"}" takes either "${"first"}" or "${"second"}"`,
       setting: message`"${"name"}" needs the setting "${"setting"}"`,
     },
     examples: {

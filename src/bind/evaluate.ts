@@ -64,6 +64,10 @@ export const types: Readonly<Record<ArgumentType, Reader>> = {
   "config-value": {
     read: (text) => (hasControl(text) ? undefined : text),
   },
+  "container-path": {
+    ...matching(/^(?:\/(?!\.\.?(?:\/|$))[^/:\p{Cc}]+)+$/u),
+    meant: (text) => text.replace(/\/+$/, ""),
+  },
   "cpu-range": {
     read: (text) => readRange(text, parseCpu),
     meant: (text) => dashedRange(text) ?? /^(\d+(?:\.\d+)?)(?:c|cpus?|cores?)$/i.exec(text)?.[1],

@@ -110,6 +110,7 @@ export function deploy(written: BoundCluster, plan: DeployPlan): Result<Resolved
     record.written([name], body.get(name)?.words);
   const dataCheck = body.get("data-check");
   record.written(["dataCheck"], dataCheck?.words);
+  const balancer = body.get("target:compose")?.settings.get("balancer");
   const deployment: Deployment = {
     name: cluster.name,
     file: cluster.document.source.name.replace(/^.*[\\/]/, ""),
@@ -137,7 +138,9 @@ export function deploy(written: BoundCluster, plan: DeployPlan): Result<Resolved
       .concat(waitsFor(uploads))
       .sort((a, b) => compareText(a.component, b.component) || compareText(a.for, b.for)),
     publications,
-    balancerImage: redirected(imageOf("haproxy", line.name), context),
+    balancerImage:
+      textOf(balancer?.settings.get("image"), "image") ??
+      redirected(imageOf("haproxy", line.name), context),
     secrets: [...secrets.values()].sort((a, b) => compareText(a.name, b.name)),
     authorization: clusterContext.authorization,
     rootPassword: clusterContext.rootPassword,

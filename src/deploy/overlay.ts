@@ -7,6 +7,7 @@ import { isMilvus } from "../model/queries.ts";
 import { redirected } from "../model/registry.ts";
 import type { Component, Variable } from "../model/schema.ts";
 import type { DeployContext } from "./context.ts";
+import { mountsOf } from "./mounts.ts";
 import { settingValue } from "./secrets.ts";
 
 /** Returns the component with the user's settings applied. */
@@ -64,6 +65,8 @@ export function overlay(
       retries: numberIn(health, "retries", "count") ?? planned.health.retries,
       startSeconds: seconds("start") ?? planned.health.startSeconds,
     },
+    mounts: mountsOf(context, name, settings),
+    imageEntrypoint: isUsual ? planned.imageEntrypoint : undefined,
     spread: wordOf(spread) as Component["spread"],
     aliases: aliases.map(([alias]) => alias),
     logging: {

@@ -154,7 +154,7 @@ function printLines(text: string, indent: string, after: string): string {
   return ` ${style}${after}\n${lines.replace(/^(?=.)/gm, indent)}`;
 }
 
-function unwrap(value: Yaml): readonly [Bare, Notes] {
+export function unwrap(value: Yaml): readonly [Bare, Notes] {
   return value instanceof Noted ? innermost(value) : [value, noNotes];
 }
 

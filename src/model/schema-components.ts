@@ -105,6 +105,17 @@ export const LoginVariables = z.strictObject({ user: Name, password: Name });
 /** A key of a secret, mounted as a file. */
 export const SecretFile = z.strictObject({ secret: Name, key: Name, path: Name });
 
+/** A file or folder of the user, mounted read-only. */
+export const Mount = z.strictObject({
+  path: Name,
+  /** The path on a single machine. */
+  from: z.optional(Name),
+  /** A ConfigMap or Secret as a folder, or with `key` one entry of it as a file. */
+  object: z.optional(
+    z.strictObject({ kind: z.enum(["configmap", "secret"]), name: Name, key: z.optional(Name) }),
+  ),
+});
+
 export const Component = z.strictObject({
   name: Name,
   /** `milvus`, or the name of a product in the catalogue. */
@@ -137,6 +148,8 @@ export const Component = z.strictObject({
   shell: z.optional(Name),
   /** Replaces the image's entry point. If undefined, the image's entry point runs `command`. */
   entrypoint: z.optional(z.array(Template)),
+  /** The image's own entry point. Only set if the image has `sh`, so that a target can put a script before it. */
+  imageEntrypoint: z.optional(z.array(Name)),
   command: z.optional(z.array(Template)),
   /** Environment variables, in output order. Names are unique. */
   variables: z.array(Variable),
@@ -148,6 +161,8 @@ export const Component = z.strictObject({
   ),
   secretFiles: z.array(SecretFile),
   files: z.optional(z.array(SettingsFile)),
+  /** Sorted by path. */
+  mounts: z.optional(z.array(Mount)),
   /** The first endpoint is the default for statements that name only the component. */
   endpoints: z.array(Endpoint),
   health: Health,
@@ -197,5 +212,6 @@ export type Volume = z.infer<typeof Volume>;
 export type Requirements = z.infer<typeof Requirements>;
 export type Confinement = z.infer<typeof Confinement>;
 export type LoginVariables = z.infer<typeof LoginVariables>;
+export type Mount = z.infer<typeof Mount>;
 export type Component = z.infer<typeof Component>;
 export type Job = z.infer<typeof Job>;

@@ -58,6 +58,10 @@ export function restartOf(deployment: Deployment): string | undefined {
   return wordsOf(settingsNamed(deployment, "compose", "restart").at(-1), "choice")[0];
 }
 
+export function selinuxOf(deployment: Deployment): string {
+  return wordsOf(settingsNamed(deployment, "compose", "selinux").at(-1), "choice")[0] ?? "off";
+}
+
 /** The IR has components in place of the word that was written. Returns a word that stands for them. */
 function wordFor({ components }: Deployment, names: readonly string[]): string {
   const [first = ""] = names;

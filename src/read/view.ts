@@ -161,6 +161,8 @@ export interface Mount {
   readonly backing?: Disk["backing"];
   readonly subPath?: string | undefined;
   readonly isReadOnly?: boolean | undefined;
+  /** The SELinux label of a folder: `z` or `Z`. */
+  readonly label?: string | undefined;
   /** A volume or claim that the files do not create. */
   readonly isExternal?: boolean | undefined;
   readonly size?: Value | undefined;

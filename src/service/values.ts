@@ -88,6 +88,14 @@ export function componentValues(component: Component, deployment: Deployment): N
     row("disk", listText(disks) ?? "off", "volumes"),
     row("spread", component.spread, "spread"),
     row("alias", listText(component.aliases), "aliases"),
+    ...(component.mounts ?? []).map(({ path, from, object }) =>
+      row(
+        `mount.${path}`,
+        listText([from ?? [], object ? `${object.kind} ${object.name}` : []].flat()),
+        "mounts",
+        path,
+      ),
+    ),
     row("schedule", schedule, "schedule"),
     row(
       "deadline",

@@ -1,6 +1,6 @@
 /** HAProxy, a load balancer for published ports. It finds replicas through Docker's DNS and checks their health. */
 import { invariant } from "../../src/diagnostics/diagnostic.ts";
-import { nonEmpty, type Yaml } from "../../src/emit/artifact.ts";
+import { nonEmpty } from "../../src/emit/artifact.ts";
 import { takeName } from "../../src/emit/target.ts";
 import { renderTemplate } from "../../src/emit/template.ts";
 import type { Check, Component } from "../../src/model/schema.ts";
@@ -10,6 +10,7 @@ import { list, logging, privileges, waitFor } from "./container.ts";
 import type { Layout } from "./layout.ts";
 import { ownName, serviceNames } from "./names.ts";
 import { networkList, publishedPort, replicasHost } from "./network.ts";
+import { balancerCommand, type SharedText, textVariable } from "./settings-files.ts";
 import { fieldsOf, type Service } from "./shared.ts";
 import haproxyTemplate from "./templates/haproxy.cfg.ejs?raw";
 import { literal } from "./text.ts";
@@ -29,7 +30,7 @@ interface Frontend {
 interface Balancer {
   readonly name: string;
   readonly service: Service;
-  readonly configuration: Yaml;
+  readonly configuration: SharedText;
 }
 
 /** Seconds between two health checks. */
@@ -46,11 +47,17 @@ export function balancer(layout: Layout): Balancer | undefined {
   const ports = fronts.flatMap(({ served: { outside, endpoint }, port }) =>
     outside === undefined ? [] : [publishedPort(outside, port, endpoint.protocol)],
   );
+  const file = {
+    path: configurationFile,
+    text: literal(configuration(fronts, healthPort, layout)),
+  };
   const fields = fieldsOf({
     image: literal(deployment.balancerImage),
     restart: restartOf(deployment) ?? first.restart,
     // HAProxy needs no capabilities: in a container, even a non-root user may bind ports below 1024.
     ...privileges({ capabilities: [] }),
+    command: balancerCommand(configurationFile),
+    environment: new Map([textVariable(file)]),
     configs: [{ source: name, target: configurationFile }],
     ports: nonEmpty(ports),
     networks: networkList([...attachments.balancerNetworks.keys()], (network) =>
@@ -64,7 +71,17 @@ export function balancer(layout: Layout): Balancer | undefined {
     ),
     healthcheck: {
       // The image is based on Alpine, which has wget (docker-library/haproxy, 3.0/alpine/Dockerfile).
-      test: list(["CMD", "wget", "-q", "-O", "/dev/null", `http://127.0.0.1:${healthPort}/`]),
+      // That wget ignores `no_proxy`, so `-Y off` turns proxies off.
+      test: list([
+        "CMD",
+        "wget",
+        "-q",
+        "-Y",
+        "off",
+        "-O",
+        "/dev/null",
+        `http://127.0.0.1:${healthPort}/`,
+      ]),
       interval: `${interval}s`,
       timeout: "5s",
       // The balancer must not become unhealthy while new replicas start, or `docker compose up --wait` would fail.
@@ -76,7 +93,7 @@ export function balancer(layout: Layout): Balancer | undefined {
   return {
     name,
     service: { name, fields, before: balancerComment(components) },
-    configuration: { content: literal(configuration(fronts, healthPort, layout)) },
+    configuration: file,
   };
 }
 

@@ -1,17 +1,24 @@
 /** Builds the Compose file. */
 import { nonEmpty, noted, type Yaml } from "../../src/emit/artifact.ts";
-import { nestSettings } from "../../src/emit/settings-file.ts";
-import { printYaml } from "../../src/emit/yaml.ts";
 import type { Component, Deployment, Job } from "../../src/model/schema.ts";
 import { projectOf } from "../../src/model/target-settings.ts";
 import { balancer } from "./balancer.ts";
 import { withDataCheck } from "./data-check.ts";
 import type { Layout } from "./layout.ts";
+import { usesComposeSecrets } from "./mounts.ts";
 import { configName } from "./names.ts";
 import { networkDeclarations } from "./network.ts";
+import { withLabels } from "./selinux.ts";
 import { componentServices, jobService, settingsContent } from "./service.ts";
+import {
+  milvusSettings,
+  proof,
+  refusingWords,
+  textBlock,
+  textReference,
+} from "./settings-files.ts";
 import { fieldsOf, share } from "./shared.ts";
-import { literal, renderPlace, secretDeclarations } from "./text.ts";
+import { renderPlace, secretDeclarations } from "./text.ts";
 import { volumeDeclarations } from "./volume.ts";
 
 export function composeFile(layout: Layout): Yaml {
@@ -23,16 +30,22 @@ export function composeFile(layout: Layout): Yaml {
     ),
     ...(front === undefined ? [] : [front.service]),
   ];
-  const { blocks, services } = share(withDataCheck(all, layout));
+  const { blocks, services } = share(withLabels(withDataCheck(all, layout), deployment));
+  const texts = [milvusSettings(deployment), front?.configuration].flatMap((one) => one ?? []);
   const sections = {
     services: section(services),
     networks: section(networkDeclarations(layout)),
     volumes: section(volumeDeclarations(layout)),
     configs: section(configs(layout, front)),
-    secrets: section(secretDeclarations(deployment)),
+    secrets: section(usesComposeSecrets(deployment) ? secretDeclarations(deployment) : undefined),
   };
   const name = renderPlace(projectOf(deployment));
-  return new Map<string, Yaml>([["name", name], ...blocks, ...fieldsOf(sections)]);
+  return new Map<string, Yaml>([
+    ["name", name],
+    ...texts.map(textBlock),
+    ...blocks,
+    ...fieldsOf(sections),
+  ]);
 }
 
 /** Places each job before the first component that waits for it. */
@@ -54,15 +67,16 @@ function withJobs({
 
 /** The top-level `configs`, with inline content. Includes Milvus' configuration file if this version reads one. */
 function configs(layout: Layout, front: ReturnType<typeof balancer>): Yaml {
-  const { components, configuration } = layout.deployment;
-  const { file, settings } = configuration;
+  const { components } = layout.deployment;
+  const settings = milvusSettings(layout.deployment);
   const all = new Map<string, Yaml>();
-  if (file !== undefined)
-    all.set(configName(file), { content: literal(printYaml([nestSettings(settings)])) });
+  if (settings !== undefined)
+    all.set(configName(settings.path), { content: textReference(settings) });
   for (const component of components)
     for (const one of component.files ?? [])
       all.set(configName(one.path), { content: settingsContent(one, component, layout) });
-  if (front !== undefined) all.set(front.name, front.configuration);
+  if (components.some(refusingWords)) all.set(configName(proof.path), { content: proof.text });
+  if (front !== undefined) all.set(front.name, { content: textReference(front.configuration) });
   return nonEmpty(all);
 }
 

@@ -57,6 +57,10 @@ function merge(first: Fields | undefined, second: Fields | undefined): Fields | 
   return first || second ? { ...first, ...second } : undefined;
 }
 
+/** milvus-io/milvus#26717, #27028; deployments/docker/standalone/docker-compose.yml. */
+const seccompReason =
+  'As in the official Compose file: on some hosts, Milvus otherwise exits with "Operation not permitted".';
+
 /** Linux capabilities, privilege escalation and seccomp. */
 export function privileges({
   unconfined,
@@ -67,7 +71,7 @@ export function privileges({
     ...(capabilities === undefined ? [] : ["no-new-privileges:true"]),
   ];
   return {
-    security_opt: flow(options),
+    security_opt: unconfined ? noted(flow(options), { before: seccompReason }) : flow(options),
     cap_drop: capabilities === undefined ? undefined : flow(["ALL"]),
     cap_add: flow(capabilities ?? []),
   };

@@ -5,6 +5,7 @@ import { accessRole, isLoopback, isMilvus, publishedEndpoint } from "../../src/m
 import type { Component, Deployment, Publication } from "../../src/model/schema.ts";
 import { pathWord } from "../../src/text/shell.ts";
 import { type Layout, layOut } from "./layout.ts";
+import { hostPathOf } from "./mounts.ts";
 import { secretFileSource } from "./text.ts";
 
 /** A later build only names what is missing. */
@@ -35,9 +36,11 @@ function variableSteps(layout: Layout, written: Written): readonly string[] {
 }
 
 function fileSteps({ components }: Deployment, written: Written): readonly string[] {
-  const files = components.flatMap(({ secretFiles }) =>
-    secretFiles.map(({ secret, key }) => secretFileSource(secret, key).file),
-  );
+  const files = components.flatMap(({ secretFiles, mounts = [] }) => [
+    ...secretFiles.map(({ secret, key }) => secretFileSource(secret, key).file),
+    // Other paths may be those of the machine that runs the cluster.
+    ...mounts.flatMap((one) => hostPathOf(one) ?? []).filter((path) => path.startsWith(".")),
+  ]);
   const missing = [...new Set(files)].filter((file) => !written.exists(file));
   if (missing.length === 0) return [];
   return [`Create ${missing.map((file) => shown(file, written)).join(", ")}`];

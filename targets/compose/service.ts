@@ -17,8 +17,17 @@ import { contentHash } from "../../src/text/hash.ts";
 import { deploy, healthcheck, list, logging, privileges, scale, waitFor } from "./container.ts";
 import { dataCheckVariables } from "./data-check.ts";
 import type { Layout } from "./layout.ts";
+import { fileMounts, usesComposeSecrets } from "./mounts.ts";
 import { configName, isSplit, ownName, serviceName, serviceNames } from "./names.ts";
 import { directPorts, serviceNetworks } from "./network.ts";
+import { proxyExceptions } from "./proxy.ts";
+import {
+  milvusSettings,
+  proof,
+  refusingWords,
+  textVariable,
+  writingWords,
+} from "./settings-files.ts";
 import { type Fields, fieldsOf, type Service } from "./shared.ts";
 import { literal, type Member, renderText, secretMounts } from "./text.ts";
 import { mountsToChown, volumes } from "./volume.ts";
@@ -55,6 +64,7 @@ function memberService(
   const name = serviceName(component, member);
   const reader = { name, number: member };
   const runsAlways = component.schedule === undefined;
+  const settings = isMilvus(component) ? milvusSettings(layout.deployment) : undefined;
   return fieldsOf({
     image: literal(component.image),
     profiles: runsAlways ? undefined : noted([component.name], { flow: true }),
@@ -65,12 +75,16 @@ function memberService(
       ? (restartOf(layout.deployment) ?? component.restart)
       : noted("no", { quote: true }),
     ...privileges(component),
-    entrypoint: texts(component.entrypoint, reader, layout),
-    command: texts(component.command, reader, layout),
+    entrypoint: refusingWords(component) ?? texts(component.entrypoint, reader, layout),
+    command: texts([...writingWords(settings), ...(component.command ?? [])], reader, layout),
     environment: environment(
       [...component.variables, ...dataCheckVariables(component, layout)],
       reader,
       layout,
+      [
+        ...proxyExceptions(component, layout),
+        ...(settings === undefined ? [] : [textVariable(settings)]),
+      ],
     ),
     configs: nonEmpty(
       settingsPaths(component, layout).map((path) => ({
@@ -79,8 +93,11 @@ function memberService(
       })),
     ),
     labels: configurationLabel(component, layout),
-    secrets: secretMounts(component),
-    volumes: volumes(component, member, layout),
+    secrets: usesComposeSecrets(layout.deployment) ? secretMounts(component) : undefined,
+    volumes: nonEmpty([
+      ...volumes(component, member, layout),
+      ...fileMounts(component, layout.deployment),
+    ]),
     ports: directPorts(component, layout),
     networks: serviceNetworks(component, layout),
     depends_on: runsAlways ? dependsOn(startedWith(component, layout), layout, owner) : undefined,
@@ -106,6 +123,7 @@ function configurationLabel(component: Component, layout: Layout): Yaml {
 function settingsPaths(component: Component, { deployment }: Layout): readonly string[] {
   const { file } = deployment.configuration;
   const own = (component.files ?? []).map(({ path }) => path);
+  if (refusingWords(component) !== undefined) own.push(proof.path);
   return isMilvus(component) && file !== undefined ? [file, ...own] : own;
 }
 
@@ -131,7 +149,7 @@ export function jobService(job: Job, layout: Layout): Service {
       restart: noted("no", { quote: true }),
       ...privileges({ ...component, unconfined: false }),
       command: texts(job.command, reader, layout),
-      environment: environment(job.variables, reader, layout),
+      environment: environment(job.variables, reader, layout, proxyExceptions(component, layout)),
       networks: noted(layout.attachments.networksOf.get(job.component) ?? [], { flow: true }),
       depends_on: dependsOn([job.name], layout),
       logging: logging(component.logging),
@@ -182,12 +200,19 @@ function waitedFor(
 }
 
 function texts(all: readonly Template[] | undefined, reader: Member, layout: Layout): Yaml {
-  return all === undefined ? undefined : list(all.map((text) => renderText(text, reader, layout)));
+  return all?.length ? list(all.map((text) => renderText(text, reader, layout))) : undefined;
 }
 
-function environment(variables: readonly Variable[], reader: Member, layout: Layout): Yaml {
-  if (variables.length === 0) return undefined;
-  return new Map(variables.map(({ name, value }) => [name, renderText(value, reader, layout)]));
+function environment(
+  variables: readonly Variable[],
+  reader: Member,
+  layout: Layout,
+  added: readonly (readonly [string, Yaml])[],
+): Yaml {
+  const own = variables.map(
+    ({ name, value }) => [name, renderText(value, reader, layout)] as const,
+  );
+  return nonEmpty(new Map<string, Yaml>([...own, ...added]));
 }
 
 /** Runs once to make data folders writable for an image that does not run as root. */

@@ -40,9 +40,40 @@ export function share(all: readonly Service[]): Shared {
     blocks.set(`x-${group}`, noted(merged.block, { gap: true }));
     for (const [at, name] of names.entries()) services.set(name, merged.services[at]);
   }
+  const common = shareDefaults(services);
   for (const { name, before } of all)
     services.set(name, noted(services.get(name), { gap: true, ...(before && { before }) }));
-  return { blocks, services };
+  return { blocks: new Map([...common, ...blocks]), services };
+}
+
+/** Fields that say how a container is run, not what it runs. */
+const defaultKeys = [
+  "restart",
+  "security_opt",
+  "cap_drop",
+  "cap_add",
+  "stop_grace_period",
+  "logging",
+];
+
+/**
+ * Makes `x-defaults` for the services outside a group. A group's block does not merge it: parsers limit aliases inside
+ * aliases, and would take a large cluster for an attack.
+ */
+function shareDefaults(services: Map<string, Yaml>): Fields {
+  const single = [...services].filter(
+    (entry): entry is [string, Map<string, Yaml>] =>
+      entry[1] instanceof Map && entry[1].has("logging"),
+  );
+  const merged = split(
+    "defaults",
+    single.map(([, fields]) => fields),
+    new Map(),
+    defaultKeys,
+  );
+  if (merged === undefined) return new Map();
+  for (const [at, [name]] of single.entries()) services.set(name, merged.services[at]);
+  return new Map([["x-defaults", noted(merged.block, { gap: true })]]);
 }
 
 interface Merged {
@@ -73,9 +104,10 @@ function split(
   name: string,
   services: readonly Fields[],
   given: Fields = new Map(),
+  keys: Iterable<string> = services[0]?.keys() ?? [],
 ): Merged | undefined {
   const block = new Map<string, Yaml>();
-  for (const key of services[0]?.keys() ?? []) {
+  for (const key of keys) {
     const value = given.get(key) ?? mostFrequent(services.map((service) => service.get(key)));
     if (value !== undefined) block.set(key, value);
   }

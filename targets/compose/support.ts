@@ -12,6 +12,7 @@ import {
 } from "../../src/model/target-settings.ts";
 import { rolesOutside } from "./attachment.ts";
 import type { Layout } from "./layout.ts";
+import { hostPathOf } from "./mounts.ts";
 import { isDockerName, serviceNames } from "./names.ts";
 import { summary } from "./summary.ts";
 import { isValidDefault } from "./text.ts";
@@ -27,6 +28,7 @@ export function checkSupport(input: Resolved, layout: Layout): readonly Diagnost
   checkJoinedRoles(layout, limits);
   checkAliases(layout, limits);
   checkPlaces(layout, limits);
+  checkMounts(layout, limits);
   const uses = environmentUses(
     layout.deployment,
     "compose",
@@ -77,7 +79,10 @@ const losses: readonly Loss[] = [
 ];
 
 /** Reports settings that Compose ignores, but only if the user wrote them. */
-function checkLosses({ deployment }: Layout, { dropped, ignored, isWritten }: ComposeLimits): void {
+function checkLosses(
+  { deployment, attachments }: Layout,
+  { dropped, ignored, isWritten }: ComposeLimits,
+): void {
   // In a program that is also for Kubernetes, these settings have a purpose.
   const isShared = Object.keys(deployment.targets).some(isKubernetes);
   for (const { variant, help, path, isLost, isMinor } of losses) {
@@ -91,6 +96,9 @@ function checkLosses({ deployment }: Layout, { dropped, ignored, isWritten }: Co
     const report = isShared || isMinor ? ignored : dropped;
     if (places.length > 0) report(variant, places, { components }, isShared ? undefined : help);
   }
+  const balancer = ["targets", "compose", "balancer"] as const;
+  // A standalone may inherit the setting from a parent that it shares with a distributed cluster.
+  if (isWritten(balancer) && attachments.served.length === 0) ignored("noBalancer", balancer, {});
   if (isShared) return;
   const remove = "Remove it: it is for a Prometheus on Kubernetes.";
   const from = ["monitoring", "namespace"] as const;
@@ -237,4 +245,24 @@ function checkPlaces({ deployment }: Layout, { dropped, unsupported }: ComposeLi
           "`external` takes the name of a volume. Remove it for a folder.",
         );
   }
+}
+
+function checkMounts({ deployment }: Layout, { dropped, unsupported }: ComposeLimits): void {
+  for (const { name, mounts = [] } of deployment.components)
+    for (const one of mounts)
+      if (hostPathOf(one) === undefined && one.object !== undefined)
+        unsupported(
+          "configMap",
+          ["components", name, "mounts", one.path],
+          { name: one.object.name },
+          'Add `from "./PATH"` to the block of `mount`.',
+        );
+  // Only a warning: such a folder may hold the data of a cluster that runs.
+  for (const { path, sources } of dataSettingsOf(deployment))
+    for (const { base } of sources) {
+      const [suffix] = /:[zZ]$/.exec(typeof base === "string" ? base : (base.default ?? "")) ?? [];
+      const choice = suffix === ":Z" ? "private" : "shared";
+      const help = `Remove it, and add \`selinux ${choice}\`. If the folder has data, \`build\` prints how to move it.`;
+      if (suffix !== undefined) dropped("label", path, { suffix }, help);
+    }
 }

@@ -20,10 +20,10 @@ export function placesOf({ name }: Component, { deployment }: Layout): readonly 
   return dataPlacesOf(deployment).filter(({ component }) => component.name === name);
 }
 
-export function volumes(component: Component, member: number, layout: Layout): Yaml {
+export function volumes(component: Component, member: number, layout: Layout): readonly Yaml[] {
   const own = placesOf(component, layout).filter((place) => place.member === member);
   const record = [...recordPlaces(component, layout)].map(([path, place]) => mount(place, path));
-  return nonEmpty([
+  return [
     ...own.map((place) => {
       const target = literal(place.volume.path);
       return isAnonymous(component)
@@ -31,7 +31,7 @@ export function volumes(component: Component, member: number, layout: Layout): Y
         : mount(place, target);
     }),
     ...record,
-  ]);
+  ];
 }
 
 /**

@@ -24,6 +24,7 @@ const codes = defineCodes({
       images: message`the chart uses one image for all Milvus roles, so ${"component"} cannot use ${"image"}`,
       keys: message`the chart needs the keys "accesskey" and "secretkey" in Secret ${"secret"}`,
       text: message`this value of ${"what"} needs quotes in YAML, but the chart omits them`,
+      mount: message`chart ${"chart"} cannot give ${"component"} a mount of its own at "${"path"}"`,
       certificate: message`chart ${"chart"} does not mount the certificate in ${"component"}`,
       release: message`with release "${"release"}", Kubernetes gives all pods variables that start with "MINIO_"`,
       length: message`the release name is too long: "${"name"}" exceeds ${"most"} characters`,

@@ -112,9 +112,23 @@ const common = [
   maybe(logging, 6),
 ];
 
+const mount: Choice<Owner> = fc
+  .constantFrom("configmap", "secret")
+  .map((kind) => ({ component }: Owner) => [
+    withBlock(
+      "mount",
+      [quoted(`/own/${component}`)],
+      [entry("from", quoted("./own")), entry(kind, "own")],
+    ),
+  ]);
+
 /** Settings of a role. One with `gpu` gets no `image`, because it needs an image for GPUs. */
 export const roleSettings: Choice<Owner> = fc
-  .tuple(all(size, maybe(disk, 5), ...common), maybe(gpu, 8), maybe(milvusImage, 8))
+  .tuple(
+    all(size, maybe(disk, 5), ...common, maybe(mount, 6)),
+    maybe(gpu, 8),
+    maybe(milvusImage, 8),
+  )
   .map(([draw, drawGpu, drawImage]) => (owner: Owner) => {
     const processors = drawGpu(owner);
     return [...draw(owner), ...(processors.length > 0 ? processors : drawImage(owner))];

@@ -163,7 +163,19 @@ const restart: Choice<Company> = fc
   .constantFrom("always", "unless-stopped", "on-failure", "no")
   .map((word) => () => [entry("restart", word)]);
 
-const composeSettings = [project, data, join, restart].map((choice) => maybe(choice, 2));
+const selinux: Choice<Company> = fc
+  .constantFrom("shared", "private", "off")
+  .map((word) => () => [entry("selinux", word)]);
+
+const balancer: Choice<Company> = fc.constant(({ mode }) =>
+  mode === "distributed"
+    ? [withBlock("balancer", [], [entry("image", quoted("haproxy:3.0.26-alpine"))])]
+    : [],
+);
+
+const composeSettings = [project, data, join, restart, selinux, balancer].map((choice) =>
+  maybe(choice, 2),
+);
 
 const service: Choice<Company> = fc
   .constantFrom(["cluster-ip"], ["load-balancer"], ["node-port", "30530"])

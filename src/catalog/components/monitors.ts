@@ -26,6 +26,8 @@ interface Server {
   readonly memoryBytes: number;
   readonly diskBytes?: number;
   readonly ready: string;
+  /** As in the Dockerfile of the image. */
+  readonly entrypoint: string;
   readonly user: NonNullable<PlannedComponent["user"]>;
   readonly process: (
     context: ClusterContext,
@@ -42,8 +44,16 @@ function server({ name, memoryBytes, diskBytes, ready, user, ...own }: Server): 
     source: own.source,
   });
   const check = { kind: "http", path: ready, port } as const;
-  // The images have wget, but no curl.
-  const command = ["wget", "-q", "-O", "/dev/null", `http://127.0.0.1:${port}${ready}`];
+  // The images have wget, but no curl. BusyBox's wget ignores `no_proxy`, so `-Y off` turns proxies off.
+  const command = [
+    "wget",
+    "-q",
+    "-Y",
+    "off",
+    "-O",
+    "/dev/null",
+    `http://127.0.0.1:${port}${ready}`,
+  ];
   return {
     ...consoleDefaults,
     name,
@@ -58,6 +68,7 @@ function server({ name, memoryBytes, diskBytes, ready, user, ...own }: Server): 
         image,
         user,
         capabilities: [],
+        imageEntrypoint: [own.entrypoint],
         endpoints: [tcpEndpoint("web", port, "http")],
         health: health(
           { ready: check, inside: { kind: "exec", command }, alive: { kind: "tcp", port } },
@@ -84,6 +95,7 @@ export const prometheus = server({
   source: "prometheus.io/docs/prometheus/latest: storage, configuration",
   memoryBytes: 2 * gibibyte,
   diskBytes: 10 * gibibyte,
+  entrypoint: "/bin/prometheus",
   ready: "/-/ready",
   user: nobody,
   process: (context, image) => ({
@@ -186,6 +198,7 @@ export const grafana = server({
   source:
     "grafana.com/docs/grafana/latest: administration/provisioning, setup-grafana/configure-grafana",
   memoryBytes: 512 * mebibyte,
+  entrypoint: "/run.sh",
   ready: "/api/health",
   // The user's group is root, which may write to the folders of the image.
   user: { uid: 472, gid: 0 },
@@ -253,6 +266,7 @@ export const alertmanager = server({
   summary: "Alertmanager, which sends alerts",
   source: "prometheus.io/docs/alerting/latest/configuration",
   memoryBytes: 128 * mebibyte,
+  entrypoint: "/bin/alertmanager",
   ready: "/-/ready",
   user: nobody,
   process: ({ monitor }) => ({

@@ -14,6 +14,7 @@ export const sharedCodes = defineCodes({
       devices: message`Kubernetes cannot select the GPUs of ${"component"} by device ID`,
       join: message`Kubernetes cannot join the Docker network ${"network"}`,
       logging: message`Kubernetes ignores the size and number of log files, because nodes rotate logs`,
+      mount: message`Kubernetes cannot mount a path of your machine at "${"path"}"`,
       mtu: message`Kubernetes ignores the MTU of network ${"network"}`,
       plain: message`most Ingress controllers need TLS for gRPC, but this Ingress has none`,
       environment: message`manifests cannot read the environment variable ${"variable"}`,

@@ -3,6 +3,7 @@ import type { Deployment } from "../../model/schema.ts";
 import { copyName, restoreLines } from "../drill.ts";
 import { allowedLines, noticeLines } from "../header.ts";
 import type { Layout } from "./layout.ts";
+import { mountLines } from "./mounts.ts";
 
 /** A header line for formats that cannot check at startup whether Milvus finds its data. */
 export const changeLine =
@@ -15,6 +16,7 @@ export function instructions(layout: Layout, what = "pods"): readonly string[] {
   return [
     ...options.pullSecrets.flatMap((name) => loginLines(name, namespace)),
     ...secretLines(deployment, namespace),
+    ...mountLines(deployment.components, namespace),
     ...noticeLines(deployment),
     ...allowedLines(deployment),
     ...backupLines(layout),

@@ -7,6 +7,7 @@ import { dockerNetworksOf } from "../../model/target-settings.ts";
 import { createLimits, environmentUses } from "../support.ts";
 import { type SharedLimits, sharedCodes } from "./codes.ts";
 import type { Layout } from "./layout.ts";
+import { checkMounts } from "./mounts.ts";
 import { isAbout, type KubernetesObject } from "./objects.ts";
 import { isServiceName } from "./services.ts";
 import { checkAccess } from "./support-access.ts";
@@ -31,6 +32,7 @@ export function checkShared(
   const help = 'Write the value itself, or use `secret "NAME"` for a password or key.';
   for (const { variable, at } of environmentUses(deployment, target, input))
     limits.unsupported("environment", at, { variable }, help);
+  checkMounts(deployment, limits);
   checkAccess(layout, limits);
   checkStorageClasses(layout, limits);
   checkLabels(layout, limits);

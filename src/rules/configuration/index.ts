@@ -1,6 +1,7 @@
 export { configInVariable } from "./config-in-variable.ts";
 export { configValueOutOfRange } from "./config-value-out-of-range.ts";
 export { conflictingConfigKeys } from "./conflicting-config-keys.ts";
+export { conflictingMount } from "./conflicting-mount.ts";
 export { conflictingVariable } from "./conflicting-variable.ts";
 export { deprecatedConfigKey } from "./deprecated-config-key.ts";
 export { etcdFlagConflict } from "./etcd-flag-conflict.ts";

@@ -22,12 +22,20 @@ export function targetBlock(draft: Draft, plain: Deployment): Maybe {
   return statement("target compose", undefined, [
     project !== undefined && statement(`project ${project}`, view.place.project?.at),
     ...plain.components.map((component) => data(draft, component, plain)),
+    !draft.isCheck && selinux(carried),
     ...(draft.isCheck ? [] : [...networks(draft, carried), ...aliases(view, plain)]),
     !draft.isCheck &&
       restart?.at &&
       restart.text !== "unless-stopped" &&
       fixedSetting(draft, "restart", restart),
   ]);
+}
+
+/** One setting labels all folders. It is `private` if a folder has `Z`, because a file with it also has `z`. */
+function selinux(services: readonly Workload[]): Maybe {
+  const labelled = services.flatMap(({ mounts }) => mounts.filter(({ label }) => label));
+  const first = labelled.find(({ label }) => label === "Z") ?? labelled[0];
+  return first && statement(`selinux ${first.label === "Z" ? "private" : "shared"}`, first.at);
 }
 
 /** Our own `backend` is internal, which would cut off an application in the file's network of that name. */
@@ -145,6 +153,10 @@ function networks(draft: Draft, services: readonly Workload[]): Maybe[] {
     );
     const names = new Set(dialled.map(({ service }) => service.component));
     if (names.size === 0) return undefined;
+    // A role other than the proxy can only join together with all others.
+    const roles = services.flatMap((one) => (one.product === "milvus" ? one.component : []));
+    if (roles.some((role) => names.has(role) && role !== clientRole(draft.view)))
+      for (const role of roles) names.add(role);
     const members = statement(
       `members ${dialled.length === services.length ? "all" : [...names].join(", ")}`,
     );

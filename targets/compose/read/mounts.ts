@@ -38,13 +38,20 @@ interface LongMount {
   readonly source: Value | undefined;
   readonly target: Value | undefined;
   readonly isReadOnly: boolean | undefined;
+  readonly label?: string | undefined;
 }
 
 function longMount(node: YamlNode, project: Project): LongMount {
   const text = textAt(node);
   if (text === undefined) {
     const [source, target] = [valueAt(project, node, "source"), valueAt(project, node, "target")];
-    return { type: textAt(node, "type"), source, target, isReadOnly: flagAt(node, "read_only") };
+    return {
+      type: textAt(node, "type"),
+      source,
+      target,
+      isReadOnly: flagAt(node, "read_only"),
+      label: textAt(node, "bind", "selinux"),
+    };
   }
   let parts = splitAtColons(text);
   // One variable can hold both sides.
@@ -55,18 +62,25 @@ function longMount(node: YamlNode, project: Project): LongMount {
     interpolate(part, node.at, project.environment),
   );
   if (target === undefined) return { source: undefined, target: source, isReadOnly: false };
-  return { source, target, isReadOnly: currentText(mode).split(",").includes("ro") };
+  const modes = currentText(mode).split(",");
+  const label = modes.find((one) => one === "z" || one === "Z");
+  return { source, target, isReadOnly: modes.includes("ro"), label };
 }
 
 function volumeMount(node: YamlNode, project: Project): Mount {
-  const { type, source, target, isReadOnly } = longMount(node, project);
+  const { type, source, target, isReadOnly, label } = longMount(node, project);
   const common = { path: currentText(target), isReadOnly, at: node.at };
   if (source === undefined || type === "tmpfs")
     return { ...common, kind: "none", source: known("") };
   const key = currentText(source);
   // `docker compose config --no-interpolate` calls a path that starts with a variable a volume.
   if (type === "bind" || !/^\w[\w.-]*$/.test(key))
-    return { ...common, kind: "folder", source: hostPath(source, baseOf(project, node)) };
+    return {
+      ...common,
+      ...(label && { label }),
+      kind: "folder",
+      source: hostPath(source, baseOf(project, node)),
+    };
   const { name, isExternal } = declared(project, "volumes", key);
   const volume = get(project.root, "volumes", key);
   if (textAt(volume, "driver_opts", "type") === "tmpfs")

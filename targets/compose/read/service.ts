@@ -1,4 +1,5 @@
 /** Reads one Compose service. */
+
 import { parseDuration } from "../../../src/model/quantity.ts";
 import { identify, splitWords, withoutScript } from "../../../src/read/cluster/commands.ts";
 import { withoutCheck, withoutCheckSettings } from "../../../src/read/cluster/data-check.ts";
@@ -13,6 +14,7 @@ import {
 } from "../../../src/read/node.ts";
 import { amountOf, type Cause, currentText, known, type Value } from "../../../src/read/value.ts";
 import type { Network, Port, Resources, Variable, Wait, Workload } from "../../../src/read/view.ts";
+import { withoutAdditions, withoutSettingsScript } from "./additions.ts";
 import { bytesOf, definitionOf } from "./definition.ts";
 import { hostPath, mountsOf } from "./mounts.ts";
 import { baseOf, declared, loadFile, type Project, valueAt } from "./project.ts";
@@ -27,9 +29,10 @@ export const readFields: ReadonlySet<string> = new Set(
 export function readService(name: string, node: YamlNode, project: Project): Workload {
   const value = (...path: readonly string[]) => valueAt(project, node, ...path);
   const image = value("image");
-  const written = withoutCheck(
+  const whole = withoutCheck(
     ["entrypoint", "command"].flatMap((key) => wordsOf(get(node, key), project)),
   );
+  const written = withoutSettingsScript(whole);
   const stated = project.given.scripts?.get(name);
   const command = stated ? withoutScript(written) : written;
   const policy = get(node, "deploy", "restart_policy");
@@ -88,7 +91,14 @@ export function readService(name: string, node: YamlNode, project: Project): Wor
     countAt: replicas?.at,
     image,
     command,
-    ...withoutCheckSettings({ variables: variablesOf(name, node, project), mounts }),
+    ...withoutCheckSettings({
+      variables: withoutAdditions(
+        variablesOf(name, node, project),
+        written !== whole,
+        identity.product === "milvus",
+      ),
+      mounts,
+    }),
     ports: itemsAt(node, "ports").flatMap((one) => portsOf(one, project)),
     limits: { ...resourcesOf(node, project, "limits"), gpu: gpusOf(node) },
     requests: resourcesOf(node, project, "reservations"),

@@ -118,7 +118,7 @@ test("two secrets never share a variable, and a written name is never used for a
       ],
     }),
   );
-  const names = Object.values<string>(services.one.environment).map((text) => text.slice(2, -17));
+  const names = [..."ABCD"].map((name) => services.one.environment[name].slice(2, -17));
   expect(names).toEqual(["A_B_C_2", "A_B_C_3", "A_B_C", "A_B_C_2"]);
 });
 

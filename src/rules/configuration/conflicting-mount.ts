@@ -1,0 +1,61 @@
+import type { Component } from "../../model/schema.ts";
+import { remove } from "../fixes.ts";
+import { milvusComponents } from "../queries.ts";
+import { defineRule, message } from "../rule.ts";
+
+/** Milvus' program and its defaults (build/docker/milvus/ubuntu22.04/Dockerfile). */
+const ofImage = ["/milvus/bin/milvus", "/milvus/lib", "/milvus/configs/milvus.yaml"];
+const settingsFile = /^\/milvus\/configs\/(?:milvus|default|user)\.yaml$/;
+
+export const conflictingMount = defineRule({
+  code: "conflicting-mount",
+  severity: "error",
+  summary: "a `mount` hides files that Milvus needs",
+  why: "Milvus would start without its data, its certificates or the settings of the program.",
+  help: 'Mount it at a path of its own, such as "/milvus/dicts".',
+  source: "docs.docker.com/engine/storage/bind-mounts, bind-mounting over existing data",
+  messages: {
+    hides: message`a mount at "${"path"}" collides with "${"other"}"`,
+    settings: message`"${"path"}" would set keys that milvusc cannot check`,
+  },
+  examples: {
+    wrong: 'standalone { mount "/milvus/configs" { from "./configs" } }',
+    right: 'standalone { mount "/milvus/dicts" { from "./dicts" } }',
+  },
+  check({ deployment, report }) {
+    for (const component of milvusComponents(deployment))
+      for (const { path } of component.mounts ?? []) {
+        const at = ["components", component.name, "mounts", path] as const;
+        const fixes = [remove("the setting")];
+        const other = collisionOf(path, component);
+        if (settingsFile.test(path))
+          report("settings", {
+            at,
+            params: { path },
+            why: "The file could move the data or open ports, and no rule would see that.",
+            help: 'Write `config file "FILE"` into the cluster in place of this `mount`.',
+          });
+        else if (other !== undefined) report("hides", { at, params: { path, other }, fixes });
+      }
+  },
+  yaml: { via: "never", reason: "It is about the setting `mount`." },
+});
+
+/** Nothing can be mounted below a read-only folder, and a mount below the data folder hides a part of the data. */
+function collisionOf(
+  path: string,
+  { volumes, secretFiles, mounts = [] }: Component,
+): string | undefined {
+  const isWithin = (inner: string, outer: string): boolean => `${inner}/`.startsWith(`${outer}/`);
+  const folders = [
+    "/var/lib/milvus",
+    "/data-check",
+    ...volumes.map((one) => one.path),
+    ...secretFiles.map((one) => one.path.slice(0, one.path.lastIndexOf("/"))),
+  ];
+  return (
+    ofImage.find((one) => isWithin(one, path)) ??
+    folders.find((one) => isWithin(one, path) || isWithin(path, one)) ??
+    mounts.map((one) => one.path).find((one) => one !== path && isWithin(path, one))
+  );
+}

@@ -1,0 +1,40 @@
+/**
+ * Docker gives every container the HTTP proxy of its client's settings, and Podman that of the shell. A proxy cannot
+ * reach the containers, so each service names what it reaches directly.
+ */
+import { noted, type Yaml } from "../../src/emit/artifact.ts";
+import type { Component } from "../../src/model/schema.ts";
+import type { Layout } from "./layout.ts";
+import { serviceNames } from "./names.ts";
+
+/** Docker's and Podman's networks are in these ranges. Milvus connects to its roles, and to itself, by address. */
+const privateRanges = ["10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16"];
+
+/** Go reads `NO_PROXY` first, and curl `no_proxy`. A component with proxy variables of its own gets none. */
+export function proxyExceptions(component: Component, layout: Layout): readonly [string, Yaml][] {
+  if (component.variables.some(({ name }) => /^(?:https?|no)_proxy$/i.test(name))) return [];
+  const isStore = layout.deployment.dependencies.some(
+    ({ product }) => product === component.product,
+  );
+  const hosts = isStore ? "*" : directHosts(component, layout).join(",");
+  const upper = isStore
+    ? hosts
+    : noted(hosts, { before: "Not through an HTTP proxy that Docker may set:" });
+  return [
+    ["NO_PROXY", upper],
+    ["no_proxy", hosts],
+  ];
+}
+
+/** The same for all Milvus roles, so that a new role restarts no other. The user's own exceptions follow. */
+function directHosts(own: Component, { deployment }: Layout): readonly string[] {
+  const { components, connections } = deployment;
+  const group = components.filter(({ product }) => product === own.product).map(({ name }) => name);
+  const called = components.filter(
+    ({ name }) =>
+      !group.includes(name) &&
+      connections.some(({ from, to }) => to === name && group.includes(from)),
+  );
+  const names = called.flatMap((one) => [one.name, ...serviceNames(one), ...one.aliases]);
+  return [...new Set(["localhost", ...names, ...privateRanges]), `\${NO_PROXY:-}`];
+}
