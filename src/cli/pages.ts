@@ -12,6 +12,7 @@ import dataCheck from "../../docs/data-check.md?raw";
 import doctor from "../../docs/doctor.md?raw";
 import editors from "../../docs/editors.md?raw";
 import existingDeployments from "../../docs/existing-deployments.md?raw";
+import glossary from "../../docs/glossary.md?raw";
 import helm from "../../docs/helm.md?raw";
 import hooksAndCi from "../../docs/hooks-and-ci.md?raw";
 import install from "../../docs/install.md?raw";
@@ -27,6 +28,7 @@ import reference from "../../docs/reference.md?raw";
 import rules from "../../docs/rules.md?raw";
 import targets from "../../docs/targets.md?raw";
 import troubleshooting from "../../docs/troubleshooting.md?raw";
+import tutorial from "../../docs/tutorial.md?raw";
 import upgrades from "../../docs/upgrades.md?raw";
 import verification from "../../docs/verification.md?raw";
 
@@ -44,6 +46,7 @@ export const pages: Readonly<Record<string, string>> = {
   doctor,
   editors,
   "existing-deployments": existingDeployments,
+  glossary,
   helm,
   "hooks-and-ci": hooksAndCi,
   install,
@@ -59,6 +62,7 @@ export const pages: Readonly<Record<string, string>> = {
   rules,
   targets,
   troubleshooting,
+  tutorial,
   upgrades,
   verification,
 };

@@ -1,0 +1,21 @@
+/** The steps of the tutorial that need no Docker print what the page shows. `UPDATE=1` rewrites the page's output. */
+import { rmSync } from "node:fs";
+import { afterAll, expect, test } from "vitest";
+import { show, steps, Terminal } from "./tutorial.ts";
+
+const terminal = new Terminal();
+afterAll(() => rmSync(terminal.home, { recursive: true, force: true }));
+
+/** The page leaves out the long script that moves data. */
+const shortened = (output) => output.replace(/^\(set -e\n.*?^\)$/ms, "(set -e\n…\n)");
+
+test("the tutorial shows real output", async () => {
+  const failed = [];
+  for (const { index, script, shown = "" } of steps.filter(({ isLive }) => !isLive)) {
+    const { isGood, output } = await terminal.paste(script);
+    if (!isGood) failed.push(output);
+    if (process.env.UPDATE !== "1") expect(shortened(output), script).toBe(shown);
+    else if (output !== "") show(index, shortened(output));
+  }
+  expect(failed).toEqual([expect.stringMatching(/^error\[data-left-behind\]/)]);
+}, 120_000);

@@ -1,0 +1,45 @@
+/** The steps of docs/tutorial.md: each block of commands, with the output that the page shows below it. */
+import { mkdirSync, mkdtempSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { program } from "../support/built.ts";
+import { command } from "../support/command.ts";
+
+const path = join(import.meta.dirname, "../../docs/tutorial.md");
+const step = /```sh\n(.*?)```\n(?:\n```text\n(.*?)```\n)?/gs;
+
+export const steps = [...readFileSync(path, "utf8").matchAll(step)].map(
+  ([, script, shown], index) => ({
+    index,
+    script,
+    shown,
+    isLive: /^(?:docker |sh backup|python3 |\.venv|milvusc doctor)/m.test(script),
+  }),
+);
+
+/** Replaces the output that the page shows for one step. */
+export function show(index: number, output: string): void {
+  let at = 0;
+  const page = readFileSync(path, "utf8").replace(step, (whole, script) =>
+    at++ === index ? `\`\`\`sh\n${script}\`\`\`\n\n\`\`\`text\n${output}\`\`\`\n` : whole,
+  );
+  writeFileSync(path, page);
+}
+
+/** A terminal in an empty folder, into which a reader pastes one block after the other. */
+export class Terminal {
+  readonly home = mkdtempSync(join(tmpdir(), "milvusc-tutorial-"));
+
+  constructor() {
+    mkdirSync(join(this.home, "bin"));
+    symlinkSync(program, join(this.home, "bin/milvusc"));
+    writeFileSync(join(this.home, "cwd"), this.home);
+  }
+
+  /** Stops at the first command that fails. The output has standard error too. */
+  paste(script: string) {
+    const start = `exec 2>&1; set -e; home=$PWD; export PATH="$home/bin:$PATH" NO_COLOR=1 LC_ALL=C.UTF-8
+      cd "$(cat cwd)"; trap 'pwd >"$home/cwd"' EXIT`;
+    return command(["bash", "-c", `${start}\n${script}`], { cwd: this.home, timeoutSeconds: 900 });
+  }
+}

@@ -1,0 +1,67 @@
+/** Pastes the whole tutorial. `UPDATE=1` rewrites the output of its steps that need Docker. */
+import { afterAll, expect, test } from "vitest";
+import { stableVersion } from "../../src/catalog/version.ts";
+import { show, steps, Terminal } from "../docs/tutorial.ts";
+import { milvusVersion, withClusters } from "./smoke.ts";
+
+const prepare = process.env.MILVUSC_LIVE_PREPARE ?? ":";
+const python = process.env.MILVUSC_LIVE_PYTHON ?? "python3";
+const project = "manual-books";
+
+/** What differs in the program, so that the test runs beside a reader's cluster and with each Milvus line. */
+const inProgram = [
+  ["127.0.0.1:19530", "127.0.0.1:21800"],
+  [`milvus ${stableVersion}`, `milvus ${milvusVersion}`],
+  [
+    "storage woodpecker",
+    /^2\.[2-5]\./.test(milvusVersion) ? "storage rocksmq" : "storage woodpecker",
+  ],
+];
+
+function adapted(script) {
+  const edits = inProgram.map(([from, to]) => `-e 's/${from}/${to}/'`).join(" ");
+  return inProgram
+    .reduce((text, [from, to]) => text.replaceAll(from, to), script)
+    .replaceAll("books", project)
+    .replace("milvusc init", `$&; sed -i.old ${edits} cluster.mvs`)
+    .replace("docker compose up", `${prepare} compose.yaml >/dev/null; $&`)
+    .replace(".venv/bin/python", `${python} -W ignore`);
+}
+
+/** The output as a reader would have it, without Docker's progress. */
+const asShown = (output, home) =>
+  output
+    .replace(/^ *(?:Container|Network|Volume) .*\n/gm, "")
+    .replaceAll(home, "/home/you")
+    .replaceAll(project, "books")
+    .replace(/_\d{8}_\d{6}/g, "_20261224_093000");
+
+/** Versions, times and counts differ between runs. */
+const steady = (output) => output.replace(/ on Docker .*/, "").replace(/\d+ \w+ ago|\d+/g, "N");
+
+await withClusters(() => {
+  const terminal = new Terminal();
+  afterAll(
+    () =>
+      terminal.paste(`docker compose -p ${project} down -v --timeout 1; rm -rf "${terminal.home}"`),
+    300_000,
+  );
+
+  test(
+    "a reader gets to the end by pasting",
+    async () => {
+      for (const { index, script, shown, isLive } of steps) {
+        // The client is installed already.
+        if (script.includes("pip install")) continue;
+        const { isGood, output } = await terminal.paste(adapted(script));
+        const mustFail = /project library|stop minio/.test(script);
+        expect(isGood, script + output).toBe(!mustFail);
+        if (!isLive || shown === undefined) continue;
+        const seen = asShown(output, terminal.home);
+        if (process.env.UPDATE === "1") show(index, seen);
+        else expect(steady(seen), script).toBe(steady(shown));
+      }
+    },
+    30 * 60_000,
+  );
+});
