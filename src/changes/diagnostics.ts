@@ -25,7 +25,7 @@ export const changeCodes = defineCodes({
   "changed-meaning": {
     severity: "error",
     summary:
-      "the files in the folder are from the first release of milvusc, which gave the program another meaning",
+      "the files in the folder are from milvusc 0.1, which gave the program another meaning",
     background:
       "Its defaults for members, sizes, disks and the operator's data names were different. `allow` accepts the new " +
       "meaning, but not a loss of data.",
@@ -36,7 +36,7 @@ export const changeCodes = defineCodes({
     },
     examples: {
       wrong:
-        "// The first release built this before, for helm.\ncluster a standalone < milvus 2.6.27 >",
+        "// Release 0.1 built this before, for helm.\ncluster a standalone < milvus 2.6.27 >",
       right:
         "cluster a standalone < milvus 2.6.27; storage etcd { disk 5Gi }, minio { disk 10Gi } >",
     },

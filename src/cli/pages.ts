@@ -23,6 +23,7 @@ import movingData from "../../docs/moving-data.md?raw";
 import offline from "../../docs/offline.md?raw";
 import operator from "../../docs/operator.md?raw";
 import ownSettings from "../../docs/own-settings.md?raw";
+import podman from "../../docs/podman.md?raw";
 import production from "../../docs/production.md?raw";
 import reference from "../../docs/reference.md?raw";
 import rules from "../../docs/rules.md?raw";
@@ -57,6 +58,7 @@ export const pages: Readonly<Record<string, string>> = {
   offline,
   operator,
   "own-settings": ownSettings,
+  podman,
   production,
   reference,
   rules,
