@@ -24,19 +24,17 @@ export const changeCodes = defineCodes({
   },
   "changed-meaning": {
     severity: "error",
-    summary:
-      "the files in the folder are from milvusc 0.1, which gave the program another meaning",
+    summary: "the files in the folder are from milvusc 0.1, which gave the program another meaning",
     background:
       "Its defaults for members, sizes, disks and the operator's data names were different. `allow` accepts the new " +
       "meaning, but not a loss of data.",
     help: "Build again with --fix.",
-    source: "milvusc explain changes",
+    source: "milvusc explain compatibility",
     messages: {
       found: message`cluster ${"cluster"} meant something else to the milvusc that wrote the old files`,
     },
     examples: {
-      wrong:
-        "// Release 0.1 built this before, for helm.\ncluster a standalone < milvus 2.6.27 >",
+      wrong: "// Release 0.1 built this before, for helm.\ncluster a standalone < milvus 2.6.27 >",
       right:
         "cluster a standalone < milvus 2.6.27; storage etcd { disk 5Gi }, minio { disk 10Gi } >",
     },

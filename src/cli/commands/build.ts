@@ -72,7 +72,7 @@ export const build: Command = {
   examples: {
     "write compose.yaml, or update it without losing data":
       "milvusc build cluster.mvs --target compose --out .",
-    "deploy to Kubernetes; the comments at the top of the output list the preparations":
+    "try it on Kubernetes; without --out, nothing stops a change that loses data":
       "milvusc build cluster.mvs --target k8s | kubectl apply -f -",
     "write all clusters of a file": "milvusc build cluster.mvs --target compose --out deploy",
     "check in CI that the committed files are up to date":
