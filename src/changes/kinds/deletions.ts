@@ -31,8 +31,7 @@ const unprotectedClaims = defineChange({
   summary: "claims no longer outlive what uses them",
   why: "Nothing is deleted now. Later, a deletion or a rename takes the data with it.",
   help: "Keep the old setting, unless the data may be lost.",
-  source:
-    "zilliztech/milvus-operator pkg/controllers/milvus.go; kubernetes.io/docs/concepts/workloads/controllers/statefulset",
+  source: "zilliztech/milvus-operator pkg/controllers/milvus.go; kubernetes.io/docs, StatefulSet",
   example: {
     target: "operator",
     before: `{ ${resource}, spec: {} }`,

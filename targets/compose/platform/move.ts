@@ -177,7 +177,8 @@ const placeHelpers: Commands = [
   "}",
   "copy() {",
   '  [ "$1" != "$2" ] || return 0',
-  `  [ -z "$(docker ps -q --filter volume="$1")" ] || ${refuse("Another project still uses the data. Check the name of the project.")}`,
+  '  [ -z "$(docker ps -q --filter volume="$1")" ] ||',
+  `    ${refuse("Another project still uses the data. Check the name of the project.")}`,
   `  tool 'cp -a /old/. /new/; sync -f /new' -v "$1":/old:ro -v "$2":/new`,
   "}",
 ];
