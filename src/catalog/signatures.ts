@@ -28,7 +28,8 @@ const rows: Readonly<Record<string, readonly Row[]>> = {
     ["milvus", "session keepalive channel closed", seen, "2.3"],
     ["milvus", "confirm the lease is expired", milvus(50156, 50752), "2.6"],
     ["milvus", "etcdserver: request timed out", milvus(50156, 50752), "2.6"],
-    ["milvus", "requested lease not found", milvus(44116), "2.6"],
+    ["milvus", "requested lease not found", milvus(26846, 44116), "2.6"],
+    ["milvus", "disconnected from etcd", milvus(26846, 31175)],
   ],
   "slow-etcd-disk": [
     ["milvus", "Slow etcd operation", milvus(50156, 50752), "2.6"],
@@ -41,21 +42,16 @@ const rows: Readonly<Record<string, readonly Row[]>> = {
     ["server", "failed to open database", seen],
     ["milvus", "Corruption: ", milvus(26303), "2.2"],
   ],
-  "locked-data": [
-    ["milvus", "While lock file", milvus(25182, 41367), "2.2 to 2.5"],
-    ["etcd", "db file is flocked by another process", "etcd-io/etcd server/etcdserver/backend.go"],
-  ],
+  "locked-data": [["milvus", "While lock file", milvus(25182, 41367), "2.2 to 2.5"]],
   "full-disk": [
     ["server", "Storage backend has reached its minimum free drive threshold", seen, "2.3"],
-    ["server", "no space left on device", milvus(16606)],
-    ["engine", "no space left on device", milvus(24889)],
+    ["server", "no space left on device", "golang/go syscall"],
+    ["engine", "no space left on device", "golang/go syscall"],
   ],
   "refused-store-login": [
     ["milvus", "The request signature we calculated does not match", seen, "2.3"],
     ["milvus", "The Access Key Id you provided does not exist", seen, "2.3"],
-    ["milvus", "SignatureDoesNotMatch", "Amazon S3, error responses"],
-    ["milvus", "InvalidAccessKeyId", "Amazon S3, error responses"],
-    ["milvus", "Access Denied", "minio/minio cmd/api-errors.go"],
+    ["milvus", "Access Denied.", "milvus-io/milvus-docs#2247"],
     ["milvus", "etcdserver: authentication failed", "etcd-io/etcd api/v3rpc/rpctypes/error.go"],
     ["milvus", "etcdserver: user name is empty", "etcd-io/etcd api/v3rpc/rpctypes/error.go"],
   ],
@@ -64,30 +60,36 @@ const rows: Readonly<Record<string, readonly Row[]>> = {
     ["milvus", "S3 API Requests must be made to API port", seen, "2.3"],
     ["milvus", "The specified bucket is not valid", seen, "2.3"],
     ["milvus", "Client sent an HTTP request to an HTTPS server", "golang/go net/http/server.go"],
-    ["milvus", "x509: certificate", "golang/go crypto/x509/verify.go"],
+    ["milvus", "x509: certificate", "golang/go crypto/x509"],
     ["milvus", "Endpoint url cannot have fully qualified paths", "zilliztech/milvus-operator#504"],
     ["milvus", "too many colons in address", "zilliztech/milvus-operator#504"],
   ],
   "unreachable-store": [
     ["milvus", "dial tcp: lookup", seen, "2.3"],
-    ["milvus", "connect: connection refused", "golang/go net/dial.go"],
-    ["milvus", "connect: no route to host", "golang/go net/dial.go"],
-    ["milvus", "connect: network is unreachable", "golang/go net/dial.go"],
-    ["milvus", "i/o timeout", "golang/go net/net.go"],
+    ["milvus", "connect: connection refused", "zilliztech/woodpecker#216"],
+    ["milvus", "connect: no route to host", "golang/go syscall"],
+    ["milvus", "connect: network is unreachable", "golang/go syscall"],
+    ["milvus", "i/o timeout", "zilliztech/milvus-helm#289", "2.6"],
     ["milvus", "retrying of unary invoker failed", seen, "2.3"],
-    ["milvus", "Failed to resolve '", "confluentinc/librdkafka src/rdkafka_broker.c"],
     ["milvus", "data check: waiting for", "milvusc explain data-check"],
   ],
   "missing-objects": [
     ["milvus", "The specified key does not exist", milvus(16997, 17146)],
     ["milvus", "NoSuchKey", milvus(29691), "2.3"],
-    ["milvus", "The specified bucket does not exist", "minio/minio cmd/api-errors.go"],
   ],
   "skewed-clock": [
     ["milvus", "difference between the request time and the", "minio/minio cmd/api-errors.go"],
   ],
   "refused-conditional-writes": [
     ["milvus", "CheckIfConditionWriteSupport failed", "zilliztech/woodpecker#54", "2.6"],
+  ],
+  "unwritable-log": [
+    ["milvus", "storage is not writable", milvus(44116, 44851), "2.6"],
+    ["milvus", "time tick long delay", milvus(43356), "2.6"],
+  ],
+  "refused-version": [
+    ["milvus", "session version check failure", milvus(50694), "2.6"],
+    ["milvus", "old session exists", milvus(42602, 44205), "2.6"],
   ],
   "full-queue": [["milvus", "backlog quota exceeded", milvus(21276, 38030), "2.2, 2.3"]],
   "exhausted-memory": [
@@ -112,7 +114,7 @@ const rows: Readonly<Record<string, readonly Row[]>> = {
   ],
   "rejected-setting": [
     ["milvus", "panic: mq type", seen, "2.3"],
-    ["milvus", "yaml: line ", "go-yaml/yaml decode.go"],
+
     ["etcd", "flag provided but not defined", "golang/go flag/flag.go"],
     ["etcd", "failed to verify flags", "etcd-io/etcd server/etcdmain/etcd.go"],
     ["etcd", "conflicting environment variable", "etcd-io/etcd pkg/flags/flag.go"],
@@ -136,12 +138,9 @@ const rows: Readonly<Record<string, readonly Row[]>> = {
   ],
   "occupied-host-port": [
     ["engine", "port is already allocated", seen],
-    ["engine", "address already in use", seen],
+    ["engine", "address already in use", "golang/go syscall"],
   ],
-  "unreachable-milvus": [
-    ["client", "Fail connecting to server on", "langgenius/dify#8725"],
-    ["client", "No connection established", "milvus-io/milvus-sdk-node, through grpc/grpc-node"],
-  ],
+  "unreachable-milvus": [["client", "Fail connecting to server on", "langgenius/dify#8725"]],
 };
 
 export const signatures: readonly Signature[] = Object.entries(rows).flatMap(([code, own]) =>

@@ -38,7 +38,7 @@ const stackLine =
 const longestText = 400;
 const mostGroups = 2000;
 /** How many entries are kept of each level and of each signature: the latest. */
-const kept = { signature: 3, fatal: 4, error: 10, warning: 4 };
+const kept = { signature: 3, check: 12, fatal: 4, error: 10, warning: 4 };
 
 /** An application's log is none of our business, so `isClient` keeps only its failures to reach Milvus. */
 export function createDigest(isClient: boolean): Digest {
@@ -92,13 +92,15 @@ function shortened(body: string, wanted: RegExp): string {
   if (text.length <= longestText) return text;
   const from = Math.max(0, text.search(wanted) - longestText / 2);
   // Whole words only, because the part of a password would not be recognized and removed.
-  const part = text.slice(from, from + longestText).replace(/\s\S*$/, "");
-  return `${from === 0 ? part : part.replace(/^\S*\s/, "… ")} …`;
+  const rest = text.slice(from);
+  const part =
+    rest.length > longestText ? `${rest.slice(0, longestText).replace(/\s\S*$/, "")} …` : rest;
+  return from === 0 ? part : part.replace(/^\S*\s/, "… ");
 }
 
 function keepLatest(groups: Map<string, LogEntry>): void {
   const kindOf = ([, { text, level }]: readonly [string, LogEntry]): string =>
-    ofServers.exec(text)?.[0] ?? level;
+    ofServers.exec(text)?.[0] ?? (text.startsWith("data check: ") ? "check" : level);
   for (const [kind, entries] of groupBy(groups, kindOf)) {
     const count = Object.hasOwn(kept, kind) ? kept[kind as keyof typeof kept] : kept.signature;
     for (const [key] of entries.slice(0, -count)) groups.delete(key);

@@ -79,6 +79,7 @@ const Container = z.object({
   restarts: number,
   createdAt: number,
   startedAt: maybe(number),
+  readyAt: maybe(number),
   /** These three are about its last end, also if it runs again. */
   endedAt: maybe(number),
   exitCode: maybe(number),

@@ -22,7 +22,7 @@ export const hiddenDefault = "HIDDEN_DEFAULT";
 /** Wider than `isSecretName`: here, hiding too much costs little. */
 const secretEnd =
   "(?:pass(?:word|wd|phrase)?|pwd?|secret|token|salt|credentials?(?:json)?|root_?user|_key|" +
-  "(?:secret|access|api|private|account)-?key(?:_?id)?)";
+  "(?:secret|access|api|private|account)[_-]?key(?:_?id)?)";
 const secretName = new RegExp(`${secretEnd}$`, "i");
 /** `NAME=`, `NAME: `, `"NAME":"`, the default in `${NAME:-`, and Kubernetes' `value:` on the next line. */
 const sign = String.raw`\\?["']?(?:=|: +|:-|:(?=\\?")|\s+value: +)\\?["']?(?:\$\{\w+:?-)?`;
@@ -165,20 +165,23 @@ function createHider(
   return (text) =>
     text
       .replace(known, (found) => wordFor(bySpelling.get(found) as string))
-      .replace(assigned, (_, before: string, value: string) => before + wordFor(value))
+      .replace(
+        assigned,
+        (_, before: string, value: string) => before + wordFor(value.replaceAll("$$", "$")),
+      )
       .replace(inAddress, (_, before: string, value: string) => before + wordFor(value))
       .replace(privateKey, (key) => key.replace(/\S+/g, "HIDDEN"));
 }
 
 /** As it is, and as Compose, YAML, JSON and URLs escape it. */
 function spellingsOf(secret: string): readonly string[] {
-  return [
-    secret,
-    secret.replaceAll("$", "$$$$"),
-    secret.replaceAll("'", "''"),
-    JSON.stringify(secret).slice(1, -1),
-    encodeURIComponent(secret.replace(/\p{Cs}/gu, "")),
-  ];
+  const quoted = [secret, secret.replaceAll("$", "$$$$")].flatMap((one) => [
+    one,
+    one.replaceAll("'", "''"),
+    JSON.stringify(one).slice(1, -1),
+  ]);
+  const inDotenv = assignment("", secret).slice(2, -1);
+  return [...quoted, inDotenv, encodeURIComponent(secret.replace(/\p{Cs}/gu, ""))];
 }
 
 function mapTexts(value: unknown, change: (text: string) => string): unknown {

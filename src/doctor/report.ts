@@ -58,7 +58,10 @@ function verdict({ status, diagnostics, notLookedAt }: Diagnosis): string {
   }
 }
 
-/** The JSON of `check`, with further keys. */
-export function renderReportJson({ diagnostics, ...rest }: Diagnosis): string {
-  return `${JSON.stringify({ version: 1, ...rest, ...JSON.parse(renderJson(diagnostics)) }, null, 2)}\n`;
+/** The JSON of `check` with further keys, and with causes first where `check` sorts by line. */
+export function renderReportJson(diagnosis: Diagnosis): string {
+  const diagnostics = diagnosis.diagnostics.flatMap(
+    (one) => JSON.parse(renderJson([one])).diagnostics,
+  );
+  return `${JSON.stringify({ version: 1, ...diagnosis, diagnostics }, null, 2)}\n`;
 }

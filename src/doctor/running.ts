@@ -40,17 +40,15 @@ export function runningView(
   const written = [...(file?.workloads ?? []), ...(file?.neighbours ?? [])];
   const byService = groupBy(seen.containers ?? [], ({ service }) => service);
   // Tasks and the application are taken to be as the file says: only the cluster is compared.
-  const assumed = written.filter(
-    (one) =>
-      one.isTask ||
-      one.count === 0 ||
-      (one.product === undefined && !file?.workloads.includes(one)),
-  );
-  const services = new Map(assumed.map(({ name, node }) => [name, node?.value]));
-  for (const [name, all] of byService) {
-    const workload = written.find((one) => one.name === name);
-    if (workload === undefined || !assumed.includes(workload))
-      services.set(name, serviceOf(all, workload, around));
+  const isAssumed = (one: Workload): boolean =>
+    one.isTask === true ||
+    one.count === 0 ||
+    (!file?.workloads.includes(one) && (one.product ?? "milvus") === "milvus");
+  const services = new Map<string, unknown>();
+  for (const name of new Set([...written.map((one) => one.name), ...byService.keys()])) {
+    const [workload, all] = [written.find((one) => one.name === name), byService.get(name)];
+    if (workload && isAssumed(workload)) services.set(name, workload.node?.value);
+    else if (all) services.set(name, serviceOf(all, workload, around));
   }
   const document = {
     ...root,

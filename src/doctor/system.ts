@@ -1,6 +1,6 @@
 /** `System`: observations and views put together, as the doctor's rules read them. */
 import { productOf } from "../catalog/products.ts";
-import { identify } from "../read/cluster/commands.ts";
+import { identify, roleOf } from "../read/cluster/commands.ts";
 import { known } from "../read/value.ts";
 import type { Store, View, Workload } from "../read/view.ts";
 import type { Container, Observations } from "./observations.ts";
@@ -43,6 +43,11 @@ export function identityOf({
   const words = command.map((word) => known(word));
   const { product, component } = identify(service, { image: known(image), command: words });
   if (isTask) return { product: undefined, component: service, role: "task" };
+  // People also use Milvus' image for `sleep` or `curl`.
+  const isOtherUse =
+    words.length > 0 && !roleOf(words) && !/\.sh\b|\/milvus\//.test(command.join(" "));
+  if (product === "milvus" && isOtherUse)
+    return { product: undefined, component: service, role: "other" };
   if (product === "milvus") return { product, component, role: "milvus" };
   const kind = product === "zookeeper" ? "queue" : productOf(product ?? "")?.kind;
   const isStore = kind === "metadata" || kind === "objects" || kind === "queue";
@@ -66,9 +71,17 @@ export function systemOf(
     );
     const role = workload?.isTask ? "task" : identity.role;
     const condition = conditionOf(container, role, seen.at);
-    return { ...container, ...identity, role, workload, condition };
+    return { ...container, ...identity, role, workload, condition, log: logOf(container, seen.at) };
   });
   return { ...seen, file, running, members, neighbours: all.filter((one) => !isMember(one)) };
+}
+
+/** The data check says once what it waits for. That holds until it logs something else. */
+function logOf({ log, lastLines, state }: Container, now: number): Container["log"] {
+  return log?.flatMap((entry) => {
+    if (!entry.text.startsWith("data check: waiting for")) return entry;
+    return state === "running" && entry.text === lastLines?.at(-1) ? { ...entry, last: now } : [];
+  });
 }
 
 function conditionOf(container: Container, role: Member["role"], now: number): Member["condition"] {

@@ -10,7 +10,15 @@ import { describe, logged, loggedByUnready, namesOf, type Sighting, stateOf } fr
 import { apply, compose, isKubernetes, tool } from "../remedies.ts";
 import { defineSystemRule, findingOf, lineOf, message } from "../rule.ts";
 import { proxyVariable } from "../running.ts";
-import { isStore, type Member, milvusOf, nameOf, type System, storeOf } from "../system.ts";
+import {
+  identityOf,
+  isStore,
+  type Member,
+  milvusOf,
+  nameOf,
+  type System,
+  storeOf,
+} from "../system.ts";
 
 export const clashingService = defineSystemRule({
   code: "clashing-service",
@@ -217,10 +225,10 @@ export const unreachableStore = defineSystemRule({
           : first.condition !== "ready" && (own.length > 0 || first.condition !== "starting"));
       // A store that starts does not answer yet, and Milvus needs some seconds to try again.
       const isSettled = servers.every(
-        ({ condition, startedAt = 0 }) =>
+        ({ condition, startedAt = 0, readyAt = startedAt }) =>
           condition !== "starting" &&
           condition !== "waiting" &&
-          own.some(({ entry }) => entry.last > startedAt + 20),
+          own.some(({ entry }) => entry.last > readyAt + 20),
       );
       const isLasting = own.some(({ member, entry }) =>
         member.condition === "ready"
@@ -229,10 +237,18 @@ export const unreachableStore = defineSystemRule({
       );
       if (!isProven && !(isSettled && isLasting)) continue;
       const setting = addressKeys[kind].map((key) => system.file?.settings.get(key)).find(Boolean);
+      const unused = system.neighbours.find((one) => identityOf(one).role === kind);
       const apart = isProven && store?.placement === "deployed" ? servers[0] : undefined;
       report("unreachable", {
         at: (apart && lineOf(apart, "networks")) ?? setting?.value.at ?? lineOf(first),
-        seen: [...(why ? [why] : []), stateOf(first, system), ...describe(own, system)],
+        seen: [
+          ...(why ? [why] : []),
+          ...(unused
+            ? [`the project has the service ${unused.service}, which Milvus does not dial`]
+            : []),
+          stateOf(first, system),
+          ...describe(own, system),
+        ],
         help: isKubernetes(system)
           ? "Check the address, that its Service has endpoints, and that no NetworkPolicy blocks the way."
           : undefined,

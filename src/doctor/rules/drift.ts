@@ -1,38 +1,11 @@
-/** Rules that compare what runs with the files, by the ranks of `milvusc diff`. */
-import { platform } from "../../../targets/compose/platform/platform.ts";
-import { compareViews } from "../../changes/compare.ts";
 import type { Change } from "../../changes/kind.ts";
 import { contentsOf } from "../../changes/stores.ts";
 import { groupBy, listed } from "../../text/lists.ts";
-import { once } from "../../text/once.ts";
 import { shellWord } from "../../text/shell.ts";
+import { changesOf } from "../changes.ts";
 import { compose } from "../remedies.ts";
 import { defineSystemRule, message } from "../rule.ts";
 import type { System } from "../system.ts";
-
-/** Doubts are listed as not looked at, and `unset-variable` reports what is required. */
-const notDrift = ["unknown-data", "missing-secret", "variable-place"];
-
-/** What applying the files would do to the containers. */
-const changesOf = once(({ running, file, members }: System): readonly Change[] => {
-  if (running?.mode === undefined || file?.mode === undefined) return [];
-  const lacking = file.workloads.filter(
-    ({ name }) => !members.some(({ service }) => service === name),
-  );
-  // Without its container, nothing tells where a store was. `stopped-container` reports it.
-  const isIncomplete = running.stores.some(
-    (store, index) =>
-      store.placement === "external" &&
-      lacking.some(
-        ({ name }) =>
-          file.stores[index]?.workloads.includes(name) &&
-          store.addresses.some(({ text }) => text.startsWith(`${name}:`)),
-      ),
-  );
-  if (isIncomplete) return [];
-  const { changes } = compareViews({ ...running, others: file.others }, file, platform);
-  return changes.filter(({ code }) => !notDrift.includes(code));
-});
 
 function lineFor({ at, object }: Change, { file }: System): Change["at"] {
   return at?.source.text

@@ -4,6 +4,7 @@ import { etcdOption } from "../../read/cluster/commands.ts";
 import { shellWord } from "../../text/shell.ts";
 import {
   describe,
+  hasRestarted,
   logged,
   loggedBeforeRestart,
   loggedByUnready,
@@ -123,7 +124,7 @@ export const etcdQuotaExceeded = defineSystemRule({
 function syncText(servers: readonly Member[]): readonly string[] {
   return servers.flatMap((one) => {
     const { syncs, slowSyncs } = one.etcd ?? {};
-    return syncs
+    return slowSyncs
       ? `${slowSyncs} of ${syncs} disk writes of ${nameOf(one)} took longer than 128 ms`
       : [];
   });
@@ -154,7 +155,11 @@ export const stalledEtcd = defineSystemRule({
       loggedBeforeRestart(system, "stalled-etcd"),
     ];
     const all = now.length > 0 ? now : past;
-    const members = all.map(({ member }) => member);
+    // From 2.6 on, Milvus has an exit code for a lost lease.
+    const ended = milvusOf(system).filter(
+      (one) => one.exitCode === 80 && (isUnwell(one) || hasRestarted(one, system)),
+    );
+    const members = [...new Set([...all.map(({ member }) => member), ...ended])];
     const [first] = members;
     if (first === undefined) return;
     const servers = serversOf(system);

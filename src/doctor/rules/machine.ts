@@ -98,7 +98,7 @@ export const oldEngine = defineSystemRule({
   ],
   why: "Docker before 20.10.10 forbids a system call with which current images start threads.",
   help: "Install a current Docker with its Compose plugin.",
-  source: "moby/moby#42681; docs.docker.com/reference/compose-file/configs",
+  source: "zilliztech/milvus_cli#86; docs.docker.com/reference/compose-file/configs",
   messages: {
     threads: message`${"who"} may not start threads`,
     old: message`${"what"} is older than ${"least"}`,

@@ -173,7 +173,11 @@ export const occupiedHostPort = defineSystemRule({
       const isRefused =
         hasSignature(error, "occupied-host-port", "engine") && error.includes(`:${port}`);
       // A refusal is past if the port is seen to be free.
-      if (!port || !(holder || (isListened ?? isRefused))) continue;
+      const isTaken = isListened ?? isRefused;
+      // While the engine starts a container, it listens for it already.
+      const mayBeOwn =
+        container !== undefined && !isRefused && system.at - (container.endedAt ?? system.at) < 30;
+      if (!port || !(holder || (isTaken && !mayBeOwn))) continue;
       const by = holder
         ? `the container ${holder.name} publishes it`
         : "a program on this machine listens on it";

@@ -180,9 +180,10 @@ export const fullDisk = defineSystemRule({
     if (disk === undefined && sighting === undefined && refused === undefined) return;
     const large = system.members.filter(({ logSize = 0 }) => logSize > 1024 * mebibyte);
     const isNow = full !== undefined || found.length > 0 || refused !== undefined;
+    const owner = sighting?.member ?? refused;
     const name = isOfStore
       ? "the disk of the object store"
-      : `a disk of ${nameOf(sighting?.member ?? refused ?? (system.members[0] as Member))}`;
+      : `a disk of ${owner ? nameOf(owner) : "the cluster"}`;
     report(isNow ? "full" : "low", {
       at: disk?.at,
       seen: [

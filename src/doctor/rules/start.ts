@@ -4,7 +4,7 @@ import { isWithin } from "../../read/paths.ts";
 import { listed } from "../../text/lists.ts";
 import { shellWord } from "../../text/shell.ts";
 import { namesOf as hostNames, milvusAddressesOf, sharesLoopback } from "../clients.ts";
-import { ago, isCurrent, loggedByUnready, stateOf } from "../evidence.ts";
+import { ago, hasSignature, isCurrent, loggedByUnready, stateOf } from "../evidence.ts";
 import type { Container } from "../observations.ts";
 import { apply, compose, logs, tool } from "../remedies.ts";
 import { defineLogRule, defineSystemRule, findingOf, lineOf, message } from "../rule.ts";
@@ -52,6 +52,20 @@ export const missingDeployMode = defineLogRule({
   help: "Add `DEPLOY_MODE: STANDALONE` to the variables of Milvus.",
   source: "milvus-io/milvus#43760",
   message: message`${"who"} lacks DEPLOY_MODE=STANDALONE for its embedded etcd`,
+});
+
+export const refusedVersion = defineLogRule({
+  code: "refused-version",
+  severity: "error",
+  look: loggedByUnready,
+  summary: "Milvus refuses metadata that another version uses, or has used",
+  symptoms: ["Milvus ends at each start after a downgrade or an upgrade"],
+  why: "Milvus does not go back to an older minor version, and 2.6 does not start beside the coordinators of 2.5.",
+  help:
+    "After a downgrade, start the newer version again, or restore a backup. In an upgrade, stop all " +
+    "old coordinators first: `milvusc upgrade` prints the steps.",
+  source: "milvus-io/milvus#50694, milvus-io/milvus#44205",
+  message: message`${"who"} meets another version of Milvus in its metadata`,
 });
 
 export const rejectedSetting = defineLogRule({
@@ -152,12 +166,11 @@ export const unreachableMilvus = defineSystemRule({
     for (const client of clients.filter(({ state }) => state !== "created")) {
       const entry = client.log?.findLast(
         ({ text, last }) =>
-          /connecting to server|No connection/.test(text) &&
+          hasSignature(text, "unreachable-milvus", "client") &&
           last >= (client.startedAt ?? 0) &&
           (client.state !== "running" || last > system.at - 3600),
       );
-      const [, host, port] =
-        /(?:server on|ECONNREFUSED) ([\w.-]+):(\d+)/.exec(entry?.text ?? "") ?? [];
+      const [, host, port] = /server on ([\w.-]+):(\d+)/.exec(entry?.text ?? "") ?? [];
       const written = milvusAddressesOf(client);
       const address =
         written.find((one) => host === undefined || one.host === host) ??

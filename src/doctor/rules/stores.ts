@@ -105,9 +105,7 @@ export const missingObjects = defineLogRule({
   severity: "error",
   mayBeEffect: true,
   look: (system, code) =>
-    logged(system, code).filter(({ entry }) =>
-      /bucket does not|_log\/|index_files/.test(entry.text),
-    ),
+    logged(system, code).filter(({ entry }) => /_log\/|index_files/.test(entry.text)),
   summary: "the metadata names files that the object store does not have",
   symptoms: ["a collection never finishes loading"],
   why: "Milvus has another bucket, prefix or volume than before, or somebody deleted files.",
@@ -180,4 +178,20 @@ export const fullQueue = defineLogRule({
     "consumers with `pulsar-admin topics unsubscribe`.",
   source: "milvus-io/milvus#21276, milvus-io/milvus#38030",
   message: message`Pulsar refuses the messages of ${"who"}`,
+});
+
+export const unwritableLog = defineLogRule({
+  code: "unwritable-log",
+  severity: "error",
+  mayBeEffect: true,
+  // Woodpecker also logs this once when it changes to a new writer.
+  look: (system, code) => logged(system, code).filter(({ entry }) => entry.last - entry.first > 60),
+  summary: "Milvus cannot append to its write-ahead log",
+  symptoms: ["inserts and `create_collection` hang, while searches work"],
+  why: "Woodpecker stops a channel after a write to the object store has failed, and Milvus then refuses writes.",
+  help:
+    "Search the log for `flush one block failed`, which names the store's error. Then restart the " +
+    "standalone or the streaming nodes.",
+  source: "milvus-io/milvus#44851, milvus-io/milvus#43356",
+  message: message`${"who"} cannot write to its message queue`,
 });

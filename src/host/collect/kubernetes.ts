@@ -180,7 +180,13 @@ function selector(all: readonly Pod[], release: string | undefined): (pod: Pod) 
 function withoutSidecars(all: readonly Container[]): readonly Container[] {
   const main =
     all.find((one) => identityOf(one).product !== undefined) ?? all.find(({ pod }) => !pod?.isInit);
-  return all.filter((one) => one === main || one.pod?.isInit || one.state === "restarting");
+  return all.filter(
+    (one) =>
+      one === main ||
+      one.pod?.isInit ||
+      one.state === "restarting" ||
+      /Err|Pull/.test(one.reason ?? ""),
+  );
 }
 
 /** Jobs leave their pods behind. */

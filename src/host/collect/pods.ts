@@ -72,6 +72,7 @@ export interface Pod {
       status: string;
       reason?: string;
       message?: string;
+      lastTransitionTime?: string;
     }[];
     readonly containerStatuses?: readonly Status[];
     readonly initContainerStatuses?: readonly Status[];
@@ -154,6 +155,9 @@ function containerOf(
     restarts: found?.restartCount ?? 0,
     createdAt: timeOf(metadata.creationTimestamp) ?? now,
     startedAt,
+    readyAt: found?.ready
+      ? timeOf(status.conditions?.find(({ type }) => type === "Ready")?.lastTransitionTime)
+      : undefined,
     endedAt: timeOf(end?.finishedAt),
     exitCode: end?.exitCode,
     wasOutOfMemory: end?.reason === "OOMKilled" || undefined,

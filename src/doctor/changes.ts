@@ -1,0 +1,39 @@
+/** Compares the containers with the files, as `milvusc diff` compares two sets of files. */
+import { platform } from "../../targets/compose/platform/platform.ts";
+import { compareViews } from "../changes/compare.ts";
+import type { Change } from "../changes/kind.ts";
+import { once } from "../text/once.ts";
+import type { System } from "./system.ts";
+
+/** Doubts are listed as not looked at, and `unset-variable` reports what is required. */
+const notDrift = ["unknown-data", "missing-secret", "variable-place"];
+
+/** What applying the files would do to the containers. */
+export const changesOf = once(({ running, file, members }: System): readonly Change[] => {
+  if (running?.mode === undefined || file?.mode === undefined) return [];
+  const lacking = file.workloads.filter(
+    ({ name }) => !members.some(({ service }) => service === name),
+  );
+  // Without its container, nothing tells where a store was. `stopped-container` reports it.
+  const isIncomplete = running.stores.some(
+    (store, index) =>
+      store.placement === "external" &&
+      lacking.some(
+        ({ name }) =>
+          file.stores[index]?.workloads.includes(name) &&
+          store.addresses.some(({ text }) => text.startsWith(`${name}:`)),
+      ),
+  );
+  if (isIncomplete) return [];
+  const { changes } = compareViews({ ...running, others: file.others }, file, platform);
+  return changes.filter(({ code }) => !notDrift.includes(code));
+});
+
+/** Whether `up`, now or after an edit, could leave data behind or delete it with its container. */
+export function isUpRisky(system: System): boolean {
+  const disks = system.running?.stores.flatMap((one) => one.disks) ?? [];
+  return (
+    disks.some(({ kind }) => kind === "none") ||
+    changesOf(system).some(({ rank }) => rank === "data")
+  );
+}

@@ -1,0 +1,88 @@
+/** Observations from the live tests, and a Docker that answers from memory. */
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { parseArguments } from "../../src/cli/arguments.ts";
+import { doctor } from "../../src/cli/commands/doctor.ts";
+import { observe } from "../../src/cli/observe.ts";
+import { createMemoryHost } from "../support/memory-host.ts";
+
+const folder = join(import.meta.dirname, "../../fixtures/observations");
+
+/** A name starts with the first finding, or with the status if nothing is wrong. */
+export const savedNames = readdirSync(folder)
+  .map((name) => name.replace(/\.json$/, ""))
+  .sort();
+
+export function savedText(name: string): string {
+  return readFileSync(join(folder, `${name}.json`), "utf8");
+}
+
+const now = Date.parse("2026-03-01T12:00:00Z") / 1000;
+
+export function inspected(
+  service: string,
+  image: string,
+  { env = [], command = [], ...more } = {},
+) {
+  return {
+    Id: Buffer.from(service.padEnd(8)).toString("hex"),
+    Name: `/work-${service}-1`,
+    Image: "sha256:1",
+    Created: "2026-03-01T11:00:00Z",
+    State: { Status: "running", StartedAt: "2026-03-01T11:00:00Z" },
+    Config: {
+      Image: image,
+      Cmd: command,
+      Env: env,
+      Labels: {
+        "com.docker.compose.project": "work",
+        "com.docker.compose.service": service,
+        "com.docker.compose.project.working_dir": "/work",
+      },
+    },
+    NetworkSettings: {
+      Networks: { work_default: { Aliases: [service], IPAddress: "172.18.0.2" } },
+    },
+    ...more,
+  };
+}
+
+/** Observes with a machine whose programs answer by `answer(words)`: a text, JSON, or how the program ended. */
+export async function observeWith(answer, words = [], options = {}) {
+  const calls = [];
+  const machine = {
+    name: "here",
+    now: () => now,
+    flags: () => undefined,
+    pageSize: () => undefined,
+    listeners: () => undefined,
+    spaceAt: () => undefined,
+    statusOf: () => null,
+    realPath: (path) => path,
+    async run(program, given, { onLine }) {
+      calls.push([program, ...given]);
+      const found = answer([program, ...given]) ?? "";
+      if (found.status !== undefined) return { output: "", errors: "", ...found };
+      const output = typeof found === "string" ? found : JSON.stringify(found);
+      for (const line of onLine ? output.split("\n") : []) onLine(line);
+      return { status: 0, output, errors: "" };
+    },
+  };
+  const call = parseArguments(doctor, words, createMemoryHost(options));
+  const seen = await observe(call, machine, { onSubject() {}, onProgress() {} });
+  return { seen, calls };
+}
+
+/** The answers of a Docker with these containers. `logs` has lines by service. */
+export function docker(containers, logs = {}) {
+  return ([program, verb, ...rest]) => {
+    if (program !== "docker") return { status: "missing" };
+    if (verb === "info") return { ServerVersion: "28.2.2" };
+    if (verb === "ps") return containers.map(({ Id }) => Id).join("\n");
+    if (verb === "container") return containers;
+    if (verb === "image") return [{ Id: "sha256:1", Config: {} }];
+    if (verb === "exec" && rest.at(-1).endsWith("/healthz")) return "OK\n200";
+    const service = containers.find(({ Id }) => Id === rest.at(-1))?.Name.split("-")[1];
+    return (logs[service] ?? []).map((line) => `2026-03-01T11:59:50.000000000Z ${line}`).join("\n");
+  };
+}

@@ -1,0 +1,125 @@
+/** `milvusc doctor` on a Kubernetes node that is made for tests: each fault is its first finding. */
+import { afterAll, describe, expect, test } from "vitest";
+import { withOracle } from "../oracles/support.ts";
+import { Cluster } from "./cluster.ts";
+import { expectFirst, expectNoError, password } from "./doctor.ts";
+import { milvusVersion } from "./smoke.ts";
+
+const { MILVUSC_NODE_KUBECONFIG: kubeconfig, MILVUSC_NODE_PREPARE: prepare = ":" } = process.env;
+const name = "doctor-node";
+const program = `cluster ${name} standalone <
+  milvus ${milvusVersion}
+  storage rocksmq, etcd { cpu 100m; memory 512Mi }, minio { credentials secret "keys"; cpu 100m; memory 512Mi }
+  standalone { cpu 500m; memory 2Gi }
+  data-check off
+>
+`;
+
+withOracle(
+  "kubernetes-node",
+  () => (kubeconfig ? { oracle: kubeconfig } : { reason: "MILVUSC_NODE_KUBECONFIG is not set" }),
+  () =>
+    describe("a standalone", { timeout: 900_000 }, () => {
+      process.env.KUBECONFIG = kubeconfig;
+      const cluster = new Cluster(program);
+      const shell = (script: string) =>
+        cluster.shell(`set -e; k() { kubectl --namespace ${name} "$@"; }\n${script}`);
+      // Without the files, as for any installer.
+      const first = (fault: string, seconds = 180) =>
+        expectFirst(cluster, `${fault}.kubernetes`, fault, `bin --namespace ${name}`, seconds);
+      const anew = "k delete pod standalone-0 --grace-period=1 --ignore-not-found";
+      const patch = (path: string, value: unknown) =>
+        shell(
+          `k patch statefulset standalone --type=json -p '${JSON.stringify([{ op: "add", path: `/spec/template/spec/${path}`, value }])}'\n${anew}`,
+        );
+      const undo = () => shell(`k replace -f k8s/statefulset-standalone.yaml\n${anew}`);
+      afterAll(() => shell(`k delete namespace ${name} --wait=false`));
+
+      test("a missing Secret, the start, and a ready cluster", async () => {
+        cluster.write(program);
+        await shell(
+          `milvusc build cluster.mvs --target k8s --out k8s; ${prepare} k8s/*.yaml; k apply -k k8s`,
+        );
+        expect(
+          (await expectFirst(cluster, "absent-secret.kubernetes", "absent-secret", "k8s")).status,
+        ).toBe("failing");
+        await shell(`k create secret generic keys --from-literal=accesskey=shop-user --from-literal=secretkey=${password}
+          k delete pod minio-0 standalone-0 --grace-period=1`);
+        for (let status = ""; status !== "ready"; await shell("sleep 4")) {
+          status = await expectNoError(cluster, "k8s");
+        }
+        expect((await first("ready")).notLookedAt).toEqual([]);
+      });
+
+      test("what a user may not read is not looked at", async () => {
+        await shell(`k create serviceaccount viewer
+          k create role viewer --verb=list --resource=pods
+          k create rolebinding viewer --role=viewer --serviceaccount=${name}:viewer
+          k config view --minify --flatten >viewer
+          kubectl --kubeconfig viewer config set-credentials viewer --token="$(k create token viewer)"
+          kubectl --kubeconfig viewer config set-context --current --user=viewer`);
+        const output = await shell(`KUBECONFIG=viewer milvusc doctor bin --namespace ${name}`);
+        expect(output).toContain("no permission to list events");
+        expect(output).toContain("No problems found in what was looked at");
+      });
+
+      test("a Service named minio", async () => {
+        const { env } = JSON.parse(await shell("k get pod standalone-0 -o json")).spec
+          .containers[0];
+        const plain = env
+          .filter((one: { name: string }) => one.name !== "MINIO_PORT")
+          .map((one: { name: string }) =>
+            one.name === "MINIO_ADDRESS" ? { ...one, value: "minio" } : one,
+          );
+        await patch("containers/0/env", plain);
+        await patch("enableServiceLinks", true);
+        await first("clashing-service");
+        await undo();
+      });
+
+      test.each([
+        ["unschedulable-pod", "containers/0/resources", { requests: { memory: "900Gi" } }],
+        // Never pulled, so that no registry is asked.
+        [
+          "unpullable-image",
+          "containers/0",
+          { name: "extra", image: "milvusdb/milvus:v0.0.0", imagePullPolicy: "Never" },
+        ],
+        ["out-of-memory", "containers/0/resources", { limits: { memory: "24Mi" } }],
+      ])("%s", async (fault, path, value) => {
+        await patch(path, value);
+        await first(fault);
+        await undo();
+      });
+
+      test("a pod is evicted", async () => {
+        await patch("volumes/-", { name: "small", emptyDir: { sizeLimit: "1Mi" } });
+        await patch("containers/0/volumeMounts/-", { name: "small", mountPath: "/small" });
+        await shell(
+          `until k exec standalone-0 -c standalone -- sh -c 'head -c 9000000 /dev/zero >/small/filler'; do sleep 3; done`,
+        );
+        await first("evicted-pod", 400);
+        await undo();
+      });
+
+      test("a claim stays pending", async () => {
+        // No volume has this name.
+        const spec = {
+          accessModes: ["ReadWriteOnce"],
+          storageClassName: "absent",
+          volumeName: "absent",
+          resources: { requests: { storage: "1Gi" } },
+        };
+        const claim = {
+          apiVersion: "v1",
+          kind: "PersistentVolumeClaim",
+          metadata: { name: "extra" },
+          spec,
+        };
+        await shell(`echo '${JSON.stringify(claim)}' | k create -f -`);
+        await patch("volumes/-", { name: "extra", persistentVolumeClaim: { claimName: "extra" } });
+        await patch("containers/0/volumeMounts/-", { name: "extra", mountPath: "/extra" });
+        await first("pending-claim");
+      });
+    }),
+);
