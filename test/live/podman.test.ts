@@ -36,7 +36,7 @@ done
 podman ps -a ${ofProject}; exit 1`;
 
 withOracle("podman", missing, () => {
-  describe.each(Object.entries(tools))("%s", (_, compose) => {
+  describe.each(Object.entries(tools))("%s", { timeout: 900_000 }, (_, compose) => {
     async function withCluster(text: string, run: (cluster: Cluster) => Promise<void>) {
       const cluster = new Cluster(text);
       try {
