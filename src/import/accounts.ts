@@ -32,10 +32,12 @@ function sectionOf(difference: Difference): Section {
 export function accountsOf(all: readonly Difference[]): Accounts {
   const sections = groupBy(all, sectionOf);
   const of = (section: Section) => sections.get(section) ?? [];
+  // A new field without an effect, such as `x-defaults`, is no news.
+  const added = of("added").filter(({ after }) => after?.idle === undefined);
   const covered = of("covered").flatMap((one) => classOf(one) ?? []);
   return {
     changed: [...new Set(covered), ...bySubjects(of("changed"), change).map(lineOf)],
-    added: [...groupBy(bySubjects(of("added"), addition), ([subjects]) => subjects)].flatMap(
+    added: [...groupBy(bySubjects(added, addition), ([subjects]) => subjects)].flatMap(
       ([subjects, items]) =>
         rows(items.map(([, text]) => text)).map((row) => lineOf([subjects, row])),
     ),

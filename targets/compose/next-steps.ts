@@ -14,8 +14,14 @@ export function nextSteps({ deployment }: Resolved, written: Written): readonly 
   const missing = [...variableSteps(layout, written), ...fileSteps(deployment, written)];
   if (!written.isFirst) return missing;
   const enter = written.folder === "." ? "" : `cd ${pathWord(written.folder)} && `;
-  return [...missing, `Start:    ${enter}docker compose up -d --wait`, ...addresses(layout)];
+  const start = `Start:    ${enter}docker compose up -d --wait`;
+  const beside =
+    "          To start it with the Compose file one folder up: milvusc explain application";
+  const hasNeighbour = mainFiles.some((name) => written.exists(`../${name}`));
+  return [...missing, start, ...(hasNeighbour ? [beside] : []), ...addresses(layout)];
 }
+
+const mainFiles = ["compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml"];
 
 /** The variables without which Compose starts nothing. */
 export function requiredVariables({ secretVariables }: Layout): readonly string[] {

@@ -100,6 +100,11 @@ describe("the next steps", () => {
     expect(text).toMatch(/^ {2}Add KEYS_ACCESSKEY, KEYS_SECRETKEY to .env, as in .env.example\n/);
   });
 
+  test("point to the recipe if the folder above has a Compose file", async () => {
+    const text = await steps(local, "milvus", { "compose.yaml": "services: {}" });
+    expect(text).toContain("one folder up: milvusc explain application\n");
+  });
+
   test("say that the default port is open to other machines", async () => {
     expect(await steps("")).toContain(
       "http://127.0.0.1:19530 (other machines can connect too, without a login)\n",

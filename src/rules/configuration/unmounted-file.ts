@@ -32,7 +32,9 @@ export const unmountedFile = defineRule({
     for (const { key, value: path } of readSettings(deployment)) {
       if (!fileKeys.includes(key) || typeof path !== "string" || ofImage.test(path)) continue;
       if (path === "" || path === findKey(deployment.milvusVersion, key)?.key.default) continue;
-      if (roles.every(({ secretFiles }) => secretFiles.some((one) => one.path === path))) continue;
+      const isThere = (one: { path: string }): boolean => `${path}/`.startsWith(`${one.path}/`);
+      if (roles.every(({ secretFiles, mounts = [] }) => [...secretFiles, ...mounts].some(isThere)))
+        continue;
       report("missing", {
         at: ["configuration", key],
         params: { key, path },
