@@ -19,7 +19,10 @@ export function pageNames(): string[] {
 }
 
 export function pageList(): string {
-  const rows = Object.entries(pages).map(([name, text]) => [name, /^# (.*)/.exec(text)?.[1] ?? ""]);
+  const rows = Object.entries(pages).map(([name, text]) => [
+    name,
+    /^# (.*)/m.exec(text)?.[1] ?? "",
+  ]);
   return block("Pages of the manual", table(rows));
 }
 
@@ -30,7 +33,7 @@ export function pageText(word: string): string | undefined {
   if (text === undefined) return undefined;
   const statement = Object.keys(pagesOfStatements).find((one) => pagesOfStatements[one] === name);
   const settings = statement ? `\nAll settings: milvusc explain ${statement}\n` : "";
-  return forTerminal(text) + settings;
+  return forTerminal(text.replace(/^<!--.*-->\s*/, "")) + settings;
 }
 
 /** The last line of a statement's explanation, or "" if no page treats the statement. */

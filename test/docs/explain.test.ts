@@ -11,6 +11,7 @@ const below = (...folders) =>
 const explain = async (...words) => (await milvusc(["explain", ...words])).output;
 
 const names = readdirSync("docs").flatMap((file) => /^(.*)\.md$/.exec(file)?.[1] ?? []);
+const list = explain();
 const source = below("src", "targets", "grammar", "examples");
 
 test("src/cli/pages.ts has each page of docs/", () => {
@@ -20,7 +21,9 @@ test("src/cli/pages.ts has each page of docs/", () => {
 
 test.each(names)("prints %s, with its code unchanged and commands for its links", async (name) => {
   const [page, output] = [read(`docs/${name}.md`), await explain(name)];
-  expect(output).toContain(page.split("\n")[0]);
+  const [heading, title] = /^# (.*)/m.exec(page);
+  expect(output).toContain(heading);
+  expect(await list).toMatch(new RegExp(`\\n  ${name} +${title.split(" ")[0]}`));
   for (const code of page.match(/^```[\s\S]*?^```/gm) ?? []) expect(output).toContain(code);
   expect(output.match(/\]\([\w-]+\.md.*/g)).toBeNull();
 });
