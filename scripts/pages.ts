@@ -3,6 +3,8 @@ import type { Command } from "../src/cli/command.ts";
 import { commands as registry } from "../src/cli/commands/index.ts";
 import { allCodes, type Code } from "../src/codes.ts";
 import { removedCodes, renamedCodes } from "../src/diagnostics/former-codes.ts";
+import { check } from "../src/index.ts";
+import { fileRules, rules } from "../src/rules/index.ts";
 import { groupBy } from "../src/text/lists.ts";
 
 const commands: readonly Command[] = await Promise.all(
@@ -88,13 +90,15 @@ In [YAML files](checking-yaml.md), write \`# milvusc: allow CODE "reason"\`.
 A file does not say which processor or which storage classes a machine has. Milvus needs SSE4.2 or AVX
 (milvus-io/milvus#27552), and fails on arm64 with pages of 64K (milvus-io/milvus#28843).`;
 
-export function rulesPage(): string {
+export async function rulesPage(): Promise<string> {
+  const examples = new Map(await Promise.all(ruleCodes.map(exampleOf)));
   return page([
     rulesIntroduction,
     "## All codes",
     ...[...groupBy(allCodes(), ({ group }) => group)].flatMap(([group, codes]) => [
       `### ${group}`,
       table(["code", "severity", "what is wrong, and why", "source"], codes.map(codeRow)),
+      ...exampleTable(codes, examples),
     ]),
     "## Former codes",
     "`allow` and `explain` accept these too. `check --fix` writes the current name.",
@@ -106,6 +110,33 @@ export function rulesPage(): string {
       ],
     ),
   ]);
+}
+
+const ruleCodes = [...rules, ...fileRules].map(({ code }) => code);
+
+/** The wrong example of a rule, and the message that `check` gives for it. */
+async function exampleOf(name: string): Promise<[code: string, cells: string[]]> {
+  const { wrong, right, yaml, severities } = allCodes().find(({ code }) => code === name) as Code;
+  const source = { name: yaml ? "a.mvs" : "a.yaml", text: wrong };
+  const options =
+    !yaml && severities?.development === "off" ? { environment: "production" as const } : {};
+  const found = (await check([source], options)).find(({ code }) => code === name);
+  // Of a YAML file, only the lines that its right form lacks.
+  const lines = wrong.split("\n").filter((line) => yaml || !right.split("\n").includes(line));
+  const missing = right.split("\n").find((line) => !wrong.includes(line));
+  const shown =
+    lines.length > 0
+      ? `\`${lines.map((line) => line.trim()).join(" ")}\``
+      : `without \`${missing?.trim()}\``;
+  const scope = yaml === undefined ? "only" : "reason" in yaml ? `no. ${yaml.reason}` : "yes";
+  return [name, [`\`${name}\``, shown, found?.message ?? "", scope]];
+}
+
+function exampleTable(codes: readonly Code[], examples: ReadonlyMap<string, string[]>): string[] {
+  const rows = codes.map(({ code }) => examples.get(code)).filter((row) => row !== undefined);
+  return rows.length === 0
+    ? []
+    : [table(["code", "wrong example", "message", "on YAML files"], rows)];
 }
 
 function codeRow({ code, severity, severities: by, summary, why = "", source }: Code): string[] {

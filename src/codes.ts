@@ -29,6 +29,8 @@ export interface Code {
   readonly source: string;
   readonly wrong: string;
   readonly right: string;
+  /** For a rule of programs: its examples for YAML files, or why it does not run on them. */
+  readonly yaml?: { readonly wrong: string; readonly right: string } | { readonly reason: string };
 }
 
 const language = "the language: milvusc explain language";
@@ -92,8 +94,14 @@ function fromGroup([group, table]: Group): Code[] {
   });
 }
 
-function fromRule({ category, examples, ...rule }: ListedRule): Code {
-  return described(rule, category, programOf(examples.wrong), programOf(examples.right));
+function fromRule({ category, examples, yaml, ...rule }: ListedRule): Code {
+  return {
+    ...described(rule, category, programOf(examples.wrong), programOf(examples.right)),
+    yaml:
+      yaml.via === "never"
+        ? { reason: yaml.reason }
+        : { wrong: yamlOf(yaml.examples.wrong), right: yamlOf(yaml.examples.right) },
+  };
 }
 
 function fromFileRule({ yaml: { examples }, ...rule }: FileRule): Code {

@@ -1,6 +1,8 @@
 /** Decides which `allow data-left-behind` accepts a change. One that the old side had already is used up. */
 import { commentLine } from "../emit/yaml.ts";
 import type { Allowance, Deployment } from "../model/schema.ts";
+import { allowsOf, isFor } from "../read/allow.ts";
+import type { View } from "../read/view.ts";
 import { type Snapshot, sourcesOf } from "./files/snapshot.ts";
 import type { Change } from "./kind.ts";
 
@@ -11,17 +13,21 @@ export interface Acceptance {
   readonly allowance?: Allowance;
 }
 
+/** What the old and the new files deploy, as far as they can be read. */
+export type Views = readonly (View | undefined)[];
+
 /** Prefers an `allow` that still counts. */
 export function acceptanceOf(
   change: Change,
   before: Snapshot,
   after: Snapshot,
+  views: Views = [],
 ): Acceptance | undefined {
   if (change.rank !== "data") return undefined;
   const deployment = after.resolved?.deployment;
   const all = deployment
     ? inProgram(change, before, deployment)
-    : inComments(change, before, after);
+    : inComments(change, before, after, views);
   return all.find(({ isUsedUp }) => !isUsedUp) ?? all[0];
 }
 
@@ -65,16 +71,25 @@ export function holdersOf(
   );
 }
 
-const comment = /(?<!\S)#\s*milvusc:\s*allow data-left-behind(?: for (\S+))? "(.+)"/g;
-
-function inComments({ store }: Change, before: Snapshot, after: Snapshot): readonly Acceptance[] {
-  const commentsOf = (one: Snapshot) =>
-    sourcesOf(one).flatMap(({ text }) => [...text.matchAll(comment)]);
-  const old = commentsOf(before);
-  return commentsOf(after)
-    .filter(([, name]) => name === undefined || name === store)
-    .map(([, name, reason = ""]) => ({
+function inComments(
+  { store }: Change,
+  before: Snapshot,
+  after: Snapshot,
+  [old, now]: Views,
+): readonly Acceptance[] {
+  const earlier = allowsOf(old, sourcesOf(before));
+  // A store inside Milvus is named by the service of Milvus too.
+  const holders = now?.stores.find(({ product }) => product === store)?.workloads ?? [];
+  return allowsOf(now, sourcesOf(after))
+    .filter(
+      (allow) =>
+        allow.code === "data-left-behind" &&
+        (isFor(allow, store, now) || holders.includes(allow.name ?? "")),
+    )
+    .map(({ code, name, reason }) => ({
       reason,
-      isUsedUp: old.some((one) => one[1] === name && one[2] === reason),
+      isUsedUp: earlier.some(
+        (one) => one.code === code && one.name === name && one.reason === reason,
+      ),
     }));
 }

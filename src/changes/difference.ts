@@ -2,7 +2,7 @@
 import type { Diagnostic } from "../diagnostics/diagnostic.ts";
 import type { Resolved } from "../model/origins.ts";
 import type { Span } from "../text/source.ts";
-import { acceptanceOf } from "./allow.ts";
+import { acceptanceOf, type Views } from "./allow.ts";
 import { changeOf, compareViews, worstRank } from "./compare.ts";
 import { commonDoubts, harmlessDoubts, type Readable } from "./doubts.ts";
 import { effectOnApplication } from "./files/application.ts";
@@ -126,7 +126,7 @@ async function ofCluster(
   const difference = {
     ...plain,
     rank: worstRank(changes),
-    changes: changes.map((change) => explained(change, before, after)),
+    changes: changes.map((change) => explained(change, before, after, [old.value, now.value])),
     warnings: [
       ...warnings,
       ...settled.map((why) => `the same before and after, but not read: ${why}`),
@@ -170,9 +170,14 @@ function readable(snapshot: Snapshot, view: Side): Readable {
 const usedUp =
   "The `allow` came with an earlier change and is used up. To accept this one, write a new reason.";
 
-function explained(change: Change, before: Snapshot | undefined, after: Snapshot): Change {
+function explained(
+  change: Change,
+  before: Snapshot | undefined,
+  after: Snapshot,
+  views?: Views,
+): Change {
   const { resolved } = after;
-  const acceptance = acceptanceOf(change, before ?? withoutFiles(after), after);
+  const acceptance = acceptanceOf(change, before ?? withoutFiles(after), after, views);
   const help = (resolved && change.advice) ?? change.help;
   return {
     ...change,

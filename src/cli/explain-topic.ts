@@ -4,6 +4,8 @@ import { type Entry, own } from "../../grammar/entry.ts";
 import { environments, roleStatement, statements } from "../../grammar/vocabulary.ts";
 import { isUndeployable, productNames, roleNames } from "../catalog/products.ts";
 import { signatures } from "../catalog/signatures.ts";
+import { changeKinds } from "../changes/compare.ts";
+import type { ChangeKind } from "../changes/kind.ts";
 import { allCodes, type Code } from "../codes.ts";
 import { removedCodes, renamedCodes } from "../diagnostics/former-codes.ts";
 import { wrap } from "../diagnostics/render/style.ts";
@@ -26,7 +28,7 @@ const topics: Readonly<Record<string, readonly [name: string, entry: Entry]>> = 
 };
 
 export function topicNames(): string[] {
-  const codes = [...allCodes(), ...systemRules].map(({ code }) => code);
+  const codes = [...allCodes(), ...changeKinds, ...systemRules].map(({ code }) => code);
   return [...new Set([...Object.keys(topics), ...codes, ...pageNames()])];
 }
 
@@ -46,6 +48,10 @@ export function topicList(): string {
       return block(`Diagnostic codes, ${group}`, table(rows));
     }),
     block(
+      "Kinds of change, diff",
+      table(changeKinds.map(({ code, rank, summary }) => [code, rank, summary])),
+    ),
+    block(
       "Diagnostic codes, doctor",
       table(systemRules.map(({ code, severity, summary }) => [code, String(severity), summary])),
     ),
@@ -59,6 +65,8 @@ export function topicText(words: readonly string[]): string | undefined {
   const [first = "", ...rest] = words;
   const code = allCodes().find((one) => one.code === first);
   if (code !== undefined) return codeText(code);
+  const kind = changeKinds.find((one) => one.code === first);
+  if (kind !== undefined) return changeText(kind);
   const fault = systemRules.find((one) => one.code === first);
   if (fault !== undefined) return faultText(fault);
   const current = renamedCodes.get(first);
@@ -109,7 +117,28 @@ function codeText(code: Code): string {
     code.help ? `Help: ${code.help}` : "",
     block("Wrong", code.wrong.trim().split("\n")),
     block("Right", code.right.trim().split("\n")),
+    ...yamlBlocks(code),
     code.source ? `Source: ${code.source}` : "",
+  ]);
+}
+
+function yamlBlocks({ yaml }: Code): string[] {
+  if (yaml === undefined) return [];
+  if ("reason" in yaml) return [`Not checked in YAML files: ${yaml.reason}`];
+  return [
+    block("Wrong in YAML", yaml.wrong.trim().split("\n")),
+    block("Right in YAML", yaml.right.trim().split("\n")),
+  ];
+}
+
+function changeText({ code, rank, summary, why, help, example, source }: ChangeKind): string {
+  return page([
+    `${code} (rank ${rank}, found by \`milvusc diff\`)\n${summary}`,
+    `Why: ${why}`,
+    help ? `Help: ${help}` : "",
+    block(`Before, for the target ${example.target}`, example.before.trim().split("\n")),
+    block("After", example.after.trim().split("\n")),
+    `Source: ${source}`,
   ]);
 }
 

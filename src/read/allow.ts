@@ -14,9 +14,15 @@ export interface Allow {
   readonly at: Span;
 }
 
-export function allowsOf({ files, workloads, neighbours }: View): readonly Allow[] {
+/** Without a view, as for files that cannot be read, only the given sources count. */
+export function allowsOf(
+  view: View | undefined,
+  given: readonly SourceFile[] = [],
+): readonly Allow[] {
+  const { files = [], workloads = [], neighbours = [] } = view ?? {};
   // A workload can come from an included file.
   const sources = [
+    ...given,
     ...files.map(({ source }) => source),
     ...[...workloads, ...neighbours].map(({ at }) => at.source),
   ];
@@ -24,8 +30,12 @@ export function allowsOf({ files, workloads, neighbours }: View): readonly Allow
 }
 
 /** Whether the `for` of a comment, if it has one, names this component or one of its workloads. */
-export function isFor({ name }: Allow, component: string | undefined, view: View): boolean {
-  const named = [...view.workloads, ...view.neighbours].find((one) => one.name === name);
+export function isFor(
+  { name }: Allow,
+  component: string | undefined,
+  view: View | undefined,
+): boolean {
+  const named = view && [...view.workloads, ...view.neighbours].find((one) => one.name === name);
   return (
     name === undefined ||
     (component !== undefined && [name, named?.component, named?.product].includes(component))

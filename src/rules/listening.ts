@@ -24,7 +24,9 @@ export function servesClients({ component }: Workload): boolean {
 /** Undefined if the files do not tell. */
 export function listeningOf({ view, unread }: Viewed, workload: Workload): Listening | undefined {
   const isHidden = unread.some(
-    (one) => one.workload === workload.name && one.cause?.kind !== "missing",
+    (one) =>
+      one.workload === workload.name &&
+      (one.hides === "all" || one.cause?.kind === "script" || one.cause?.kind === "field"),
   );
   const found = isHidden || workload.isInstalled ? undefined : portsOf(view, workload);
   return found && ![...found.client, ...found.other].some(Number.isNaN) ? found : undefined;

@@ -1,6 +1,7 @@
 /** The examples in `explain`: the wrong one causes its code and no other, the right one has no diagnostics. */
 import { describe, expect, test } from "vitest";
 import { allCodes } from "../../src/codes.ts";
+import { fileRules } from "../../src/rules/index.ts";
 import { milvusc, milvuscOn } from "../support/command-line.ts";
 import { createMemoryHost } from "../support/memory-host.ts";
 
@@ -53,6 +54,9 @@ describe.each(allCodes().map((code) => [code.code, code] as const))("%s", (code,
     expect(about.source).toMatch(/\S/);
     expect(about.summary).toMatch(/^[^\n]+[^.\n]$/);
   });
+
+  // test/rules/yaml.test.ts runs these examples, some of them as production.
+  if (fileRules.some((rule) => rule.code === code)) return;
 
   test("wrong", async () => {
     expect([...new Set(await codesOf(code, about.wrong))]).toEqual([code]);

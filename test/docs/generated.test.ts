@@ -8,7 +8,8 @@ test.each([
   ["docs/commands.md", commandsPage],
   ["docs/rules.md", rulesPage],
   ["docs/troubleshooting.md", troubleshootingPage],
-])("%s is current", (path, page) => {
-  if (process.env.UPDATE === "1") writeFileSync(path, page());
-  expect(readFileSync(path, "utf8"), "`npm run docs` writes it anew").toBe(page());
+])("%s is current", async (path, page) => {
+  const text = await page();
+  if (process.env.UPDATE === "1") writeFileSync(path, text);
+  expect(readFileSync(path, "utf8"), "`npm run docs` writes it anew").toBe(text);
 });

@@ -244,6 +244,7 @@ export const right = {
   ],
   "missing-command": [
     { standalone: ["image: example/milvus:2.6.27", "command:"] },
+    { standalone: [image("1.1.1-cpu-d061621-330cc6"), "command:"] },
     "services:\n  standalone:\n    image: milvusdb/milvus:v2.6.27\n",
   ],
   "invalid-command": [
