@@ -113,7 +113,7 @@ function withBackup(cluster: string): Procedure {
     title:
       "This data cannot be copied directly. Move the collections into a new cluster with a backup:",
     commands: [
-      `# 1. Undo the change. If ${cluster} has no \`backup\`, add one and apply it: \`milvusc explain backup\`.`,
+      `# 1. Undo the change. If ${cluster} has no backup \`to s3\`, add and apply one: \`milvusc explain backup\`.`,
       "# 2. Stop all writes, and make a backup.",
       "# 3. Restore it into a new cluster that has your change. `milvusc explain backups` has the steps.",
     ],
