@@ -26,7 +26,7 @@ const separateServer = {
 };
 
 /** The commands that have a bundle of their own, as src/cli/start.ts expects. */
-const hooks = ["check", "build", "fmt"];
+const hooks = ["check", "build", "fmt", "diff"];
 /** Leaves out all other commands. */
 const only = (command) => ({
   name: "only-one-command",
@@ -93,8 +93,8 @@ function writeTypes(file, written = new Set()) {
 }
 
 /**
- * Escapes all non-ASCII characters, because start.ts reads a bundle as Latin-1, which is faster than UTF-8. esbuild does not escape them in
- * regular expressions.
+ * Escapes all non-ASCII characters, because start.ts reads a bundle as Latin-1, which is faster than UTF-8.
+ * esbuild does not escape them in regular expressions.
  */
 function asciiOnly(text) {
   // biome-ignore lint/suspicious/noControlCharactersInRegex: matches everything except ASCII

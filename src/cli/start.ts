@@ -28,8 +28,8 @@ import { crc32 } from "node:zlib";
 const worthSaving = 50_000;
 
 const [command = "", ...words] = process.argv.slice(2);
-// scripts/build.mjs gives each of these commands a smaller bundle. They run in Git hooks, where each start counts.
-const isHook = ["check", "build", "fmt"].includes(command);
+// scripts/build.mjs gives each of these commands a smaller bundle. They run in Git hooks and CI, again and again.
+const isHook = ["check", "build", "fmt", "diff"].includes(command);
 // Loading a cache takes time for all code in it, so each kind of work has its own.
 const work = isHook
   ? command + (words.some((word) => /\.ya?ml$/i.test(word)) ? "-yaml" : "")

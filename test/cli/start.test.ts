@@ -149,7 +149,7 @@ describe("the cache of compiled code", () => {
   });
 });
 
-test.each(["check", "build", "fmt"])(
+test.each(["check", "build", "fmt", "diff"])(
   "the bundle of %s has no other command, page or example",
   (name) => {
     const [own, whole] = [name, "program"].map((one) =>
