@@ -54,7 +54,7 @@ test("pages are in the package, with those that they link to", () => {
   expect(pages.flatMap((page) => deadLinks(join(installed, page)))).toEqual([]);
 });
 
-test("the program prints the manual by itself, and the bundle for hooks does not carry it", () => {
+test("the program prints the manual by itself, and no other bundle carries it", () => {
   const alone = join(folder, "program.cjs");
   copyFileSync(join(installed, "dist/program.js"), alone);
   const title = "# Upgrading Milvus";
@@ -62,6 +62,6 @@ test("the program prints the manual by itself, and the bundle for hooks does not
     expect(String(execFileSync(process.execPath, [program, "explain", "upgrades"]))).toContain(
       title,
     );
-  for (const file of ["hooks.js", "lsp.js", "api/index.js"])
+  for (const file of ["check.js", "build.js", "fmt.js", "lsp.js", "api/index.js"])
     expect(readFileSync(join(installed, "dist", file), "utf8").includes(title), file).toBe(false);
 });
