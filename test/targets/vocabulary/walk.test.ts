@@ -60,7 +60,8 @@ const samples: readonly Sample[] = [
 /** Helm and the operator also read `target k8s`, so one program serves all three. */
 function targetsOf({ path, subject }: Sample) {
   // Docker's volumes have no size. There, the size of a disk only counts for the rules.
-  if (/(?:disk|max-degree)$/.test(path)) return targets.filter(({ name }) => blocks.includes(name));
+  if (/(?:(?<!node-)disk|max-degree)$/.test(path))
+    return targets.filter(({ name }) => blocks.includes(name));
   const [word, block] = path.split(" ");
   return targets.filter(
     ({ name }) => word !== "target" || name === block || (subject && blocks.includes(name)),
