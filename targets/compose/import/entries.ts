@@ -4,6 +4,7 @@ import { type Path, textOfNode, treeEntries, valuesBelow } from "../../../src/im
 import { type Entry, entryOf, standardOf } from "../../../src/import/ledger.ts";
 import { commandParts, etcdVariable } from "../../../src/import/options.ts";
 import { isConfidential } from "../../../src/import/passwords.ts";
+import { checkPrefix } from "../../../src/model/data-check.ts";
 import { entriesAt, get, itemsAt, placeOf, textAt, type YamlNode } from "../../../src/read/node.ts";
 import { currentText, known, type Value } from "../../../src/read/value.ts";
 import type { View, Workload } from "../../../src/read/view.ts";
@@ -20,9 +21,9 @@ const coveredBy =
     treeEntries(node, [key], () => ({ covered }));
 
 const fields: ReadonlyMap<string, Field> = new Map([
-  ["environment", inWorkload],
+  ["environment", unreadVariables],
   ["env_file", inWorkload],
-  ["command", dataCheck],
+  ["command", wrappers],
   ["entrypoint", inWorkload],
   ["volumes", mounts("volumes")],
   ["configs", mounts("configs")],
@@ -112,7 +113,7 @@ function command({ command: words, product, node }: Workload): Entry[] {
   const written = ["entrypoint", "command"].flatMap((key) => get(node, key) ?? []);
   const script = written.map(textOfNode).join(" ");
   // The workload has no script that its owner has stated, and none of the data check.
-  const hasScript = /\b(?:ba|a|da)?sh\b/.test(script) && !written.flatMap(dataCheck)[0];
+  const hasScript = /\b(?:ba|a|da)?sh\b/.test(script) && !written.flatMap(wrappers)[0];
   return [
     ...(hasScript
       ? [entryOf("the script in command", script, written.at(-1)?.at, { isHidden: true })]
@@ -130,12 +131,33 @@ function command({ command: words, product, node }: Workload): Entry[] {
   ];
 }
 
-/** The reader leaves the check out of the workload, with its variables and its record. */
-function dataCheck(node: YamlNode): Entry[] {
-  const covered =
-    "Milvus starts through the data check, which has variables and a volume of its own";
-  const name = itemsAt(node).find(({ value }) => value === "data-check");
-  return name === undefined ? [] : [entryOf("data-check", "on", name.at, { covered })];
+/** Our own scripts around Milvus' command, by the name that follows them. The reader leaves them out. */
+const ownScripts = new Map([
+  [
+    "data-check",
+    "Milvus starts through the data check, which has variables and a volume of its own",
+  ],
+  ["settings-file", "a script writes user.yaml from a variable if the engine ignores `configs`"],
+]);
+
+function wrappers(node: YamlNode): Entry[] {
+  return itemsAt(node).flatMap(({ value, at }) => {
+    const covered = ownScripts.get(String(value));
+    return covered === undefined ? [] : entryOf(String(value), "on", at, { covered });
+  });
+}
+
+/** The workload lacks the variables that the reader takes for milvusc's own. */
+function unreadVariables(node: YamlNode, { variables }: Workload): Entry[] {
+  return entriesAt(node)
+    .filter(([name]) => !variables.has(name))
+    .map(([name, one]) =>
+      entryOf(name, textOfNode(one), one.keyAt, {
+        key: `variable ${name}`,
+        isHidden: textOfNode(one).includes("\n"),
+        covered: name.startsWith(checkPrefix) ? ownScripts.get("data-check") : undefined,
+      }),
+    );
 }
 
 /** Milvus' configuration is compared key by key. */

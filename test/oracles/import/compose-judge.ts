@@ -51,10 +51,10 @@ export function unreported(old, now, report) {
   ];
 }
 
-/** The words of the command, without the data check before them. */
+/** The words of the command, without our own scripts before them. */
 function commandOf({ entrypoint, command }) {
   const words = [...(entrypoint ?? []), ...(command ?? [])];
-  return words.slice(words.indexOf("data-check") + 1);
+  return words.slice(Math.max(words.indexOf("data-check"), words.indexOf("settings-file")) + 1);
 }
 
 function optionsOf(service) {
@@ -165,6 +165,7 @@ function factsOf(project, name) {
       for (const [option, value] of optionsOf(service))
         if (value !== defaults[`--${option}`]) add(`--${option}`, value, [`--${option}`]);
   }
+  if (command?.includes("settings-file")) add("settings file", true, [], "writes user.yaml");
   if (command?.includes("data-check")) add("data check", true, [], "data check");
   for (const { type, source, target, read_only, bind, volume, tmpfs } of [...volumes, ...configs]) {
     const place =
