@@ -3,7 +3,7 @@ import type { Value } from "../../../src/read/value.ts";
 import type { Workload } from "../../../src/read/view.ts";
 
 /** Exactly the script of settings-files.ts, which only writes the file of `configs` if that is missing. */
-const script = /^#.*\n\[ -s (\S+) \] \|\| printenv USER_YAML >\1 \|\| exit\nexec "\$+@"\n$/;
+const script = /^(?:#.*\n)?\[ -s (\S+) \] \|\| printenv USER_YAML >\1 \|\| exit\nexec "\$+@"\n$/;
 
 export function withoutSettingsScript(command: readonly Value[]): readonly Value[] {
   const at = command.findIndex(({ text }) => script.test(text));
