@@ -303,7 +303,7 @@ function record() {
     await cluster.used();
     await cluster.restore(lost);
     expect(await cluster.byHand()).toContain("  docker compose run --rm -e ACCEPT=1 data-check\n");
-    expect(await cluster.byHand({ ACCEPT: "1" })).toBe("starts");
+    expect(await cluster.byHand({ ACCEPT: "1" })).toMatch(/^starts .*the next start/);
     expect([await cluster.up(), await cluster.up()]).toEqual(["starts", "starts"]);
     await cluster.used(42);
     await cluster.restore(lost);

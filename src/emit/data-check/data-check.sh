@@ -394,12 +394,13 @@ refuse_empty_project() {
 #end
 update_record() {
   if [[ $is_start || ! -e $record/held ]]; then
-    write "$names/values" "$DATA_CHECK_STORES" && write "$names/is" "$DATA_CHECK_STORES"
+    write "$names/values" "$DATA_CHECK_STORES" && write "$names/is" "$DATA_CHECK_STORES" || return
+  fi
 #if objects
-  fi && write "$record/held" "$mark"
+  write "$record/held" "$mark"
 #end
 #if no-objects
-  fi && touch "$record/held"
+  touch "$record/held"
 #end
 }
 #end
@@ -498,8 +499,11 @@ is_start=yes
 #if compose
 # The service @service@ has no command to start. It only looks, or leaves the note.
 if [ $# = 0 ]; then
-  [ -z "$ACCEPT" ] || { write "$record/afresh" "$DATA_CHECK_STORES"; exit; }
-  DATA_CHECK_DOES=compare
+  if [ -n "$ACCEPT" ]; then
+    write "$record/afresh" "$DATA_CHECK_STORES" && say "the next start within an hour is not checked"
+    exit
+  fi
+  DATA_CHECK_DOES=compare note=
   look_until_sure
   [[ $finding != waiting* ]] || finding="not checked: the stores do not run"
   report "not started"
