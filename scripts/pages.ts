@@ -123,7 +123,7 @@ async function exampleOf(name: string): Promise<[code: string, cells: string[]]>
   const found = (await check([source], options)).find(({ code }) => code === name);
   // Of a YAML file, only the lines that its right form lacks.
   const lines = wrong.split("\n").filter((line) => yaml || !right.split("\n").includes(line));
-  const missing = right.split("\n").find((line) => !wrong.includes(line));
+  const missing = right.split("\n").find((line, index) => line !== wrong.split("\n")[index]);
   const shown =
     lines.length > 0
       ? `\`${lines.map((line) => line.trim()).join(" ")}\``

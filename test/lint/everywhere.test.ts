@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { topicText } from "../../src/cli/explain-topic.ts";
-import { diff } from "../../src/index.ts";
+import { check, diff } from "../../src/index.ts";
 import { compose } from "../read/support.ts";
 
 test("explain knows every code in the source", () => {
@@ -49,3 +49,13 @@ test("an allow in an included file counts for diff", async () => {
   const { differences } = await diff(main, main, { oldFiles: { "milvus.yaml": compose }, files });
   expect(differences[0].changes[0].allowed).toBe("a new start");
 });
+
+test.each(["MINIO_BUCKET", "ETCD_QUOTA_BACKEND_BYTES"])(
+  "%s has no effect in a program either",
+  async (name) => {
+    const text = `cluster a standalone < milvus 2.6.27; standalone { variables { ${name} "1" } } >`;
+    expect((await check([{ name: "a.mvs", text }])).map(({ code }) => code)).toEqual([
+      "unknown-variable",
+    ]);
+  },
+);

@@ -87,6 +87,11 @@ function reasonFor(variable: string, version: string): string | undefined {
   const isKey = (name: string) => keysOf(lineName(version))?.has(normalizeKey(name)) === true;
   if (minioServerVariables.includes(variable))
     return "Milvus gets its MinIO login from `credentials`";
+  // The patterns come first, so that the table of keys is loaded only for a suspect name.
+  const isSuspect =
+    meantKeys.some(([pattern]) => pattern.test(variable)) || etcdServerVariable.test(variable);
+  if (isSuspect && !prefixed.test(variable) && !isKey(variable))
+    return `Milvus ${version} does not read it`;
   // `isKey` exempts Milvus 2.2, which still has configuration keys for the coordinator addresses.
   if (addressesOfCoordinators.includes(variable.replaceAll("_", "")) && !isKey(variable))
     return "roles find each other through etcd since 2.2";
@@ -100,6 +105,9 @@ function reasonFor(variable: string, version: string): string | undefined {
     ? undefined
     : `before 2.6, Milvus reads ${name}, without "MILVUS_CONF_"`;
 }
+
+/** An etcd server reads these. The etcd inside Milvus takes its settings only from a file. */
+const etcdServerVariable = /^ETCD_(?:QUOTA|AUTO_COMPACTION|SNAPSHOT)_/;
 
 const prefixed = /^MILVUS_(CONF_)?(.+)/;
 
@@ -133,7 +141,10 @@ const meantKeys: readonly (readonly [RegExp, string])[] = [
   [/^MINIO_BUCKET$/, "minio.bucketName"],
   [/^MINIO_(?:ENDPOINT|HOST)$/, "minio.address"],
   [/^ETCD_(?:ENDPOINT|ADDRESS|HOST)$/, "etcd.endpoints"],
-  [/AUTH(?:ORIZATION|ENTICATION)?_?ENABLED?$|ENABLE_AUTH/i, "common.security.authorizationEnabled"],
+  [
+    /(?<!ETCD_)AUTH(?:ORIZATION|ENTICATION)?_?ENABLED?$|ENABLE_AUTH/i,
+    "common.security.authorizationEnabled",
+  ],
   [/^(?:MILVUS_)?STORAGE_TYPE$/, "common.storageType"],
   [/^MINIO_(?:SECURE|SSL)$/, "minio.useSSL"],
   [/^KAFKA_(?:ADDRESS|BROKERS|BOOTSTRAP_SERVERS)$/, "kafka.brokerList"],
