@@ -39,10 +39,11 @@ export class Checked extends Cluster {
     await smoke(this.place, "--check");
   }
 
-  /** The log of Milvus' container. */
+  /** The log of Milvus' container. Sorted by time, because Compose prints its two streams in any order. */
   async log(since = "") {
+    const options = `--no-log-prefix --timestamps ${since && `--since ${since}`}`;
     const output = await this.shell(
-      `docker compose logs --no-log-prefix ${since && `--since ${since}`} standalone`,
+      `docker compose logs ${options} standalone >out 2>err; cat out err | LC_ALL=C sort -s -k1,1 | cut -d' ' -f2-`,
     );
     return output.split("\n").filter(Boolean);
   }

@@ -63,6 +63,26 @@ withOracle("podman", missing, () => {
       });
     });
 
+    test("the data check refuses an empty etcd, and the rows are there once it is back", async () => {
+      const body = 'target compose { data all "./volumes" }';
+      await withCluster(program("standalone", body), async (cluster) => {
+        await up(cluster);
+        await smoke(cluster.place, "--keep");
+        await cluster.shell(
+          `${compose} down -t 10; mv volumes/etcd volumes/away; ${compose} up -d`,
+        );
+        const log = () =>
+          cluster.shell(`podman logs $(podman ps -aq ${ofProject} --filter name=standalone)`);
+        await expect.poll(log, { timeout: 120_000, interval: 2000 }).toContain("etcd is empty");
+        expect(await log()).toMatch(/^(?:data check: .*\n)+$/);
+        await cluster.shell(
+          `${compose} down -t 10; rm -r volumes/etcd; mv volumes/away volumes/etcd`,
+        );
+        await up(cluster);
+        await smoke(cluster.place, "--check");
+      });
+    });
+
     test("`config file` and `mount` arrive, also after a change", async () => {
       const body = `config file "own.yaml"
         standalone { mount "/milvus/words.txt" { from "./words.txt" } }
