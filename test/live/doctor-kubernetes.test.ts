@@ -1,5 +1,5 @@
 /** `milvusc doctor` on a Kubernetes node that is made for tests: each fault is its first finding. */
-import { afterAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { withOracle } from "../oracles/support.ts";
 import { Cluster } from "./cluster.ts";
 import { expectFirst, expectNoError, password } from "./doctor.ts";
@@ -32,14 +32,16 @@ withOracle(
         shell(
           `k patch statefulset standalone --type=json -p '${JSON.stringify([{ op: "add", path: `/spec/template/spec/${path}`, value }])}'\n${anew}`,
         );
-      const undo = () => shell(`k replace -f k8s/statefulset-standalone.yaml\n${anew}`);
+      beforeAll(async () => {
+        cluster.write(program);
+        await shell("milvusc build cluster.mvs --target k8s --out k8s");
+      });
+      // Each fault starts from the emitted pod.
+      const restore = () => shell(`k replace -f k8s/statefulset-standalone.yaml`);
       afterAll(() => shell(`k delete namespace ${name} --wait=false`));
 
       test("a missing Secret, the start, and a ready cluster", async () => {
-        cluster.write(program);
-        await shell(
-          `milvusc build cluster.mvs --target k8s --out k8s; ${prepare} k8s/*.yaml; k apply -k k8s`,
-        );
+        await shell(`${prepare} k8s/*.yaml; k apply -k k8s`);
         expect(
           (await expectFirst(cluster, "absent-secret.kubernetes", "absent-secret", "k8s")).status,
         ).toBe("failing");
@@ -74,32 +76,34 @@ withOracle(
         await patch("containers/0/env", plain);
         await patch("enableServiceLinks", true);
         await first("clashing-service");
-        await undo();
       });
 
       test.each([
         ["unschedulable-pod", "containers/0/resources", { requests: { memory: "900Gi" } }],
-        // Never pulled, so that no registry is asked.
-        [
-          "unpullable-image",
-          "containers/0",
-          { name: "extra", image: "milvusdb/milvus:v0.0.0", imagePullPolicy: "Never" },
-        ],
+        ["refused-pod", "containers/0/securityContext", { privileged: true }],
         ["out-of-memory", "containers/0/resources", { limits: { memory: "24Mi" } }],
       ])("%s", async (fault, path, value) => {
+        await restore();
         await patch(path, value);
         await first(fault);
-        await undo();
+      });
+
+      test("an image cannot be pulled", async () => {
+        await restore();
+        // So no registry is asked.
+        await patch("containers/0/imagePullPolicy", "Never");
+        await patch("containers/0/image", "milvusdb/milvus:v0.0.0");
+        await first("unpullable-image");
       });
 
       test("a pod is evicted", async () => {
+        await restore();
         await patch("volumes/-", { name: "small", emptyDir: { sizeLimit: "1Mi" } });
         await patch("containers/0/volumeMounts/-", { name: "small", mountPath: "/small" });
         await shell(
           `until k exec standalone-0 -c standalone -- sh -c 'head -c 9000000 /dev/zero >/small/filler'; do sleep 3; done`,
         );
         await first("evicted-pod", 400);
-        await undo();
       });
 
       test("a claim stays pending", async () => {
@@ -117,6 +121,7 @@ withOracle(
           spec,
         };
         await shell(`echo '${JSON.stringify(claim)}' | k create -f -`);
+        await restore();
         await patch("volumes/-", { name: "extra", persistentVolumeClaim: { claimName: "extra" } });
         await patch("containers/0/volumeMounts/-", { name: "extra", mountPath: "/extra" });
         await first("pending-claim");
