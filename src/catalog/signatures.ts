@@ -109,7 +109,7 @@ const rows: Readonly<Record<string, readonly Row[]>> = {
     ["milvus", "all config files not exists", milvus(29487)],
     ["milvus", "listen tcp :19530: bind: address already in use", seen, "2.3"],
   ],
-  "missing-deploy-mode": [
+  "unset-deploy-mode": [
     ["milvus", "embedded etcd can not be used under distributed mode", milvus(43760), "2.6"],
   ],
   "rejected-setting": [
@@ -140,7 +140,7 @@ const rows: Readonly<Record<string, readonly Row[]>> = {
     ["engine", "port is already allocated", seen],
     ["engine", "address already in use", "golang/go syscall"],
   ],
-  "unreachable-milvus": [["client", "Fail connecting to server on", "langgenius/dify#8725"]],
+  "misdirected-client": [["client", "Fail connecting to server on", "langgenius/dify#8725"]],
 };
 
 export const signatures: readonly Signature[] = Object.entries(rows).flatMap(([code, own]) =>

@@ -187,7 +187,7 @@ describe("logs", () => {
       [],
       { files },
     );
-    expect(await reportOf(seen)).toContain("error[unreachable-milvus]: app dials 127.0.0.1");
+    expect(await reportOf(seen)).toContain("error[misdirected-client]: app dials 127.0.0.1");
   });
 });
 

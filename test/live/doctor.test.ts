@@ -106,9 +106,9 @@ await withClusters(() => {
         `${good}  app:\n    image: ${image}\n    command: [sleep, "600"]\n    environment:\n` +
         `      MILVUS_URI: ${uri}\n      SESSION_SECRET: ${otherPassword}\n${more}`;
       await up(app("http://127.0.0.1:19530", ""));
-      await expectFirst(cluster, "unreachable-milvus.loopback", "unreachable-milvus");
+      await expectFirst(cluster, "misdirected-client.loopback", "misdirected-client");
       await up(app("http://standalone:19530", "    networks: [web]\nnetworks: {web: {}}\n"));
-      await expectFirst(cluster, "unreachable-milvus.apart", "unreachable-milvus");
+      await expectFirst(cluster, "misdirected-client.apart", "misdirected-client");
       await upAndReady(app("http://standalone:19530", ""));
     });
 
@@ -190,7 +190,7 @@ await withClusters(() => {
           "[milvus, run, standalone]\n    entrypoint: [/absent]",
         ),
       ],
-      ["failing-health-check", good.replace("[CMD, curl,", "[CMD, absent,")],
+      ["broken-health-check", good.replace("[CMD, curl,", "[CMD, absent,")],
       [
         "unknown-failure",
         good.replace(

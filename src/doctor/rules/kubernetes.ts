@@ -193,10 +193,13 @@ export const evictedPod = defineSystemRule({
     for (const [service, all] of groupBy(evicted, ({ member }) => member.service)) {
       const { member, text, last } = all.at(-1) as (typeof all)[number];
       const owner = system.objects?.workloads.find(({ name }) => name === service);
+      const hasOtherFault = system.members.some(
+        (one) => one.service === service && one.error !== undefined && one.reason !== "Evicted",
+      );
       report("evicted", {
         at: lineOf(member),
         seen: [`${ago(last, system)}: ${text}`],
-        severity: owner && owner.ready >= owner.wanted ? "warning" : "error",
+        severity: (owner && owner.ready >= owner.wanted) || hasOtherFault ? "warning" : "error",
         commands: onEach(
           system,
           "delete pod",

@@ -42,8 +42,8 @@ export const hiddenConfiguration = defineSystemRule({
   },
 });
 
-export const missingDeployMode = defineLogRule({
-  code: "missing-deploy-mode",
+export const unsetDeployMode = defineLogRule({
+  code: "unset-deploy-mode",
   severity: "error",
   look: loggedByUnready,
   summary: "Milvus refuses its embedded etcd, because DEPLOY_MODE is not set",
@@ -138,8 +138,8 @@ function obstacle(
   return host.includes(".") ? undefined : "unknown";
 }
 
-export const unreachableMilvus = defineSystemRule({
-  code: "unreachable-milvus",
+export const misdirectedClient = defineSystemRule({
+  code: "misdirected-client",
   severity: "error",
   summary: "an application's container dials an address at which Milvus is not",
   symptoms: [
@@ -166,7 +166,7 @@ export const unreachableMilvus = defineSystemRule({
     for (const client of clients.filter(({ state }) => state !== "created")) {
       const entry = client.log?.findLast(
         ({ text, last }) =>
-          hasSignature(text, "unreachable-milvus", "client") &&
+          hasSignature(text, "misdirected-client", "client") &&
           last >= (client.startedAt ?? 0) &&
           (client.state !== "running" || last > system.at - 3600),
       );

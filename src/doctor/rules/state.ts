@@ -135,8 +135,8 @@ export const stoppedContainer = defineSystemRule({
   },
 });
 
-export const failingHealthCheck = defineSystemRule({
-  code: "failing-health-check",
+export const brokenHealthCheck = defineSystemRule({
+  code: "broken-health-check",
   severity: "error",
   mayBeEffect: true,
   summary: "a health check or a probe fails for a reason of its own",
