@@ -19,9 +19,9 @@ import type { Container, Observations } from "./observations.ts";
 /** Stands for `minioadmin`, which Milvus and MinIO use if nothing is set. */
 export const hiddenDefault = "HIDDEN_DEFAULT";
 
-/** Wider than `isSecretName`: here, hiding too much costs little. */
+/** Wider than `isSecretName`: here, hiding too much costs little. The cluster token of etcd is only a name. */
 const secretEnd =
-  "(?:pass(?:word|wd|phrase)?|pwd?|secret|token|salt|credentials?(?:json)?|root_?user|_key|" +
+  "(?:pass(?:word|wd|phrase)?|pwd?|secret|(?<!cluster[-_])token|salt|credentials?(?:json)?|root_?user|_key|" +
   "(?:secret|access|api|private|account)[_-]?key(?:_?id)?)";
 const secretName = new RegExp(`${secretEnd}$`, "i");
 /** `NAME=`, `NAME: `, `"NAME":"`, the default in `${NAME:-`, and Kubernetes' `value:` on the next line. */

@@ -302,3 +302,9 @@ describe("finding the deployment", () => {
     expect(await services("--release", "a")).toEqual(["a-milvus-standalone", "a-etcd"]);
   });
 });
+
+test("the cluster token of etcd, which is often the project's name, is no password", async () => {
+  const etcd = inspected("etcd", "etcd", { command: ["etcd", "--initial-cluster-token=work"] });
+  const { seen } = await observeWith(docker([etcd, ...containers().slice(1)]), [], { files });
+  expect(seen.containers[0].name).toBe("work-etcd-1");
+});
