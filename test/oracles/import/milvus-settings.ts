@@ -5,8 +5,13 @@ import { leaves, reduced, wordsOf } from "./mutations.ts";
 
 /** `files` are texts, the weakest first. */
 export function settingsOf(files, variables) {
-  const keys = files.flatMap((text) => leaves(parse(text ?? "", { version: "1.1", uniqueKeys: false }) ?? {}));
-  const all = [...keys.map(([path, value]) => [path.join("."), value]), ...Object.entries(variables)];
+  const keys = files.flatMap((text) =>
+    leaves(parse(text ?? "", { version: "1.1", uniqueKeys: false }) ?? {}),
+  );
+  const all = [
+    ...keys.map(([path, value]) => [path.join("."), value]),
+    ...Object.entries(variables),
+  ];
   return new Map(all.map(([name, value]) => [reduced(name), String(value ?? "")]));
 }
 
@@ -19,12 +24,27 @@ export function unnamedSettings(old, now, lines, version) {
       const isUnset = text === undefined || (text === "" && key?.type !== "string");
       return key && isUnset ? String(key.default ?? "") : text;
     });
-    const isSame = was === is || (key && key.type !== "string" && (was.toLowerCase() === is.toLowerCase() || Number(was) === Number(is)));
+    const isSame =
+      was === is ||
+      (key &&
+        key.type !== "string" &&
+        (was.toLowerCase() === is.toLowerCase() || Number(was) === Number(is)));
     if (isSame) return [];
     const isNamed = lines.some((line) => {
-      if (!wordsOf(line).some((word) => reduced(word.replace(/^--/, "etcd_").replaceAll("-", "")) === name.replaceAll("-", ""))) return false;
+      if (
+        !wordsOf(line).some(
+          (word) =>
+            reduced(word.replace(/^--/, "etcd_").replaceAll("-", "")) === name.replaceAll("-", ""),
+        )
+      )
+        return false;
       const hasValues = line.includes(" -> ") && !/\(not shown\)|\$\{|<secret/.test(line);
-      return !hasValues || [was, is].every((text) => line.toLowerCase().includes((text ?? "").toLowerCase().split(",")[0]));
+      return (
+        !hasValues ||
+        [was, is].every((text) =>
+          line.toLowerCase().includes((text ?? "").toLowerCase().split(",")[0]),
+        )
+      );
     });
     return isNamed ? [] : `${name}: ${was} -> ${is}`;
   });

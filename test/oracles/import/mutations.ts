@@ -26,29 +26,35 @@ export function changed(value) {
   if (typeof value === "number") return value + 1;
   if (typeof value !== "string") return Array.isArray(value) ? [] : "other";
   if (/^(?:true|false)$/.test(value)) return String(value !== "true");
-  return /\d/.test(value) ? value.replace(/\d+(?=\D*$)/, (digits) => Number(digits) + 1) : `${value}x`;
+  return /\d/.test(value)
+    ? value.replace(/\d+(?=\D*$)/, (digits) => Number(digits) + 1)
+    : `${value}x`;
 }
 
 /** `additions` gives the `[path, value]` that may be added to a sample. */
 export function mutations(samples, additions, share = 1) {
   const numRuns = Math.ceil(Number(process.env.MILVUSC_COUNT ?? 40) * share);
   const choices = fc.tuple(fc.nat(), fc.nat(), fc.nat());
-  return fc.sample(choices, { seed: runs(1).seed, numRuns, unbiased: true }).map(([first, second, third]) => {
-    const sample = samples[first % samples.length];
-    const how = ["changed", "emptied", "added", "added"][second % 4];
-    const own = leaves(sample.tree, true);
-    const all = how === "added" || own.length === 0 ? additions(sample) : own;
-    const [path, old] = all[third % all.length];
-    const value = all === own ? (how === "changed" ? changed(old) : "") : old;
-    const name = `${sample.name}: ${path.join(".")} ${how}`;
-    return { ...sample, name, tree: withValue(sample.tree, path, value) };
-  });
+  return fc
+    .sample(choices, { seed: runs(1).seed, numRuns, unbiased: true })
+    .map(([first, second, third]) => {
+      const sample = samples[first % samples.length];
+      const how = ["changed", "emptied", "added", "added"][second % 4];
+      const own = leaves(sample.tree, true);
+      const all = how === "added" || own.length === 0 ? additions(sample) : own;
+      const [path, old] = all[third % all.length];
+      const value = all === own ? (how === "changed" ? changed(old) : "") : old;
+      const name = `${sample.name}: ${path.join(".")} ${how}`;
+      return { ...sample, name, tree: withValue(sample.tree, path, value) };
+    });
 }
 
 /** The lines of a report that account for differences. */
 export function accounts(report) {
   const sections = report.matchAll(/^(?:Changes|Added|Not carried over):\n((?: {2}.*\n)*)/gm);
-  return [...sections].flatMap(([, lines]) => lines.trimEnd().split("\n")).map((line) => line.trim());
+  return [...sections]
+    .flatMap(([, lines]) => lines.trimEnd().split("\n"))
+    .map((line) => line.trim());
 }
 
 /** A key or variable as Milvus compares it. */

@@ -6,27 +6,49 @@ import { composeFiles, helmValues } from "../../import/files.ts";
 import { changed, leaves } from "./mutations.ts";
 
 /** `MILVUSC_FILES` names another folder of deployments. */
-const folder = process.env.MILVUSC_FILES ?? join(import.meta.dirname, "../../../fixtures/hand-written");
+const folder =
+  process.env.MILVUSC_FILES ?? join(import.meta.dirname, "../../../fixtures/hand-written");
 
 function filesBelow(path) {
-  const all = existsSync(path) ? readdirSync(path, { recursive: true }).map((name) => join(path, name)) : [];
-  return all.filter((one) => statSync(one).isFile() && !/expected/.test(relative(path, one))).sort();
+  const all = existsSync(path)
+    ? readdirSync(path, { recursive: true }).map((name) => join(path, name))
+    : [];
+  return all
+    .filter((one) => statSync(one).isFile() && !/expected/.test(relative(path, one)))
+    .sort();
 }
 
 const fixtures = filesBelow(folder).flatMap((path) => {
   try {
-    const tree = /\.ya?ml$/.test(path) && !/override/.test(path) && parse(readFileSync(path, "utf8"), { merge: true });
+    const tree =
+      /\.ya?ml$/.test(path) &&
+      !/override/.test(path) &&
+      parse(readFileSync(path, "utf8"), { merge: true });
     const beside = filesBelow(dirname(path)).filter((one) => one !== path);
-    const files = Object.fromEntries(beside.map((one) => [relative(dirname(path), one), readFileSync(one, "utf8")]));
+    const files = Object.fromEntries(
+      beside.map((one) => [relative(dirname(path), one), readFileSync(one, "utf8")]),
+    );
     // Without its aliases, a change concerns one place.
-    return tree ? { name: relative(folder, path), file: basename(path), tree: JSON.parse(JSON.stringify(tree)), files } : [];
+    return tree
+      ? {
+          name: relative(folder, path),
+          file: basename(path),
+          tree: JSON.parse(JSON.stringify(tree)),
+          files,
+        }
+      : [];
   } catch {
     return [];
   }
 });
 
 export const composeSamples = [
-  ...Object.entries(composeFiles).map(([name, text]) => ({ name, file: "docker-compose.yml", tree: parse(text), files: {} })),
+  ...Object.entries(composeFiles).map(([name, text]) => ({
+    name,
+    file: "docker-compose.yml",
+    tree: parse(text),
+    files: {},
+  })),
   ...fixtures.filter(({ tree }) => tree.services),
 ];
 
@@ -81,22 +103,35 @@ const serviceFields = parse(`
   working_dir: /tmp`);
 
 const serviceItems = {
-  ports: ["7000:7000", "7001:7001/udp", "127.0.0.1:9191:9091", "7002", { target: 9091, published: "9192", mode: "host" }],
+  ports: [
+    "7000:7000",
+    "7001:7001/udp",
+    "127.0.0.1:9191:9091",
+    "7002",
+    { target: 9091, published: "9192", mode: "host" },
+  ],
   volumes: ["./logs:/logs", "./certs:/certs:ro,z", "/cache", { type: "tmpfs", target: "/scratch" }],
 };
-const variables = "TZ=UTC LOG_LEVEL=debug NO_PROXY= MINIO_REGION=eu MINIO_USE_SSL=false ETCD_NAME=own PROXY_PORT=19600 METRICS_PORT=9200";
+const variables =
+  "TZ=UTC LOG_LEVEL=debug NO_PROXY= MINIO_REGION=eu MINIO_USE_SSL=false ETCD_NAME=own PROXY_PORT=19600 METRICS_PORT=9200";
 
 export function composeAdditions({ tree }) {
   return Object.entries(tree.services).flatMap(([name, service]) => {
     const { environment, command } = service ?? {};
     const own = [
       ...Object.entries(serviceFields).flatMap(([key, value]) => leaves(value, false, [key])),
-      ...Object.entries(serviceItems).flatMap(([key, items]) => items.map((item) => [[key], [...(service?.[key] ?? []), item]])),
+      ...Object.entries(serviceItems).flatMap(([key, items]) =>
+        items.map((item) => [[key], [...(service?.[key] ?? []), item]]),
+      ),
       ...variables.split(" ").map((one) => {
         const [key, value] = one.split("=");
-        return Array.isArray(environment) ? [["environment", environment.length], one] : [["environment", key], value];
+        return Array.isArray(environment)
+          ? [["environment", environment.length], one]
+          : [["environment", key], value];
       }),
-      ...(typeof command === "string" ? ["--quiet", "--log-level warn"].map((one) => [["command"], `${command} ${one}`]) : []),
+      ...(typeof command === "string"
+        ? ["--quiet", "--log-level warn"].map((one) => [["command"], `${command} ${one}`])
+        : []),
     ];
     return own.map(([path, value]) => [["services", name, ...path], value]);
   });
@@ -114,8 +149,20 @@ export function helmAdditions(chartFolder) {
     extraEnv: [{name: LOG_LEVEL, value: debug}, {name: TZ, value: ""}]
     extraEnvVars: [{name: TZ, value: UTC}]
     priorityClassName: databases`);
-  const sections = [[], ["standalone"], ["queryNode"], ["proxy"], ["etcd"], ["minio"], ["pulsarv3", "broker"]];
+  const sections = [
+    [],
+    ["standalone"],
+    ["queryNode"],
+    ["proxy"],
+    ["etcd"],
+    ["minio"],
+    ["pulsarv3", "broker"],
+  ];
   const own = sections.flatMap((section) => leaves(fields, false, section));
   const isOff = ([[section]]) => ["pulsar", "tei", "cdc"].includes(section);
-  return [...defaults.filter((one) => !isOff(one)).map(([path, value]) => [path, changed(value)]), ...own, ...own];
+  return [
+    ...defaults.filter((one) => !isOff(one)).map(([path, value]) => [path, changed(value)]),
+    ...own,
+    ...own,
+  ];
 }
