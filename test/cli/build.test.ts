@@ -36,7 +36,7 @@ describe("standard output", () => {
   });
 
   test("settings that targets do not support are not reported for other clusters", async () => {
-    const big = "cluster big distributed < milvus 2.6.27; querynode x2 { spread zone } >\n";
+    const big = "cluster big distributed < milvus 2.6.27; host b; querynode x2 { spread zone } >\n";
     const limited = dev + big;
     const ran = await milvusc([...build, "--cluster", "dev"], { files: { "a.mvs": limited } });
     expect(ran).toMatchObject({ exit: 0, errors: "" });

@@ -79,7 +79,7 @@ describe("a wrong command line exits with 2 and suggests a correction", () => {
   const files = {
     "a.mvs": "cluster dev standalone < milvus 2.6.27 >\n",
     "two.mvs":
-      "cluster dev standalone < milvus 2.6.27 >\ncluster test standalone < milvus 2.6.27 >\n",
+      "cluster dev standalone < milvus 2.6.27 >\ncluster test standalone < milvus 2.6.27; host b >\n",
     "template.mvs": "cluster base < milvus 2.6.27 >\n",
     "empty/readme.txt": "",
   };

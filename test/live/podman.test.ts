@@ -72,9 +72,9 @@ withOracle("podman", missing, () => {
           `${compose} down -t 10; mv volumes/etcd volumes/away; ${compose} up -d`,
         );
         const log = () =>
-          cluster.shell(`podman logs $(podman ps -aq ${ofProject} --filter name=standalone)`);
+          cluster.shell(`podman logs $(podman ps -aq ${ofProject} --filter name=standalone) 2>&1`);
         await expect.poll(log, { timeout: 120_000, interval: 2000 }).toContain("etcd is empty");
-        expect(await log()).toMatch(/^(?:data check: .*\n)+$/);
+        expect(await log()).toMatch(/^(?:data check: .*\n|\n)+$/);
         await cluster.shell(
           `${compose} down -t 10; rm -r volumes/etcd; mv volumes/away volumes/etcd`,
         );

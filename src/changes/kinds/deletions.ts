@@ -35,7 +35,9 @@ const unprotectedClaims = defineChange({
   example: {
     target: "operator",
     before: `{ ${resource}, spec: {} }`,
-    after: `{ ${resource}, spec: { dependencies: { etcd: { inCluster: { deletionPolicy: Delete, pvcDeletion: true } } } } }`,
+    after:
+      `{ ${resource}, spec: { dependencies: ` +
+      "{ etcd: { inCluster: { deletionPolicy: Delete, pvcDeletion: true } } } } }",
   },
   find({ before, after }, platform) {
     const old = platform.deletions?.(before) ?? [];

@@ -486,6 +486,7 @@ look_until_sure() {
   done
 }
 report() { # WHAT_HAPPENS_TO_MILVUS
+  [[ $finding != refused* ]] || echo >&2 # Milvus may have left a line unfinished.
   if [[ $finding && $finding != "$reported" ]]; then
     say "$(printf %s "$finding" | sed "s/^refused/Milvus is $1/")"
   fi

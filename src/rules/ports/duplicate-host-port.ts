@@ -100,7 +100,8 @@ function reportClash(
   const help =
     "Publish one of them on another port, or set `host` if they run on different machines.";
   if (first.one === second.one) report("twice", place);
-  else if (host === "") report("perhaps", { ...place, severity: "note", help });
+  // No fix: one note stands for all clusters on this port, and they may run on different machines.
+  else if (host === "") report("perhaps", { ...place, severity: "note", help, fixes: [] });
   else report("clusters", place);
 }
 

@@ -22,7 +22,7 @@ const mainParts: Readonly<Record<string, (main: Tree, component: Component) => u
       return inSubchart(values[component.product.replace("pulsar", "pulsarv3")], component);
     return pick(
       values,
-      `${slot.section} image labels annotations serviceAccount service livenessProbe`,
+      `${slot.section} image labels annotations serviceAccount service livenessProbe volumeMounts`,
     );
   },
   operator: ({ spec: { components, dependencies } }, component) => {

@@ -65,6 +65,9 @@ export const ownSettings: readonly (readonly [path: string, text: string])[] = [
   ["healthcheck timeout", "healthcheck { timeout 2s }"],
   ["healthcheck retries", "healthcheck { retries 17 }"],
   ["healthcheck start", "healthcheck { start 777s }"],
+  ["mount from", 'mount "/own" { from "./own" }'],
+  ["mount configmap", 'mount "/own" { configmap own }'],
+  ["mount secret", 'mount "/own" { secret own }'],
   ["logging max-size", "logging { max-size 7m }"],
   ["logging max-file", "logging { max-file 7 }"],
 ];
@@ -164,6 +167,9 @@ const others: Readonly<Record<string, string>> = {
   "target compose shared-networks":
     'target compose { join "apps" { members standalone }; «shared-networks off» }',
   "target compose alias": "target compose { «alias standalone other» }",
+  "target compose selinux": 'target compose { data all "./volumes"; «selinux shared» }',
+  "target compose balancer image":
+    'cluster a distributed < proxy x2; target compose { «balancer { image "haproxy:3.1.1" }» } >',
   "target compose restart": "target compose { «restart always» }",
   "target k8s claim-protection": "target k8s { «claim-protection off» }",
   "target k8s pod-management": "target k8s { «pod-management ordered» }",
