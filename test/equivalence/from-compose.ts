@@ -72,14 +72,18 @@ function readNode(
   for (const [name, value] of Object.entries(first.environment ?? {}))
     if (!name.startsWith("DATA_CHECK_"))
       settings.set(isConfigured(component) ? reduced(name) : name, read(value));
-  const words = [...(first.entrypoint ?? []), ...(first.command ?? [])];
-  const command = words.slice(words.indexOf("data-check") + 1);
+  // A monitor's entry point is a script, followed by the entry point of its image.
+  const entrypoint = String(first.entrypoint).includes("configs-mounted") ? [] : first.entrypoint;
+  const words = [...(entrypoint ?? []), ...(first.command ?? [])];
+  const scripts = ["data-check", "settings-file"];
+  const command = words.slice(words.findLastIndex((word) => scripts.includes(word)) + 1);
   return {
     image: interpolated(first.image),
     replicas: members.length > 1 ? members.length : (first.deploy?.replicas ?? first.scale ?? 1),
     settings,
     ...(command.length === 0 ? {} : { command: command.map(read).join(" ") }),
     kept: (first.volumes ?? [])
+      .filter((volume: Tree) => !(volume.read_only ?? /:ro\b/.test(String(volume))))
       .map(targetOf)
       .filter((path: string) => !/^\/(?:tmp|data-check)/.test(path))
       .sort(),

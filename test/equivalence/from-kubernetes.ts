@@ -92,11 +92,14 @@ function readNode(
   for (const [key, value] of environment)
     if (!key.startsWith("DATA_CHECK_")) settings.set(isConfigured ? reduced(key) : key, value);
   const kept = keptFolders(object, container, reading.objects);
+  const autoscaler = reading.objects.find(
+    ({ spec }) => spec?.scaleTargetRef?.name === object.metadata.name,
+  );
   const words = [...(container.command ?? []), ...(container.args ?? [])];
   const command = words.slice(words.indexOf("/data-check/data-check.sh") + 1);
   return {
     image: container.image,
-    replicas: object.spec.replicas ?? 1,
+    replicas: object.spec.replicas ?? autoscaler?.spec.minReplicas ?? 1,
     settings,
     ...(reading.ignoresCommands || command.length === 0
       ? {}
