@@ -136,12 +136,12 @@ function ofDistributed(): void {
     await cluster.expectRows();
   });
 
-  test("one replaced member of each store starts, and a replaced majority is refused", async () => {
+  test("one replaced member of each store starts, and an etcd with only new members is refused", async () => {
     await cluster.shell(`${down} && docker volume rm ${name}_etcd-0 ${name}_minio-0`);
     const manual = readFileSync(join(import.meta.dirname, "../../docs/compose.md"), "utf8");
     await cluster.shell(`set -e\n${/## Replace a member.*?```sh\n(.*?)```/s.exec(manual)?.[1]}`);
     await cluster.expectRows();
-    await cluster.shell(`${down} && docker volume rm ${name}_etcd-1 ${name}_etcd-2`);
+    await cluster.shell(`${down} && docker volume rm ${name}_etcd-0 ${name}_etcd-1 ${name}_etcd-2`);
     await cluster.tryShell("timeout 120 docker compose up -d");
     await cluster.shell("docker start $(docker compose ps -aq mixcoord)");
     const said = () => cluster.shell("docker compose logs --no-log-prefix mixcoord");

@@ -54,7 +54,7 @@ export async function sharedDisks(
   return [];
 }
 
-/** The data check looks where the program puts the data, and does not see what an override file has moved. */
+/** A restore from the program alone, and the service `data-check`, do not see what an override file has moved. */
 export async function overridden(after: Snapshot): Promise<readonly string[]> {
   const { value: view } = await sideOf(after);
   const override = view?.files[after.files.length];
@@ -77,7 +77,7 @@ export async function overridden(after: Snapshot): Promise<readonly string[]> {
   ];
   if (statements.length === 0) return [];
   return [
-    `${override.source.name} moves data, which the data check does not follow. ` +
+    `${override.source.name} moves data, so the program no longer says where the data is. ` +
       `Write into the program: ${listed([...new Set(statements)])}`,
   ];
 }
