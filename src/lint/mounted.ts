@@ -1,5 +1,6 @@
 /** Reads a YAML file that is mounted into a container. */
-import { type Layer, layerOfFile } from "../read/cluster/settings.ts";
+import type { Layer } from "../read/cluster/settings.ts";
+import { layerOfFile } from "../read/cluster/settings-files.ts";
 import { readMounted } from "../read/kubernetes/container.ts";
 import { mountOf } from "../read/paths.ts";
 import { resolvedOf, unknown } from "../read/value.ts";

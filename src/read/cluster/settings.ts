@@ -3,13 +3,10 @@
 import { findKey, keyOfVariable, normalizeKey } from "../../catalog/configuration.ts";
 import { nameKeys } from "../../catalog/data-names.ts";
 import { hasFeature } from "../../catalog/version.ts";
-import { once } from "../../text/once.ts";
-import { type SourceFile, type Span, spanOf, textOf } from "../../text/source.ts";
 import { leavesOf, placeOf, type YamlNode } from "../node.ts";
 import { type Mounted, mountOf, normalPath } from "../paths.ts";
 import { currentText, isSameValue, known, type Unknown, unknown, type Value } from "../value.ts";
 import type { Setting, Unread, Workload } from "../view.ts";
-import { parseYaml, YamlProblem } from "../yaml.ts";
 import { programOf, roleOf } from "./commands.ts";
 
 /** The settings of one file, or why they are unknown. */
@@ -29,41 +26,6 @@ function settingText({ value, items }: YamlNode): string {
     ? JSON.stringify(value)
     : String(value ?? "");
 }
-
-export const layerOfFile = once((source: SourceFile): Layer => {
-  const file = parseYaml(source, "1.1");
-  if (file instanceof YamlProblem)
-    return unknown(`${source.name} is not valid YAML`, file.at, {
-      kind: "file",
-      subject: source.name,
-    });
-  return layerOfNode(file.documents[0]);
-});
-
-/** A file that is a string in another YAML file. In a `|` block, each setting keeps its own line. */
-export const layerOfText = once((node: YamlNode): Layer => {
-  const text = String(node.value);
-  const whole = node.keyAt ?? node.at;
-  const layer = layerOfFile({ name: "the configuration file", text });
-  if ("why" in layer) return { ...layer, at: whole };
-  const block = textOf(node.at);
-  let from = 0;
-  const moved = (span: Span | undefined): Span => {
-    if (span === undefined || !block.startsWith("|")) return whole;
-    const lineStart = text.lastIndexOf("\n", span.start) + 1;
-    const [line = ""] = text.slice(lineStart, span.end).split("\n");
-    const found = block.indexOf(line, Math.max(from, lineStart));
-    if (found === -1) return whole;
-    from = found;
-    const start = node.at.start + found;
-    return spanOf(node.at.source, start + span.start - lineStart, start + line.length);
-  };
-  return layer.map((one) => ({
-    ...one,
-    at: moved(one.at),
-    value: { ...one.value, at: moved(one.value.at) },
-  }));
-});
 
 /** Reads a file through a mount. Undefined if the mounted folder has no such file. */
 export type ReadMounted = (mounted: Mounted) => Layer | undefined;

@@ -1,10 +1,11 @@
 /** The parts of a container that manifests, Helm values and the operator's resource all write alike. */
 import { once } from "../../text/once.ts";
-import { type Layer, layerOfText } from "../cluster/settings.ts";
+import type { Layer } from "../cluster/settings.ts";
+import { layerOfText } from "../cluster/settings-files.ts";
 import { type Entry, entriesAt, flagAt, get, itemsAt, textAt, type YamlNode } from "../node.ts";
 import { type Mounted, normalPath } from "../paths.ts";
-import { amountOf, joined, known, symbolic, unknown, type Value } from "../value.ts";
-import type { Mount, Resources, Unread, Variable, Workload } from "../view.ts";
+import { joined, known, symbolic, unknown, type Value } from "../value.ts";
+import type { Mount, Unread, Variable, Workload } from "../view.ts";
 import { knownAt, titleOf } from "./objects.ts";
 
 export interface Manifests {
@@ -122,23 +123,6 @@ export function expanded(node: YamlNode | undefined, variables: Workload["variab
     return piece === "$$" ? "$" : value && value.text.length <= longest ? value : piece;
   });
   return joined(pieces, node?.at);
-}
-
-export function resourcesOf(
-  resources: YamlNode | undefined,
-): Pick<Workload, "limits" | "requests"> {
-  const side = (name: string): Resources => ({
-    memory: amountOf(knownAt(resources, name, "memory"), (text) => Math.ceil(quantityOf(text))),
-    cpu: amountOf(knownAt(resources, name, "cpu"), quantityOf),
-    gpu: amountOf(knownAt(resources, name, "nvidia.com/gpu"), Number),
-  });
-  return { limits: side("limits"), requests: side("requests") };
-}
-
-function quantityOf(text: string): number {
-  const [, number, unit = "", binary] = /^([\d.]+(?:e\d+)?)(?:([mkKMGTP])(i)?)?$/.exec(text) ?? [];
-  if (unit === "m") return Number(number) / 1000;
-  return Number(number) * (binary ? 1024 : 1000) ** " KMGTP".indexOf(unit.toUpperCase());
 }
 
 export type Source = Omit<Mount, "path">;

@@ -5,8 +5,9 @@ import { type Fields, fieldsOf, without } from "../fields.ts";
 import { entriesAt, leavesOf, nodeOf, textAt } from "../node.ts";
 import { joined, known, symbolic, type Value } from "../value.ts";
 import type { Mount, Setting, Variable, Workload } from "../view.ts";
-import { type Manifests, resourcesOf, temporary, variablesOf } from "./container.ts";
+import { type Manifests, temporary, variablesOf } from "./container.ts";
 import { countOf, exposed } from "./objects.ts";
+import { resourcesOf } from "./resources.ts";
 import type { Section } from "./section.ts";
 
 export interface Subchart {

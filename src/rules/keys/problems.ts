@@ -1,5 +1,5 @@
 /** Values and combinations of fields that Compose or the API server refuses. */
-import { resourcesOf } from "../../read/kubernetes/container.ts";
+import { resourcesOf } from "../../read/kubernetes/resources.ts";
 import { get, itemsAt, textAt, type YamlNode } from "../../read/node.ts";
 import type { View, Workload } from "../../read/view.ts";
 import { groupBy } from "../../text/lists.ts";

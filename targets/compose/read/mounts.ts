@@ -1,5 +1,6 @@
 /** What a Compose service mounts, and the configuration files that arrive that way. */
-import { type Layer, layerOfFile, layerOfText } from "../../../src/read/cluster/settings.ts";
+import type { Layer } from "../../../src/read/cluster/settings.ts";
+import { layerOfFile, layerOfText } from "../../../src/read/cluster/settings-files.ts";
 import { flagAt, get, itemsAt, textAt, type YamlNode } from "../../../src/read/node.ts";
 import { type Mounted, normalPath } from "../../../src/read/paths.ts";
 import {

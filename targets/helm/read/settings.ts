@@ -1,5 +1,6 @@
 /** The configuration that the chart writes for Milvus (zilliztech/milvus-helm charts/milvus/templates/config.tpl). */
-import { type Layer, layerOfText } from "../../../src/read/cluster/settings.ts";
+import type { Layer } from "../../../src/read/cluster/settings.ts";
+import { layerOfText } from "../../../src/read/cluster/settings-files.ts";
 import { readMounted } from "../../../src/read/kubernetes/container.ts";
 import type { Section } from "../../../src/read/kubernetes/section.ts";
 import { installed } from "../../../src/read/kubernetes/subcharts.ts";

@@ -4,11 +4,11 @@ import { fieldsOf, without } from "../../../src/read/fields.ts";
 import {
   type Manifests,
   mountsOf,
-  resourcesOf,
   temporary,
   variablesOf,
 } from "../../../src/read/kubernetes/container.ts";
 import { countOf, exposed, leastReplicas } from "../../../src/read/kubernetes/objects.ts";
+import { resourcesOf } from "../../../src/read/kubernetes/resources.ts";
 import type { Section } from "../../../src/read/kubernetes/section.ts";
 import {
   fullName,

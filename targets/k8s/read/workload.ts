@@ -8,7 +8,6 @@ import {
   expanded,
   type Manifests,
   mountsOf,
-  resourcesOf,
   variablesOf,
 } from "../../../src/read/kubernetes/container.ts";
 import {
@@ -20,6 +19,7 @@ import {
   ofKind,
   titleOf,
 } from "../../../src/read/kubernetes/objects.ts";
+import { resourcesOf } from "../../../src/read/kubernetes/resources.ts";
 import {
   type Entry,
   entriesAt,

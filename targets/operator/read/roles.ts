@@ -5,11 +5,11 @@ import {
   claimOf,
   expanded,
   mountsOf,
-  resourcesOf,
   temporary,
   variablesOf,
 } from "../../../src/read/kubernetes/container.ts";
 import { countOf, exposed, leastReplicas } from "../../../src/read/kubernetes/objects.ts";
+import { resourcesOf } from "../../../src/read/kubernetes/resources.ts";
 import { get } from "../../../src/read/node.ts";
 import { joined, known } from "../../../src/read/value.ts";
 import type { Mount, Workload } from "../../../src/read/view.ts";
