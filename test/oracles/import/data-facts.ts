@@ -14,7 +14,7 @@ export function dataMounts(json: string): string[] {
     .filter(([, { image = "" }]) => /\/(?:milvus|etcd|minio|pulsar)(?::|$)/.test(image))
     .flatMap(([, { image, volumes: mounts = [] }]) =>
       mounts
-        .filter(({ source, target }) => source && !target.startsWith("/milvus/configs"))
+        .filter(({ source, target }) => source && !/^\/(?:milvus\/configs|data-check)/.test(target))
         .map(({ type, source }) => `${image} ${type === "volume" ? volumes[source].name : source}`),
     );
   return [...new Set(all)].sort();
