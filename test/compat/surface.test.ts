@@ -2,6 +2,7 @@
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { files, surfaceOf } from "../../scripts/surface.mjs";
+import { systemRules } from "../../src/doctor/rules/index.ts";
 import { check } from "../../src/index.ts";
 import { milvusc } from "../support/command-line.ts";
 import { firstRelease, frozenText, releases } from "./releases.ts";
@@ -9,6 +10,8 @@ import { firstRelease, frozenText, releases } from "./releases.ts";
 const current = new Set(
   await surfaceOf(join(import.meta.dirname, "../.."), (words) => milvusc(words, { files })),
 );
+
+const doctorCodes = new Set(systemRules.map(({ code }) => code));
 
 describe.each(releases)("%s", (release) => {
   const facts = frozenText(release, "surface.txt").trim().split("\n");
@@ -22,14 +25,17 @@ describe.each(releases)("%s", (release) => {
 
   test("allow and explain take its codes", async () => {
     expect(codes.length).toBeGreaterThan(0);
-    const text = `cluster a standalone < ${codes.map((code) => `allow ${code} "why"`).join("\n")} >`;
+    // No program causes a finding of the doctor, so no release took these codes in `allow`.
+    const allowed = codes.filter((code) => !doctorCodes.has(code));
+    const text = `cluster a standalone < ${allowed.map((code) => `allow ${code} "why"`).join("\n")} >`;
     const found = await check([{ name: "a.mvs", text }]);
     expect(
       found.filter(({ severity }) => severity === "error").map(({ message }) => message),
     ).toEqual([]);
     for (const code of codes) {
       const { exit, output } = await milvusc(["explain", code]);
-      expect([exit, output]).toEqual([0, expect.stringMatching(/Wrong:|no longer reported/)]);
+      const shown = doctorCodes.has(code) ? code : /Wrong:|no longer reported/;
+      expect([exit, output]).toEqual([0, expect.stringMatching(shown)]);
     }
   });
 });
