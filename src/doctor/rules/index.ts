@@ -1,67 +1,109 @@
 /** The doctor's rules, causes before their effects. Findings are printed in this order, errors first. */
 import type { SystemRule } from "../rule.ts";
-import * as connections from "./connections.ts";
-import * as drift from "./drift.ts";
-import * as etcd from "./etcd.ts";
-import * as kubernetes from "./kubernetes.ts";
-import * as machine from "./machine.ts";
-import * as project from "./project.ts";
-import * as resources from "./resources.ts";
-import * as start from "./start.ts";
-import * as state from "./state.ts";
-import * as stores from "./stores.ts";
+import { clashingService } from "./connections/clashing-service.ts";
+import { inheritedProxy } from "./connections/inherited-proxy.ts";
+import { unreachableStore } from "./connections/unreachable-store.ts";
+import { wrongStoreAddress } from "./connections/wrong-store-address.ts";
+import { driftedData } from "./drift/drifted-data.ts";
+import { unappliedChange } from "./drift/unapplied-change.ts";
+import { unkeptData } from "./drift/unkept-data.ts";
+import { earlyEtcdRequest } from "./etcd/early-etcd-request.ts";
+import { etcdQuotaExceeded } from "./etcd/etcd-quota-exceeded.ts";
+import { leaderlessEtcd } from "./etcd/leaderless-etcd.ts";
+import { slowEtcdDisk } from "./etcd/slow-etcd-disk.ts";
+import { stalledEtcd } from "./etcd/stalled-etcd.ts";
+import { absentSecret } from "./kubernetes/absent-secret.ts";
+import { evictedPod } from "./kubernetes/evicted-pod.ts";
+import { pendingClaim } from "./kubernetes/pending-claim.ts";
+import { refusedPod } from "./kubernetes/refused-pod.ts";
+import { stuckRollout } from "./kubernetes/stuck-rollout.ts";
+import { unpullableImage } from "./kubernetes/unpullable-image.ts";
+import { unschedulablePod } from "./kubernetes/unschedulable-pod.ts";
+import { oldEngine } from "./machine/old-engine.ts";
+import { smallMachine } from "./machine/small-machine.ts";
+import { unsuitableProcessor } from "./machine/unsuitable-processor.ts";
+import { unsupportedPageSize } from "./machine/unsupported-page-size.ts";
+import { foreignProject } from "./project/foreign-project.ts";
+import { occupiedHostPort } from "./project/occupied-host-port.ts";
+import { unsetVariable } from "./project/unset-variable.ts";
+import { exhaustedMemory } from "./resources/exhausted-memory.ts";
+import { fullDisk } from "./resources/full-disk.ts";
+import { growingLog } from "./resources/growing-log.ts";
+import { outOfMemory } from "./resources/out-of-memory.ts";
+import { tooManyOpenFiles } from "./resources/too-many-open-files.ts";
+import { unwritableFolder } from "./resources/unwritable-folder.ts";
+import { hiddenConfiguration } from "./start/hidden-configuration.ts";
+import { misdirectedClient } from "./start/misdirected-client.ts";
+import { refusedStart } from "./start/refused-start.ts";
+import { refusedVersion } from "./start/refused-version.ts";
+import { rejectedSetting } from "./start/rejected-setting.ts";
+import { unsetDeployMode } from "./start/unset-deploy-mode.ts";
+import { brokenHealthCheck } from "./state/broken-health-check.ts";
+import { refusedContainer } from "./state/refused-container.ts";
+import { repeatedError } from "./state/repeated-error.ts";
+import { stoppedContainer } from "./state/stopped-container.ts";
+import { unexplainedRestart } from "./state/unexplained-restart.ts";
+import { unknownFailure } from "./state/unknown-failure.ts";
+import { damagedStore } from "./stores/damaged-store.ts";
+import { fullQueue } from "./stores/full-queue.ts";
+import { lockedData } from "./stores/locked-data.ts";
+import { missingObjects } from "./stores/missing-objects.ts";
+import { refusedConditionalWrites } from "./stores/refused-conditional-writes.ts";
+import { refusedStoreLogin } from "./stores/refused-store-login.ts";
+import { skewedClock } from "./stores/skewed-clock.ts";
+import { unwritableLog } from "./stores/unwritable-log.ts";
 
 export const systemRules: readonly SystemRule[] = [
-  project.foreignProject,
-  project.unsetVariable,
-  project.occupiedHostPort,
-  machine.unsuitableProcessor,
-  machine.unsupportedPageSize,
-  machine.oldEngine,
-  kubernetes.pendingClaim,
-  kubernetes.unschedulablePod,
-  kubernetes.unpullableImage,
-  kubernetes.absentSecret,
-  kubernetes.evictedPod,
-  resources.fullDisk,
-  resources.outOfMemory,
-  resources.unwritableFolder,
-  resources.tooManyOpenFiles,
-  etcd.etcdQuotaExceeded,
-  etcd.earlyEtcdRequest,
-  start.hiddenConfiguration,
-  start.unsetDeployMode,
-  start.rejectedSetting,
-  start.refusedVersion,
-  stores.damagedStore,
-  stores.lockedData,
-  stores.refusedStoreLogin,
-  connections.clashingService,
-  connections.inheritedProxy,
-  stores.skewedClock,
-  stores.fullQueue,
-  resources.exhaustedMemory,
-  kubernetes.refusedPod,
-  state.refusedContainer,
-  start.refusedStart,
-  state.stoppedContainer,
-  state.brokenHealthCheck,
-  etcd.leaderlessEtcd,
-  connections.wrongStoreAddress,
-  etcd.stalledEtcd,
-  connections.unreachableStore,
-  stores.refusedConditionalWrites,
-  stores.missingObjects,
-  stores.unwritableLog,
-  etcd.slowEtcdDisk,
-  state.unknownFailure,
-  state.unexplainedRestart,
-  state.repeatedError,
-  start.misdirectedClient,
-  drift.driftedData,
-  drift.unappliedChange,
-  drift.unkeptData,
-  kubernetes.stuckRollout,
-  resources.growingLog,
-  machine.smallMachine,
+  foreignProject,
+  unsetVariable,
+  occupiedHostPort,
+  unsuitableProcessor,
+  unsupportedPageSize,
+  oldEngine,
+  pendingClaim,
+  unschedulablePod,
+  unpullableImage,
+  absentSecret,
+  evictedPod,
+  fullDisk,
+  outOfMemory,
+  unwritableFolder,
+  tooManyOpenFiles,
+  etcdQuotaExceeded,
+  earlyEtcdRequest,
+  hiddenConfiguration,
+  unsetDeployMode,
+  rejectedSetting,
+  refusedVersion,
+  damagedStore,
+  lockedData,
+  refusedStoreLogin,
+  clashingService,
+  inheritedProxy,
+  skewedClock,
+  fullQueue,
+  exhaustedMemory,
+  refusedPod,
+  refusedContainer,
+  refusedStart,
+  stoppedContainer,
+  brokenHealthCheck,
+  leaderlessEtcd,
+  wrongStoreAddress,
+  stalledEtcd,
+  unreachableStore,
+  refusedConditionalWrites,
+  missingObjects,
+  unwritableLog,
+  slowEtcdDisk,
+  unknownFailure,
+  unexplainedRestart,
+  repeatedError,
+  misdirectedClient,
+  driftedData,
+  unappliedChange,
+  unkeptData,
+  stuckRollout,
+  growingLog,
+  smallMachine,
 ];

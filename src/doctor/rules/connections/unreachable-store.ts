@@ -1,0 +1,131 @@
+import { isOwnHost } from "../../../model/hosts.ts";
+import { hostOf } from "../../../read/cluster/stores.ts";
+import { currentText } from "../../../read/value.ts";
+import type { Store } from "../../../read/view.ts";
+import { listed } from "../../../text/lists.ts";
+import { shellWord } from "../../../text/shell.ts";
+import { namesOf as hostNames, sharesLoopback } from "../../clients.ts";
+import { describe, logged, type Sighting, stateOf } from "../../evidence.ts";
+import { apply, compose, isKubernetes, tool } from "../../remedies.ts";
+import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { identityOf, type Member, milvusOf, nameOf, type System, storeOf } from "../../system.ts";
+
+/** Why a Milvus on Docker or Podman cannot reach any address of a store. Undefined if it may. */
+function obstacle(system: System, milvus: Member, store: Store): string | undefined {
+  const others = [...(system.containers ?? []), ...(system.outsiders ?? [])];
+  if (store.unread.length > 0 || store.placement === "inside" || sharesLoopback(milvus))
+    return undefined;
+  if (store.placement === "deployed") {
+    const servers = system.members.filter(
+      ({ service, state }) => store.workloads.includes(service) && state === "running",
+    );
+    const isApart =
+      servers.length > 0 && servers.every((one) => hostNames(one, milvus).length === 0);
+    const networks = (one: Member): string =>
+      listed(one.networks.map(({ name }) => name)) || "no network";
+    return isApart
+      ? `${nameOf(servers[0] as Member)} is on ${networks(servers[0] as Member)}, and ${nameOf(milvus)} ` +
+          `on ${networks(milvus)}`
+      : undefined;
+  }
+  const hosts = store.addresses.map((one) => hostOf(currentText(one)));
+  if (hosts.length > 0 && hosts.every(isOwnHost))
+    return `Milvus dials ${currentText(store.addresses[0])}, which is its own container`;
+  const isUnknown = (host: string): boolean =>
+    !host.includes(".") && !others.some((one) => hostNames(one, milvus).includes(host));
+  return hosts.length > 0 && hosts.every(isUnknown)
+    ? `no container on the networks of ${nameOf(milvus)} is named ${listed(hosts)}`
+    : undefined;
+}
+
+const kindNames = {
+  metadata: "etcd",
+  objects: "its object store",
+  queue: "its message queue",
+} as const;
+
+const addressKeys = {
+  metadata: ["etcdendpoints"],
+  objects: ["minioaddress"],
+  queue: ["pulsaraddress", "kafkabrokerlist"],
+} as const;
+
+function kindIn({ entry: { text } }: Sighting): Store["kind"] | undefined {
+  if (/etcd|:2379\b/.test(text)) return "metadata";
+  if (/pulsar|kafka|:(?:6650|9092)\b/i.test(text)) return "queue";
+  return /bucket|minio|object store|:9000\b/i.test(text) ? "objects" : undefined;
+}
+
+export const unreachableStore = defineSystemRule({
+  code: "unreachable-store",
+  severity: "error",
+  mayBeEffect: true,
+  summary: "Milvus cannot reach a store",
+  symptoms: [
+    "Milvus stays unhealthy, or ends after some minutes",
+    "`no such host`",
+    "`context deadline exceeded`",
+  ],
+  why: "Milvus waits for its stores, and answers no request.",
+  help: "Give Milvus the name of the store's service and its port in the container, and put both on one network.",
+  source: "docs.docker.com/compose/how-tos/networking",
+  messages: { unreachable: message`${"who"} cannot reach ${"store"}` },
+  check(system, report) {
+    const found = logged(system, "unreachable-store");
+    const milvus = milvusOf(system).filter(({ state }) => state !== "created");
+    for (const kind of ["metadata", "objects", "queue"] as const) {
+      const servers = system.members.filter(({ role }) => role === kind);
+      const store = storeOf(system.running, kind);
+      const own = found.filter((one) => kindIn(one) === kind);
+      const first = own[0]?.member ?? milvus.find((one) => store && obstacle(system, one, store));
+      if (first === undefined) continue;
+      const why = store && obstacle(system, first, store);
+      // A name may also come from `extra_hosts` or a search domain, so it counts only while Milvus does not work.
+      const isProven =
+        why !== undefined &&
+        (store?.placement === "deployed"
+          ? first.state === "running"
+          : first.condition !== "ready" && (own.length > 0 || first.condition !== "starting"));
+      // A store that starts does not answer yet, and Milvus needs some seconds to try again.
+      const isSettled = servers.every(
+        ({ condition, startedAt = 0, readyAt = startedAt }) =>
+          condition !== "starting" &&
+          condition !== "waiting" &&
+          own.some(({ entry }) => entry.last > readyAt + 20),
+      );
+      const isLasting = own.some(({ member, entry }) =>
+        member.condition === "ready"
+          ? entry.count > 2 && entry.last > (member.startedAt ?? 0) + 120
+          : member.condition !== "starting" || entry.last > (member.startedAt ?? 0) + 20,
+      );
+      if (!isProven && !(isSettled && isLasting)) continue;
+      const setting = addressKeys[kind].map((key) => system.file?.settings.get(key)).find(Boolean);
+      const unused = system.neighbours.find((one) => identityOf(one).role === kind);
+      const apart = isProven && store?.placement === "deployed" ? servers[0] : undefined;
+      report("unreachable", {
+        at: (apart && lineOf(apart, "networks")) ?? setting?.value.at ?? lineOf(first),
+        seen: [
+          ...(why ? [why] : []),
+          ...(unused
+            ? [`the project has the service ${unused.service}, which Milvus does not dial`]
+            : []),
+          stateOf(first, system),
+          ...describe(own, system),
+        ],
+        help: isKubernetes(system)
+          ? "Check the address, that its Service has endpoints, and that no NetworkPolicy blocks the way."
+          : undefined,
+        commands: isKubernetes(system)
+          ? [`${tool(system)} get services,endpointslices,networkpolicies`]
+          : apart
+            ? compose(
+                system,
+                `up -d --force-recreate ${shellWord(apart.service)} ${shellWord(first.service)}`,
+              )
+            : apply(system),
+        params: { who: nameOf(first), store: kindNames[kind] },
+      });
+      return;
+    }
+  },
+});

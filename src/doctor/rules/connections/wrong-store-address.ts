@@ -1,0 +1,32 @@
+import { logged } from "../../evidence.ts";
+import { apply } from "../../remedies.ts";
+import { defineSystemRule, findingOf, message } from "../../rule.ts";
+
+export const wrongStoreAddress = defineSystemRule({
+  code: "wrong-store-address",
+  severity: "error",
+  mayBeEffect: true,
+  summary: "Milvus dials its store with the wrong port, protocol, certificate or bucket name",
+  symptoms: [],
+  why: "Something answers at the address, but not as Milvus expects.",
+  help:
+    "Check `minio.address` (a host, without a scheme or path), `minio.port` (the API's, not the console's), " +
+    "`minio.useSSL`, `minio.ssl.tlsCACert` and `minio.bucketName`.",
+  source: "milvus.io/docs/configure_minio.md",
+  messages: { wrong: message`the settings of ${"who"} do not fit its store` },
+  check(system, report) {
+    const found = logged(system, "wrong-store-address");
+    if (found.length === 0) return;
+    const key = /bucket is/.test(found[0]?.entry.text ?? "")
+      ? "miniobucketname"
+      : /HTTPS|x509/.test(found[0]?.entry.text ?? "")
+        ? "miniousessl"
+        : "minioaddress";
+    const finding = findingOf(found, system);
+    report("wrong", {
+      ...finding,
+      at: system.file?.settings.get(key)?.at ?? finding.at,
+      commands: apply(system),
+    });
+  },
+});

@@ -1,0 +1,28 @@
+import { changesOf } from "../../changes.ts";
+import { defineSystemRule, message } from "../../rule.ts";
+import { lineFor, textOf } from "./queries.ts";
+
+export const driftedData = defineSystemRule({
+  code: "drifted-data",
+  severity: "error",
+  summary: "applying the files would leave the running cluster's data behind",
+  symptoms: ["the collections are gone after `docker compose up`"],
+  why:
+    "The containers have their data somewhere else than the files say. After the next `up`, Milvus " +
+    "would not find it.",
+  help:
+    "Do not run `up`. Make the files and `.env` name what runs, or move the data first: " +
+    "see `milvusc explain moving-data`.",
+  source: "milvusc explain changes",
+  messages: {
+    data: message`what runs differs from the files, and applying them puts data at risk`,
+  },
+  check(system, report) {
+    const all = changesOf(system).filter(({ rank }) => rank === "data");
+    const [first] = all;
+    if (first === undefined) return;
+    const isPlace = /^(?:moved|renamed)-/.test(first.code);
+    const seen = ["from what runs to the files:", ...all.map(textOf)];
+    report("data", { at: lineFor(first, system), seen, why: isPlace ? undefined : first.why });
+  },
+});

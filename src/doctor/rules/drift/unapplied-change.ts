@@ -1,0 +1,48 @@
+import { groupBy } from "../../../text/lists.ts";
+import { shellWord } from "../../../text/shell.ts";
+import { changesOf } from "../../changes.ts";
+import { compose } from "../../remedies.ts";
+import { defineSystemRule, message } from "../../rule.ts";
+import { lineFor, textOf } from "./queries.ts";
+
+const effects: Readonly<Record<string, string>> = {
+  refused: "a part of them cannot be applied",
+  outage: "applying them is an outage",
+  restart: "applying them restarts containers",
+};
+
+export const unappliedChange = defineSystemRule({
+  code: "unapplied-change",
+  severity: "warning",
+  summary: "the containers are not what the files say",
+  symptoms: ["a change of the file has no effect, also after `docker compose restart`"],
+  why: "The files changed after the last `up`, or somebody changed a container by hand.",
+  help: "Apply the files, or write into them what runs.",
+  source: "milvusc explain changes",
+  messages: { differs: message`what runs differs from the files, and ${"effect"}` },
+  check(system, report) {
+    const changes = changesOf(system);
+    const all = changes.filter(({ rank }) => Object.hasOwn(effects, rank));
+    const [first] = all;
+    if (first === undefined || changes.some(({ rank }) => rank === "data")) return;
+    const named = all.flatMap(({ object }) => object.split(", "));
+    const services = system.file?.workloads.filter(
+      ({ name, component }) => named.includes(name) || named.includes(component),
+    );
+    const changed = (services ?? []).map(({ name }) => shellWord(name));
+    const byRank = [...groupBy(all, ({ rank }) => rank)];
+    report("differs", {
+      at: lineFor(first, system),
+      seen: [
+        "from what runs to the files:",
+        ...byRank.flatMap(([rank, own]) => own.map((one) => `${textOf(one)} (${rank})`)),
+      ],
+      // Compose does not notice what `docker update` or `docker network` has changed.
+      commands: compose(
+        system,
+        ["up -d", ...(changed.length > 0 ? ["--force-recreate", ...changed] : [])].join(" "),
+      ),
+      params: { effect: effects[first.rank] ?? "" },
+    });
+  },
+});

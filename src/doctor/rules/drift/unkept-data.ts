@@ -1,0 +1,28 @@
+import { contentsOf } from "../../../changes/stores.ts";
+import { listed } from "../../../text/lists.ts";
+import { defineSystemRule, message } from "../../rule.ts";
+
+export const unkeptData = defineSystemRule({
+  code: "unkept-data",
+  severity: "warning",
+  summary: "a running store keeps its data in its container",
+  symptoms: ["the collections are gone after `docker compose down` or an upgrade"],
+  why: "The data is deleted when the container is removed or recreated.",
+  help: "Copy the data out with `docker cp` while the cluster is stopped, and mount the copy at the same path.",
+  source: "docs.docker.com/engine/storage",
+  messages: { unkept: message`no volume holds the ${"contents"}` },
+  check({ running, file }, report, earlier) {
+    const stores = (running?.stores ?? []).filter(
+      ({ disks, unread }) => unread.length === 0 && disks.some(({ kind }) => kind === "none"),
+    );
+    const disks = stores.flatMap((one) => one.disks).filter(({ kind }) => kind === "none");
+    if (disks.length === 0 || earlier.some(({ code }) => code === "drifted-data")) return;
+    report("unkept", {
+      at: file?.workloads.find(({ name }) => name === disks[0]?.workload)?.at,
+      seen: disks.map(
+        ({ workload, path }) => `${workload} writes to ${path}, where nothing lasting is mounted`,
+      ),
+      params: { contents: listed(stores.map(contentsOf)) },
+    });
+  },
+});

@@ -1,0 +1,14 @@
+import { loggedByUnready } from "../../evidence.ts";
+import { defineLogRule, message } from "../../rule.ts";
+
+export const earlyEtcdRequest = defineLogRule({
+  code: "early-etcd-request",
+  severity: "error",
+  look: loggedByUnready,
+  summary: "Milvus asked its embedded etcd before etcd had elected itself",
+  symptoms: ["a single container ends at each start after a reboot or an upgrade"],
+  why: "This is a race in Milvus. The data is not damaged.",
+  help: "Start the container again, if need be several times, or upgrade to the newest patch. Do not delete the data.",
+  source: "milvus-io/milvus#53144, milvus-io/milvus#53367",
+  message: message`${"who"} ended while its etcd was electing a leader`,
+});

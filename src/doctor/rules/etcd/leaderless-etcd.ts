@@ -1,0 +1,29 @@
+import { namesOf, stateOf } from "../../evidence.ts";
+import { apply } from "../../remedies.ts";
+import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { serversOf } from "./queries.ts";
+
+export const leaderlessEtcd = defineSystemRule({
+  code: "leaderless-etcd",
+  severity: "error",
+  mayBeEffect: true,
+  summary: "the members of etcd have no leader",
+  symptoms: ["`etcdserver: no leader`"],
+  why: "etcd works only while more than half of its members reach each other.",
+  help: "Check that all members run, and that they reach each other on port 2380.",
+  source: "etcd.io/docs/v3.5/op-guide/failures",
+  messages: { none: message`${"who"} has no leader` },
+  check(system, report) {
+    const all = serversOf(system).filter(
+      (one) => one.etcd?.hasLeader === false && one.condition !== "starting",
+    );
+    if (all.length === 0) return;
+    const seen = serversOf(system).map((one) => stateOf(one, system));
+    report("none", {
+      at: lineOf(all[0]),
+      seen,
+      commands: apply(system),
+      params: { who: namesOf(all) },
+    });
+  },
+});

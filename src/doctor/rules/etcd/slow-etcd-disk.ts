@@ -1,0 +1,27 @@
+import { describe, logged } from "../../evidence.ts";
+import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { fasterDisk, serversOf, syncText } from "./queries.ts";
+
+export const slowEtcdDisk = defineSystemRule({
+  code: "slow-etcd-disk",
+  severity: "warning",
+  mayBeEffect: true,
+  summary: "etcd's disk is too slow",
+  symptoms: ["`apply request took too long` in etcd's log"],
+  why: "etcd waits for its disk at each write. A stall of some seconds ends Milvus.",
+  help: fasterDisk,
+  source: "etcd.io/docs/v3.5/faq, on `etcd_disk_wal_fsync_duration_seconds`",
+  messages: { slow: message`etcd's disk is slow` },
+  check(system, report, earlier) {
+    if (earlier.some(({ code }) => code === "stalled-etcd")) return;
+    const slow = serversOf(system).filter(
+      ({ etcd: { syncs = 0, slowSyncs = 0 } = {} }) => slowSyncs >= 10 && slowSyncs > syncs / 100,
+    );
+    const found = logged(system, "slow-etcd-disk");
+    if (slow.length > 0 || found.length > 0)
+      report("slow", {
+        at: lineOf(serversOf(system)[0], "volumes"),
+        seen: [...syncText(slow), ...describe(found, system)],
+      });
+  },
+});

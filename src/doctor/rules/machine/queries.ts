@@ -1,0 +1,6 @@
+import type { lineOf } from "../../rule.ts";
+import type { System } from "../../system.ts";
+
+export function imageLine({ file }: System): ReturnType<typeof lineOf> {
+  return file?.workloads.find(({ product }) => product === "milvus")?.image?.at;
+}

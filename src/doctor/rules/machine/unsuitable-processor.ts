@@ -1,0 +1,50 @@
+import { listed } from "../../../text/lists.ts";
+import { describe, loggedByUnready, namesOf, stateOf } from "../../evidence.ts";
+import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { isServing, isUnwell } from "../../system.ts";
+import { imageLine } from "./queries.ts";
+
+export const unsuitableProcessor = defineSystemRule({
+  code: "unsuitable-processor",
+  severity: "error",
+  summary: "the processor lacks instructions that an image needs",
+  symptoms: ["exit code 132, often with an empty log"],
+  why: "Milvus needs SSE4.2 or AVX, and some of its builds need AVX2. A virtual machine may hide them.",
+  help:
+    "Give the virtual machine the processor type of its host, or use another machine. On ARM, remove `platform: " +
+    "linux/amd64`. For MinIO on an old processor, use a tag that ends in -cpuv1.",
+  source: "milvus-io/milvus#27552, milvus-io/milvus#29217",
+  messages: {
+    ended: message`${"who"} cannot run on this processor`,
+    lacking: message`the processor lacks ${"instructions"}`,
+  },
+  check(system, report) {
+    const { architecture, instructions } = system.machine ?? {};
+    const has = instructions
+      ? [`of SSE4.2, AVX and AVX2, the processor has ${listed(instructions) || "none"}`]
+      : [];
+    const found = loggedByUnready(system, "unsuitable-processor");
+    const ended = system.members.filter((one) => one.exitCode === 132 && isUnwell(one));
+    const all = [...ended, ...found.map(({ member }) => member)];
+    if (all.length > 0) {
+      const seen = [
+        ...ended.slice(0, 1).map((one) => stateOf(one, system)),
+        ...describe(found, system),
+        ...has,
+      ];
+      report("ended", { at: lineOf(all[0], "image"), seen, params: { who: namesOf(all) } });
+    } else if (
+      architecture === "amd64" &&
+      instructions?.includes("avx2") === false &&
+      !isServing(system)
+    ) {
+      const isHopeless = instructions.length === 0;
+      report("lacking", {
+        at: imageLine(system),
+        seen: has,
+        severity: isHopeless ? "error" : "warning",
+        params: { instructions: isHopeless ? "SSE4.2 and AVX" : "AVX2" },
+      });
+    }
+  },
+});

@@ -1,0 +1,91 @@
+import { formatAmount } from "../../../model/quantity.ts";
+import { currentText } from "../../../read/value.ts";
+import type { Span } from "../../../text/source.ts";
+import { describe, hasSignature, logged, loggedBeforeRestart } from "../../evidence.ts";
+import type { Space } from "../../observations.ts";
+import { isKubernetes, tool } from "../../remedies.ts";
+import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { absolutePath } from "../../running.ts";
+import { type Member, nameOf, type System } from "../../system.ts";
+import { mebibyte } from "./queries.ts";
+
+interface Disk {
+  readonly name: string;
+  readonly space: Space;
+  readonly member?: Member;
+  readonly at?: Span | undefined;
+}
+
+function disksOf({ members, machine, file, files }: System): readonly Disk[] {
+  const mounted = members.flatMap((member) =>
+    member.mounts.flatMap(({ path, space }) => {
+      const at = member.workload?.mounts.find((one) => one.path === path)?.at ?? lineOf(member);
+      return space ? { name: `the disk of ${nameOf(member)} (${path})`, space, member, at } : [];
+    }),
+  );
+  const folders = (machine?.folders ?? []).flatMap(({ path, space }) => {
+    const mounts = file?.workloads.flatMap((one) => one.mounts);
+    const at = mounts?.find(
+      ({ source }) => absolutePath(currentText(source), files?.folder ?? "") === path,
+    )?.at;
+    return space ? { name: `the disk of ${path}`, space, at } : [];
+  });
+  const engine = machine?.space ? [{ name: "the engine's disk", space: machine.space }] : [];
+  return [...mounted, ...folders, ...engine];
+}
+
+/** MinIO refuses to write when less than 1 % is free (`diskFillFraction` in minio/minio cmd/globals.go). */
+function isFull({ space: { free, size }, member }: Disk): boolean {
+  return free < 16 * mebibyte || (member?.product === "minio" && free < size / 100);
+}
+
+function spaceText({ name, space }: Disk): string {
+  return `${name} has ${formatAmount(space.free)} of ${formatAmount(space.size)} free`;
+}
+
+export const fullDisk = defineSystemRule({
+  code: "full-disk",
+  severity: "error",
+  summary: "a disk of the cluster is full, or nearly so",
+  symptoms: ["Milvus restarts while MinIO stays healthy", "`flush` never ends"],
+  why: "Milvus ends when it cannot write its segments. The stores' health checks do not notice a full disk.",
+  help: "Free space on that disk, or enlarge it. Never delete files in the folders of etcd, MinIO or Milvus.",
+  source: "minio/minio cmd/globals.go; milvus-io/milvus#24889",
+  messages: { full: message`${"disk"} is full`, low: message`${"disk"} is nearly full` },
+  check(system, report) {
+    const disks = disksOf(system);
+    const found = logged(system, "full-disk");
+    const past = loggedBeforeRestart(system, "full-disk");
+    const [sighting] = [...found, ...past];
+    const refused = system.members.find(({ error }) => hasSignature(error, "full-disk", "engine"));
+    // Milvus logs the refusal of the object store as its own error.
+    const isOfStore = sighting?.signature.text.startsWith("Storage backend");
+    const own = disks.filter(({ member }) =>
+      isOfStore ? member?.role === "objects" : member === sighting?.member,
+    );
+    const full = [...own, ...disks].find(isFull);
+    const low = disks.find(
+      ({ space: { free, size } }) => free < Math.min(size / 10, 5120 * mebibyte),
+    );
+    const disk = full ?? (sighting ? own[0] : low);
+    if (disk === undefined && sighting === undefined && refused === undefined) return;
+    const large = system.members.filter(({ logSize = 0 }) => logSize > 1024 * mebibyte);
+    const isNow = full !== undefined || found.length > 0 || refused !== undefined;
+    const owner = sighting?.member ?? refused;
+    const name = isOfStore
+      ? "the disk of the object store"
+      : `a disk of ${owner ? nameOf(owner) : "the cluster"}`;
+    report(isNow ? "full" : "low", {
+      at: disk?.at,
+      seen: [
+        ...(disk ? [spaceText(disk)] : []),
+        ...large.map((one) => `the log of ${nameOf(one)} takes ${formatAmount(one.logSize ?? 0)}`),
+        ...(refused?.error ? [refused.error] : []),
+        ...describe([...found, ...past], system),
+      ],
+      severity: isNow ? "error" : "warning",
+      commands: isKubernetes(system) ? [`${tool(system)} get pvc`] : [`${tool(system)} system df`],
+      params: { disk: disk?.name ?? name },
+    });
+  },
+});

@@ -1,0 +1,111 @@
+import { lineName, lineNamed } from "../../../catalog/version.ts";
+import { textAt } from "../../../read/node.ts";
+import { currentText } from "../../../read/value.ts";
+import type { View, Workload } from "../../../read/view.ts";
+import { listed, uniqueBy } from "../../../text/lists.ts";
+import { pathWord, shellWord } from "../../../text/shell.ts";
+import type { Span } from "../../../text/source.ts";
+import { describe, loggedByUnready } from "../../evidence.ts";
+import { apply, isKubernetes, onEach, restart } from "../../remedies.ts";
+import { defineSystemRule, findingOf, lineOf, message } from "../../rule.ts";
+import { absolutePath } from "../../running.ts";
+import { nameOf, type System } from "../../system.ts";
+
+/** The user that a service of the files runs as, if that is known and not root. */
+function userOf(
+  { node, product }: Workload,
+  { milvus }: View,
+): readonly [user: number, group: number] | undefined {
+  const image = product === "milvus" ? lineNamed(lineName(milvus.text))?.imageUser : undefined;
+  const written = textAt(node, "user") ?? (image && `${image.uid}:${image.gid}`) ?? "0";
+  const [user = 0, group = 0] = written.split(":").map(Number);
+  return user > 0 ? [user, group] : undefined;
+}
+
+/** The data folders that their containers could not write to. Docker creates a missing folder for root. */
+function closedFolders({ file, files, machine, platform }: System): readonly {
+  path: string;
+  owner: string;
+  user: string;
+  workload: Workload;
+  at: Span | undefined;
+}[] {
+  // With a rootless engine, users have other numbers on the host.
+  if (file === undefined || platform.isRootless) return [];
+  const holdsData = (workload: Workload, path: string): boolean =>
+    file.stores.some(({ disks }) =>
+      disks.some((one) => one.workload === workload.name && one.path.startsWith(path)),
+    ) ||
+    (workload.product === "milvus" && path.startsWith("/var/lib/milvus"));
+  return file.workloads.flatMap((workload) => {
+    const [user, group] = userOf(workload, file) ?? [];
+    // A task that runs first may change the owner.
+    const isPrepared = workload.waitsFor?.some(({ until }) => until === "completed");
+    if (user === undefined || isPrepared) return [];
+    return workload.mounts.flatMap(({ kind, source, path: target, at }) => {
+      const path = absolutePath(currentText(source), files?.folder ?? "");
+      const folder =
+        kind === "folder" ? machine?.folders?.find((one) => one.path === path) : undefined;
+      if (folder === undefined || !holdsData(workload, target)) return [];
+      const { owner = { user: 0, group: 0, mode: 0o755 } } = folder;
+      const bit = owner.user === user ? 0o200 : owner.group === group ? 0o020 : 0o002;
+      const text = folder.owner
+        ? `belongs to user ${owner.user}`
+        : "does not exist, so the engine creates it for root";
+      return owner.mode & bit ? [] : { path, owner: text, user: `${user}:${group}`, workload, at };
+    });
+  });
+}
+
+export const unwritableFolder = defineSystemRule({
+  code: "unwritable-folder",
+  severity: "error",
+  summary: "a container may not write to its data folder",
+  symptoms: ["`mkdir /var/lib/milvus/data/: permission denied`, and exit code 134"],
+  why: "The container does not run as root, as Milvus 3.0 does not, and its folder belongs to another user.",
+  help: "Give the folder to the container's user. With SELinux, add `:Z` to the mount. On Kubernetes, set `fsGroup`.",
+  source: "milvus-io/milvus#49775",
+  messages: { denied: message`${"who"} may not write to its data folder` },
+  check(system, report) {
+    const found = loggedByUnready(system, "unwritable-folder");
+    const isWell = (name: string): boolean =>
+      system.members.some(({ service, condition }) => service === name && condition === "ready");
+    const closed = closedFolders(system).filter(({ workload }) => !isWell(workload.name));
+    const [first] = closed;
+    if (first !== undefined) {
+      const stopped = found.map(({ member }) => member);
+      report("denied", {
+        at: first.at,
+        seen: [
+          ...closed.map(
+            (one) => `${one.workload.name} runs as ${one.user}, and ${one.path} ${one.owner}`,
+          ),
+          ...describe(found, system),
+        ],
+        help: "Give the folder to the container's user, and start again.",
+        commands: [
+          ...uniqueBy(closed, ({ path }) => path).map(
+            ({ path, user }) =>
+              `sudo mkdir -p ${pathWord(path)} && sudo chown -R ${shellWord(user)} ${pathWord(path)}`,
+          ),
+          ...restart(system, stopped),
+          ...apply(system),
+        ],
+        params: { who: listed([...new Set(closed.map(({ workload }) => workload.name))]) },
+      });
+    } else if (found[0] !== undefined) {
+      const { member } = found[0];
+      const finding = findingOf(found, system);
+      const user = member.user ? [`${nameOf(member)} runs as ${member.user}`] : [];
+      const commands = isKubernetes(system)
+        ? []
+        : onEach(system, "inspect --format '{{json .Mounts}}'", [member]);
+      report("denied", {
+        ...finding,
+        at: lineOf(member, "volumes"),
+        seen: [...user, ...finding.seen],
+        commands,
+      });
+    }
+  },
+});

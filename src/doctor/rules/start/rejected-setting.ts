@@ -1,0 +1,14 @@
+import { loggedByUnready } from "../../evidence.ts";
+import { defineLogRule, message } from "../../rule.ts";
+
+export const rejectedSetting = defineLogRule({
+  code: "rejected-setting",
+  severity: "error",
+  look: loggedByUnready,
+  summary: "Milvus or a store ends because of a flag, a variable or a configuration file",
+  symptoms: [],
+  why: "The program checks its settings when it starts.",
+  help: "Correct what the log line names. `milvusc check FILE` finds many such settings with their lines.",
+  source: "the programs' own messages",
+  message: message`${"who"} rejects one of its settings`,
+});

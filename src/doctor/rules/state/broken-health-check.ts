@@ -1,0 +1,40 @@
+import { namesOf } from "../../evidence.ts";
+import { apply } from "../../remedies.ts";
+import { defineSystemRule, lineOf, message } from "../../rule.ts";
+
+export const brokenHealthCheck = defineSystemRule({
+  code: "broken-health-check",
+  severity: "error",
+  mayBeEffect: true,
+  summary: "a health check or a probe fails for a reason of its own",
+  symptoms: [
+    "`dependency failed to start: container is unhealthy`",
+    "`curl: not found`",
+    "`Liveness probe failed`",
+  ],
+  why: "What waits for the container does not start, and Kubernetes restarts it.",
+  help:
+    "Correct the check's command or port, or give it more time. Some images of MinIO have no curl: " +
+    "use `mc ready local`.",
+  source: "docs.docker.com/reference/dockerfile/#healthcheck",
+  messages: { failing: message`the health check of ${"who"} fails, although its program runs` },
+  check(system, report) {
+    const all = system.members.filter(
+      ({ health, answer, healthOutput = "", etcd, pod, startedAt = 0 }) => {
+        const works = answer?.isGood || (etcd?.hasLeader && etcd.alarms?.length === 0 && !answer);
+        const isMissing = /not found|no such file/i.test(healthOutput);
+        const isOverdue = health === "unhealthy" && (!pod || system.at - startedAt > 60);
+        return isMissing ? health !== "healthy" : isOverdue && works;
+      },
+    );
+    const [first] = all;
+    if (first === undefined) return;
+    const seen = [`its last check printed: ${first.healthOutput || "nothing"}`];
+    report("failing", {
+      at: lineOf(first, "healthcheck"),
+      seen,
+      commands: apply(system),
+      params: { who: namesOf(all) },
+    });
+  },
+});

@@ -1,0 +1,37 @@
+import { ago, isCurrent } from "../../evidence.ts";
+import type { LogEntry } from "../../observations.ts";
+import { logs } from "../../remedies.ts";
+import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { nameOf } from "../../system.ts";
+
+export const repeatedError = defineSystemRule({
+  code: "repeated-error",
+  severity: "warning",
+  mayBeEffect: true,
+  summary: "a container is ready, but keeps logging an error that no rule knows",
+  symptoms: ["requests fail or hang, while all containers are healthy"],
+  why: "Health checks ask only whether a process has started.",
+  help: "Read its log around this error.",
+  source: "the container's own log",
+  messages: { repeated: message`${"who"} keeps logging an error, and no rule knows the cause` },
+  check(system, report) {
+    for (const member of system.members.filter(({ condition }) => condition === "ready")) {
+      const lasting = ({ level, count, last }: LogEntry): boolean =>
+        level !== "warning" &&
+        count >= 10 &&
+        last > (member.readyAt ?? member.startedAt ?? 0) + 120;
+      const entry = member.log?.find((one) => lasting(one) && isCurrent(one, member, system));
+      if (entry === undefined) continue;
+      report("repeated", {
+        at: lineOf(member),
+        seen: [
+          `${entry.count} times, first ${ago(entry.first, system)}, last ${ago(entry.last, system)}:`,
+          entry.text,
+        ],
+        commands: [logs(system, member)],
+        params: { who: nameOf(member) },
+      });
+      return;
+    }
+  },
+});

@@ -1,0 +1,41 @@
+import { ago, hasRestarted, namesOf, precedesRestart, stateOf } from "../../evidence.ts";
+import { logs } from "../../remedies.ts";
+import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { firstError } from "./queries.ts";
+
+export const unexplainedRestart = defineSystemRule({
+  code: "unexplained-restart",
+  severity: "warning",
+  mayBeEffect: true,
+  summary: "a container crashed in the last 24 hours, and works again",
+  symptoms: ["the count of restarts grows"],
+  why: "What ended it may come back.",
+  help: "Read its log before the restart.",
+  source: "the container's own log",
+  messages: { restarted: message`${"who"} was restarted ${"when"}, and no rule knows why` },
+  check(system, report, earlier) {
+    if (earlier.some(({ code }) => ["stalled-etcd", "out-of-memory", "full-disk"].includes(code)))
+      return;
+    // While a cluster starts for the first time, its parts may end until the others are up.
+    const all = system.members.filter(
+      (one) =>
+        hasRestarted(one, system) &&
+        one.condition === "ready" &&
+        (one.startedAt ?? 0) - one.createdAt > 120,
+    );
+    const [first] = all.toSorted((one, other) => (one.endedAt ?? 0) - (other.endedAt ?? 0));
+    if (first === undefined) return;
+    const errors = firstError(
+      (first.log ?? []).filter((one) => precedesRestart(one, first, system)),
+    );
+    report("restarted", {
+      at: lineOf(first),
+      seen: [
+        stateOf(first, system),
+        ...(errors.length > 0 ? ["before that, it logged:", ...errors] : []),
+      ],
+      commands: [logs(system, first)],
+      params: { who: namesOf(all), when: ago(first.startedAt, system) },
+    });
+  },
+});
