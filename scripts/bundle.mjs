@@ -11,37 +11,6 @@ export const shared = {
   alias: { yaml: "./node_modules/yaml/browser/index.js" },
 };
 
-const ruleFiles = { filter: /src\/rules\/\w+\/.*\.ts$/ };
-
-function textWithoutExamples(path) {
-  const examples = /^( {2}| {4})examples: \{\n.*?\n\1\},$/gms;
-  return readFileSync(path, "utf8").replace(examples, 'examples: { wrong: "", right: "" },');
-}
-
-/** Strips the examples from rules. Only `milvusc explain` and the tests need them. */
-export const withoutExamples = {
-  name: "without-examples",
-  setup({ onLoad }) {
-    onLoad(ruleFiles, ({ path }) => ({ contents: textWithoutExamples(path), loader: "ts" }));
-  },
-};
-
-/** For a bundle that only meets programs. Strips the examples, the `yaml` of rules, and all that reads deployments. */
-export const onlyPrograms = {
-  name: "only-programs",
-  setup({ onLoad, onResolve }) {
-    const yaml = /^ {2}yaml: \{\n.*?\n {2}\},$/gms;
-    onLoad(ruleFiles, ({ path }) => ({
-      contents: textWithoutExamples(path).replace(yaml, 'yaml: { via: "never" },'),
-      loader: "ts",
-    }));
-    const filter = /\/(?:lint|reader|platform|importer|import|api|observations|analyse)\.ts$/;
-    onResolve({ filter }, ({ path, kind }) =>
-      kind === "dynamic-import" ? { path, external: true } : undefined,
-    );
-  },
-};
-
 /** The licences of all bundled packages. Packages with the same text are listed together. */
 export function notices(files) {
   const packages = files.flatMap((file) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(file) ?? []);

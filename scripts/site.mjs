@@ -2,7 +2,7 @@
 import { copyFileSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import ejs from "ejs";
 import { build } from "esbuild";
-import { notices, onlyPrograms, shared, withoutExamples } from "./bundle.mjs";
+import { notices, shared } from "./bundle.mjs";
 import { writeManual } from "./manual.mjs";
 
 /** Precompiles the ejs templates, because a server's Content-Security-Policy may forbid `eval`. */
@@ -41,6 +41,37 @@ const separateYaml = {
       path: "./pasted.js",
       external: true,
     }));
+  },
+};
+
+const ruleFiles = { filter: /src\/rules\/\w+\/.*\.ts$/ };
+
+function textWithoutExamples(path) {
+  const examples = /^( {2}| {4})examples: \{\n.*?\n\1\},$/gms;
+  return readFileSync(path, "utf8").replace(examples, 'examples: { wrong: "", right: "" },');
+}
+
+/** Strips the examples from rules. Only `milvusc explain` and the tests need them. */
+const withoutExamples = {
+  name: "without-examples",
+  setup({ onLoad }) {
+    onLoad(ruleFiles, ({ path }) => ({ contents: textWithoutExamples(path), loader: "ts" }));
+  },
+};
+
+/** For a bundle that only meets programs. Strips the examples, the `yaml` of rules, and all that reads deployments. */
+const onlyPrograms = {
+  name: "only-programs",
+  setup({ onLoad, onResolve }) {
+    const yaml = /^ {2}yaml: \{\n.*?\n {2}\},$/gms;
+    onLoad(ruleFiles, ({ path }) => ({
+      contents: textWithoutExamples(path).replace(yaml, 'yaml: { via: "never" },'),
+      loader: "ts",
+    }));
+    const filter = /\/(?:lint|reader|platform|importer|import|api|observations|analyse)\.ts$/;
+    onResolve({ filter }, ({ path, kind }) =>
+      kind === "dynamic-import" ? { path, external: true } : undefined,
+    );
   },
 };
 

@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename } from "node:path";
 import { build } from "esbuild";
 import { strToU8, zipSync } from "fflate";
-import { notices, shared, withoutExamples } from "./bundle.mjs";
+import { notices, shared } from "./bundle.mjs";
 
 const source = "editors/vscode";
 const { version, description, license } = JSON.parse(readFileSync("package.json", "utf8"));
@@ -19,7 +19,6 @@ const bundles = await Promise.all([
     platform: "node",
     target: "node20",
     external: ["vscode"],
-    plugins: [withoutExamples],
   }),
   build({
     ...options,

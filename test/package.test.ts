@@ -3,7 +3,16 @@
  * documentation.
  */
 import { execFileSync } from "node:child_process";
-import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import {
+  copyFileSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
@@ -54,7 +63,7 @@ test("pages are in the package, with those that they link to", () => {
   expect(pages.flatMap((page) => deadLinks(join(installed, page)))).toEqual([]);
 });
 
-test("the program prints the manual by itself, and no other bundle carries it", () => {
+test("the program prints the manual by itself, and the API does not carry it", () => {
   const alone = join(folder, "program.cjs");
   copyFileSync(join(installed, "dist/program.js"), alone);
   const title = "# Upgrading Milvus";
@@ -62,6 +71,10 @@ test("the program prints the manual by itself, and no other bundle carries it", 
     expect(String(execFileSync(process.execPath, [program, "explain", "upgrades"]))).toContain(
       title,
     );
-  for (const file of ["check.js", "build.js", "fmt.js", "lsp.js", "api/index.js"])
-    expect(readFileSync(join(installed, "dist", file), "utf8").includes(title), file).toBe(false);
+  expect(readFileSync(join(installed, "dist/api/index.js"), "utf8").includes(title)).toBe(false);
+});
+
+test("the package has about 2 MB", () => {
+  const [archive] = readdirSync(folder).filter((name) => name.endsWith(".tgz"));
+  expect(statSync(join(folder, archive)).size).toBeLessThan(2_200_000);
 });

@@ -27,21 +27,15 @@ import { crc32 } from "node:zlib";
  */
 const worthSaving = 50_000;
 
-const [command = "", ...words] = process.argv.slice(2);
-const isYaml = (word: string): boolean => /\.ya?ml$/i.test(word);
-const bundle = chooseBundle();
-// Loading a cache takes time for all code in it, so `diff` of YAML files has another than `diff` of programs.
-const work = bundle === command && words.some(isYaml) ? `${bundle}-with-yaml` : bundle;
-
-const filename = join(__dirname, `${bundle}.js`);
+const filename = join(__dirname, "program.js");
 const program = readFileSync(filename);
 // The file size distinguishes builds of the same Node version, such as those for different C libraries.
 const executable = `${process.version}-${process.arch}-${statSync(process.execPath).size}`;
 const folder = findFolder();
-const file = folder && join(folder, `milvusc-${work}-${executable}.cache`);
+const file = folder && join(folder, `milvusc-${cacheName()}-${executable}.cache`);
 const cache = file === undefined ? undefined : read(file);
 
-// The bundles are ASCII. Node keeps a long Latin-1 text outside of the heap, so V8 does not have to copy it.
+// The bundle is ASCII. Node keeps a long Latin-1 text outside of the heap, so V8 does not have to copy it.
 const script = new Script(program.toString("latin1"), {
   filename,
   ...(cache && { cachedData: cache.code }),
@@ -54,13 +48,14 @@ process.on("exit", () => {
 Object.assign(globalThis, { require });
 script.runInThisContext();
 
-/** scripts/build.mjs makes smaller bundles for the commands that run in Git hooks and CI, again and again. */
-function chooseBundle(): string {
-  if (command !== "check") return ["build", "fmt", "diff"].includes(command) ? command : "program";
-  // This bundle cannot read YAML. In a folder such as `.`, `check` reads only .mvs files.
-  if (words.every((word) => /\.mvs$|^\.$|^--\w/.test(word))) return "check-programs";
-  const needsTargets = words.some((word) => word.endsWith(".mvs") || word === "--fix");
-  return words.some(isYaml) && !needsTargets ? "check-yaml" : "check";
+/**
+ * Loading a cache takes time for all code in it. So the commands that run in Git hooks and CI each have their own, and a
+ * second one for YAML files. The name only affects speed: every cache works for every command.
+ */
+function cacheName(): string {
+  const [command = "", ...words] = process.argv.slice(2);
+  if (!["check", "build", "fmt", "diff"].includes(command)) return "program";
+  return words.some((word) => /\.ya?ml$/i.test(word)) ? `${command}-yaml` : command;
 }
 
 /** File layout: checksum (4 bytes), V8's bytecode size at the time of saving (4 bytes), cached code. */

@@ -118,7 +118,7 @@ describe("the cache of compiled code", () => {
 
   // V8 itself only compares the length of the program.
   test("is replaced if another program of the same length wrote it", () => {
-    const bundle = join(dist, "check.js");
+    const bundle = join(dist, "program.js");
     const original = readFileSync(bundle, "utf8");
     writeFileSync(bundle, original.replaceAll("unknown statement", "UNKNOWN STATEMENT"));
     expect(check()).toContain("UNKNOWN STATEMENT");
@@ -148,70 +148,3 @@ describe("the cache of compiled code", () => {
     check();
   });
 });
-
-test("the bundle for programs has no reader, and checks all that a .mvs file can be or name", () => {
-  const [own, general] = ["check-programs.js", "check.js"].map((name) => join(dist, name));
-  const run = (...words) =>
-    spawnSync(process.execPath, [join(dist, "milvusc.js"), ...words], {
-      cwd: home,
-      encoding: "utf8",
-    });
-  expect(statSync(own).size).toBeLessThan(statSync(general).size - 150_000);
-  const blocks = ["compose", "k8s", "helm", "operator"]
-    .map((name) => `target ${name} {}`)
-    .join(";");
-  const files = {
-    "a.mvs": `cluster a standalone < ${blocks}; config file "user.yaml"; allow wrong-user "a trial" >`,
-    "user.yaml": "log: {level: debug}\n",
-    "yaml.mvs": "services:\n  a: {image: milvusdb/milvus:v2.6.27}\n",
-    "b.mvs": "cluster b standalone < >",
-  };
-  for (const [name, text] of Object.entries(files)) writeFileSync(join(home, name), text);
-  writeFileSync(join(home, "ir.mvs"), run("build", "b.mvs", "--emit", "ir").stdout);
-  const { status, stderr } = run("check", ".");
-  expect(cachesIn(dist).filter((name) => name.includes("check"))).toEqual([
-    expect.stringContaining("check-programs"),
-  ]);
-  expect(stderr).toContain("unused-allow");
-  expect(run("check", "--format", "pretty", ".")).toMatchObject({ status, stderr });
-  expect(status).toBe(1);
-});
-
-test("the bundle for YAML also checks a program or an IR that has the name of a YAML file", () => {
-  const run = (...words) =>
-    spawnSync(process.execPath, [join(dist, "milvusc.js"), ...words], {
-      cwd: home,
-      encoding: "utf8",
-    });
-  const blocks = ["compose", "k8s", "helm", "operator"].map((name) => `target ${name} {}`);
-  writeFileSync(
-    join(home, "a.yaml"),
-    `cluster a standalone < attu { variables { A "b" } }; ${blocks.join(";")} >`,
-  );
-  writeFileSync(join(home, "b.mvs"), "cluster b standalone < milvus 2.4.0 >");
-  writeFileSync(join(home, "b.yaml"), run("build", "b.mvs", "--emit", "ir").stdout);
-  const { stderr } = run("check", "a.yaml", "b.yaml");
-  expect(stderr).toMatch(/unsupported-by-helm.*b\.yaml/s);
-  // A .mvs file makes the launcher choose the general bundle.
-  writeFileSync(join(home, "c.mvs"), "cluster template < >");
-  expect(run("check", "a.yaml", "b.yaml", "c.mvs").stderr).toBe(stderr);
-});
-
-test.each(["check", "check-programs", "check-yaml", "build", "fmt", "diff"])(
-  "the bundle of %s has no other command, page or example",
-  (name) => {
-    const [own, whole] = [name, "program"].map((one) =>
-      readFileSync(join(built, `${one}.js`), "utf8"),
-    );
-    const page = "### Move to another machine";
-    for (const text of [
-      'name:"explain"',
-      'name:"doctor"',
-      page,
-      "distributed < storage etcd(4) >",
-    ]) {
-      expect(whole?.includes(text), text).toBe(true);
-      expect(own?.includes(text), text).toBe(false);
-    }
-  },
-);
