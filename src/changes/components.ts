@@ -28,7 +28,7 @@ function compareComponent(name: string, before: View, after: View): readonly Com
   if ([...old, ...now].every(({ count }) => count === 0)) return [];
   const pairs = old.map((one) => [one, now.find((other) => other.name === one.name)] as const);
   const replaced = pairs.filter(([one, other]) => !isSame(one.definition, other?.definition));
-  const counts = (all: readonly Workload[]) => all.map((one) => [one.name, one.count]);
+  const counts = (all: readonly Workload[]) => Object.fromEntries(countsOf(all));
   if (replaced.length === 0 && isSame(counts(old), counts(now))) return [];
   const paths = replaced.flatMap(([one, other]) =>
     other === undefined ? [] : differences(one.definition, other.definition),
@@ -55,6 +55,32 @@ function compareComponent(name: string, before: View, after: View): readonly Com
         productOf(name)?.kind === "console" || [...old, ...now].every(({ isTask }) => isTask),
     },
   ];
+}
+
+/** The replicas of each service, or of each group of an installer's workload. */
+function countsOf(workloads: readonly Workload[]): ReadonlyMap<string, number> {
+  return new Map(
+    workloads.flatMap(
+      ({ name, count, groups }): readonly (readonly [string, number])[] =>
+        groups?.map((group) => [`${name} ${group.name}`, group.count]) ?? [[name, count]],
+    ),
+  );
+}
+
+/** The parts of a component that get another number of replicas. A part that comes or goes has 0 on one side. */
+export function otherCounts({
+  before,
+  after,
+}: ComponentChange): readonly { object: string; from: number; to: number }[] {
+  if (before.length === 0 || after.length === 0) return [];
+  const [old, now] = [countsOf(before), countsOf(after)];
+  const names = [...new Set([...old.keys(), ...now.keys()])];
+  const sumOf = (all: readonly Workload[]) => all.reduce((sum, { count }) => sum + count, 0);
+  // If no name stays, the component is replaced as a whole, and only its sum compares.
+  const counts = names.some((name) => old.has(name) && now.has(name))
+    ? names.map((name) => ({ object: name, from: old.get(name) ?? 0, to: now.get(name) ?? 0 }))
+    : [{ object: namesOf(after), from: sumOf(before), to: sumOf(after) }];
+  return counts.filter(({ from, to }) => from !== to);
 }
 
 /** Keys of Milvus that an installer turned on by default, and that are now off. No old line shows them. */

@@ -194,6 +194,8 @@ export interface Workload {
   readonly node?: YamlNode | undefined;
   readonly count: number;
   readonly countAt?: Span | undefined;
+  /** The Deployments into which an installer splits it. `count` is their sum. */
+  readonly groups?: readonly Group[];
   readonly image?: Value | undefined;
   /** Entry point and arguments, word by word. */
   readonly command: readonly Value[];
@@ -232,6 +234,12 @@ export interface Workload {
   readonly isTask?: boolean;
   /** Fields that cannot be changed. */
   readonly fixed?: unknown;
+}
+
+export interface Group {
+  readonly name: string;
+  readonly count: number;
+  readonly at: Span;
 }
 
 export interface Variable {

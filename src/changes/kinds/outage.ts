@@ -3,7 +3,7 @@ import { roleNames } from "../../catalog/products.ts";
 import type { IrPath } from "../../model/origins.ts";
 import { resolvedOf } from "../../read/value.ts";
 import { settingOf, type View } from "../../read/view.ts";
-import { type ComponentChange, namesOf } from "../components.ts";
+import { type ComponentChange, namesOf, otherCounts } from "../components.ts";
 import { defineChange, type Found } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
 import type { Platform } from "../platform.ts";
@@ -12,7 +12,8 @@ import { causesOf } from "./causes.ts";
 
 /** Whether all containers of a component are stopped at the same time. */
 export function isInterrupted({ before, replaced, isOptional }: ComponentChange): boolean {
-  if (isOptional || replaced.length < before.length || replaced.length === 0) return false;
+  const keepsRunning = before.some((one) => one.count > 0 && !replaced.includes(one));
+  if (isOptional || keepsRunning || replaced.length === 0) return false;
   return replaced.some(({ isRolling }) => !isRolling);
 }
 
@@ -184,20 +185,23 @@ const movedSegments = defineChange({
     before: "distributed < milvus 2.6.27; querynode x2 >",
     after: "distributed < milvus 2.6.27; querynode x3 >",
   },
-  find: (comparison) =>
-    scaled(comparison).filter(({ object }) => object.toLowerCase().includes("querynode")),
+  find: (comparison) => scaled(comparison, (role) => role === "querynode"),
 });
 
 /** Finds Milvus roles whose replica count changes. Member counts of stores are compared in data.ts. */
-export function scaled({ components }: Comparison): readonly Found[] {
+export function scaled(
+  { components }: Comparison,
+  isMeant: (role: string) => boolean,
+): readonly Found[] {
   return components
-    .filter(({ name }) => roleNames.includes(name))
-    .flatMap(({ name, before, after }) => {
-      const [old, now] = [before[0], after[0]];
-      if (old === undefined || now === undefined || old.count === now.count) return [];
-      const causes = [["components", name, "count"]] as const;
-      return [{ object: now.name, message: `from ${old.count} to ${now.count} replicas`, causes }];
-    });
+    .filter(({ name }) => roleNames.includes(name) && isMeant(name))
+    .flatMap((change) =>
+      otherCounts(change).map(({ object, from, to }) => ({
+        object,
+        message: `from ${from} to ${to} replicas`,
+        causes: [["components", change.name, "count"]] as const,
+      })),
+    );
 }
 
 export const outages = [

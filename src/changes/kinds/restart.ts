@@ -39,8 +39,7 @@ const otherReplicas = defineChange({
     before: "distributed < milvus 2.6.27; proxy x2 >",
     after: "distributed < milvus 2.6.27; proxy x3 >",
   },
-  find: (comparison) =>
-    scaled(comparison).filter(({ object }) => !object.toLowerCase().includes("querynode")),
+  find: (comparison) => scaled(comparison, (role) => role !== "querynode"),
 });
 
 const newComponent = defineChange({

@@ -5,7 +5,7 @@ import { once } from "../../text/once.ts";
 import { type Fields, fieldsOf, listOf } from "../fields.ts";
 import { get, itemsAt, textAt, type YamlFile, type YamlNode } from "../node.ts";
 import { known, symbolic, type Value } from "../value.ts";
-import type { Given, Port, View } from "../view.ts";
+import type { Given, Group, Port, View, Workload } from "../view.ts";
 
 /** Also with a misspelt or missing `apiVersion`, so that `check` can report that. */
 export function isObject(document: YamlNode): boolean {
@@ -89,6 +89,12 @@ export function countOf(...candidates: readonly (Value | undefined)[]): {
 } {
   const value = candidates.find((one) => /^\d+$/.test(one?.text ?? ""));
   return { count: Number(value?.text ?? 1), countAt: value?.at };
+}
+
+/** The count of a workload that is split into groups. Without groups, its own count holds. */
+export function splitInto(groups: readonly Group[]): Partial<Pick<Workload, "count" | "groups">> {
+  const count = groups.reduce((sum, one) => sum + one.count, 0);
+  return groups.length === 0 ? {} : { groups, count };
 }
 
 export const workloadKinds: readonly string[] = ["StatefulSet", "Deployment", "DaemonSet", "Job"];

@@ -7,7 +7,12 @@ import {
   temporary,
   variablesOf,
 } from "../../../src/read/kubernetes/container.ts";
-import { countOf, exposed, leastReplicas } from "../../../src/read/kubernetes/objects.ts";
+import {
+  countOf,
+  exposed,
+  leastReplicas,
+  splitInto,
+} from "../../../src/read/kubernetes/objects.ts";
 import { resourcesOf } from "../../../src/read/kubernetes/resources.ts";
 import type { Section } from "../../../src/read/kubernetes/section.ts";
 import {
@@ -16,6 +21,7 @@ import {
   persistence,
   subchartWorkload,
 } from "../../../src/read/kubernetes/subcharts.ts";
+import type { YamlNode } from "../../../src/read/node.ts";
 import { normalPath } from "../../../src/read/paths.ts";
 import { joined, type Value } from "../../../src/read/value.ts";
 import type { Mount, Port, Workload } from "../../../src/read/view.ts";
@@ -100,6 +106,13 @@ function role(name: string, full: Value, release: Release): Workload {
     product: "milvus",
     // The chart runs one standalone, whatever `replicas` says.
     ...(!isStandalone && count),
+    ...splitInto(
+      resourceGroups(name, release).map(({ value, at }) => ({
+        name: String(value),
+        count: count.count,
+        at,
+      })),
+    ),
     image: imageOf(values.part("image", "all")),
     mounts: [
       ...(isStandalone ? ownDisk(own, full) : []),
@@ -116,6 +129,12 @@ function role(name: string, full: Value, release: Release): Workload {
         (values.value("fullnameOverride") && values.value("nameOverride")?.text) ?? "milvus",
     },
   };
+}
+
+/** The chart runs all replicas of these roles once for each resource group. */
+function resourceGroups(role: string, { values, reads }: Release): readonly YamlNode[] {
+  const isSplit = role === "queryNode" || role === "streamingNode";
+  return isSplit && reads("replicaResourceGroups") ? values.items("replicaResourceGroups") : [];
 }
 
 /** With `disk.enabled`, an emptyDir hides the folder `data` of the claim. */

@@ -1,6 +1,6 @@
 /** The Milvus roles that the operator runs for a resource. */
 import { plainWorkload } from "../../../src/read/cluster/cluster.ts";
-import { fieldsOf, without } from "../../../src/read/fields.ts";
+import { type Fields, fieldsOf, without } from "../../../src/read/fields.ts";
 import {
   claimOf,
   expanded,
@@ -8,9 +8,16 @@ import {
   temporary,
   variablesOf,
 } from "../../../src/read/kubernetes/container.ts";
-import { countOf, exposed, leastReplicas } from "../../../src/read/kubernetes/objects.ts";
+import {
+  countOf,
+  exposed,
+  knownAt,
+  leastReplicas,
+  splitInto,
+} from "../../../src/read/kubernetes/objects.ts";
 import { resourcesOf } from "../../../src/read/kubernetes/resources.ts";
-import { get } from "../../../src/read/node.ts";
+import type { Section } from "../../../src/read/kubernetes/section.ts";
+import { get, textAt } from "../../../src/read/node.ts";
 import { joined, known } from "../../../src/read/value.ts";
 import type { Mount, Workload } from "../../../src/read/view.ts";
 import { queueOf, type Resource } from "./dependencies.ts";
@@ -68,6 +75,13 @@ function role(name: string, resource: Resource): Workload {
     at: own.at,
     node: own.node,
     ...countOf(own.value("replicas"), leastReplicas(objects, component)),
+    ...splitInto(
+      own.items("groups").map((group) => ({
+        name: textAt(group, "name") ?? "",
+        count: countOf(knownAt(group, "replicas")).count,
+        at: group.at,
+      })),
+    ),
     image: own.value("image") ?? all.value("image") ?? known("milvusdb/milvus"),
     command: commands.map((word) => expanded(word, variables)),
     variables,
@@ -77,11 +91,22 @@ function role(name: string, resource: Resource): Workload {
     ...resourcesOf(own.take("resources") ?? resources),
     hosts: servesClients ? [`${release.text}-milvus`] : [],
     definition: {
-      ...without(fieldsOf(own.node?.value), "replicas", "serviceType", "port", "ingress"),
+      ...without(fieldsOf(own.node?.value), "replicas", "serviceType", "port", "ingress", "groups"),
+      groups: groupDefinitions(own),
       shared,
     },
     isRolling: name !== "standalone",
   };
+}
+
+/** What a group sets for its pods, by its name. */
+function groupDefinitions(role: Section): Fields {
+  return Object.fromEntries(
+    role.items("groups").flatMap((group) => {
+      const settings = without(fieldsOf(group.value), "name", "replicas");
+      return Object.keys(settings).length === 0 ? [] : [[textAt(group, "name"), settings]];
+    }),
+  );
 }
 
 /** Milvus gets a claim only through the `persistence` of a queue inside it. */
