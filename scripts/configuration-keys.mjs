@@ -4,7 +4,7 @@
  * Other fields, such as `replacedBy`, are left unchanged.
  *
  *     node scripts/configuration-keys.mjs 2.6.19=REPOSITORY:COMMIT [2.6.5=REPOSITORY:COMMIT] [2.6.22=FOLDER]
- *     UPDATE=1 npx vitest run test/catalog/configuration.test.ts
+ *     npm run generate
  *
  * REPOSITORY is a Git directory of milvus-io/milvus, and COMMIT the commit of the release. The first argument is the
  * newest release of the line in the repository. The script finds earlier ones by commit messages that contain `bump`

@@ -1,16 +1,12 @@
-/**
- * The fields that Compose, Kubernetes and the Milvus operator accept. A table is one text, of which only the needed
- * lines are parsed. A line is a type with its fields: `Port name number!:integer|text`. `!` marks a required field, and
- * a field without types is text. `[]T` is a list, `{}T` a map with any keys, and `=word` is that word.
- */
-import { composeTable } from "./generated/compose-table.ts";
-import { kubernetesTable } from "./generated/kubernetes-table.ts";
-import { operatorTable } from "./generated/operator-table.ts";
+/** The fields that Compose, Kubernetes and the Milvus operator accept. scripts/generate-fields.mjs writes the tables. */
+import composeTable from "./generated/compose-fields.json" with { type: "json" };
+import kubernetesTable from "./generated/kubernetes-fields.json" with { type: "json" };
+import operatorTable from "./generated/operator-fields.json" with { type: "json" };
 
 export interface Field {
-  /** The value must have one of these. */
+  /** The value must have one of these. `[]T` is a list, `{}T` a map with any keys, and `=word` is that word. */
   readonly types: readonly string[];
-  readonly isRequired: boolean;
+  readonly isRequired?: boolean;
 }
 
 export interface Schema {
@@ -20,49 +16,65 @@ export interface Schema {
   has(name: string): boolean;
 }
 
-/** `corrections` names the fields of which the program demands more (`Type.field!`) or less than its schema says. */
-function schemaOf(tables: readonly string[], corrections: string): Schema {
-  const parsed = new Map<string, ReadonlyMap<string, Field> | undefined>();
-  const parse = (type: string): ReadonlyMap<string, Field> | undefined => {
-    const table = tables.find((one) => one.includes(`\n${type} `));
-    if (table === undefined) return undefined;
-    const start = table.indexOf(`\n${type} `) + type.length + 2;
-    const corrected = corrections.includes(`${type}.`) ? corrections.split(/\s+/) : [];
-    const words = table.slice(start, table.indexOf("\n", start)).split(" ");
-    const fields = new Map<string, Field>();
-    for (const word of words) {
-      const parts = word.split(":");
-      const name = (parts[0] as string).replace("!", "");
-      const isRequired =
-        name === parts[0]
-          ? corrected.includes(`${type}.${name}!`)
-          : !corrected.includes(`${type}.${name}`);
-      fields.set(name, { types: (parts[1] ?? "text").split("|"), isRequired });
-    }
-    return fields;
-  };
+/** The fields of each type, by their names. */
+type Table = Readonly<Record<string, Readonly<Record<string, Field>>>>;
+
+/** `required` says where the program demands more or less than its schema, by `Type.field`. */
+function schemaOf(table: Table, required: Readonly<Record<string, boolean>>): Schema {
+  const maps = new Map<string, ReadonlyMap<string, Field>>();
   return {
-    fieldsOf: (type) => (parsed.has(type) ? parsed : parsed.set(type, parse(type))).get(type),
-    has: (name) =>
-      tables.some((table) => [..." !:\n"].some((end) => table.includes(` ${name}${end}`))),
+    fieldsOf(type) {
+      const fields = table[type];
+      if (fields !== undefined && !maps.has(type)) {
+        const map = new Map(Object.entries(fields));
+        for (const [name, field] of map) {
+          const isRequired = required[`${type}.${name}`];
+          if (isRequired !== undefined) map.set(name, { ...field, isRequired });
+        }
+        maps.set(type, map);
+      }
+      return maps.get(type);
+    },
+    has: (name) => Object.values(table).some((fields) => Object.hasOwn(fields, name)),
   };
 }
 
 /** The whole file has the type `File`. */
-export const composeSchema: Schema = schemaOf(
-  [composeTable],
-  "ServiceConfigOrSecret.source! ServicePorts.target! ServiceVolumes.target!",
-);
+export const composeSchema: Schema = schemaOf(composeTable, {
+  "ServiceConfigOrSecret.source": true,
+  "ServicePorts.target": true,
+  "ServiceVolumes.target": true,
+});
 
 /** An object has the type of its kind. */
 export const kubernetesSchema: Schema = schemaOf(
-  [kubernetesTable, operatorTable],
-  `HTTPHeader.value PreferredSchedulingTerm.preference SleepAction.seconds Sysctl.value
-  ConfigMapEnvSource.name! ConfigMapKeySelector.name! ConfigMapVolumeSource.name! Deployment.spec! ExecAction.command!
-  HorizontalPodAutoscaler.spec! Ingress.spec! IngressServiceBackend.port! Job.spec! PersistentVolume.spec!
-  PersistentVolumeClaim.spec! PersistentVolumeClaimSpec.accessModes! PersistentVolumeSpec.accessModes! Pod.spec!
-  PodTemplateSpec.spec! SecretEnvSource.name! SecretKeySelector.name! SecretVolumeSource.secretName! Service.spec!
-  StatefulSet.spec!`,
+  { ...operatorTable, ...kubernetesTable },
+  {
+    "HTTPHeader.value": false,
+    "PreferredSchedulingTerm.preference": false,
+    "SleepAction.seconds": false,
+    "Sysctl.value": false,
+    "ConfigMapEnvSource.name": true,
+    "ConfigMapKeySelector.name": true,
+    "ConfigMapVolumeSource.name": true,
+    "Deployment.spec": true,
+    "ExecAction.command": true,
+    "HorizontalPodAutoscaler.spec": true,
+    "Ingress.spec": true,
+    "IngressServiceBackend.port": true,
+    "Job.spec": true,
+    "PersistentVolume.spec": true,
+    "PersistentVolumeClaim.spec": true,
+    "PersistentVolumeClaimSpec.accessModes": true,
+    "PersistentVolumeSpec.accessModes": true,
+    "Pod.spec": true,
+    "PodTemplateSpec.spec": true,
+    "SecretEnvSource.name": true,
+    "SecretKeySelector.name": true,
+    "SecretVolumeSource.secretName": true,
+    "Service.spec": true,
+    "StatefulSet.spec": true,
+  },
 );
 
 /** The kinds that the tables describe, each with the version that they describe. */

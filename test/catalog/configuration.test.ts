@@ -2,7 +2,7 @@
  * The compact table of configuration keys has the same content as the tables for each minor version of Milvus. Keys are
  * found as Milvus finds them.
  */
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { describe, expect, it, vi } from "vitest";
 import {
   type ConfigurationKey,
@@ -11,10 +11,8 @@ import {
   isReadBy,
   keyNames,
   keysOf,
-  keyTypes,
   managedKeysOf,
   normalizeKey,
-  units,
   variableFor,
   variableName,
 } from "../../src/catalog/configuration.ts";
@@ -27,76 +25,20 @@ const linesWithKey = (key: string) => lines.filter(({ name }) => findKey(name, k
 type SourceKey = Omit<ConfigurationKey, "name">;
 
 const folder = new URL("../../src/catalog/", import.meta.url);
-const generated = new URL("generated/configuration-table.ts", folder);
-/** Whether to overwrite the table. Other tests are then skipped, because they have already loaded the old one. */
-const isUpdate = process.env.UPDATE === "1";
 
 function sourceOf(line: string): Record<string, SourceKey> {
   const text = readFileSync(new URL(`config/${line}.json`, folder), "utf8");
   return (JSON.parse(text) as { keys: Record<string, SourceKey> }).keys;
 }
 
-/** The text of the generated file, from the tables for each minor version. */
-function compactTable(): string {
-  const table = new Map<string, { same: string; entry: unknown[] }[]>();
-  for (const [index, { name: line }] of lines.entries())
-    for (const [name, key] of Object.entries(sourceOf(line))) {
-      const entries = table.get(name) ?? [];
-      table.set(name, entries);
-      const { type, default: value = null, replacedBy = null, unit, ...patches } = key;
-      const same = JSON.stringify([type, value, replacedBy, unit]);
-      let found = entries.find((each) => each.same === same);
-      if (found === undefined) {
-        const numbers = [keyTypes.indexOf(type), unit === undefined ? null : units.indexOf(unit)];
-        found = { same, entry: [0, numbers[0], value, replacedBy, numbers[1], {}] };
-        entries.push(found);
-      }
-      (found.entry[0] as number) |= 1 << index;
-      if (Object.keys(patches).length > 0)
-        (found.entry[5] as Record<string, unknown>)[line] = patches;
-    }
-  const names = [...table.keys()].sort();
-  const rows = names.map(
-    (name) =>
-      `${name}\t${JSON.stringify((table.get(name) ?? []).map(({ entry }) => shorten(entry)))}`,
-  );
-  const literal = rows
-    .join("\n")
-    .replaceAll("\\", "\\\\")
-    .replaceAll("'", "\\'")
-    .replaceAll("\n", "\\n")
-    .replaceAll("\t", "\\t");
-  return `/** All tables of config/ in one text, made by its test with UPDATE=1. */
-// biome-ignore format: one line, as it is generated
-export const configurationTable = '${literal}';
-`;
-}
-
-function shorten(entry: unknown[]): unknown[] {
-  const empty = (value: unknown) => value === null || JSON.stringify(value) === "{}";
-  let length = entry.length;
-  while (empty(entry[length - 1])) length -= 1;
-  return entry.slice(0, length);
-}
-
 describe("the compact table", () => {
-  it("equals its sources", () => {
-    const wanted = compactTable();
-    if (isUpdate) writeFileSync(generated, wanted);
-    const isCurrent = readFileSync(generated, "utf8") === wanted;
-    expect(isCurrent, "run UPDATE=1 npx vitest run test/catalog/configuration.test.ts").toBe(true);
+  it.each(lines.map(({ name }) => name))("has all keys of %s and no others", (line) => {
+    const wanted = Object.entries(sourceOf(line)).map(([name, key]) => ({ name, ...key }));
+    expect([...(keysOf(line)?.values() ?? [])]).toEqual(wanted);
   });
-
-  it.skipIf(isUpdate).each(lines.map(({ name }) => name))(
-    "has all keys of %s and no others",
-    (line) => {
-      const wanted = Object.entries(sourceOf(line)).map(([name, key]) => ({ name, ...key }));
-      expect([...(keysOf(line)?.values() ?? [])]).toEqual(wanted);
-    },
-  );
 });
 
-describe.skipIf(isUpdate)("looking keys up", () => {
+describe("looking keys up", () => {
   it("compares names as Milvus does, and returns the correct spelling", () => {
     for (const written of [
       "etcd.rootPath",

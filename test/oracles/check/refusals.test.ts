@@ -1,26 +1,27 @@
 /**
  * `check` agrees with Compose and the API server. No error says that a file is refused if the newest release accepts
  * it, and what both the newest and the oldest refuse gets a finding. The tables of fields are those of the newest
- * releases: `UPDATE=1` writes them.
+ * releases.
  */
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { existsSync, readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { parse } from "yaml";
+import {
+  composeTable,
+  fileOf,
+  kubernetesTable,
+  operatorTable,
+} from "../../../scripts/generate-fields.mjs";
 import { findApiServer, newest, oldest } from "../api-server.ts";
 import { findCompose, findOldestCompose } from "../compose-tool.ts";
 import { withOracle } from "../support.ts";
 import { casesOf } from "./cases.ts";
 import { disagreements } from "./compare.ts";
 import { composeJudge, serverJudge } from "./judges.ts";
-import { composeTable, kubernetesTable, moduleOf, operatorTable } from "./tables.ts";
 
 const patience = { timeout: 1_800_000 };
 
-function expectTable(name, source, lines) {
-  const file = join(import.meta.dirname, `../../../src/catalog/generated/${name}-table.ts`);
-  if (process.env.UPDATE === "1") writeFileSync(file, moduleOf(name, source, lines));
-  expect(readFileSync(file, "utf8")).toBe(moduleOf(name, source, lines));
+function expectTable(name, text) {
+  expect(readFileSync(fileOf(name), "utf8"), "scripts/generate-fields.mjs writes it").toBe(text);
 }
 
 async function expectAgreement(task, cases, judges) {
@@ -43,7 +44,7 @@ withOracle(
   (tools) => {
     // Any other Compose on this machine may be older than the table.
     test.runIf(process.env.MILVUSC_COMPOSE)("the table has the fields of the schema", () =>
-      expectTable("compose", "the schema in Docker Compose", composeTable(tools[0].words[0])),
+      expectTable("compose", composeTable(tools[0].words[0])),
     );
     test("Compose files", patience, async ({ task }) =>
       expectAgreement(task, await casesOf("compose.yaml", 1), tools.map(composeJudge)),
@@ -77,13 +78,17 @@ withOracle("check-kubernetes", findServers, (servers) => {
   });
 
   test("the table has the fields of the OpenAPI", () =>
-    expectTable("kubernetes", "the OpenAPI of an API server", kubernetesTable(servers[0])));
+    expectTable(
+      "kubernetes",
+      kubernetesTable((path) => servers[0].kubectl(["get", "--raw", path]).stdout),
+    ));
   test("manifests", patience, async ({ task }) =>
     expectAgreement(task, await casesOf("manifests.yaml", 2), judges),
   );
+  test.runIf(existsSync(definition))("the table has the fields of the operator", () =>
+    expectTable("operator", operatorTable(definition)),
+  );
   test.runIf(existsSync(definition))("the operator's resource", patience, async ({ task }) => {
-    const lines = operatorTable(parse(readFileSync(definition, "utf8")));
-    expectTable("operator", "the operator's definition of its resource", lines);
     await expectAgreement(task, await casesOf("milvus.yaml", 1), judges);
   });
 });

@@ -1,27 +1,7 @@
-/** The table of chart keys: the compact form equals its source, and queries answer like the chart. */
-import { readFileSync, writeFileSync } from "node:fs";
+/** The table of chart keys: queries answer like the chart. */
 import { describe, expect, test } from "vitest";
 import { chartFor, chartNamed, isKnownChart } from "../../../src/catalog/charts/index.ts";
 import { lines } from "../../../src/catalog/version.ts";
-
-const folder = new URL("../../../src/catalog/", import.meta.url);
-const generated = new URL("generated/chart-table.ts", folder);
-
-function wanted(): string {
-  const source = readFileSync(new URL("charts/milvus-helm.json", folder), "utf8");
-  const literal = JSON.stringify(JSON.parse(source))
-    .replaceAll("\\", "\\\\")
-    .replaceAll("'", "\\'");
-  return `/** charts/milvus-helm.json in one text, made by its test with UPDATE=1. */
-// biome-ignore format: one line, as it is generated
-export const chartTable = '${literal}';
-`;
-}
-
-test("the compact table equals its source", () => {
-  if (process.env.UPDATE === "1") writeFileSync(generated, wanted());
-  expect(readFileSync(generated, "utf8")).toBe(wanted());
-});
 
 describe("the chart of a Milvus version", () => {
   test("is in the table, or newer than all known ones", () => {

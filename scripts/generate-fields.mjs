@@ -1,10 +1,21 @@
-/** Writes the tables of src/catalog/generated/ from JSON schemas. src/catalog/fields.ts describes their form. */
-import { readFileSync } from "node:fs";
+/**
+ * Writes a table of fields in src/catalog/generated/ from the JSON schema of the program that reads them:
+ *
+ *     node scripts/generate-fields.mjs compose PATH/docker-compose
+ *     node scripts/generate-fields.mjs kubernetes KUBECONFIG
+ *     node scripts/generate-fields.mjs operator PATH/milvus.io_milvuses.yaml
+ *
+ * Use the newest releases that .ci/install-tools names. test/oracles/check/ compares the tables with those.
+ */
+import { execFileSync } from "node:child_process";
+import { readFileSync, writeFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+import { parse } from "yaml";
 
 const last = (reference) => reference.split(/[./]/).at(-1);
 const capital = (word) => word.replace(/(?:^|_)(.)/g, (_, letter) => letter.toUpperCase());
 
-/** `known` gives the types of a schema that is not to be followed, if there are any. */
+/** JSON with one line for each field. `known` gives the types of a schema that is not to be followed, if there are any. */
 function tableOf(roots, definitions, { known, isClosed }) {
   const names = new Map();
   const typesOf = (schema, name, key) => {
@@ -32,10 +43,11 @@ function tableOf(roots, definitions, { known, isClosed }) {
     const fields = Object.keys(properties)
       .sort()
       .map((key) => {
-        const types = typesOf(properties[key], name + capital(key), key).join("|");
-        return `${key}${required.includes(key) ? "!" : ""}${types === "text" ? "" : `:${types}`}`;
+        const types = typesOf(properties[key], name + capital(key), key);
+        const field = required.includes(key) ? { types, isRequired: true } : { types };
+        return `    "${key}": ${JSON.stringify(field)}`;
       })
-      .join(" ");
+      .join(",\n");
     // Types with a definition keep their name. Of equal ones without, the first names all.
     const id = definitions && isDefinition(schema) ? `${name} ${fields}` : fields;
     if (!names.has(id)) names.set(id, [name, fields]);
@@ -43,7 +55,8 @@ function tableOf(roots, definitions, { known, isClosed }) {
   };
   const isDefinition = (schema) => Object.values(definitions).includes(schema);
   for (const [name, schema] of Object.entries(roots)) typesOf(schema, name);
-  return [...names.values()].map((line) => line.join(" ")).sort();
+  const types = [...names.values()].map(([name, fields]) => `  "${name}": {\n${fields}\n  }`);
+  return `{\n${types.sort().join(",\n")}\n}\n`;
 }
 
 /** The schema is a part of the program. */
@@ -72,11 +85,10 @@ const kinds = {
 const unfollowed =
   /Status$|^(?:ManagedFieldsEntry|EphemeralContainer|Windows\w+|VolumeProjection|PodFailurePolicy|SuccessPolicy)$|^(?!(?:ConfigMap|Secret|HostPath|EmptyDir|PersistentVolumeClaim|NFS|Local)VolumeSource)\w+VolumeSource$/;
 
-const schemasOf = ({ kubectl }, group) =>
-  JSON.parse(kubectl(["get", "--raw", `/openapi/v3/${group}`]).stdout).components.schemas;
-
-export function kubernetesTable(server) {
-  const definitions = Object.assign({}, ...Object.keys(kinds).map((one) => schemasOf(server, one)));
+/** `get` returns the answer of an API server for a path. */
+export function kubernetesTable(get) {
+  const schemasOf = (group) => JSON.parse(get(`/openapi/v3/${group}`)).components.schemas;
+  const definitions = Object.assign({}, ...Object.keys(kinds).map(schemasOf));
   const roots = Object.values(kinds)
     .flatMap((names) => names.split(" "))
     .map((kind) => [kind, Object.entries(definitions).find(([name]) => last(name) === kind)[1]]);
@@ -103,7 +115,8 @@ const copied = {
   volumeMounts: "[]VolumeMount",
 };
 
-export function operatorTable(definition) {
+export function operatorTable(file) {
+  const definition = parse(readFileSync(file, "utf8"));
   const { schema } = definition.spec.versions.find(({ name }) => name === "v1beta1");
   return tableOf({ Milvus: schema.openAPIV3Schema }, undefined, {
     known: (_, key) => copied[key] && [copied[key]],
@@ -111,7 +124,27 @@ export function operatorTable(definition) {
   });
 }
 
-export function moduleOf(name, source, lines) {
-  const head = `/** From ${source}, made by test/oracles/check/ with UPDATE=1. */`;
-  return `${head}\nexport const ${name}Table: string = \`\n${lines.join("\n")}\n\`;\n`;
+export const fileOf = (name) =>
+  new URL(`../src/catalog/generated/${name}-fields.json`, import.meta.url);
+
+const tables = {
+  compose: composeTable,
+  kubernetes: (kubeconfig) =>
+    kubernetesTable((path) =>
+      execFileSync("kubectl", ["--kubeconfig", kubeconfig, "get", "--raw", path], {
+        maxBuffer: Infinity,
+      }),
+    ),
+  operator: operatorTable,
+};
+
+if (process.argv[1] === fileURLToPath(import.meta.url)) {
+  const [name, source] = process.argv.slice(2);
+  if (Object.hasOwn(tables, name) && source) writeFileSync(fileOf(name), tables[name](source));
+  else {
+    process.stderr.write(
+      "usage: node scripts/generate-fields.mjs compose|kubernetes|operator FILE\n",
+    );
+    process.exitCode = 2;
+  }
 }

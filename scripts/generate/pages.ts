@@ -1,12 +1,12 @@
 /** Generates the manual's pages on commands and rules. `npm run docs` writes them. */
-import type { Command } from "../src/cli/command.ts";
-import { commands as registry } from "../src/cli/commands/index.ts";
-import { allCodes, type Code } from "../src/codes.ts";
-import { removedCodes, renamedCodes } from "../src/diagnostics/former-codes.ts";
-import { check } from "../src/index.ts";
-import { fileRules } from "../src/rules/file-rules.ts";
-import { rules } from "../src/rules/index.ts";
-import { groupBy } from "../src/text/lists.ts";
+import type { Command } from "../../src/cli/command.ts";
+import { commands as registry } from "../../src/cli/commands/index.ts";
+import { allCodes, type Code } from "../../src/codes.ts";
+import { removedCodes, renamedCodes } from "../../src/diagnostics/former-codes.ts";
+import { check } from "../../src/index.ts";
+import { fileRules } from "../../src/rules/file-rules.ts";
+import { rules } from "../../src/rules/index.ts";
+import { groupBy } from "../../src/text/lists.ts";
 
 const commands: readonly Command[] = await Promise.all(
   Object.values(registry).map((load) => load()),

@@ -1,7 +1,7 @@
 /** Generates docs/troubleshooting.md from the doctor's rules and signatures. `npm run docs` writes it. */
-import { type Signature, signatures } from "../src/catalog/signatures.ts";
-import type { SystemRule } from "../src/doctor/rule.ts";
-import { systemRules } from "../src/doctor/rules/index.ts";
+import { type Signature, signatures } from "../../src/catalog/signatures.ts";
+import type { SystemRule } from "../../src/doctor/rule.ts";
+import { systemRules } from "../../src/doctor/rules/index.ts";
 import { escaped, page, table } from "./pages.ts";
 
 const introduction = `# Troubleshooting

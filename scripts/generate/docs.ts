@@ -1,0 +1,20 @@
+/** The pages that are made from commands, rules and facts, and the published schema of the IR. */
+import * as z from "zod/mini";
+import { Workspace } from "../../src/model/schema.ts";
+import { factsPage } from "./facts.ts";
+import { commandsPage, rulesPage } from "./pages.ts";
+import { troubleshootingPage } from "./troubleshooting.ts";
+
+export async function generate(): Promise<Record<string, string>> {
+  const schema = {
+    title: "milvusc IR, version 1",
+    ...z.toJSONSchema(Workspace, { reused: "ref" }),
+  };
+  return {
+    "docs/commands.md": commandsPage(),
+    "docs/rules.md": await rulesPage(),
+    "docs/troubleshooting.md": troubleshootingPage(),
+    "src/catalog/checked.md": factsPage(),
+    "ir.schema.json": `${JSON.stringify(schema, null, 2)}\n`,
+  };
+}

@@ -1,0 +1,64 @@
+/** The compact forms of the catalog's large tables. The compiler parses them only if a program needs them. */
+import { readFileSync } from "node:fs";
+import { type ConfigurationKey, keyTypes, units } from "../../src/catalog/configuration.ts";
+import { lines } from "../../src/catalog/version.ts";
+
+export function generate(): Record<string, string> {
+  return {
+    "src/catalog/generated/configuration-table.ts": configurationTable(),
+    "src/catalog/generated/chart-table.ts": chartTable(),
+  };
+}
+
+function sourceOf(line: string): Record<string, Omit<ConfigurationKey, "name">> {
+  return JSON.parse(readFileSync(`src/catalog/config/${line}.json`, "utf8")).keys;
+}
+
+function configurationTable(): string {
+  const table = new Map<string, { same: string; entry: unknown[] }[]>();
+  for (const [index, { name: line }] of lines.entries())
+    for (const [name, key] of Object.entries(sourceOf(line))) {
+      const entries = table.get(name) ?? [];
+      table.set(name, entries);
+      const { type, default: value = null, replacedBy = null, unit, ...patches } = key;
+      const same = JSON.stringify([type, value, replacedBy, unit]);
+      let found = entries.find((each) => each.same === same);
+      if (found === undefined) {
+        const numbers = [keyTypes.indexOf(type), unit === undefined ? null : units.indexOf(unit)];
+        found = { same, entry: [0, numbers[0], value, replacedBy, numbers[1], {}] };
+        entries.push(found);
+      }
+      (found.entry[0] as number) |= 1 << index;
+      if (Object.keys(patches).length > 0)
+        (found.entry[5] as Record<string, unknown>)[line] = patches;
+    }
+  const names = [...table.keys()].sort();
+  const rows = names.map(
+    (name) =>
+      `${name}\t${JSON.stringify((table.get(name) ?? []).map(({ entry }) => shorten(entry)))}`,
+  );
+  return `/** All tables of config/ in one text, made by \`npm run generate\`. */
+// biome-ignore format: one line, as it is generated
+export const configurationTable = ${literal(rows.join("\n"))};
+`;
+}
+
+function shorten(entry: unknown[]): unknown[] {
+  const empty = (value: unknown) => value === null || JSON.stringify(value) === "{}";
+  let length = entry.length;
+  while (empty(entry[length - 1])) length -= 1;
+  return entry.slice(0, length);
+}
+
+function chartTable(): string {
+  const table: unknown = JSON.parse(readFileSync("src/catalog/charts/milvus-helm.json", "utf8"));
+  return `/** charts/milvus-helm.json in one text, made by \`npm run generate\`. */
+// biome-ignore format: one line, as it is generated
+export const chartTable = ${literal(JSON.stringify(table))};
+`;
+}
+
+/** A string in single quotes, which leave the many double quotes of JSON as they are. */
+function literal(text: string): string {
+  return `'${text.replace(/[\\']/g, "\\$&").replaceAll("\n", "\\n").replaceAll("\t", "\\t")}'`;
+}
