@@ -1,4 +1,4 @@
-/** The fields that Compose, Kubernetes and the Milvus operator accept. scripts/generate-fields.mjs writes the tables. */
+/** The fields that Compose, Kubernetes and the Milvus operator accept, from scripts/generate-fields.mjs. */
 import composeTable from "./generated/compose-fields.json" with { type: "json" };
 import kubernetesTable from "./generated/kubernetes-fields.json" with { type: "json" };
 import operatorTable from "./generated/operator-fields.json" with { type: "json" };

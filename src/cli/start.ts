@@ -49,8 +49,8 @@ Object.assign(globalThis, { require });
 script.runInThisContext();
 
 /**
- * Loading a cache takes time for all code in it. So the commands that run in Git hooks and CI each have their own, and a
- * second one for YAML files. The name only affects speed: every cache works for every command.
+ * Loading a cache takes time for all code in it. So the commands that run in Git hooks and CI each have their own,
+ * and a second one for YAML files. The name only affects speed: every cache works for every command.
  */
 function cacheName(): string {
   const [command = "", ...words] = process.argv.slice(2);
