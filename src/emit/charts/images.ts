@@ -1,7 +1,13 @@
 /** Images as the charts write them: in parts, and for etcd and Kafka with Bitnami's start scripts. */
 
-import { chartNamed } from "../../catalog/charts/index.ts";
-import { dockerHub, registryFor } from "../../model/registry.ts";
+import { type Chart, chartNamed } from "../../catalog/charts/index.ts";
+import {
+  dockerHub,
+  redirected,
+  registryFor,
+  splitRegistry,
+  withRegistry,
+} from "../../model/registry.ts";
 import type { Component, Deployment } from "../../model/schema.ts";
 import { nonEmpty, type Yaml } from "../artifact.ts";
 import type { Layout } from "../kubernetes/layout.ts";
@@ -11,7 +17,7 @@ import type { Installation } from "./installation.ts";
 type Image = { readonly repository: string; readonly tag: string };
 
 /** Splits an image into repository and tag. Without a tag or digest, the tag is `latest`. */
-export function splitImage(image: string): Image {
+function splitImage(image: string): Image {
   const at = image.indexOf("@");
   const name = at === -1 ? image : image.slice(0, at);
   const colon = /:[^:/]+$/.exec(name);
@@ -36,18 +42,35 @@ function bitnamiImage(
     component && hasBitnamiScripts(component) ? splitImage(component.image) : undefined;
   const repository = written?.repository ?? String(known.repository ?? "");
   // Bitnami's charts have a separate key for the registry.
-  const [, upstream = dockerHub, name] =
-    /^([^/]*[.:][^/]*|localhost)\/(.*)$/.exec(repository) ?? [];
+  const [upstream = dockerHub, name] = splitRegistry(repository);
   return {
     registry: (written ? undefined : registryFor(upstream, deployment)) ?? upstream,
-    repository: name ?? repository,
+    repository: name,
     tag: written?.tag ?? String(known.tag ?? ""),
   };
 }
 
+/** The `image` values of a component. */
+export function imageValues({ image }: Component): Image {
+  return splitImage(image);
+}
+
 /** The `image` values for Milvus or Attu, including pull secrets. */
-export function imageWithLogin({ image }: Component, { options }: Layout) {
-  return { ...splitImage(image), pullSecrets: nonEmpty(options.pullSecrets) };
+export function imageWithLogin(component: Component, { options }: Layout) {
+  return { ...imageValues(component), pullSecrets: nonEmpty(options.pullSecrets) };
+}
+
+/** Old charts use this image to merge configuration files. */
+export function toolsImage({ chart, deployment }: Installation): Yaml {
+  const { repository, tag } = defaultImage(chart, ["image", "tools"]);
+  return repository && splitImage(withRegistry(redirected(`${repository}:${tag}`, deployment)));
+}
+
+function defaultImage(chart: Chart, path: Path) {
+  return {
+    repository: chart.defaultOf(...path, "repository"),
+    tag: chart.defaultOf(...path, "tag"),
+  };
 }
 
 /** Values that the charts of etcd, MinIO and Kafka have in common. */
@@ -72,8 +95,5 @@ export function subchartImage(
     String(chart.defaultOf(...section, "image", "repository")).startsWith("bitnami/") &&
     registryFor(dockerHub, deployment) === undefined;
   const source = isGone ? chartNamed("5.0.1") : chart;
-  const [repository, tag] = ["repository", "tag"].map((key) =>
-    source.defaultOf(...section, "image", key),
-  );
-  return bitnamiImage(component, { repository, tag }, deployment);
+  return bitnamiImage(component, defaultImage(source, [...section, "image"]), deployment);
 }

@@ -7,7 +7,7 @@ import { nonEmpty, type Yaml } from "../artifact.ts";
 import { topologyKeys } from "../kubernetes/pod.ts";
 import { placement, storageClassOf } from "../kubernetes/settings.ts";
 import { knownText } from "../kubernetes/text.ts";
-import { splitImage } from "./images.ts";
+import { imageValues } from "./images.ts";
 import { type Installation, type Placed, slotsOf } from "./installation.ts";
 import {
   type PulsarPart,
@@ -29,7 +29,7 @@ export function pulsarValues(layout: Installation): Yaml {
     withHelpers(placed.slot.parts).map((name) => [name, process(name, placed, layout)] as const),
   );
   const { nodeSelector, tolerations } = placement(first.component, layout.options);
-  const image = splitImage(first.component.image);
+  const image = imageValues(first.component);
   const values = {
     images: {
       ...Object.fromEntries(imageKeys.map((name) => [name, image])),

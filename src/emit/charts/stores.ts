@@ -8,7 +8,7 @@ import type { Layout } from "../kubernetes/layout.ts";
 import { placement } from "../kubernetes/settings.ts";
 import { knownText, literal, onlySecret } from "../kubernetes/text.ts";
 import { allAsText } from "./entries.ts";
-import { splitImage } from "./images.ts";
+import { imageValues } from "./images.ts";
 import { type Installation, podLabels, type Store, slotsOf } from "./installation.ts";
 import { metadataFor } from "./metadata.ts";
 import { pulsarValues } from "./pulsar.ts";
@@ -110,7 +110,7 @@ function minio(store: Store, layout: Installation): Values {
   return {
     mode: count > 1 ? "distributed" : "standalone",
     replicas: count > 1 ? count : undefined,
-    image: splitImage(component.image),
+    image: imageValues(component),
     existingSecret,
     accessKey: textOf(user),
     secretKey: textOf(password),
