@@ -16,6 +16,7 @@ export const conflictingMount = defineRule({
   source: "docs.docker.com/engine/storage/bind-mounts, bind-mounting over existing data",
   messages: {
     hides: message`a mount at "${"path"}" collides with "${"other"}"`,
+    written: message`a mount at "${"path"}" is read-only, but Milvus writes to "${"other"}"`,
     settings: message`"${"path"}" would set keys that milvusc cannot check`,
   },
   examples: {
@@ -28,6 +29,7 @@ export const conflictingMount = defineRule({
         const at = ["components", component.name, "mounts", path] as const;
         const fixes = [remove("the setting")];
         const other = collisionOf(path, component);
+        const written = component.confinement.writable?.find((one) => isWithin(one.path, path));
         if (settingsFile.test(path))
           report("settings", {
             at,
@@ -36,17 +38,28 @@ export const conflictingMount = defineRule({
             help: 'Write `config file "FILE"` into the cluster in place of this `mount`.',
           });
         else if (other !== undefined) report("hides", { at, params: { path, other }, fixes });
+        else if (written !== undefined)
+          report("written", {
+            at,
+            params: { path, other: written.path },
+            why: "Milvus could not write its files there.",
+            help: "Remove the `mount`: milvusc provides a writable folder at this path.",
+            fixes,
+          });
       }
   },
   yaml: { via: "never", reason: "It is about the setting `mount`." },
 });
+
+function isWithin(inner: string, outer: string): boolean {
+  return `${inner}/`.startsWith(`${outer}/`);
+}
 
 /** Nothing can be mounted below a read-only folder, and a mount below the data folder hides a part of the data. */
 function collisionOf(
   path: string,
   { volumes, secretFiles, mounts = [] }: Component,
 ): string | undefined {
-  const isWithin = (inner: string, outer: string): boolean => `${inner}/`.startsWith(`${outer}/`);
   const folders = [
     "/var/lib/milvus",
     "/data-check",
