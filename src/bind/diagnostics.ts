@@ -223,11 +223,27 @@ export const bindCodes = defineCodes({
       type: message`"${"key"}" must be ${"expected"}, found "${"found"}"`,
       map: message`"${"key"}" is a group of keys and has no value of its own`,
       decided: message`"${"key"}" is ${"written"} here, but milvusc ${"decided"}`,
+      data: message`"${"key"}" says where the data is, so it cannot be in the block of \`config file\``,
       file: message`${"file"} is not a Milvus configuration: ${"problem"}`,
     },
     examples: {
       wrong: "cluster a standalone < milvus 2.6.27; config { proxy.prot 19530 } >",
       right: "cluster a standalone < milvus 2.6.27; config { proxy.maxNameLength 128 } >",
+    },
+  },
+  "unused-setting": {
+    severity: "warning",
+    summary: "a setting has no effect, because other words of the program decide",
+    background: "The setting seems to apply, but the output does not have its value.",
+    messages: {
+      overridden: message`"${"key"}" has no effect: another \`config\` overrides it`,
+      login: message`"${"name"}" has no effect: the login comes from the Secret "${"secret"}"`,
+      keys: message`"keys" has no effect: "credentials" names no Secret`,
+    },
+    examples: {
+      wrong:
+        "cluster a standalone < milvus 2.6.27; storage minio { credentials secret login { access-key ops } } >",
+      right: "cluster a standalone < milvus 2.6.27; storage minio { credentials secret login } >",
     },
   },
   "unknown-code": {

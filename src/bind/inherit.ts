@@ -6,6 +6,7 @@ import {
   type Bound,
   type BoundValue,
   bodyOf,
+  entriesOf,
   hasWord,
   kindOf,
   productName,
@@ -65,6 +66,12 @@ export function inherit(parent: Body, child: Body): Body {
   const off = [...addedBy].filter(([, by]) => hasWord(child.get(by), "off")).map(([name]) => name);
   const kept = off.length === 0 ? parent : without(off, parent);
   const body = new Map([...kept].filter(([, { keyword }]) => !replaced.has(keyword)));
+  // A key of the child overrides the parent's, whichever `config` statement each of them is in.
+  for (const { key: own, settings: keys } of entriesOf(child, "config"))
+    for (const other of entriesOf(body, "config").filter(({ key }) => key !== own)) {
+      const settings = new Map([...other.settings].filter(([key]) => !keys.has(key)));
+      body.set(other.key, { ...other, settings });
+    }
   for (const [key, bound] of child) {
     const earlier = body.get(key);
     body.set(key, earlier === undefined ? bound : inheritOne(earlier, bound));

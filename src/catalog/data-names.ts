@@ -60,6 +60,22 @@ export const nameKeys = {
   },
 } as const;
 
+/** Keys that name a store, or a prefix, folder or topic in one. */
+const dataKeyPatterns: readonly RegExp[] = [
+  /^(?:etcd|tikv)\.(?:endpoints|rootPath|metaSubPath|kvSubPath|data\.dir)$/,
+  /^(?:metastore\.type|localStorage\.path|rocksmq\.path|natsmq\.server\.storeDir)$/,
+  /^minio\.(?:address|port|bucketName|rootPath|cloudProvider)$/,
+  /^(?:msgChannel|common)\.(?:chanNamePrefix|subNamePrefix)\./,
+  /^(?:pulsar\.(?:address|tenant|namespace)|kafka\.brokerList|rootCoord\.dmlChannelNum)$/,
+  /^common\.(?:preCreatedTopic\.|topicNames$|defaultPartitionName$)/,
+  /^woodpecker\.(?:meta|storage)\./,
+];
+
+/** Whether Milvus looks for its data in another place if this key changes. `key` is spelled as in milvus.yaml. */
+export function isDataKey(key: string): boolean {
+  return dataKeyPatterns.some((pattern) => pattern.test(key));
+}
+
 /**
  * Returns the bucket and prefixes, with Milvus' defaults (configs/milvus.yaml). Targets must set them all explicitly:
  * the Helm chart and the operator have different defaults, so switching targets would hide the existing data.

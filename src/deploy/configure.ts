@@ -27,6 +27,7 @@ import type { Component, Configuration, Template, Variable } from "../model/sche
 import { removal } from "../syntax/remove.ts";
 import { compareText, uniqueBy } from "../text/lists.ts";
 import type { FileKey, Span } from "../text/source.ts";
+import { keysAfterFiles, type WrittenKey } from "./config-blocks.ts";
 import { correctedForm, expectationOf, fitsFileValue, readScalar } from "./config-values.ts";
 import type { DeployContext } from "./context.ts";
 import { knownKey } from "./key-names.ts";
@@ -41,35 +42,30 @@ export interface Configured {
 
 type Setting = Configuration["settings"][number];
 
-export interface WrittenKey {
-  readonly key: ConfigurationKey;
-  readonly value: Setting["value"] | Template;
-  readonly span: Span;
-  /** Undefined for a key in a configuration file. */
-  readonly bound?: Bound;
-  /** The file to mount at the path in `value`. */
-  readonly file?: Component["secretFiles"][number] | undefined;
-}
-
-/** The valid keys of configuration files, followed by those in `config { … }`, which override them. */
+/** The valid keys of configuration files, followed by those in blocks, which override them. */
 export function readKeys(context: DeployContext, fileKeys: readonly FileKey[]): WrittenKey[] {
-  const { cluster } = context;
-  const keys: WrittenKey[] = [];
+  const inFiles: WrittenKey[] = [];
   for (const { key: written, value, span } of fileKeys) {
     const key = knownKey(context, written, span);
     if (key === undefined) continue;
-    if (fitsFileValue(key, value)) keys.push({ key, value: value as Setting["value"], span });
+    if (fitsFileValue(key, value)) inFiles.push({ key, value: value as Setting["value"], span });
     else reportType(context, key, typeof value === "string" ? value : JSON.stringify(value), span);
   }
-  for (const bound of cluster.body.get("config")?.settings.values() ?? []) {
-    const key = knownKey(context, bound.name, bound.nameSpan, bound);
-    if (key === undefined) continue;
-    const file = hasWord(bound, "file") ? settingFile(context, key.name, bound) : undefined;
-    if (file && key.type !== "string") reportType(context, key, file.path, bound.words);
-    const value = file?.path ?? readSetting(context, key, bound);
-    if (value !== undefined) keys.push({ key, value, span: bound.words, bound, file });
-  }
-  return keys;
+  const keysOf = (form: "file" | "plain"): WrittenKey[] =>
+    entriesOf(context.cluster.body, "config")
+      .filter((statement) => hasWord(statement, "file") === (form === "file"))
+      .flatMap(({ settings }) => [...settings.values()].flatMap((one) => readKey(context, one)));
+  const [afterFiles, inConfig] = [keysOf("file"), keysOf("plain")];
+  return [...inFiles, ...keysAfterFiles(context, { inFiles, afterFiles, inConfig }), ...inConfig];
+}
+
+function readKey(context: DeployContext, bound: Bound): WrittenKey[] {
+  const key = knownKey(context, bound.name, bound.nameSpan, bound);
+  if (key === undefined) return [];
+  const file = hasWord(bound, "file") ? settingFile(context, key.name, bound) : undefined;
+  if (file && key.type !== "string") reportType(context, key, file.path, bound.words);
+  const value = file?.path ?? readSetting(context, key, bound);
+  return value === undefined ? [] : [{ key, value, span: bound.words, bound, file }];
 }
 
 /** The values as Milvus sees them, keyed by `normalizeKey(name)`. */

@@ -3,6 +3,7 @@ import {
   argumentOf,
   type Bound,
   type BoundValue,
+  entriesOf,
   hasWord,
   kindOf,
   numberOf,
@@ -145,7 +146,9 @@ export function readExternal(
   // The files for etcd may also be mounted by the user, and named in `config`.
   const hasOwnFiles =
     tls?.settings.size === 0 &&
-    context.cluster.body.get("config")?.settings.has("configuration:etcd.ssl.tlsCert");
+    entriesOf(context.cluster.body, "config").some(({ settings }) =>
+      settings.has("configuration:etcd.ssl.tlsCert"),
+    );
   return {
     kind: product.name,
     endpoints,

@@ -49,6 +49,7 @@ export function credentialsIn(
   setting: Bound,
 ): Credentials | undefined {
   const { settings } = setting;
+  reportUnusedLogin(context, setting);
   if (!hasWord(setting, "secret")) {
     const [user, password] = ["access-key", "secret-key"].map((name) => {
       requireSetting(context, setting, name);
@@ -73,6 +74,23 @@ export function credentialsIn(
     },
   ]);
   return { user: secretKey(name, user), password: secretKey(name, password) };
+}
+
+/** A login is either a Secret with its `keys`, or two values. */
+function reportUnusedLogin({ report }: DeployContext, credentials: Bound): void {
+  const secret = textOf(credentials, "secret");
+  for (const { name, words: at } of credentials.settings.values())
+    if (secret !== undefined && name !== "keys")
+      report("unused-setting", "login", {
+        at,
+        params: { name, secret },
+        help: 'Remove it. To name the entries of the Secret, write `keys "USER" "PASSWORD"`.',
+      });
+    else if (secret === undefined && name === "keys")
+      report("unused-setting", "keys", {
+        at,
+        help: "Remove it, or write `credentials secret NAME { keys … }` without the two values.",
+      });
 }
 
 /** Adds a clause to the hint of the Secret's key from which `value` comes, if it comes from one. */

@@ -82,8 +82,8 @@ function findStatement(
   const all = scope.entries
     .filter((entry) => entry.name.text === name)
     .flatMap((entry) => statementsIn(entry, keys))
-    // `config file "milvus.yaml"` takes no block, so it is not the `config` that a key goes into.
-    .filter(({ block }) => words !== "config" || block !== undefined);
+    // The block of `config file "milvus.yaml"` does not take every key, so keys go into a `config` of their own.
+    .filter(({ block, rest }) => words !== "config" || (block && rest.start === rest.end));
   const [next, ...others] = inner;
   return all.find(({ block }) => block && next && findStatement(block, next[0], others)) ?? all[0];
 }

@@ -27,8 +27,16 @@ export function compileProgram(text: string): Checked {
 
 /** For tests that compare two runs, and for long texts, whose results should not stay in memory. */
 export function compileAnew(text: string): Checked {
+  return compileWith({}, text);
+}
+
+/** `files` has the text of each file that the program may name. */
+export function compileWith(files: Readonly<Record<string, string>>, text: string): Checked {
   const resolution = resolve([{ name: "main.mvs", text }], {
-    load: () => ({ problem: "missing", text: "there is no such file" }),
+    load: (name) =>
+      Object.hasOwn(files, name)
+        ? { name, text: files[name] }
+        : { problem: "missing", text: "there is no such file" },
     knownCodes: codes,
     readKeys: readYamlKeys,
   });
