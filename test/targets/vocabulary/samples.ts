@@ -6,6 +6,8 @@ export interface Sample {
   readonly text: string;
   /** The component or group that must change. Without it, any change counts. */
   readonly subject?: string;
+  /** For a sample that forms.ts derives: the form that it tries, or `together`. */
+  readonly form?: string;
 }
 
 const cluster = (body: string, mode = "standalone", milvus = "2.6.27") =>
@@ -59,8 +61,8 @@ export const ownSettings: readonly (readonly [path: string, text: string])[] = [
   ["spread", "spread zone"],
   ["image", 'image "r.example.com/bitnami/own:build"'],
   ["alias", "alias other"],
-  ["variables", 'variables { OWN "1" }'],
-  ["variables", 'variables { OWN secret own "key" }'],
+  ["variables variable", 'variables { OWN "1" }'],
+  ["variables variable", 'variables { OWN secret own "key" }'],
   ["healthcheck interval", "healthcheck { interval 47s }"],
   ["healthcheck timeout", "healthcheck { timeout 2s }"],
   ["healthcheck retries", "healthcheck { retries 17 }"],
@@ -150,16 +152,17 @@ const others: Readonly<Record<string, string>> = {
   "workload index max-degree": vectors("index diskann { «max-degree 512» }"),
   "workload scalars": vectors("«scalars 16Ki»"),
   config: "«config { proxy.maxNameLength 128 }»",
+  "config configuration": "config { «common.defaultIndexName own» }",
   "data-check": "data-check «off|on»",
   authorization: "«authorization on»",
   "authorization root": "authorization on { «root secret r» }",
   "tls certificate": "tls server { certificate secret «a|b» }",
-  "tls ca": "tls mutual { certificate secret t; ca secret «a|b» }",
+  "tls ca": "tls mutual { certificate secret t; ca secret «c|d» }",
   registry: '«registry "r.example.com"»',
   "target compose project": "target compose { «project other» }",
   "target compose data": 'target compose { «data all "./volumes"» }',
-  "target compose join members": 'target compose { «join "apps" { members standalone }» }',
-  "target compose network members": "target compose { «network apps { members standalone }» }",
+  "target compose join members": 'target compose { «join "apps" { members all }» }',
+  "target compose network members": "target compose { «network apps { members all }» }",
   "target compose network driver":
     "target compose { network apps { members standalone; «driver bridge» } }",
   "target compose network name":
@@ -220,10 +223,115 @@ function inBlock(statements: string, settings: Readonly<Record<string, string>>)
   );
 }
 
-export const otherSamples: readonly Sample[] = Object.entries(others).map(([path, text]) => ({
-  path,
-  text: text.startsWith("cluster ") ? text : cluster(text),
-}));
+function sampleOf([path, text]: readonly [string, string]): Sample {
+  return { path, text: text.startsWith("cluster ") ? text : cluster(text) };
+}
+
+export const otherSamples: readonly Sample[] = Object.entries(others).map(sampleOf);
 
 /** Words that are not meant to change what is deployed. */
 export const forChecksOnly = ["environment", "host", "allow", "workload qps", "target k8s version"];
+
+/** The files that `config file` can name. */
+export const files = {
+  "./a": "proxy: { maxFieldNum: 65 }",
+  "./b": "proxy: { maxFieldNum: 66 }",
+};
+
+/** Two values of each type, from which forms.ts writes the other forms of a statement. */
+export const typeValues: Readonly<Record<string, readonly string[]>> = {
+  alias: ["first", "second"],
+  amount: ["1M", "9M"],
+  bucket: ["first", "second"],
+  "byte-size": ["8Ki", "16Ki"],
+  cidr: ['"192.0.2.0/24"', '"198.51.100.0/24"'],
+  "config-value": ["first", "second"],
+  "container-path": ['"/first"', '"/second"'],
+  "cpu-range": ["3", "4"],
+  duration: ["7s", "8s"],
+  endpoint: ['"a.example.com:443"', '"b.example.com:443"'],
+  "endpoint-name": ["minio.console", "standalone.metrics"],
+  "external-kind": ["etcd", "pulsar"],
+  folder: ['"./first"', '"./second"'],
+  "host-name": ['"quay.io"', '"docker.io"'],
+  "host-port": ["127.0.0.1:9001", "127.0.0.1:9002"],
+  image: ['"r.example.com/bitnami/own:a"', '"r.example.com/bitnami/own:b"'],
+  index: ["hnsw", "ivf_sq8"],
+  "label-key": ['"a/b"', '"a/c"'],
+  "label-name": ["first", "second"],
+  "label-value": ["first", "second"],
+  "log-size": ["7m", "8m"],
+  member: ["standalone", "minio"],
+  "memory-range": ["13Gi", "14Gi"],
+  mtu: ["1400", "1300"],
+  name: ["first", "second"],
+  "node-port": ["31000", "31001"],
+  "object-kind": ["pod", "service"],
+  "object-name": ["first", "second"],
+  "optional-text": ["first", "second"],
+  path: ['"./a"', '"./b"'],
+  port: ["4317", "4318"],
+  positive: ["2", "3"],
+  product: ["etcd(3)", "etcd(5)"],
+  project: ["first", "second"],
+  quantity: ["770Gi", "780Gi"],
+  registry: ['"a.example.com"', '"b.example.com"'],
+  replicas: ["x2", "x3"],
+  schedule: ['"0 2 * * *"', '"0 3 * * *"'],
+  "secret-key": ["first", "second"],
+  // The walk tries each block of `target` by itself.
+  target: [],
+  text: ["firstvalue", "secondvalue"],
+  url: ['"https://a.example.com/x"', '"https://b.example.com/x"'],
+  variable: ["FIRST", "SECOND"],
+  version: ["2.6.26", "2.6.27"],
+};
+
+/** Values for an argument that the values of its type do not suit, by path and argument. */
+export const argumentValues: Readonly<Record<string, readonly string[]>> = {
+  "chart chart": ["5.0.4", "5.0.5"],
+  "network members except": ["minio", "etcd"],
+  "join members except": ["minio", "etcd"],
+};
+
+const values = 'credentials { access-key "first"; secret-key "longenough" }';
+
+/** Programs in which all forms of a statement are valid, where that is not so in its sample. */
+export const forAllForms: readonly Sample[] = Object.entries({
+  "storage credentials": `storage minio { ${values} }`,
+  "external credentials": s3(values),
+  "backup to credentials": backup("", values),
+  "backup to": 'backup { to "./dumps" }',
+  "backup to tls": backup("", "credentials secret d; tls on").replace(":443", ":9000"),
+  "network members": "network back { members all }; network front { members all }",
+  "workload index": vectors("index hnsw"),
+  tls: "tls mutual { certificate secret t; ca secret c }",
+  "target compose data": 'target compose { data minio "own" }',
+  ...inBlock("", { clients: 'clients namespace shop { address "192.0.2.0/24" }' }),
+}).map(sampleOf);
+
+/**
+ * Derived samples whose two programs rightly give the same output: the change, the targets, and why.
+ * The change is matched with the marks, and with the rest of the program.
+ */
+export const sameOutput: readonly (readonly [change: RegExp, targets: RegExp, why: string])[] = [
+  [/«egress /, /./, "without a component, `egress` is for Milvus"],
+  [/«x2\.\.8/, /compose/, "Compose runs the least number, and says so"],
+  [/«attu\|attu off»/, /operator/, "the operator has no Attu, and refuses `attu`"],
+  [/«data-check on\|/, /helm|operator/, "they have no data check, and refuse `on`"],
+  [/«gpu devices/, /k8s|helm|operator/, "they take the number of the devices, and say so"],
+  [/backup «"0|«backup\|/, /compose/, "the schedule is in the header, as a line for cron"],
+  [/(?:chart|parent) «/, /helm/, "the value is in the commands of the header"],
+  [/expose «.*» off/, /./, "neither endpoint is exposed by default"],
+  [/«refine 8\|refine 6»/, /compose/, "the memory is rounded to the same size"],
+  [/ivf_rabitq.*«nlist/, /./, "the memory is rounded to the same size"],
+  [/"quay.io" «/, /helm|operator/, "the charts' images are not from this registry"],
+  [
+    /«network back\||network «.*» internal/,
+    /k8s|helm|operator/,
+    "policies have no names of networks, and close all of them",
+  ],
+  [/«from "/, /k8s|helm|operator/, "`from` is for Compose, and `configmap` for Kubernetes"],
+  [/from ".*«configmap/, /compose/, "`from` is for Compose, and `configmap` for Kubernetes"],
+  [/:443".*«tls on»/, /./, "port 443 implies it"],
+];

@@ -1,33 +1,49 @@
-/** Nothing written is dropped: a setting changes what is deployed for each component it names, or is reported with help. */
+/**
+ * Nothing written is dropped: a setting changes what is deployed for each component it names, or is reported with help.
+ * That holds for each form of a statement, and with all its optional parts together.
+ */
 import { expect, test } from "vitest";
 import type { Entries } from "../../../grammar/entry.ts";
 import { roleStatement, statements } from "../../../grammar/vocabulary.ts";
+import type { Checked } from "../../../src/compile.ts";
 import { plain } from "../../../src/emit/artifact.ts";
 import type { Target } from "../../../src/emit/target.ts";
 import type { Resolved } from "../../../src/model/origins.ts";
 import { groupBy } from "../../../src/text/lists.ts";
 import { once } from "../../../src/text/once.ts";
 import { targets } from "../../../targets/all.ts";
-import { compileAnew, compileProgram, errorsOf } from "../../generator/compiled.ts";
+import { compileWith, errorsOf } from "../../generator/compiled.ts";
+import { derivedFrom, after as textAfter, before as textBefore } from "./forms.ts";
 import { partOf } from "./parts.ts";
 import {
+  files,
+  forAllForms,
   forChecksOnly,
   namingSettings,
   otherSamples,
   ownSettings,
   type Sample,
+  sameOutput,
   subjects,
 } from "./samples.ts";
 
 function pathsOf(entries: Entries): string[] {
-  return Object.entries(entries).flatMap(([word, { settings, settingsBy }]) => [
-    word,
-    ...pathsOf({ ...settings, ...settingsBy }).map((path) => `${word} ${path}`),
-  ]);
+  return Object.entries(entries).flatMap(([word, { settings, settingsBy, open }]) => {
+    const inner = { ...settings, ...settingsBy, ...(open && { [`${open.keyword}`]: open }) };
+    return [word, ...pathsOf(inner).map((path) => `${word} ${path}`)];
+  });
 }
 
 const vocabulary = pathsOf({ role: roleStatement, ...statements });
 const blocks = ["k8s", "helm", "operator"];
+
+function inEachBlock(sample: Sample): readonly Sample[] {
+  if (!sample.path.includes("TARGET")) return [sample];
+  return blocks.map((block) => ({
+    path: sample.path.replace("TARGET", block),
+    text: sample.text.replace("TARGET", block),
+  }));
+}
 
 const samples: readonly Sample[] = [
   ...subjects.flatMap(([statement, subject, text]) => [
@@ -47,15 +63,20 @@ const samples: readonly Sample[] = [
       };
     }),
   ]),
-  ...otherSamples.flatMap((sample) =>
-    sample.path.includes("TARGET")
-      ? blocks.map((block) => ({
-          path: sample.path.replace("TARGET", block),
-          text: sample.text.replace("TARGET", block),
-        }))
-      : [sample],
-  ),
+  ...otherSamples.flatMap(inEachBlock),
 ].filter(({ path }) => vocabulary.includes(path));
+
+const compiled = new Map<string, Checked>();
+function compile(text: string): Checked {
+  if (!compiled.has(text)) compiled.set(text, compileWith(files, text));
+  return compiled.get(text) as Checked;
+}
+
+const derived = derivedFrom(
+  samples,
+  forAllForms.flatMap(inEachBlock),
+  (text) => errorsOf(compile(text)) === "",
+);
 
 /** Helm and the operator also read `target k8s`, so one program serves all three. */
 function targetsOf({ path, subject }: Sample) {
@@ -87,9 +108,8 @@ function isMeant(path: string, name: string) {
 
 /** For each target: `changed`, `reported`, or what is dropped. */
 function outcomes(sample: Sample): readonly string[] {
-  const marked = /«(?:([^|»]*)\|)?(.*?)»/;
-  const before = compileProgram(sample.text.replace(marked, "$1"));
-  const after = compileAnew(sample.text.replace(marked, "$2"));
+  const [before, after] = [textBefore, textAfter].map((side) => compile(side(sample.text)));
+  if (sample.form !== undefined && errorsOf(before) !== "") return [`reported ${errorsOf(before)}`];
   expect(errorsOf(before), sample.text).toBe("");
   const [old, now] = [before.resolved[0], after.resolved[0]] as [Resolved, Resolved];
   const general = after.diagnostics.filter(({ code }) => !code.startsWith("unsupported-by-"));
@@ -115,9 +135,15 @@ function outcomes(sample: Sample): readonly string[] {
     if (named.length > 0 ? same.length === 0 : JSON.stringify(was) !== JSON.stringify(is))
       return "changed";
     const known = new Set(
-      sample.text.includes("|") ? [] : target.supports(old).map(({ message }) => message),
+      sample.text.includes("|") || sample.form
+        ? []
+        : target.supports(old).map(({ message }) => message),
     );
     if (helped.some(({ message }) => !known.has(message))) return "reported";
+    const isRight = sameOutput.some(
+      ([change, on]) => change.test(sample.text) && on.test(target.name),
+    );
+    if (sample.form !== undefined && isRight) return "same";
     return `dropped by ${target.name} ${same.map(({ name }) => name)}: ${sample.text}`;
   });
 }
@@ -134,4 +160,12 @@ test.each([...groupBy(samples, ({ path }) => path)])("%s", (_, own) => {
   const all = own.flatMap(outcomes);
   expect(all.filter((one) => one.startsWith("dropped"))).toEqual([]);
   expect(all.join("\n")).toContain("changed");
+});
+
+test.each([...groupBy(derived, ({ path, form }) => `${path}: ${form}`)])("%s", (_, own) => {
+  const all = own.flatMap(outcomes);
+  expect(all.filter((one) => one.startsWith("dropped"))).toEqual([]);
+  // Settings may exclude each other, but each form must be valid somewhere.
+  if (own[0].form !== "together")
+    expect(all.join("\n"), own[0].text).toMatch(/^(?:changed|same)$/m);
 });
