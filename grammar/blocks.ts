@@ -35,6 +35,11 @@ export const targetBlocks = {
           default: "a volume for each component",
         },
       ),
+      "data-check-script": entry(
+        "where the script of the data check is: in data-check.sh beside compose.yaml, or inside compose.yaml. Standard output always has it inside",
+        "file | inline",
+        { default: "`inline`" },
+      ),
       join: entry("an existing Docker network that components join", orEnv("NETWORK:text"), {
         keyBy: ["network", "variable"],
         child: "merges",

@@ -278,15 +278,23 @@ function writeTemporary(file: string, text: string): string {
   // The PID alone is not unique: processes in two containers can share both a folder and a PID.
   const unique = `${process.pid}-${process.hrtime.bigint().toString(36)}`;
   const temporary = path.join(folder, `.milvusc-${unique}.tmp`);
-  const mode = old?.mode ?? (text.startsWith("#!") ? 0o777 : 0o666);
+  const isScript = text.startsWith("#!");
+  const mode = old?.mode ?? (isScript ? 0o777 : 0o666);
   try {
     fs.writeFileSync(temporary, text, { flag: "wx", flush: true, mode });
     if (old !== undefined) keepOwnerAndMode(temporary, old);
+    // Whatever the umask is: a container may run the script as another user. Scripts hold no secrets.
+    else if (isScript) letAllRead(temporary);
   } catch (error) {
     fs.rmSync(temporary, { force: true });
     throw error;
   }
   return temporary;
+}
+
+function letAllRead(file: string): void {
+  const { mode } = fs.statSync(file);
+  if ((mode & 0o044) !== 0o044) fs.chmodSync(file, mode | 0o044);
 }
 
 function keepOwnerAndMode(file: string, { uid, gid, mode }: fs.Stats): void {

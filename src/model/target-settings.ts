@@ -62,6 +62,12 @@ export function selinuxOf(deployment: Deployment): string {
   return wordsOf(settingsNamed(deployment, "compose", "selinux").at(-1), "choice")[0] ?? "off";
 }
 
+/** Whether the program asks for the script of the data check in a file beside compose.yaml. */
+export function wantsCheckFile(deployment: Deployment): boolean {
+  const setting = settingsNamed(deployment, "compose", "data-check-script").at(-1);
+  return wordsOf(setting, "choice")[0] === "file";
+}
+
 /** The IR has components in place of the word that was written. Returns a word that stands for them. */
 function wordFor({ components }: Deployment, names: readonly string[]): string {
   const [first = ""] = names;

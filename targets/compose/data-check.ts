@@ -1,13 +1,15 @@
-/** The data check on Compose: Milvus' command, and the service that runs it by hand. */
-import { Noted, noted, type Yaml } from "../../src/emit/artifact.ts";
+/** The data check on Compose: Milvus' command, its script, and the service that runs it by hand. */
+import { type Artifact, Noted, noted, type Yaml } from "../../src/emit/artifact.ts";
 import { checkScript } from "../../src/emit/data-check/script.ts";
 import { checkPrefix, checkVariables, dutyOf, isChecked } from "../../src/model/data-check.ts";
 import { storedValues } from "../../src/model/data-line.ts";
 import type { Component, Variable } from "../../src/model/schema.ts";
+import { selinuxOf } from "../../src/model/target-settings.ts";
+import { contentHash } from "../../src/text/hash.ts";
 import { once } from "../../src/text/once.ts";
 import { list, privileges } from "./container.ts";
 import type { Layout } from "./layout.ts";
-import { dataCheckName } from "./names.ts";
+import { checkFileName, dataCheckName } from "./names.ts";
 import { type Fields, fieldsOf, type Service } from "./shared.ts";
 import { literal } from "./text.ts";
 import { helperPlace, mount } from "./volume.ts";
@@ -17,24 +19,57 @@ const anchor = "data-check";
 const scriptOf = once((layout: Layout): string => {
   const service = dataCheckName(layout.deployment) ?? "";
   const hasRecordFolder = helperPlace(service, layout).source !== undefined;
-  return literal(checkScript(layout.deployment, { kind: "compose", service, hasRecordFolder }));
+  return checkScript(layout.deployment, { kind: "compose", service, hasRecordFolder });
 });
 
+const inlineScriptOf = once((layout: Layout): string => literal(scriptOf(layout)));
+
+const mountedFile = `/${checkFileName}`;
+
+/** Bash cannot run a file with CRLF. This line ends in a comment, which takes the carriage return. */
+const withoutCrlf = String.raw`# Git on Windows may have changed the line ends of this file to CRLF.
+if grep -qs $'\r' "$0"; then exec bash -c "$(tr -d '\r' <"$0")" data-check "$@"; fi # runs it with LF`;
+
+/** The script as a file beside compose.yaml, if the program asks for that. */
+export function checkFile(layout: Layout): readonly Artifact[] {
+  if (!layout.hasCheckFile) return [];
+  const header = [
+    "compose.yaml mounts this file into Milvus' containers. Keep and commit the two together.",
+  ];
+  const text = `#!/bin/bash\n${withoutCrlf}\n\n${scriptOf(layout)}`;
+  return [{ kind: "text", path: checkFileName, header, comment: "#", text }];
+}
+
+/**
+ * The short form would create a folder in place of a missing file. The label is for Podman under SELinux, and has no
+ * effect elsewhere. Docker Compose applies a label only in the short form, so `selinux` adds a mount in that form.
+ */
+function fileMounts({ deployment, hasCheckFile }: Layout): readonly Yaml[] {
+  if (!hasCheckFile) return [];
+  const source = `./${checkFileName}`;
+  const bind = noted({ create_host_path: false, selinux: "z" }, { flow: true });
+  const script = { type: "bind", source, target: mountedFile, read_only: true, bind };
+  if (selinuxOf(deployment) === "off") return [script];
+  return [script, noted(`${source}:/data-check-label:ro`, { after: "only for its label" })];
+}
+
 /** The variables that the check adds to those of a component. */
-export function dataCheckVariables(
-  component: Component,
-  { deployment }: Layout,
-): readonly Variable[] {
+export function dataCheckVariables(component: Component, layout: Layout): readonly Variable[] {
+  const { deployment, hasCheckFile } = layout;
   if (!isChecked(component, deployment)) return [];
   return [
     { name: `${checkPrefix}STORES`, value: storedValues(deployment) },
     ...checkVariables(dutyOf(component, deployment), deployment),
+    // Compose does not look into mounted files, and would keep a container that runs the old script.
+    ...(hasCheckFile
+      ? [{ name: `${checkPrefix}SCRIPT_HASH`, value: contentHash(scriptOf(layout)) }]
+      : []),
   ];
 }
 
 /**
  * Puts the check before the command of each Milvus service. These services come last, and the command last in each, so
- * that a reader meets all settings before the script.
+ * that a reader meets all settings before an inline script.
  */
 export function withDataCheck(services: readonly Service[], layout: Layout): readonly Service[] {
   const { deployment } = layout;
@@ -47,16 +82,28 @@ export function withDataCheck(services: readonly Service[], layout: Layout): rea
   const isAlone = checked.length === 1;
   return [
     ...services.filter((one) => !checked.includes(one)),
-    ...checked.map((one, index) => ({
-      ...one,
-      fields: withScript(isAlone ? anchored(one) : one.fields, index === 0, layout),
-    })),
+    ...checked.map((one, index) => {
+      const fields = isAlone ? anchored(one) : one.fields;
+      return {
+        ...one,
+        fields: layout.hasCheckFile
+          ? withFile(fields, layout)
+          : withScript(fields, index === 0, layout),
+      };
+    }),
     byHand(name, marker, isAlone, layout),
   ];
 }
 
+function withFile(fields: Fields, layout: Layout): Fields {
+  const words = ["bash", mountedFile, ...wordsOf(fields.get("command")).map(String)];
+  return new Map(fields)
+    .set("command", list(words))
+    .set("volumes", [...wordsOf(fields.get("volumes")), ...fileMounts(layout)]);
+}
+
 function withScript(fields: Fields, isFirst: boolean, layout: Layout): Fields {
-  const script = noted(scriptOf(layout), isFirst ? { anchor } : { alias: anchor });
+  const script = noted(inlineScriptOf(layout), isFirst ? { anchor } : { alias: anchor });
   const words = ["bash", "-c", script, anchor, ...wordsOf(fields.get("command"))];
   const before = "The data check. It ends by running the words that follow it.";
   const command = noted(words, isFirst ? { before } : { flow: true });
@@ -79,6 +126,9 @@ function byHand(name: string, marker: Service, isAlone: boolean, layout: Layout)
   const variables = fields.get("environment") as Fields;
   const isRead = ([key]: readonly [string, Yaml]) =>
     /^(?:ETCD|MINIO|METASTORE|DATA_CHECK)_/.test(key);
+  const script = layout.hasCheckFile
+    ? `bash ${mountedFile}`
+    : noted(inlineScriptOf(layout), { alias: anchor });
   return {
     name,
     before: `Never starts by itself. To check the running stores: docker compose run --rm ${name}`,
@@ -90,13 +140,17 @@ function byHand(name: string, marker: Service, isAlone: boolean, layout: Layout)
       // The record and the data may belong to the user of Milvus.
       ...privileges({ capabilities: ["DAC_OVERRIDE"] }),
       entrypoint: list(["bash", "-c"]),
-      command: noted([noted(scriptOf(layout), { alias: anchor })], { flow: true }),
+      command: noted([script], { flow: true }),
       environment: isAlone
         ? noted(variables, { alias: `${marker.name}-environment` })
         : new Map([...variables].filter(isRead)),
       secrets: fields.get("secrets"),
       // `/data` is the path in the command that forgets the record.
-      volumes: [...wordsOf(fields.get("volumes")), mount(helperPlace(name, layout), "/data")],
+      volumes: [
+        ...wordsOf(fields.get("volumes")),
+        mount(helperPlace(name, layout), "/data"),
+        ...fileMounts(layout),
+      ],
       networks: noted(layout.attachments.networksOf.get(runs?.name ?? "") ?? [], { flow: true }),
     }),
   };

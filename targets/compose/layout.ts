@@ -1,20 +1,24 @@
 /** Values that all services of a deployment need, computed once. */
+import type { Form } from "../../src/emit/target.ts";
 import { componentsByName } from "../../src/model/queries.ts";
 import type { Deployment } from "../../src/model/schema.ts";
-import { dockerAliasesOf } from "../../src/model/target-settings.ts";
+import { dockerAliasesOf, wantsCheckFile } from "../../src/model/target-settings.ts";
 import { type Attachments, attach } from "./attachment.ts";
 import { nameSecretVariables, type TextContext } from "./text.ts";
 
 export interface Layout extends TextContext {
   readonly deployment: Deployment;
   readonly attachments: Attachments;
+  /** Whether the script of the data check is a file of its own. Standard output is one file, so it never is there. */
+  readonly hasCheckFile: boolean;
 }
 
-export function layOut(given: Deployment): Layout {
+export function layOut(given: Deployment, form: Form = "files"): Layout {
   const deployment = withAliases(given);
   return {
     deployment,
     attachments: attach(deployment),
+    hasCheckFile: form === "files" && deployment.dataCheck !== "off" && wantsCheckFile(deployment),
     componentByName: componentsByName(deployment),
     secretVariables: nameSecretVariables(deployment),
   };

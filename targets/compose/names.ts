@@ -42,6 +42,9 @@ export function dataCheckName(deployment: Deployment): string | undefined {
   return deployment.dataCheck === "off" ? undefined : ownName("data-check", deployment);
 }
 
+/** The script of the data check, beside compose.yaml and in the root folder of a container. */
+export const checkFileName = "data-check.sh";
+
 /** A file's key under `configs`, derived from its base name. */
 export function configName(path: string): string {
   return path.slice(path.lastIndexOf("/") + 1).replace(/[^a-zA-Z0-9._-]/g, "-") || "file";

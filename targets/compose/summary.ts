@@ -27,6 +27,7 @@ const codes = defineCodes({
       configMap: message`Compose cannot mount the ConfigMap "${"name"}"`,
       label: message`"${"suffix"}" is part of the name of this folder, not a label for SELinux`,
       noBalancer: message`"balancer" has no effect: this cluster needs no load balancer`,
+      noCheck: message`"data-check-script" has no effect with "data-check off"`,
       someRoles: message`${"roles"} cannot join network ${"network"} without ${"others"}`,
       unjoined: message`"${"host"}" is not reachable from ${"roles"}, if it is a container on network ${"network"}`,
       unattachable: message`${"component"} cannot connect to ${"peer"}, which is not on network "${"network"}"`,

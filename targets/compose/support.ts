@@ -9,6 +9,7 @@ import {
   dataSettingsOf,
   dockerAliasesOf,
   dockerNetworksOf,
+  wantsCheckFile,
 } from "../../src/model/target-settings.ts";
 import { rolesOutside } from "./attachment.ts";
 import type { Layout } from "./layout.ts";
@@ -99,6 +100,8 @@ function checkLosses(
   const balancer = ["targets", "compose", "balancer"] as const;
   // A standalone may inherit the setting from a parent that it shares with a distributed cluster.
   if (isWritten(balancer) && attachments.served.length === 0) ignored("noBalancer", balancer, {});
+  if (deployment.dataCheck === "off" && wantsCheckFile(deployment))
+    ignored("noCheck", ["targets", "compose", "data-check-script"], {});
   if (isShared) return;
   const remove = "Remove it: it is for a Prometheus on Kubernetes.";
   const from = ["monitoring", "namespace"] as const;

@@ -1,4 +1,4 @@
-/** Docker Compose: writes compose.yaml, and .env.example if it needs variables. */
+/** Docker Compose: writes compose.yaml, and the scripts and .env.example that go with it. */
 import { type Artifact, plain, type Yaml, yamlFile } from "../../src/emit/artifact.ts";
 import { allowedLines, noticeLines } from "../../src/emit/header.ts";
 import type { Target } from "../../src/emit/target.ts";
@@ -10,7 +10,9 @@ import { sizeOf } from "../../src/model/size.ts";
 import { attach } from "./attachment.ts";
 import { backupLines, backupScript } from "./backup.ts";
 import { composeFile } from "./compose-file.ts";
+import { checkFile } from "./data-check.ts";
 import { type Layout, layOut } from "./layout.ts";
+import { checkFileName } from "./names.ts";
 import { nextSteps, requiredVariables } from "./next-steps.ts";
 import { summary } from "./summary.ts";
 import { checkSupport } from "./support.ts";
@@ -22,11 +24,16 @@ export const compose: Target = {
   supports: (input) => checkSupport(input, layOut(input.deployment)),
   size,
   nextSteps,
-  emit: (input) => {
-    const layout = layOut(input.deployment);
+  emit: (input, form) => {
+    const layout = layOut(input.deployment, form);
     const content = composeFile(layout);
     const main: Artifact = yamlFile("compose.yaml", composeHeader(layout, content), [content]);
-    return [main, ...example(layout.secretVariables.used), ...backupScript(layout)];
+    return [
+      main,
+      ...checkFile(layout),
+      ...example(layout.secretVariables.used),
+      ...backupScript(layout),
+    ];
   },
 };
 
@@ -64,6 +71,7 @@ function composeHeader(layout: Layout, content: Yaml): readonly string[] {
     ...(values === "" ? [] : [`Before the first start: set ${values} in .env (see .env.example).`]),
     ...(needsLogin(deployment) ? ["Before the first start: docker login, for your registry."] : []),
     ...secretFileLines(deployment),
+    ...(layout.hasCheckFile ? [`Needs ${checkFileName} in the same folder.`] : []),
     "Start:  docker compose up -d --wait",
     "Stop:   docker compose down      (keeps the data)",
     "Manual: milvusc explain compose",

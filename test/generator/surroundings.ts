@@ -167,14 +167,18 @@ const selinux: Choice<Company> = fc
   .constantFrom("shared", "private", "off")
   .map((word) => () => [entry("selinux", word)]);
 
+const checkScript: Choice<Company> = fc
+  .constantFrom("file", "inline")
+  .map((word) => () => [entry("data-check-script", word)]);
+
 const balancer: Choice<Company> = fc.constant(({ mode }) =>
   mode === "distributed"
     ? [withBlock("balancer", [], [entry("image", quoted("haproxy:3.0.26-alpine"))])]
     : [],
 );
 
-const composeSettings = [project, data, join, restart, selinux, balancer].map((choice) =>
-  maybe(choice, 2),
+const composeSettings = [project, data, join, restart, selinux, balancer, checkScript].map(
+  (choice) => maybe(choice, 2),
 );
 
 const service: Choice<Company> = fc

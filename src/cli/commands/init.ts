@@ -6,7 +6,7 @@ import { writeAll } from "../write.ts";
 const fileName = "cluster.mvs";
 
 const start = `// milvusc check cluster.mvs                            finds problems
-// milvusc build cluster.mvs --target compose --out .   writes compose.yaml
+// milvusc build cluster.mvs --target compose --out .   writes compose.yaml and data-check.sh
 // docker compose up -d --wait                          starts the cluster`;
 
 const version = `  // The Milvus version. Without it, a newer milvusc may use another default.
@@ -16,8 +16,16 @@ const expose = `  // Only this machine can connect. To let others in, remove \`1
   expose client 127.0.0.1:19530`;
 
 function target(project: string): string {
-  return `  // Containers and volumes are named after the project. With another name, Milvus starts empty.
-  target compose { project ${projectWord(project)} }`;
+  return `  target compose {
+    // Containers and volumes are named after the project. With another name, Milvus starts empty.
+    project ${projectWord(project)}
+
+    // Milvus deletes the files that etcd does not know, for example if a volume was lost. So a script,
+    // the data check, starts Milvus only if its stores belong together. This line puts that script
+    // into data-check.sh. Remove the line if Docker runs on another machine: the script is then
+    // inside compose.yaml.
+    data-check-script file
+  }`;
 }
 
 /** Quotes a name that the language would read as something else, such as `2024`, `x2` or `env`. */

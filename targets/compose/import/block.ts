@@ -22,6 +22,7 @@ export function targetBlock(draft: Draft, plain: Deployment): Maybe {
   return statement("target compose", undefined, [
     project !== undefined && statement(`project ${project}`, view.place.project?.at),
     ...plain.components.map((component) => data(draft, component, plain)),
+    !draft.isCheck && statement("data-check-script file"),
     !draft.isCheck && selinux(carried),
     ...(draft.isCheck ? [] : [...networks(draft, carried), ...aliases(view, plain)]),
     !draft.isCheck &&

@@ -5,6 +5,7 @@ import { type Entry, entryOf, standardOf } from "../../../src/import/ledger.ts";
 import { commandParts, etcdVariable } from "../../../src/import/options.ts";
 import { isConfidential } from "../../../src/import/passwords.ts";
 import { checkPrefix } from "../../../src/model/data-check.ts";
+import { isCheckFile } from "../../../src/read/cluster/data-check.ts";
 import { entriesAt, get, itemsAt, placeOf, textAt, type YamlNode } from "../../../src/read/node.ts";
 import { currentText, known, type Value } from "../../../src/read/value.ts";
 import type { View, Workload } from "../../../src/read/view.ts";
@@ -142,8 +143,9 @@ const ownScripts = new Map([
 
 function wrappers(node: YamlNode): Entry[] {
   return itemsAt(node).flatMap(({ value, at }) => {
-    const covered = ownScripts.get(String(value));
-    return covered === undefined ? [] : entryOf(String(value), "on", at, { covered });
+    const name = isCheckFile(value) ? "data-check" : String(value);
+    const covered = ownScripts.get(name);
+    return covered === undefined ? [] : entryOf(name, "on", at, { covered });
   });
 }
 

@@ -56,7 +56,7 @@ function copyObjects(from: Members, to: Members): Commands {
     '    reach new localhost "$MINIO_ROOT_USER" "$MINIO_ROOT_PASSWORD" && mc ready new; do',
     "    tries=$((tries + 1)); [ $tries -lt 60 ]; sleep 2",
     "  done",
-    "  mc mirror old new'",
+    "  mc mirror --overwrite old new'",
     `docker stop $(docker ps -q --filter label=${helperLabel})`,
     "old stop",
   ];

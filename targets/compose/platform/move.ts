@@ -15,8 +15,11 @@ import {
   untilFailure,
 } from "../../../src/changes/shell.ts";
 import { changedNames } from "../../../src/changes/stores.ts";
+import { isCheckFile } from "../../../src/read/cluster/data-check.ts";
+import { itemsAt } from "../../../src/read/node.ts";
 import type { Store } from "../../../src/read/view.ts";
 import { pathWord, shellWord } from "../../../src/text/shell.ts";
+import { checkFileName } from "../names.ts";
 import {
   composeWith,
   dataCheckOf,
@@ -118,6 +121,7 @@ function script(comparison: Comparison, moves: Moves, rebuild: Rebuild): Command
   const folder = pathWord(folderIn(rebuild, after.folder));
   const staged = (name: string) => `"$stage"/${shellWord(after.folder + name)}`;
   const home = oldFolder(before, after);
+  const check = checkFileSteps(after, staged(checkFileName));
   return untilFailure([
     `stage=$(mktemp -d); trap 'rm -rf "$stage"' EXIT`,
     `${buildCommand(files, { ...options, out: [out] })} --stage "$stage"`,
@@ -131,6 +135,7 @@ function script(comparison: Comparison, moves: Moves, rebuild: Rebuild): Command
     `if ! cmp -s ${staged("compose.yaml")} compose.yaml; then`,
     ...indented([
       ...(home === "" ? [] : takeAlong(home)),
+      ...check.provide,
       `cp ${staged("compose.yaml")} compose.next.yaml`,
       "new config --quiet",
       ...copyAll(comparison, moves, home),
@@ -138,12 +143,32 @@ function script(comparison: Comparison, moves: Moves, rebuild: Rebuild): Command
       `mv compose.next.yaml compose.yaml${home && `; rm -f ${home}compose.yaml ${home}.env.example`}`,
     ]),
     "fi",
+    ...check.replace,
     "rm -f compose.next.places",
     `[ ! -e ${staged(".env.example")} ] || cp ${staged(".env.example")} .`,
     // Keeps a script of that name that is the user's own.
     `[ ! -e ${staged("backup.sh")} ] || grep -sL milvusc:hash backup.sh | grep -q . || cp ${staged("backup.sh")} .`,
     up,
   ]);
+}
+
+/** The new file's containers need a script to mount, but the old file must keep its own until it is replaced. */
+function checkFileSteps(
+  { workloads }: Side,
+  staged: string,
+): { readonly provide: Commands; readonly replace: Commands } {
+  const isMounted = workloads.some(({ node }) =>
+    itemsAt(node, "command").some(({ value }) => isCheckFile(value)),
+  );
+  if (!isMounted) return { provide: [], replace: [] };
+  const copy = `cp -p ${staged} .`;
+  return {
+    provide: [
+      `[ -e ${checkFileName} ] || ${copy}`,
+      `grep -q milvusc:hash ${checkFileName} || ${refuse(`${checkFileName} is your own file. Rename it.`)}`,
+    ],
+    replace: [copy],
+  };
 }
 
 /** The way from the folder of the new file to that of the old one, with a final slash. Empty if it is the same. */

@@ -2,6 +2,7 @@
 import type { Copy, Upgrading } from "../../../src/changes/platform.ts";
 import type { Commands } from "../../../src/changes/shell.ts";
 import type { View } from "../../../src/read/view.ts";
+import { checkFileName } from "../names.ts";
 import {
   composeWith,
   findPlace,
@@ -17,7 +18,7 @@ export const upgrade: Upgrading = {
   needs: "as much free disk space as the volumes use: `docker system df -v` shows it",
   copying: "Copying takes as long as the disk needs for all data.",
   starting: "one or two minutes",
-  otherFiles: [".env.example", "backup.sh"],
+  otherFiles: [".env.example", "backup.sh", checkFileName],
   changesOwner: "A container that runs once",
   isDocumented: ({ coversComposeClusters }, { mode }) =>
     mode === "standalone" || coversComposeClusters === true,

@@ -163,6 +163,7 @@ const others: Readonly<Record<string, string>> = {
   "target compose data": 'target compose { «data all "./volumes"» }',
   "target compose join members": 'target compose { «join "apps" { members all }» }',
   "target compose network members": "target compose { «network apps { members all }» }",
+  "target compose data-check-script": "target compose { «data-check-script file» }",
   "target compose network driver":
     "target compose { network apps { members standalone; «driver bridge» } }",
   "target compose network name":
