@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, expect, test } from "vitest";
 import { Cluster } from "./cluster.ts";
-import { milvusVersion, smoke, withClusters } from "./smoke.ts";
+import { milvusVersion, smoke, usualQueue, withClusters } from "./smoke.ts";
 
 const prepare = process.env.MILVUSC_LIVE_PREPARE ?? ":";
 const manual = readFileSync(join(import.meta.dirname, "../../docs/backups.md"), "utf8");
@@ -19,7 +19,7 @@ const program = (more: string, mode = "standalone") => `cluster ${name} ${mode} 
   backup "0 2 * * *" { to "./backups"; keep 2 }
   ${more}
 >`;
-const withLogin = 'storage rocksmq, etcd, minio { credentials secret "keys" }';
+const withLogin = `storage ${usualQueue}, etcd, minio { credentials secret "keys" }`;
 const values = "printf 'KEYS_ACCESSKEY=operator\\nKEYS_SECRETKEY=test-password-1\\n' >.env";
 const minutes = 60_000;
 
@@ -43,7 +43,7 @@ await withClusters(() => {
     (cd / && env -i HOME="$HOME" PATH=/usr/bin:/bin sh -c "\${line:?}")`;
 
   test.each([
-    ["volumes", program(withLogin), ""],
+    ["volumes", program(`${withLogin}; target compose { data-check-script file }`), ""],
     ["volumes, into folders", program(withLogin), 'target compose { data all "./volumes" }'],
     [
       "one container with a folder",
@@ -110,7 +110,7 @@ await withClusters(() => {
   test(
     "an application that includes the file is neither stopped nor copied",
     async () => {
-      cluster.write(program("storage rocksmq, etcd, minio"));
+      cluster.write(program(`storage ${usualQueue}, etcd, minio`));
       const application = `name: ${name}
 include: [milvus/compose.yaml]
 services:

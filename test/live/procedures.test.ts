@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { lineOf, lines } from "../../src/catalog/version.ts";
 import { interruptions } from "../procedures/machine.ts";
 import { Cluster, production, productionValues } from "./cluster.ts";
-import { milvusVersion, smoke, withClusters } from "./smoke.ts";
+import { milvusVersion, smoke, usualQueue, withClusters } from "./smoke.ts";
 
 const patience = 1_800_000;
 const up = "docker compose up -d --wait";
@@ -13,7 +13,11 @@ const next = lines
   .find((version) => version !== milvusVersion);
 
 await withClusters(() => {
-  let program = production("guard-procedures", 21010);
+  let program = production(
+    "guard-procedures",
+    21010,
+    "target compose { data-check-script file }",
+  ).replace("rocksmq", usualQueue);
   const cluster = new Cluster(program);
   const hasRows = () => smoke(cluster.place, "--check");
   const paste = (commands) => cluster.shell(commands.join("\n"));
@@ -101,8 +105,8 @@ await withClusters(() => {
       await cluster.shell("echo 'DATA_DIR=./my data' >>.env");
       program = program.replace("(3)", "").replace("(4)", "");
       const commands = await commandsAfter(
-        "expose",
-        'target compose { data all env DATA_DIR "./default" }\n  expose',
+        "compose {",
+        'compose { data all env DATA_DIR "./default";',
       );
       await stopAfter("rm -f /data/is", commands);
       await finish(commands);

@@ -5,11 +5,14 @@
     venv/bin/pip install 'pymilvus==2.6.*' 'setuptools<81' 'marshmallow<4' 'environs<10'
     venv/bin/python -W ignore smoke.py 127.0.0.1 19530
 
-pymilvus must be of the same line as Milvus. The other three limits are for its older lines.
+pymilvus must be of the same line as Milvus, or 2.6 for Milvus 3.0. The other three limits are for its older lines.
 
 --keep does not delete the collection at the end. --check only counts the rows of such a collection, for example after a
 restart. --watch counts until standard input ends, and prints the longest time in seconds without a correct answer.
 --collection uses another collection.
+
+--no-search is for builds of Milvus without a search engine. It neither indexes, loads nor searches, and takes the
+number of rows from the statistics after a flush. That shows that Milvus writes, but reads no row back.
 """
 import argparse
 import random
@@ -20,6 +23,7 @@ import time
 from pymilvus import Collection, CollectionSchema, DataType, FieldSchema, connections, utility
 
 NAME, DIMENSIONS, ROWS = "smoke", 16, 500
+CAN_SEARCH = True
 
 
 def fill():
@@ -34,18 +38,22 @@ def fill():
     vectors = [[random.random() for _ in range(DIMENSIONS)] for _ in range(ROWS)]
     collection.insert([list(range(ROWS)), vectors])
     collection.flush()
-    index = {"index_type": "HNSW", "metric_type": "L2", "params": {"M": 8, "efConstruction": 64}}
-    collection.create_index("vector", index)
+    if CAN_SEARCH:
+        index = {"index_type": "HNSW", "metric_type": "L2", "params": {"M": 8, "efConstruction": 64}}
+        collection.create_index("vector", index)
     return collection, vectors
 
 
 def rows(collection, **options):
-    """Milvus 2.2 has no count(*)."""
+    if not CAN_SEARCH:
+        return collection.num_entities  # get_collection_stats
+    # Milvus 2.2 has no count(*).
     return len(collection.query("id >= 0", output_fields=["id"], **options))
 
 
 def count(collection):
-    collection.load()
+    if CAN_SEARCH:
+        collection.load()
     found = rows(collection, consistency_level="Strong")
     assert found == ROWS, f"{found} rows of {ROWS}"
 
@@ -75,7 +83,7 @@ def watch(address):
 
 
 def main():
-    global NAME
+    global NAME, CAN_SEARCH
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("host")
     parser.add_argument("port")
@@ -84,20 +92,25 @@ def main():
     parser.add_argument("--keep", action="store_true")
     parser.add_argument("--check", action="store_true")
     parser.add_argument("--watch", action="store_true")
+    parser.add_argument("--no-search", action="store_true")
     parser.add_argument("--collection", default=NAME)
     options = parser.parse_args()
-    NAME = options.collection
+    NAME, CAN_SEARCH = options.collection, not options.no_search
     address = {name: getattr(options, name) for name in ("host", "port", "user", "password")}
     if options.watch:
         watch(address)
         return
     connections.connect(timeout=60, **address)
     if options.check:
-        count(Collection(NAME))
+        collection = Collection(NAME)
+        if not CAN_SEARCH:
+            collection.flush()
+        count(collection)
         return
     collection, vectors = fill()
     count(collection)
-    search(collection, vectors)
+    if CAN_SEARCH:
+        search(collection, vectors)
     if not options.keep:
         utility.drop_collection(NAME)
 

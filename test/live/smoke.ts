@@ -1,11 +1,18 @@
 /** The client that tests a running Milvus. It is an external command, because milvusc has no Milvus client. */
 import { join } from "node:path";
+import { test } from "vitest";
 import { stableVersion } from "../../src/catalog/version.ts";
 import { withOracle } from "../oracles/support.ts";
 import { command, type Ended, lastOf } from "../support/command.ts";
 
-/** The Milvus release that the tests start. pymilvus must be of the same line. */
+/** The Milvus release that the tests start. */
 export const milvusVersion = process.env.MILVUSC_LIVE_MILVUS ?? stableVersion;
+
+/** False for a build of Milvus without its search engine. It is never guessed: a search that fails must fail a test. */
+export const canSearch = !(process.env.MILVUSC_SKIP ?? "").split(",").includes("search");
+
+/** The queue of a standalone that the release's users run most. */
+export const usualQueue = /^2\.[2-5]\./.test(milvusVersion) ? "rocksmq" : "woodpecker";
 
 const python = process.env.MILVUSC_LIVE_PYTHON ?? "python3";
 
@@ -23,10 +30,11 @@ export interface Place {
 
 export function smokeWords(place: Place, args: readonly string[]): string[] {
   const values: Record<string, string> = { ...place, port: String(place.port) };
+  const all = canSearch ? args : [...args, "--no-search"];
   return (process.env.MILVUSC_SMOKE ?? standard)
     .split(/\s+/)
     .flatMap((word) =>
-      word === "{args}" ? args : [word.replace(/\{(\w+)\}/g, (_, name) => values[name] ?? "")],
+      word === "{args}" ? all : [word.replace(/\{(\w+)\}/g, (_, name) => values[name] ?? "")],
     );
 }
 
@@ -47,7 +55,7 @@ async function missingClient(): Promise<string | undefined> {
   ]);
   if (!isGood) return `${python} has no pymilvus, and MILVUSC_SMOKE names no other command`;
   const line = milvusVersion.replace(/\d+$/, "");
-  return output.startsWith(line)
+  return output.startsWith(line) || (line === "3.0." && output.startsWith("2.6."))
     ? undefined
     : `Milvus ${milvusVersion} needs pymilvus ${line}x, not ${output.trim()}`;
 }
@@ -56,6 +64,8 @@ async function missingClient(): Promise<string | undefined> {
 export async function withClusters(tests: () => void): Promise<void> {
   const reason = await missingTool();
   withOracle("live", () => (reason === undefined ? { oracle: undefined } : { reason }), tests);
+  if (reason === undefined && !canSearch)
+    test.skip("index, load and search (skipped: rows are only counted, by their statistics)");
 }
 
 /** Four minutes, because clients repeat some calls forever. */

@@ -2,7 +2,7 @@
 import { afterAll, expect, test } from "vitest";
 import { stableVersion } from "../../src/catalog/version.ts";
 import { show, steps, Terminal } from "../docs/tutorial.ts";
-import { milvusVersion, withClusters } from "./smoke.ts";
+import { canSearch, milvusVersion, usualQueue, withClusters } from "./smoke.ts";
 
 const prepare = process.env.MILVUSC_LIVE_PREPARE ?? ":";
 const python = process.env.MILVUSC_LIVE_PYTHON ?? "python3";
@@ -12,16 +12,33 @@ const project = "manual-books";
 const inProgram = [
   ["127.0.0.1:19530", "127.0.0.1:21800"],
   [`milvus ${stableVersion}`, `milvus ${milvusVersion}`],
-  [
-    "storage woodpecker",
-    /^2\.[2-5]\./.test(milvusVersion) ? "storage rocksmq" : "storage woodpecker",
-  ],
+  ["storage woodpecker", `storage ${usualQueue}`],
 ];
+
+/** In place of the page's script, for a Milvus that cannot search. */
+const counting = `from pymilvus import DataType, MilvusClient
+
+client = MilvusClient("http://127.0.0.1:21800")
+if "novels" not in client.list_collections():
+    schema = client.create_schema().add_field("id", DataType.INT64, is_primary=True)
+    client.create_collection("novels", schema=schema.add_field("vector", DataType.FLOAT_VECTOR, dim=3))
+    client.insert("novels", [{"id": id, "vector": [id, 0.0, 1.0]} for id in range(3)])
+    print("Inserted 3 rows.")
+client.flush("novels")
+print(client.get_collection_stats("novels")["row_count"], "rows")
+`;
+
+const withoutSearch = (text) =>
+  canSearch
+    ? text
+    : text
+        .replace(/^from pymilvus .*?(?=^EOF)/ms, counting)
+        .replace("Moby-Dick\nTreasure Island", "3 rows");
 
 function adapted(script) {
   const edits = inProgram.map(([from, to]) => `-e 's/${from}/${to}/'`).join(" ");
   return inProgram
-    .reduce((text, [from, to]) => text.replaceAll(from, to), script)
+    .reduce((text, [from, to]) => text.replaceAll(from, to), withoutSearch(script))
     .replaceAll("books", project)
     .replace("milvusc init", `$&; sed -i.old ${edits} cluster.mvs`)
     .replace("docker compose up", `${prepare} compose.yaml >/dev/null; $&`)
@@ -58,7 +75,8 @@ await withClusters(() => {
         expect(isGood, script + output).toBe(!mustFail);
         if (!isLive || shown === undefined) continue;
         const seen = asShown(output, terminal.home);
-        if (process.env.UPDATE === "1") show(index, seen);
+        if (!canSearch && script.includes("search.py")) expect(seen).toBe(withoutSearch(shown));
+        else if (process.env.UPDATE === "1") show(index, seen);
         else expect(steady(seen), script).toBe(steady(shown));
       }
     },
