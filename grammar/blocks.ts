@@ -36,7 +36,7 @@ export const targetBlocks = {
         },
       ),
       "data-check-script": entry(
-        "where the script of the data check is: in data-check.sh beside compose.yaml, or inside compose.yaml. Standard output always has it inside",
+        "whether `build --out` writes the script of the data check to data-check.sh, or into compose.yaml",
         "file | inline",
         { default: "`inline`" },
       ),
