@@ -5,19 +5,12 @@ import { fileURLToPath } from "node:url";
 const [other] = process.argv.slice(2);
 const benchmarks = [
   ["release.mjs", other, "--runs", "21"],
-  ["start.mjs", "--runs", "5"],
-  ["diff.mjs", "--runs", "3"],
-  ["yaml.mjs", "--runs", "3"],
-  ["rules.mjs", "--runs", "5"],
-  ["many-clusters.mjs", "--runs", "3"],
-  ["large-input.mjs"],
-  ["service.mjs"],
-  ["helm-template.mjs", "--runs", "7"],
+  ["tools.mjs", "--runs", "9"],
+  ["growth.mjs", "--runs", "3"],
+  ["bad-input.mjs"],
+  ["doctor.mjs"],
 ];
-const lacking = {
-  "release.mjs": other === undefined && "another release",
-  "helm-template.mjs": process.env.MILVUSC_HELM_CHART === undefined && "MILVUSC_HELM_CHART",
-};
+const lacking = { "release.mjs": other === undefined && "another release" };
 
 for (const [name, ...words] of benchmarks) {
   process.stdout.write(`\n== ${name}${lacking[name] ? `: skipped, needs ${lacking[name]}` : ""}\n`);

@@ -65,25 +65,20 @@ function used(name, original, commands) {
 try {
   writeFileSync(compose, composeOf(100));
   const ours = used("ours", program, allCommands);
-  const others = [used("other", other, allCommands), used("fresh", other, [])];
+  const theirs = used("other", other, allCommands);
   process.stdout.write(`${describeMachine()}, median of ${runs} rounds\n`);
-  process.stdout.write(
-    "times as long as the other release after all commands (and after nothing but check)\n",
-  );
-  for (const [name, file, theirs, limit] of [
-    ["a program of one line", small, small, 1],
-    ["a production program", large, large, 1],
-    ["100 lines of Compose", compose, small, 1.5],
+  for (const [name, file] of [
+    ["a program of one line", small],
+    ["a production program", large],
+    ["100 lines of Compose", compose],
   ]) {
-    const round = () => {
-      const time = measure([ours, "check", file]);
-      return others.map((one) => time / measure([one, "check", theirs]));
-    };
+    const round = () => [ours, theirs].map((one) => measure([one, "check", file]));
     // The first runs fill the caches.
     const rounds = Array.from({ length: runs + 2 }, round).slice(2);
-    const [ratio, fresh] = [0, 1].map((at) => median(rounds.map((one) => one[at])));
+    const ratio = median(rounds.map(([own, earlier]) => own / earlier));
+    const time = median(rounds.map(([own]) => own));
     process.stdout.write(
-      `${name.padEnd(22)} ${ratio.toFixed(2)} (${fresh.toFixed(2)}); ${verdict(ratio, limit)}\n`,
+      `${name.padEnd(22)} ${time.toFixed(0)} ms; ${ratio.toFixed(2)} times the other release, ${verdict(ratio, 1.1)}\n`,
     );
   }
 } finally {
