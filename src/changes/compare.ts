@@ -9,6 +9,7 @@ import { outages } from "./kinds/outage.ts";
 import { placeChanges } from "./kinds/places.ts";
 import { refusals } from "./kinds/refused.ts";
 import { restarts } from "./kinds/restart.ts";
+import { changedStoreSetting } from "./kinds/store-settings.ts";
 import { versionChanges } from "./kinds/versions.ts";
 import { type Comparison, comparisonOf, type Side } from "./pair.ts";
 import type { Platform } from "./platform.ts";
@@ -17,6 +18,7 @@ import type { Platform } from "./platform.ts";
 export const changeKinds: readonly ChangeKind[] = [
   ...dataChanges,
   ...placeChanges,
+  changedStoreSetting,
   movedNeighbour,
   ...refusals,
   ...outages,

@@ -121,6 +121,7 @@ const sections: Readonly<Record<string, string>> = {
   "checksum/configuration": "configuration",
   extraConfigFiles: "configuration",
   config: "configuration",
+  configuration: "configuration",
   "app.kubernetes.io/version": "image",
 };
 const variables = ["environment", "env", "extraEnv", "extraEnvVars"];

@@ -65,7 +65,9 @@ export function comparisonOf(
   );
   const read = all.filter((one) => !unknown.includes(one));
   const kept = read.filter(
-    (one) => isSameStore(one.before, one.after) || isGrown(one.before, one.after, before, after),
+    (one) =>
+      isSameStore(one.before, one.after, before, after) ||
+      isGrown(one.before, one.after, before, after),
   );
   return {
     before,

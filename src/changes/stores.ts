@@ -1,7 +1,7 @@
 /** Decides whether two stores are the same place. Another spelling of a place is no change. */
 import { parseBytes } from "../model/quantity.ts";
 import { withRegistry } from "../model/registry.ts";
-import { joined, resolvedOf, type Value } from "../read/value.ts";
+import { currentText, joined, known, resolvedOf, type Value } from "../read/value.ts";
 import type { Disk, Store, View, Workload } from "../read/view.ts";
 
 /** Whether two values come to the same text, with `.env` and the defaults of their variables. */
@@ -26,12 +26,12 @@ function isSameAs(
 }
 
 /** Whether Milvus finds its data in `after`, provided that the disks stay. */
-export function isSameStore(before: Store, after: Store): boolean {
+export function isSameStore(before: Store, after: Store, old: View, now: View): boolean {
   if (before.placement !== after.placement || changedNames(before, after).length > 0) return false;
   // One server can be dialled as `s3` or as `gcs`.
   const isAnyProduct = before.placement === "external" && before.kind === "objects";
   if (before.product !== after.product && !isAnyProduct) return false;
-  if (before.placement === "external") return sharesAddress(before, after);
+  if (before.placement === "external") return sharesAddress(before, after, old, now);
   // With another number of members, a store starts empty or refuses to start.
   return before.members === after.members && isDiskOff(before) === isDiskOff(after);
 }
@@ -46,7 +46,7 @@ export function isResized(before: Store, after: Store, old: View, now: View): bo
     old.target === now.target &&
     isInstalled(now, after) &&
     before.members !== after.members &&
-    isSameStore(before, { ...after, members: before.members })
+    isSameStore(before, { ...after, members: before.members }, old, now)
   );
 }
 
@@ -64,7 +64,7 @@ export function changedNames(before: Store, after: Store): readonly string[] {
 }
 
 /** The members of an external store come and go, so one address in common makes it the same store. */
-function sharesAddress(before: Store, after: Store): boolean {
+function sharesAddress(before: Store, after: Store, old: View, now: View): boolean {
   if (before.addresses.length + after.addresses.length === 0) return true;
   // These ports change when TLS is switched on.
   const port = before.kind === "queue" ? /:\d+$/ : /:(?:80|443)$/;
@@ -75,9 +75,24 @@ function sharesAddress(before: Store, after: Store): boolean {
       .replace(port, "")
       .replace(/\.(?=:|$)/, "")
       .replace(amazon, "s3.amazonaws.com");
-  return before.addresses.some((one) =>
-    after.addresses.some((other) => isSameAs(normalized, one, other)),
+  const meant = ({ addresses }: Store, view: View): readonly Value[] =>
+    addresses.flatMap((address) => resolvedNames(address, view));
+  return meant(before, old).some((one) =>
+    meant(after, now).some((other) => isSameAs(normalized, one, other)),
   );
+}
+
+/**
+ * What an address can mean in a pod, where `etcd`, `etcd.NAMESPACE` and `etcd.NAMESPACE.svc.cluster.local` are one
+ * Service (kubernetes.io/docs/concepts/services-networking/dns-pod-service).
+ */
+function resolvedNames(address: Value, { place: { namespace } }: View): readonly Value[] {
+  const [, host, port = ""] = /^([^:]+)(:\d+)?$/.exec(resolvedOf(address) ?? "") ?? [];
+  if (namespace === undefined || host === undefined || /^[\d.]+$/.test(host)) return [address];
+  const service = /^(.+)\.svc(?:\.cluster\.local\.?)?$/.exec(host)?.[1];
+  const local = `${host}.${currentText(namespace)}`;
+  const hosts = service ? [service] : host.includes(".") ? [host, local] : [local];
+  return hosts.map((one) => known(one + port));
 }
 
 export function isDiskOff({ disks }: Store): boolean {

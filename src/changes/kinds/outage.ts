@@ -1,8 +1,12 @@
 /** Changes that interrupt Milvus. */
+
+import { isTrue } from "../../catalog/keys/values.ts";
 import { roleNames } from "../../catalog/products.ts";
+import { hasFeature } from "../../catalog/version.ts";
 import type { IrPath } from "../../model/origins.ts";
+import { catalogVersion } from "../../read/cluster/cluster.ts";
 import { resolvedOf } from "../../read/value.ts";
-import { settingOf, type View } from "../../read/view.ts";
+import { settingOf, type View, type Workload } from "../../read/view.ts";
 import { type ComponentChange, namesOf, otherCounts } from "../components.ts";
 import { defineChange, type Found } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
@@ -10,11 +14,37 @@ import type { Platform } from "../platform.ts";
 import { isSameToday } from "../stores.ts";
 import { causesOf } from "./causes.ts";
 
-/** Whether all containers of a component are stopped at the same time. */
-export function isInterrupted({ before, replaced, isOptional }: ComponentChange): boolean {
+/** Whether a component does not serve for a while, because its containers are replaced. */
+export function isInterrupted(change: ComponentChange, comparison: Comparison): boolean {
+  const { before, after, replaced, isOptional } = change;
   const keepsRunning = before.some((one) => one.count > 0 && !replaced.includes(one));
-  if (isOptional || keepsRunning || replaced.length === 0) return false;
-  return replaced.some(({ isRolling }) => !isRolling);
+  if (isOptional || keepsRunning) return false;
+  // Kubernetes follows the strategy of the new files.
+  return replaced.some((old) => {
+    const now = after.find(({ name }) => name === old.name) ?? old;
+    return !now.isRolling || !canOverlap(old, now, comparison.after);
+  });
+}
+
+/** Whether a new container can take over from an old one that still runs. An installer's strategy already says so. */
+function canOverlap(old: Workload, now: Workload, view: View): boolean {
+  // Only one container can use the disk of a single member.
+  if (
+    view.stores.some(
+      (store) => store.placement === "deployed" && store.workloads.includes(now.name),
+    )
+  )
+    return old.count > 1 || !old.mounts.some(({ kind }) => kind === "claim" || kind === "folder");
+  if (now.isInstalled || !/^standalone$|^(?:mix|root|data|query)coord$/.test(now.component))
+    return true;
+  const settings = [...(view.roleSettings?.get(now.name) ?? [])];
+  return (
+    now.component !== "standalone" &&
+    (hasFeature(catalogVersion(view.milvus), "alwaysStandby") ||
+      settings.some(
+        ([key, { value }]) => key.endsWith("enableactivestandby") && isTrue(resolvedOf(value)),
+      ))
+  );
 }
 
 export function describe({ name, replaced, what, after }: ComponentChange): Found {
@@ -39,12 +69,17 @@ const replacedTogether = defineChange({
     before: "standalone < milvus 2.6.27 >",
     after: "standalone < milvus 2.6.27; standalone { memory 8Gi } >",
   },
-  find: ({ components }) =>
-    components
-      .filter((one) => one.after.length > 0)
-      .filter(isInterrupted)
-      .map(describe),
+  find: (comparison) =>
+    comparison.components
+      .filter((one) => one.after.length > 0 && isInterrupted(one, comparison))
+      .map((one) => ({ ...describe(one), ...standbyAdvice(one, comparison.after) })),
 });
+
+/** On Kubernetes, a coordinator with a standby is replaced without an outage. */
+function standbyAdvice({ name, after }: ComponentChange, { place }: View): Partial<Found> {
+  if (place.namespace === undefined || !name.endsWith("coord") || after[0]?.count !== 1) return {};
+  return { advice: `To replace it without an outage, give it a standby: \`${name} x2\`.` };
+}
 
 const removedComponent = defineChange({
   code: "removed-component",

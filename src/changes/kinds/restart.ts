@@ -17,9 +17,10 @@ const rollingRestart = defineChange({
     before: "distributed < milvus 2.6.27; proxy x2 >",
     after: "distributed < milvus 2.6.27; proxy x2 { memory 2Gi } >",
   },
-  find({ components }) {
+  find(comparison) {
+    const { components } = comparison;
     const restarted = components.filter(
-      (one) => one.after.length > 0 && one.replaced.length > 0 && !isInterrupted(one),
+      (one) => one.after.length > 0 && one.replaced.length > 0 && !isInterrupted(one, comparison),
     );
     // Tasks change along with the component whose image or settings they use. List them only if nothing else changed.
     const isTask = ({ after }: (typeof components)[number]) => after.every((one) => one.isTask);

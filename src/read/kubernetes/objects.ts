@@ -123,7 +123,9 @@ export function objectsView(
   const objects = nodes.map(({ value }) => fieldsOf(value));
   return {
     addresses: objects.flatMap(addressesOf),
-    required: [...new Set([installer?.value, ...objects].flatMap(secretsIn))],
+    required: [...new Set([installer?.value, ...objects].flatMap(secretsIn))].filter(
+      (secret) => !objects.map(nameOf).includes(secret),
+    ),
     others: Object.fromEntries(
       objects.map((object) => [
         nameOf(object),
@@ -161,9 +163,13 @@ function addressesOf(object: Fields): readonly string[] {
 /** Secrets that pods refer to. */
 function secretsIn(value: unknown): readonly string[] {
   if (typeof value !== "object" || value === null) return [];
-  const { secretName, secretKeyRef, imagePullSecrets } = fieldsOf(value);
+  const { secretName, secretKeyRef, imagePullSecrets, existingSecret, external, secretRef } =
+    fieldsOf(value);
   const own = [
     secretName,
+    existingSecret,
+    // The operator creates the Secret of a store that it deploys.
+    external === true && secretRef,
     ...[secretKeyRef, ...listOf(imagePullSecrets)].map((one) => fieldsOf(one).name),
   ];
   return [

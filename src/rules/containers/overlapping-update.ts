@@ -22,9 +22,9 @@ export const overlappingUpdate = defineFileRule({
     const disks = view.stores.flatMap((store) => store.disks).filter(({ kind }) => kind !== "none");
     const lack = lackOf(
       servers.filter(
-        ({ name, component, node, isRolling }) =>
-          isRolling &&
+        ({ name, component, node }) =>
           textAt(node, "kind") === "Deployment" &&
+          textAt(node, "spec", "strategy", "type") !== "Recreate" &&
           isWhole(node) &&
           textAt(node, "spec", "strategy", "rollingUpdate", "maxSurge") !== "0" &&
           (component === "standalone" || disks.some(({ workload }) => workload === name)),

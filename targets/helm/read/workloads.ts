@@ -1,6 +1,6 @@
 /** What the Milvus chart deploys for a set of values (zilliztech/milvus-helm charts/milvus/templates). */
 import { plainWorkload } from "../../../src/read/cluster/cluster.ts";
-import { fieldsOf, without } from "../../../src/read/fields.ts";
+import { type Fields, fieldsOf, without } from "../../../src/read/fields.ts";
 import {
   type Manifests,
   mountsOf,
@@ -15,6 +15,7 @@ import {
 } from "../../../src/read/kubernetes/objects.ts";
 import { resourcesOf } from "../../../src/read/kubernetes/resources.ts";
 import type { Section } from "../../../src/read/kubernetes/section.ts";
+import { isRollingStrategy } from "../../../src/read/kubernetes/strategy.ts";
 import {
   fullName,
   imageOf,
@@ -121,14 +122,51 @@ function role(name: string, full: Value, release: Release): Workload {
     ports: servesClients ? clientPorts(values) : [],
     hosts: servesClients ? [full.text] : [],
     hasHealthCheck: values.value("readinessProbe", "enabled")?.text !== "false",
-    definition: { ...without(fieldsOf(own.node?.value), "replicas"), shared },
-    isRolling: !isStandalone,
+    definition: {
+      ...without(fieldsOf(own.node?.value), "replicas"),
+      shared,
+      configuration: configurationOf(release),
+    },
+    // The chart gives the strategy Recreate to a standalone, and to a coordinator without standby.
+    isRolling:
+      !isStandalone &&
+      (!coordinators.includes(name) || own.isOn("activeStandby", "enabled")) &&
+      isRollingStrategy(own.take("strategy"), count.count),
     // Without `fullnameOverride`, another `nameOverride` makes new Deployments instead of changing their selectors.
     fixed: {
       selector:
         (values.value("fullnameOverride") && values.value("nameOverride")?.text) ?? "milvus",
     },
   };
+}
+
+/** Values of other sections that the chart writes into the configuration of all roles (templates/config.tpl). */
+const inConfiguration: Readonly<Record<string, readonly string[]>> = {
+  ...Object.fromEntries(coordinators.map((name) => [name, ["activeStandby.enabled"]])),
+  standalone: ["messageQueue", "disk.enabled"],
+  queryNode: ["disk.enabled"],
+  indexNode: ["disk.enabled"],
+  etcd: ["replicaCount", "service.port"],
+  minio: [
+    "accessKey",
+    "secretKey",
+    "existingSecret",
+    "region",
+    "useIAM",
+    "useVirtualHost",
+    "tls.enabled",
+  ],
+};
+
+/** Each pod of Milvus has a checksum of the configuration, so all of them are replaced if it changes. */
+function configurationOf(release: Release): Fields {
+  const entries = Object.entries(inConfiguration).flatMap(([section, keys]) =>
+    keys.map((key) => [
+      `${section}.${key}`,
+      release.values.value(section, ...key.split("."))?.text,
+    ]),
+  );
+  return Object.fromEntries(entries);
 }
 
 /** The chart runs all replicas of these roles once for each resource group. */

@@ -20,6 +20,7 @@ import {
   titleOf,
 } from "../../../src/read/kubernetes/objects.ts";
 import { resourcesOf } from "../../../src/read/kubernetes/resources.ts";
+import { isRollingStrategy } from "../../../src/read/kubernetes/strategy.ts";
 import {
   type Entry,
   entriesAt,
@@ -101,7 +102,7 @@ function podOf(
     isRolling:
       kind === "StatefulSet"
         ? count > 2
-        : kind === "Deployment" && textAt(object, "spec", "strategy", "type") !== "Recreate",
+        : kind === "Deployment" && isRollingStrategy(get(object, "spec", "strategy"), count),
     // Jobs have no fixed fields: Kubernetes deletes a finished Job after a few minutes, and the next `kubectl apply`
     // creates a new one.
     ...(kind === "Job"

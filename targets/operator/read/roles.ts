@@ -65,6 +65,7 @@ function role(name: string, resource: Resource): Workload {
   const shared = {
     ...without(fieldsOf(spec.node?.value), "components", "dependencies"),
     ...without(fieldsOf(all.node?.value), ...roleFields),
+    configuration: connectionsOf(resource),
   };
   return {
     ...plainWorkload,
@@ -95,8 +96,38 @@ function role(name: string, resource: Resource): Workload {
       groups: groupDefinitions(own),
       shared,
     },
-    isRolling: name !== "standalone",
+    isRolling: isRolling(name, resource),
   };
+}
+
+/**
+ * A coordinator or standalone is replaced with the strategy Recreate unless it has standby, which `enableRollingUpdate`
+ * turns on (zilliztech/milvus-operator GetDeploymentStrategy, and DefaultConf of the webhook).
+ */
+function isRolling(name: string, resource: Resource): boolean {
+  const { spec, isCluster } = resource;
+  const all = spec.part("components");
+  if (all.value("imageUpdateMode")?.text === "force" || all.isOn("enableManualMode")) return false;
+  if (name !== "standalone" && !name.endsWith("Coord")) return true;
+  const hasInnerQueue = !isCluster && /^(?:rocksmq|natsmq)$/.test(queueOf(resource).text);
+  if (!hasInnerQueue && all.value("enableRollingUpdate")?.text !== "false") return true;
+  const inside = coordinators.includes(name) ? [name] : coordinators;
+  return inside.every((one) => spec.isOn("config", one, "enableActiveStandby"));
+}
+
+/** What the pods of Milvus get from `dependencies`, in their variables or in the checksum of their configuration. */
+function connectionsOf({ spec }: Resource): Fields {
+  const paths = [
+    "etcd.endpoints",
+    "storage.endpoint",
+    "storage.secretRef",
+    "pulsar.endpoint",
+    "kafka.brokerList",
+    "kafka.secretRef",
+  ];
+  return Object.fromEntries(
+    paths.map((path) => [path, spec.take("dependencies", ...path.split("."))?.value]),
+  );
 }
 
 /** What a group sets for its pods, by its name. */

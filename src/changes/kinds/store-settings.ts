@@ -1,0 +1,120 @@
+/** Settings with which a store no longer reads its data as it wrote it, although its disks stay. */
+import { etcdOption } from "../../read/cluster/commands.ts";
+import { known, resolvedOf, type Value } from "../../read/value.ts";
+import type { Workload } from "../../read/view.ts";
+import { uniqueBy } from "../../text/lists.ts";
+import { defineChange, type Found } from "../kind.ts";
+import type { Comparison, StoreChange } from "../pair.ts";
+import { contentsOf, isSameToday } from "../stores.ts";
+
+interface StoreSetting {
+  readonly product: string;
+  /** The variable, in the spelling of each image. */
+  readonly names: readonly string[];
+  /** Whether the change from `old` to `now` harms a store with this many members. By default, each change does. */
+  readonly harms?: (old: Value | undefined, now: Value | undefined, members: number) => boolean;
+  readonly why: string;
+}
+
+/** A value that is only known at the start may be the harmful one. */
+function mayMatch(pattern: RegExp, value: Value | undefined): boolean {
+  const text = resolvedOf(value);
+  return value !== undefined && (text === undefined || pattern.test(text));
+}
+
+const forceNewCluster = "ETCD_FORCE_NEW_CLUSTER";
+
+const storeSettings: readonly StoreSetting[] = [
+  {
+    product: "etcd",
+    names: [forceNewCluster],
+    harms: (_, now, members) => members > 1 && mayMatch(/^(?:1|t|true)$/i, now),
+    why:
+      "Each member would forget the others and become a cluster of its own, so Milvus would write to different " +
+      "copies of its metadata. Undoing the change does not join them again.",
+  },
+  {
+    product: "minio",
+    names: ["MINIO_ERASURE_SET_DRIVE_COUNT"],
+    harms: (_old, _now, members) => members > 1,
+    why: "MinIO has recorded the size of its erasure sets on its disks, and does not start with another.",
+  },
+  {
+    product: "minio",
+    names: ["MINIO_KMS_SECRET_KEY_FILE", "MINIO_KMS_KES_ENDPOINT"],
+    harms: (old) => old !== undefined,
+    why: "Objects that were encrypted with the old key cannot be read without it.",
+  },
+  {
+    product: "kafka",
+    names: ["KAFKA_NODE_ID", "KAFKA_BROKER_ID", "KAFKA_CFG_NODE_ID", "KAFKA_CFG_BROKER_ID"],
+    harms: (old, now) => old?.kind === "known" && now?.kind === "known",
+    why: "Kafka has recorded the number of each member on its disk, and does not start with another.",
+  },
+  {
+    product: "pulsar",
+    names: ["zkLedgersRootPath", "bookieId"].flatMap((name) => [name, `PULSAR_PREFIX_${name}`]),
+    why: "The bookies have recorded this value beside their ledgers, and do not start with another.",
+  },
+];
+
+/** etcd also takes its setting as a flag, which needs no value. */
+function valueIn(workload: Workload, name: string): Value | undefined {
+  if (name !== forceNewCluster) return workload.variables.get(name)?.value;
+  const flag = workload.command.find(({ text }) => /--?force-new-cluster(?:\s|$)/.test(text));
+  return flag ? known("true", flag.at) : etcdOption(workload, "force-new-cluster");
+}
+
+function findIn({ before, after }: Comparison, store: StoreChange): readonly Found[] {
+  const { product, members, workloads } = store.after;
+  const pairs = after.workloads.flatMap((now) => {
+    const old = before.workloads.find(({ name }) => name === now.name);
+    return old && workloads.includes(now.name) ? [[old, now] as const] : [];
+  });
+  return storeSettings
+    .filter((setting) => setting.product === product)
+    .flatMap(({ names, harms, why }) =>
+      names.flatMap((name) =>
+        pairs.flatMap(([oldWorkload, workload]): readonly Found[] => {
+          const [old, now] = [valueIn(oldWorkload, name), valueIn(workload, name)];
+          if (isSameToday(old, now) || harms?.(old, now, members) === false) return [];
+          const fate = old === undefined ? "is set" : now === undefined ? "is removed" : "changes";
+          return [
+            {
+              object: contentsOf(store.after),
+              message: `${name} of ${product} ${fate}`,
+              why,
+              causes: [
+                ["components", workload.component, "variables", name],
+                ["dependencies", store.kind],
+              ],
+              at: now?.at ?? store.after.at,
+              store: product,
+            },
+          ];
+        }),
+      ),
+    );
+}
+
+export const changedStoreSetting = defineChange({
+  code: "changed-store-setting",
+  rank: "data",
+  summary: "a store gets a setting that does not fit the data on its disks",
+  why: "The store would not start with its data, or would damage it.",
+  help: "Undo the change. To repair a store, follow the store's own manual, with a backup.",
+  source:
+    "etcd.io/docs/v3.5/op-guide/configuration; minio/minio cmd/format-erasure.go; " +
+    "kafka.apache.org/documentation (node.id); bookkeeper.apache.org/docs/reference/config",
+  example: {
+    target: "compose",
+    before: "standalone < milvus 2.6.27; storage etcd(3) >",
+    after:
+      'standalone < milvus 2.6.27; storage etcd(3) { variables { ETCD_FORCE_NEW_CLUSTER "true" } } >',
+  },
+  find: (comparison) =>
+    uniqueBy(
+      comparison.kept.flatMap((store) => findIn(comparison, store)),
+      ({ message }) => message,
+    ),
+});
