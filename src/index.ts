@@ -171,9 +171,7 @@ async function checkYaml(
   const { environment, milvus, chart, merge } = options;
   const load = loaderOf(files, options.files);
   return lint(files, {
-    environment,
-    milvus,
-    chart,
+    optionsOf: () => ({ environment, milvus, chart, isValues: chart !== undefined }),
     merge,
     load,
     entries: targetEntries,

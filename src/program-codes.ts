@@ -5,7 +5,7 @@ import { changeCodes } from "./changes/diagnostics.ts";
 import { irCodes } from "./compat/diagnostics.ts";
 import type { CodeTable } from "./diagnostics/define.ts";
 import { sharedCodes } from "./emit/kubernetes/codes.ts";
-import { fileCodes } from "./lint/diagnostics.ts";
+import { fileCodes, projectCodes } from "./lint/diagnostics.ts";
 import { readCodes } from "./read/diagnostics.ts";
 import { rules } from "./rules/index.ts";
 import { ruleCodes } from "./rules/run.ts";
@@ -24,7 +24,7 @@ export const afterRules: readonly Group[] = [
   ...targetEntries.map(({ name, codes }): Group => [`target ${name}`, codes]),
   ["changes to a running cluster", changeCodes],
   ["IR files", irCodes],
-  ["YAML files", { ...readCodes, ...fileCodes }],
+  ["YAML files", { ...readCodes, ...fileCodes, ...projectCodes }],
 ];
 
 const codesOf = ([, table]: Group): string[] => Object.keys(table);

@@ -53,6 +53,7 @@ const modules: Readonly<Record<string, Allowed>> = {
   },
   "src/lint": {
     modules: [...reading, "src/rules", "src/import", "src/compile.ts", "grammar"],
+    packages: ["ignore"],
   },
   targets: { modules: [...base, "src/emit", "src/catalog/charts"] },
   "targets/*/read": { modules: [...reading, "src/catalog/charts"] },
@@ -150,6 +151,7 @@ const modules: Readonly<Record<string, Allowed>> = {
       "node:",
       "chevrotain",
       "diff",
+      "ignore",
       "vscode-languageserver/node",
       "vscode-languageserver-textdocument",
     ],

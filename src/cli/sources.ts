@@ -13,7 +13,7 @@ interface Place {
   readonly root: string;
 }
 
-const skippedFolders = new Set(["node_modules", ".git"]);
+export const skippedFolders = new Set(["node_modules", ".git"]);
 export const standardInput = "-";
 
 export class Sources {
@@ -21,6 +21,7 @@ export class Sources {
   readonly #root: string | undefined;
   readonly #placeByName = new Map<string, Place>();
   readonly #sourceByPath = new Map<string, SourceFile>();
+  readonly #opened = new Set<string>();
   /** Errors of files that could not be read as text. */
   readonly diagnostics: Diagnostic[] = [];
   readonly #report = createReport(syntaxCodes, (found) => this.diagnostics.push(found));
@@ -32,15 +33,16 @@ export class Sources {
     this.#root = root === undefined ? undefined : (host.realPath(root) as string);
   }
 
-  /** Opens the named files and all `.mvs` files in the named folders, each once. */
-  open(names: readonly string[]): SourceFile[] {
+  /** Opens the named files and all `.mvs` files in the named folders, each once. `folder` is where they were found. */
+  open(names: readonly string[], folder?: string): SourceFile[] {
     const opened = new Set<string>();
     const sources: SourceFile[] = [];
     for (const name of names.flatMap((operand) => this.#expand(operand))) {
       const path = name === standardInput ? standardInput : this.#pathOf(name);
       if (opened.has(path)) continue;
       opened.add(path);
-      const source = this.#read(name, path);
+      this.#opened.add(path);
+      const source = this.#read(name, path, folder);
       if (source !== undefined) sources.push(source);
     }
     return sources;
@@ -77,25 +79,39 @@ export class Sources {
     return name === standardInput ? undefined : this.#placeByName.get(name)?.path;
   }
 
+  /** Whether `open` has read this file, under any name. */
+  isOpen(name: string): boolean {
+    return this.#opened.has(this.#pathOf(name));
+  }
+
+  /** Removes the errors about some files from `diagnostics`, and returns them. */
+  takeDiagnostics(isMeant: (source: SourceFile) => boolean): readonly Diagnostic[] {
+    const all = this.diagnostics.splice(0);
+    this.diagnostics.push(...all.filter(({ primary }) => !isMeant(primary.source)));
+    return all.filter(({ primary }) => isMeant(primary.source));
+  }
+
   #expand(operand: string): string[] {
     if (operand === standardInput || this.#host.kindFollowingLinks(operand) !== "directory")
       return [operand];
-    const found = this.#walk(operand);
+    const found = this.programsIn(operand);
     if (found.length === 0 && this.diagnostics.length === 0)
       throw new UsageError(`no .mvs files in ${operand}`);
     return found;
   }
 
-  #walk(folder: string): string[] {
+  /** The `.mvs` files below a folder. `includes` can leave out files and folders. */
+  programsIn(folder: string, includes?: (path: string, isFolder: boolean) => boolean): string[] {
     return this.#host.list(folder).flatMap((name) => {
       const path = this.#host.paths.join(folder, name);
       // Links to folders are not followed, because they may form a cycle.
       const isFolder = this.#host.kindOf(path) === "directory";
       if (isFolder ? skippedFolders.has(name) : !name.endsWith(".mvs")) return [];
+      if (includes?.(path, isFolder) === false) return [];
       const kind = this.#host.kindFollowingLinks(path);
       // Invalid UTF-8 in a file name is decoded as U+FFFD, so the file seems not to exist.
       if (kind === "nothing" && name.includes("\ufffd")) this.#reportName(path, isFolder);
-      if (kind === "directory" && isFolder) return this.#walk(path);
+      if (kind === "directory" && isFolder) return this.programsIn(path, includes);
       return kind === "file" ? [path] : [];
     });
   }
@@ -113,10 +129,10 @@ export class Sources {
     return this.#host.realPath(paths.resolve(cwd, name)) ?? paths.resolve(cwd, name);
   }
 
-  #read(name: string, path: string): SourceFile | undefined {
+  #read(name: string, path: string, folder: string | undefined): SourceFile | undefined {
     const reading = this.#readingOf(name, path);
     if (reading.kind === "failed") throw new UsageError(`cannot read ${name}: ${reading.reason}`);
-    const root = this.#rootOf(path);
+    const root = this.#rootOf(path, folder);
     if (reading.kind === "text") return this.#keep(name, path, root, reading.text);
     if (reading.kind === "large") {
       const at = spanOf({ name, text: "" }, 0, 0);
@@ -136,11 +152,11 @@ export class Sources {
   }
 
   /** Returns the root for imports. The default is the current folder, or the file's folder if the file is elsewhere. */
-  #rootOf(path: string): string {
+  #rootOf(path: string, folder: string | undefined): string {
     if (this.#root !== undefined) return this.#root;
     const here = this.#host.realPath(this.#host.cwd) ?? this.#host.cwd;
     if (path === standardInput || isInside(this.#host, path, here)) return here;
-    return this.#host.paths.dirname(path);
+    return folder === undefined ? this.#host.paths.dirname(path) : this.#pathOf(folder);
   }
 
   #keep(name: string, path: string, root: string, text: string): SourceFile {
@@ -156,7 +172,7 @@ export function isInside({ paths }: Host, path: string, folder: string): boolean
   return way === "" || (!/^\.\.(?:[\\/]|$)/.test(way) && !paths.isAbsolute(way));
 }
 
-function problemOf(reading: Exclude<Reading, { kind: "text" }>): string {
+export function problemOf(reading: Exclude<Reading, { kind: "text" }>): string {
   if (reading.kind === "failed") return reading.reason;
   return reading.kind === "large" ? "it is larger than 4 MiB" : "it is not UTF-8 text";
 }

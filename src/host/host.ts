@@ -58,8 +58,8 @@ export interface Host {
 
   /** Reads standard input, or the pipe at `path`, as in `milvusc check <(…)`. */
   readInput(path?: string): Reading;
-  /** Reads regular files only, because reading a device or pipe might never end. */
-  read(path: string): Reading;
+  /** Reads regular files only, because a device or pipe might never end. A file above `mostBytes` is `large`. */
+  read(path: string, mostBytes?: number): Reading;
   /** Does not follow symlinks. */
   kindOf(path: string): EntryKind;
   kindFollowingLinks(path: string): EntryKind;

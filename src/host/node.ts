@@ -41,7 +41,7 @@ export function createNodeHost(): Host {
     // Avoids `performance.now()`, which would make Node load another module.
     now: () => Number(process.hrtime.bigint()) / 1e6,
     readInput: (file) => reading(() => (file === undefined ? readStream(0) : readPipe(file))),
-    read: (file) => reading(() => readFile(file)),
+    read: (file, mostBytes = readLimit) => reading(() => readFile(file, mostBytes), mostBytes),
     kindOf: (file) => kindOf(() => fs.lstatSync(file, allowMissing) ?? undecodable(file)),
     kindFollowingLinks: (file) => kindOf(() => fs.statSync(file, allowMissing)),
     realPath: (file) => {
@@ -156,14 +156,14 @@ interface Bytes {
   readonly total: number;
 }
 
-function readFile(file: string): Bytes {
+function readFile(file: string, mostBytes: number): Bytes {
   // Without O_NONBLOCK, opening a pipe waits until another process writes to it.
   const descriptor = fs.openSync(file, fs.constants.O_RDONLY | (fs.constants.O_NONBLOCK ?? 0));
   try {
     const status = fs.fstatSync(descriptor);
     if (status.isDirectory()) throw new HostError(reasons.EISDIR);
     if (!status.isFile()) throw new HostError("it is not a regular file");
-    if (status.size > readLimit) return { bytes: Buffer.alloc(0), total: status.size };
+    if (status.size > mostBytes) return { bytes: Buffer.alloc(0), total: status.size };
     return readStream(descriptor, status.size);
   } finally {
     fs.closeSync(descriptor);
@@ -209,10 +209,10 @@ function readChunk(descriptor: number, chunk: Buffer): number {
   }
 }
 
-function reading(read: () => Bytes): Reading {
+function reading(read: () => Bytes, mostBytes = readLimit): Reading {
   try {
     const { bytes, total } = read();
-    if (total > readLimit) return { kind: "large", bytes: total };
+    if (total > mostBytes) return { kind: "large", bytes: total };
     const wide = utf16Of(bytes);
     if (wide !== undefined) return { kind: "text", text: wide };
     const text = bytes.toString("utf8");

@@ -6,7 +6,7 @@ import { currentText } from "../read/value.ts";
 import type { Given, Reader, Store, Unread, View, Workload } from "../read/view.ts";
 import { isWhole } from "../rules/pods.ts";
 import type { Environment } from "../rules/rule.ts";
-import type { Viewed } from "../rules/yaml.ts";
+import type { LintContext } from "../rules/yaml.ts";
 import { mountedFile } from "./mounted.ts";
 
 export function contextOf(
@@ -14,15 +14,15 @@ export function contextOf(
   { spell, mainFiles = [] }: Reader,
   environment: Environment,
   load?: Given["load"],
-): Viewed {
+): LintContext {
   const name = view.files[0]?.source.name.split(/[\\/]/).at(-1) ?? "";
   const isMain = mainFiles.includes(name) || get(view.root, "name") !== undefined;
   const milvus = view.workloads.filter(({ product }) => product === "milvus");
   const isWholeFile =
     isMain || view.isPlain || view.workloads.some(({ command }) => command.length > 0);
-  const gaps = milvus.flatMap((one) => commandGap(one, isWholeFile) ?? []);
-  const fragment = gaps.find(({ hides }) => hides === "all");
-  const unread = [...view.unread, ...(fragment ? [fragment] : gaps)];
+  const commands = milvus.flatMap((one) => unreadCommand(one, isWholeFile) ?? []);
+  const fragment = commands.find(({ hides }) => hides === "all");
+  const unread = [...view.unread, ...(fragment ? [fragment] : commands)];
   const about = ({ name }: Workload) =>
     unread.filter((one) => (one.workload ?? name) === name && one.hides !== "clusters");
   // A Milvus that is scaled to zero is checked as it would run.
@@ -35,7 +35,7 @@ export function contextOf(
   );
   const readable = fragment ? [] : view.stores;
   const isRead = (store: Store) =>
-    [...store.unread, ...gaps].every(({ hides }) => hides === "clusters");
+    [...store.unread, ...commands].every(({ hides }) => hides === "clusters");
   // What Milvus reads at its start cannot change how a store of the files is set up.
   const isLocated = ({ placement, unread: own, workloads }: Store) =>
     placement === "deployed" &&
@@ -58,7 +58,7 @@ export function contextOf(
 }
 
 /** A service or object without a command may only add to one in another file. An image of one's own may have any. */
-function commandGap(
+function unreadCommand(
   { name, at, command, image, isInstalled, node }: Workload,
   isWholeFile: boolean,
 ): Unread | undefined {

@@ -14,6 +14,36 @@ export function isYaml({ name, text }: SourceFile): boolean {
   );
 }
 
+/** The names of the project file, the usual one first. Without the dot, it could be taken for a GitHub workflow. */
+export const projectNames = [".milvusc.yaml", ".milvusc.yml"] as const;
+
+export function isProjectFile(name: string): boolean {
+  return /(?:^|[\\/])\.milvusc\.ya?ml$/.test(name);
+}
+
+export const projectCodes = defineCodes({
+  "invalid-project-file": {
+    severity: "error",
+    summary: "the project file `.milvusc.yaml` has a mistake",
+    background: "`check` stops, because it cannot know which files and findings you want.",
+    source: "milvusc explain checking-yaml",
+    messages: {
+      syntax: message`invalid YAML: ${"problem"}`,
+      unknown: message`unknown ${"what"} "${"name"}"`,
+      expected: message`${"what"} must be ${"expected"}`,
+      missing: message`this entry needs "${"key"}"`,
+      twice: message`"${"key"}" is written twice`,
+      unreadable: message`cannot read the project file: ${"reason"}`,
+      second: message`this folder has two project files`,
+    },
+    examples: {
+      wrong: "# .milvusc.yaml\nallow:\n  - code: missing-restart-policy\n",
+      right:
+        "# .milvusc.yaml\nallow:\n  - code: missing-restart-policy\n    reason: started by the tests\n",
+    },
+  },
+});
+
 export const fileCodes = defineCodes({
   "invalid-allow": {
     severity: "warning",
@@ -35,7 +65,10 @@ export const fileCodes = defineCodes({
     summary: "something that decides what runs could not be read",
     why: "Findings that depend on it are not reported.",
     source: "milvusc explain checking-yaml",
-    messages: { gaps: message`not everything was checked: ${"gaps"}` },
+    messages: {
+      parts: message`not everything was checked: ${"parts"}`,
+      whole: message`${"what"} not checked: ${"reason"}`,
+    },
     examples: {
       wrong: "queryNode: { replicas: 2 }\n",
       right: values("queryNode: { replicas: 2 }"),

@@ -5,21 +5,22 @@ import { formatOf } from "../read/read.ts";
 import type { Format, Given, Reader } from "../read/view.ts";
 import { loadYaml } from "../read/yaml.ts";
 import { groupBy } from "../text/lists.ts";
+import type { SourceFile } from "../text/source.ts";
 
-export interface Grouping extends Pick<Given, "load" | "chart"> {
+export interface Grouping extends Pick<Given, "load"> {
   readonly entries: readonly Format[];
   /** The sources are one deployment, in which later files override earlier ones. */
   readonly merge?: boolean | undefined;
 }
 
-interface Unit {
+export interface Unit {
   readonly entry: Format | undefined;
   readonly files: readonly YamlFile[];
 }
 
 /** An override file makes no sense alone, so it stands for the file beside it that it changes. */
 export function mainFileOf(
-  { source }: YamlFile,
+  source: SourceFile,
   reader: Reader | undefined,
   { load }: Grouping,
 ): YamlFile | undefined {
@@ -31,28 +32,39 @@ export function mainFileOf(
   return undefined;
 }
 
-/** Each file is a deployment, unless its format spreads one over the files of a folder. */
+export function folderOf({ name }: SourceFile): string {
+  return name.split(/[\\/]/).slice(0, -1).join("/");
+}
+
+/**
+ * Each file is a deployment, unless its format spreads one over the files of a folder. `chartOf` gives a chart for the
+ * files that are known to be its values.
+ */
 export async function unitsOf(
   files: readonly YamlFile[],
-  plan: Grouping,
+  { entries, merge, load }: Grouping,
+  chartOf: (file: YamlFile) => string | undefined,
 ): Promise<readonly Unit[]> {
-  const { entries, merge, chart, load } = plan;
-  const given = { chart, load, trustsNames: true };
-  if (merge) return [{ entry: await formatOf(files, entries, given), files }];
+  const given = (file: YamlFile | undefined) => ({
+    chart: file && chartOf(file),
+    load,
+    trustsNames: true,
+  });
+  if (merge) return [{ entry: await formatOf(files, entries, given(files[0])), files }];
   const single = await Promise.all(
-    files.map(async (file) => ({ entry: await formatOf([file], entries, given), file })),
+    files.map(async (file) => ({ entry: await formatOf([file], entries, given(file)), file })),
   );
-  const folderOf = ({ source }: YamlFile) => source.name.split(/[\\/]/).slice(0, -1).join("/");
   const units: Unit[] = [];
   const taken = new Set<YamlFile>();
   for (const group of groupBy(
     single,
-    ({ entry, file }) => `${entry?.name} ${folderOf(file)}`,
+    ({ entry, file }) => `${entry?.name} ${folderOf(file.source)}`,
   ).values()) {
     const [entry, all] = [group[0]?.entry, group.map(({ file }) => file)];
     const reader = await entry?.reader();
     const beside = files.filter(
-      (file) => folderOf(file) === folderOf(all[0] ?? file) && reader?.refersTo?.(file),
+      (file) =>
+        reader?.refersTo?.(file) && folderOf(file.source) === folderOf((all[0] ?? file).source),
     );
     for (const file of beside) taken.add(file);
     if (reader?.belongTogether?.(all)) units.push({ entry, files: all });
@@ -61,14 +73,19 @@ export async function unitsOf(
   return joined(units.filter((unit) => unit.files.some((file) => !taken.has(file))));
 }
 
-/** If only one folder of manifests has Milvus, the others add their stores and applications to it. */
+/** If the folders of manifests have only one Milvus, they add their roles, stores and applications to it. */
 async function joined(units: readonly Unit[]): Promise<readonly Unit[]> {
   const readers = await Promise.all(units.map(({ entry }) => entry?.reader()));
   const reader = readers.find((one) => one?.belongTogether);
   const parts = units.filter((_, index) => readers[index] === reader);
   if (reader === undefined || parts.length < 2) return units;
-  const [own, another] = parts.filter(({ files }) => reader.read(files, {}).value?.mode);
-  if (own === undefined || another !== undefined) return units;
+  const views = parts.map(({ files }) => reader.read(files, {}).value);
+  const [own, another] = parts.filter((_, index) => views[index]?.mode);
+  const roles = views.flatMap((view) =>
+    (view?.workloads ?? []).flatMap((one) => (one.product === "milvus" ? one.component : [])),
+  );
+  const isSpread = !roles.includes("standalone") && new Set(roles).size === roles.length;
+  if (own === undefined || (another !== undefined && !isSpread)) return units;
   const others = parts.filter((one) => one !== own && !one.files.some(isKustomization));
   const files = [own, ...others].flatMap((one) => one.files);
   if (!reader.belongTogether?.(files)) return units;

@@ -61,7 +61,7 @@ export interface Wording {
 }
 
 /** One deployment in YAML files, and how much of it could be read. */
-export interface Viewed {
+export interface LintContext {
   readonly view: View;
   readonly spell: Reader["spell"];
   readonly environment: Deployment["environment"];
@@ -86,7 +86,10 @@ export interface Viewed {
   readonly fileAt: (workload: Workload, path: string) => Layer | undefined;
 }
 
-export interface ViewContext<M extends Messages> extends Viewed {
+/** The former name of `LintContext`. */
+export type Viewed = LintContext;
+
+export interface ViewContext<M extends Messages> extends LintContext {
   readonly report: SpanReport<M>;
 }
 

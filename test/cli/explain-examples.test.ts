@@ -44,7 +44,9 @@ async function codesOf(code: string, wrong: string): Promise<readonly string[]> 
 async function check(text: string): Promise<Found[]> {
   // In the memory host, a lone surrogate represents bytes that are not UTF-8.
   const input = text.replaceAll("\ufffd", "\udc80");
-  const { output } = await milvusc(["check", "-", "--format", "json"], { input });
+  const name = text.startsWith("# .milvusc.yaml") ? ".milvusc.yaml" : "-";
+  const files = { [name]: text };
+  const { output } = await milvusc(["check", name, "--format", "json"], { input, files });
   return JSON.parse(output).diagnostics;
 }
 

@@ -39,7 +39,7 @@ test("values of other charts pass with a note", async () => {
   expect(await found(`${short}image: { tag: 7.2.4 }`)).toEqual(["no-milvus"]);
   expect(await found(`${short}image: { repository: redis, tag: v2.4.24 }`)).toEqual(["no-milvus"]);
   expect(await found("milvus: { auth: { enabled: true } }\nqueryNode: { resources: {} }")).toEqual([
-    "no-milvus",
+    "partly-checked queryNode",
   ]);
   expect(await found(own, chart("name: milvus\nversion: 0.1.0"))).toEqual(["no-milvus"]);
   expect(
@@ -47,7 +47,7 @@ test("values of other charts pass with a note", async () => {
       `milvus: { queryNode: { resources: {} } }`,
       parent("repository: oci://bitnamicharts"),
     ),
-  ).toEqual(["no-milvus"]);
+  ).toEqual(["partly-checked queryNode"]);
 });
 
 test("Chart.yaml tells the version of a copied chart, and the key of a dependency", async () => {
@@ -139,10 +139,17 @@ test.each([
   "services: { milvus: { image: example/app } }",
   object("Service search", "spec: { selector: { chart: milvus } }"),
   object("ConfigMap search", "data:\n  values.yaml: |\n    replicaCount: 2"),
-  `helm: { chart: "oci://example.com/milvus", values: ${part} }`,
-  "releases: [{ chart: bitnami/milvus, values: [{ proxy: { replicaCount: 2 } }] }]",
 ])("the word milvus alone makes no values: %s", async (text) => {
   expect(await found(text)).toEqual(["no-milvus"]);
+});
+
+test.each([
+  `helm: { chart: "oci://example.com/milvus", values: ${part} }`,
+  "releases: [{ chart: bitnami/milvus, values: [{ proxy: { replicaCount: 2 } }] }]",
+  "rootCoord: { replicaCount: 1 }\nqueryNode: { resourcesPreset: small }",
+])("another publisher's chart gets one note that says so: %s", async (text) => {
+  const all = await check([{ name: "values.yaml", text }]);
+  expect(all.map(({ message }) => message)).toEqual([expect.stringContaining("not Milvus' own")]);
 });
 
 test("an object that has its values elsewhere gets a note with the way on", async () => {
@@ -152,7 +159,7 @@ test("an object that has its values elsewhere gets a note with the way on", asyn
   expect([note.code, more]).toEqual(["partly-checked", []]);
   expect(note.help).toContain("helm get values");
   expect(await found(argo("valuesObject: { proxy: { replicaCount: 2 } }", "bitnami"))).toEqual([
-    "no-milvus",
+    "partly-checked milvus",
   ]);
 });
 
@@ -200,7 +207,7 @@ test("with --chart, the image of Milvus is enough, however few keys the chart re
   const text = `image: { repository: milvusdb/milvus }\n${keys}\n`;
   const all = await check([{ name: "values.yaml", text }], { chart: "5.0.19" });
   expect(all.map(({ code }) => code)).toContain("unknown-chart-key");
-  expect(await found(text)).toEqual(["no-milvus"]);
+  expect(await found(text)).toEqual(["partly-checked milvusdb/milvus"]);
 });
 
 test("a workload without a selector is a patch only where Kustomize is used", async () => {

@@ -4,16 +4,29 @@ import type { Host } from "../../host/host.ts";
 import { check as checkSources, type Fixed, fix } from "../../index.ts";
 import { counted } from "../../text/lists.ts";
 import type { SourceFile } from "../../text/source.ts";
+import { Projects } from "../check/projects.ts";
+import { isYamlSource, nothingIn, openFolder, programsIn, select } from "../check/select.ts";
+import { emptyTally, summaryOf, type Tally } from "../check/summary.ts";
+import type { YamlInput, YamlOutcome, YamlRun } from "../check/yaml.ts";
 import {
   type Call,
   type Command,
   environmentOption,
+  exitCodes,
   formatOption,
   rootOption,
   targetsOption,
   UsageError,
 } from "../command.ts";
-import { exitOf, type Format, formats, optionsOf, report, versionOption } from "../compiler.ts";
+import {
+  exitOf,
+  type Format,
+  formats,
+  optionsOf,
+  report,
+  styleOf,
+  versionOption,
+} from "../compiler.ts";
 import { Sources } from "../sources.ts";
 import { type Change, writeAll } from "../write.ts";
 
@@ -23,9 +36,10 @@ export const check: Command = {
   usage: ["FILE or DIR…", "-"],
   about: [
     "Checks all files together, to find conflicts between clusters such as shared host ports. " +
-      "For a folder, all .mvs files in it are checked.",
+      "In a folder, it checks all .mvs files. If there are none, it finds the deployments in YAML files.",
     "A Compose file, manifests, Helm values and the operator's resource are recognised by their content. " +
       "A JSON file from `build --emit ir` of any release is checked too.",
+    "The project file .milvusc.yaml can leave out paths and accept findings: see `milvusc explain checking-yaml`.",
     "The pretty format goes to standard error, all others to standard output. The exit code is 1 if there are " +
       "errors. `milvusc explain CODE` describes a diagnostic.",
   ],
@@ -34,6 +48,13 @@ export const check: Command = {
     formatOption(formats),
     { name: "fix", summary: "apply all safe fixes to the files" },
     { name: "strict", summary: "exit with code 1 on warnings too" },
+    {
+      name: "fail-on",
+      value: "RISK",
+      choices: ["data", "start"],
+      summary: "exit with code 1 on warnings that can lose `data`, or also stop the `start`",
+    },
+    { name: "all", summary: "in a folder with .mvs files, check the YAML deployments too" },
     environmentOption,
     targetsOption("also report settings that this target ignores (default: each `target` block)"),
     {
@@ -47,6 +68,7 @@ export const check: Command = {
   ],
   examples: {
     "check one file": "milvusc check cluster.mvs",
+    "check all deployments in a repository": "milvusc check .",
     "check a file that you already have": "milvusc check docker-compose.yml",
     "fix all files in this folder": "milvusc check --fix .",
     "check a cluster for production": "milvusc check --as production cluster.mvs",
@@ -60,28 +82,103 @@ async function checkFiles(call: Call): Promise<number> {
   if (call.has("fix") && call.operands.includes("-"))
     throw new UsageError("--fix cannot change standard input");
   const sources = new Sources(host, call.value("root"));
-  const files = sources.open(call.operands);
-  const progress = createProgress(host, files.length);
-  const options = {
-    ...optionsOf(call, sources),
-    milvus: versionOption(call, "milvus"),
-    chart: versionOption(call, "chart"),
-    merge: call.has("merge"),
-    onProgress: progress.step,
+  const projects = new Projects(host);
+  const { environment } = optionsOf(call, sources);
+  const [milvus, chart] = [versionOption(call, "milvus"), versionOption(call, "chart")];
+  const run = {
+    host,
+    sources,
+    projects,
+    flags: { environment, milvus, chart, merge: call.has("merge") },
   };
+  const { names, folders, excluded } = await select(call, sources, projects);
+  const tally = emptyTally();
+  if (projects.diagnostics.length > 0) return await finish(call, projects.diagnostics, tally);
+  const files = sources.open(names);
+  const programs = files.filter((one) => !isYamlSource(one));
+  const outcomes = await checkNamed(call, files.filter(isYamlSource), run);
+  const whole: string[] = [];
+  for (const folder of folders) {
+    const { path, listing, wantsYaml } = folder;
+    // Only a terminal is told about skipped deployments, so nothing else waits for the search.
+    if (!wantsYaml && !host.errors.isTerminal && !projects.hasAllows) continue;
+    const input = await openFolder(call, folder, sources, projects);
+    const found = input && (await checkYaml(input, { ...run, chosenBy: "search" }));
+    if (wantsYaml || !found?.hasMilvus) whole.push(path);
+    if (found && wantsYaml) outcomes.push(found);
+    else if (host.errors.isTerminal) tally.skipped += found?.deployments ?? 0;
+    if (listing.hasPrograms || found?.hasMilvus) continue;
+    const ignored = listing.closed.length > 0 ? [] : programsIn(path, sources, projects);
+    const isNamed = listing.folders.some((one) => one.files.some((name) => names.includes(name)));
+    if (ignored.length + sources.diagnostics.length === 0 && !isNamed) throw nothingIn(path);
+    programs.push(...sources.open(ignored));
+  }
+  const diagnostics = [
+    ...projects.applyAllows(await checkPrograms(call, sources, programs)),
+    ...outcomes.flatMap((one) => one.diagnostics),
+    ...projects.unusedAllows(
+      whole,
+      outcomes.flatMap((one) => one.partial),
+    ),
+  ];
+  for (const key of ["deployments", "files", "unchecked", "foreign"] as const)
+    for (const outcome of outcomes) tally[key] += outcome[key];
+  tally.unchecked += sources.diagnostics.length;
+  return await finish(call, diagnostics, { ...tally, programs: programs.length, excluded });
+}
+
+async function checkYaml(input: YamlInput, run: YamlRun): Promise<YamlOutcome> {
+  return await (await import("../check/yaml.ts")).checkYaml(input, run);
+}
+
+/** The YAML files that the command line names. */
+async function checkNamed(
+  call: Call,
+  files: readonly SourceFile[],
+  run: Omit<YamlRun, "chosenBy">,
+): Promise<YamlOutcome[]> {
+  const unreadable = run.sources.takeDiagnostics(({ name }) => /\.ya?ml$/i.test(name));
+  if (files.length + unreadable.length === 0) return [];
+  // pre-commit sets this variable. It names the changed files, which may well be a single one.
+  const isHook = call.host.variable("PRE_COMMIT") === "1";
+  const chosenBy = isHook ? "hook" : call.operands.length === 1 ? "only" : "user";
+  return [await checkYaml({ groups: [files], unreadable }, { ...run, chosenBy })];
+}
+
+async function checkPrograms(
+  call: Call,
+  sources: Sources,
+  files: readonly SourceFile[],
+): Promise<readonly Diagnostic[]> {
+  const progress = createProgress(call.host, files.length);
+  const options = { ...optionsOf(call, sources), onProgress: progress.step };
   const found = call.has("fix")
-    ? writeFixed(host, sources, files, await fix(files, options))
+    ? writeFixed(call.host, sources, files, await fix(files, options))
     : await checkSources(files, options);
   progress.end();
   const diagnostics = [...sources.diagnostics, ...found];
-  const format = (call.value("format") ?? "pretty") as Format;
+  if ((call.value("format") ?? "pretty") !== "pretty") return diagnostics;
   const fixable = call.has("fix") ? [] : files.filter((source) => sources.pathOf(source));
-  await report(
-    host,
-    format === "pretty" ? withApplicableFixes(diagnostics, fixable) : diagnostics,
-    format,
-  );
-  return exitOf(diagnostics, call.has("strict"));
+  return withApplicableFixes(diagnostics, fixable);
+}
+
+/** Prints the diagnostics and the last line, and returns the exit code. A pipe gets no line if all is well. */
+async function finish(
+  call: Call,
+  diagnostics: readonly Diagnostic[],
+  tally: Tally,
+): Promise<number> {
+  const { host } = call;
+  const format = (call.value("format") ?? "pretty") as Format;
+  if (format !== "pretty") await report(host, diagnostics, format);
+  const shown = format === "pretty" ? diagnostics : [];
+  if (shown.length > 0 || host.errors.isTerminal) {
+    const { renderReport } = await import("../../diagnostics/render/pretty.ts");
+    host.writeError(renderReport(shown, styleOf(host, host.errors), summaryOf(tally, diagnostics)));
+  }
+  const risks = { data: ["data"], start: ["data", "start"] }[call.value("fail-on") ?? ""] ?? [];
+  const isRisky = diagnostics.some(({ harm = "" }) => risks.includes(harm));
+  return isRisky ? exitCodes.errors : exitOf(diagnostics, call.has("strict"));
 }
 
 /**

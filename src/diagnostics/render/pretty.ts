@@ -17,11 +17,25 @@ const harms = { data: "can lose data", start: "can stop the start or a connectio
 /** Renders all diagnostics, sorted, with a summary at the end. Empty if there are none. */
 export function renderPretty(diagnostics: readonly Diagnostic[], style: PrettyStyle): string {
   if (diagnostics.length === 0) return "";
+  const { parts, worst } = partsOf(diagnostics, style);
+  return [...parts, `${paint(style, "strong", summaryText(diagnostics))}\n${worst}`].join("\n");
+}
+
+/** Like `renderPretty`, but `summary` is the last line, also if there are no diagnostics. */
+export function renderReport(
+  diagnostics: readonly Diagnostic[],
+  style: PrettyStyle,
+  summary: string,
+): string {
+  const { parts, worst } = partsOf(diagnostics, style);
+  return [...parts, `${worst}${paint(style, "strong", summary)}\n`].join("\n");
+}
+
+function partsOf(diagnostics: readonly Diagnostic[], style: PrettyStyle) {
   const { shown, omittedCount } = limited(diagnostics, limits.people);
   const parts = shown.map((diagnostic) => renderDiagnostic(diagnostic, style));
   if (omittedCount > 0) parts.push(`${omittedText(omittedCount)}\n`);
-  parts.push(`${paint(style, "strong", summaryText(diagnostics))}\n`);
-  return parts.join("\n") + worstOf(shown, style);
+  return { parts, worst: worstOf(shown, style) };
 }
 
 /** Names the worst findings again, because a terminal shows only the end of a long report. */

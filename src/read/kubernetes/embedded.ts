@@ -20,6 +20,10 @@ export interface Embedded {
   readonly values: YamlFile | YamlProblem | undefined;
   /** Further values come from elsewhere. */
   readonly isPart: boolean;
+  /** Set if the file installs a chart called `milvus`: whose it is. A folder or a Flux source may hold any. */
+  readonly publisher?: "milvus" | "other" | "unknown";
+  /** The files of values that it names. */
+  readonly valueFiles?: readonly string[];
 }
 
 export function embeddedIn({ documents }: YamlFile): readonly Embedded[] {
@@ -60,33 +64,43 @@ const furtherKeys =
 
 /** The maps of Argo CD, Flux, Fleet, k3s, Kustomize, Helmfile, DevSpace and Ansible differ only in their words. */
 function releaseIn(node: YamlNode): readonly Embedded[] | undefined {
-  const own = get(node, "chart", "spec") ?? get(node, "chart");
+  const reference = get(node, "chartRef");
+  const own = get(node, "chart", "spec") ?? get(node, "chart") ?? reference;
   const source = own?.fields ? own : node;
   const first = (from: YamlNode, keys: readonly string[]) =>
     keys.map((key) => get(from, key)).find(Boolean);
-  const origin = first(source, ["repoURL", "repo", "sourceRef", "chart_repo_url"]);
+  const origin = first(source, ["repoURL", "repo", "sourceRef", "chart_repo_url"]) ?? reference;
   const name = first(source, ["chart", "chart_ref", "path"]) ?? (origin && get(source, "name"));
   const text = textAt(name) ?? "";
-  if (name === undefined || !/(?:^|\/)milvus\/?$/.test(text)) return undefined;
+  if (name === undefined || !/(?:^|\/)milvus(?:-chart)?\/?$/.test(text)) return undefined;
   const holder = get(node, "helm") ?? node;
   const written = first(holder, inlineKeys);
   const hasMore = entriesAt(holder).some(([key]) => furtherKeys.test(key));
   const from = `${JSON.stringify(origin?.value)} ${text}`;
   // A label may be called `chart` too.
-  if (!(origin || written || hasMore) || from.includes("bitnami")) return undefined;
+  if (!(origin || written || hasMore)) return undefined;
   // Helmfile has a list of files and maps.
   const parts = written?.items ?? (written ? [written] : []);
-  // A folder may hold any chart of this name, with any defaults. Other publishers have other keys.
-  const isOfficial = /^(?:(?:milvus|zilliz)[\w-]*\/)?milvus$/.test(text) && !get(source, "path");
-  if (!isOfficial && !from.includes("milvus-helm"))
-    return parts.length > 0 && !text.includes("://") ? parts.map(unnamed) : undefined;
+  const valueFiles = entriesAt(holder)
+    .filter(([key]) => /^values$|(?:_f|F)iles?$/.test(key))
+    .flatMap(([, one]) => one.items ?? [one])
+    .flatMap((one) => /^\S+\.ya?ml$/.exec(textAt(one) ?? "")?.[0] ?? []);
+  const release = { at: name.at, isNamed: false, values: undefined, isPart: true, valueFiles };
+  const isPlain = /^(?:(?:milvus|zilliz)[\w-]*\/)?milvus$/.test(text);
+  const isOfficial =
+    from.includes("milvus-helm") || (isPlain && !get(source, "path") && !reference);
+  // Other publishers have other keys.
+  if (from.includes("bitnami") || (!isOfficial && text.includes("://")))
+    return [{ ...release, publisher: "other" }];
+  if (!isOfficial && !reference) return parts.length > 0 ? parts.map(unnamed) : undefined;
   const version = textAt(first(source, ["targetRevision", "version", "chart_version"])) ?? "";
   return (parts.length > 0 ? parts.map(fileOf) : [undefined]).map((values) => ({
-    at: name.at,
-    isNamed: true,
+    ...release,
+    isNamed: isOfficial,
+    publisher: isOfficial ? "milvus" : "unknown",
     chart: /^(?:milvus-)?(\d+\.\d+\.\d+)$/.exec(version)?.[1],
     values,
-    isPart: hasMore || parts.length > 1,
+    isPart: !isOfficial || hasMore || parts.length > 1,
   }));
 }
 

@@ -4,13 +4,13 @@ import type { Diagnostic } from "../diagnostics/diagnostic.ts";
 import { doubtsAbout, type Unread } from "../read/view.ts";
 import { dialledHosts } from "../rules/dialled.ts";
 import { isWhole, objectNamed } from "../rules/pods.ts";
-import type { Viewed } from "../rules/yaml.ts";
+import type { LintContext } from "../rules/yaml.ts";
 import { uniqueBy } from "../text/lists.ts";
 import { fileCodes } from "./diagnostics.ts";
 
-export type Gap = Pick<Unread, "why" | "at"> & { readonly help?: string | undefined };
+export type UnreadPart = Pick<Unread, "why" | "at"> & { readonly help?: string | undefined };
 
-export function gapsOf(context: Viewed): readonly Gap[] {
+export function unreadOf(context: LintContext): readonly UnreadPart[] {
   const { view, version, unread } = context;
   const { milvus, chart, workloads, clusters = 1 } = view;
   const at = milvus.at ?? workloads[0]?.at ?? view.root.at;
@@ -30,7 +30,7 @@ export function gapsOf(context: Viewed): readonly Gap[] {
 }
 
 /** The Services and claims without which a hand-written pod does not start. */
-function absentObjects(context: Viewed): readonly Gap[] {
+function absentObjects(context: LintContext): readonly UnreadPart[] {
   const { view, servers, roles } = context;
   if (view.target !== "k8s" || !isWhole(roles[0]?.node)) return [];
   const services = dialledHosts(context).flatMap(({ host, address, store }) =>
@@ -51,18 +51,28 @@ function absentObjects(context: Viewed): readonly Gap[] {
   return [...services, ...claims].map((one) => ({ ...one, help }));
 }
 
-export function noteOf(gaps: readonly Gap[]): readonly Diagnostic[] {
-  const [first, ...more] = uniqueBy(gaps, ({ why }) => why);
+export function noteOf(parts: readonly UnreadPart[]): readonly Diagnostic[] {
+  const [first, ...more] = uniqueBy(parts, ({ why }) => why);
   if (first === undefined) return [];
   const shown = [first, ...more.slice(0, 4)].map(({ why }) => why);
   if (more.length > 4) shown.push(`and ${more.length - 4} more`);
   const see = more.map(({ why, at }) => ({ span: at, message: why }));
   return [
-    diagnosticOf("partly-checked", fileCodes["partly-checked"], "gaps", {
+    diagnosticOf("partly-checked", fileCodes["partly-checked"], "parts", {
       at: first.at,
-      params: { gaps: shown.join("; ") },
+      params: { parts: shown.join("; ") },
       help: first.help,
       see,
     }),
   ];
+}
+
+/** The note for a file that deploys Milvus, and of which nothing could be checked. */
+export function uncheckedNote({ why, at, help }: UnreadPart, what = "this file was"): Diagnostic {
+  const note = diagnosticOf("partly-checked", fileCodes["partly-checked"], "whole", {
+    at,
+    params: { what, reason: why },
+    help,
+  });
+  return { ...note, why: undefined };
 }

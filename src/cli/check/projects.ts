@@ -1,0 +1,158 @@
+/** Finds the project file of each checked file, and applies it. The nearest one above a file counts, and only that. */
+import { createReport, diagnosticOf } from "../../diagnostics/define.ts";
+import type { Diagnostic } from "../../diagnostics/diagnostic.ts";
+import { coversCode, isFormerCode } from "../../diagnostics/former-codes.ts";
+import type { Host } from "../../host/host.ts";
+import { projectCodes, projectNames } from "../../lint/diagnostics.ts";
+import type { Defaults, Project, ProjectAllow } from "../../lint/project.ts";
+import { ruleCodes } from "../../rules/run.ts";
+import { type SourceFile, spanOf } from "../../text/source.ts";
+import { isInside, problemOf } from "../sources.ts";
+
+interface ProjectFile extends Project {
+  /** The absolute path of its folder. */
+  readonly folder: string;
+  readonly name: string;
+}
+
+/** Tells whether the `for` of an `allow` names the component of a finding. */
+type IsFor = (allow: ProjectAllow, component: string | undefined) => boolean;
+
+/** `for pulsar` stands for all its parts, such as pulsar-bookie. */
+const isForComponent: IsFor = ({ name }, component = "") =>
+  name === undefined || component === name || component.startsWith(`${name}-`);
+
+export class Projects {
+  readonly #host: Host;
+  readonly #byFolder = new Map<string, ProjectFile | undefined>();
+  readonly #used = new Set<ProjectAllow>();
+  /** The mistakes in the project files that were read so far. */
+  readonly diagnostics: Diagnostic[] = [];
+  readonly #report = createReport(projectCodes, (one) => this.diagnostics.push(one));
+
+  constructor(host: Host) {
+    this.#host = host;
+  }
+
+  /**
+   * Reads the project file of a folder. The other methods know only the folders that were loaded. `names` are the
+   * entries of the folder, if the caller has them.
+   */
+  async load(folder: string, names?: readonly string[]): Promise<ProjectFile | undefined> {
+    const { paths, cwd } = this.#host;
+    const path = paths.resolve(cwd, folder);
+    if (this.#byFolder.has(path)) return this.#byFolder.get(path);
+    const has = (name: string) =>
+      names?.includes(name) ?? this.#host.kindOf(paths.join(path, name)) !== "nothing";
+    const [own, second] = projectNames.filter(has).map((name) => paths.join(path, name));
+    if (second !== undefined)
+      this.#report("invalid-project-file", "second", {
+        at: spanOf({ name: paths.relative(cwd, second), text: "" }, 0, 0),
+        help: `Keep only ${projectNames[0]}.`,
+      });
+    const isTop = paths.dirname(path) === path || has(".git");
+    const above = own || isTop ? undefined : await this.load(paths.dirname(path));
+    const project = own ? await this.#read(own) : above;
+    this.#byFolder.set(path, project);
+    return project;
+  }
+
+  async #read(path: string): Promise<ProjectFile> {
+    const { paths, cwd } = this.#host;
+    const { readProject } = await import("../../lint/project.ts");
+    const { knownCodes } = await import("../../codes.ts");
+    const [name, reading] = [paths.relative(cwd, path), this.#host.read(path)];
+    const source = { name, text: reading.kind === "text" ? reading.text : "" };
+    if (reading.kind !== "text")
+      this.#report("invalid-project-file", "unreadable", {
+        at: spanOf(source, 0, 0),
+        params: { reason: problemOf(reading) },
+      });
+    const { value, diagnostics } = readProject(source, knownCodes());
+    this.diagnostics.push(...diagnostics);
+    return { ...value, name, folder: paths.dirname(path) };
+  }
+
+  #above(name: string): ProjectFile | undefined {
+    const { paths, cwd } = this.#host;
+    let folder = paths.dirname(paths.resolve(cwd, name));
+    while (!this.#byFolder.has(folder) && folder !== paths.dirname(folder))
+      folder = paths.dirname(folder);
+    return this.#byFolder.get(folder);
+  }
+
+  /** The path that the patterns of a project see. Empty for a file outside its folder. */
+  #pathIn({ folder }: ProjectFile, name: string): string {
+    const { paths, cwd } = this.#host;
+    const path = paths.relative(folder, paths.resolve(cwd, name)).replaceAll("\\", "/");
+    return path.startsWith("../") ? "" : path;
+  }
+
+  get hasAllows(): boolean {
+    return [...this.#byFolder.values()].some((one) => one?.allows.length);
+  }
+
+  /** The name of the project file that leaves out this file or folder, if one does. */
+  excluding(name: string, isFolder = false): string | undefined {
+    const project = this.#above(name);
+    const isExcluded = project?.isExcluded(this.#pathIn(project, name) + (isFolder ? "/" : ""));
+    return isExcluded ? project?.name : undefined;
+  }
+
+  /** `isValues` is set if an override names this very file, and not its folder, and gives it a chart. */
+  defaultsOf(name: string): Defaults & { readonly isValues?: boolean } {
+    const project = this.#above(name);
+    if (project === undefined) return {};
+    const path = this.#pathIn(project, name);
+    const own = project.overrides.filter(({ matches }) => matches(path));
+    const isValues = own.some(
+      ({ matches, defaults }) => defaults.chart && !matches(path.replace(/[^/]*$/, "any.yaml")),
+    );
+    return Object.assign({ isValues }, project.defaults, ...own.map((one) => one.defaults));
+  }
+
+  /** Drops the accepted findings of a program, or of the deployment that starts from the file `main`. */
+  applyAllows(
+    diagnostics: readonly Diagnostic[],
+    main?: SourceFile,
+    isFor = isForComponent,
+  ): readonly Diagnostic[] {
+    return diagnostics.filter(({ code, severity, primary, component }) => {
+      const names = [(main ?? primary.source).name, primary.source.name] as const;
+      const project = this.#above(names[0]);
+      const matching = (project?.allows ?? []).filter(
+        (allow) =>
+          coversCode(allow.code, code) &&
+          isFor(allow, component) &&
+          names.some((name) => project && allow.matches(this.#pathIn(project, name))),
+      );
+      if (severity === "error") return true;
+      for (const allow of matching) this.#used.add(allow);
+      return matching.length === 0;
+    });
+  }
+
+  /**
+   * Reports each `allow` that accepted nothing, in the projects that lie wholly inside `folders`. `partial` are the
+   * files that were checked only in part, where the finding may have been withheld.
+   */
+  unusedAllows(folders: readonly string[], partial: readonly string[]): readonly Diagnostic[] {
+    const { paths, cwd } = this.#host;
+    return [...new Set(this.#byFolder.values())].flatMap((project) => {
+      const covers = (folder: string) =>
+        isInside(this.#host, project?.folder ?? "", paths.resolve(cwd, folder));
+      if (project === undefined || !folders.some(covers)) return [];
+      const own = partial.filter((name) => this.#above(name) === project);
+      return project.allows
+        .filter((one) => !this.#used.has(one) && !isFormerCode(one.code))
+        .filter(({ code }) => !code.startsWith("unsupported-by-"))
+        .filter(({ matches }) => !own.some((name) => matches(this.#pathIn(project, name))))
+        .map(({ at, code }) =>
+          diagnosticOf("unused-allow", ruleCodes["unused-allow"], "unused", {
+            at,
+            params: { code },
+          }),
+        );
+    });
+  }
+}

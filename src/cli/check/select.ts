@@ -1,0 +1,82 @@
+/** Turns the operands of `check` into the programs and the YAML files to check. */
+import { isIr } from "../../compat/diagnostics.ts";
+import { isProjectFile, isYaml } from "../../lint/diagnostics.ts";
+import type { SourceFile } from "../../text/source.ts";
+import { type Call, UsageError } from "../command.ts";
+import { type Sources, standardInput } from "../sources.ts";
+import type { Projects } from "./projects.ts";
+import { type Listing, walk } from "./walk.ts";
+import type { YamlInput } from "./yaml.ts";
+
+export interface SelectedFolder {
+  readonly path: string;
+  readonly listing: Listing;
+  /** False for a folder with programs, unless `--all` or the project file asks for both. */
+  readonly wantsYaml: boolean;
+}
+
+export interface Selection {
+  /** The named files and the programs of the folders, in the order of the operands. */
+  readonly names: string[];
+  readonly folders: SelectedFolder[];
+  /** The number of named files that the project file leaves out. */
+  excluded: number;
+}
+
+/** This also reads the project files. */
+export async function select(call: Call, sources: Sources, projects: Projects): Promise<Selection> {
+  const { host } = call;
+  const selection: Selection = { names: [], folders: [], excluded: 0 };
+  for (const path of call.operands) {
+    const kind = path === standardInput ? "other" : host.kindFollowingLinks(path);
+    if (kind === "directory") {
+      const listing = await walk(host, path, projects);
+      const wantsYaml = !listing.hasPrograms || call.has("all") || (await projects.load(path))?.all;
+      selection.folders.push({ path, listing, wantsYaml: wantsYaml === true });
+      if (listing.hasPrograms) selection.names.push(...programsIn(path, sources, projects));
+      continue;
+    }
+    await projects.load(host.paths.dirname(path));
+    if (kind === "file" && isProjectFile(path)) continue;
+    // A hook names each changed file, so `exclude` must hold for named files too.
+    if (kind === "file" && projects.excluding(path)) selection.excluded += 1;
+    else selection.names.push(path);
+  }
+  return selection;
+}
+
+/** Also those that Git ignores: a program may be generated. */
+export function programsIn(
+  folder: string,
+  sources: Sources,
+  projects: Projects,
+): readonly string[] {
+  return sources.programsIn(folder, (path, isFolder) => !projects.excluding(path, isFolder));
+}
+
+export function isYamlSource(source: SourceFile): boolean {
+  return !isIr(source) && isYaml(source);
+}
+
+/** Opens the YAML files of a folder that may deploy Milvus. Undefined if there is nothing to say about any. */
+export async function openFolder(
+  { host }: Call,
+  { path, listing }: SelectedFolder,
+  sources: Sources,
+  projects: Projects,
+): Promise<YamlInput | undefined> {
+  if (listing.folders.length + listing.closed.length === 0) return undefined;
+  const { groups, closed } = (await import("./discover.ts")).discover(host, listing, projects);
+  const names = [...new Set(groups.flat())].filter((name) => !sources.isOpen(name));
+  const opened = new Map(sources.open(names, path).map((one) => [one.name, one]));
+  const unreadable = sources.takeDiagnostics(({ name }) => names.includes(name));
+  const found = groups.map((group) => group.flatMap((name) => opened.get(name) ?? []));
+  return groups.length + closed.length > 0 ? { groups: found, unreadable, closed } : undefined;
+}
+
+export function nothingIn(folder: string): UsageError {
+  return new UsageError(
+    `no .mvs files in ${folder}, and no YAML file that deploys Milvus`,
+    "Name a file to see why it does not count. The search leaves out what .gitignore and .milvusc.yaml exclude.",
+  );
+}

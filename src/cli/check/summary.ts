@@ -1,0 +1,50 @@
+/** The last line of `check`: what was checked, what was found, and what could not be checked. */
+import type { Diagnostic } from "../../diagnostics/diagnostic.ts";
+import { summaryText } from "../../diagnostics/render/limit.ts";
+import { counted } from "../../text/lists.ts";
+
+export interface Tally {
+  /** IR files count as programs. */
+  programs: number;
+  /** The deployments in YAML files, and the number of these files. */
+  deployments: number;
+  files: number;
+  /** Files that deploy Milvus or may do so, and could not be read. */
+  unchecked: number;
+  /** Named files without Milvus. */
+  foreign: number;
+  /** Named files that the project file leaves out. */
+  excluded: number;
+  /** Deployments in YAML files that lie beside programs, and were not asked for. */
+  skipped: number;
+}
+
+export function emptyTally(): Tally {
+  return {
+    programs: 0,
+    deployments: 0,
+    files: 0,
+    unchecked: 0,
+    foreign: 0,
+    excluded: 0,
+    skipped: 0,
+  };
+}
+
+export function summaryOf(tally: Tally, diagnostics: readonly Diagnostic[]): string {
+  const { programs, deployments, files, unchecked, foreign, excluded, skipped } = tally;
+  const checked = [
+    programs > 0 && counted(programs, "program"),
+    deployments > 0 && `${counted(deployments, "deployment")} in ${counted(files, "YAML file")}`,
+  ].filter(Boolean);
+  const found = summaryText(diagnostics) || (checked.length > 0 && "no problems");
+  return [
+    [`checked ${checked.join(" and ") || "nothing"}`, found].filter(Boolean).join(": "),
+    unchecked > 0 && `${counted(unchecked, "file")} could not be checked`,
+    foreign > 0 && `${counted(foreign, "file has", "files have")} no Milvus`,
+    excluded > 0 && `the project file excludes ${counted(excluded, "file")}`,
+    skipped > 0 && `add --all to check ${counted(skipped, "YAML deployment")} too`,
+  ]
+    .filter(Boolean)
+    .join("; ");
+}

@@ -1,0 +1,171 @@
+/** `check` of YAML files: runs the rules, and decides what to say about files that have no Milvus or cannot be read. */
+import { targetEntries } from "../../../targets/index.ts";
+import { loaderOf } from "../../bind/loader.ts";
+import { knownCodes } from "../../codes.ts";
+import { type Diagnostic, sortDiagnostics, withoutRepeats } from "../../diagnostics/diagnostic.ts";
+import { type Host, HostError } from "../../host/host.ts";
+import { mergeRoles } from "../../lint/clusters.ts";
+import { type FileOptions, type LintResult, lintGroups, noMilvus } from "../../lint/lint.ts";
+import { deploysMilvus, mayDeployMilvus } from "../../lint/signs.ts";
+import { folderOf } from "../../lint/units.ts";
+import { uncheckedNote } from "../../lint/unread.ts";
+import { isFor } from "../../read/allow.ts";
+import { groupBy } from "../../text/lists.ts";
+import { type SourceFile, spanOf } from "../../text/source.ts";
+import type { Sources } from "../sources.ts";
+import type { Projects } from "./projects.ts";
+import type { Tally } from "./summary.ts";
+import type { Listing } from "./walk.ts";
+
+export interface YamlRun {
+  readonly host: Host;
+  readonly sources: Sources;
+  readonly projects: Projects;
+  readonly flags: Pick<FileOptions, "environment" | "milvus" | "chart"> & {
+    readonly merge: boolean;
+  };
+  /** Who chose the files: the user this one alone, the user several, a hook, or the search in a folder. */
+  readonly chosenBy: "only" | "user" | "hook" | "search";
+}
+
+export interface YamlInput {
+  readonly groups: readonly (readonly SourceFile[])[];
+  /** The errors of files that are not text. */
+  readonly unreadable: readonly Diagnostic[];
+  readonly closed?: Listing["closed"];
+}
+
+export interface YamlOutcome
+  extends Pick<Tally, "deployments" | "files" | "unchecked" | "foreign"> {
+  readonly diagnostics: readonly Diagnostic[];
+  /** Whether any file deploys Milvus, be it readable or not. */
+  readonly hasMilvus: boolean;
+  /** The files in which findings may have been withheld. */
+  readonly partial: readonly string[];
+}
+
+export async function checkYaml(input: YamlInput, run: YamlRun): Promise<YamlOutcome> {
+  const { projects, chosenBy } = run;
+  const linted = await lintGroups(input.groups, {
+    entries: targetEntries,
+    knownCodes: knownCodes(),
+    merge: run.flags.merge && chosenBy !== "search",
+    load: loaderOf(input.groups.flat(), run.sources.load),
+    optionsOf: (source) => optionsOf(source, run),
+    templatesOf: (source) => textsBelow(run.host, run.host.paths.join(source.name, "../templates")),
+  });
+  const found = [...linted, ...input.unreadable.map(notText)];
+  const isNamed = chosenBy === "only" || chosenBy === "user";
+  const results = [
+    ...(isNamed ? found : withoutTemplates(found)),
+    ...(input.closed ?? []).map(closed),
+  ];
+  const diagnostics = results.flatMap((result) => {
+    const { state, sources, view } = result;
+    const shown =
+      state !== "foreign" ? result.diagnostics : chosenBy === "only" ? asNote(result) : [];
+    const isNamedBy = (...about: [Parameters<typeof isFor>[0], string | undefined]) =>
+      isFor(...about, view);
+    return mergeRoles(projects.applyAllows(shown, sources[0], isNamedBy));
+  });
+  const namesOf = (some: readonly LintResult[]) => [
+    ...new Set(some.flatMap(({ sources }) => sources.map(({ name }) => name))),
+  ];
+  const inState = (...states: readonly LintResult["state"][]) =>
+    results.filter(({ state }) => states.includes(state));
+  const checked = inState("checked").filter(({ view }) => view);
+  const unchecked = inState("unchecked", "invalid");
+  const partial = checked.filter((one) =>
+    one.diagnostics.some(({ code }) => code === "partly-checked"),
+  );
+  return {
+    diagnostics: withoutRepeats(sortDiagnostics(diagnostics)),
+    deployments: checked.reduce((sum, { view }) => sum + (view?.clusters ?? 1), 0),
+    files: namesOf(checked).length,
+    unchecked: namesOf(unchecked).length,
+    foreign: chosenBy === "search" ? 0 : namesOf(inState("foreign")).length,
+    hasMilvus: found.some(({ state }) => state !== "foreign"),
+    partial: namesOf([...partial, ...unchecked]),
+  };
+}
+
+function optionsOf(source: SourceFile, { flags, projects, chosenBy }: YamlRun): FileOptions {
+  const project = projects.defaultsOf(source.name);
+  // A folder can have values for several charts, so there `--chart` yields to a chart that the files name.
+  const chart = chosenBy === "search" ? undefined : flags.chart;
+  return {
+    environment: flags.environment ?? project.environment,
+    milvus: flags.milvus ?? project.milvus,
+    chart,
+    defaultChart: flags.chart ?? project.chart,
+    isValues:
+      project.isValues || (chart !== undefined && (chosenBy !== "hook" || mayDeployMilvus(source))),
+    isFound: chosenBy === "hook" || chosenBy === "search",
+  };
+}
+
+function textsBelow(host: Host, path: string): readonly string[] {
+  const kind = host.kindOf(path);
+  const reading = kind === "file" ? host.read(path) : undefined;
+  if (kind !== "directory") return reading?.kind === "text" ? [reading.text] : [];
+  try {
+    return host.list(path).flatMap((name) => textsBelow(host, host.paths.join(path, name)));
+  } catch (error) {
+    if (error instanceof HostError) return [];
+    throw error;
+  }
+}
+
+function notText(error: Diagnostic): LintResult {
+  const { source } = error.primary;
+  const state = deploysMilvus(source) ? "invalid" : "foreign";
+  return state === "foreign" && error.code === "file-too-large"
+    ? closed({ path: source.name, reason: "it is too large" })
+    : { state, sources: [source], diagnostics: [error] };
+}
+
+const excludeHelp = "add it to `exclude` in .milvusc.yaml.";
+
+function closed({ path, reason }: Listing["closed"][number]): LintResult {
+  const source = { name: path, text: "" };
+  const note = {
+    why: reason,
+    at: spanOf(source, 0, 0),
+    help: `If it has no Milvus, ${excludeHelp}`,
+  };
+  return {
+    state: "unchecked",
+    sources: [source],
+    diagnostics: [uncheckedNote(note, `${path} was`)],
+  };
+}
+
+/** A file without Milvus never fails, whatever else is wrong with it. */
+function asNote({ diagnostics }: LintResult): readonly Diagnostic[] {
+  return diagnostics
+    .slice(0, 1)
+    .map((one) => (one.code === "no-milvus" ? one : noMilvus(one.primary, one.message)));
+}
+
+/** To be a template is no mistake. Unless the user named them, the templates of a folder get one note. */
+function withoutTemplates(results: readonly LintResult[]): readonly LintResult[] {
+  const causeOf = ({ state, diagnostics: [first] }: LintResult) =>
+    state === "invalid" && /^(?:unfilled-template|oversized-yaml)$/.test(first?.code ?? "")
+      ? first
+      : undefined;
+  const groups = groupBy(results, (one) =>
+    causeOf(one)?.code === "unfilled-template" ? folderOf(one.sources[0]) : one,
+  );
+  return [...groups.values()].flatMap((group) =>
+    group.map((one, index): LintResult => {
+      const cause = causeOf(one);
+      if (cause === undefined) return one;
+      const more = group.length - 1;
+      const what = more > 0 ? `this file and ${more} more in its folder were` : undefined;
+      const why = cause.message.replace(/^(?:this|the) file/, "it");
+      const note = uncheckedNote({ why, at: cause.primary, help: cause.help }, what);
+      const rest = one.diagnostics.slice(1);
+      return { ...one, state: "unchecked", diagnostics: index === 0 ? [note, ...rest] : rest };
+    }),
+  );
+}

@@ -1,0 +1,107 @@
+/** Checks one deployment: view → findings of the file rules and of the rules for programs. */
+import { roleNames } from "../catalog/products.ts";
+import { createCollector, type Diagnostic, isError } from "../diagnostics/diagnostic.ts";
+import type { YamlFile } from "../read/node.ts";
+import { readFiles } from "../read/read.ts";
+import type { Given, Reader, View } from "../read/view.ts";
+import { fileRules } from "../rules/file-rules.ts";
+import { rules } from "../rules/index.ts";
+import { invalidField, unknownField } from "../rules/keys/index.ts";
+import { createSpanReport, type Environment } from "../rules/rule.ts";
+import { groupBy, uniqueBy } from "../text/lists.ts";
+import { textOf } from "../text/source.ts";
+import { applyAllows } from "./allow.ts";
+import { contextOf } from "./context.ts";
+import { checkAsProgram } from "./program.ts";
+import { noteOf, type UnreadPart, unreadOf } from "./unread.ts";
+
+/** Each cluster means reading the files again. */
+const mostClusters = 10;
+
+export interface ClusterPlan extends Pick<Given, "load" | "milvus" | "chart"> {
+  readonly knownCodes: readonly string[];
+  readonly environment?: Environment | undefined;
+}
+
+/** A misspelt or misplaced field can hide the image of Milvus from the reader. */
+export function fieldErrors(view: View, reader: Reader): readonly Diagnostic[] {
+  const log = createCollector();
+  const isMeant = view.files.some(({ source }) => source.text.includes("milvusdb/milvus:"));
+  for (const { yaml, ...rule } of isMeant ? [unknownField, invalidField] : []) {
+    const report = createSpanReport({ ...rule, harm: yaml.harm }, "development", log.add);
+    yaml.check({ ...contextOf(view, reader, "development"), report });
+  }
+  return log.diagnostics.filter(isError);
+}
+
+export function checkClusters(
+  first: View,
+  reader: Reader,
+  plan: ClusterPlan,
+): readonly Diagnostic[] {
+  const { environment = "development" } = plan;
+  const { clusters = 1, files } = first;
+  const log = createCollector();
+  const unread: UnreadPart[] = [];
+  const earlier: View[] = [];
+  for (let cluster = 0; cluster < Math.min(clusters, mostClusters); cluster += 1) {
+    const view = cluster === 0 ? first : log.take(readFiles(reader, files, { ...plan, cluster }));
+    if (view === undefined) continue;
+    const shared = contextOf(view, reader, environment, plan.load);
+    const result = checkAsProgram(shared);
+    const context = { ...shared, earlier: [...earlier], planned: result.components };
+    earlier.push(view);
+    for (const diagnostic of result.diagnostics) log.add(diagnostic);
+    for (const { yaml, ...rule } of [...rules, ...fileRules]) {
+      if (yaml.via === "never") continue;
+      const help = typeof yaml.help === "string" ? yaml.help : rule.help;
+      yaml.check?.({
+        ...context,
+        report: createSpanReport({ ...rule, help, harm: yaml.harm }, environment, log.add),
+      });
+    }
+    unread.push(...unreadOf(context), ...result.unread);
+  }
+  if (clusters > mostClusters)
+    unread.push({
+      why: `only ${mostClusters} of ${clusters} clusters are read`,
+      at: first.root.at,
+    });
+  // A finding at the same words says more than the note would.
+  const reported = new Set(
+    log.diagnostics.filter((one) => isError(one) || one.harm).map(({ primary }) => primary),
+  );
+  return applyAllows(
+    [...log.diagnostics, ...noteOf(unread.filter(({ at }) => !reported.has(at)))],
+    first,
+    plan.knownCodes,
+  );
+}
+
+/** What holds for a template, whatever is filled in. */
+export function checkTemplate(
+  reader: Reader,
+  files: readonly YamlFile[],
+  plan: ClusterPlan,
+): readonly Diagnostic[] {
+  const view = reader.read(files, plan).value;
+  const found = view ? checkClusters({ ...view, clusters: 1 }, reader, plan) : [];
+  return found.filter(({ message, primary }) => !/\$\{|\{\{/.test(message + textOf(primary)));
+}
+
+/** The same finding in several roles is one. Do this last, because `allow … for` can name a single role. */
+export function mergeRoles(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
+  const groups = groupBy(diagnostics, (one) =>
+    roleNames.includes(one.component ?? "") && one.component !== "standalone"
+      ? [one.code, one.severity, one.message].join(" ")
+      : one,
+  );
+  return [...groups.values()].flatMap((group) => {
+    const [first, ...more] = uniqueBy(
+      group,
+      ({ primary }) => `${primary.source.name} ${primary.start}`,
+    );
+    const others = more.map(({ primary }) => ({ span: primary, message: "and here" }));
+    return first ? { ...first, labels: [...first.labels, ...others] } : [];
+  });
+}
