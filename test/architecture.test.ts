@@ -120,6 +120,7 @@ const modules: Readonly<Record<string, Allowed>> = {
       "src/rules",
       "src/emit",
       "src/changes",
+      "src/lint",
       "targets/index.ts",
       "targets/*/read",
       "targets/*/platform",

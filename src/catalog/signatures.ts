@@ -84,7 +84,13 @@ const rows: Readonly<Record<string, readonly Row[]>> = {
     ["milvus", "CheckIfConditionWriteSupport failed", "zilliztech/woodpecker#54", "2.6"],
   ],
   "unwritable-log": [
-    ["milvus", "storage is not writable", milvus(44116, 44851), "2.6"],
+    ["milvus", "storage is not writable", milvus(44116, 44851), "2.6.0 to 2.6.2"],
+    [
+      "milvus",
+      "failed to recover from wal",
+      "milvus-io/milvus internal/streamingnode/server/wal/recovery",
+      "2.6",
+    ],
     ["milvus", "time tick long delay", milvus(43356), "2.6"],
   ],
   "refused-version": [
@@ -94,6 +100,12 @@ const rows: Readonly<Record<string, readonly Row[]>> = {
   "full-queue": [["milvus", "backlog quota exceeded", milvus(21276, 38030), "2.2, 2.3"]],
   "exhausted-memory": [
     ["milvus", "OOM if load", milvus(32621, 39637), "2.2 to 2.5"],
+    [
+      "milvus",
+      "failed to reserve loading resource",
+      "milvus-io/milvus internal/querynodev2/segments/segment_loader.go",
+      "2.6, 3.0",
+    ],
     ["milvus", "memory quota exceeded", milvus(33913, 43504), "2.4 to 2.6"],
     ["milvus", "memory quota exhausted", milvus(26257), "2.2, 2.3"],
     ["milvus", "memory to high water level", "milvus-io/milvus internal/rootcoord/quota_center.go"],

@@ -94,6 +94,7 @@ async function onKubernetes(
     namespace,
     release,
     files,
+    view: deployment?.view,
   });
   return redact(seen, deployment?.view, secrets);
 }

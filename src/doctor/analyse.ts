@@ -1,12 +1,16 @@
 /** Observations → findings. This is pure, so saved observations give the same report on any machine. */
+
 import { type Diagnostic, hasErrors } from "../diagnostics/diagnostic.ts";
 import { uniqueBy } from "../text/lists.ts";
-import type { Diagnosis } from "./diagnosis.ts";
+import type { Check, Diagnosis } from "./diagnosis.ts";
 import { givenOf, readFileView } from "./files.ts";
+import { addressOf, checksOf } from "./health.ts";
+import { findingsOfCheck } from "./lint.ts";
 import type { Observations } from "./observations.ts";
+import type { SystemRule } from "./rule.ts";
 import { systemRules } from "./rules/index.ts";
 import { runningView } from "./running.ts";
-import { nameOf, type System, systemOf } from "./system.ts";
+import { isShutDown, nameOf, type System, systemOf } from "./system.ts";
 
 export async function analyse(seen: Observations): Promise<Diagnosis> {
   const isEngine = seen.platform.tool !== "kubectl";
@@ -15,10 +19,16 @@ export async function analyse(seen: Observations): Promise<Diagnosis> {
   const file = read?.value;
   const running = isEngine && seen.containers?.length ? runningView(seen, file, given) : undefined;
   const system = systemOf(seen, file, running);
+  const checks = checksOf(system);
+  const status = statusOf(system, checks);
   const found: Diagnostic[] = [];
-  for (const rule of systemRules)
-    if (!(rule.mayBeEffect && hasErrors(found))) found.push(...rule.run(system, found));
+  // What a cluster logged before it was shut down says nothing about now.
+  const isQuiet = ({ mayBeEffect, code }: SystemRule): boolean =>
+    mayBeEffect === true &&
+    (hasErrors(found) || (status === "stopped" && code !== "stopped-container"));
+  for (const rule of systemRules) if (!isQuiet(rule)) found.push(...rule.run(system, found));
   found.push(...(read?.diagnostics ?? []));
+  found.unshift(...(await findingsOfCheck(system, status, found)));
   const diagnostics = (["error", "warning", "note"] as const).flatMap((severity) =>
     found.filter((one) => one.severity === severity),
   );
@@ -30,30 +40,35 @@ export async function analyse(seen: Observations): Promise<Diagnosis> {
     ({ role, condition }) => role !== "task" || (condition !== "ready" && condition !== "waiting"),
   );
   return {
-    status: hasErrors(diagnostics) ? "failing" : statusOf(system),
+    status: hasErrors(diagnostics) ? "failing" : status,
     subject: subjectOf(seen),
     containers: shown.map((one) => ({
       name: one.pod ? nameOf(one) : one.name,
       condition: one.condition,
       restarts: one.restarts,
     })),
+    checks,
+    address: checks.length > 0 ? addressOf(system) : undefined,
     diagnostics,
     notLookedAt: uniqueBy([...seen.notLookedAt, ...unread], ({ what, why }) => what + why),
   };
 }
 
-function statusOf({ containers, members, objects }: System): Diagnosis["status"] {
+function statusOf(system: System, checks: readonly Check[]): Diagnosis["status"] {
+  const { containers, members, objects } = system;
   if (containers === undefined) return "unseen";
   if (members.length === 0 && objects !== undefined)
     return objects.workloads.length > 0 ? "starting" : "unseen";
   if (members.length === 0) return "absent";
+  if (isShutDown(system)) return "stopped";
   const needed = members.filter(
     ({ role, reason }) => role !== "task" && role !== "other" && reason !== "Evicted",
   );
-  const isReady =
+  const isUp =
     needed.some(({ role }) => role === "milvus") &&
     needed.every(({ condition }) => condition === "ready");
-  return isReady ? "ready" : "starting";
+  if (!isUp || checks.some(({ outcome }) => outcome === "failed")) return "starting";
+  return checks.every(({ outcome }) => outcome === "passed") ? "ready" : "running";
 }
 
 const toolNames = { docker: "Docker", podman: "Podman", kubectl: "Kubernetes" } as const;

@@ -28,12 +28,3 @@ export const changesOf = once(({ running, file, members }: System): readonly Cha
   const { changes } = compareViews({ ...running, others: file.others }, file, platform);
   return changes.filter(({ code }) => !notDrift.includes(code));
 });
-
-/** Whether `up`, now or after an edit, could leave data behind or delete it with its container. */
-export function isUpRisky(system: System): boolean {
-  const disks = system.running?.stores.flatMap((one) => one.disks) ?? [];
-  return (
-    disks.some(({ kind }) => kind === "none") ||
-    changesOf(system).some(({ rank }) => rank === "data")
-  );
-}

@@ -1,9 +1,20 @@
 /** The result of `doctor`, as the API returns it. */
 import type { Diagnostic } from "../diagnostics/diagnostic.ts";
 
+/** One part of the evidence that Milvus works. */
+export interface Check {
+  readonly name: "health" | "request" | "metadata" | "objects" | "queue" | "channels";
+  /** `unknown`: the doctor could not or may not ask. */
+  readonly outcome: "passed" | "failed" | "unknown";
+  readonly text: string;
+}
+
 export interface Diagnosis {
-  /** `unseen`: the containers could not be listed. `absent`: there are none yet. */
-  readonly status: "failing" | "ready" | "starting" | "absent" | "unseen";
+  /**
+   * `ready`: each check has passed. `running`: none has failed, but not all could be made. `absent`: there are no
+   * containers yet. `unseen`: they could not be listed.
+   */
+  readonly status: "failing" | "ready" | "running" | "starting" | "stopped" | "absent" | "unseen";
   /** The engine or context, and the project or namespace, as a phrase. */
   readonly subject: string;
   readonly containers: readonly {
@@ -12,6 +23,10 @@ export interface Diagnosis {
     readonly condition: "ready" | "starting" | "waiting" | "failing" | "down";
     readonly restarts: number;
   }[];
+  /** Empty while no Milvus runs. */
+  readonly checks: readonly Check[];
+  /** Where clients reach Milvus, as `host:port`. */
+  readonly address?: string | undefined;
   /** Causes first. Each has `seen` and `commands`. */
   readonly diagnostics: readonly Diagnostic[];
   readonly notLookedAt: readonly { readonly what: string; readonly why: string }[];

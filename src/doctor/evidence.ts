@@ -1,6 +1,7 @@
 /** Finds signatures in logs, tells the present from the past, and words what was seen. */
 import { type Signature, signatures } from "../catalog/signatures.ts";
 import { counted, groupBy, listed } from "../text/lists.ts";
+import { isFailure } from "./logs.ts";
 import type { Container, LogEntry } from "./observations.ts";
 import { isLooping, isStore, type Member, nameOf, type System } from "./system.ts";
 
@@ -79,8 +80,8 @@ export function precedesRestart({ last }: LogEntry, member: Member, system: Syst
 
 export function isCurrent({ last }: LogEntry, member: Member, { at, members }: System): boolean {
   const { condition, state, log = [], startedAt = 0, endedAt = at } = member;
-  // Kubernetes gives times in whole seconds.
-  const ownStart = startedAt - (member.pod ? 1 : 0);
+  // An engine notes the start after the first lines may have been printed, and Kubernetes gives whole seconds.
+  const ownStart = startedAt - 1;
   if (state !== "running") return last >= Math.max(ownStart, endedAt - leadSeconds);
   // A store that has started since may have been repaired.
   const storeStarts = members.map(
@@ -102,6 +103,22 @@ export function describe(found: readonly Sighting[], system: System): readonly s
   const times = count === 1 ? "" : ` ${count} times, last`;
   const text = latest.signature.text.replace(/^: |[:' ]+$/g, "");
   return [`${who} logged "${text}"${times} ${ago(latest.entry.last, system)}:`, latest.entry.text];
+}
+
+/** The failures that these containers log most often now, for a fault that no signature explains. */
+export function tellingLines(members: readonly Member[], system: System): readonly string[] {
+  return members
+    .flatMap((member) =>
+      (member.log ?? [])
+        .filter((entry) => isFailure(entry) && isCurrent(entry, member, system))
+        .map((entry) => ({ member, entry })),
+    )
+    .sort((one, other) => other.entry.count - one.entry.count)
+    .slice(0, 3)
+    .flatMap(({ member, entry: { count, last, text } }) => [
+      `${nameOf(member)} logged${count === 1 ? "" : ` ${count} times, last`} ${ago(last, system)}:`,
+      text,
+    ]);
 }
 
 export function namesOf(containers: readonly Container[]): string {

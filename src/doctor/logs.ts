@@ -1,7 +1,9 @@
 /** Reduces a log of any length to its warnings and errors, line by line. */
 import { harmlessTexts, signatures } from "../catalog/signatures.ts";
 import { groupBy } from "../text/lists.ts";
+import { dataCheckPrefix, verdictKindOf } from "./data-check.ts";
 import type { Container, LogEntry } from "./observations.ts";
+import { stopText } from "./system.ts";
 
 export interface Digest {
   /** Takes a line that starts with the time, as `logs --timestamps` prints it. */
@@ -15,7 +17,9 @@ function isWell({ state, health }: Container): boolean {
 
 /** How many lines to ask for. The cause of a crash comes before a dump of all threads. */
 export function linesFor(container: Container): number {
-  return isWell(container) && container.restarts === 0 ? 3000 : 30_000;
+  // The data check speaks at the start, and then rarely.
+  const isChecked = container.command.some((word) => /data.check/.test(word));
+  return isWell(container) && container.restarts === 0 && !isChecked ? 3000 : 30_000;
 }
 
 function anyOf(texts: readonly string[]): RegExp {
@@ -38,12 +42,18 @@ const stackLine =
 const longestText = 400;
 const mostGroups = 2000;
 /** How many entries are kept of each level and of each signature: the latest. */
-const kept = { signature: 3, check: 12, fatal: 4, error: 10, warning: 4 };
+const kept = { signature: 3, verdict: 6, check: 12, fatal: 4, error: 10, repeated: 6, warning: 4 };
+
+/** Whether a line is an error, or a warning about one. */
+export function isFailure({ level, text }: LogEntry): boolean {
+  return level !== "warning" || /\berr(?:or)?"?[=:]|\bfail/i.test(text);
+}
 
 /** An application's log is none of our business, so `isClient` keeps only its failures to reach Milvus. */
 export function createDigest(isClient: boolean): Digest {
   const groups = new Map<string, LogEntry>();
   const lastLines: string[] = [];
+  let plainLines: readonly string[] = [];
   return {
     add(line) {
       const gap = line.indexOf(" ");
@@ -52,12 +62,23 @@ export function createDigest(isClient: boolean): Digest {
       if (!isClient && lastLines.push(body) > 4) lastLines.shift();
       const level = isClient ? "error" : levelOf(body);
       const at = level && Date.parse(line.slice(0, gap)) / 1000;
+      // What C code or the Go runtime prints before a crash has no level.
+      const before = level === "fatal" && plainLines.length > 0 ? plainLines : undefined;
+      plainLines =
+        level || levelWord.test(body.slice(0, 80)) ? [] : [...plainLines.slice(-2), body];
       if (level === undefined || !at) return;
       const text = shortened(body, isClient ? ofClients : ofServers);
       const key = text.replace(/\w*\d\w*/g, "0");
       const { count = 0, first = at } = groups.get(key) ?? {};
       groups.delete(key);
-      groups.set(key, { level, text, count: count + 1, first, last: at });
+      groups.set(key, {
+        level,
+        text,
+        count: count + 1,
+        first,
+        last: at,
+        before: before?.map((one) => shortened(one, ofServers)),
+      });
       if (groups.size > mostGroups) keepLatest(groups);
     },
     result(container) {
@@ -78,7 +99,11 @@ function levelOf(body: string): LogEntry["level"] | undefined {
   if (word === "info" || word === "debug" || harmless.test(body)) return undefined;
   // The remedy of the data check follows its refusal, on lines of their own.
   if (word === undefined)
-    return ofServers.test(body) ? "error" : body.startsWith("data check: ") ? "warning" : undefined;
+    return ofServers.test(body)
+      ? "error"
+      : body.startsWith(dataCheckPrefix)
+        ? "warning"
+        : undefined;
   if (word.startsWith("warn")) return "warning";
   return word === "error" ? "error" : "fatal";
 }
@@ -99,8 +124,13 @@ function shortened(body: string, wanted: RegExp): string {
 }
 
 function keepLatest(groups: Map<string, LogEntry>): void {
-  const kindOf = ([, { text, level }]: readonly [string, LogEntry]): string =>
-    ofServers.exec(text)?.[0] ?? (text.startsWith("data check: ") ? "check" : level);
+  const kindOf = ([, entry]: readonly [string, LogEntry]): string => {
+    const { text, level, count } = entry;
+    const known = text.includes(stopText) ? stopText : ofServers.exec(text)?.[0];
+    if (known !== undefined) return known;
+    if (text.startsWith(dataCheckPrefix)) return verdictKindOf(text) ? "verdict" : "check";
+    return count >= 10 && level !== "fatal" && isFailure(entry) ? "repeated" : level;
+  };
   for (const [kind, entries] of groupBy(groups, kindOf)) {
     const count = Object.hasOwn(kept, kind) ? kept[kind as keyof typeof kept] : kept.signature;
     for (const [key] of entries.slice(0, -count)) groups.delete(key);

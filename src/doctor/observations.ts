@@ -17,6 +17,22 @@ const LogEntry = z.object({
   count: number,
   first: number,
   last: number,
+  /** Of a crash: the lines without a level that came just before it. */
+  before: maybe(texts),
+});
+
+/** What a program said when it was asked for its health. `isSilent`: it said nothing in time. */
+const Answer = z.object({ isGood: z.boolean(), text, isSilent: flag });
+
+/** What the metrics of a Milvus say about its write-ahead log. Before 2.6, they have no channels. */
+const Channels = z.object({
+  /** Such as `2.6`. */
+  version: maybe(text),
+  queue: maybe(text),
+  /** By channel, from a coordinator. `assigned` means that a node has opened the channel's log. */
+  states: z.record(text, text),
+  /** By channel, from the node that writes it: how old its last confirmed time is, in seconds. */
+  lags: z.record(text, number),
 });
 
 const Space = z.object({ size: number, free: number });
@@ -26,6 +42,8 @@ const Mount = z.object({
   kind: z.enum(["volume", "folder", "claim", "none"]),
   source: text,
   space: maybe(Space),
+  /** A tmpfs. */
+  isInMemory: flag,
 });
 
 const Etcd = z.object({
@@ -39,6 +57,13 @@ const Etcd = z.object({
   /** How often etcd has flushed its log to the disk, and how many of these took longer than 128 ms. */
   syncs: maybe(number),
   slowSyncs: maybe(number),
+  /** These two are set for an embedded etcd. */
+  port: maybe(number),
+  answer: maybe(Answer),
+  /** The machines whose roles of Milvus are registered. */
+  sessions: maybe(z.array(z.object({ address: text, host: text }))),
+  /** The lowest ID of a collection that has a segment, and of one that has a file. Empty if there is none. */
+  oldest: maybe(z.object({ segment: text, file: text })),
 });
 
 const Container = z.object({
@@ -52,6 +77,8 @@ const Container = z.object({
   /** The folder from which Compose started it. */
   folder: maybe(text),
   image: text,
+  /** The processor that the image is built for, such as `arm64`. */
+  architecture: maybe(text),
   /** Without the entry point of the image. */
   command: texts,
   isImageCommand: flag,
@@ -68,6 +95,8 @@ const Container = z.object({
   cpuLimit: maybe(number),
   restartPolicy: maybe(text),
   hasUnlimitedLog: flag,
+  /** It was started with `--rm`. */
+  isRemovedAtStop: flag,
 
   state: z.enum(["created", "running", "paused", "restarting", "exited"]),
   health: maybe(z.enum(["starting", "healthy", "unhealthy"])),
@@ -91,8 +120,13 @@ const Container = z.object({
   log: maybe(z.array(LogEntry)),
   /** Kept only for a container that is not well. */
   lastLines: maybe(texts),
-  /** What Milvus' own `/healthz` says. */
-  answer: maybe(z.object({ isGood: z.boolean(), text })),
+  /** Of Milvus, this is what `/healthz` says. */
+  answer: maybe(Answer),
+  /** What came of asking Milvus for its collections. `login`: it wants one. */
+  request: maybe(z.object({ outcome: z.enum(["answered", "login", "failed"]), text: maybe(text) })),
+  channels: maybe(Channels),
+  /** Of an object store: the IDs of the collections that have files in it. */
+  collections: maybe(texts),
   etcd: maybe(Etcd),
 });
 
@@ -113,6 +147,7 @@ const MachineFacts = z.object({
       z.object({
         path: text,
         owner: maybe(z.object({ user: number, group: number, mode: number })),
+        hasFiles: flag,
         space: maybe(Space),
       }),
     ),
@@ -129,6 +164,8 @@ const Objects = z.object({
   ),
   /** The names of the Services that Kubernetes turns into variables of a pod. */
   services: maybe(texts),
+  /** Of the Service through which clients reach Milvus. */
+  address: maybe(text),
   /** `object` is such as `Pod/etcd-0`. */
   events: z.array(z.object({ object: text, reason: text, message: text, last: number })),
 });
@@ -177,6 +214,7 @@ export type Observations = z.infer<typeof Observations>;
 export type Container = z.infer<typeof Container>;
 export type LogEntry = z.infer<typeof LogEntry>;
 export type Etcd = z.infer<typeof Etcd>;
+export type Channels = z.infer<typeof Channels>;
 export type Space = z.infer<typeof Space>;
 export type MachineFacts = z.infer<typeof MachineFacts>;
 export type Objects = z.infer<typeof Objects>;

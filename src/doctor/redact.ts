@@ -35,7 +35,16 @@ const trivial = /^(?:|true|false|null|yes|no|on|off|\d{1,5}|HIDDEN_\w+)$/i;
 /** As a password, such a word is hidden where it is assigned. Elsewhere it is a name, and gives nothing away. */
 const commonWords = new Set([...productNames, "milvus", "root", "admin", "standalone", "data"]);
 /** Fields with a fixed set of values. */
-const fixedFields = new Set(["state", "health", "tool", "kind", "level", "target", "reason"]);
+const fixedFields = new Set([
+  "state",
+  "health",
+  "tool",
+  "kind",
+  "level",
+  "target",
+  "reason",
+  "outcome",
+]);
 
 /** `view` is that of the files. `more` are the values of Kubernetes Secrets. */
 export function redact(

@@ -3,7 +3,6 @@ import { reader } from "../../targets/compose/read/reader.ts";
 import { readStamp } from "../emit/stamp.ts";
 import { uniqueBy } from "../text/lists.ts";
 import { pathWord, shellWord } from "../text/shell.ts";
-import { isUpRisky } from "./changes.ts";
 import type { Container } from "./observations.ts";
 import type { System } from "./system.ts";
 
@@ -22,11 +21,10 @@ export function tool(system: System): string {
   ].join(" ");
 }
 
-/** A Compose command. There is none without a file, and no `up` that could lose data. */
+/** A Compose command. There is none without a file. */
 export function compose(system: System, words: string): readonly string[] {
   const { file, files, place = "" } = system;
   if (isKubernetes(system) || file === undefined || files?.builtFrom !== undefined) return [];
-  if (words.startsWith("up") && isUpRisky(system)) return [];
   const isDefault =
     files?.main.length === 1 && reader.mainFiles?.includes(files.main[0]?.name ?? "");
   const names = isDefault ? [] : file.files.map(({ source }) => ` -f ${pathWord(source.name)}`);

@@ -5,7 +5,7 @@ import { summaryText } from "../diagnostics/render/limit.ts";
 import { renderDiagnostic } from "../diagnostics/render/pretty.ts";
 import { type PrettyStyle, paint, type Tone } from "../diagnostics/render/style.ts";
 import { counted, groupBy, listed } from "../text/lists.ts";
-import type { Diagnosis } from "./diagnosis.ts";
+import type { Check, Diagnosis } from "./diagnosis.ts";
 
 const tones: Readonly<Record<Diagnosis["containers"][number]["condition"], Tone>> = {
   ready: "fix",
@@ -32,6 +32,7 @@ export function renderReport(diagnosis: Diagnosis, style: PrettyStyle): string {
   );
   const parts = [
     rows.join(""),
+    checksText(diagnosis, style),
     ...diagnostics.map((one) => renderDiagnostic(one, style)),
     gaps.length === 0 ? "" : `Not looked at:\n${gaps.join("")}`,
     `${paint(style, "strong", verdict(diagnosis))}\n`,
@@ -39,9 +40,31 @@ export function renderReport(diagnosis: Diagnosis, style: PrettyStyle): string {
   return parts.map((part) => part && `\n${part}`).join("");
 }
 
+const marks: Readonly<Record<Check["outcome"], readonly [text: string, tone: Tone]>> = {
+  passed: ["yes", "fix"],
+  failed: ["no", "error"],
+  unknown: ["unknown", "note"],
+};
+
+function checksText({ checks, address }: Diagnosis, style: PrettyStyle): string {
+  if (checks.length === 0) return "";
+  const rows = checks.map(({ outcome, text }) => {
+    const [mark, tone] = marks[outcome];
+    return `  ${paint(style, tone, mark.padEnd(8))}  ${printable(text, style.ascii)}\n`;
+  });
+  const where =
+    address === undefined ? "" : ` Clients connect to ${printable(address, style.ascii)}.`;
+  return `Does Milvus work?\n${rows.join("")}  No write was tried.${where}\n`;
+}
+
 function verdict({ status, diagnostics, notLookedAt }: Diagnosis): string {
   if (status === "failing") return summaryText(diagnostics);
-  const scope = notLookedAt.length === 0 ? "" : " in what was looked at";
+  const scope =
+    status === "starting"
+      ? " so far"
+      : notLookedAt.length === 0 && status !== "running"
+        ? ""
+        : " in what was looked at";
   const found =
     diagnostics.length === 0
       ? `No problems found${scope}.`
@@ -53,6 +76,10 @@ function verdict({ status, diagnostics, notLookedAt }: Diagnosis): string {
       return `The cluster has not been started. ${found}`;
     case "starting":
       return `The cluster is still starting. ${found}`;
+    case "stopped":
+      return `The cluster is stopped. ${found}`;
+    case "running":
+      return `Milvus runs, but the doctor could not confirm that it works. ${found}`;
     case "ready":
       return `Milvus is ready. ${found}`;
   }

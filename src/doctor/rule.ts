@@ -5,6 +5,7 @@ import { get } from "../read/node.ts";
 import { createSpanReport, type Description } from "../rules/rule.ts";
 import { type Span, spanOf } from "../text/source.ts";
 import { describe, logged, namesOf, type Sighting } from "./evidence.ts";
+import { type Effect, safeguarded } from "./safeguard.ts";
 import type { Member, System } from "./system.ts";
 
 export { message } from "../rules/rule.ts";
@@ -16,6 +17,8 @@ interface SystemDescription<M extends Messages> extends Description<M> {
   readonly symptoms: readonly string[];
   /** Set if another fault can bring this one about. The rule then runs only if no earlier rule has found an error. */
   readonly mayBeEffect?: true;
+  /** What a user does to containers who follows the help. `safeguard.ts` keeps that from losing data. */
+  readonly effect: Effect;
 }
 
 interface Finding extends Omit<Place, "at"> {
@@ -50,7 +53,7 @@ export function defineSystemRule<const M extends Messages>(
         (variant, finding) => report(variant, { ...finding, at: finding.at ?? nowhere }),
         earlier,
       );
-      return found;
+      return found.map((one) => safeguarded(one, rule.effect, system));
     },
   };
 }

@@ -26,7 +26,7 @@ interface Surroundings {
 export const proxyVariable = /^(?:https?|ftp|all|no)_proxy$/i;
 
 export function runningView(
-  seen: Observations,
+  seen: Pick<Observations, "containers" | "files">,
   file: View | undefined,
   given: Given,
 ): View | undefined {

@@ -76,13 +76,29 @@ export function systemOf(
   return { ...seen, file, running, members, neighbours: all.filter((one) => !isMember(one)) };
 }
 
-/** The data check says once what it waits for. That holds until it logs something else. */
-function logOf({ log, lastLines, state }: Container, now: number): Container["log"] {
+/** What Milvus logs when it is asked to stop. */
+export const stopText = "Get signal to exit";
+
+function logOf(container: Container, now: number): Container["log"] {
+  const { log, lastLines, state } = container;
+  const stoppedAt = stopTimeOf(container) ?? Infinity;
   return log?.flatMap((entry) => {
+    // While Milvus shuts down, its roles lose each other and their stores.
+    if (entry.first > stoppedAt) return [];
     if (!entry.text.startsWith("data check: waiting for")) return entry;
+    // The data check says once what it waits for. That holds until it logs something else.
     return state === "running" && entry.text === lastLines?.at(-1) ? { ...entry, last: now } : [];
   });
 }
+
+/** When a Milvus that has ended was asked to stop. */
+export function stopTimeOf({ log, state, startedAt = 0 }: Container): number | undefined {
+  if (state !== "exited") return undefined;
+  return log?.findLast(({ text, last }) => text.includes(stopText) && last > startedAt)?.last;
+}
+
+/** For so long after its start, a program may be too busy to answer. */
+const busySeconds = 30;
 
 function conditionOf(container: Container, role: Member["role"], now: number): Member["condition"] {
   const { state, health, answer, error, exitCode, startedAt = now } = container;
@@ -91,10 +107,12 @@ function conditionOf(container: Container, role: Member["role"], now: number): M
   if (state !== "running") return "down";
   if (isLooping(container, now) && !answer?.isGood && health !== "healthy") return "failing";
   if (role === "task" && container.pod === undefined) return "ready";
+  // The result of a health check may be minutes old, so the container's own answer comes first.
   if (answer?.isGood ?? (health === "healthy" || (health === undefined && role !== "task")))
     return "ready";
-  const isYoung = now - startedAt < startSeconds;
-  return health === "starting" || (health === undefined && isYoung) ? "starting" : "failing";
+  const age = now - startedAt;
+  if (health === "starting" || (health !== "unhealthy" && age < busySeconds)) return "starting";
+  return health === undefined && !answer?.isSilent && age < startSeconds ? "starting" : "failing";
 }
 
 /** Whether it ends again and again. Kubernetes and Docker count restarts for ever, so the last one must be recent. */
@@ -104,6 +122,31 @@ export function isLooping({ restarts, startedAt = 0, state }: Container, now: nu
 
 export function isStore({ role }: Member): boolean {
   return role === "metadata" || role === "objects" || role === "queue";
+}
+
+export function servesClients({ role, component }: Pick<Member, "role" | "component">): boolean {
+  return role === "milvus" && (component === "standalone" || component === "proxy");
+}
+
+/** Whether it is a role that assigns or writes the channels of the write-ahead log. */
+export function hasChannels({ role, component }: Pick<Member, "role" | "component">): boolean {
+  return role === "milvus" && /^(?:standalone|mixcoord|rootcoord|streamingnode)$/.test(component);
+}
+
+/** Whether it ended because of `docker stop` or `docker kill`. Milvus may crash while it shuts down. */
+export function wasStopped(member: Member): boolean {
+  const { state, exitCode = 0, role, pod, wasOutOfMemory } = member;
+  if (state !== "exited" || role === "task" || pod !== undefined || wasOutOfMemory) return false;
+  return [0, 137, 143].includes(exitCode) || stopTimeOf(member) !== undefined;
+}
+
+/** Whether the whole cluster was shut down, as by `docker compose stop`. */
+export function isShutDown({ members }: System): boolean {
+  const all = members.filter((one) => one.role === "milvus" || isStore(one));
+  const wasAsked = (one: Member): boolean =>
+    stopTimeOf(one) !== undefined ||
+    (one.exitCode !== 137 && (isStore(one) || one.exitCode === 143));
+  return all.every(wasStopped) && all.some(wasAsked);
 }
 
 export function isUnwell({ condition }: Member): boolean {

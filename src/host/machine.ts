@@ -2,7 +2,7 @@
 import { spawn } from "node:child_process";
 import * as fs from "node:fs";
 import { hostname } from "node:os";
-import { dirname } from "node:path";
+import { dirname, join } from "node:path";
 
 export interface Limits {
   readonly seconds: number;
@@ -37,6 +37,8 @@ export interface Machine {
   statusOf(
     path: string,
   ): { user: number; group: number; mode: number; size: number } | null | undefined;
+  /** Whether there is a file anywhere below the folder. Hidden files and folders do not count. */
+  hasFiles(path: string): boolean | undefined;
   realPath(path: string): string;
 }
 
@@ -59,6 +61,7 @@ export function createMachine(searched: string): Machine {
           ? { user: status.uid, group: status.gid, mode: status.mode & 0o777, size: status.size }
           : null;
       }),
+    hasFiles: (path) => attempt(() => hasFiles(path)),
     realPath: (path) => attempt(() => fs.realpathSync.native(path)) ?? path,
   };
 }
@@ -73,6 +76,13 @@ function attempt<T>(action: () => T): T | undefined {
 
 function read(path: string): string | undefined {
   return attempt(() => fs.readFileSync(path, "utf8"));
+}
+
+function hasFiles(path: string): boolean {
+  return fs
+    .readdirSync(path, { withFileTypes: true })
+    .filter(({ name }) => !name.startsWith(".") && name !== "lost+found")
+    .some((entry) => !entry.isDirectory() || hasFiles(join(path, entry.name)));
 }
 
 function spaceAt(path: string): ReturnType<Machine["spaceAt"]> {

@@ -79,7 +79,7 @@ describe("commands", () => {
       calls.filter((words) => !starts.some((start) => words.join(" ").startsWith(start))),
     ).toEqual([]);
     expect(new Set(calls.flatMap((words) => (words[1] === "exec" ? words[3] : [])))).toEqual(
-      new Set(["curl", "etcdctl"]),
+      new Set(["curl", "etcdctl", "ls"]),
     );
   });
 
@@ -134,6 +134,8 @@ describe("passwords", () => {
       ])
         expect(all).not.toContain(text);
       expect((await analyse(seen)).diagnostics.map(({ code }) => code)).toEqual([
+        "blocked-connection",
+        "missing-command",
         "unknown-failure",
         "unkept-data",
       ]);

@@ -1,4 +1,5 @@
 /** Faults that the live tests cannot cause, put into the observations of a healthy cluster. */
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { signatures } from "../../src/catalog/signatures.ts";
 import { allCodes } from "../../src/codes.ts";
@@ -12,7 +13,7 @@ const gibibyte = 2 ** 30;
 
 /** Changes saved observations, an hour after they were taken. */
 async function findings(change, name = "ready.hand-written") {
-  const seen = JSON.parse(savedText(name));
+  const seen = JSON.parse(savedText(`0.4/${name}`));
   seen.at += 3600;
   const named = (service) => seen.containers.find((one) => one.service === service);
   change({
@@ -49,7 +50,7 @@ const around = { "unreachable-store": " minio:9000", "missing-objects": " files/
 test.each(inLogs)(
   "$text: $code while it fails, and no error after a recovery",
   async ({ code, text, from }) => {
-    const line = `[ERROR] ${text}${around[code] ?? ""}`;
+    const line = `${code === "refused-start" ? "" : "[ERROR] "}${text}${around[code] ?? ""}`;
     const digest = createDigest(false);
     digest.add(`2026-03-01T12:00:00Z ${line}`);
     expect(digest.result({}).log).toHaveLength(1);
@@ -206,7 +207,7 @@ test("when etcd runs out of memory, what Milvus logs about it is no finding", as
 });
 
 test("no remedy runs `up` while that would leave data behind", async () => {
-  const seen = JSON.parse(savedText("drifted-data"));
+  const seen = JSON.parse(savedText("0.4/drifted-data"));
   crash(seen.containers[1], seen.at, 0);
   const [stopped, drifted] = (await analyse(seen)).diagnostics;
   expect([stopped.commands, drifted.code]).toEqual([
@@ -218,11 +219,12 @@ test("no remedy runs `up` while that would leave data behind", async () => {
 test("each rule has a test, a code of its own and an explanation", async () => {
   const tested = [
     ...savedNames,
+    readFileSync(new URL("health.test.ts", import.meta.url), "utf8"),
     ...inLogs.map(({ code }) => code),
     ...cases.map(([one]) => one ?? ""),
   ];
   const codes = systemRules.map(({ code }) => code);
-  expect(codes.filter((code) => !tested.some((one) => one.split(/[ .]/).includes(code)))).toEqual(
+  expect(codes.filter((code) => !tested.some((one) => one.split(/[ ./"]/).includes(code)))).toEqual(
     [],
   );
   expect(allCodes().filter(({ code }) => codes.includes(code))).toEqual([]);

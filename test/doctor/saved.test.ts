@@ -10,14 +10,23 @@ import { savedNames, savedText } from "./support.ts";
 const from = (name, ...more) =>
   milvusc(["doctor", "--from", "seen.json", ...more], { files: { "seen.json": savedText(name) } });
 
+/** In these, `check` names the line that is wrong. */
+const ofCheck = {
+  "0.4/rejected-setting": "unsupported-queue",
+  "0.4/unknown-failure": "invalid-command",
+};
+
 test.each(savedNames)("%s is the first finding, and the only error", async (name) => {
   const { status, diagnostics } = await doctor(savedText(name));
-  const [expected] = name.split(".");
+  const [named] = name.replace("0.4/", "").split(".");
   const errors = diagnostics.filter(({ severity }) => severity === "error").map(({ code }) => code);
-  if (expected === "ready" || expected === "absent")
+  // Release 0.4 did not collect the evidence for "ready".
+  const expected = named === "ready" && name.startsWith("0.4/") ? "running" : named;
+  const codes = [ofCheck[name] ?? [], expected].flat();
+  if (["ready", "running", "stopped", "absent"].includes(expected))
     expect([status, errors]).toEqual([expected, []]);
-  else expect(diagnostics[0]?.code).toBe(expected);
-  expect(errors.filter((code) => code !== expected)).toEqual([]);
+  else expect(diagnostics[0]?.code).toBe(codes[0]);
+  expect(errors.filter((code) => !codes.includes(code))).toEqual([]);
   expect(savedText(name)).not.toMatch(/test-password|shop-user|"\/(?:tmp|home|root)\/milvusc/);
 });
 
@@ -44,7 +53,7 @@ test("each signature that the manual calls seen is in saved observations", () =>
 });
 
 test("JSON has the evidence, the line and the commands", async () => {
-  const { exit, output } = await from("etcd-quota-exceeded", "--format", "json");
+  const { exit, output } = await from("0.4/etcd-quota-exceeded", "--format", "json");
   const { version, status, diagnostics } = JSON.parse(output);
   expect([exit, version, status]).toEqual([1, 1, "failing"]);
   expect(diagnostics[0]).toMatchObject({
@@ -56,7 +65,7 @@ test("JSON has the evidence, the line and the commands", async () => {
 });
 
 test("JSON has the cause first, also if a warning is on an earlier line", async () => {
-  const { diagnostics } = JSON.parse((await from("full-disk", "--format", "json")).output);
+  const { diagnostics } = JSON.parse((await from("0.4/full-disk", "--format", "json")).output);
   expect(diagnostics.map(({ code }) => code)).toEqual(["full-disk", "unkept-data"]);
 });
 
@@ -77,7 +86,7 @@ test.each([
 });
 
 test("--save replaces only observations", async () => {
-  const files = { "seen.json": savedText("absent"), "compose.yaml": "services: {}\n" };
+  const files = { "seen.json": savedText("0.4/absent"), "compose.yaml": "services: {}\n" };
   const refused = await milvusc(["doctor", "--from", "seen.json", "--save", "compose.yaml"], {
     files,
   });
@@ -93,7 +102,7 @@ test("no field that a saved file lacks makes a rule throw", async () => {
     "etcd-quota-exceeded",
     "evicted-pod.kubernetes",
   ]) {
-    const seen = JSON.parse(savedText(name));
+    const seen = JSON.parse(savedText(`0.4/${name}`));
     const changes = [
       { files: undefined },
       { containers: [] },

@@ -8,10 +8,13 @@ import { createMemoryHost } from "../support/memory-host.ts";
 
 const folder = join(import.meta.dirname, "../../fixtures/observations");
 
-/** A name starts with the first finding, or with the status if nothing is wrong. */
-export const savedNames = readdirSync(folder)
-  .map((name) => name.replace(/\.json$/, ""))
-  .sort();
+/** A name starts with the first finding, or with the status if nothing is wrong. Release 0.4 saved those in `0.4/`. */
+export const savedNames = ["0.4/", ""].flatMap((prefix) =>
+  readdirSync(join(folder, prefix))
+    .filter((name) => name.endsWith(".json"))
+    .map((name) => prefix + name.replace(/\.json$/, ""))
+    .sort(),
+);
 
 export function savedText(name: string): string {
   return readFileSync(join(folder, `${name}.json`), "utf8");
@@ -58,6 +61,7 @@ export async function observeWith(answer, words = [], options = {}) {
     listeners: () => undefined,
     spaceAt: () => undefined,
     statusOf: () => null,
+    hasFiles: () => undefined,
     realPath: (path) => path,
     async run(program, given, { onLine }) {
       calls.push([program, ...given]);
@@ -73,6 +77,11 @@ export async function observeWith(answer, words = [], options = {}) {
   return { seen, calls };
 }
 
+/** What curl prints. */
+export function reply(status: number, body = ""): string {
+  return `HTTP/1.1 ${status} X\r\nDate: Sun, 01 Mar 2026 12:00:00 GMT\r\n\r\n${body}`;
+}
+
 /** The answers of a Docker with these containers. `logs` has lines by service. */
 export function docker(containers, logs = {}) {
   return ([program, verb, ...rest]) => {
@@ -81,8 +90,12 @@ export function docker(containers, logs = {}) {
     if (verb === "ps") return containers.map(({ Id }) => Id).join("\n");
     if (verb === "container") return containers;
     if (verb === "image") return [{ Id: "sha256:1", Config: {} }];
-    if (verb === "exec" && rest.at(-1).endsWith("/healthz")) return "OK\n200";
+    if (verb === "exec" && rest.includes("curl"))
+      return reply(200, rest.at(-1).endsWith("/collections") ? '{"status":{}}' : "OK");
+    if (verb === "exec") return "";
     const service = containers.find(({ Id }) => Id === rest.at(-1))?.Name.split("-")[1];
-    return (logs[service] ?? []).map((line) => `2026-03-01T11:59:50.000000000Z ${line}`).join("\n");
+    return (logs[service] ?? [])
+      .map((line, index) => `2026-03-01T11:59:50.${100 + index}000000Z ${line}`)
+      .join("\n");
   };
 }

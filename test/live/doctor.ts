@@ -1,9 +1,11 @@
 /** Runs `milvusc doctor` on a live cluster. With `UPDATE=1`, what it saw becomes an offline test in fixtures/observations/. */
-import { writeFileSync } from "node:fs";
+import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
 import type { Cluster } from "./cluster.ts";
 import { milvusVersion } from "./smoke.ts";
+
+const observations = join(import.meta.dirname, "../../fixtures/observations");
 
 export const password = "test-password-1";
 export const otherPassword = "test-password-2";
@@ -49,7 +51,9 @@ export async function expectFirst(
 }
 
 async function keep(cluster: Cluster, name: string): Promise<void> {
-  if (process.env.UPDATE !== "1") return;
+  // A fault that release 0.4 saved needs no second file.
+  const isKnown = existsSync(join(observations, `0.4/${name}.json`));
+  if (process.env.UPDATE !== "1" || isKnown) return;
   const folder = (await cluster.shell("pwd")).trim();
   const seen = JSON.parse((await cluster.shell("cat seen.json")).replaceAll(folder, "/srv/shop"));
   for (const one of [...(seen.containers ?? []), ...(seen.outsiders ?? [])])
@@ -65,7 +69,7 @@ async function keep(cluster: Cluster, name: string): Promise<void> {
     /\{"name":"[^"]*","service"|"(?:files|machine|objects)":/g,
     "\n$&",
   );
-  writeFileSync(join(import.meta.dirname, `../../fixtures/observations/${name}.json`), `${text}\n`);
+  writeFileSync(join(observations, `${name}.json`), `${text}\n`);
 }
 
 /** A Compose file as people write it. */

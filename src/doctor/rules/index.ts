@@ -1,4 +1,5 @@
 /** The doctor's rules, causes before their effects. Findings are printed in this order, errors first. */
+
 import type { SystemRule } from "../rule.ts";
 import { clashingService } from "./connections/clashing-service.ts";
 import { inheritedProxy } from "./connections/inherited-proxy.ts";
@@ -10,6 +11,7 @@ import { unkeptData } from "./drift/unkept-data.ts";
 import { earlyEtcdRequest } from "./etcd/early-etcd-request.ts";
 import { etcdQuotaExceeded } from "./etcd/etcd-quota-exceeded.ts";
 import { leaderlessEtcd } from "./etcd/leaderless-etcd.ts";
+import { sharedMetadata } from "./etcd/shared-metadata.ts";
 import { slowEtcdDisk } from "./etcd/slow-etcd-disk.ts";
 import { stalledEtcd } from "./etcd/stalled-etcd.ts";
 import { absentSecret } from "./kubernetes/absent-secret.ts";
@@ -44,13 +46,18 @@ import { repeatedError } from "./state/repeated-error.ts";
 import { stoppedContainer } from "./state/stopped-container.ts";
 import { unexplainedRestart } from "./state/unexplained-restart.ts";
 import { unknownFailure } from "./state/unknown-failure.ts";
+import { unresponsiveContainer } from "./state/unresponsive-container.ts";
+import { unservedRequest } from "./state/unserved-request.ts";
 import { damagedStore } from "./stores/damaged-store.ts";
+import { disagreeingStores } from "./stores/disagreeing-stores.ts";
 import { fullQueue } from "./stores/full-queue.ts";
 import { lockedData } from "./stores/locked-data.ts";
+import { missingData } from "./stores/missing-data.ts";
 import { missingObjects } from "./stores/missing-objects.ts";
 import { refusedConditionalWrites } from "./stores/refused-conditional-writes.ts";
 import { refusedStoreLogin } from "./stores/refused-store-login.ts";
 import { skewedClock } from "./stores/skewed-clock.ts";
+import { uncheckedData } from "./stores/unchecked-data.ts";
 import { unwritableLog } from "./stores/unwritable-log.ts";
 
 export const systemRules: readonly SystemRule[] = [
@@ -86,23 +93,29 @@ export const systemRules: readonly SystemRule[] = [
   refusedPod,
   refusedContainer,
   refusedStart,
+  missingData,
+  disagreeingStores,
+  sharedMetadata,
   stoppedContainer,
-  brokenHealthCheck,
+  unresponsiveContainer,
   leaderlessEtcd,
   wrongStoreAddress,
   stalledEtcd,
+  brokenHealthCheck,
   unreachableStore,
   refusedConditionalWrites,
   missingObjects,
   unwritableLog,
   slowEtcdDisk,
   unknownFailure,
+  unservedRequest,
   unexplainedRestart,
   repeatedError,
   misdirectedClient,
   driftedData,
   unappliedChange,
   unkeptData,
+  uncheckedData,
   stuckRollout,
   growingLog,
   smallMachine,

@@ -49,19 +49,22 @@ export const kubernetesCommands = {
 
 /** What `exec` runs in the cluster's containers. */
 export const insideCommands = {
-  fetch: [
-    "curl",
-    "--silent",
-    "--max-time",
-    "2",
-    "--noproxy",
-    "*",
-    "--write-out",
-    "\\n%{http_code}",
-    "URL…",
-  ],
+  fetch: ["curl", "--silent", "--include", "--max-time", "5", "--noproxy", "*", "URL"],
   space: ["df", "-Pk", "PATH…"],
+  list: ["ls", "-A", "--", "PATH", "PATH"],
+  etcdPort: ["grep", "^listen-client-urls", "--", "PATH"],
   alarms: ["etcdctl", "--command-timeout=2s", "alarm", "list"],
+  values: ["etcdctl", "--command-timeout=2s", "get", "--prefix", "--print-value-only", "--", "KEY"],
+  firstKey: [
+    "etcdctl",
+    "--command-timeout=2s",
+    "get",
+    "--prefix",
+    "--keys-only",
+    "--limit=1",
+    "--",
+    "KEY",
+  ],
 } as const;
 
 export type Values = readonly (string | number | readonly string[])[];

@@ -1,8 +1,9 @@
 /** Collects observations of one deployment on Docker or Podman. */
 import { milvusAddressesOf, milvusAddressIn, namesOf } from "../../doctor/clients.ts";
+import { givenOf } from "../../doctor/files.ts";
 import { createDigest, linesFor } from "../../doctor/logs.ts";
 import type { Container, Files, MachineFacts, Observations } from "../../doctor/observations.ts";
-import { absolutePath } from "../../doctor/running.ts";
+import { absolutePath, runningView } from "../../doctor/running.ts";
 import { identityOf } from "../../doctor/system.ts";
 import { textAt } from "../../read/node.ts";
 import { currentText } from "../../read/value.ts";
@@ -10,7 +11,7 @@ import type { View } from "../../read/view.ts";
 import { compareText } from "../../text/lists.ts";
 import { engineCommands } from "./commands.ts";
 import { holdsData, lookInside } from "./inside.ts";
-import { type Config, containerOf, type Inspected } from "./inspect.ts";
+import { containerOf, type Inspected } from "./inspect.ts";
 import { parsed, type Session } from "./session.ts";
 import type { Picked, Survey } from "./survey.ts";
 
@@ -25,7 +26,13 @@ export async function observeEngine(
 ): Promise<Observations> {
   const { session, all, localRoot } = survey;
   const images = await imagesOf(own, session);
-  const raws = new Map(own.map((raw) => [containerOf(raw, images.get(plainId(raw.Image))), raw]));
+  const raws = new Map<Container, Inspected>(
+    own.map((raw) => {
+      const image = images.get(plainId(raw.Image));
+      const container = containerOf(raw, image && (image.Config ?? {}));
+      return [{ ...container, architecture: image?.Architecture }, raw];
+    }),
+  );
   const containers = [...raws.keys()].sort((one, other) => compareText(one.name, other.name));
   const idOf = (container: Container): string => raws.get(container)?.Id ?? "";
   const isMember = (one: Container): boolean =>
@@ -52,12 +59,13 @@ export async function observeEngine(
   const hasStarted = ({ startedAt }: Container): boolean => startedAt !== undefined;
   const [composeVersion] = await Promise.all([
     view && all && composeVersionOf(session),
-    ...members.filter(hasStarted).map(readLog),
     lookInside(
       members,
+      runningView({ containers, files }, view, givenOf(files, place)),
       (one, words) => session.run(engineCommands.exec, [idOf(one), words]),
       session,
     ),
+    ...members.filter(hasStarted).map(readLog),
     members.some(({ restarts }) => restarts > 0) && readEnds(members, idOf, session),
     ...members
       .filter(
@@ -87,15 +95,16 @@ function plainId(id: string | undefined): string {
   return (id ?? "").replace("sha256:", "");
 }
 
+type Image = Pick<Inspected, "Id" | "Config"> & { readonly Architecture?: string };
+
 async function imagesOf(
   own: readonly Inspected[],
   session: Session,
-): Promise<ReadonlyMap<string, Config>> {
+): Promise<ReadonlyMap<string, Image>> {
   const ids = [...new Set(own.map(({ Image }) => plainId(Image)))];
-  type Image = Pick<Inspected, "Id" | "Config">;
   const images =
     ids.length === 0 ? [] : await session.json<Image[]>("the images", engineCommands.images, [ids]);
-  return new Map(images?.map(({ Id, Config = {} }) => [plainId(Id), Config]));
+  return new Map(images?.map((one) => [plainId(one.Id), one]));
 }
 
 async function composeVersionOf(session: Session): Promise<string | undefined> {
@@ -244,6 +253,10 @@ function factsOf(
   }
   const ports = publishedBy(view, members);
   const mounts = view?.workloads.flatMap((one) => one.mounts) ?? [];
+  const mounted = members
+    .flatMap((one) => one.mounts)
+    .filter((one) => one.kind === "folder" && holdsData(one))
+    .map(({ source }) => source);
   const paths = mounts
     .filter(({ kind, path, isReadOnly }) => kind === "folder" && !isReadOnly && holdsData({ path }))
     .map(({ source }) => absolutePath(currentText(source), files?.folder ?? ""));
@@ -253,14 +266,19 @@ function factsOf(
     pageSize: machine.pageSize(),
     space: machine.spaceAt(localRoot),
     listeners: machine.listeners()?.filter(({ port }) => ports.has(port)),
-    folders: [...new Set(paths)].flatMap((path) => {
+    folders: [...new Set([...paths, ...mounted])].flatMap((path) => {
       const status = path.startsWith("/") ? machine.statusOf(path) : undefined;
       if (status === undefined) gaps.push({ what: `the folder ${path}`, why: "it cannot be read" });
       if (status === undefined) return [];
       const owner = status
         ? { user: status.user, group: status.group, mode: status.mode }
         : undefined;
-      return { path, owner, space: machine.spaceAt(path) };
+      return {
+        path,
+        owner,
+        hasFiles: owner && machine.hasFiles(path),
+        space: machine.spaceAt(path),
+      };
     }),
   };
 }

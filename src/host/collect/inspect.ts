@@ -37,6 +37,7 @@ export interface Inspected {
     }>;
   };
   readonly HostConfig?: {
+    readonly AutoRemove?: boolean;
     readonly Memory?: number;
     readonly NanoCpus?: number;
     readonly NetworkMode?: string;
@@ -150,6 +151,7 @@ export function containerOf(raw: Inspected, image?: Config): Container {
     hasUnlimitedLog:
       /^(?:json|k8s)-file$/.test(log?.Type ?? "") &&
       !/^[1-9]/.test(log?.Config?.["max-size"] ?? log?.Size ?? ""),
+    isRemovedAtStop: host.AutoRemove || undefined,
     state,
     health,
     healthOutput: health && check?.ExitCode ? lastLineOf(check.Output ?? "") : undefined,
@@ -180,11 +182,13 @@ function mountsOf({ Mounts, HostConfig }: Inspected): Container["mounts"] {
     path,
     kind: "none" as const,
     source: "",
+    isInMemory: true,
   }));
   const others = (Mounts ?? []).map(
     ({ Type, Name = "", Source = "", Destination = "" }): Container["mounts"][number] => {
       const path = Destination.replace(/(?<=.)\/$/, "");
       if (Type === "bind") return { path, kind: "folder", source: hostPath(Source) };
+      if (Type === "tmpfs") return { path, kind: "none", source: "", isInMemory: true };
       const isNamed = Type === "volume" && !/^[\da-f]{64}$/.test(Name);
       return isNamed ? { path, kind: "volume", source: Name } : { path, kind: "none", source: "" };
     },

@@ -1,7 +1,8 @@
 /** Collects observations of one namespace. It goes by pods, so the installer makes no difference. */
 import { createDigest, linesFor } from "../../doctor/logs.ts";
 import type { Container, Files, Objects, Observations } from "../../doctor/observations.ts";
-import { identityOf, nameOf } from "../../doctor/system.ts";
+import { identityOf, nameOf, servesClients } from "../../doctor/system.ts";
+import type { View } from "../../read/view.ts";
 import { kubernetesCommands } from "./commands.ts";
 import { lookInside } from "./inside.ts";
 import { containersOf, type Metadata, type Pod, type PodSpec } from "./pods.ts";
@@ -26,6 +27,8 @@ interface Item {
     replicas?: number;
     storageClassName?: string;
     clusterIP?: string;
+    selector?: Readonly<Record<string, unknown>>;
+    ports?: readonly { port?: number; targetPort?: number | string }[];
     template?: { spec?: PodSpec };
   };
   readonly status?: { readonly readyReplicas?: number; readonly phase?: string };
@@ -47,12 +50,13 @@ export interface Request {
   /** The Helm release, the operator's resource or the cluster. Without it, every Milvus of the namespace counts. */
   readonly release: string | undefined;
   readonly files: Files | undefined;
+  readonly view: View | undefined;
 }
 
 /** `secrets` are the values that must be removed from the observations. */
 export async function observeKubernetes(
   session: Session,
-  { platform, namespace, release, files }: Request,
+  { platform, namespace, release, files, view }: Request,
 ): Promise<{ seen: Observations; secrets: readonly string[] }> {
   const list = async <T>(kind: string): Promise<readonly T[] | undefined> =>
     (await session.json<{ items?: T[] }>(kind, kubernetesCommands.get, [kind]))?.items;
@@ -100,6 +104,7 @@ export async function observeKubernetes(
     services: services
       ?.filter(({ spec }) => spec?.clusterIP !== "None")
       .map(({ metadata }) => metadata.name),
+    address: addressOf(services ?? [], pods, namespace),
     events: [],
   };
   objects.events = eventsOf(warnings?.items ?? [], [
@@ -134,13 +139,14 @@ export async function observeKubernetes(
     .sort((one, other) => Number(one.health === "healthy") - Number(other.health === "healthy"));
   const [secrets] = await Promise.all([
     secretsOf(pods, session),
-    ...logged.map(readLog),
     lookInside(
       containers,
+      view,
       ({ name, pod }, words) =>
         session.run(kubernetesCommands.exec, [name, pod?.container ?? "", words]),
       session,
     ),
+    ...logged.map(readLog),
   ]);
   const seen = {
     observationsVersion: 1,
@@ -152,6 +158,25 @@ export async function observeKubernetes(
     objects,
   } as const;
   return { seen: { ...seen, notLookedAt: session.gaps }, secrets };
+}
+
+function addressOf(
+  services: readonly Item[],
+  pods: readonly Pod[],
+  namespace: string,
+): string | undefined {
+  const fronts = pods.filter((pod) => containersOf(pod, 0).map(identityOf).some(servesClients));
+  const addresses = services.flatMap(
+    ({ metadata, spec: { selector = {}, ports = [], clusterIP } = {} }) => {
+      const wanted = Object.entries(selector);
+      const isOurs =
+        wanted.length > 0 &&
+        fronts.some((pod) => wanted.every(([key, value]) => pod.metadata.labels?.[key] === value));
+      const port = ports.find((one) => one.port === 19_530 || one.targetPort === 19_530)?.port;
+      return isOurs && port ? { text: `${metadata.name}.${namespace}:${port}`, clusterIP } : [];
+    },
+  );
+  return (addresses.find(({ clusterIP }) => clusterIP !== "None") ?? addresses[0])?.text;
 }
 
 function instanceOf({ metadata: { labels = {} } }: Pod): string | undefined {

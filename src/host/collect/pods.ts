@@ -56,6 +56,7 @@ export interface PodSpec {
   readonly securityContext?: Spec["securityContext"];
   readonly volumes?: readonly {
     readonly name: string;
+    readonly hostPath?: { readonly path: string };
     readonly persistentVolumeClaim?: { readonly claimName: string };
   }[];
 }
@@ -135,10 +136,11 @@ function containerOf(
     command: [...(own.command ?? []), ...(own.args ?? [])],
     user: user === undefined ? undefined : String(user),
     variables: Object.fromEntries((own.env ?? []).map(({ name, value = "" }) => [name, value])),
-    mounts: (own.volumeMounts ?? []).flatMap(({ name, mountPath: path }) => {
-      const source = spec?.volumes?.find((one) => one.name === name)?.persistentVolumeClaim
-        ?.claimName;
-      return source === undefined ? [] : { path, kind: "claim" as const, source };
+    mounts: (own.volumeMounts ?? []).flatMap(({ name, mountPath: path }): Container["mounts"] => {
+      const { persistentVolumeClaim: claim, hostPath } =
+        spec?.volumes?.find((one) => one.name === name) ?? {};
+      if (claim) return [{ path, kind: "claim", source: claim.claimName }];
+      return hostPath ? [{ path, kind: "folder", source: hostPath.path }] : [];
     }),
     ports: [],
     networks: [{ name: "pods", aliases: [], address: status.podIP }],

@@ -5,8 +5,8 @@ import { filled, type Values } from "./commands.ts";
 
 /** After `allSeconds`, the report has what was seen so far. */
 export const limits = {
-  commandSeconds: 8,
-  allSeconds: 24,
+  commandSeconds: 10,
+  allSeconds: 30,
   bytes: 64 * 2 ** 20,
   atOnce: 6,
 } as const;

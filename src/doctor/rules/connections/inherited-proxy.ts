@@ -8,6 +8,7 @@ import { isStore, type Member, milvusOf, nameOf } from "../../system.ts";
 export const inheritedProxy = defineSystemRule({
   code: "inherited-proxy",
   severity: "error",
+  effect: "replaces",
   summary: "Milvus sends calls to its stores and to itself through an HTTP proxy",
   symptoms: ["`proxyconnect tcp` or `context deadline exceeded`, while the stores are healthy"],
   why:

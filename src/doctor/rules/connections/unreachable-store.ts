@@ -59,6 +59,7 @@ function kindIn({ entry: { text } }: Sighting): Store["kind"] | undefined {
 export const unreachableStore = defineSystemRule({
   code: "unreachable-store",
   severity: "error",
+  effect: "replaces",
   mayBeEffect: true,
   summary: "Milvus cannot reach a store",
   symptoms: [

@@ -5,6 +5,7 @@ import { defineSystemRule, findingOf, message } from "../../rule.ts";
 export const wrongStoreAddress = defineSystemRule({
   code: "wrong-store-address",
   severity: "error",
+  effect: "replaces",
   mayBeEffect: true,
   summary: "Milvus dials its store with the wrong port, protocol, certificate or bucket name",
   symptoms: [],

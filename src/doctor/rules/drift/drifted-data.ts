@@ -5,6 +5,7 @@ import { lineFor, textOf } from "./queries.ts";
 export const driftedData = defineSystemRule({
   code: "drifted-data",
   severity: "error",
+  effect: "none",
   summary: "applying the files would leave the running cluster's data behind",
   symptoms: ["the collections are gone after `docker compose up`"],
   why:

@@ -14,6 +14,7 @@ const effects: Readonly<Record<string, string>> = {
 export const unappliedChange = defineSystemRule({
   code: "unapplied-change",
   severity: "warning",
+  effect: "replaces",
   summary: "the containers are not what the files say",
   symptoms: ["a change of the file has no effect, also after `docker compose restart`"],
   why: "The files changed after the last `up`, or somebody changed a container by hand.",

@@ -1,17 +1,20 @@
 import { contentsOf } from "../../../changes/stores.ts";
 import { listed } from "../../../text/lists.ts";
 import { defineSystemRule, message } from "../../rule.ts";
+import { rescueOf } from "../../safeguard.ts";
 
 export const unkeptData = defineSystemRule({
   code: "unkept-data",
   severity: "warning",
+  effect: "none",
   summary: "a running store keeps its data in its container",
   symptoms: ["the collections are gone after `docker compose down` or an upgrade"],
   why: "The data is deleted when the container is removed or recreated.",
   help: "Copy the data out with `docker cp` while the cluster is stopped, and mount the copy at the same path.",
   source: "docs.docker.com/engine/storage",
   messages: { unkept: message`no volume holds the ${"contents"}` },
-  check({ running, file }, report, earlier) {
+  check(system, report, earlier) {
+    const { running, file } = system;
     const stores = (running?.stores ?? []).filter(
       ({ disks, unread }) => unread.length === 0 && disks.some(({ kind }) => kind === "none"),
     );
@@ -22,6 +25,7 @@ export const unkeptData = defineSystemRule({
       seen: disks.map(
         ({ workload, path }) => `${workload} writes to ${path}, where nothing lasting is mounted`,
       ),
+      ...rescueOf(system),
       params: { contents: listed(stores.map(contentsOf)) },
     });
   },

@@ -4,6 +4,7 @@ import { defineLogRule, message } from "../../rule.ts";
 export const earlyEtcdRequest = defineLogRule({
   code: "early-etcd-request",
   severity: "error",
+  effect: "starts",
   look: loggedByUnready,
   summary: "Milvus asked its embedded etcd before etcd had elected itself",
   symptoms: ["a single container ends at each start after a reboot or an upgrade"],

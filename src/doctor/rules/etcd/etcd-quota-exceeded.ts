@@ -15,7 +15,11 @@ function freeingCommands(system: System, servers: readonly Member[]): readonly s
   const revision = Math.max(...servers.map(({ etcd }) => etcd?.revision ?? 0)) || "REVISION";
   if (first.role === "milvus") {
     const post = (path: string, body: string): string =>
-      exec(system, first, `curl -sS localhost:2379/v3/${path} -d ${shellWord(body)}`);
+      exec(
+        system,
+        first,
+        `curl -sS localhost:${first.etcd?.port ?? 2379}/v3/${path} -d ${shellWord(body)}`,
+      );
     return [
       post("kv/compaction", `{"revision":${revision},"physical":true}`),
       post("maintenance/defragment", "{}"),
@@ -44,6 +48,7 @@ function sizeText({ size, quota }: Etcd = {}): readonly string[] {
 export const etcdQuotaExceeded = defineSystemRule({
   code: "etcd-quota-exceeded",
   severity: "error",
+  effect: "replaces",
   summary: "etcd has reached its quota and refuses writes",
   symptoms: [
     "`etcdserver: mvcc: database space exceeded`, while all containers run",

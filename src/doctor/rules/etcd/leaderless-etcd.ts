@@ -6,6 +6,7 @@ import { serversOf } from "./queries.ts";
 export const leaderlessEtcd = defineSystemRule({
   code: "leaderless-etcd",
   severity: "error",
+  effect: "replaces",
   mayBeEffect: true,
   summary: "the members of etcd have no leader",
   symptoms: ["`etcdserver: no leader`"],

@@ -5,6 +5,7 @@ import { fasterDisk, serversOf, syncText } from "./queries.ts";
 export const slowEtcdDisk = defineSystemRule({
   code: "slow-etcd-disk",
   severity: "warning",
+  effect: "replaces",
   mayBeEffect: true,
   summary: "etcd's disk is too slow",
   symptoms: ["`apply request took too long` in etcd's log"],

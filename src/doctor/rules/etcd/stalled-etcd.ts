@@ -14,6 +14,7 @@ import { fasterDisk, serversOf, syncText } from "./queries.ts";
 export const stalledEtcd = defineSystemRule({
   code: "stalled-etcd",
   severity: "error",
+  effect: "replaces",
   mayBeEffect: true,
   summary: "etcd did not answer in time, so Milvus lost its session and ended",
   symptoms: [

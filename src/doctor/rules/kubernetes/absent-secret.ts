@@ -6,6 +6,7 @@ import { eventOf } from "./queries.ts";
 export const absentSecret = defineSystemRule({
   code: "absent-secret",
   severity: "error",
+  effect: "replaces",
   summary: "a Secret, a ConfigMap or one of their keys does not exist",
   symptoms: ["`CreateContainerConfigError`", '`secret "NAME" not found`', "`couldn't find key`"],
   why: "Kubernetes does not start a container before all that it refers to exists in its namespace.",

@@ -7,6 +7,7 @@ import { eventOf } from "./queries.ts";
 export const evictedPod = defineSystemRule({
   code: "evicted-pod",
   severity: "error",
+  effect: "replaces",
   summary: "a node has evicted a pod",
   symptoms: [
     "`Evicted`",

@@ -7,6 +7,7 @@ import { eventOf, patienceSeconds } from "./queries.ts";
 export const pendingClaim = defineSystemRule({
   code: "pending-claim",
   severity: "error",
+  effect: "replaces",
   summary: "a claim gets no volume",
   symptoms: ["a pod stays `Pending`", "`pod has unbound immediate PersistentVolumeClaims`"],
   why:

@@ -7,6 +7,7 @@ import { eventOf, patienceSeconds } from "./queries.ts";
 export const refusedPod = defineSystemRule({
   code: "refused-pod",
   severity: "error",
+  effect: "replaces",
   summary: "Kubernetes does not create a pod, or cannot prepare its volumes or its network",
   symptoms: [
     "`FailedCreate`",

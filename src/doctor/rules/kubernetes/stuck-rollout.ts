@@ -5,6 +5,7 @@ import { defineSystemRule, lineOf, message } from "../../rule.ts";
 export const stuckRollout = defineSystemRule({
   code: "stuck-rollout",
   severity: "warning",
+  effect: "replaces",
   summary: "both of the operator's Deployments for a role keep replicas",
   symptoms: ["the Milvus resource is never `Updated`", "`last deploy not scale to 0`"],
   why:

@@ -5,6 +5,7 @@ import { withReason } from "./queries.ts";
 export const unpullableImage = defineSystemRule({
   code: "unpullable-image",
   severity: "error",
+  effect: "replaces",
   summary: "a node cannot pull an image",
   symptoms: ["`ImagePullBackOff`", "`ErrImagePull`"],
   why: "The tag does not exist, the registry wants a login, or the node cannot reach the registry.",

@@ -6,6 +6,7 @@ import { eventOf, withReason } from "./queries.ts";
 export const unschedulablePod = defineSystemRule({
   code: "unschedulable-pod",
   severity: "error",
+  effect: "replaces",
   summary: "a pod fits no node",
   symptoms: [
     "a pod stays `Pending`",

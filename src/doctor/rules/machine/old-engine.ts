@@ -12,6 +12,7 @@ function isBefore(version: string | undefined, least: string): boolean {
 export const oldEngine = defineSystemRule({
   code: "old-engine",
   severity: "error",
+  effect: "replaces",
   summary: "Docker or Compose is too old, or Compose is missing",
   symptoms: [
     "`docker: 'compose' is not a docker command`",

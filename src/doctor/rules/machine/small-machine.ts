@@ -8,6 +8,7 @@ const leastMemory = 4 * 2 ** 30;
 export const smallMachine = defineSystemRule({
   code: "small-machine",
   severity: "warning",
+  effect: "replaces",
   summary: "the engine has less memory than the cluster needs",
   symptoms: ["exit code 137, although the container is below its limit"],
   why: "Milvus plans with its limit, and the kernel ends it when the machine's memory runs out first.",

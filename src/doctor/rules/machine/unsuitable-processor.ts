@@ -1,13 +1,15 @@
+import { get } from "../../../read/node.ts";
 import { listed } from "../../../text/lists.ts";
 import { describe, loggedByUnready, namesOf, stateOf } from "../../evidence.ts";
 import { defineSystemRule, lineOf, message } from "../../rule.ts";
-import { isServing, isUnwell } from "../../system.ts";
+import { isServing, isUnwell, type Member, nameOf } from "../../system.ts";
 import { imageLine } from "./queries.ts";
 
 export const unsuitableProcessor = defineSystemRule({
   code: "unsuitable-processor",
   severity: "error",
-  summary: "the processor lacks instructions that an image needs",
+  effect: "replaces",
+  summary: "an image is built for another processor, or needs instructions that this one lacks",
   symptoms: ["exit code 132, often with an empty log"],
   why: "Milvus needs SSE4.2 or AVX, and some of its builds need AVX2. A virtual machine may hide them.",
   help:
@@ -16,6 +18,7 @@ export const unsuitableProcessor = defineSystemRule({
   source: "milvus-io/milvus#27552, milvus-io/milvus#29217",
   messages: {
     ended: message`${"who"} cannot run on this processor`,
+    foreign: message`the image of ${"who"} is built ${"built"}${"machine"}`,
     lacking: message`the processor lacks ${"instructions"}`,
   },
   check(system, report) {
@@ -26,7 +29,27 @@ export const unsuitableProcessor = defineSystemRule({
     const found = loggedByUnready(system, "unsuitable-processor");
     const ended = system.members.filter((one) => one.exitCode === 132 && isUnwell(one));
     const all = [...ended, ...found.map(({ member }) => member)];
-    if (all.length > 0) {
+    const isOther = (one: Member): boolean =>
+      architecture !== undefined && (one.architecture ?? architecture) !== architecture;
+    const foreign =
+      all.find(isOther) ??
+      found.find(({ signature }) => signature.text === "exec format error")?.member;
+    if (foreign !== undefined) {
+      const built = isOther(foreign) ? `for ${foreign.architecture}` : "for another processor";
+      report("foreign", {
+        at: lineOf(foreign, get(foreign.workload?.node, "platform") ? "platform" : "image"),
+        seen: [stateOf(foreign, system), ...describe(found, system)],
+        why: "A program runs only on the kind of processor that it was built for, and emulators lack instructions.",
+        help:
+          `Pull ${foreign.image} for ${architecture ? `linux/${architecture}` : "this machine"}, ` +
+          `and remove any \`platform\` that names another.`,
+        params: {
+          who: nameOf(foreign),
+          built,
+          machine: architecture ? `, and the machine is ${architecture}` : "",
+        },
+      });
+    } else if (all.length > 0) {
       const seen = [
         ...ended.slice(0, 1).map((one) => stateOf(one, system)),
         ...describe(found, system),

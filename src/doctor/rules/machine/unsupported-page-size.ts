@@ -6,6 +6,7 @@ import { imageLine } from "./queries.ts";
 export const unsupportedPageSize = defineSystemRule({
   code: "unsupported-page-size",
   severity: "error",
+  effect: "replaces",
   summary: "the kernel's memory pages are larger than Milvus' allocator allows",
   symptoms: ["Milvus ends at once on an arm64 machine"],
   why: "The allocator in Milvus' image is built for one size of pages, and ends on a kernel with larger ones.",

@@ -6,6 +6,7 @@ import { defineSystemRule, message } from "../../rule.ts";
 export const foreignProject = defineSystemRule({
   code: "foreign-project",
   severity: "error",
+  effect: "none",
   summary: "containers from another folder have this project's name, or one of its container names",
   symptoms: [
     "`Conflict. The container name is already in use`",

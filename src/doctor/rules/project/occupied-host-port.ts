@@ -50,6 +50,7 @@ function wantedPorts({ file, containers = [] }: System): readonly Wanted[] {
 export const occupiedHostPort = defineSystemRule({
   code: "occupied-host-port",
   severity: "error",
+  effect: "replaces",
   summary: "another container or program has a host port that the cluster publishes",
   symptoms: ["the container stays in the state `created`"],
   why: "The engine does not start a container whose host port is in use.",

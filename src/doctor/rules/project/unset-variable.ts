@@ -7,6 +7,7 @@ import { defineSystemRule, message } from "../../rule.ts";
 export const unsetVariable = defineSystemRule({
   code: "unset-variable",
   severity: "error",
+  effect: "replaces",
   summary: "a variable of the Compose file has no value",
   symptoms: [
     "`required variable NAME is missing a value`",

@@ -3,6 +3,7 @@ import { defineLogRule, message } from "../../rule.ts";
 export const exhaustedMemory = defineLogRule({
   code: "exhausted-memory",
   severity: "error",
+  effect: "replaces",
   summary: "Milvus refuses to load or to write, because its memory is nearly full",
   symptoms: ["`load_collection` fails or never ends", "`deny to write`"],
   why: "Milvus stops loading at 90 % of its memory, and stops writing at 95 %.",

@@ -46,6 +46,7 @@ function spaceText({ name, space }: Disk): string {
 export const fullDisk = defineSystemRule({
   code: "full-disk",
   severity: "error",
+  effect: "none",
   summary: "a disk of the cluster is full, or nearly so",
   symptoms: ["Milvus restarts while MinIO stays healthy", "`flush` never ends"],
   why: "Milvus ends when it cannot write its segments. The stores' health checks do not notice a full disk.",

@@ -8,6 +8,7 @@ import { mebibyte } from "./queries.ts";
 export const growingLog = defineSystemRule({
   code: "growing-log",
   severity: "warning",
+  effect: "replaces",
   summary: "a container's log has no limit",
   symptoms: ["the disk fills, and a file `…-json.log` is the largest on it"],
   why: "The engine keeps every line until the container is removed, and Milvus can log gigabytes a day.",

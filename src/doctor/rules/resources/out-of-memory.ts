@@ -15,6 +15,7 @@ function isCrawling({ condition, memoryShare = 0, memoryLimit = Infinity, role }
 export const outOfMemory = defineSystemRule({
   code: "out-of-memory",
   severity: "error",
+  effect: "replaces",
   summary: "a container ran out of memory",
   symptoms: [
     "exit code 137",

@@ -3,6 +3,7 @@ import { defineLogRule, message } from "../../rule.ts";
 export const tooManyOpenFiles = defineLogRule({
   code: "too-many-open-files",
   severity: "error",
+  effect: "replaces",
   summary: "a container has reached its limit of open files",
   symptoms: [],
   why: "Each connection and each file of RocksMQ counts against the limit.",

@@ -60,6 +60,7 @@ function closedFolders({ file, files, machine, platform }: System): readonly {
 export const unwritableFolder = defineSystemRule({
   code: "unwritable-folder",
   severity: "error",
+  effect: "replaces",
   summary: "a container may not write to its data folder",
   symptoms: ["`mkdir /var/lib/milvus/data/: permission denied`, and exit code 134"],
   why: "The container does not run as root, as Milvus 3.0 does not, and its folder belongs to another user.",

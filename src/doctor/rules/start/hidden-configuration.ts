@@ -7,6 +7,7 @@ import { defineSystemRule, findingOf, message } from "../../rule.ts";
 export const hiddenConfiguration = defineSystemRule({
   code: "hidden-configuration",
   severity: "error",
+  effect: "replaces",
   summary: "a mount hides or replaces the image's milvus.yaml",
   symptoms: ["exit code 134 right after the start"],
   why: "Without the whole milvus.yaml, all roles take the same port. The message is not about a port of the host.",

@@ -27,6 +27,7 @@ function obstacle(
 export const misdirectedClient = defineSystemRule({
   code: "misdirected-client",
   severity: "error",
+  effect: "replaces",
   summary: "an application's container dials an address at which Milvus is not",
   symptoms: [
     "`Fail connecting to server on 127.0.0.1:19530` or `localhost:19530`, while Milvus is healthy",

@@ -1,11 +1,24 @@
-import { isCurrent, loggedByUnready, stateOf } from "../../evidence.ts";
+import { dataCheckPrefix, type Verdict, verdictsOf } from "../../data-check.ts";
+import { stateOf } from "../../evidence.ts";
 import { logs } from "../../remedies.ts";
 import { defineSystemRule, lineOf, message } from "../../rule.ts";
-import { isUnwell } from "../../system.ts";
+import { isUnwell, type Member, milvusOf } from "../../system.ts";
+
+/** A refusal holds, also over restarts, until the check says something else or Milvus itself logs a line. */
+function refusalOf(member: Member): (Verdict & { readonly member: Member }) | undefined {
+  const [verdict] = verdictsOf(member);
+  const { condition, lastLines = [] } = member;
+  if (verdict?.kind !== "refused" || condition === "ready") return undefined;
+  const isOwnRun = verdict.entry.last >= (member.startedAt ?? 0) - 1;
+  return isOwnRun || lastLines.at(-1)?.startsWith(dataCheckPrefix)
+    ? { ...verdict, member }
+    : undefined;
+}
 
 export const refusedStart = defineSystemRule({
   code: "refused-start",
   severity: "error",
+  effect: "none",
   mayBeEffect: true,
   summary: "the data check keeps Milvus from starting",
   symptoms: [
@@ -17,28 +30,21 @@ export const refusedStart = defineSystemRule({
   source: "milvusc explain data-check",
   messages: { refused: message`the data check refuses to start Milvus${"cause"}` },
   check(system, report) {
-    const [found] = loggedByUnready(system, "refused-start").toSorted(
-      (one, other) => other.entry.last - one.entry.last,
-    );
+    const [found] = milvusOf(system)
+      .flatMap((member) => refusalOf(member) ?? [])
+      .sort((one, other) => other.entry.last - one.entry.last);
     // In the output of 0.3, the check is a container of its own, and its lines have no mark.
     const task = system.members.find(
       (one) => isUnwell(one) && (one.pod?.container ?? one.service) === "data-check",
     );
     const member = found?.member ?? task;
     if (member === undefined) return;
-    const marked = (member.log ?? []).filter(
-      (one) =>
-        one.text.startsWith("data check: ") &&
-        one.last >= (found?.entry.last ?? 0) &&
-        isCurrent(one, member, system),
-    );
-    const lines = [...new Set([...marked.map(({ text }) => text), ...(member.lastLines ?? [])])];
-    const start = lines.indexOf(found?.entry.text ?? "");
+    const lines = found?.lines ?? member.lastLines ?? [];
     const cause =
       found?.entry.text.replace(/^.*?(?:not started|stopped)/, "").replace(/\.$/, "") ?? "";
     report("refused", {
       at: lineOf(member),
-      seen: [`${stateOf(member, system)}:`, ...lines.slice(Math.max(0, start))],
+      seen: [`${stateOf(member, system)}:`, ...lines],
       commands: [logs(system, member)],
       params: { cause },
     });

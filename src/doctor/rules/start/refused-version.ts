@@ -4,6 +4,7 @@ import { defineLogRule, message } from "../../rule.ts";
 export const refusedVersion = defineLogRule({
   code: "refused-version",
   severity: "error",
+  effect: "replaces",
   look: loggedByUnready,
   summary: "Milvus refuses metadata that another version uses, or has used",
   symptoms: ["Milvus ends at each start after a downgrade or an upgrade"],

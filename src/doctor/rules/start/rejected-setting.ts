@@ -4,6 +4,7 @@ import { defineLogRule, message } from "../../rule.ts";
 export const rejectedSetting = defineLogRule({
   code: "rejected-setting",
   severity: "error",
+  effect: "replaces",
   look: loggedByUnready,
   summary: "Milvus or a store ends because of a flag, a variable or a configuration file",
   symptoms: [],

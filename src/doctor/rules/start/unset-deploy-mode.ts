@@ -4,6 +4,7 @@ import { defineLogRule, message } from "../../rule.ts";
 export const unsetDeployMode = defineLogRule({
   code: "unset-deploy-mode",
   severity: "error",
+  effect: "replaces",
   look: loggedByUnready,
   summary: "Milvus refuses its embedded etcd, because DEPLOY_MODE is not set",
   symptoms: [],

@@ -5,6 +5,7 @@ import { defineSystemRule, lineOf, message } from "../../rule.ts";
 export const brokenHealthCheck = defineSystemRule({
   code: "broken-health-check",
   severity: "error",
+  effect: "replaces",
   mayBeEffect: true,
   summary: "a health check or a probe fails for a reason of its own",
   symptoms: [
@@ -20,10 +21,12 @@ export const brokenHealthCheck = defineSystemRule({
   messages: { failing: message`the health check of ${"who"} fails, although its program runs` },
   check(system, report) {
     const all = system.members.filter(
-      ({ health, answer, healthOutput = "", etcd, pod, startedAt = 0 }) => {
+      ({ health, answer, healthOutput, etcd, pod, startedAt = 0 }) => {
         const works = answer?.isGood || (etcd?.hasLeader && etcd.alarms?.length === 0 && !answer);
-        const isMissing = /not found|no such file/i.test(healthOutput);
-        const isOverdue = health === "unhealthy" && (!pod || system.at - startedAt > 60);
+        const isMissing = /not found|no such file/i.test(healthOutput ?? "");
+        // Without output, the last check has passed.
+        const isOverdue =
+          health === "unhealthy" && (pod ? system.at - startedAt > 60 : healthOutput !== undefined);
         return isMissing ? health !== "healthy" : isOverdue && works;
       },
     );

@@ -1,3 +1,4 @@
+import { verdictKindOf } from "../../data-check.ts";
 import type { LogEntry } from "../../observations.ts";
 
 /** The first error and the first crash. Without either, the last warning. */
@@ -5,9 +6,12 @@ export function firstError(entries: readonly LogEntry[]): readonly string[] {
   const [error, fatal] = (["error", "fatal"] as const).map((level) =>
     entries.find((one) => one.level === level),
   );
-  const shown = error || fatal ? [error, fatal] : [entries.at(-1)];
+  const shown =
+    error || fatal
+      ? [error, fatal]
+      : [entries.findLast(({ text }) => verdictKindOf(text) !== "passed")];
   return shown
     .flatMap((one) => one ?? [])
     .sort((one, other) => one.first - other.first)
-    .map(({ text }) => text);
+    .flatMap(({ text, before = [] }) => [...before, text]);
 }

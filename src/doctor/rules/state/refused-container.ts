@@ -6,6 +6,7 @@ import type { Member } from "../../system.ts";
 export const refusedContainer = defineSystemRule({
   code: "refused-container",
   severity: "error",
+  effect: "replaces",
   mayBeEffect: true,
   summary: "the engine cannot start a container",
   symptoms: [

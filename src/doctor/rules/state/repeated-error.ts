@@ -1,4 +1,5 @@
 import { ago, isCurrent } from "../../evidence.ts";
+import { isFailure } from "../../logs.ts";
 import type { LogEntry } from "../../observations.ts";
 import { logs } from "../../remedies.ts";
 import { defineSystemRule, lineOf, message } from "../../rule.ts";
@@ -7,6 +8,7 @@ import { nameOf } from "../../system.ts";
 export const repeatedError = defineSystemRule({
   code: "repeated-error",
   severity: "warning",
+  effect: "none",
   mayBeEffect: true,
   summary: "a container is ready, but keeps logging an error that no rule knows",
   symptoms: ["requests fail or hang, while all containers are healthy"],
@@ -16,10 +18,13 @@ export const repeatedError = defineSystemRule({
   messages: { repeated: message`${"who"} keeps logging an error, and no rule knows the cause` },
   check(system, report) {
     for (const member of system.members.filter(({ condition }) => condition === "ready")) {
-      const lasting = ({ level, count, last }: LogEntry): boolean =>
-        level !== "warning" &&
-        count >= 10 &&
-        last > (member.readyAt ?? member.startedAt ?? 0) + 120;
+      const since = member.readyAt ?? member.startedAt ?? 0;
+      // The log of a busy Milvus may reach back only some seconds.
+      const lasting = (entry: LogEntry): boolean =>
+        isFailure(entry) &&
+        entry.count >= 10 &&
+        entry.last - Math.max(entry.first, since) >= (entry.count >= 100 ? 10 : 30) &&
+        entry.last > since + 60;
       const entry = member.log?.find((one) => lasting(one) && isCurrent(one, member, system));
       if (entry === undefined) continue;
       report("repeated", {

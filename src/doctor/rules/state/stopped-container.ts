@@ -2,14 +2,17 @@ import { listed } from "../../../text/lists.ts";
 import { isCurrent, stateOf } from "../../evidence.ts";
 import { apply, isKubernetes, onEach, tool } from "../../remedies.ts";
 import { defineSystemRule, lineOf, message } from "../../rule.ts";
-import { isStore, isUnwell, type Member, nameOf, type System } from "../../system.ts";
-
-/** The exit codes of `docker stop` and `docker kill`. */
-function wasStopped({ state, exitCode = 0, role, pod }: Member): boolean {
-  return (
-    state === "exited" && role !== "task" && pod === undefined && [0, 137, 143].includes(exitCode)
-  );
-}
+import { isUpRisky } from "../../safeguard.ts";
+import {
+  isShutDown,
+  isStore,
+  isUnwell,
+  type Member,
+  nameOf,
+  type System,
+  stopTimeOf,
+  wasStopped,
+} from "../../system.ts";
 
 /** The services, Deployments and StatefulSets of the cluster that have no container. */
 function absentOf({ file, members, objects, at }: System): readonly string[] {
@@ -35,6 +38,7 @@ function absentOf({ file, members, objects, at }: System): readonly string[] {
 export const stoppedContainer = defineSystemRule({
   code: "stopped-container",
   severity: "error",
+  effect: "starts",
   mayBeEffect: true,
   summary: "a part of the cluster is stopped, paused or missing",
   symptoms: [
@@ -61,7 +65,8 @@ export const stoppedContainer = defineSystemRule({
     const hasCause = (one: Member): boolean =>
       one.exitCode === 0 &&
       one.role === "milvus" &&
-      members.every((other) => !isStore(other) || other.condition === "ready") &&
+      members.every((other) => !isStore(other) || other.state === "running") &&
+      stopTimeOf(one) === undefined &&
       (one.log ?? []).some(
         (entry) => /lease|keepalive/.test(entry.text) && isCurrent(entry, one, system),
       );
@@ -71,8 +76,9 @@ export const stoppedContainer = defineSystemRule({
     const names = [...new Set([...all.map(nameOf), ...absent])];
     if (names.length === 0) return;
     const wasKilled = stopped.some(({ exitCode }) => exitCode === 137);
+    const isNormal = isShutDown(system) && absent.length === 0;
     const start =
-      apply(system).length > 0
+      apply(system).length > 0 && (absent.length > 0 || !isUpRisky(system))
         ? apply(system)
         : onEach(system, "start", [...stopped, ...unstarted]);
     report("stopped", {
@@ -81,12 +87,16 @@ export const stoppedContainer = defineSystemRule({
         ...all.slice(0, 5).map((one) => stateOf(one, system)),
         ...absent.map((name) => `${name} has no ${isKubernetes(system) ? "pod" : "container"}`),
       ],
-      why: wasKilled
-        ? "Exit code 137 means that it was killed: by hand, by a stop that took too long, or by a " +
-          "machine that ran out of memory."
-        : undefined,
-      severity:
-        absent.length === 0 && all.every(({ role }) => role === "other") ? "warning" : "error",
+      why:
+        wasKilled && !isNormal
+          ? "Exit code 137 means that it was killed: by hand, by a stop that took too long, or by a " +
+            "machine that ran out of memory."
+          : undefined,
+      severity: isNormal
+        ? "note"
+        : absent.length === 0 && all.every(({ role }) => role === "other")
+          ? "warning"
+          : "error",
       help: isKubernetes(system) ? "Give it replicas again, or look at its events." : undefined,
       commands: isKubernetes(system)
         ? [`${tool(system)} get deployments,statefulsets`]

@@ -6,6 +6,7 @@ import { firstError } from "./queries.ts";
 export const unexplainedRestart = defineSystemRule({
   code: "unexplained-restart",
   severity: "warning",
+  effect: "none",
   mayBeEffect: true,
   summary: "a container crashed in the last 24 hours, and works again",
   symptoms: ["the count of restarts grows"],

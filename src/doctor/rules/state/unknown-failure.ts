@@ -1,5 +1,5 @@
 import { shellWord } from "../../../text/shell.ts";
-import { isCurrent, namesOf, stateOf } from "../../evidence.ts";
+import { isCurrent, namesOf, stateOf, tellingLines } from "../../evidence.ts";
 import type { LogEntry } from "../../observations.ts";
 import { logs, tool } from "../../remedies.ts";
 import { defineSystemRule, lineOf, message } from "../../rule.ts";
@@ -9,6 +9,7 @@ import { firstError } from "./queries.ts";
 export const unknownFailure = defineSystemRule({
   code: "unknown-failure",
   severity: "error",
+  effect: "none",
   mayBeEffect: true,
   summary: "a container fails, and no rule knows why",
   symptoms: ["`CrashLoopBackOff`", "exit code 1, 2, 134 or 139", "`unhealthy`"],
@@ -54,6 +55,10 @@ export const unknownFailure = defineSystemRule({
       seen: [
         stateOf(first, system),
         ...lines,
+        ...tellingLines(
+          system.members.filter((one) => isStore(one) && one.condition === "ready"),
+          system,
+        ),
         ...(first.healthOutput ? [`its health check printed: ${first.healthOutput}`] : []),
         ...(event && !first.healthOutput ? [`its last event: ${event.message}`] : []),
         ...(later.length > 0 ? [`also not well: ${namesOf(later)}`] : []),

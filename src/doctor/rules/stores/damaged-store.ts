@@ -4,6 +4,7 @@ import { defineLogRule, message } from "../../rule.ts";
 export const damagedStore = defineLogRule({
   code: "damaged-store",
   severity: "error",
+  effect: "replaces",
   look: loggedByUnready,
   summary: "the files of etcd or RocksMQ are damaged",
   symptoms: ["a container ends at each start after a power cut or a full disk"],

@@ -3,6 +3,7 @@ import { defineLogRule, message } from "../../rule.ts";
 export const fullQueue = defineLogRule({
   code: "full-queue",
   severity: "error",
+  effect: "replaces",
   summary: "Pulsar refuses messages, because its backlog has reached the quota",
   symptoms: ["`ProducerBlockedQuotaExceededException`, and inserts hang"],
   why: "Pulsar keeps messages for subscriptions that ended roles have left behind.",

@@ -4,6 +4,7 @@ import { defineLogRule, message } from "../../rule.ts";
 export const lockedData = defineLogRule({
   code: "locked-data",
   severity: "error",
+  effect: "starts",
   look: loggedByUnready,
   summary: "another process has the data folder open",
   symptoms: [],

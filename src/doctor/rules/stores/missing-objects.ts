@@ -1,16 +1,37 @@
-import { logged } from "../../evidence.ts";
-import { defineLogRule, message } from "../../rule.ts";
+import { describe, logged } from "../../evidence.ts";
+import { contentsOf } from "../../missing.ts";
+import { defineSystemRule, lineOf, message } from "../../rule.ts";
 
-export const missingObjects = defineLogRule({
+export const missingObjects = defineSystemRule({
   code: "missing-objects",
   severity: "error",
+  effect: "replaces",
   mayBeEffect: true,
-  look: (system, code) =>
-    logged(system, code).filter(({ entry }) => /_log\/|index_files/.test(entry.text)),
   summary: "the metadata names files that the object store does not have",
   symptoms: ["a collection never finishes loading"],
   why: "Milvus has another bucket, prefix or volume than before, or somebody deleted files.",
   help: "Stop Milvus. Give it the former bucket, prefix and volume again, or restore a backup.",
   source: "milvus-io/milvus#16997, milvus-io/milvus#29691",
-  message: message`${"who"} misses files in the object store`,
+  messages: { missing: message`the object store lacks files of Milvus` },
+  check(system, report) {
+    const found = logged(system, "missing-objects").filter(({ entry }) =>
+      /_log\/|index_files/.test(entry.text),
+    );
+    const lost = contentsOf(system)?.lost;
+    if (found.length === 0 && lost === undefined) return;
+    report("missing", {
+      at: lineOf(
+        system.members.find(({ role }) => role === "objects") ?? found[0]?.member,
+        "volumes",
+      ),
+      seen: [
+        ...(lost
+          ? [
+              `etcd names files of the collection ${lost}, and the object store has no insert_log/${lost}`,
+            ]
+          : []),
+        ...describe(found, system),
+      ],
+    });
+  },
 });

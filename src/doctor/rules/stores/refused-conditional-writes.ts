@@ -4,6 +4,7 @@ import { defineLogRule, message } from "../../rule.ts";
 export const refusedConditionalWrites = defineLogRule({
   code: "refused-conditional-writes",
   severity: "error",
+  effect: "replaces",
   mayBeEffect: true,
   look: loggedByUnready,
   summary: "Woodpecker is on an object store without conditional writes",

@@ -41,6 +41,7 @@ function loginDifference({
 export const refusedStoreLogin = defineSystemRule({
   code: "refused-store-login",
   severity: "error",
+  effect: "replaces",
   summary: "a store refuses the login of Milvus",
   symptoms: ["all containers run, but Milvus never becomes healthy"],
   why: "Milvus keeps trying, and answers no request. Usually the password was changed on one side only.",

@@ -3,6 +3,7 @@ import { defineLogRule, message } from "../../rule.ts";
 export const skewedClock = defineLogRule({
   code: "skewed-clock",
   severity: "error",
+  effect: "starts",
   summary: "the clocks of Milvus and its object store differ",
   symptoms: ["`RequestTimeTooSkewed`"],
   why: "An object store refuses requests whose time is more than 15 minutes from its own.",

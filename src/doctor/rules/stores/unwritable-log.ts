@@ -1,18 +1,44 @@
-import { logged } from "../../evidence.ts";
-import { defineLogRule, message } from "../../rule.ts";
+import { describe, logged, tellingLines } from "../../evidence.ts";
+import { checksOf, isSettling } from "../../health.ts";
+import { logs } from "../../remedies.ts";
+import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { milvusOf } from "../../system.ts";
 
-export const unwritableLog = defineLogRule({
+export const unwritableLog = defineSystemRule({
   code: "unwritable-log",
   severity: "error",
+  effect: "starts",
   mayBeEffect: true,
-  // Woodpecker also logs this once when it changes to a new writer.
-  look: (system, code) => logged(system, code).filter(({ entry }) => entry.last - entry.first > 60),
   summary: "Milvus cannot append to its write-ahead log",
-  symptoms: ["inserts and `create_collection` hang, while searches work"],
-  why: "Woodpecker stops a channel after a write to the object store has failed, and Milvus then refuses writes.",
+  symptoms: ["inserts and `create_collection` hang, while Milvus is healthy"],
+  why:
+    "Each write goes through the log of a channel. Milvus cannot open or extend it if the queue or the object " +
+    "store fails, or has other data than etcd expects.",
   help:
-    "Search the log for `flush one block failed`, which names the store's error. Then restart the " +
-    "standalone or the streaming nodes.",
+    "If a store has lost its data or was replaced by a copy, bring back the right data. Otherwise correct the " +
+    "store's error that the log names, and restart the standalone or the streaming nodes.",
   source: "milvus-io/milvus#44851, milvus-io/milvus#43356",
-  message: message`${"who"} cannot write to its message queue`,
+  messages: { stuck: message`Milvus cannot write to its log, so writes hang` },
+  check(system, report) {
+    const check = checksOf(system).find(({ name }) => name === "channels");
+    const isStuck = check?.outcome === "failed" && !isSettling(system);
+    // A single line also appears when a channel changes its writer.
+    const found = logged(system, "unwritable-log").filter(
+      ({ entry }) => entry.last - entry.first > 60,
+    );
+    const milvus = milvusOf(system);
+    const writers = milvus.filter(({ component }) =>
+      /^(?:standalone|streamingnode)$/.test(component),
+    );
+    const member = found[0]?.member ?? writers[0] ?? milvus[0];
+    if (member === undefined || !(isStuck || found.length > 0)) return;
+    report("stuck", {
+      at: lineOf(member),
+      seen: [
+        ...(isStuck ? [check.text] : []),
+        ...(found.length > 0 ? describe(found, system) : tellingLines(system.members, system)),
+      ],
+      commands: [logs(system, member)],
+    });
+  },
 });

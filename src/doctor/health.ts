@@ -1,0 +1,168 @@
+/** The evidence that Milvus works. The doctor says "ready" only if each part of it was seen. */
+import { isAtLeast } from "../catalog/version.ts";
+import { currentText } from "../read/value.ts";
+import type { Store } from "../read/view.ts";
+import { counted, listed } from "../text/lists.ts";
+import type { Check } from "./diagnosis.ts";
+import { namesOf } from "./evidence.ts";
+import {
+  hasChannels,
+  type Member,
+  milvusOf,
+  nameOf,
+  type System,
+  servesClients,
+  storeOf,
+} from "./system.ts";
+
+type Result = Omit<Check, "name">;
+
+const passed = (text: string): Result => ({ outcome: "passed", text });
+const failed = (text: string): Result => ({ outcome: "failed", text });
+const unknown = (text: string): Result => ({ outcome: "unknown", text });
+
+/** A healthy channel confirms the time several times a second. */
+const mostLagSeconds = 15;
+/** For so long after a role has started, requests may fail and channels may move. */
+const settlingSeconds = 60;
+
+/** Empty while no Milvus runs. */
+export function checksOf(system: System): readonly Check[] {
+  const milvus = liveMilvusOf(system);
+  if (!milvus.some(({ state }) => state === "running")) return [];
+  const results: Readonly<Record<Check["name"], Result | undefined>> = {
+    health: answers(milvus, "/healthz of "),
+    request: request(milvus.filter(servesClients)),
+    metadata: store(system, "metadata"),
+    objects: store(system, "objects"),
+    queue: store(system, "queue"),
+    channels: channels(system),
+  };
+  return Object.entries(results).flatMap(([name, result]) =>
+    result ? { name: name as Check["name"], ...result } : [],
+  );
+}
+
+export function isSettling(system: System): boolean {
+  return milvusOf(system).some(({ startedAt = 0 }) => system.at - startedAt < settlingSeconds);
+}
+
+function liveMilvusOf(system: System): readonly Member[] {
+  return milvusOf(system).filter(({ reason }) => reason !== "Evicted");
+}
+
+function answers(all: readonly Member[], prefix = ""): Result {
+  const bad = all.find(({ state, answer }) => state !== "running" || answer?.isGood === false);
+  if (bad) return failed(`${nameOf(bad)}: ${bad.answer?.text ?? "it does not run"}`);
+  const unasked = all.filter(({ answer }) => answer === undefined);
+  if (unasked.length > 0) return unknown(`${prefix}${namesOf(unasked)} could not be asked`);
+  const isOne = prefix !== "" || new Set(all.map(nameOf)).size === 1;
+  return passed(`${prefix}${namesOf(all)} ${isOne ? "answers" : "answer"}`);
+}
+
+function request(proxies: readonly Member[]): Result {
+  const bad = proxies.find((one) => one.request?.outcome === "failed");
+  if (bad) return failed(`${nameOf(bad)} does not list its collections: ${bad.request?.text}`);
+  if (proxies.length === 0)
+    return unknown("no proxy is among the containers, so no request was sent");
+  if (proxies.some((one) => one.request === undefined))
+    return unknown("no request for the list of collections was answered");
+  return proxies.some((one) => one.request?.outcome === "login")
+    ? unknown("Milvus wants a login for requests, which shows only that it listens")
+    : passed("Milvus lists its collections");
+}
+
+const storeNames = {
+  metadata: "etcd",
+  objects: "the object store",
+  queue: "the message queue",
+} as const;
+
+/** Undefined for a store that is a part of Milvus and has no port. */
+function store(system: System, kind: Store["kind"]): Result | undefined {
+  const known = storeOf(system.running ?? system.file, kind);
+  const milvus = liveMilvusOf(system);
+  const embedded = kind === "metadata" ? milvus.find(({ etcd }) => etcd)?.etcd : undefined;
+  if (embedded?.answer?.isGood) return passed("the embedded etcd answers");
+  if (embedded?.answer) return failed(`the embedded etcd: ${embedded.answer.text}`);
+  if (known?.product === "embedded-etcd") return unknown("the embedded etcd could not be asked");
+  if (known?.placement === "inside") return undefined;
+  if (known?.placement === "external")
+    return unknown(
+      `${storeNames[kind]} at ${listed(known.addresses.map(currentText))} is external, so it was not asked`,
+    );
+  const servers = system.members.filter(
+    ({ role, component, reason, pod, service }) =>
+      role === kind &&
+      reason !== "Evicted" &&
+      (pod !== undefined || known?.workloads.includes(service) !== false) &&
+      // Milvus does not dial these parts of a queue.
+      !/zookeeper|bookie|autorecovery|pulsar-proxy/.test(component),
+  );
+  if (servers.length > 0) return answers(servers);
+  const isInside = milvus.some(({ variables, channels: seen, component }) =>
+    kind === "objects"
+      ? variables.COMMON_STORAGETYPE === "local"
+      : kind === "queue" &&
+        /^(?:rocksmq|woodpecker|standalone)$/.test(seen?.queue ?? variables.MQ_TYPE ?? component),
+  );
+  return isInside
+    ? undefined
+    : unknown(`${storeNames[kind]} is not among the containers, so it was not asked`);
+}
+
+/** Undefined before 2.6, where Milvus has no write-ahead log of its own. */
+function channels(system: System): Result | undefined {
+  const all = liveMilvusOf(system).filter(hasChannels);
+  const states = all.flatMap((one) => Object.entries(one.channels?.states ?? {}));
+  const names = [...new Set(states.map(([name]) => name))];
+  if (names.length === 0)
+    return liveMilvusOf(system).every(isBeforeStreaming)
+      ? undefined
+      : unknown("the state of the channels' logs could not be read");
+  const total = counted(names.length, "channel");
+  const assigned = new Set(
+    states.filter(([, state]) => state === "assigned").map(([name]) => name),
+  );
+  const closed = states.filter(([name]) => !assigned.has(name));
+  const [first] = closed;
+  if (first)
+    return failed(
+      `the log of ${closed.length} of ${total} is not open: ${first[0]} is ${first[1]}`,
+    );
+  const lagOf = (name: string): number =>
+    Math.min(...all.map((one) => one.channels?.lags[name] ?? Infinity));
+  const late = names.filter((name) => lagOf(name) > mostLagSeconds);
+  const [name] = late;
+  if (name === undefined) return passed(`the logs of all ${total} are open and current`);
+  const lag = lagOf(name);
+  const writers = all.filter(({ component }) => /^(?:standalone|streamingnode)$/.test(component));
+  if (
+    lag === Infinity &&
+    (writers.length === 0 || writers.some((one) => one.channels === undefined))
+  )
+    return unknown("the metrics of the streaming nodes could not be read");
+  const how = lag === Infinity ? "has no writer" : `is ${counted(lag, "second")} behind`;
+  return failed(`the log of ${late.length} of ${total} is not current: ${name} ${how}`);
+}
+
+function isBeforeStreaming({ channels: seen, image }: Member): boolean {
+  const version = seen?.version ?? /:v?(\d+\.\d+)[^/]*$/.exec(image.replace(/@.*/, ""))?.[1];
+  return version !== undefined && !isAtLeast(`${version}.0`, "2.6.0");
+}
+
+/** Where clients reach Milvus: a port of the host, else a name on the cluster's network. */
+export function addressOf({ members, objects }: System): string | undefined {
+  if (objects !== undefined) return objects.address;
+  const fronts = members.filter(
+    (one) =>
+      one.state === "running" && (servesClients(one) || one.component.startsWith("balancer")),
+  );
+  const port = fronts
+    .flatMap(({ ports }) => ports)
+    .find((one) => one.target === 19_530 && one.published);
+  if (port) return `${port.address?.replace(/^.*:.*$/, "[$&]") ?? "localhost"}:${port.published}`;
+  const front = fronts.find(({ component }) => component.startsWith("balancer")) ?? fronts[0];
+  const network = front?.networks.findLast(({ name }) => !name.endsWith("_backend"))?.name;
+  return front && `${network === "host" ? "localhost" : front.service}:19530`;
+}

@@ -1,0 +1,33 @@
+import { tellingLines } from "../../evidence.ts";
+import { checksOf, isSettling } from "../../health.ts";
+import { logs } from "../../remedies.ts";
+import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { isServing, milvusOf } from "../../system.ts";
+
+export const unservedRequest = defineSystemRule({
+  code: "unserved-request",
+  severity: "error",
+  effect: "none",
+  mayBeEffect: true,
+  summary: "Milvus calls itself healthy but does not work, and no rule knows why",
+  symptoms: ["requests fail or hang, while `/healthz` says OK"],
+  why: "`/healthz` tells only that each role has started.",
+  help: "Read the log around these lines. To ask for help, attach the file of `milvusc doctor --save FILE`.",
+  source: "the doctor's own request",
+  messages: { unserved: message`Milvus runs but does not work, and no rule knows the cause` },
+  check(system, report) {
+    const failed = checksOf(system).filter(({ outcome }) => outcome === "failed");
+    const isStarting = system.members.some(
+      ({ condition }) => condition === "starting" || condition === "waiting",
+    );
+    const milvus = milvusOf(system);
+    const member = milvus.find(({ request }) => request?.outcome === "failed") ?? milvus[0];
+    if (member === undefined || failed.length === 0) return;
+    if (!isServing(system) || isStarting || isSettling(system)) return;
+    report("unserved", {
+      at: lineOf(member),
+      seen: [...failed.map(({ text }) => text), ...tellingLines(system.members, system)],
+      commands: [logs(system, member)],
+    });
+  },
+});

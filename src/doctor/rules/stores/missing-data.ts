@@ -1,0 +1,77 @@
+import { contentsOf as kindOfData } from "../../../changes/stores.ts";
+import { counted, uniqueBy } from "../../../text/lists.ts";
+import { contentsOf, isMetadataLost, missingFoldersOf } from "../../missing.ts";
+import { isKubernetes, onEach } from "../../remedies.ts";
+import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { milvusOf } from "../../system.ts";
+
+const bringBack =
+  "Bring back the folder or volume that the store had, or restore a backup of all stores. To start empty, " +
+  "move the data of all stores aside.";
+
+export const missingData = defineSystemRule({
+  code: "missing-data",
+  severity: "error",
+  effect: "none",
+  summary: "a store has lost its data, while the others still have theirs",
+  symptoms: ["the collections are gone after a folder was moved or a volume was removed"],
+  why: "Milvus starts on an empty etcd without an error, and then deletes the objects that etcd does not name.",
+  help: `Stop Milvus, and do not start it. ${bringBack}`,
+  source: "milvus-io/milvus internal/datacoord/garbage_collector.go",
+  messages: {
+    folder: message`the folder with the ${"contents"} is ${"state"}`,
+    metadata: message`etcd knows none of the collections in the object store`,
+    orphans: message`the object store has files of ${"collections"} that etcd does not know`,
+  },
+  check(system, report, earlier) {
+    const running = milvusOf(system).filter(
+      ({ state }) => state === "running" || state === "restarting",
+    );
+    const folders = uniqueBy(missingFoldersOf(system), ({ path }) => path);
+    const [first] = folders;
+    const stop = {
+      help: `${running.length > 0 ? "Stop Milvus now." : "Do not start the cluster."} ${bringBack}`,
+      commands: isKubernetes(system) ? [] : onEach(system, "stop", running),
+    };
+    if (first !== undefined) {
+      const workload = system.file?.workloads.find(({ name }) => name === first.disk.workload);
+      report("folder", {
+        ...stop,
+        at: first.disk.source.at?.source.text ? first.disk.source.at : workload?.at,
+        seen: folders.map(
+          ({ disk, path, isGone }) =>
+            `${disk.workload} keeps its data in ${path}, which ${isGone ? "does not exist" : "has no files"}`,
+        ),
+        why:
+          first.store.kind === "metadata"
+            ? undefined
+            : "The engine would create an empty folder, and Milvus would start without this data.",
+        params: { contents: kindOfData(first.store), state: first.isGone ? "gone" : "empty" },
+      });
+      return;
+    }
+    const { unknown = [] } = contentsOf(system) ?? {};
+    // The data check has kept Milvus from starting, and names the cause itself.
+    if (unknown.length === 0 || earlier.some(({ code }) => code === "refused-start")) return;
+    const collections = counted(unknown.length, "collection");
+    const finding = {
+      at: lineOf(
+        system.members.find(({ role }) => role === "metadata"),
+        "volumes",
+      ),
+      seen: [
+        `the object store has files of ${collections}, such as insert_log/${unknown[0]}`,
+        "etcd has no segment of them",
+      ],
+    };
+    if (isMetadataLost(system)) report("metadata", { ...finding, ...stop });
+    else
+      report("orphans", {
+        ...finding,
+        severity: "warning",
+        why: "Milvus deletes such files. A failed write leaves some behind, and so does an etcd that lost its data.",
+        help: "If you miss a collection, stop Milvus now, and bring back the data that etcd had.",
+        params: { collections },
+      });
+  },
+});

@@ -1,0 +1,135 @@
+/**
+ * Keeps remedies from losing data. Each finding passes through `safeguarded`, which puts the step that secures the data
+ * before a remedy that would lose it, or withholds that remedy.
+ */
+import type { Diagnostic } from "../diagnostics/diagnostic.ts";
+import { isWithin } from "../read/paths.ts";
+import { listed, uniqueBy } from "../text/lists.ts";
+import { pathWord, shellWord } from "../text/shell.ts";
+import { changesOf } from "./changes.ts";
+import { isDataMissing } from "./missing.ts";
+import { edit, onEach, tool } from "./remedies.ts";
+import { isStore, type Member, nameOf, type System } from "./system.ts";
+
+/** What following a remedy does to containers. An edit of the files `replaces`, because it has to be applied. */
+export type Effect = "none" | "starts" | "replaces";
+
+type Remedy = Pick<Diagnostic, "help" | "commands">;
+
+/** A folder with data that does not outlast its container. */
+interface Unkept {
+  readonly member: Member;
+  readonly path: string;
+  /** It does not even outlast a stop, and `docker cp` cannot read it. */
+  readonly isInMemory: boolean;
+}
+
+const milvusFolder = "/var/lib/milvus";
+
+function unkeptOf({ running, file, members }: System): readonly Unkept[] {
+  const started = members.filter(
+    ({ startedAt, reason }) => startedAt !== undefined && reason !== "Evicted",
+  );
+  const hasOwnData = file?.stores.some((one) => one.placement === "inside" && one.disks.length > 0);
+  const inPods = started
+    .filter(({ pod, mounts }) => pod !== undefined && mounts.length === 0)
+    .filter((one) =>
+      isStore(one)
+        ? !/broker|proxy|autorecovery/.test(one.component)
+        : one.role === "milvus" && one.component === "standalone" && hasOwnData !== false,
+    )
+    .map((member) => ({ member, path: "", isInMemory: true }));
+  const inContainers = (running?.stores ?? []).flatMap(({ disks, product }) =>
+    disks
+      .filter(({ kind }) => kind === "none")
+      .flatMap(({ workload, path }) =>
+        started
+          .filter(({ service }) => service === workload)
+          .flatMap((member) => {
+            const isInMemory = member.mounts.some(
+              (one) => one.isInMemory && isWithin(path, one.path),
+            );
+            // RocksMQ has a second folder beside its first.
+            const own = product === "rocksmq" ? [path, `${path}_meta_kv`] : [path];
+            const paths = isWithin(path, milvusFolder) ? [milvusFolder] : own;
+            return paths.map((one) => ({ member, path: one, isInMemory }));
+          }),
+      ),
+  );
+  return [...inPods, ...uniqueBy(inContainers, ({ member, path }) => `${member.name} ${path}`)];
+}
+
+/** Whether `up`, now or after an edit, could leave data behind or delete it with its container. */
+export function isUpRisky(system: System): boolean {
+  return unkeptOf(system).length > 0 || hasDrifted(system);
+}
+
+function hasDrifted(system: System): boolean {
+  return changesOf(system).some(({ rank }) => rank === "data");
+}
+
+/** How to get data that has no volume out of its containers. Undefined if there is no such data. */
+export function rescueOf(system: System): Required<Remedy> | undefined {
+  const all = unkeptOf(system);
+  if (all.length === 0) return undefined;
+  const who = listed([...new Set(all.map(({ member }) => nameOf(member)))]);
+  if (all.some(({ isInMemory }) => isInMemory))
+    return {
+      help:
+        `First export the collections, for example with milvus-backup: no volume holds the data of ${who}, ` +
+        "so a restart deletes it.",
+      commands: [],
+    };
+  const folderOf = ({ member, path }: Unkept): string =>
+    `./saved-${member.name}-${path.split("/").at(-1)}`;
+  const mounts = all.map((one) => `${folderOf(one)} at ${one.path} of ${nameOf(one.member)}`);
+  const mount = `mount ${listed(mounts)}`;
+  // Milvus stops before its stores, so that all copies are from one moment.
+  const running = system.members
+    .filter((one) => (one.role === "milvus" || isStore(one)) && /^r/.test(one.state))
+    .sort((one, other) => Number(isStore(one)) - Number(isStore(other)));
+  const verb = running.some(({ isRemovedAtStop }) => isRemovedAtStop) ? "pause" : "stop";
+  return {
+    help:
+      `First copy the data out with the commands below, and ${edit(system, mount, mount)}. No volume holds it, ` +
+      "so replacing a container deletes it.",
+    commands: [
+      ...onEach(system, verb, running),
+      ...all.map((one) => {
+        const [folder, { name, user = "" }] = [pathWord(folderOf(one)), one.member];
+        const owner = /^[1-9]/.test(user) ? ` && sudo chown -R ${shellWord(user)} ${folder}` : "";
+        return `mkdir ${folder} && ${tool(system)} cp ${shellWord(`${name}:${one.path}/.`)} ${folder}${owner}`;
+      }),
+    ],
+  };
+}
+
+/** A command counts, whatever the rule has declared. */
+function effectOf(declared: Effect, commands: readonly string[] = []): Effect {
+  const has = (verb: RegExp): boolean => commands.some((one) => verb.test(one));
+  if (declared === "replaces" || has(/ (?:up|rm|patch|delete pod) /)) return "replaces";
+  return has(/ (?:start|restart|unpause) /) ? "starts" : declared;
+}
+
+function replacementOf({ help = "" }: Remedy, effect: Effect, system: System): Remedy | undefined {
+  if (effect === "none") return undefined;
+  if (isDataMissing(system))
+    return {
+      help: "Start nothing yet: a store lacks its data. Bring that back first, then run the doctor again.",
+      commands: [],
+    };
+  const rescue = rescueOf(system);
+  if (rescue && (effect === "replaces" || rescue.commands?.length === 0))
+    return { help: `${rescue.help} Only then: ${help}`, commands: rescue.commands };
+  if (effect === "replaces" && hasDrifted(system))
+    return {
+      help: `First make the files name the data that runs, as drifted-data says. Only then: ${help}`,
+      commands: [],
+    };
+  return undefined;
+}
+
+export function safeguarded(finding: Diagnostic, declared: Effect, system: System): Diagnostic {
+  const safe = replacementOf(finding, effectOf(declared, finding.commands), system);
+  return safe ? { ...finding, seen: finding.seen ?? [], ...safe } : finding;
+}

@@ -1,0 +1,192 @@
+/** Asks the stores that run beside Milvus whether they answer, and what they hold. External stores are never asked. */
+import type { Container, Etcd } from "../../doctor/observations.ts";
+import { identityOf, nameOf, storeOf } from "../../doctor/system.ts";
+import { currentText } from "../../read/value.ts";
+import { doubtsOf, settingOf, type View } from "../../read/view.ts";
+import { uniqueBy } from "../../text/lists.ts";
+import { filled, insideCommands } from "./commands.ts";
+import { fetchFrom, type Inside, noteReply, type Reply } from "./fetch.ts";
+import { etcdOf } from "./metrics.ts";
+import { parsed } from "./session.ts";
+
+/** Not every store has curl, so another container asks. No network policy keeps these roles from a store. */
+const askers = ["standalone", "streamingnode", "datanode", "querynode", "mixcoord"];
+
+function fetchBeside(
+  inside: Inside,
+  store: Container,
+  port: number,
+  path: string,
+): Promise<Reply> | undefined {
+  const withRole = (role: string): readonly Container[] =>
+    inside.running.filter((one) => identityOf(one).role === role);
+  const milvus = askers.flatMap((name) =>
+    withRole("milvus").filter((one) => identityOf(one).component === name),
+  );
+  for (const from of [...milvus, ...(store.pod ? [] : withRole("objects"))]) {
+    const network = store.networks.find(({ name }) =>
+      from.networks.some((one) => one.name === name),
+    );
+    const host = network?.name === "host" ? "localhost" : network?.address;
+    if (host)
+      return fetchFrom(
+        inside,
+        from,
+        `http://${host.includes(":") ? `[${host}]` : host}:${port}${path}`,
+      );
+  }
+  return undefined;
+}
+
+const good = { isGood: true, text: "it answers" } as const;
+const silent = { isGood: false, isSilent: true, text: "it does not answer" } as const;
+
+function noteUnasked(inside: Inside, what: string, reply: Reply | undefined): void {
+  if (reply) noteReply(inside, what, reply);
+  else inside.session.gaps.push({ what, why: "no container with curl runs on its networks" });
+}
+
+function portIn({ command }: Container, flag: string, otherwise: string | undefined): number {
+  const [, address = otherwise] =
+    new RegExp(`-${flag}[= ]["']?([^\\s"']+)`).exec(command.join(" ")) ?? [];
+  return Number(/:(\d+)(?:,|$)/.exec(address ?? "")?.[1]);
+}
+
+function etcdAnswerOf(health: Reply | undefined): Container["answer"] {
+  if (health?.status === "silent") return silent;
+  const { health: state, reason } =
+    parsed<{ health?: string; reason?: string }>(health?.body ?? "") ?? {};
+  if (state === undefined) return undefined;
+  return state === "true"
+    ? good
+    : { isGood: false, text: reason || "/health says that it is not well" };
+}
+
+/** Fills in `answer` and `etcd`. */
+export async function askEtcd(inside: Inside, etcd: Container): Promise<void> {
+  const port = portIn(etcd, "listen-client-urls", etcd.variables.ETCD_LISTEN_CLIENT_URLS) || 2379;
+  const [health, metrics, alarms] = await Promise.all([
+    fetchBeside(inside, etcd, port, "/health"),
+    fetchBeside(inside, etcd, port, "/metrics"),
+    inside.exec(etcd, insideCommands.alarms),
+  ]);
+  const found = alarms.status === 0 ? (alarms.output.match(/(?<=alarm:)\w+/g) ?? []) : undefined;
+  etcd.etcd = { ...etcd.etcd, ...etcdOf(metrics?.body ?? ""), alarms: found };
+  // Only an etcd with a quorum lists its alarms.
+  etcd.answer = found?.length === 0 ? good : etcdAnswerOf(health);
+  inside.session.note(
+    `the alarms of ${nameOf(etcd)}`,
+    alarms.status === 1 ? { ...alarms, errors: "etcdctl got no answer" } : alarms,
+  );
+  if (etcd.etcd.size === undefined) noteUnasked(inside, `the metrics of ${nameOf(etcd)}`, metrics);
+}
+
+/** Fills in `etcd` of the Milvus that embeds it. */
+export async function askEmbeddedEtcd(
+  inside: Inside,
+  milvus: Container,
+  view: View | undefined,
+): Promise<void> {
+  const path =
+    milvus.variables.ETCD_CONFIG_PATH || currentText(view && settingOf(view, "etcd.config.path"));
+  const line = path && (await inside.exec(milvus, filled(insideCommands.etcdPort, [path]))).output;
+  const port = Number(/:(\d+)(?:[,"'\s]|$)/.exec(line)?.[1] ?? 2379);
+  const [health, metrics] = await Promise.all([
+    fetchFrom(inside, milvus, `http://localhost:${port}/health`),
+    fetchFrom(inside, milvus, `http://localhost:${port}/metrics`),
+  ]);
+  const answer = etcdAnswerOf(health);
+  if (answer === undefined || answer.isSilent) {
+    noteReply(inside, `the embedded etcd on port ${port}`, health);
+    return;
+  }
+  const alarms = health.body.match(/(?<=ALARM )\w+/g) ?? [];
+  milvus.etcd = { ...etcdOf(metrics.body), alarms, port, answer };
+}
+
+/** Fills in `answer`. MinIO's path fails without a write quorum. Of other stores, any answer counts. */
+export async function askObjectStore(inside: Inside, store: Container): Promise<void> {
+  const { MINIO_ADDRESS, RUSTFS_ADDRESS } = store.variables;
+  const port = portIn(store, "-address", RUSTFS_ADDRESS ?? MINIO_ADDRESS) || 9000;
+  const reply = await fetchBeside(inside, store, port, "/minio/health/cluster");
+  const status = reply?.status;
+  if (status === "silent") store.answer = silent;
+  // A 503 with a text comes from a proxy on the way.
+  else if (status === 503 && reply?.body === "")
+    store.answer = { isGood: false, text: "it has too few drives to write" };
+  else if (typeof status === "number" && status < 500) store.answer = good;
+  else noteUnasked(inside, `the health of ${nameOf(store)}`, reply);
+}
+
+/** By component: the port that Milvus dials. */
+const queuePorts: ReadonlyMap<string, number> = new Map([
+  ["kafka", 9092],
+  ["pulsar", 6650],
+  ["pulsar-broker", 6650],
+  ["woodpecker", 18_080],
+]);
+
+/** Fills in `answer`. A broker that runs hangs up on a request in HTTP, and a frozen one does not. */
+export async function askQueue(inside: Inside, broker: Container): Promise<void> {
+  const port = queuePorts.get(identityOf(broker).component);
+  if (port === undefined) return;
+  const reply = await fetchBeside(inside, broker, port, "/");
+  if (reply?.status === "silent") broker.answer = silent;
+  else if (reply?.status === "other") broker.answer = good;
+  else noteUnasked(inside, `the health of ${nameOf(broker)}`, reply);
+}
+
+/** What Milvus has written into etcd: who is registered, and the oldest collection with segments and with files. */
+export async function readKeys(
+  { exec }: Inside,
+  etcd: Container,
+  view: View | undefined,
+): Promise<Pick<Etcd, "sessions" | "oldest">> {
+  const store = storeOf(view, "metadata");
+  if (view === undefined || store?.placement !== "deployed" || doubtsOf(store).length > 0)
+    return {};
+  const meta = currentText(settingOf(view, "etcd.metaSubPath")) || "meta";
+  const root = `${currentText(store.names.prefix)}/${meta}`;
+  const first = async (kind: string): Promise<string | undefined> => {
+    const prefix = `${root}/datacoord-meta/${kind}/`;
+    const { status, output } = await exec(etcd, filled(insideCommands.firstKey, [prefix]));
+    return status === 0 ? /^\d*/.exec(output.slice(prefix.length))?.[0] : undefined;
+  };
+  const [registered, segment, file] = await Promise.all([
+    exec(etcd, filled(insideCommands.values, [`${root}/session/`])),
+    first("s"),
+    first("binlog"),
+  ]);
+  const sessions = registered.output.split("\n").flatMap((line) => {
+    const { Address, HostName } = parsed<{ Address?: unknown; HostName?: unknown }>(line) ?? {};
+    return Address
+      ? { address: String(Address).replace(/:\d+$/, ""), host: String(HostName ?? "") }
+      : [];
+  });
+  return {
+    sessions: uniqueBy(sessions, ({ address }) => address),
+    oldest: segment === undefined || file === undefined ? undefined : { segment, file },
+  };
+}
+
+/** Fills in `collections`. Only a MinIO with one drive has each object as a folder of its own name. */
+export async function listCollections(
+  { exec, running }: Inside,
+  view: View | undefined,
+): Promise<void> {
+  const store = storeOf(view, "objects");
+  const [disk, another] = store?.disks ?? [];
+  if (store?.product !== "minio" || store.members !== 1 || doubtsOf(store).length > 0) return;
+  const server = running.find((one) =>
+    one.pod ? identityOf(one).product === "minio" : one.service === disk?.workload,
+  );
+  if (server === undefined || disk === undefined || another !== undefined) return;
+  const names = [store.names.bucket, store.names.prefix].map(currentText);
+  const folder = [disk.path, ...names, "insert_log"].join("/");
+  const { output, errors } = await exec(server, filled(insideCommands.list, [disk.path, folder]));
+  // Without the drive's own folder, the path is a wrong guess.
+  if (!/^\.minio\.sys$/m.test(output)) return;
+  const [, entries] = output.split(`${folder}:\n`);
+  if (entries !== undefined || errors.includes("No such file"))
+    server.collections = (entries?.match(/^\d+$/gm) ?? []).slice(0, 1000);
+}
