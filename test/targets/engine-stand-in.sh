@@ -15,6 +15,7 @@ case $1 in
   ps)
     service=${last##*=}
     for one in "$state/${PROJECT:-shop}-$service"-[0-9]; do [ ! -d "$one" ] || echo "${one##*/}"; done ;;
+  logs) cat "$state/$last/log" 2>/dev/null ;;
   stop) rm -f "$state/$last/running" ;;
   start) : >"$state/$2/running"; echo x >>"$state/$2/starts" ;;
   container)

@@ -1,6 +1,7 @@
 /** backup.sh, run by a real shell with a stand-in for the engine. test/live/folder-backup.test.ts uses a real one. */
 import { spawnSync } from "node:child_process";
 import {
+  cpSync,
   existsSync,
   mkdirSync,
   mkdtempSync,
@@ -125,7 +126,10 @@ describe("a backup", () => {
     const { output } = one.run();
     const made = /(?<=Wrote .*\/)shop_\w+/.exec(output)?.[0];
     expect(readdirSync(one.backups).sort()).toEqual([made, second, short, bare, ...others].sort());
-    expect(one.list()).toEqual([others[0], others[1], second, made]);
+    expect(one.list()).toEqual([second, made]);
+    expect(one.run("list --all").output).toBe(
+      `${[others[0], others[1], second, made].join("\n")}\n`,
+    );
   });
 
   test("is kept although the clock was wrong for earlier ones", async () => {
@@ -197,6 +201,28 @@ describe("a backup", () => {
       errors: expect.stringContaining("did not become healthy"),
     });
     expect(one.list()).toHaveLength(2);
+  });
+
+  test("of a cluster that the data check refuses is not listed, and pushes no good one out", async () => {
+    const one = await machine('to "./backups"; keep 1');
+    one.earlier(first);
+    const log = join(one.state, "shop-standalone-1/log");
+    const refusal =
+      "data check: Milvus is not started: etcd is empty\ndata check: No data was changed.\n";
+    write(log, `[INFO] an earlier run\n\n${refusal}`);
+    rmSync(join(one.state, "shop-standalone-1/running"));
+    for (const _ of [1, 2])
+      expect(one.run()).toMatchObject({
+        exit: 1,
+        errors: expect.stringContaining("does not count"),
+      });
+    expect(one.list()).toEqual([first]);
+    expect(readdirSync(one.backups).sort()).toEqual([first, "shop_refused"]);
+    expect(one.run("restore --replace shop_refused").exit).toBe(0);
+
+    write(log, `${refusal}[INFO] Milvus runs again\n`);
+    expect(one.run().exit).toBe(0);
+    expect(one.list()).not.toContain(first);
   });
 
   test("refuses a second run at the same time", async () => {
@@ -297,6 +323,32 @@ describe("a restore", () => {
     expect(readdirSync(folder)).toEqual(["rows"]);
     expect(one.rows("minio:/data")).toBe("rows of minio");
     expect(one.stopped()).not.toContain("shop-app-1");
+  });
+
+  test("says if the backup is another project's, and does not delete data for it unasked", async () => {
+    const one = await machine();
+    one.run();
+    const [own] = one.list();
+    const other = "wiki_29990101_020000";
+    cpSync(join(one.backups, own), join(one.backups, other), { recursive: true });
+    expect(one.run("list")).toMatchObject({
+      output: `${own}\n`,
+      errors: expect.stringContaining("list --all"),
+    });
+    rmSync(join(one.backups, own), { recursive: true });
+    expect(one.run("list")).toMatchObject({
+      output: `${other}\n`,
+      errors: expect.stringContaining("OTHER"),
+    });
+
+    const note = expect.stringContaining("a backup of the project wiki, not of shop");
+    const refused = one.run(`restore --replace ${other}`);
+    expect(refused).toMatchObject({ exit: 1, errors: note });
+    expect(one.stopped()).toEqual([]);
+    const [, words] = /: sh '?.*backup\.sh'? (.*)/.exec(refused.errors) ?? [];
+    expect(one.run(words)).toMatchObject({ exit: 0, errors: note });
+    one.remove();
+    expect(one.run(`restore "${one.backups}/${other}/"`)).toMatchObject({ exit: 0, errors: note });
   });
 
   test("that was interrupted blocks backups until it is repeated", async () => {
