@@ -7,6 +7,7 @@ import { contentsOf } from "../../src/emit/charts/header.ts";
 import type { Installation } from "../../src/emit/charts/installation.ts";
 import { monitoring, networkPolicies } from "../../src/emit/charts/network.ts";
 import { autoscalers, budgets } from "../../src/emit/charts/scaling.ts";
+import { kubernetesSteps } from "../../src/emit/kubernetes/next-steps.ts";
 import { type KubernetesObject, withMetadata } from "../../src/emit/kubernetes/objects.ts";
 import { checkShared } from "../../src/emit/kubernetes/support.ts";
 import type { Form, Target } from "../../src/emit/target.ts";
@@ -35,6 +36,7 @@ export const helm: Target = {
     const layout = layoutOf(input);
     return [...checkSupport(input, layout, () => objectsOf(layout)), ...checkShared(input, layout)];
   },
+  nextSteps: (input, written) => kubernetesSteps(() => helm.emit(input), written),
   emit: (input, form: Form = "files"): readonly Artifact[] => {
     const layout = layoutOf(input);
     const objects = objectsOf(layout);

@@ -3,6 +3,7 @@ import type { Diagnostic } from "../../src/diagnostics/diagnostic.ts";
 import { type Artifact, type Yaml, yamlFile } from "../../src/emit/artifact.ts";
 import { certificateLines, instructions } from "../../src/emit/kubernetes/header.ts";
 import { type Layout, layOut } from "../../src/emit/kubernetes/layout.ts";
+import { kubernetesSteps } from "../../src/emit/kubernetes/next-steps.ts";
 import { type KubernetesObject, withMetadata } from "../../src/emit/kubernetes/objects.ts";
 import { checkShared } from "../../src/emit/kubernetes/support.ts";
 import { createLimits } from "../../src/emit/support.ts";
@@ -22,6 +23,7 @@ const layoutOf = once((deployment: Deployment) => layOut(deployment, summary.nam
 export const k8s: Target = {
   ...summary,
   supports: checkSupport,
+  nextSteps: (input, written) => kubernetesSteps(() => k8s.emit(input), written),
   emit: (input, form: Form = "files") => {
     const layout = layoutOf(input.deployment);
     return form === "stream" ? [stream(layout)] : files(layout);

@@ -321,7 +321,7 @@ describe("--out", () => {
     const words = ["build", "a.mvs", "--target", "k8s", "--out", "deploy"];
     const { errors, files } = await milvuscOn(host, words);
     const count = Object.keys(files).length - 1;
-    expect(errors).toBe(`wrote ${count} files in deploy\n`);
+    expect(errors.split("\nNext:")[0]).toBe(`wrote ${count} files in deploy\n`);
     host.removeFile("deploy/serviceaccount-etcd.yaml");
     expect((await milvuscOn(host, words)).errors).toContain(
       `unchanged ${count - 1} files in deploy\nwrote deploy/serviceaccount-etcd.yaml\n`,

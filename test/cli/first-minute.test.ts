@@ -94,6 +94,31 @@ describe("the next steps", () => {
     );
   });
 
+  test.each([
+    ["k8s", "kubectl apply -k .", "kustomization.yaml"],
+    ["helm", "helm upgrade --install a ", "values.yaml"],
+    ["operator", "kubectl apply -f milvus.yaml", "milvus.yaml"],
+  ])("end the first build for %s, and no later one", async (target, start, main) => {
+    const words = ["build", "cluster.mvs", "--target", target, "--out", "my db"];
+    const files = { "cluster.mvs": program('authorization on { root secret "root" }') };
+    const first = await milvusc(words, { files });
+    const text = first.errors.split("\nNext:\n")[1];
+    expect(text).toMatch(/^ {2}First: {2}cd 'my db'\n.* {2}Look: {3}kubectl [^\n]+\n$/s);
+    expect(text).toContain(`  Start:  ${start}`);
+    expect(text).toContain(`  Create: Secret root. The commands are at the top of ${main}.`);
+    expect((await milvusc(words, { files: first.files })).errors).not.toContain("Next");
+  });
+
+  test("are one line for many clusters", async () => {
+    const clusters = [1, 2, 3, 4].map(
+      (n) => `cluster c${n} standalone < milvus 2.6.27; expose client 1953${n} >`,
+    );
+    const { errors } = await milvusc([...build, "out"], {
+      files: { "cluster.mvs": clusters.join("\n") },
+    });
+    expect(errors).toMatch(/\n\nNext: .* See out\/c1\/compose.yaml\n$/);
+  });
+
   test("never copy over an existing .env, and name only what it lacks", async () => {
     const body = `${login}; storage minio { credentials secret "keys" }`;
     const text = await steps(body, ".", { ".env": "APP=1\nexport ROOT='x'\nKEYS_SECRETKEY=\n" });

@@ -36,7 +36,13 @@ export async function printNextSteps(
       exists: (name) => host.kindFollowingLinks(join(folder, name)) !== "nothing",
     });
     if (steps === undefined || steps.length === 0) continue;
-    const title = clusters.length > 1 ? `Next, for cluster ${cluster}:` : "Next:";
+    const ofCluster = clusters.length > 1 ? `, for cluster ${cluster}` : "";
+    const title = `Next${ofCluster}${targets.length > 1 ? `, with ${target}` : ""}:`;
     host.writeError(`\n${title}\n${steps.map((step) => `  ${step}\n`).join("")}`);
   }
+  const added = mains.find(({ state }) => state === "new");
+  if (added !== undefined && clusters.length > mostClusters)
+    host.writeError(
+      `\nNext: the top of each cluster's main file says how to start it. See ${join(out, added.path)}\n`,
+    );
 }
