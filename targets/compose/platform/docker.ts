@@ -68,7 +68,7 @@ export function isRecord(path: string): boolean {
   return path.startsWith("/data-check");
 }
 
-function isDataCheck({ name }: Workload): boolean {
+export function isDataCheck({ name }: Workload): boolean {
   return name.startsWith("data-check");
 }
 

@@ -1,8 +1,10 @@
 /** The commands that operate a Compose project. */
-import type { Platform } from "../../../src/changes/platform.ts";
-import type { Value } from "../../../src/read/value.ts";
+import type { Leftover, Platform } from "../../../src/changes/platform.ts";
+import { currentText, type Value } from "../../../src/read/value.ts";
+import type { View, Workload } from "../../../src/read/view.ts";
 import { quoted } from "../../../src/syntax/tokens.ts";
-import { dataCheckOf, goneServices, removeServices, up } from "./docker.ts";
+import { shellWord } from "../../../src/text/shell.ts";
+import { dataCheckOf, goneServices, isDataCheck, removeServices, up } from "./docker.ts";
 import { move } from "./move.ts";
 import { addTo, remove } from "./project.ts";
 import { upgrade } from "./upgrade.ts";
@@ -20,7 +22,11 @@ export const platform: Platform = {
     up,
   ],
   look: () => ["docker compose ps"],
-  removal: () => "To remove the old component, add `--remove-orphans` to `docker compose up`.",
+  removal: (view, workloads) =>
+    workloads.every(isDataCheck)
+      ? `Run \`${removeCommand(view, workloads)}\`.`
+      : "To remove the old component, add `--remove-orphans` to `docker compose up`.",
+  leftovers: oldDataCheck,
   remove,
   addTo,
   afresh: (view) => `docker compose run --rm -e ACCEPT=1 ${dataCheckOf(view)}`,
@@ -28,6 +34,28 @@ export const platform: Platform = {
   move,
   upgrade,
 };
+
+/**
+ * Up to milvusc 0.3, `up` started the data check in containers of its own. The service `data-check` is still in the
+ * file, so its old container is no orphan. It has a profile now, so `down` does not remove that container either.
+ */
+function oldDataCheck(before: View, after: View): readonly Leftover[] {
+  const started = ({ workloads }: View) =>
+    workloads.filter((one) => isDataCheck(one) && one.count > 0);
+  const old = started(before);
+  if (old.length === 0 || started(after).length > 0) return [];
+  const help =
+    "`--remove-orphans` does not remove it, and `down -v` cannot delete the volumes that it mounts.";
+  return [
+    { what: "the old container of the data check", command: removeCommand(after, old), help },
+  ];
+}
+
+/** With `-p` and no file, Compose also finds the containers of services that the file no longer has. */
+function removeCommand({ place }: View, workloads: readonly Workload[]): string {
+  const names = workloads.map(({ name }) => shellWord(name)).join(" ");
+  return `docker compose -p ${shellWord(currentText(place.project))} rm -sf ${names}`;
+}
 
 function argumentFor(value: Value): string {
   if (value.kind !== "symbolic") return quoted(value.text);
