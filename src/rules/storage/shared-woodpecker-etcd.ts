@@ -1,64 +1,117 @@
+import { nameKeys } from "../../catalog/data-names.ts";
+import { plainText } from "../../catalog/variables.ts";
 import { hasFeature } from "../../catalog/version.ts";
 import type { Deployment } from "../../model/schema.ts";
-import { dependencyOf } from "../queries.ts";
+import type { View } from "../../read/view.ts";
+import { dependencyOf, externalOf } from "../queries.ts";
 import { defineWorkspaceRule, message } from "../rule.ts";
 import { hasSameNames, sharersOf, twoStandalones } from "./shared-place.ts";
-import { haveSameRootPath, placeOfSharing, sharedServices } from "./sharing.ts";
+import { haveSameRootPath, metadataPrefix, placeOfSharing, sharedServices } from "./sharing.ts";
+
+const one =
+  'cluster one standalone < milvus 2.6.27; storage woodpecker; external etcd "e:2379" { root-path "one" } >';
+const two = `cluster two standalone < milvus 2.6.27; expose client 19531;
+  storage woodpecker; external etcd "e:2379" { root-path "two" }`;
 
 export const sharedWoodpeckerEtcd = defineWorkspaceRule({
   code: "shared-woodpecker-etcd",
   severity: "error",
-  summary: "two Milvus 2.6 clusters with woodpecker share one etcd",
-  why: "Before Milvus 3.0, Woodpecker ignores `root-path`, so the clusters overwrite each other's metadata.",
-  help: "Use a separate etcd for each cluster, or another message queue.",
-  source: "zilliztech/woodpecker#165; milvus-io/milvus PR #50201",
+  summary: "two Milvus 2.6 clusters with Woodpecker use the same channel names in one etcd",
+  why:
+    "Before Milvus 3.0, Woodpecker names its keys in etcd after the channels, and ignores `root-path` and " +
+    "`woodpecker.meta.prefix`. Two clusters with the same channel prefix take over each other's log, and writes hang.",
+  help:
+    'Before the newer cluster stores data, write `config { msgChannel.chanNamePrefix.cluster "NAME" }` into it, ' +
+    "with a name that no other cluster has. Or give it an etcd of its own.",
+  source: "zilliztech/woodpecker#165, meta/constant.go (v0.1.13); milvus-io/milvus PR #50201",
   messages: {
-    same: message`clusters ${"names"} both store woodpecker's metadata in etcd ${"address"}`,
+    same: message`clusters ${"names"} both store woodpecker's metadata in etcd ${"address"}, under the same channel prefix`,
+    alone: message`the root path "${"path"}" does not separate woodpecker's metadata from that of other clusters`,
   },
   examples: {
-    wrong: `cluster one standalone < milvus 2.6.27; storage woodpecker; external etcd "e:2379" { root-path "one" } >
-cluster two standalone < milvus 2.6.27; expose client 19531;
-  storage woodpecker; external etcd "e:2379" { root-path "two" } >`,
-    right: `cluster one standalone < milvus 2.6.27; storage woodpecker; external etcd "e:2379" { root-path "one" } >
-cluster two standalone < milvus 2.6.27; expose client 19531; storage woodpecker; external etcd "f:2379" >`,
+    wrong: `${one}\n${two} >`,
+    right: `${one}\n${two}\n  config { msgChannel.chanNamePrefix.cluster "two" } >`,
   },
   check({ resolved, report }) {
     const clashes = sharedServices(resolved, "metadata", (a, b) => {
       // An identical root path is the more serious mistake, and `shared-root-path` reports it.
-      if (haveSameRootPath(a, b)) return false;
-      const areApart = [a, b].every((one) => hasFeature(one.milvusVersion, "woodpeckerRootPath"));
-      return usesWoodpecker(a) && usesWoodpecker(b) && !areApart;
+      if (haveSameRootPath(a, b) || channelsOf(a) !== channelsOf(b)) return false;
+      // Milvus 3.0 also uses the shared keys, once a cluster of 2.6 has created them.
+      return [a, b].every(usesWoodpecker) && [a, b].some(ignoresRootPath);
     });
     for (const shared of clashes) {
       const { names, address } = shared;
-      report("same", {
-        ...placeOfSharing(shared),
-        params: { names, address },
-        // Drop the `root-path` fix, because Woodpecker ignores the root path.
-        fixes: [],
+      // No fix: a new channel prefix would hide the log of a cluster that has data.
+      report("same", { ...placeOfSharing(shared), params: { names, address }, fixes: [] });
+    }
+    // A root path says that the etcd is shared, perhaps with a cluster that is not in these files.
+    const compared = sharedServices(resolved, "metadata", () => true).flatMap(
+      ({ earlier, later }) => [earlier, later],
+    );
+    for (const cluster of resolved) {
+      const { deployment } = cluster;
+      const external = externalOf(deployment, "metadata");
+      if (external === undefined || compared.includes(cluster) || !reliesOnRootPath(deployment))
+        continue;
+      report("alone", {
+        at: ["externals", external.name, "root-path"],
+        in: cluster,
+        severity: "warning",
+        params: { path: metadataPrefix(deployment) },
+        help:
+          'If this cluster has no data yet, write `config { msgChannel.chanNamePrefix.cluster "NAME" }`, with a ' +
+          "name that no other cluster has. If it has data, make sure that the others in this etcd have such a prefix.",
       });
     }
   },
   yaml: {
     via: "view",
-    help: "Give each cluster its own etcd.",
+    help: "Give the newer cluster its own `msgChannel.chanNamePrefix.cluster` before it stores data, or its own etcd.",
     examples: {
       wrong: twoStandalones(["MQ_TYPE: woodpecker"], "ETCD_ROOT_PATH: second"),
-      right: twoStandalones(["MQ_TYPE: woodpecker"], "ETCD_ENDPOINTS: second.internal:2379"),
+      right: twoStandalones(
+        ["MQ_TYPE: woodpecker"],
+        "ETCD_ROOT_PATH: second",
+        "MINIO_ROOT_PATH: second",
+        "MSG_CHANNEL_CHAN_NAME_PREFIX_CLUSTER: second",
+      ),
     },
     check(context) {
       const { view, version } = context;
       if (version === undefined || hasFeature(version, "woodpeckerRootPath")) return;
-      for (const one of sharersOf(context, "metadata"))
-        if (
-          !hasSameNames(one) &&
-          [view, one.other].every(({ stores }) => stores[2]?.product === "woodpecker")
-        )
-          context.report("same", one);
+      const channels = woodpeckerChannels(view);
+      if (channels === undefined) return;
+      for (const shared of sharersOf(context, "metadata"))
+        if (!hasSameNames(shared) && woodpeckerChannels(shared.other) === channels)
+          context.report("same", shared);
     },
   },
 });
 
 function usesWoodpecker(deployment: Deployment): boolean {
   return dependencyOf(deployment, "queue").product === "woodpecker";
+}
+
+function ignoresRootPath({ milvusVersion }: Deployment): boolean {
+  return !hasFeature(milvusVersion, "woodpeckerRootPath");
+}
+
+function channelsOf({ dataNames }: Deployment): string {
+  return plainText(dataNames.channelPrefix);
+}
+
+function reliesOnRootPath(deployment: Deployment): boolean {
+  return (
+    usesWoodpecker(deployment) &&
+    ignoresRootPath(deployment) &&
+    metadataPrefix(deployment) !== nameKeys.metadataPrefix.standard &&
+    channelsOf(deployment) === nameKeys.channelPrefix.standard
+  );
+}
+
+/** Undefined for another queue, and for a prefix that cannot be read. */
+function woodpeckerChannels({ stores }: View): string | undefined {
+  const queue = stores.find(({ product }) => product === "woodpecker");
+  const prefix = queue?.names.channels;
+  return prefix?.kind === "unknown" ? undefined : prefix?.text;
 }
