@@ -95,6 +95,12 @@ export class Cluster {
     return output.trim().split("\n");
   }
 
+  /** The containers of some services with the times at which they started. A restart changes this text. */
+  starts(services: string): Promise<string> {
+    const ids = `$(docker compose ps -q ${services} | sort)`;
+    return this.shell(`docker inspect -f '{{.Id}} {{.State.StartedAt}}' ${ids}`);
+  }
+
   /** Where clients find the cluster that the program describes. */
   get place(): Place {
     const program = readFileSync(join(this.#folder, "cluster.mvs"), "utf8");

@@ -64,7 +64,7 @@ withOracle("podman", missing, () => {
     });
 
     test("the data check refuses an empty etcd, and the rows are there once it is back", async () => {
-      const body = 'target compose { data all "./volumes" }';
+      const body = 'target compose { data all "./volumes"; data-check-script file }';
       await withCluster(program("standalone", body), async (cluster) => {
         await up(cluster);
         await smoke(cluster.place, "--keep");
@@ -80,6 +80,18 @@ withOracle("podman", missing, () => {
         );
         await up(cluster);
         await smoke(cluster.place, "--check");
+      });
+    });
+
+    test("without data-check.sh, the message names it, and no folder appears", async () => {
+      const body = "target compose { data-check-script file; selinux shared }";
+      await withCluster(program("standalone", body), async (cluster) => {
+        const { errors } =
+          await cluster.tryShell(`milvusc build cluster.mvs --target compose --out . 2>/dev/null
+          ${prepare} compose.yaml; rm data-check.sh; ${compose} up -d`);
+        expect(errors).toContain("data-check.sh");
+        await cluster.shell("[ ! -e data-check.sh ]");
+        expect(await cluster.shell(`podman ps -q ${ofProject} --filter name=standalone`)).toBe("");
       });
     });
 

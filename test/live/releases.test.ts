@@ -4,28 +4,73 @@
  */
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import { afterEach, test } from "vitest";
+import { afterEach, expect, test } from "vitest";
 import { shellWord } from "../../src/text/shell.ts";
 import { Cluster } from "./cluster.ts";
 import { smoke, withClusters } from "./smoke.ts";
 
 const releases = join(import.meta.dirname, "../../fixtures/releases");
-const place = { host: "127.0.0.1", port: 20402, user: "", password: "" };
+const place = { host: "127.0.0.1", port: 21402, user: "", password: "" };
 
 await withClusters(() => {
   const cluster = new Cluster("cluster compose-release");
   afterEach(() => cluster.remove(), 900_000);
 
+  async function startWithRows(release) {
+    const frozen = shellWord(join(releases, release, "standalone"));
+    await cluster.shell(`cp -r ${frozen}/main.mvs ${frozen}/compose . && ln -s compose/compose.yaml .
+      echo COMPOSE_PROJECT_NAME=compose-release >.env
+      echo 'services: {standalone: {ports: !override ["${place.host}:${place.port}:19530"]}}' \\
+        >compose.override.yaml`);
+    await cluster.start();
+    await smoke(place, "--keep");
+  }
+
+  test.each(["inline", "file"])(
+    "a standalone of 0.4 keeps its protection, and no store restarts: data-check-script %s",
+    async (choice) => {
+      await startWithRows("1e4f7375");
+      const marked = () =>
+        cluster.tryShell("docker compose exec -T standalone test -s /data-check/held");
+      await expect
+        .poll(marked, { timeout: 120_000, interval: 2000 })
+        .toMatchObject({ isGood: true });
+      const down = "docker compose down --timeout 10";
+      // The link makes this folder the project's, so the script has to be here too.
+      await cluster.shell(`set -e; cp compose/compose.yaml old.txt; ln -s compose/data-check.sh .
+        [ ${choice} = inline ] || sed -i.old 's/project shop/&; data-check-script file/' main.mvs`);
+      const rebuild = "milvusc build main.mvs --target compose --out compose";
+
+      // The new script has not run yet, so the refusal rests on the marks and the record of 0.4.
+      await cluster.shell(`${down}; ${rebuild}`);
+      await cluster.asRoot("mv volumes/etcd volumes/away");
+      expect((await cluster.up()).isGood).toBe(false);
+      const log = () => cluster.shell("docker compose logs standalone");
+      await expect
+        .poll(log, { timeout: 120_000, interval: 2000 })
+        .toContain("Milvus is not started");
+      await cluster.shell(`${down}; cp old.txt compose/compose.yaml`);
+      await cluster.asRoot("rm -r volumes/etcd; mv volumes/away volumes/etcd");
+      await cluster.start();
+
+      const [stores, milvus] = [
+        await cluster.starts("etcd minio"),
+        await cluster.starts("standalone"),
+      ];
+      await cluster.shell(rebuild);
+      await cluster.start();
+      expect(await cluster.starts("standalone")).not.toBe(milvus);
+      expect(await cluster.starts("etcd minio")).toBe(stores);
+      await smoke(place, "--check");
+      await smoke(place, "--collection=later");
+    },
+    1_800_000,
+  );
+
   test.each(readdirSync(releases).filter((name) => !name.includes(".")))(
     "a standalone from release %s",
     async (release) => {
-      const frozen = shellWord(join(releases, release, "standalone"));
-      await cluster.shell(`cp -r ${frozen}/main.mvs ${frozen}/compose . && ln -s compose/compose.yaml .
-        echo COMPOSE_PROJECT_NAME=compose-release >.env
-        echo 'services: {standalone: {ports: !override ["${place.host}:${place.port}:19530"]}}' \\
-          >compose.override.yaml`);
-      await cluster.start();
-      await smoke(place, "--keep");
+      await startWithRows(release);
       await cluster.shell("milvusc build main.mvs --target compose --out compose --fix");
       await cluster.start();
       await smoke(place, "--check");
