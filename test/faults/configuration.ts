@@ -41,9 +41,9 @@ export const configurationFaults: readonly Fault[] = [
     name: "a number that Milvus cannot work with",
     code: "config-value-out-of-range",
     inject: (subject) =>
-      hasSetting(subject, /^common\.session\.ttl$/)
+      hasSetting(subject, /^dataCoord\.segment\.maxSize$/)
         ? undefined
-        : added(subject, "config { «common.session.ttl 0» }"),
+        : added(subject, "config { «dataCoord.segment.maxSize 0» }"),
   },
   {
     name: "an old name of a key",

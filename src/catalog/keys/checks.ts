@@ -19,43 +19,101 @@ interface Range extends Check {
   readonly keys: readonly string[];
   readonly least: number;
   readonly most: number;
+  /** What happens with a number outside the range. */
+  readonly why: string;
 }
 
-const count = { least: 1, most: 2 ** 31 - 1 };
+const count = { least: 1, most: Number.POSITIVE_INFINITY };
 const share = { least: 0, most: 1 };
+const replaced = { isTolerated: true, why: "Milvus does not use this number as it is." } as const;
+const panics = "Milvus panics at its start.";
+const session = "internal/util/sessionutil/session_util.go @2.6.11";
 
 export const ranges: readonly Range[] = [
   {
-    keys: [
-      "common.session.ttl",
-      "common.session.retryTimes",
-      "dataCoord.segment.maxSize",
-      "proxy.grpc.serverMaxRecvSize",
-      "proxy.grpc.serverMaxSendSize",
-      "quotaAndLimits.limits.topK",
-      "rootCoord.maxPartitionNum",
-    ],
+    keys: ["common.session.ttl"],
     ...count,
+    isTolerated: true,
+    why:
+      "Milvus starts, but etcd gives it the shortest lease, of about two seconds. A pause of etcd or Milvus " +
+      "that lasts longer ends the process.",
+    source: session,
+  },
+  {
+    keys: ["common.session.retryTimes"],
+    ...count,
+    isTolerated: true,
+    why: "A process that cannot register in etcd does not exit after a number of tries.",
+    source: session,
+  },
+  {
+    keys: ["dataCoord.segment.maxSize"],
+    ...count,
+    why: "No row fits into a segment.",
+    source: "internal/datacoord/segment_allocation_policy.go @2.6.11",
+  },
+  {
+    keys: ["proxy.grpc.serverMaxRecvSize", "proxy.grpc.serverMaxSendSize"],
+    ...count,
+    why: "No request or answer fits into this limit.",
     source: yaml,
   },
-  { keys: ["proxy.http.port"], least: 1, most: 65535, source: yaml },
-  { keys: ["queryNode.maxDiskUsagePercentage"], least: 1, most: 100, source: yaml },
+  {
+    keys: ["quotaAndLimits.limits.topK"],
+    ...count,
+    why: "Milvus refuses each search.",
+    source: "internal/proxy/util.go @2.6.11",
+  },
+  {
+    keys: ["rootCoord.maxPartitionNum"],
+    ...count,
+    isTolerated: true,
+    why: "Milvus refuses new partitions, and collections with a partition key.",
+    source: "internal/rootcoord/ddl_callbacks_create_partition.go @2.6.11",
+  },
+  {
+    keys: ["proxy.http.port"],
+    least: 1,
+    most: 65535,
+    why: "Clients cannot reach REST at such a port.",
+    source: yaml,
+  },
+  {
+    keys: ["queryNode.maxDiskUsagePercentage"],
+    least: 1,
+    most: 100,
+    why: "With 0, query nodes load nothing onto their disks. With more than 100, nothing keeps them from filling the disks.",
+    source: yaml,
+  },
   {
     keys: ["dataNode", "queryNode"].flatMap((node) => [
       `${protection}.${node}MemoryLowWaterLevel`,
       `${protection}.${node}MemoryHighWaterLevel`,
     ]),
     ...share,
-    source: yaml,
+    ...replaced,
+    source: "pkg/util/paramtable/quota_param.go @2.6.11",
   },
-  { keys: ["proxy.maxVectorFieldNum"], ...count, source: params },
+  { keys: ["proxy.maxVectorFieldNum"], ...count, why: panics, source: params },
   // Go's tickers panic with an interval of 0.
-  { keys: ["proxy.timeTickInterval"], ...count, source: "internal/rootcoord/root_coord.go" },
-  { keys: ["dataCoord.gc.interval"], ...count, source: "internal/datacoord/garbage_collector.go" },
-  { keys: ["common.clusterID"], least: 0, most: 7, source: params },
+  {
+    keys: ["proxy.timeTickInterval"],
+    ...count,
+    why: panics,
+    source: "internal/rootcoord/root_coord.go",
+  },
+  {
+    keys: ["dataCoord.gc.interval"],
+    ...count,
+    why: panics,
+    source: "internal/datacoord/garbage_collector.go",
+  },
+  { keys: ["common.clusterID"], least: 0, most: 7, why: panics, source: params },
   {
     keys: ["rootCoord.dmlChannelNum", "proxy.maxShardNum"],
-    ...count,
+    least: 1,
+    most: 2 ** 31 - 1,
+    why: "Milvus refuses each new collection.",
     source: "internal/rootcoord/create_collection_task.go",
   },
   {
@@ -68,36 +126,36 @@ export const ranges: readonly Range[] = [
       "evictableDiskCache",
     ].map((name) => `${tiered}.${name}Ratio`),
     ...share,
-    isTolerated: true,
+    ...replaced,
     source: params,
   },
-  { keys: ["proxy.maxPasswordLength"], least: 1, most: 72, isTolerated: true, source: params },
+  { keys: ["proxy.maxPasswordLength"], least: 1, most: 72, ...replaced, source: params },
   {
     keys: ["rootCoord.maxGeneralCapacity"],
     ...count,
     least: 512,
-    isTolerated: true,
+    ...replaced,
     source: params,
   },
   {
     keys: ["queryNode.segcore.chunkRows"],
     ...count,
     least: 128,
-    isTolerated: true,
+    ...replaced,
     source: params,
   },
   {
     keys: ["dataNode.import.memoryLimitPercentage"],
     least: 1,
     most: 100,
-    isTolerated: true,
+    ...replaced,
     source: params,
   },
   {
     keys: ["common.diskWriteBufferSizeKb"],
     least: 4,
     most: 65536,
-    isTolerated: true,
+    ...replaced,
     source: params,
   },
 ];

@@ -7,16 +7,17 @@ export const configValueOutOfRange = defineRule({
   code: "config-value-out-of-range",
   severity: "error",
   summary: "a configuration value is out of range",
-  why: "Milvus accepts the number, but does not work correctly with it.",
+  why: "Milvus fails with the number, or does not use it as it is.",
   help: "Use a number in this range, or remove the key to get the default.",
   source: "milvus-io/milvus configs/milvus.yaml, pkg/util/paramtable",
   messages: {
     outside: message`"${"key"}" must be from ${"least"} to ${"most"}, not ${"value"}`,
+    low: message`"${"key"}" must be at least ${"least"}, not ${"value"}`,
     long: message`"${"key"}" can have at most 72 characters, not ${"value"}`,
   },
   examples: {
-    wrong: "config { common.session.ttl 0 }",
-    right: "config { common.session.ttl 30 }",
+    wrong: "config { quotaAndLimits.limits.topK 0 }",
+    right: "config { quotaAndLimits.limits.topK 100 }",
   },
   check({ deployment, report }) {
     for (const { key, value } of readSettings(deployment)) {
@@ -31,15 +32,13 @@ export const configValueOutOfRange = defineRule({
         });
       const range = ranges.find(({ keys }) => keys.includes(key));
       if (range === undefined || typeof value !== "number") continue;
-      const { least, most, isTolerated } = range;
+      const { least, most, isTolerated, why } = range;
       if (value >= least && value <= most) continue;
-      report("outside", {
+      report(Number.isFinite(most) ? "outside" : "low", {
         ...atKey(key),
         params: { key, least, most, value },
-        ...(isTolerated && {
-          severity: "warning",
-          why: "Milvus does not use this number as it is.",
-        }),
+        why,
+        ...(isTolerated && { severity: "warning" }),
       });
     }
   },
@@ -48,8 +47,8 @@ export const configValueOutOfRange = defineRule({
     isLocal: true,
     isTolerated: true,
     examples: {
-      wrong: { standalone: "COMMON_SESSION_TTL: 0" },
-      right: { standalone: "COMMON_SESSION_TTL: 30" },
+      wrong: { standalone: "PROXY_MAXSHARDNUM: 0" },
+      right: { standalone: "PROXY_MAXSHARDNUM: 8" },
     },
   },
 });
