@@ -2,6 +2,7 @@
 import { enabled, entriesOf, numberOf, textOf, wordOf } from "../bind/bound.ts";
 import type { BackupChoice, Monitor, Product } from "../catalog/catalog.ts";
 import { backupStore } from "../catalog/components/backup.ts";
+import { alertVariableOf } from "../catalog/components/monitors.ts";
 import { type Configured, dataNamesOf, valuesByKey } from "../catalog/data-names.ts";
 import { alertReceiver, monitoringOf } from "../catalog/monitoring.ts";
 import { productOf } from "../catalog/products.ts";
@@ -40,12 +41,16 @@ export function monitoring(
     "`monitoring`, because `monitor` has no `from`",
   );
   const labels = entriesOf(written.settings, "label");
-  return monitoringOf(milvusVersion, components, {
+  const alert = written.settings.get("alert");
+  record.written(["monitoring", "alertVariable"], alert?.words);
+  const alertVariable = alertVariableOf(alert && valueText(alert));
+  const monitored = monitoringOf(milvusVersion, components, {
     namespace: textOf(from, "namespace") ?? "monitoring",
     labels: Object.fromEntries(
       labels.map((one) => [textOf(one, "key") ?? "", textOf(one, "value") ?? ""]),
     ),
   });
+  return { ...monitored, alertVariable };
 }
 
 /** The external service that gets the alerts. */

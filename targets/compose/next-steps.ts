@@ -23,9 +23,9 @@ export function nextSteps({ deployment }: Resolved, written: Written): readonly 
 
 const mainFiles = ["compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml"];
 
-/** The variables without which Compose starts nothing. */
+/** The variables that the user must set. */
 export function requiredVariables({ secretVariables }: Layout): readonly string[] {
-  return secretVariables.used.flatMap(({ name, fallback }) => (fallback === undefined ? name : []));
+  return secretVariables.used.flatMap(({ name, isNeeded }) => (isNeeded ? name : []));
 }
 
 function variableSteps(layout: Layout, written: Written): readonly string[] {

@@ -37,10 +37,10 @@ export const compose: Target = {
   },
 };
 
-/** `.env.example`, only if there are variables without a default. */
+/** `.env.example`, only if there are variables that the user must set. */
 function example(used: readonly UserVariable[]): Artifact[] {
-  const required = used.filter(({ fallback }) => fallback === undefined);
-  const optional = used.filter(({ fallback }) => fallback !== undefined);
+  const required = used.filter(({ isNeeded }) => isNeeded);
+  const optional = used.filter(({ isNeeded }) => !isNeeded);
   if (required.length === 0) return [];
   const text = renderTemplate(exampleTemplate, { required, optional }, oneLine);
   return [

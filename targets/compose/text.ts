@@ -86,6 +86,8 @@ export interface UserVariable {
   readonly hint: string;
   /** Default value, which makes the variable optional. */
   readonly fallback?: string | undefined;
+  /** Whether the user must set it. Compose starts without it if it has a default, but something does not work. */
+  readonly isNeeded: boolean;
 }
 
 export interface SecretVariables {
@@ -115,9 +117,12 @@ export function nameSecretVariables(deployment: Deployment): SecretVariables {
       part.kind === "secret"
         ? { name: nameOf(part.secret, part.key), hint: hintOf(deployment, part) }
         : { name: part.variable, hint: purposeOf(deployment, part), fallback: part.default };
+    const isNeeded =
+      variable.fallback === undefined || variable.name === deployment.monitoring?.alertVariable;
     const before = used.get(variable.name);
     // A variable is required if any of its uses has no default.
-    if (before === undefined || before.fallback !== undefined) used.set(variable.name, variable);
+    if (before === undefined || before.fallback !== undefined)
+      used.set(variable.name, { ...variable, isNeeded });
   }
   return { nameOf, used: [...used.values()] };
 }
@@ -158,10 +163,17 @@ function userParts(deployment: Deployment): readonly UserPart[] {
     projectOf(deployment),
     ...dataSettingsOf(deployment).flatMap(({ sources }) => sources.map(({ base }) => base)),
     ...dockerNetworksOf(deployment).map(({ name }) => name),
+    ...deployment.components.flatMap(({ files }) => partsInSettings(files)),
   ].filter(
     (part): part is UserPart =>
       typeof part === "object" && (part.kind === "secret" || part.kind === "environment"),
   );
+}
+
+function partsInSettings(data: unknown): readonly TemplatePart[] {
+  if (typeof data !== "object" || data === null) return [];
+  if ("template" in data) return partsOf(data.template as Template);
+  return Object.values(data).flatMap(partsInSettings);
 }
 
 /** Says what a variable of `env NAME` is for, from its first use. */
@@ -194,6 +206,8 @@ function purposeOf(
       ),
     ),
   ];
+  if (variable === deployment.monitoring?.alertVariable)
+    return `the whole address that gets the alerts, which starts with ${fallback}`;
   const purpose = uses.find(([isUse]) => isUse)?.[1] ?? `the value of \`env ${variable}\``;
   return fallback === undefined ? purpose : `optional: ${purpose}`;
 }

@@ -2,6 +2,7 @@
 
 import { wgetCheck } from "../../model/hosts.ts";
 import { componentLabel, fallbackProtocol, metricLabels } from "../../model/monitoring.ts";
+import { partsOf } from "../../model/queries.ts";
 import type { Connection, Data, SettingsFile, Template } from "../../model/schema.ts";
 import type { ClusterContext, PlannedComponent, Product } from "../catalog.ts";
 import { type ImageName, imageOf, isReleaseAtLeast, releaseOf } from "../images.ts";
@@ -275,6 +276,16 @@ export const alertmanager = server({
   }),
   connections: () => [{ from: "alertmanager", to: receiverName, why: "sends alerts" }],
 });
+
+/** The variable of `alert env NAME "default"`, if the default is only the start of the address of a chat's webhook. */
+export function alertVariableOf(alert: Template | undefined): string | undefined {
+  const [part] = partsOf(alert ?? "");
+  const url = urlOf(alert ?? "");
+  if (part?.kind !== "environment" || url === undefined) return undefined;
+  const isStart =
+    url.search === "" && /\/(?:services|api|webhooks|webhookb2|workflows)?$/.test(url.pathname);
+  return isStart && chats.some(({ host }) => host.test(url.hostname)) ? part.variable : undefined;
+}
 
 /** Unlike the other receivers, Slack's has no text by default, and does not say when an alert is over. */
 const slack = {

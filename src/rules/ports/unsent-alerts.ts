@@ -5,17 +5,29 @@ import { defineRule, message } from "../rule.ts";
 export const unsentAlerts = defineRule({
   code: "unsent-alerts",
   severity: "note",
-  summary: "`monitor` has no `alert`, so nobody is notified",
+  summary: "`monitor` has no `alert`, or only the start of its address, so nobody is notified",
   why: "A failure goes unnoticed until someone opens Grafana.",
   help: 'Add `alert "URL"` to `monitor`, with a webhook URL.',
   source: "`milvusc explain monitor`",
-  messages: { shown: message`alerts are only shown in Grafana, and nobody is notified` },
+  messages: {
+    shown: message`alerts are only shown in Grafana, and nobody is notified`,
+    unset: message`no alert arrives unless ${"variable"} is set, because its default is only the start of an address`,
+  },
   examples: {
     wrong: "monitor; expose grafana 127.0.0.1:3000",
     right: 'monitor { alert "https://alerts.example.com/hook" }; expose grafana 127.0.0.1:3000',
   },
   check({ deployment, report }) {
     const { monitoring, publications } = deployment;
+    const variable = monitoring?.alertVariable;
+    if (variable !== undefined && runsOnHost(deployment))
+      report("unset", {
+        at: ["monitoring", "alertVariable"],
+        params: { variable },
+        severity: "warning",
+        why: "All containers start without the variable, so its absence goes unnoticed.",
+        help: `Set ${variable} in .env. Then write \`allow unsent-alerts "${variable} is in .env"\`.`,
+      });
     // If Grafana is not exposed either, `unread-monitor` reports the missing `alert`.
     const isShown = publications.some(({ component }) => component === "grafana");
     if (monitoring !== undefined && runsOnHost(deployment) && isShown && !sendsAlerts(deployment))

@@ -1,0 +1,34 @@
+/** `monitor { alert env NAME }`: a build says that the variable must be set. */
+import { expect, test } from "vitest";
+import { milvusc } from "../support/command-line.ts";
+
+async function built(alert: string, files = {}) {
+  const program = `cluster a standalone < milvus 2.6.27; monitor { alert ${alert} } >`;
+  const ran = await milvusc(["build", "c.mvs", "--target", "compose", "--out", "o"], {
+    files: { "c.mvs": program, ...files },
+  });
+  return { ...ran, said: ran.output + ran.errors };
+}
+
+test("a default that only names the service gives a warning, and does not keep Milvus from starting", async () => {
+  const { exit, said, files } = await built('env ALERT_URL "https://hooks.slack.com/"');
+  expect(exit).toBe(0);
+  expect(said).toContain("warning[unsent-alerts]");
+  expect(said).toContain("Copy o/.env.example to o/.env and set ALERT_URL");
+  expect(files["o/.env.example"]).toMatch(/^ALERT_URL=$/m);
+  expect(files["o/compose.yaml"]).toContain("{ALERT_URL:-https://hooks.slack.com/}");
+});
+
+test("a variable without a default is listed too", async () => {
+  const { said, files } = await built("env ALERT_URL");
+  expect(said).toContain("and set ALERT_URL");
+  expect(files["o/.env.example"]).toMatch(/^ALERT_URL=$/m);
+});
+
+test("the step is left out once .env has the variable", async () => {
+  const { said } = await built('env ALERT_URL "https://hooks.slack.com/"', {
+    "o/.env": "ALERT_URL=https://hooks.slack.com/x\n",
+  });
+  expect(said).not.toContain(".env.example to");
+  expect(said).not.toContain("Add ALERT_URL");
+});
