@@ -4,6 +4,7 @@ import type { Component, Configuration, DataNames, Dependency, Template } from "
 import { once } from "../text/once.ts";
 import type { DataKeys } from "./catalog.ts";
 import { keyOfVariable, normalizeKey } from "./configuration.ts";
+import { yieldsToOldName } from "./keys/renamed.ts";
 import { defaultBucket } from "./object-stores.ts";
 import { productOf } from "./products.ts";
 
@@ -85,7 +86,25 @@ export function dataNamesOf(
   dependencies: readonly Dependency[] = [],
 ): DataNames {
   const values = valuesByKey(cluster);
-  const named = (key: string) => values.get(normalizeKey(key));
+  const written = (key: string): Template | undefined => values.get(normalizeKey(key));
+  // Of the keys that name data, only those of the channels were renamed.
+  const used = (key: string): Template | undefined => {
+    const [own, old] = [written(key), written(key.replace(/^msgChannel\./, "common."))];
+    if (old === undefined || old === own) return own;
+    return own === undefined || yieldsToOldName(cluster.milvusVersion, key, own) ? old : own;
+  };
+  const [names, recorded] = [namesFrom(used, dependencies), namesFrom(written, dependencies)];
+  if (JSON.stringify(names) === JSON.stringify(recorded)) return names;
+  return {
+    ...names,
+    recorded: { channelPrefix: recorded.channelPrefix, others: recorded.others ?? [] },
+  };
+}
+
+function namesFrom(
+  named: (key: string) => Template | undefined,
+  dependencies: readonly Dependency[],
+): DataNames {
   const nameOf = (name: keyof typeof nameKeys): Template =>
     nameKeys[name].keys.map(named).find((one) => one !== undefined) ?? nameKeys[name].standard;
   const others = dependencies.flatMap(({ kind, product }) => {

@@ -25,15 +25,20 @@ function visible(text: string): string {
 
 /** Like `dataLine`, but without external addresses, so that the data check accepts a store that has moved. */
 export function storedData(deployment: Deployment): string {
-  return dataLine(deployment).replace(/@[^/ ]+/g, "");
+  return dataLine(asRecorded(deployment)).replace(/@[^/ ]+/g, "");
 }
 
 /** `storedData` with references in place of their names, so that the data check compares values. */
 export function storedValues(deployment: Deployment): Template {
   return deployment.dependencies.flatMap((dependency, at) => [
     `${at === 0 ? "" : " "}${storeOf(deployment, dependency).replace(/@.*/, "")}`,
-    ...namesOf(deployment, dependency, "").flatMap((name) => ["/", name].flat()),
+    ...namesOf(asRecorded(deployment), dependency, "").flatMap((name) => ["/", name].flat()),
   ]);
+}
+
+function asRecorded(deployment: Deployment): Deployment {
+  const { dataNames } = deployment;
+  return { ...deployment, dataNames: { ...dataNames, ...dataNames.recorded } };
 }
 
 /** Whether this deployment stores any data itself. */

@@ -37,6 +37,8 @@ export const Dependency = z.strictObject({
   login: z.optional(LoginVariables),
 });
 
+const OtherNames = z.array(z.strictObject({ kind: DependencyKind, value: Template }));
+
 /** Names that separate the data of this cluster from other clusters in the same stores. */
 export const DataNames = z.strictObject({
   /** The key prefix in the metadata store. */
@@ -47,7 +49,12 @@ export const DataNames = z.strictObject({
   /** The prefix of channel names in the message queue. */
   channelPrefix: Template,
   /** Other settings that affect where data is stored, such as `etcd.metaSubPath`. Omits default values. */
-  others: z.optional(z.array(z.strictObject({ kind: DependencyKind, value: Template }))),
+  others: z.optional(OtherNames),
+  /**
+   * The names in the record of the data check, if the old name of a key makes Milvus use others. Running clusters hold
+   * this record, so it cannot follow.
+   */
+  recorded: z.optional(z.strictObject({ channelPrefix: Template, others: OtherNames })),
 });
 
 /** A connection that a component opens to an endpoint of another component or of an external service. */
@@ -128,6 +135,8 @@ export const Monitoring = z.strictObject({
   rules: z.array(z.strictObject({ name: Name, rules: z.array(MetricRule) })),
   /** A Grafana dashboard, as JSON. */
   board: z.record(z.string(), z.json()),
+  /** The variable without which no alert arrives, because its default only tells which service gets them. */
+  alertVariable: z.optional(Name),
 });
 
 export const Allowance = z.strictObject({

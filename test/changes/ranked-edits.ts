@@ -99,6 +99,16 @@ export const rankedEdits: readonly RankedEdit[] = [
   edit(S("storage etcd«(3)»"), "data"),
   edit(S("storage «rocksmq|kafka»"), "data"),
   edit(S("«config { etcd.rootPath other }»"), "data"),
+  edit(
+    S('config { msgChannel.chanNamePrefix.cluster "by-dev"; «common.chanNamePrefix.cluster old» }'),
+    "data",
+  ),
+  edit(S("«config { common.chanNamePrefix.rootCoordDml old }»"), "data"),
+  edit(S("config { «common|msgChannel».chanNamePrefix.rootCoordDml old }"), "outage", [
+    "k8s",
+    "refused",
+    "the record of the data check has only the new name, and is immutable",
+  ]),
   edit(S("«config { minio.rootPath other }»"), "data"),
   edit(S("«config { msgChannel.chanNamePrefix.cluster other }»"), "data"),
   edit(S("milvus 2.«6|5».27; storage rocksmq"), "data"),

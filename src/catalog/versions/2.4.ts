@@ -33,6 +33,9 @@ export const line24: MilvusLine = {
     embeddedEtcdFile: "2.4.0",
     // milvus-io/milvus#31668: no patch of 2.3 reads `etcd.auth` (pkg/util/paramtable/service_param.go @2.3.22).
     etcdLogin: "2.4.0",
+    // The old name of a key wins over a new name that has its default: milvus-io/milvus#36006, merged between the
+    // releases 2.4.10 and 2.4.11.
+    oldNameOverDefault: "2.4.11",
     // The storage type `remote`. Only some 2.3 patches have it, so 2.3 uses `minio`, which always works
     // (internal/storage/factory.go).
     remoteStorage: "2.4.0",

@@ -2,11 +2,20 @@
 
 import { findKey, keyOfVariable, normalizeKey } from "../../catalog/configuration.ts";
 import { nameKeys } from "../../catalog/data-names.ts";
+import { hidesOldName, newNameOf, yieldsToOldName } from "../../catalog/keys/renamed.ts";
 import { hasFeature } from "../../catalog/version.ts";
 import type { Span } from "../../text/source.ts";
 import { get, leavesOf, placeOf, type YamlNode } from "../node.ts";
 import { type Mounted, mountOf, normalPath } from "../paths.ts";
-import { currentText, isSameValue, known, type Unknown, unknown, type Value } from "../value.ts";
+import {
+  currentText,
+  isSameValue,
+  known,
+  resolvedOf,
+  type Unknown,
+  unknown,
+  type Value,
+} from "../value.ts";
 import type { Setting, Unread, Workload } from "../view.ts";
 import { programOf, roleOf } from "./commands.ts";
 
@@ -72,7 +81,7 @@ export interface Configured {
   readonly settings: ReadonlyMap<string, Setting>;
   readonly roleSettings: ReadonlyMap<string, ReadonlyMap<string, Setting>>;
   readonly unread: readonly Unread[];
-  /** The value of a key if it is set. Unknown if the roles disagree. */
+  /** The value of a key if it is set, also under an old name. Unknown if the roles disagree. */
   readonly valueFor: (key: string) => Value | undefined;
 }
 
@@ -121,8 +130,19 @@ export function configure(
         );
     }
   }
-  const valueFor = (key: string) =>
+  const written = (key: string): Value | undefined =>
     disputed.get(normalizeKey(key)) ?? settings.get(normalizeKey(key))?.value;
+  const oldNames = new Map([...settings.keys()].map((name) => [newNameOf(version, name), name]));
+  const valueFor = (key: string): Value | undefined => {
+    const [own, oldName] = [written(key), oldNames.get(key)];
+    if (oldName === undefined) return own;
+    if (own !== undefined)
+      return yieldsToOldName(version, key, resolvedOf(own)) ? written(oldName) : own;
+    const hasImageFile = ![...settings.values()].some(({ from }) => from === "base");
+    return hasImageFile && hidesOldName(version, key)
+      ? known(String(findKey(version, key)?.key.default))
+      : written(oldName);
+  };
   return { settings, roleSettings, unread, valueFor };
 }
 

@@ -1,4 +1,6 @@
-import { findKey, isReadBy } from "../../catalog/configuration.ts";
+import { normalizeKey } from "../../catalog/configuration.ts";
+import { isDataKey, valuesByKey } from "../../catalog/data-names.ts";
+import { hidesOldName, newNameOf, yieldsToOldName } from "../../catalog/keys/renamed.ts";
 import { lineName } from "../../catalog/version.ts";
 import { remove, rename } from "../fixes.ts";
 import { defineRule, message } from "../rule.ts";
@@ -10,35 +12,43 @@ export const deprecatedConfigKey = defineRule({
   severity: "warning",
   summary: "a configuration key has a deprecated name",
   why:
-    "Milvus reads the old name only if the new one is not set, and may remove it in a later " +
-    "release.",
+    "Milvus reads the old name only if the new one is not set or has its default, and may remove it in a " +
+    "later release.",
   help: "Use the new name; the value stays the same.",
   source: "milvus-io/milvus pkg/util/paramtable (FallbackKeys)",
   messages: {
     old: message`"${"key"}" is now called "${"current"}" in Milvus ${"line"}`,
     both: message`"${"key"}" has no effect: its new name "${"current"}" is also set`,
+    wins: message`"${"key"}" overrides its new name "${"current"}", which has its default value`,
   },
   examples: {
     wrong: "milvus 2.5.27; config { common.topKLimit 8192 }",
     right: "milvus 2.5.27; config { quotaAndLimits.limits.topK 8192 }",
   },
   check({ deployment, report }) {
-    const line = lineName(deployment.milvusVersion);
-    const { settings } = deployment.configuration;
-    for (const { key } of settings) {
-      const replacedBy = findKey(line, key)?.key.replacedBy;
-      const known = replacedBy === undefined ? undefined : findKey(line, replacedBy)?.key;
-      if (known === undefined || !isReadBy(deployment.milvusVersion, known)) continue;
-      const current = known.name;
-      const at = ["configuration", key] as const;
-      if (settings.some((one) => one.key === current))
-        report("both", {
-          at,
-          params: { key, current },
-          help: "Remove the old name.",
-          fixes: [remove("the old name")],
+    const { milvusVersion: version, configuration } = deployment;
+    for (const { key, value } of configuration.settings) {
+      const current = newNameOf(version, key);
+      if (current === undefined) continue;
+      const own = valuesByKey(deployment).get(normalizeKey(current));
+      const found = {
+        at: ["configuration", key] as const,
+        params: { key, current, line: lineName(version) },
+      };
+      const wins =
+        own !== undefined && own !== String(value) && yieldsToOldName(version, current, own);
+      // The record of the data check has the channel prefix under either name, and other keys under the new one only.
+      const isRecorded = key.endsWith(".cluster") && !wins && !hidesOldName(version, current);
+      if (own !== undefined && !wins)
+        report("both", { ...found, help: "Remove the old name.", fixes: [remove("the old name")] });
+      else if (isDataKey(key) && !isRecorded)
+        report(wins ? "wins" : "old", {
+          ...found,
+          help: "For a new cluster, set only the new name. In a cluster that has data, keep the keys as they are.",
         });
-      else report("old", { at, params: { key, current, line }, fixes: [rename(current, "safe")] });
+      else if (wins)
+        report("wins", { ...found, help: "Set only the new name, to the value that you want." });
+      else report("old", { ...found, fixes: [rename(current, "safe")] });
     }
   },
   yaml: {
