@@ -27,14 +27,17 @@ export interface Code {
 
 const language = "the language: milvusc explain language";
 
+let all: readonly Code[] | undefined;
+
 /** Returns all codes, ordered by compiler phase. Rules are grouped by category. */
-export function allCodes(): Code[] {
-  return [
+export function allCodes(): readonly Code[] {
+  all ??= [
     ...beforeRules.flatMap(fromGroup),
     ...rules.map(fromRule),
     ...afterRules.flatMap(fromGroup),
     ...fileRules.map(fromFileRule),
   ];
+  return all;
 }
 
 const names = [...programCodes, ...fileRules.map(({ code }) => code)];
