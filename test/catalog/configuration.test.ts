@@ -3,7 +3,7 @@
  * found as Milvus finds them.
  */
 import { readFileSync } from "node:fs";
-import { describe, expect, it, vi } from "vitest";
+import { describe, expect, it } from "vitest";
 import {
   type ConfigurationKey,
   environmentName,
@@ -117,19 +117,4 @@ describe("looking keys up", () => {
     for (const { key } of managedKeysOf(setting).values())
       if (!stubs.includes(key)) expect(linesWithKey(key), key).not.toEqual([]);
   });
-});
-
-it("only the keys that a program needs are parsed", async () => {
-  // Imports the module again, because other tests have already read the table.
-  vi.resetModules();
-  const { compileText } = await import("../support/compile.ts");
-  const parse = vi.spyOn(JSON, "parse");
-  const readings = () =>
-    new Set(parse.mock.calls.map(([text]) => text).filter((text) => text.startsWith("[["))).size;
-  for (const version of ["2.2.16", "2.5.27", "2.6.27"])
-    compileText(`cluster a distributed < milvus ${version}; proxy x2; expose client 19530 >`);
-  expect(readings()).toBe(0);
-  compileText("cluster a standalone < milvus 2.6.27; config { log.level debug } >");
-  expect(readings()).toBe(1);
-  parse.mockRestore();
 });

@@ -1,6 +1,8 @@
 /** What a command loads at its start. Everything else needs a dynamic import, or each run pays for it. */
+import { spawnSync } from "node:child_process";
 import { build } from "esbuild";
 import { expect, test } from "vitest";
+import { program } from "../support/built.ts";
 
 async function loadedBy(entry) {
   const { metafile } = await build({
@@ -25,4 +27,28 @@ test("checking a program loads neither the rules nor the libraries that only YAM
   expect(files.filter((file) => /file-rules|catalog\/fields|^(?:yaml|zod|ejs)/.test(file))).toEqual(
     [],
   );
+});
+
+test("only the configuration keys that a program needs are parsed", () => {
+  // A new process, because other tests have already read the table. Each of its rows starts with `[[`.
+  const spy = `const { parse } = JSON;
+    JSON.parse = (text) => (text.startsWith("[[") && console.log(text), parse(text));`;
+  const rowsFor = (input) => {
+    const words = [
+      "--import",
+      `data:text/javascript,${encodeURIComponent(spy)}`,
+      program,
+      "check",
+      "-",
+    ];
+    const { status, stdout } = spawnSync(process.execPath, words, { input, encoding: "utf8" });
+    expect(status).toBe(0);
+    return new Set(stdout.match(/^\[\[.*/gm)).size;
+  };
+  const clusters = ["2.2.16", "2.5.27", "2.6.27"].map(
+    (version, at) =>
+      `cluster a${at} distributed < milvus ${version}; host "h${at}"; proxy x2; expose client 19530 >`,
+  );
+  expect(rowsFor(clusters.join("\n"))).toBe(0);
+  expect(rowsFor("cluster a standalone < milvus 2.6.27; config { log.level debug } >")).toBe(1);
 });

@@ -1,9 +1,13 @@
-/** Building over the output of an earlier release needs no --force, and keeps the data where it is. */
+/**
+ * Building over the output of an earlier release needs no --force, and keeps the data where it is. Over the output of
+ * 0.4, it restarts no store.
+ */
 import { describe, expect, test } from "vitest";
 import { parseAllDocuments } from "yaml";
 import { milvuscOn } from "../support/command-line.ts";
 import { createMemoryHost } from "../support/memory-host.ts";
 import { firstRelease, programs } from "./releases.ts";
+import { storesIn } from "./stores.ts";
 
 /** Data mounts and claims, read without the product's readers. */
 function volumesIn(files, target) {
@@ -60,8 +64,15 @@ describe.each(programs)("$name of $release", ({ release, files }) => {
     }
     expect(ran.exit, ran.errors).toBe(0);
     expect(Object.keys(files).filter((path) => !(path in ran.files))).toEqual([]);
-    expect(volumesIn(files, target)).not.toEqual([]);
-    expect(volumesIn(ran.files, target)).toEqual(expect.arrayContaining(volumesIn(files, target)));
+    const volumes = volumesIn(files, target);
+    expect(volumes).not.toEqual([]);
+    expect(volumesIn(ran.files, target)).toEqual(expect.arrayContaining(volumes));
+    if (release === "1e4f7375") {
+      const stores = storesIn(files, target);
+      for (const name of [/etcd/, /minio|storage/, /pulsar/])
+        if (name.test(files["main.mvs"])) expect(Object.keys(stores).join()).toMatch(name);
+      expect(storesIn(ran.files, target), "a store would restart").toEqual(stores);
+    }
     expect((await milvuscOn(host, [...build, "--check"])).exit).toBe(0);
   });
 });

@@ -13,9 +13,15 @@ const current = new Set(
 
 const doctorCodes = new Set(systemRules.map(({ code }) => code));
 
+const factsOf = (release) => frozenText(release, "surface.txt").trim().split("\n");
+const codesOf = (release) =>
+  factsOf(release)
+    .filter((fact) => fact.startsWith("code "))
+    .map((fact) => fact.slice(5));
+
 describe.each(releases)("%s", (release) => {
-  const facts = frozenText(release, "surface.txt").trim().split("\n");
-  const codes = facts.filter((fact) => fact.startsWith("code ")).map((fact) => fact.slice(5));
+  const facts = factsOf(release);
+  const codes = codesOf(release);
 
   test("its commands, flags, exit codes, statements, fields, hooks, inputs and API exist", () => {
     // The codes and the IR of the first release are accepted as input, and written in their current form.
@@ -23,7 +29,7 @@ describe.each(releases)("%s", (release) => {
     expect(kept.filter((fact) => !current.has(fact))).toEqual([]);
   });
 
-  test("allow and explain take its codes", async () => {
+  test("allow takes its codes", async () => {
     expect(codes.length).toBeGreaterThan(0);
     // No program causes a finding of the doctor, so no release took these codes in `allow`.
     const allowed = codes.filter((code) => !doctorCodes.has(code));
@@ -32,10 +38,13 @@ describe.each(releases)("%s", (release) => {
     expect(
       found.filter(({ severity }) => severity === "error").map(({ message }) => message),
     ).toEqual([]);
-    for (const code of codes) {
-      const { exit, output } = await milvusc(["explain", code]);
-      const shown = doctorCodes.has(code) ? code : /Wrong:|no longer reported/;
-      expect([exit, output]).toEqual([0, expect.stringMatching(shown)]);
-    }
   });
+});
+
+test("explain takes the codes of all releases", async () => {
+  for (const code of new Set(releases.flatMap(codesOf))) {
+    const { exit, output } = await milvusc(["explain", code]);
+    const shown = doctorCodes.has(code) ? code : /Wrong:|no longer reported/;
+    expect([exit, output]).toEqual([0, expect.stringMatching(shown)]);
+  }
 });

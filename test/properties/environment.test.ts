@@ -21,6 +21,7 @@ test("another environment does not change the emitted files", patience, () => {
         /\benvironment (?:test|production)\b/g,
         "environment development",
       );
+      if (!written.includes("environment development")) return;
       const deployed = bodies(written);
       for (const environment of others) {
         const other = written.replaceAll("environment development", `environment ${environment}`);

@@ -4,7 +4,7 @@
  */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { afterAll, expect, test } from "vitest";
 import { renderDiagnostic } from "../../src/diagnostics/render/pretty.ts";
 import { check } from "../../src/index.ts";
 import { fileRules } from "../../src/rules/file-rules.ts";
@@ -17,9 +17,16 @@ const cases = Object.values(import.meta.glob("./yaml-*.ts", { eager: true }));
 const all = [...rules, ...fileRules];
 const applied = all.filter(({ yaml }) => yaml.via !== "never");
 
+/** Several tests, and several rules, have the same example. */
+const known = new Map();
+afterAll(() => known.clear());
+
 function checked({ severity }, example) {
   const environment = severity.development === "off" ? "production" : "development";
-  return check([{ name: "a.yaml", text: yamlOf(example) }], { environment });
+  const text = yamlOf(example);
+  const key = `${environment}\n${text}`;
+  if (!known.has(key)) known.set(key, check([{ name: "a.yaml", text }], { environment }));
+  return known.get(key);
 }
 
 const examplesOf = ({ code, yaml }, kind) => [

@@ -1,11 +1,8 @@
 /**
- * For an unchanged program of 0.4, no store restarts. Docker, Kubernetes, Helm and the operator restart a store if its
- * part of the files changes, so these parts are compared, without the product's readers.
+ * The stores' own parts of emitted files, read without the product's readers. Docker, Kubernetes, Helm and the operator
+ * restart a store if its part changes.
  */
-import { describe, expect, test } from "vitest";
 import { parseAllDocuments } from "yaml";
-import { milvusc } from "../support/command-line.ts";
-import { programs } from "./releases.ts";
 
 /** Every store of the frozen programs has an image of one of these. */
 const runsStore = (image) => /\/(?:etcd|minio|pulsar|kafka)[:@]/.test(image);
@@ -74,7 +71,7 @@ const readers = {
   operator: operatorStores,
 };
 
-function storesIn(files, target) {
+export function storesIn(files, target) {
   const text = Object.entries(files)
     .filter(([path]) => path.startsWith(`${target}/`) && path.endsWith(".yaml"))
     .map(([, content]) => content)
@@ -82,17 +79,3 @@ function storesIn(files, target) {
   const documents = parseAllDocuments(text, { merge: true }).flatMap((one) => one.toJS() ?? []);
   return Object.fromEntries(readers[target](documents, text));
 }
-
-describe.each(programs.filter(({ release }) => release === "1e4f7375"))("$name", ({ files }) => {
-  test.each(Object.keys(readers))("%s", async (target) => {
-    const before = storesIn(files, target);
-    for (const store of [/etcd/, /minio|storage/, /pulsar/])
-      if (store.test(files["main.mvs"])) expect(Object.keys(before).join()).toMatch(store);
-
-    const ran = await milvusc(["build", "main.mvs", "--target", target, "--out", target], {
-      files,
-    });
-    expect(ran.exit, ran.errors).toBe(0);
-    expect(storesIn(ran.files, target)).toEqual(before);
-  });
-});
