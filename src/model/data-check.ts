@@ -44,14 +44,15 @@ function lasts(deployment: Deployment, kind: Dependency["kind"]): boolean {
   );
 }
 
-/** The parts of data-check.sh that the stores of this deployment need. */
+/** The parts of the script that the stores of this deployment need. */
 export function storeParts(deployment: Deployment): readonly string[] {
   const { product: queue } = dependencyOf(deployment, "queue");
   const hasQueueFolder = ["rocksmq", "natsmq"].includes(queue) && lasts(deployment, "queue");
   return [
     ...metadataParts(deployment),
     ...objectParts(deployment),
-    ...(hasQueueFolder ? ["queue", queue] : []),
+    ...(hasQueueFolder ? ["queue-folder", queue] : []),
+    ...logParts(deployment),
     // With `disk off` for both, empty stores are what the program asks for.
     ...(lasts(deployment, "metadata") || lasts(deployment, "objects") ? ["lasting"] : []),
     ...(deployment.mode === "distributed" ? ["roles"] : []),
@@ -60,16 +61,25 @@ export function storeParts(deployment: Deployment): readonly string[] {
   ];
 }
 
+/** Woodpecker inside Milvus has its log among the objects. Its ends can be read from an etcd that runs, and from S3. */
+function logParts(deployment: Deployment): readonly string[] {
+  const { product, placement } = dependencyOf(deployment, "queue");
+  const stores = [...metadataParts(deployment), ...objectParts(deployment)];
+  if (product !== "woodpecker" || placement !== "inside" || !stores.includes("objects")) return [];
+  const hasEnds = stores.includes("etcd-server") && stores.includes("s3");
+  return hasEnds ? ["woodpecker", "log-ends"] : ["woodpecker"];
+}
+
 function metadataParts(deployment: Deployment): readonly string[] {
   const { placement } = dependencyOf(deployment, "metadata");
-  if (placement === "inside") return ["embedded", "own-etcd", "etcd-plain"];
+  if (placement === "inside") return ["embedded", "etcd-plain"];
   const security = [
     ...(externalOf(deployment, "metadata")?.tls ? ["etcd-tls"] : []),
     ...(clientLogin(deployment, "metadata") ? ["etcd-login"] : []),
   ];
   return [
     "etcd-server",
-    placement === "external" ? "external-etcd" : "own-etcd",
+    ...(placement === "external" ? ["external-etcd"] : []),
     ...(security.length === 0 ? ["etcd-plain"] : security),
   ];
 }
@@ -83,8 +93,7 @@ const withOldCurl = /^2\.[0-4]\./;
 function objectParts(deployment: Deployment): readonly string[] {
   const { product, placement } = dependencyOf(deployment, "objects");
   if (placement === "inside") return ["objects", "local"];
-  if (product === "azure" || clientLogin(deployment, "objects") === undefined)
-    return ["no-objects"];
+  if (product === "azure" || clientLogin(deployment, "objects") === undefined) return [];
   const { objectPrefix } = deployment.dataNames;
   const isPlain = typeof objectPrefix === "string" && /^[\w./-]*$/.test(objectPrefix);
   return [
@@ -117,10 +126,16 @@ const readKeys: readonly string[] = [
   "minio.bucketName",
   "minio.rootPath",
   "minio.region",
+  "minio.useVirtualHost",
+  "minio.cloudProvider",
   "localStorage.path",
+  "msgChannel.chanNamePrefix.cluster",
+  "common.chanNamePrefix.cluster",
+  "woodpecker.meta.prefix",
+  "woodpecker.storage.rootPath",
 ];
 
-/** These are repeated as variables, because the script reads only simple values from a file. */
+/** These are repeated as variables, because the check by hand has no configuration file. */
 function namesInFile({ configuration }: Deployment): Configuration["settings"] {
   const { file, settings } = configuration;
   return file === undefined ? [] : settings.filter(({ key }) => readKeys.includes(key));

@@ -89,7 +89,7 @@ test("the script has only the parts that its cluster needs", () => {
   const usual = scriptOf("milvus 2.6.27");
   const parts = [
     ["milvus 2.4.24", "hmac"],
-    ["storage rocksmq", "compare_queue"],
+    ["storage rocksmq", "queue_folder"],
     ["storage embedded-etcd", "ETCD_DATA_DIR"],
     ['external etcd "e:2379" { credentials secret e }', "log_in"],
   ];

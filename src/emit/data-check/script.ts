@@ -1,7 +1,25 @@
-/** Makes the script of the data check for one cluster from data-check.sh. docs/data-check.md has its rules. */
+/**
+ * Makes the script of the data check for one cluster. docs/data-check.md has its rules.
+ *
+ * The script is the numbered files of this folder, in their order. Of them it keeps the parts between `#if` and `#end`
+ * that the cluster needs, and fills in each `@word@`. Two rules hold in these files:
+ *
+ * - Write no dollar sign before a brace or another dollar sign: Flux would replace them in manifests.
+ * - A failed request must end the whole look. So ask a store in a subshell only if any failure there is harmless.
+ */
 import { lookSeconds, storeParts } from "../../model/data-check.ts";
 import type { Deployment } from "../../model/schema.ts";
-import source from "./data-check.sh?raw";
+import findings from "./1-findings.sh?raw";
+import settings from "./2-settings.sh?raw";
+import etcd from "./3-etcd.sh?raw";
+import objects from "./4-objects.sh?raw";
+import queue from "./5-queue.sh?raw";
+import marks from "./6-marks.sh?raw";
+import record from "./7-record.sh?raw";
+import verdict from "./8-verdict.sh?raw";
+import start from "./9-start.sh?raw";
+
+export const sources = [findings, settings, etcd, objects, queue, marks, record, verdict, start];
 
 /** Where the script runs, with the names that its messages need. These are never users' free text. */
 export type Platform =
@@ -13,7 +31,9 @@ export function checkScript(deployment: Deployment, platform: Platform): string 
     ...platform,
     seconds: lookSeconds(deployment),
   };
-  return withParts(partsOf(deployment, platform)).replace(/@(\w+)@/g, (_, word: string) =>
+  const parts = partsOf(deployment, platform);
+  const sections = sources.map((source) => withParts(source, parts).trim()).filter(Boolean);
+  return `${sections.join("\n\n")}\n`.replace(/@(\w+)@/g, (_, word: string) =>
     String(words[word]).replace(/[^\w.-]/g, "-"),
   );
 }
@@ -26,19 +46,20 @@ function partsOf(deployment: Deployment, platform: Platform): ReadonlySet<string
   }
   // Marks need both stores. Only Compose has a record that the script writes.
   if (parts.has("objects") || parts.has("compose")) parts.add("keeps");
-  if (parts.has("keeps") || parts.has("queue")) parts.add("etcd");
+  if (parts.has("keeps") || parts.has("queue-folder")) parts.add("etcd");
   return parts;
 }
 
-/** The source without its own header, and without each `#if A|B` … `#end` for which `parts` has neither. */
-function withParts(parts: ReadonlySet<string>): string {
+/** The source without each `#if A|B` … `#end` for which `parts` has neither. `!A` is there if A is not. */
+function withParts(source: string, parts: ReadonlySet<string>): string {
   const open: boolean[] = [];
-  const lines = source.split(/\r?\n/);
-  return lines
-    .slice(lines.indexOf("") + 1)
+  const has = (name: string) =>
+    name.startsWith("!") ? !parts.has(name.slice(1)) : parts.has(name);
+  return source
+    .split(/\r?\n/)
     .filter((line) => {
       const [, names] = /^#if (\S+)$/.exec(line) ?? [];
-      if (names !== undefined) open.push(names.split("|").some((name) => parts.has(name)));
+      if (names !== undefined) open.push(names.split("|").some(has));
       else if (line === "#end") open.pop();
       else return open.every(Boolean);
       return false;

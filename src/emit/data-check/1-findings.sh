@@ -1,0 +1,18 @@
+# Milvus deletes the objects that its metadata does not know. So this script starts Milvus only
+# with stores that belong together. The table in `decide` has its rules.
+# Manual: milvusc explain data-check
+
+# Only Milvus needs this library. Where it is broken, each command of the check would log an error.
+export -n LD_PRELOAD
+
+say() { printf '%s\n' "$@" | sed 's/^/data check: /' >&2; }
+
+# A look at the stores runs in a subshell, and ends by printing one finding.
+end_look() { printf '%s\n' "$@"; exit; }
+#if etcd
+waiting_for() { end_look "waiting for $1"; }
+not_checked() { end_look "not checked: $1"; }
+#end
+#if external-etcd|external-s3
+is_patient() { [ "$SECONDS" -lt 60 ]; }
+#end

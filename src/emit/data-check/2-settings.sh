@@ -1,0 +1,55 @@
+#if etcd
+# --- Milvus' settings. As for Milvus, variables win over files, and keys may be spelt in any way.
+
+file_settings() {
+  cd "$(printenv MILVUSCONF || echo /milvus/configs)" 2>/dev/null || return
+  grep -hs '' milvus.yaml _test.yaml default.yaml user.yaml | tr -d '\r' | awk '
+    function show(key, value) {
+      gsub(/^ *(&[^ ]+)? *| +(#.*)?$|^#.*/, "", value)
+      if (tolower(key) ~ /^(etcd|minio|localstorage)(\.(<<|bucketname|[a-z]*path))?$/)
+        if (value ~ /^[*|>{!]|\\/) print "unreadable=" key
+      gsub(/^["\047]|["\047]$/, "", value)
+      print key "=" value
+    }
+    /^\{.*[^ }]|^\{ *$/ { print "unreadable=JSON" }
+    /^ *[^ #{-][^:]*:( |$)/ {
+      indent = match($0, /[^ ]/)
+      while (depth && indents[depth] >= indent) depth--
+      key = (depth ? keys[depth] "." : "") substr($0, indent, index($0, ":") - indent)
+      gsub(/["\047 ]/, "", key)
+      keys[++depth] = key
+      indents[depth] = indent
+      value = substr($0, index($0, ":") + 1)
+      if (!match(value, /^ *\{[^{}]*\}/)) { show(key, value); next }
+      count = split(substr(value, 1, RLENGTH), pairs, /[{,}] */)
+      for (i = 1; i <= count; i++)
+        if (at = index(pairs[i], ":")) show(key "." substr(pairs[i], 1, at - 1), substr(pairs[i], at + 1))
+    }'
+}
+settings=$(
+  {
+    file_settings
+#if names-in-file
+    env | sed -n 's/^DATA_CHECK_//p'
+#end
+    env | sed 's/^MILVUS_CONF_//'
+  } | awk -F= '{ key = tolower($1); gsub(/[._\/]/, "", key); print key substr($0, length($1) + 1) }'
+)
+setting() { # KEY DEFAULT
+  { echo "=$2"; echo "$settings" | grep -i "^$(echo "$1" | tr -d .)="; } | tail -n 1 | cut -d= -f2-
+}
+as_folder() { sed 's|.$|&/|; s|//*|/|g; s|^\./||'; }
+
+unreadable=$(setting unreadable)
+root=$(setting etcd.rootPath by-dev | as_folder)
+meta=$root$(setting etcd.metaSubPath meta | as_folder)
+#if s3
+bucket=$(setting minio.bucketName a-bucket)
+prefix=$(setting minio.rootPath files | as_folder | sed 's|^/||')
+objects="the bucket $bucket/$prefix"
+#end
+#if local
+folder=$(setting localStorage.path /var/lib/milvus/data | as_folder)
+objects="the folder $folder"
+#end
+#end

@@ -1,0 +1,95 @@
+#if queue-folder
+# --- The queue. Sets `queue`: fine, or empty if its folder is.
+
+read_queue() {
+#if rocksmq
+  product=rocksmq queue_folder=$ROCKSMQ_PATH
+#end
+#if natsmq
+  product=natsmq queue_folder=$NATSMQ_SERVER_STORE_DIR
+#end
+  [[ $is_start && $etcd == filled && (! $MQ_TYPE || $MQ_TYPE == "$product") ]] || return
+  [[ -e $queue_folder && ! $(find "$queue_folder" -maxdepth 0 -empty) ]] || queue=empty
+}
+#end
+#if woodpecker
+# --- Woodpecker, the queue. Its log is among the objects, below wp/. etcd has a checkpoint in the
+# log of each channel. If the two disagree, Milvus reports itself healthy, and every write hangs.
+
+checkpoints="$meta"streamingnode-meta/wal/
+channels=$(setting msgChannel.chanNamePrefix.cluster by-dev)
+[ "$channels" != by-dev ] || channels=$(setting common.chanNamePrefix.cluster by-dev)
+
+# Sets `queue`: fine, foreign (etcd knows no such log), behind (the log ends before a checkpoint),
+# busy (some rows are only in the log) or unread (its ends cannot be compared).
+read_queue() {
+  [[ (! $MQ_TYPE || $MQ_TYPE == woodpecker) && $WOODPECKER_STORAGE_TYPE != service ]] || return
+#if local
+  [ "$(setting woodpecker.storage.rootPath default)" = default ] || return
+#end
+#if s3
+  [ "$WOODPECKER_STORAGE_TYPE" != local ] || return
+#end
+  # Milvus up to 2.6.11 put these keys outside its root path, and later releases leave them there.
+  logs=woodpecker/logs/
+#if etcd-server
+  (etcd_has "$logs" && echo yes) | grep -qx yes ||
+    logs=$root$(setting woodpecker.meta.prefix woodpecker)/logs/
+#end
+  if ! has_log; then
+    if etcd_has "$checkpoints" && knows_log; then queue=behind; fi
+    return
+  fi
+  is_logged=yes queue=unread
+#if log-ends
+  compare_ends
+#end
+  [[ $queue != unread ]] || knows_log || queue=foreign
+}
+knows_log() { etcd_has "$logs$channels-rootcoord-dml_"; }
+#if log-ends
+
+compare_ends() {
+  keys_below "$checkpoints" '"keys_only":false'
+  channel_keys=$(entries)
+  while IFS='|' read -r channel checkpoint; do
+    # A checkpoint starts with the ID of a message in base64. The bytes 16 and 4 after it mean Woodpecker.
+    text=$(echo "$checkpoint" | base64 -d | tr -c 'A-Za-z0-9+/=\020\004' ' ' | tr '\020\004' '<>')
+    [[ $text == *'<>'* ]] || return
+    message=$(echo "$text" | sed 's/<>.*//; s/.*[ <>]//')
+    ask_etcd kv/range "{\"key\":$(encoded "$logs$channel")}"
+    [[ $answer == *'"value"'* ]] || return
+    log=$(echo "$answer" | sed 's/.*"value":"//; s/".*//')
+    read_last_entry "wp/$(field 1 "$log")/$(field 1 "$message")/"
+    [ -n "$last_entry" ] || return
+    [[ $last_entry == all || $last_entry -ge $(field 2 "$message") ]] || { queue=behind; return; }
+  done < <(echo "$channel_keys" | sed -nE 's,.*/([^/]+)/consume-checkpoint\|,\1|,p')
+  [[ $channel_keys == */consume-checkpoint* ]] || return
+  queue=fine
+  # A growing segment has a key in its channel after some seconds, and no files yet.
+  if [[ $channel_keys == */segment-assign/* ]] || lacks_files s insert_log DESCEND 1; then queue=busy; fi
+}
+field() { # NUMBER MESSAGE: one of the leading numbers of a Protobuf message in base64
+  echo "$2" | base64 -d | od -An -v -w99 -N99 -tu1 | awk -v tag=$(($1 * 8)) '
+    function number(   sum, shift) {
+      do sum += $(++i) % 128 * 128 ^ shift++; while ($i >= 128)
+      return sum
+    }
+    { while (i < NF && (key = number()) % 8 == 0) values[key] = number() }
+    END { printf "%.0f", values[tag] }'
+}
+read_last_entry() { # FOLDER: of one segment of a log. Sets `last_entry` to a number, all or nothing
+  list "$1"
+  [[ $answer =~ /(m_)?0\.blk\< ]] || { last_entry=-1; return; }
+  # A segment is closed by its footer, and full at 1000 blocks.
+  [[ $answer != */footer.blk* && $answer != *'<IsTruncated>true'* ]] || { last_entry=all; return; }
+  # A block of one byte only locks out a former writer.
+  block=$(echo "$answer" | sed 's/<Contents>/\n/g' | grep -v '<Size>1<' |
+    sed -nE 's|.*/([0-9]+)\.blk</Key>.*|\1|p' | sort -n | tail -n 1)
+  # A block starts with a record of type 5, whose bytes 22 to 25 are its last entry. Block 0 has a header first.
+  from=$((block == 0 ? 25 : 0)) path=$prefix$1$block.blk
+  last_entry=$(curl -sf -m 5 --config <(s3_options GET "$path") -r "$from-$((from + 24))" "$address$base/$path" |
+    od -An -v -w25 -N25 -tu1 | awk '$5 == 5 { print $22 + 256 * ($23 + 256 * ($24 + 256 * $25)) }')
+}
+#end
+#end

@@ -1,0 +1,128 @@
+#if objects
+# --- Marks, TIME_CLUSTER_STATE_RANDOM. The objects have one. etcd has it too, and for a while
+# others: one that is "new" until the objects show it, and former ones with the time of their end.
+
+part() { echo "$1" | cut -d_ -f"$2"; }
+random() { cut -c-8 /proc/sys/kernel/random/uuid; }
+#if etcd-server
+mark_keys="$root"milvusc/marks/
+read_etcd_marks() { # sets `etcd_marks` to lines of MARK STATUS
+  keys_below "$mark_keys" '"keys_only":false'
+  etcd_marks=$(entries | sed 's,.*/marks/,,' | while IFS='|' read -r name status; do
+    echo "$name $(echo "$status" | base64 -d)"
+  done)
+}
+set_etcd_mark() { ask_etcd kv/put "{\"key\":$(encoded "$mark_keys$1"),\"value\":$(encoded "$2")}"; }
+remove_etcd_mark() { ask_etcd kv/deleterange "{\"key\":$(encoded "$mark_keys$1")}"; }
+#end
+#if embedded
+mark_files=$ETCD_DATA_DIR/member/milvusc-marks
+read_etcd_marks() { # sets `etcd_marks` to lines of MARK STATUS
+  etcd_marks=$(for file in "$mark_files"/*; do
+    [ ! -f "$file" ] || echo "$(basename "$file") $(cat "$file")"
+  done)
+}
+set_etcd_mark() {
+  mkdir -p "$mark_files" && printf %s "$2" >"$mark_files/$1" && sync "$mark_files/$1" "$mark_files" && return
+  not_checked "$mark_files cannot be written"
+}
+remove_etcd_mark() { rm -f "$mark_files/$1"; }
+#end
+newest_mark() { echo "$etcd_marks" | sed -n "s/ $1$//p" | tail -n 1; } # STATUS
+
+# Sets `marks` to how the mark of the objects relates to those in etcd.
+read_marks() {
+  # A damaged mark counts as none.
+  get_mark && mark=$(echo "$answer" | grep -m1 -oE '^[0-9TZ:-]{20}_\w+_[0-9]*_\w{8}')
+  read_etcd_marks
+  etcd_mark=$(newest_mark "")
+  used=$(part "$mark" 1) etcd_used=$(part "$etcd_mark" 1)
+  status=$(echo "$etcd_marks" | sed -n "s/^$mark /is:/p")
+  if [[ ! $mark ]]; then
+    if [[ $etcd_mark && $etcd != empty ]]; then marks="etcd-only"; else marks=none; fi
+  elif [ "$etcd" = empty ]; then
+    # Only a mark from before Milvus' first start has no state.
+    if [[ $status && $mark == *__* ]]; then marks=first; else marks="objects-only"; fi
+  elif [[ $status == is: || $status == is:new ]]; then
+    marks=same
+  elif [[ $status ]]; then
+    marks=former
+  elif [[ ! $etcd_mark ]]; then
+    marks="objects-only"
+  elif [ "$(part "$etcd_mark" 2)" != "$(part "$mark" 2)" ]; then
+    marks=foreign
+  elif [[ $etcd_used < $used ]]; then
+    marks="older-etcd"
+  else
+    marks="older-objects"
+  fi
+}
+
+# A number that changes when Milvus' metadata grows or shrinks.
+#if woodpecker
+# Inserts add no key, but move a checkpoint, so its revision is added.
+#end
+state_request="{\"success\":[{\"request_range\":$(range "$meta" '"count_only":true')}"
+#if woodpecker
+state_request+=",{\"request_range\":$(range "$checkpoints" '"keys_only":true')}"
+#end
+state_request+="]}"
+state_of_etcd() {
+  ask_etcd kv/txn "$state_request"
+  echo "$answer" | tr '{,' '\n' | awk -F'"' '
+    $2 == "count" && !count { count = $4 }
+    $2 == "mod_revision" && $4 + 0 > revision { revision = $4 + 0 }
+    END { printf "%.0f", count + revision }'
+}
+
+# etcd gets the new mark first and gives up the old one last, so a kill at any line is harmless.
+renew_mark() {
+  # A mark that the objects did not take is tried again, so that such marks do not pile up.
+  new=$(newest_mark new)
+  if [[ ! $new || $new == "$mark" ]]; then
+    cluster=$(part "$mark" 2 | grep . || part "$etcd_mark" 2)
+    [[ $cluster && ! $is_forced ]] || cluster=$(random)
+    new=$(printf %s_%s_%s_%s "$(date -u +%FT%TZ)" "$cluster" "$state" "$(random)")
+    set_etcd_mark "$new" new
+  fi
+  put_mark "$new" || return
+  mark=$new marks=same
+  read_etcd_marks
+}
+
+#if etcd-server
+# A power cut can take back the newest mark of the objects. So etcd keeps former marks for a minute.
+#end
+retire_marks() {
+  [ "$(newest_mark new)" != "$mark" ] || set_etcd_mark "$mark" ""
+#if etcd-server
+  moment=$(date +%s)
+#end
+  while read -r name status; do
+    [[ $name && $name != "$mark" && $status != new ]] || continue
+#if etcd-server
+    [ -n "$status" ] || { set_etcd_mark "$name" "$moment"; continue; }
+    [[ ! $status =~ ^[0-9]+$ || $((moment - status)) -ge 60 ]] || continue
+#end
+    remove_etcd_mark "$name"
+  done < <(echo "$etcd_marks")
+}
+
+keep_marks() { # fails if the objects do not take a mark
+  # The mark is renewed at each start and when the state changes, so copies of idle stores agree.
+  state=
+  [ "$etcd" = empty ] || state=$(state_of_etcd | grep -xE '[0-9]+' || echo 0)
+  if [[ $marks == none && $etcd != filled && ! $is_forced ]]; then
+#if woodpecker
+    [ "$etcd" = started ] && etcd_has "$checkpoints" || return 0
+#end
+#if !woodpecker
+    return 0
+#end
+  fi
+  # The last renewal may have been cut short after the objects took their mark.
+  [ "$marks" != same ] || retire_marks
+  [[ $is_start || $is_forced || $marks == former || ! $mark || $state != "$(part "$mark" 3)" ]] || return 0
+  renew_mark && retire_marks
+}
+#end

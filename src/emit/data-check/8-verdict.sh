@@ -1,0 +1,202 @@
+#if etcd
+# --- The verdict. The first row that matches decides, and states without a row may start.
+# `refuse` keeps Milvus from starting, and warns while it runs. `stop` also ends a running Milvus.
+
+decide() {
+#if held
+  if has_lost_all; then marks=lost; fi
+#end
+  case $etcd/$marks/$segments/$queue in
+#if objects
+    */first/*/*) ;;
+    filled/objects-only/*/*) stop "etcd is of another cluster than $objects, or a copy from before $used." ;;
+    */objects-only/*/*) stop "etcd is empty below $root, but $objects was in use on $used." ;;
+    */foreign/*/*) stop "etcd is of another cluster than $objects." ;;
+    */*/foreign/*) stop "$objects has segments that etcd does not know below $root." ;;
+#end
+#if woodpecker
+    empty/*/*/foreign) stop "etcd is empty below $root, but $objects has a log of Woodpecker." ;;
+#end
+#if held
+    */lost/*/*) stop "this project has held collections, but its stores are empty." "$deleted" ;;
+#end
+#if objects
+    */older-etcd/*/*) refuse "etcd is a copy from $etcd_used, older than $objects ($used)." ;;
+    */older-objects/*/*) refuse "$objects is a copy from $used, older than etcd ($etcd_used)." "$copied" ;;
+    */former/missing/* | */former/*/behind)
+      refuse "$objects is a copy from $used, older than etcd ($etcd_used)." "$power_cut" ;;
+    */*/missing/*) refuse "etcd has collections, but $objects is empty or missing, or lacks segments." ;;
+#end
+#if woodpecker
+    */*/*/foreign) refuse "$objects has a log of Woodpecker that etcd does not know below $logs." ;;
+    */*/*/behind) refuse "$objects lacks Woodpecker's log, or its end. It is emptied, or older than etcd." ;;
+    */former/*/busy | */former/*/unread)
+      [ -z "$is_start" ] || refuse "$objects has a former mark, so it may lack the last rows." "$power_cut" ;;
+    */etcd-only/*/unread) refuse "$objects has lost its mark, so it may have lost Woodpecker's log." ;;
+#end
+#if queue-folder
+    */*/*/empty) refuse "etcd has collections, but the queue in $queue_folder, with their newest rows, is empty." ;;
+#end
+  esac
+}
+#if objects
+copied="If only its object milvusc-mark is old, a copy has skipped it (mc mirror without --overwrite) or overwritten it."
+power_cut="A power cut can cause this: the object store then loses what it took in its last seconds."
+#end
+#if held
+deleted="If you deleted the data on purpose: docker compose down -v deletes this record and ALL volumes."
+#end
+
+stop() { outcome="Milvus is stopped" refuse "$@"; }
+refuse() { # CAUSE HINT
+#if objects
+  if is_accepted; then is_forced=yes; return; fi
+#end
+#if !objects
+  if is_accepted; then return; fi
+#end
+  [ -n "$outcome" ] || outcome="warning: the stores disagree"
+  [ -z "$is_start" ] || outcome="Milvus is not started"
+  echo "$outcome: $1"
+  case $outcome in
+    warning*) echo "Milvus runs on, but its next start will be refused." ;;
+    *) echo "No data was changed." ;;
+  esac
+  [ -z "$2" ] || echo "$2"
+  echo "Check the volumes, folders and variables of the stores, or restore all of them from one copy."
+  explain_empty_start
+#if woodpecker
+  case $marks/$segments/$queue/$is_logged in
+    */behind/* | older-etcd/*/yes | objects-only/*/yes | *foreign/*yes)
+      end_look "Do not take the stores as they are: with Woodpecker, writes would hang." ;;
+  esac
+#end
+  echo "To take the stores as they are, and let Milvus DELETE what its metadata does not know:"
+#if compose
+  end_look "  docker compose run --rm -e ACCEPT=1 @service@"
+#end
+#if k8s
+  echo "  kubectl create configmap data-check-afresh --from-literal=newest=$(consent)" \
+    "--dry-run=client -o yaml | kubectl -n @namespace@ apply -f -"
+  exit
+#end
+}
+explain_empty_start() {
+  name=milvus-$(echo "$root $DATA_CHECK_STORES $MINIO_ADDRESS" | cksum | cut -d' ' -f1)
+  echo "To start empty and keep the old data, put these lines into the program, and build it again:"
+#if s3|!objects
+  echo "  config { etcd.rootPath $name; minio.rootPath $name; msgChannel.chanNamePrefix.cluster $name }"
+#end
+#if local
+  echo "  config { etcd.rootPath $name; msgChannel.chanNamePrefix.cluster $name }"
+#end
+  echo "  allow data-left-behind \"start empty as $name\""
+#if external-etcd|external-s3|!objects
+  echo "Where an external store has a root-path, change that instead."
+#end
+  echo "Then run:"
+#if local
+#if compose
+  echo "  docker compose run --rm @service@ 'mv -T $folder /var/lib/milvus/before-$name'"
+#end
+#if k8s
+  echo "  mv -T $folder /var/lib/milvus/before-$name   # in a pod with the claim of Milvus"
+#end
+#end
+#if compose
+  echo "  docker compose run --rm @service@ 'rm -f /data/is /data-check/held' && docker compose up -d --wait"
+#end
+#if k8s
+  echo "  kubectl -n @namespace@ delete configmap data-check --ignore-not-found   # and apply again"
+#end
+}
+
+# The metadata is still compared with the record, and with the folder of a queue.
+without_objects() { # REASON
+#if objects
+  [ "$marks" != former ] || marks="older-objects"
+#end
+  decide
+#if compose
+  [ "$DATA_CHECK_DOES" = compare ] || keep_record
+#end
+#if objects
+  not_checked "$1"
+#end
+#if !objects
+  end_look "passed: etcd agrees with the record; not checked: $1"
+#end
+}
+#if objects
+
+describe_pass() {
+  if [ -n "$is_forced" ]; then
+    echo "passed: the stores are taken as they are; not checked: whether they belong together"
+    return
+  fi
+  case $etcd/$marks in
+    empty/*) echo "passed: the stores are new" ;;
+#if woodpecker
+    */same) echo "passed: the stores belong together: only their marks$compared_log were compared" ;;
+#end
+#if !woodpecker
+    */same) echo "passed: the stores belong together: only their marks were compared" ;;
+#end
+    *) echo "passed: the stores belong together: they share no current mark, but their contents agree" ;;
+  esac
+#if compose
+  if [[ $is_start && $marks == same && $used < $last_used ]]; then
+    echo "these stores are from $used, older than the last ones of this project ($last_used)"
+  fi
+#end
+}
+#end
+#end
+
+look() {
+  [ -z "$is_start" ] || compare_record
+#if roles
+  [ "$DATA_CHECK_DOES" != record ] || end_look "passed: this role only compares the record"
+#end
+#if !etcd
+  end_look "passed: the record; not checked: the object store, because only S3 with access keys can be asked"
+#end
+#if etcd
+  [ -z "$unreadable" ] || not_checked "the check cannot read $unreadable in Milvus' configuration files"
+#if own-layout
+  [ "$(setting metastore.type etcd)" = etcd ] || not_checked "the metadata is not in etcd"
+#end
+#if etcd-login
+  log_in
+#end
+  marks=unasked segments=fine queue=fine
+  read_etcd
+#if queue-folder
+  read_queue
+#end
+#if !objects
+  without_objects "the object store, because only S3 with access keys can be asked"
+#end
+#if objects
+#if s3
+  [ "$COMMON_STORAGETYPE" != local ] || without_objects "Milvus does not use the object store"
+#end
+  read_marks
+  [[ $marks != none && $marks != etcd-only && $marks != former ]] || read_segments
+#if woodpecker
+  [[ $marks == same && ! $is_start ]] || read_queue
+  [[ ! $is_logged || $queue == unread ]] || compared_log=" and the ends of Woodpecker's log"
+#end
+  decide
+  describe_pass
+  [ "$DATA_CHECK_DOES" != compare ] || return
+  if ! keep_marks; then
+    echo "warning: the mark cannot be written to $objects"
+    [ -z "$is_forced" ] || return
+  fi
+#if compose
+  keep_record || echo "warning: $record cannot be written"
+#end
+#end
+#end
+}

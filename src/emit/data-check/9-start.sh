@@ -1,0 +1,94 @@
+# --- The start.
+
+# A store that is just starting, or a mark that is being renewed, can mislead one look but not two.
+look_until_sure() {
+  first=
+  while finding=$(look); [[ $finding != passed* && $finding != "$first" ]]; do
+    first=$finding
+    sleep 2
+  done
+}
+is_refused() { [[ $finding == "Milvus is"* ]]; }
+report() { # says a pass once, and anything else every five minutes
+  summary="$((SECONDS / 300)) $finding"
+  [[ $finding != passed* || $finding == *warning:* ]] || summary=passed
+  [ "$summary" != "$reported" ] || return
+  reported=$summary
+  [ -n "$is_start" ] || echo >&2 # Milvus may have left a line unfinished.
+  say "$finding"
+#if k8s
+  ! is_refused || echo "data check: $finding" 2>/dev/null >/dev/termination-log
+#end
+}
+
+is_start=yes
+#if compose
+# The service @service@ has no command to start. It only looks, or leaves the note.
+if [ $# = 0 ]; then
+  if [[ $ACCEPT =~ ^(1|true|yes)$ ]]; then
+    write "$record/afresh" "$DATA_CHECK_STORES" && say "the next start within an hour is not checked"
+    exit
+  fi
+  DATA_CHECK_DOES=compare note=
+  look_until_sure
+  [[ $finding != waiting* ]] || finding="not checked: the stores do not run"
+  report
+  ! is_refused
+  exit
+fi
+
+#end
+while look_until_sure; report; [[ $finding == waiting* ]]; do :; done
+! is_refused || exit 1
+#if keeps
+
+# Stores can also be replaced while Milvus runs. A glance costs little, and tells whether a look
+# could find anything new. There is a look each minute in any case.
+glance() {
+  echo $((SECONDS / 60))
+#if objects
+  without_objects() { exit; }
+  get_mark && echo "$answer"
+#end
+#if etcd-login
+  log_in
+#end
+#if objects
+  state_of_etcd
+  read_etcd_marks
+  echo "$etcd_marks"
+#end
+#if !objects
+  read_etcd
+  echo "$etcd"
+#end
+}
+keep_watching() {
+  milvus=$1 is_start=
+  seconds=$(echo "$DATA_CHECK_SECONDS" | grep -xE '[1-9][0-9]*' || echo @seconds@)
+  while :; do
+#if compose
+    # Until the first collection is on record, look more often.
+    if [ -e "$record/held" ]; then sleep "$seconds"; else sleep $((seconds / 5 + 1)); fi
+#end
+#if k8s
+    sleep "$seconds"
+#end
+    before=$seen seen=$(glance)
+    [ "$seen" != "$before" ] || continue
+    look_until_sure
+    report
+    # A graceful stop would write to the stores. Process 1 ignores KILL, but Milvus ends at ABRT.
+    if is_refused; then kill -KILL "$milvus"; [ "$milvus" != 1 ] || kill -ABRT 1; fi
+  done
+}
+process=$BASHPID
+#if roles
+[ "$DATA_CHECK_DOES" = record ] || keep_watching "$process" &
+#end
+#if !roles
+keep_watching "$process" &
+#end
+#end
+export LD_PRELOAD
+exec "$@"
