@@ -1,9 +1,9 @@
 /** The data check against a real etcd and a real MinIO, through the states that stores can be in. */
-import { existsSync, mkdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
-import { dirname } from "node:path";
-import { afterAll, test as base, beforeAll, describe, vi } from "vitest";
-import { containerOf, Machine } from "../support/data-check.ts";
+import { describe, expect } from "vitest";
+import { etcd, minio, options, test, until, withStores, wrapped } from "./data-check/cluster.ts";
+import { block, logKeys, logObjects } from "./data-check/woodpecker.ts";
 import {
   collectionKeys,
   freePort,
@@ -11,86 +11,10 @@ import {
   segmentKeys,
   segmentObjects,
   startEtcd,
-  startMinio,
   usedKeys,
 } from "./stores.ts";
-import { isThere, run, withOracle } from "./support.ts";
+import { run } from "./support.ts";
 
-let etcd: Awaited<ReturnType<typeof startEtcd>>;
-let minio: Awaited<ReturnType<typeof startMinio>>;
-let clusters = 0;
-
-/** A cluster with its own root path, bucket and record. */
-class Cluster extends Machine {
-  readonly name = `cluster-${++clusters}`;
-  program = "standalone < milvus 2.6.27 >";
-  target = "compose";
-  /** What an override file sets. */
-  variables = {
-    ETCD_ENDPOINTS: etcd.address,
-    ETCD_ROOT_PATH: this.name,
-    MINIO_ADDRESS: minio.address,
-    MINIO_BUCKET_NAME: this.name,
-    MINIO_ACCESS_KEY_ID: login.user,
-    MINIO_SECRET_ACCESS_KEY: login.password,
-  };
-
-  container({ program = this.program, role, values, ...more } = {}) {
-    const { script, variables } = containerOf(`cluster a ${program}`, this.target, role, values);
-    const all = Object.entries({ ...variables, ...this.variables, ...more });
-    return {
-      script,
-      variables: Object.fromEntries(all.filter(([, value]) => value !== undefined)),
-    };
-  }
-  up = (options) => this.run(this.container(options));
-  /** `docker compose run --rm data-check` */
-  byHand = (options) => this.run(this.container(options), []);
-  /** Returns once Milvus runs. */
-  async keepRunning(options) {
-    const container = this.container({ DATA_CHECK_SECONDS: "1", ...options });
-    const running = this.start(container, ["sh", "-c", "echo runs; exec sleep 600"]);
-    await until(() => running.log.includes("runs"));
-    return running;
-  }
-
-  async fill(id = 41) {
-    await minio.create(this.name).catch(() => undefined);
-    await minio.add(this.name, segmentObjects(id));
-    await etcd.add(this.name, [...usedKeys, ...segmentKeys(id)]);
-  }
-  async copy() {
-    return { keys: await etcd.read(this.name), objects: await minio.read(this.name) };
-  }
-  async restore({ keys, objects }) {
-    if (keys) await etcd.clear(this.name).then(() => etcd.add(this.name, keys));
-    if (objects) await minio.clear(this.name).then(() => minio.add(this.name, objects));
-  }
-  /** Fills and starts it, and returns a copy of its stores. */
-  async used(id) {
-    await this.fill(id);
-    if ((await this.up()) !== "starts") throw new Error(await this.up());
-    return this.copy();
-  }
-  write(path, text) {
-    mkdirSync(dirname(this.at(path)), { recursive: true });
-    writeFileSync(this.at(path), text);
-  }
-}
-
-const fixture = async (use) => {
-  const cluster = new Cluster();
-  await use(cluster);
-  cluster.remove();
-};
-const test = base.extend({
-  // biome-ignore lint/correctness/noEmptyPattern: Vitest requires the pattern
-  cluster: ({}, use) => fixture(use),
-  // biome-ignore lint/correctness/noEmptyPattern: Vitest requires the pattern
-  other: ({}, use) => fixture(use),
-});
-
-const until = (condition) => vi.waitUntil(condition, { timeout: 50_000, interval: 100 });
 /** Marks tell the time in seconds. */
 const nextSecond = () => new Promise((resolve) => setTimeout(resolve, 1000));
 const unmarked = ({ keys, objects }) => ({
@@ -107,6 +31,21 @@ const states = [
   [
     "an etcd whose collections were all dropped",
     ({ now }) => ({ keys: now.keys.filter((key) => !/\/4[12]\b/.test(key)) }),
+    /^starts$/,
+  ],
+  [
+    "an etcd that has only its marks left",
+    ({ now }) => ({ keys: now.keys.filter((key) => !key.startsWith("meta/")) }),
+    /not started: etcd is empty/,
+  ],
+  [
+    "an empty etcd, and a mark of zero bytes",
+    ({ now }) => ({ keys: [], objects: { ...now.objects, "files/milvusc-mark": "" } }),
+    /not started: .* has segments that etcd does not know/,
+  ],
+  [
+    "a damaged mark",
+    ({ now }) => ({ objects: { ...now.objects, "files/milvusc-mark": "2026-12-0" } }),
     /^starts$/,
   ],
   ["an empty etcd", () => ({ keys: [] }), /not started: etcd is empty .* was in use on 2/],
@@ -163,7 +102,7 @@ function storeStates() {
       const isStart = expected.source.startsWith("^starts");
       expect(said).toMatch(isStart && target === "k8s" ? /^starts$/ : expected);
       if (isStart) return;
-      expect(said).toMatch(/No data was changed\.\n.*Check.*\n.*To start afresh.*\n.*\n$/);
+      expect(said).toMatch(/No data was changed\..*Check the.*To start empty.*To take the stores/s);
       expect(await cluster.copy()).toEqual(before);
       await cluster.restore(now);
       expect(await cluster.up()).toBe("starts");
@@ -177,9 +116,11 @@ function storeStates() {
     expect(await cluster.up()).toBe("starts");
     await minio.create(cluster.name);
     await minio.add(cluster.name, { "files/wp/1/0/0.blk": "log" });
+    await etcd.add(cluster.name, ["woodpecker/logs/by-dev-rootcoord-dml_0"]);
+    expect(await cluster.up()).toBe("starts");
     await etcd.add(cluster.name, usedKeys);
     expect(await cluster.up()).toBe("starts");
-    expect((await cluster.copy()).keys).toEqual(usedKeys);
+    expect((await cluster.copy()).keys.join()).not.toContain("milvusc");
     expect(await cluster.up({ program: "standalone < storage etcd(3), kafka >" })).toBe("starts");
   });
 
@@ -216,10 +157,10 @@ function storeStates() {
     // The script asks this address while the embedded etcd runs.
     const up = async () => {
       const { script, variables } = cluster.container();
-      return cluster.run({
-        script: script.replace("localhost:2379", `127.0.0.1:${await freePort()}`),
-        variables,
-      });
+      const endpoints = "localhost:2479 localhost:2379";
+      expect(script).toContain(endpoints);
+      const own = script.replace(endpoints, `127.0.0.1:${await freePort()}`);
+      return (await cluster.run({ script: own, variables })).replace(/ data check: passed.*/, "");
     };
     expect(await up()).toBe("starts");
     cluster.write("var/lib/milvus/data/files/insert_log/41/1/2/0/3", "rows");
@@ -238,7 +179,78 @@ function storeStates() {
   });
 }
 
+function woodpecker() {
+  const withLog = async (cluster, objects, keys = logKeys({ entry: 7 })) => {
+    await cluster.fill();
+    await minio.add(cluster.name, objects);
+    await etcd.put(cluster.name, keys);
+    return cluster.up();
+  };
+  const folder = "files/wp/200/3";
+  const first = { [`${folder}/0.blk`]: block(0, 4) };
+
+  test.for([
+    ["a first block that has the checkpoint", { [`${folder}/0.blk`]: block(0, 7) }, "starts"],
+    [
+      "a tenth block",
+      { ...first, [`${folder}/9.blk`]: block(9, 6), [`${folder}/10.blk`]: block(10, 7) },
+      "starts",
+    ],
+    [
+      "a closed segment",
+      { [`${folder}/m_0.blk`]: "merged", [`${folder}/footer.blk`]: "footer" },
+      "starts",
+    ],
+    ["blocks of an unknown form", { [`${folder}/0.blk`]: "x".repeat(99) }, "starts"],
+    ["a block that locks out a writer", { ...first, [`${folder}/1.blk`]: "F" }, "lacks"],
+    ["only an earlier segment", { "files/wp/200/2/0.blk": block(0, 99) }, "lacks"],
+    ["only the log of another channel", { "files/wp/72/3/0.blk": block(0, 99) }, "lacks"],
+  ])("%s", async ([, objects, expected], { cluster, expect }) => {
+    expect(await withLog(cluster, objects)).toMatch(
+      expected === "starts" ? /^starts$/ : /not started: .* lacks Woodpecker's log/,
+    );
+  });
+
+  test("a checkpoint of another queue is not compared", async ({ cluster, expect }) => {
+    expect(await withLog(cluster, first, logKeys({ entry: 7, queue: 2 }))).toBe("starts");
+  });
+
+  test("keys outside the root path count for this cluster's channels only", async ({
+    cluster,
+    expect,
+    onTestFinished,
+  }) => {
+    const own = await startEtcd(await freePort());
+    onTestFinished(own.stop);
+    cluster.variables.ETCD_ENDPOINTS = own.address;
+    await own.add("woodpecker", ["logs/tenant-rootcoord-dml_0"]);
+    expect(await cluster.up()).toBe("starts");
+    await minio.create(cluster.name);
+    await minio.add(cluster.name, first);
+    expect(await cluster.up()).toMatch(/etcd is empty .* has a log of Woodpecker/);
+    expect(await cluster.up({ MSG_CHANNEL_CHAN_NAME_PREFIX_CLUSTER: "tenant" })).toBe("starts");
+    expect(await cluster.up({ "common.chanNamePrefix.cluster": "tenant" })).toBe("starts");
+  });
+
+  test("the printed names start empty, but only all together", async ({ cluster, expect }) => {
+    await withLog(cluster, logObjects({ last: 9 }));
+    await cluster.restore({ keys: [] });
+    const before = await cluster.copy();
+    const said = await cluster.up();
+    expect(said).not.toContain("ACCEPT");
+    const [config] = /config \{.*\}/.exec(said);
+    const [, forgotten] = /rm -f \/data\/is (\S+)'/.exec(said);
+    for (const path of ["data-check/is", forgotten]) rmSync(cluster.at(path));
+    const up = (text) =>
+      cluster.up({ program: `standalone < milvus 2.6.27; ${text} >`, ETCD_ROOT_PATH: undefined });
+    expect(await up(config.replace(/minio\S+ \S+/, ""))).toContain("not started");
+    expect(await up(config)).toBe("starts");
+    expect(await cluster.copy()).toEqual(before);
+  });
+}
+
 function record() {
+  const accepted = expect.stringMatching(/^starts .*taken as they are; not checked/);
   const rocksmq = "standalone < milvus 2.6.27; storage rocksmq >";
 
   test("a project that has held data does not start empty", async ({ cluster, expect }) => {
@@ -260,6 +272,36 @@ function record() {
     await cluster.used();
     await cluster.restore({ keys: [], objects: {} });
     expect(await cluster.up()).toBe("starts");
+  });
+
+  test("a record without a mark lets a cluster start whose collections were dropped", async ({
+    cluster,
+    expect,
+  }) => {
+    cluster.write(
+      "data-check/held",
+      "etcd(1)/by-dev minio(1)/a-bucket/files woodpecker/by-dev in etcd, minio\n",
+    );
+    await etcd.add(cluster.name, usedKeys);
+    expect(await cluster.up()).toBe("starts");
+  });
+
+  test("the record is kept and compared also if the object store refuses the login", async ({
+    cluster,
+    expect,
+  }) => {
+    await cluster.fill();
+    cluster.variables.MINIO_SECRET_ACCESS_KEY = "wrong";
+    expect(await cluster.up()).toMatch(/^starts .*not checked/);
+    await cluster.restore({ keys: [] });
+    expect(await cluster.up()).toContain("has held collections");
+  });
+
+  test.for(["0", "false", "no"])("ACCEPT=%s only looks", async (ACCEPT, { cluster, expect }) => {
+    await cluster.used();
+    await cluster.restore({ keys: [] });
+    expect(await cluster.byHand({ ACCEPT })).toContain("not started");
+    expect(await cluster.up()).toContain("not started");
   });
 
   test("every role refuses another queue, until the record is forgotten", async ({
@@ -304,7 +346,7 @@ function record() {
     await cluster.restore(lost);
     expect(await cluster.byHand()).toContain("  docker compose run --rm -e ACCEPT=1 data-check\n");
     expect(await cluster.byHand({ ACCEPT: "1" })).toMatch(/^starts .*the next start/);
-    expect([await cluster.up(), await cluster.up()]).toEqual(["starts", "starts"]);
+    expect([await cluster.up(), await cluster.up()]).toEqual([accepted, "starts"]);
     await cluster.used(42);
     await cluster.restore(lost);
     expect(await cluster.up()).toContain("not started");
@@ -327,7 +369,9 @@ function record() {
   test("by hand, and in other roles, the check writes nothing", async ({ cluster, expect }) => {
     await cluster.fill();
     const before = await cluster.copy();
-    expect(await cluster.byHand()).toBe("starts data check: the stores belong together");
+    expect(await cluster.byHand()).toMatch(
+      /^starts data check: passed: the stores belong together/,
+    );
     expect(await cluster.up({ program: "distributed < milvus 2.6.27 >", role: "datanode" })).toBe(
       "starts",
     );
@@ -349,11 +393,11 @@ function record() {
     await cluster.fill(41);
     await cluster.restore({ keys: [] });
     expect(await consenting("40")).toContain("newest=41 ");
-    expect(await consenting("41")).toBe("starts");
+    expect(await consenting("41")).toBe(accepted);
     await cluster.restore({ keys: [] });
     const [, newest] = /newest=(\S+) .* kubectl -n a apply/.exec(await consenting("41"));
     expect(readFileSync(cluster.at("dev/termination-log"), "utf8")).toContain("etcd is empty");
-    expect([await consenting(newest), await cluster.up()]).toEqual(["starts", "starts"]);
+    expect([await consenting(newest), await cluster.up()]).toEqual([accepted, "starts"]);
     await cluster.restore({ keys: [] });
     expect(await consenting(newest)).toContain("not started");
     expect(await cluster.up({ values: { "data-check": "etcd(3)/x" } })).toContain(
@@ -372,6 +416,11 @@ function settings() {
     ],
     ["user.yaml", (name) => `etcd.rootPath: ${name}\nminio: {bucketName: '${name}', port: 9000}\n`],
     [
+      "default.yaml",
+      (name) =>
+        `etcd: &e\n    ssl:\n      rootPath: no\n    rootPath: &r ${name}\n"minio":\n bucketName: ${name}`,
+    ],
+    [
       "milvus.yaml",
       (name) =>
         `etcd:\n  rootPath: ${name}\n# a\ntikv:\n  rootPath: b\nminio:\n  bucketName: ${name}\n`,
@@ -380,6 +429,56 @@ function settings() {
     cluster.write(`milvus/configs/${file}`, text(cluster.name));
     Object.assign(cluster.variables, unset);
     expect((await cluster.used()).objects).toHaveProperty(["files/milvusc-mark"]);
+  });
+
+  test.for([
+    "etcd:\n  rootPath: *name",
+    "minio:\n  <<: *shared",
+    "etcd:\n  rootPath: >-\n    a",
+    '{"etcd": {"rootPath": "a"}}',
+  ])("a name that cannot be read is not guessed: %j", async (text, { cluster, expect }) => {
+    await cluster.used();
+    cluster.write("milvus/configs/user.yaml", text);
+    expect(await cluster.up(unset)).toMatch(
+      /^starts data check: not checked: the check cannot read/,
+    );
+  });
+
+  test("the folder of local objects in a mounted file", async ({ cluster, expect }) => {
+    cluster.program = "standalone < milvus 2.6.27; storage local >";
+    cluster.write("milvus/configs/user.yaml", `localStorage:\n  path: ${cluster.at("own")}/\n`);
+    cluster.write("own/insert_log/41/1/2/0/3", "rows");
+    expect(await cluster.up()).toContain("the folder /own/ has segments that etcd does not know");
+  });
+
+  test.for([
+    ["2.6.27", { MINIO_USE_VIRTUAL_HOST: "true" }],
+    ["2.4.24", { MINIO_CLOUD_PROVIDER: "aliyun" }],
+  ])("a bucket in the host's name, Milvus %s", async ([version, setting], { cluster, expect }) => {
+    cluster.program = `standalone < milvus ${version}; storage kafka >`;
+    // curl takes every name below localhost for this machine. The real curl gets no request in path style.
+    const onlyVirtual = `case "$*" in *localhost:*/${cluster.name}/*) printf ' HTTP 403' ;; *) exec $real "$@" ;; esac`;
+    const MINIO_ADDRESS = minio.address.replace("127.0.0.1", "localhost");
+    Object.assign(
+      cluster.variables,
+      wrapped(cluster, ["curl"], onlyVirtual),
+      { MINIO_ADDRESS },
+      setting,
+    );
+    expect((await cluster.used()).objects).toHaveProperty(["files/milvusc-mark"]);
+    await cluster.restore({ keys: [] });
+    expect(await cluster.up()).toContain("etcd is empty");
+  });
+
+  test("only Milvus gets LD_PRELOAD", async ({ cluster, expect }) => {
+    await cluster.fill();
+    const said = await cluster.run(cluster.container({ LD_PRELOAD: "/missing.so" }), [
+      "printenv",
+      "LD_PRELOAD",
+    ]);
+    // Bash itself and the command in Milvus' place complain.
+    expect(said.match(/cannot be preloaded/g)).toHaveLength(2);
+    expect(said.split("\n")).toContain("/missing.so");
   });
 
   test("names in other spellings, and in the program", async ({ cluster, expect }) => {
@@ -405,7 +504,7 @@ function settings() {
 
   test("Milvus gets its variables unchanged, also those with dots", async ({ cluster, expect }) => {
     const container = cluster.container({ "credential.a.key": "x" });
-    const lines = (await cluster.run(container, ["env"])).replace("starts ", "").split("\n");
+    const lines = (await cluster.run(container, ["env"])).replace(/^starts .*\n/, "").split("\n");
     const expected = Object.entries(container.variables).map((one) => one.join("="));
     expect(lines.filter((line) => !/^(?:PATH|PWD|SHLVL|_)=/.test(line)).sort()).toEqual(
       expected.sort(),
@@ -460,18 +559,6 @@ function settings() {
   });
 }
 
-/** A folder for the PATH, with a program that runs `script` and can call the real one as `real`. */
-function wrapped(cluster, programs, script) {
-  for (const program of programs) {
-    const real = run("sh", ["-c", `command -v ${program}`]).stdout.trim();
-    mkdirSync(cluster.at("bin"), { recursive: true });
-    writeFileSync(cluster.at(`bin/${program}`), `#!/bin/bash\nreal=${real}\n${script}\n`, {
-      mode: 0o755,
-    });
-  }
-  return { PATH: `${cluster.at("bin")}:${process.env.PATH}` };
-}
-
 function troubles() {
   test("waits for its own stores, tries each endpoint, and ends at a signal", async ({
     cluster,
@@ -498,6 +585,16 @@ function troubles() {
     // Bash counts its seconds from this value.
     expect(await cluster.up({ program, ETCD_ENDPOINTS: address, SECONDS: "57" })).toMatch(
       /^starts .*not checked: no answer/s,
+    );
+  });
+
+  test("does not wait for a gateway of etcd that cannot log in", async ({ cluster, expect }) => {
+    const program =
+      'standalone < milvus 2.6.27; external etcd "e:2379" { tls on { certificate secret c } } >';
+    const answer = '{"error":"connection closed","code":14,"message":"connection closed"} HTTP 503';
+    const path = wrapped(cluster, ["curl"], `printf '${answer}'`);
+    expect(await cluster.up({ program, ...path })).toBe(
+      "starts data check: not checked: etcd answered kv/range with HTTP 503",
     );
   });
 
@@ -534,7 +631,9 @@ function troubles() {
       ["curl", "sed", "od", "sha256sum"],
       `echo "$*" >>${cluster.at("commands")}; exec $real "$@"`,
     );
-    for (const program of ["standalone < milvus 2.6.27 >", "standalone < milvus 2.4.24 >"])
+    for (const program of ["2.6.27", "2.4.24"].map(
+      (one) => `standalone < milvus ${one}; storage kafka >`,
+    ))
       expect(await cluster.up({ ...path, program, MINIO_SECRET_ACCESS_KEY: "secret-word" })).toBe(
         "starts data check: not checked: the object store answered with HTTP 403",
       );
@@ -547,19 +646,53 @@ function troubles() {
   });
 
   test.for([
-    ["is refused", 'printf " HTTP 507"', /^starts .*warning: the mark cannot be written/, 1],
-    ["arrives without an answer", '$real "$@" >/dev/null; exit 56', /^starts .*not checked/, 3],
-  ])("a mark that %s stops no start", async ([, script, expected, most], { cluster, expect }) => {
-    await cluster.used();
-    const path = wrapped(
+    ["is refused", 'printf " HTTP 507"'],
+    ["lacks a quorum", 'printf " HTTP 503"'],
+    ["takes too long", "exit 28"],
+    ["arrives without an answer", '$real "$@" >/dev/null; exit 28'],
+  ])(
+    "a mark that %s stops no start, and does not pile up",
+    async ([, script], { cluster, expect }) => {
+      await cluster.used();
+      const path = wrapped(
+        cluster,
+        ["curl"],
+        `case "$*" in *PUT*) ${script} ;; *) exec $real "$@" ;; esac`,
+      );
+      for (let round = 0; round < 3; round++)
+        expect(await cluster.up(path)).toMatch(
+          /^starts data check: warning: the mark cannot be written/,
+        );
+      const marks = Object.values(await etcd.values(`${cluster.name}/milvusc`));
+      // The others are former marks, which end after a minute.
+      expect(marks.filter((status) => !/^\d+$/.test(status)).sort()).toEqual(["", "new"]);
+      expect(await cluster.up()).toBe("starts");
+    },
+  );
+
+  test("a former mark ends after a minute, unless the bucket shows it", async ({
+    cluster,
+    expect,
+  }) => {
+    const old = await cluster.used();
+    const key = `milvusc/marks/${old.objects["files/milvusc-mark"]}`;
+    await nextSecond();
+    const now = await cluster.used();
+    const age = () => etcd.put(cluster.name, { [key]: String(Math.floor(Date.now() / 1000) - 61) });
+    expect(now.keys).toContain(key);
+    await age();
+    await cluster.restore({ objects: old.objects });
+    const full = wrapped(
       cluster,
       ["curl"],
-      `case "$*" in *PUT*) ${script} ;; *) exec $real "$@" ;; esac`,
+      'case "$*" in *PUT*) exit 28 ;; *) exec $real "$@" ;; esac',
     );
-    expect(await cluster.up(path)).toMatch(expected);
-    const marks = (await cluster.copy()).keys.filter((key) => key.startsWith("milvusc/"));
-    expect(marks.length).toBeLessThanOrEqual(most);
+    expect(await cluster.up(full)).toMatch(/^starts .*warning/);
+    expect((await cluster.copy()).keys).toContain(key);
     expect(await cluster.up()).toBe("starts");
+    expect((await cluster.copy()).keys).not.toContain(key);
+    await cluster.restore({ objects: old.objects });
+    expect(await cluster.up()).toMatch(/is a copy from .*mc mirror without --overwrite/s);
   });
 
   test.for(["first", "later"])(
@@ -589,32 +722,59 @@ function troubles() {
 
 function beside() {
   const markOf = async (cluster) => (await minio.read(cluster.name))["files/milvusc-mark"];
-  /** A copy of the stores once both have one mark, for all keys: the check then writes no more. */
-  const settled = (cluster) =>
-    until(async () => {
-      const copy = await cluster.copy();
-      const mark = copy.objects["files/milvusc-mark"];
-      const marks = copy.keys.filter((key) => key.startsWith("milvusc/"));
-      const isCurrent = Number(mark?.split("_")[2]) === copy.keys.length - 1;
-      return isCurrent && marks.join() === `milvusc/marks/${mark}` && copy;
-    });
+  const renewed = async (cluster, change) => {
+    const before = await markOf(cluster);
+    await change();
+    await until(async () => (await markOf(cluster)) !== before);
+  };
 
   test("the first collection gets a mark and a record, and later ones a new mark", async ({
     cluster,
     expect,
   }) => {
-    // A renewal removes the old mark last. That step is slow here, as on a busy machine.
-    const slow = 'case "$*" in *deleterange*) sleep 1 ;; esac; exec $real "$@"';
-    const running = await cluster.keepRunning(wrapped(cluster, ["curl"], slow));
+    const running = await cluster.keepRunning();
     await minio.create(cluster.name);
     await etcd.add(cluster.name, collectionKeys(41));
     await until(() => existsSync(cluster.at("data-check/held")));
-    const old = await settled(cluster);
-    await etcd.add(cluster.name, collectionKeys(42));
-    await settled(cluster);
-    await cluster.restore({ keys: old.keys });
-    expect(await running.ended).toBe("SIGKILL");
-    expect(running.log).toContain("Milvus is stopped: etcd is a copy");
+    await renewed(cluster, () => etcd.add(cluster.name, collectionKeys(42)));
+    expect(running.log).toBe("data check: passed: the stores are new\nruns\n");
+  });
+
+  test("Woodpecker's log gets a mark before any collection, and a new one when it grows", async ({
+    cluster,
+    expect,
+  }) => {
+    await cluster.keepRunning();
+    await minio.create(cluster.name);
+    await etcd.add(cluster.name, usedKeys);
+    const grow = async (entry) => {
+      await minio.add(cluster.name, logObjects({ last: entry }));
+      await etcd.put(cluster.name, logKeys({ entry }));
+    };
+    await renewed(cluster, () => grow(3));
+    await renewed(cluster, () => grow(300));
+    expect(existsSync(cluster.at("data-check/held"))).toBe(false);
+  });
+
+  test("a bucket that is emptied under a writer gets a warning, and no new mark", async ({
+    cluster,
+    expect,
+  }) => {
+    await cluster.fill();
+    await minio.add(cluster.name, logObjects({ last: 9 }));
+    await etcd.put(cluster.name, logKeys({ entry: 7 }));
+    const running = await cluster.keepRunning();
+    const good = await cluster.copy();
+    await minio.clear(cluster.name);
+    await minio.add(cluster.name, { "files/wp/200/3/2.blk": block(2, 20), ...segmentObjects(41) });
+    await until(() => running.log.includes("warning: the stores disagree"));
+    expect(await markOf(cluster)).toBeUndefined();
+    expect(await cluster.up()).toMatch(
+      /not started: .* lacks Woodpecker's log.*writes would hang/s,
+    );
+    await cluster.restore({ objects: good.objects });
+    await until(() => /passed.*\n$/.test(running.log));
+    expect(running.child.signalCode).toBeNull();
   });
 
   test("a first collection between any two requests gets no record without a mark", async ({
@@ -653,26 +813,16 @@ function beside() {
       await until(async () => (await markOf(cluster)) !== before);
     }
     expect(both.map(({ log, child }) => [log, child.signalCode])).toEqual(
-      Array(2).fill(["runs\n", null]),
+      Array(2).fill([expect.stringMatching(/^data check: passed.*\nruns\n$/), null]),
     );
   });
 }
 
-const missing = ["etcd", "minio", "curl"].find((program) => !isThere(program));
-
-withOracle(
-  "stores",
-  () => (missing === undefined ? { oracle: undefined } : { reason: `there is no ${missing}` }),
-  () => {
-    beforeAll(async () => {
-      [etcd, minio] = [await startEtcd(await freePort()), await startMinio(await freePort())];
-    }, 120_000);
-    afterAll(() => Promise.all([etcd?.stop(), minio?.stop()]));
-    const options = { concurrent: true, timeout: 180_000 };
-    describe("states of the stores", options, storeStates);
-    describe("the record", options, record);
-    describe("Milvus' settings", options, settings);
-    describe("troubles", options, troubles);
-    describe("beside Milvus", options, beside);
-  },
-);
+withStores(() => {
+  describe("states of the stores", options, storeStates);
+  describe("Woodpecker", options, woodpecker);
+  describe("the record", options, record);
+  describe("Milvus' settings", options, settings);
+  describe("troubles", options, troubles);
+  describe("beside Milvus", options, beside);
+});

@@ -1,6 +1,6 @@
-/** ShellCheck reads the data check: its source, and the scripts that are made from it. */
-import { readFileSync } from "node:fs";
+/** ShellCheck reads the scripts of the data check, which together have every part of its source. */
 import { expect, test } from "vitest";
+import { sources } from "../../src/emit/data-check/script.ts";
 import { containerOf } from "../support/data-check.ts";
 import { isThere, run, withOracle } from "./support.ts";
 
@@ -16,6 +16,7 @@ const programs = [
   `standalone < storage rocksmq; ${bucket} } >`,
   `standalone < ${bucket}; credentials secret s; tls on { ca secret c } } >`,
   'standalone < external etcd "e:2379" { credentials secret e; tls on { certificate secret c } } >',
+  "standalone < storage kafka >",
   "distributed < >",
   `distributed < ${bucket} } >`,
 ];
@@ -31,10 +32,6 @@ withOracle(
   "shellcheck",
   () => (isThere("shellcheck") ? { oracle: undefined } : { reason: "there is no shellcheck" }),
   () => {
-    test("data-check.sh", () => {
-      expect(findings(readFileSync("src/emit/data-check/data-check.sh", "utf8"))).toBe("");
-    });
-
     test.each(programs)("%s", (program) => {
       const role = program.startsWith("standalone") ? "standalone" : "mixcoord";
       for (const target of ["compose", "k8s"]) {
@@ -42,7 +39,7 @@ withOracle(
         expect([target, findings(script)]).toEqual([target, ""]);
         // ShellCheck does not notice a call of a function whose part was left out.
         const defined = (text) => [...text.matchAll(/^(\w+_\w+)\(\) /gm)].map(([, name]) => name);
-        const all = defined(readFileSync("src/emit/data-check/data-check.sh", "utf8"));
+        const all = defined(sources.join("\n"));
         const lacking = all.filter((name) => !defined(script).includes(name));
         expect(lacking.filter((name) => new RegExp(`\\b${name}\\b`).test(script))).toEqual([]);
       }

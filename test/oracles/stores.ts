@@ -66,6 +66,16 @@ export async function startEtcd(port, more = []) {
     async add(root, keys) {
       for (const key of keys) await call("kv/put", { key: base64(`${root}/${key}`) });
     },
+    /** The keys below a root path, with their values as texts. */
+    async values(root) {
+      const { kvs = [] } = await call("kv/range", below(root));
+      const text = (bytes = "") => Buffer.from(bytes, "base64").toString();
+      return Object.fromEntries(kvs.map(({ key, value }) => [text(key), text(value)]));
+    },
+    async put(root, values) {
+      for (const [key, value] of Object.entries(values))
+        await call("kv/put", { key: base64(`${root}/${key}`), value: base64(value) });
+    },
     clear: (root) => call("kv/deleterange", below(root)),
   };
 }
@@ -78,6 +88,7 @@ export async function startMinio(port) {
     MINIO_ROOT_PASSWORD: login.password,
     MINIO_BROWSER: "off",
     MINIO_UPDATE: "off",
+    MINIO_DOMAIN: "localhost",
   };
   const signed = (...words) =>
     promisify(execFile)("curl", [
