@@ -1,6 +1,9 @@
-/** Changes after which the platform itself deletes data. */
-import { isSame } from "../../read/fields.ts";
-import { defineChange } from "../kind.ts";
+/** Changes after which the platform itself deletes data or objects. */
+import { neverPruned } from "../../emit/kubernetes/objects.ts";
+import { fieldsOf, isSame } from "../../read/fields.ts";
+import { defineChange, type Found } from "../kind.ts";
+import type { Comparison } from "../pair.ts";
+import type { Platform } from "../platform.ts";
 
 const purgedBucket = defineChange({
   code: "purged-bucket",
@@ -51,4 +54,91 @@ const unprotectedClaims = defineChange({
   },
 });
 
-export const deletionChanges = [purgedBucket, unprotectedClaims];
+/** The Kubernetes objects that only the old files have, such as `Service shop`. */
+export function goneObjects({ before, after, isElsewhere }: Comparison): readonly string[] {
+  return Object.entries(isElsewhere ? {} : before.others)
+    .filter(([name, object]) => "kind" in fieldsOf(object) && !Object.hasOwn(after.others, name))
+    .map(([name]) => name);
+}
+
+type Loss = "data" | "pods" | "other";
+
+/** Undefined for a workload of the cluster that `removed-component` or `removed-console` names. */
+function lossOf(name: string, { before, components }: Comparison): Loss | undefined {
+  const { kind, metadata } = fieldsOf(before.others[name]);
+  const { labels, annotations } = fieldsOf(metadata);
+  // No tool deletes the claims of a program, unless it turns that protection off.
+  const isKept =
+    fieldsOf(labels)["app.kubernetes.io/managed-by"] === "milvusc" &&
+    (kind === "StatefulSet" ||
+      Object.keys(neverPruned).every((key) => key in fieldsOf(annotations)));
+  if (/^(?:PersistentVolume|PersistentVolumeClaim|StatefulSet)$/.test(String(kind)) && !isKept)
+    return "data";
+  const own = components.find((one) => one.before.some((workload) => workload.name === name));
+  if (own !== undefined) return own.after.length === 0 ? undefined : "other";
+  return kind === "Deployment" || kind === "DaemonSet" ? "pods" : "other";
+}
+
+function gone(loss: Loss) {
+  return (comparison: Comparison, platform: Platform): readonly Found[] => {
+    const left = platform.leftovers?.(comparison.before, comparison.after) ?? [];
+    return goneObjects(comparison)
+      .filter((name) => lossOf(name, comparison) === loss)
+      .filter((name) => !left.some(({ objects }) => objects?.includes(name)))
+      .map((object) => ({ object, message: "no longer in the files", causes: [] }));
+  };
+}
+
+const pruning = "helm.sh/docs/helm/helm_upgrade; argo-cd.readthedocs.io, Automatic Pruning";
+
+function withoutObject(kind: string, apiVersion: string) {
+  const milvus =
+    "{ apiVersion: apps/v1, kind: Deployment, metadata: { name: milvus }, spec: { template: { spec: " +
+    "{ containers: [{ name: milvus, image: milvusdb/milvus:v2.6.27 }] } } } }";
+  const object = `{ apiVersion: ${apiVersion}, kind: ${kind}, metadata: { name: shop } }`;
+  return { target: "k8s", before: `${object}\n---\n${milvus}`, after: milvus };
+}
+
+const removedClaim = defineChange({
+  code: "removed-claim",
+  rank: "data",
+  summary: "a claim, a volume or a StatefulSet leaves the files",
+  why: "Helm deletes it, and so do Argo CD and Flux if they prune. Its data may be deleted with it.",
+  help: "Keep it. If its data is saved or no longer needed, accept the change.",
+  source: pruning,
+  example: withoutObject("PersistentVolumeClaim", "v1"),
+  find: gone("data"),
+});
+
+const removedWorkload = defineChange({
+  code: "removed-workload",
+  rank: "outage",
+  summary: "another Deployment or DaemonSet leaves the files",
+  why: "Helm deletes it with its pods, and so do Argo CD and Flux if they prune.",
+  source: pruning,
+  example: withoutObject("Deployment", "apps/v1"),
+  find: gone("pods"),
+});
+
+const removedObject = defineChange({
+  code: "removed-object",
+  rank: "restart",
+  summary: "any other object leaves the files",
+  why: "`kubectl apply` leaves it. Helm, Argo CD and Flux may delete it.",
+  source: pruning,
+  example: withoutObject("ConfigMap", "v1"),
+  find(comparison, platform) {
+    const names = gone("other")(comparison, platform).map(({ object }) => object);
+    return names.length === 0
+      ? []
+      : [{ object: names.join(", "), message: "no longer in the files", causes: [] }];
+  },
+});
+
+export const deletionChanges = [
+  purgedBucket,
+  unprotectedClaims,
+  removedClaim,
+  removedWorkload,
+  removedObject,
+];

@@ -3,6 +3,7 @@
 import { fieldsOf, isSame } from "../../read/fields.ts";
 import { namesOf } from "../components.ts";
 import { defineChange } from "../kind.ts";
+import { goneObjects } from "./deletions.ts";
 import { describe, isInterrupted, removed, scaled } from "./outage.ts";
 import { isImmutable } from "./refused.ts";
 
@@ -89,11 +90,11 @@ const updatedInPlace = defineChange({
     before: 'standalone < milvus 2.6.27; target k8s { ingress "a.example.com" } >',
     after: 'standalone < milvus 2.6.27; target k8s { ingress "a.example.com" { class nginx } } >',
   },
-  find({ before, after, components, isElsewhere }, platform) {
+  find(comparison) {
+    const { before, after, components, isElsewhere } = comparison;
     if (isElsewhere) return [];
     const names = new Set([...Object.keys(before.others), ...Object.keys(after.others)]);
-    for (const { objects = [] } of platform.leftovers?.(before, after) ?? [])
-      for (const name of objects) names.delete(name);
+    for (const name of goneObjects(comparison)) names.delete(name);
     const isObject = (name: string) =>
       "kind" in fieldsOf(before.others[name] ?? after.others[name]);
     // When a component changes, its Service, policies and volumes change too, and need no message of their own.
