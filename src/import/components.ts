@@ -40,8 +40,8 @@ export function componentSettings(draft: Draft, workload: Workload, plain: Compo
     disk(draft, workload),
     block("variables", [
       ...(plain.name === "standalone" ? ownFolders(draft, plain) : []),
-      ...[...workload.variables, ...(draft.isCheck ? [] : etcdOptions(workload))].map(
-        ([name, one]) => variable(draft, plain, name, one),
+      ...[...workload.variables, ...etcdOptions(workload)].map(([name, one]) =>
+        variable(draft, plain, name, one),
       ),
     ]),
     ...own,

@@ -2,7 +2,7 @@
 
 import { environmentName } from "../catalog/configuration.ts";
 import { roleNames } from "../catalog/products.ts";
-import { lineOf, stableVersion } from "../catalog/version.ts";
+import { lineName, lineOf, stableVersion } from "../catalog/version.ts";
 import { check } from "../compile.ts";
 import { type Diagnostic, isError } from "../diagnostics/diagnostic.ts";
 import { type Decompiled, decompile, resolveProgram } from "../import/decompile.ts";
@@ -11,8 +11,10 @@ import { settingOf, type Unread, type View } from "../read/view.ts";
 import { fileRules } from "../rules/file-rules.ts";
 import { rules } from "../rules/index.ts";
 import { isCopiedKey, likelyVersion } from "../rules/view-queries.ts";
-import type { ViaProgram, Viewed, Wording } from "../rules/yaml.ts";
+import type { LintContext, ViaProgram, Wording } from "../rules/yaml.ts";
+import { uniqueBy } from "../text/lists.ts";
 import { textOf } from "../text/source.ts";
+import { ledBy, unrepresented, withoutDefaults } from "./decompiled.ts";
 
 type Translation = Omit<ViaProgram<never>, "via" | "check" | "examples">;
 
@@ -37,43 +39,92 @@ export function isLocal({ code }: Diagnostic): boolean {
   return (yaml?.via === "view" ? yaml : translations.get(code))?.isLocal === true;
 }
 
-export interface Ruled {
+export interface RuleResult {
   readonly diagnostics: readonly Diagnostic[];
   /** What the language cannot say, so that the rules did not see it. */
   readonly unread: readonly Unread[];
-  readonly components: Viewed["planned"];
+  readonly components: LintContext["planned"];
 }
 
 /** The oldest line that many deployments still run. */
 const oldVersion = lineOf("2.4.0").newest;
 
+/** Each costs one more run of the rules. */
+const mostKinds = 20;
+
+/** A program has one kind of each component. So each service that differs from the first gets a program of its own. */
+export function checkAsProgram(context: LintContext): RuleResult {
+  const result = checkVersions(context);
+  const others = unrepresented(context.view);
+  const diagnostics = [...result.diagnostics];
+  for (const leader of others.slice(0, mostKinds)) {
+    const { diagnostics: found } = checkVersions({ ...context, view: ledBy(context.view, leader) });
+    // A finding about the whole component or cluster is at the name or the count of whichever service leads.
+    const isRepeated = ({ code, primary }: Diagnostic): boolean =>
+      diagnostics.some(
+        (one) => one.code === code && [one.primary, leader.at, leader.countAt].includes(primary),
+      );
+    diagnostics.push(...found.filter((one) => !isRepeated(one)));
+  }
+  const skipped = others.slice(mostKinds, mostKinds + 1).map(
+    ({ at }): Unread => ({
+      why: `more than ${mostKinds} services differ from the first of their role`,
+      at,
+      hides: "settings",
+    }),
+  );
+  return { ...result, diagnostics, unread: [...result.unread, ...skipped] };
+}
+
 /**
  * Without a version, a finding that needs one counts only if it holds for both the default and an old version. For a
  * tag such as `v2.4-latest`, those are the ends of its line.
  */
-export function checkAsProgram(context: Viewed): Ruled {
+function checkVersions(context: LintContext): RuleResult {
   const likely = likelyVersion(context);
-  const ruled = checkAs(context, likely ?? stableVersion);
+  const result = checkAs(context, likely ?? stableVersion);
   const needsVersion = ({ code }: Diagnostic) => translations.get(code)?.needs?.includes("version");
-  if (context.version !== undefined || !ruled.diagnostics.some(needsVersion)) return ruled;
+  if (context.version !== undefined || !result.diagnostics.some(needsVersion)) return result;
   const { diagnostics: old } = checkAs(context, likely ? lineOf(likely).oldest : oldVersion);
   const holds = (one: Diagnostic): boolean =>
     !needsVersion(one) ||
     (one.component !== "attu" &&
       old.some(({ code, primary }) => code === one.code && primary === one.primary));
-  return { ...ruled, diagnostics: ruled.diagnostics.filter(holds) };
+  const diagnostics = result.diagnostics.filter(holds);
+  return { ...result, diagnostics: diagnostics.map((one) => withoutGuess(one, likely)) };
 }
 
-function checkAs(context: Viewed, version: string): Ruled {
+/** The message names only as much of the version as the files do: its line, or nothing. */
+function withoutGuess(finding: Diagnostic, likely: string | undefined): Diagnostic {
+  const guess = likely ?? stableVersion;
+  const line = lineName(guess);
+  const message = finding.message.replaceAll(guess, line);
+  return {
+    ...finding,
+    message: likely
+      ? message
+      : message.replace(`Milvus ${line}`, "Milvus").replace(`, not ${line}`, ""),
+  };
+}
+
+function checkAs(context: LintContext, version: string): RuleResult {
   const { view, environment } = context;
   const milvus = context.version === undefined ? known(version) : view.milvus;
   const program = decompile({ ...view, milvus }, { name: "milvus", purpose: "check" });
-  const resolution = resolveProgram(program.source, view);
-  const { diagnostics } = check(resolution, {
-    rules: rules.filter(({ code }) => translations.has(code)),
-    targets: () => [],
-    checkAs: environment,
-  });
+  // Findings about a role name the service whose values the program has.
+  const leaders = uniqueBy(view.workloads, (one) =>
+    one.product === "milvus" ? one.component : one.name,
+  );
+  const resolution = resolveProgram(program.source, { ...view, workloads: leaders });
+  const resolved = resolution.resolved.map((one) => withoutDefaults(one, view));
+  const { diagnostics } = check(
+    { ...resolution, resolved },
+    {
+      rules: rules.filter(({ code }) => translations.has(code)),
+      targets: () => [],
+      checkAs: environment,
+    },
+  );
   const refused = resolution.diagnostics
     .filter((one) => isError(one) && !translations.has(one.code))
     // The decompiler writes DEL for a line break. No rule is about such a long value.
@@ -100,7 +151,7 @@ function checkAs(context: Viewed, version: string): Ruled {
 function translated(
   diagnostic: Diagnostic,
   program: Decompiled,
-  context: Viewed,
+  context: LintContext,
 ): readonly Diagnostic[] {
   const translation = translations.get(diagnostic.code);
   const primary = program.origin(diagnostic.primary);
@@ -137,7 +188,7 @@ function translated(
 }
 
 /** The program has placeholders for addresses and switches that are only known at run time. */
-function hasAllSettings({ view, hasSettings, stores }: Viewed): boolean {
+function hasAllSettings({ view, hasSettings, stores }: LintContext): boolean {
   const isRead =
     stores.length === view.stores.length &&
     stores.every(({ unread }) => unread.every(({ hides }) => hides === "clusters"));
@@ -158,7 +209,7 @@ function openValues(view: View): readonly Value[] {
 }
 
 /** A program gets all roles of its version, also those that the files lack. */
-function isInvented({ component = "" }: Diagnostic, { view }: Viewed): boolean {
+function isInvented({ component = "" }: Diagnostic, { view }: LintContext): boolean {
   return (
     roleNames.includes(component) && !view.workloads.some((one) => one.component === component)
   );
@@ -166,7 +217,7 @@ function isInvented({ component = "" }: Diagnostic, { view }: Viewed): boolean {
 
 function wordingFor(
   { component }: Diagnostic,
-  { view, spell, roles, version = stableVersion }: Viewed,
+  { view, spell, roles, version = stableVersion }: LintContext,
 ): Wording {
   const workload =
     view.workloads.find(

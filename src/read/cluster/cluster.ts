@@ -51,7 +51,7 @@ export function findCluster(found: Found, given: Given): Cluster {
       clusters: 0,
     };
   }
-  const milvus = versionOf(first.image, given);
+  const milvus = commonVersion(roles, given);
   const version = catalogVersion(milvus);
   const mode = first.component === "standalone" ? "standalone" : "distributed";
   const configured = configure(roles, version, found.layersOf);
@@ -105,6 +105,15 @@ function clustersIn(workloads: readonly Workload[]): readonly (readonly Workload
   ];
   const running = clusters.filter((roles) => roles.some(({ count }) => count > 0));
   return running.length > 0 ? running : clusters;
+}
+
+/** The version of most roles, so that their order does not decide which of them is the odd one. */
+function commonVersion(roles: readonly Workload[], given: Given): Value {
+  const versions = roles.map(({ image }) => versionOf(image, given));
+  const [[, [most] = []] = []] = [...groupBy(versions, ({ text }) => text)].sort(
+    ([one, a], [other, b]) => b.length - a.length || (one < other ? 1 : -1),
+  );
+  return most as Value;
 }
 
 export function versionOf(image: Value | undefined, given: Given): Value {
