@@ -276,7 +276,8 @@ export async function importDeployment(
   const scripts = new Map(Object.entries(scriptSets));
   const { importFiles } = await import("./import/import.ts");
   const given = { load: loaderOf(sources, files), milvus, chart, place, external, scripts };
-  return await importFiles(sources, { entries: targetEntries, toolVersion: version, given });
+  const check = () => checkYaml(sources, { ...options, merge: true });
+  return await importFiles(sources, { entries: targetEntries, toolVersion: version, given, check });
 }
 
 /** Formats diagnostics as terminal text, JSON, SARIF or GitHub annotations. */

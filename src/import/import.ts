@@ -7,16 +7,24 @@ import { resolvedOf } from "../read/value.ts";
 import type { Given, View } from "../read/view.ts";
 import type { SourceFile } from "../text/source.ts";
 import { accountsOf } from "./accounts.ts";
+import { lostCapacity, unevenComponents } from "./capacity.ts";
 import { decompile } from "./decompile.ts";
 import { claimsAtRisk, objectsLeft, shrunkHeaps, whatChanges, whatStays } from "./differences.ts";
 import { doubts } from "./doubts.ts";
 import type { Obstacle } from "./draft.ts";
 import { commonEntries } from "./entries.ts";
 import type { Imported } from "./imported.ts";
-import type { ImportEntry, Importer, OldFiles, WayOn } from "./importer.ts";
+import type { ImportEntry, Importer, OldFiles, Workaround } from "./importer.ts";
 import { differencesOf } from "./ledger.ts";
 import { movedClients } from "./ports.ts";
-import { inexpressible, movedData, unreadable, unsure } from "./refusals.ts";
+import {
+  inexpressible,
+  installedByTool,
+  movedData,
+  uninstallable,
+  unreadable,
+  unsure,
+} from "./refusals.ts";
 import { renderRefusal, renderReport } from "./report.ts";
 import { settle } from "./settle.ts";
 
@@ -24,7 +32,8 @@ export interface ImportPlan {
   readonly entries: readonly ImportEntry[];
   readonly toolVersion: string;
   readonly given: Given;
-
+  /** The findings of `check` about the files. */
+  check(): Promise<readonly Diagnostic[]>;
   /** Where the files are, for the commands. By default all are in the current folder. */
   readonly paths?: Pick<OldFiles, "folder" | "program" | "root" | "exists"> & {
     nameOf(source: SourceFile): string | undefined;
@@ -48,10 +57,10 @@ export async function importFiles(
 ): Promise<Imported> {
   const { entries, given, paths = here } = plan;
   const refused = (
-    wayOn: Pick<WayOn, "obstacles">,
+    workaround: Pick<Workaround, "obstacles">,
     diagnostics: readonly Diagnostic[] = [],
   ): Imported => ({
-    report: renderRefusal(sources, { steps: [], ...wayOn }, paths.folder),
+    report: renderRefusal(sources, { steps: [], ...workaround }, paths.folder),
     diagnostics,
   });
   // The commands run in the folder of the files, so they need `--root` for a file such as ../conf/user.yaml.
@@ -66,6 +75,9 @@ export async function importFiles(
   const { value: view, diagnostics } = await readView(sources, entries, { ...given, load });
   const entry = entries.find(({ name }) => name === view?.target);
   const importer = await entry?.importer?.();
+  // With --chart, any file without objects passes for values.
+  const tools = view?.mode === undefined || view.chart ? installedByTool(sources) : [];
+  if (tools.length > 0) return refused({ obstacles: tools });
   const isEmpty = sources.every(({ text }) => text.trim() === "");
   if (isEmpty || view?.mode === undefined || entry === undefined || importer === undefined)
     return refused({ obstacles: unreadable(sources, view, diagnostics) }, diagnostics);
@@ -83,7 +95,7 @@ export async function importFiles(
   };
   const result = await attempt(view, { plan, entry, importer, files });
   if ("report" in result) return result;
-  return refused(importer.wayOn?.(view, result, files, given) ?? { obstacles: result });
+  return refused(importer.workaround?.(view, result, files, given) ?? { obstacles: result });
 }
 
 interface Context {
@@ -98,9 +110,15 @@ async function attempt(
   { plan, entry, importer, files }: Context,
 ): Promise<Imported | readonly Obstacle[]> {
   const { given } = plan;
-  const unclear = [...importer.obstacles(before, given), ...doubts(before)];
+  const unclear = [
+    ...importer.obstacles(before, given),
+    ...doubts(before),
+    ...unevenComponents(before),
+  ];
   // A copy of the data stops Milvus, so what would be refused after it is reported before.
   if (unclear.some(({ kind }) => kind !== "unsaved")) return unclear;
+  const fatal = before.values ? uninstallable(await plan.check()) : [];
+  if (fatal.length > 0) return fatal;
 
   const name = resolvedOf(before.place.release ?? before.place.project) ?? "";
   const written = decompile(before, { name, given, purpose: "import", importer });
@@ -127,6 +145,8 @@ async function attempt(
     ...unsure(differences, before, program.covers),
   ];
   if (risks.length > 0) return risks;
+  const losses = lostCapacity(before, after, differences);
+  if (losses.length > 0) return losses;
 
   const { place = {}, milvus, scripts, external } = given;
   const hasOptions = [

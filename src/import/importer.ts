@@ -13,7 +13,12 @@ export interface ImportEntry extends TargetEntry {
 export interface Importer extends Dialect {
   /** What the format alone shows to be in the way, such as a flag that is missing. */
   obstacles(view: View, given: Given): readonly Obstacle[];
-  wayOn?(view: View, obstacles: readonly Obstacle[], files: OldFiles, given: Given): WayOn;
+  workaround?(
+    view: View,
+    obstacles: readonly Obstacle[],
+    files: OldFiles,
+    given: Given,
+  ): Workaround;
   /** Everything that the files say, other than the names and variables of workloads and the keys of Milvus. */
   readonly entriesOf: EntriesOf;
   handover(before: View, after: View, files: HandoverFiles, given: Given): Handover;
@@ -43,7 +48,7 @@ export interface HandoverFiles extends OldFiles {
   readonly hasOptions: boolean;
 }
 
-export interface WayOn {
+export interface Workaround {
   /** The same obstacles, with the help of this format. */
   readonly obstacles: readonly Obstacle[];
   readonly steps: readonly Step[];
@@ -55,10 +60,12 @@ export interface Step {
 }
 
 export interface Handover {
+  /** What the files cannot show, and the same data depends on. It follows "if". */
+  readonly proviso?: string;
   /** Sentences about other services, and about what to avoid. */
   readonly advice: readonly string[];
   readonly forward: readonly string[];
   /** Sentences about what remains to be done by hand after `forward`. */
-  readonly manual?: readonly string[];
+  readonly manual?: readonly string[] | undefined;
   readonly back: readonly string[];
 }

@@ -2,7 +2,10 @@
 import { compareViews } from "../changes/compare.ts";
 import type { Platform } from "../changes/platform.ts";
 import { type Diagnostic, isError } from "../diagnostics/diagnostic.ts";
+import { embeddedIn } from "../read/kubernetes/embedded.ts";
+import { get, textAt } from "../read/node.ts";
 import type { View, Workload } from "../read/view.ts";
+import { loadYaml } from "../read/yaml.ts";
 import type { SourceFile, Span } from "../text/source.ts";
 import type { Note, Obstacle } from "./draft.ts";
 import type { Difference } from "./ledger.ts";
@@ -40,6 +43,45 @@ export function unreadable(
   return [{ what, span: undefined, help }, ...unread];
 }
 
+const toolKinds = /^(?:HelmRelease|HelmChart|Application|ApplicationSet)$/;
+
+/** A file of Argo CD, Flux, Helmfile or the like. It has at most a part of the values, below keys of its own. */
+export function installedByTool(sources: readonly SourceFile[]): Obstacle[] {
+  const places = sources
+    .flatMap((source) => loadYaml(source).value ?? [])
+    .flatMap((file) => [
+      ...embeddedIn(file).flatMap(({ at, isNamed }) => (isNamed ? at : [])),
+      ...file.documents.flatMap((one) => {
+        const isTool = toolKinds.test(textAt(one, "kind") ?? "") || get(one, "releases")?.items;
+        return isTool && /milvus/i.test(JSON.stringify(one.value)) ? one.at : [];
+      }),
+    ]);
+  return places.slice(0, 1).map((span) => ({
+    what: "it lets another tool install a chart",
+    span,
+    help:
+      "Import what is installed: `helm get values RELEASE -n NAMESPACE -o yaml | milvusc import - --release RELEASE " +
+      "--namespace NAMESPACE --chart VERSION`. Argo CD makes no release: put its values into a file, and import that.",
+  }));
+}
+
+/** The installer cannot make a running cluster of an input with one of these findings. */
+const fatal = ["unknown-host", "malformed-value", "invalid-field"];
+
+/** Such an input is not what runs, and the program would rest on guesses. */
+export function uninstallable(findings: readonly Diagnostic[]): Obstacle[] {
+  const isFatal = ({ code, harm }: Diagnostic) => fatal.includes(code) && harm === "start";
+  if (!findings.some(isFatal)) return [];
+  // A misplaced key is the usual cause.
+  return findings
+    .filter((one) => isFatal(one) || one.code === "unknown-chart-key")
+    .map(({ code, message, primary, help }) => ({
+      what: `${message} [${code}]`,
+      span: primary,
+      help: help ?? "Correct it, and import again.",
+    }));
+}
+
 /** An error of the program, in a statement that cannot be left out. */
 export function inexpressible({ what, span, component }: Note, view: View): Obstacle {
   const workload = view.workloads.find((one) => one.component === component);
@@ -54,6 +96,8 @@ function ofStore(workload: Workload | undefined): Pick<Obstacle, "kind" | "workl
     : { kind: "foreign", workload: workload.name };
 }
 
+const pruned = ["pruned-namespace", "removed-claim"];
+
 export function movedData(before: View, after: View, platform: Platform): Obstacle[] {
   // The switch does not touch a neighbour that serves a store, or its disks.
   const stores = before.stores.map((one) =>
@@ -64,7 +108,7 @@ export function movedData(before: View, after: View, platform: Platform): Obstac
       // The switch deletes no object, and the report lists those that the user has to keep.
       .changes.filter(
         ({ rank, code }) =>
-          (rank === "data" && code !== "pruned-namespace") || code === "immutable-field",
+          (rank === "data" && !pruned.includes(code)) || code === "immutable-field",
       )
       .map(({ object, message, store: product }): Obstacle => {
         const store = before.stores[after.stores.findIndex((one) => one.product === product)];

@@ -6,7 +6,7 @@ import { groupBy, listed } from "../text/lists.ts";
 import { shellWord } from "../text/shell.ts";
 import { type SourceFile, spanOf } from "../text/source.ts";
 import type { Note } from "./draft.ts";
-import type { Handover, WayOn } from "./importer.ts";
+import type { Handover, Workaround } from "./importer.ts";
 
 export interface Report extends Handover {
   /** The workloads whose start script was not read, but stated. */
@@ -20,10 +20,12 @@ export interface Report extends Handover {
 }
 
 export function renderReport(report: Report): string {
-  const proviso =
-    report.stated.length === 0
-      ? ""
-      : `, if the script of ${listed(report.stated)} sets only what you stated`;
+  const { stated } = report;
+  const condition =
+    stated.length === 0
+      ? report.proviso
+      : `the script of ${listed(stated)} sets only what you stated`;
+  const proviso = condition === undefined ? "" : `, if ${condition}`;
   return [
     `Same data${proviso}: the files that this program emits were read back and compared with yours.\n`,
     ...section("Stays", report.stays),
@@ -40,7 +42,7 @@ export function renderReport(report: Report): string {
 
 export function renderRefusal(
   sources: readonly SourceFile[],
-  { obstacles, steps }: WayOn,
+  { obstacles, steps }: Workaround,
   folder: string,
 ): string {
   const names = sources.map(({ name }) => name).join(", ");

@@ -60,9 +60,12 @@ export function settle(
   const [resolved] = resolution.resolved;
   const errors = [...resolution.diagnostics, ...(resolved ? target.supports(resolved) : [])]
     .filter(({ severity }) => severity === "error")
-    .map(({ message, primary, component }) => {
+    .map(({ code, message, primary, component }) => {
       const chain = around(primary);
-      const note = { what: message, span: chain.find(({ at }) => at)?.at, component };
+      // These messages are about the words of a program, which the user did not write.
+      const isSyntax = code === "invalid-arguments" || code === "invalid-value";
+      const what = isSyntax ? `this value of \`${chain[0]?.keyword}\`` : message;
+      const note = { what, span: chain.find(({ at }) => at)?.at, component };
       return { note, chain, isOptional: chain.some(({ keyword }) => optional.has(keyword)) };
     });
   const covers = (span: Span | undefined): boolean =>

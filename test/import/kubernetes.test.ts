@@ -43,7 +43,7 @@ test.each([
 test("access and placement are carried over, and the rest is listed", async () => {
   const text = `pulsarv3: {enabled: true}
 service: {type: NodePort, nodePort: 30530, port: 443}
-ingress: {enabled: true, rules: [{host: m.example.com}], tls: [{secretName: m-tls}]}
+ingress: {enabled: true, rules: [{host: m.example.com, path: /, pathType: Prefix}], tls: [{secretName: m-tls}]}
 queryNode: {nodeSelector: {pool: large}, tolerations: [{key: spot, operator: Exists}]}
 volumes: [{name: own, emptyDir: {}}]`;
   const { program, report } = await imported({ "values.yaml": text }, ...installed("5.0.19"));
@@ -94,7 +94,9 @@ test("a Pulsar that Milvus does not dial is reported, and leaves no settings", a
   const { program, report } = await imported(files, ...installed("4.2.58"));
   expect(program).not.toMatch(/claims|zookeepers/);
   expect(report).toContain("not in the program: pulsarv3");
-  expect(report).toContain("values.yaml:2: the switch removes pulsarv3");
+  expect(report).toContain(
+    "values.yaml:2: Milvus does not use pulsarv3: save its data and turn it off",
+  );
 });
 
 test("other objects in the file are left to the user", async () => {

@@ -1,4 +1,4 @@
-/** Each refusal of `import` names a line and a way on, and the way leads to a program. */
+/** Each refusal of `import` names a line and a workaround, and that leads to a program. */
 import { expect, test } from "vitest";
 import { milvusc } from "../support/command-line.ts";
 import { embedded, standalone, variable } from "./files.ts";
@@ -85,7 +85,7 @@ test.each([
     "storage etcd",
     standalone({ other: { image: "milvusdb/milvus:v2.6.27", command: "milvus run standalone" } }),
   ],
-])("the way on leads to a program with %s", async (words, text) => {
+])("the workaround leads to a program with %s", async (words, text) => {
   expect((await followed(file(text))).program).toContain(words);
 });
 
@@ -176,7 +176,8 @@ test("Compose fills in the variables that a program cannot have", async () => {
   expect(await refused(file(text))).toContain("-f docker-compose.yml config | milvusc import - ");
 });
 
-const chart = "apiVersion: v2\nname: shop\ndependencies: [{name: milvus, version: 5.0.19}]";
+const chart =
+  "apiVersion: v2\nname: shop\nversion: 1.2.0\ndependencies: [{name: milvus, version: 5.0.19}]";
 const parent = {
   "values.yaml": "milvus: {enabled: true, cluster: {enabled: false}, pulsarv3: {enabled: false}}",
   "Chart.yaml": chart,
@@ -199,8 +200,11 @@ test("values of a parent chart lead to no command that changes the chart", async
   const { program, report } = await imported(files, "prod.yaml", ...installed("5.0.19"));
   expect(program).toContain("standalone <");
   expect(program).toContain("etcd(3)");
-  expect(report).not.toMatch(/^ *helm (?:upgrade|install)/m);
-  expect(report).toContain(`grep -F '"chart":"shop-'`);
+  expect(report.match(/helm (?:upgrade|install) \S+ \S+/g)).toEqual([
+    "helm upgrade search .",
+    "helm upgrade search .",
+  ]);
+  expect(report).toContain(`grep -F '"chart":"shop-1.2.0"'`);
   const built = await milvusc(["build", "a.mvs", "--target", "helm", "--out", "out"], {
     files: { "a.mvs": program },
   });

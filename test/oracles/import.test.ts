@@ -1,6 +1,6 @@
 /** Compose and Helm read a hand-written file and the one that its program emits. Both must lead to the same data. */
 import { expect, test } from "vitest";
-import { build, type ImportOptions, importDeployment } from "../../src/index.ts";
+import { build, diff, type ImportOptions, importDeployment } from "../../src/index.ts";
 import { composeFiles, helmValues } from "../import/files.ts";
 import { findHelms } from "./charts/render.ts";
 import { findCompose } from "./compose-tool.ts";
@@ -20,6 +20,15 @@ function outputOf([program = "", ...words]: readonly string[], input: string, en
   const { status, stdout, stderr } = run(program, words, { input, env });
   expect(status, stderr).toBe(0);
   return stdout;
+}
+
+async function dataAtRisk(old: string, now: string) {
+  const [before, after] = [old, now].map((text) => [{ name: "manifest.yaml", text }]);
+  const { differences } = await diff(before, after, { namespace: "shop" });
+  expect(differences).toHaveLength(1);
+  return differences[0].changes.flatMap(({ rank, object, message }) =>
+    rank === "data" ? `${object}: ${message}` : [],
+  );
 }
 
 const compose = await findCompose();
@@ -61,9 +70,13 @@ withOracle("helm", findHelms, (helms) => {
             "-f",
             "-",
           ];
-          const facts = releaseFacts(outputOf(template, old));
+          const [before = "", after = ""] = [old, now].map((values) => outputOf(template, values));
+          const facts = releaseFacts(before);
           expect(facts["minio.bucketName"]).toMatch(/./);
-          expect(releaseFacts(outputOf(template, now))).toEqual(facts);
+          expect(releaseFacts(after)).toEqual(facts);
+          // The switch and the way back compare these manifests.
+          expect(await dataAtRisk(before, after)).toEqual([]);
+          expect(await dataAtRisk(after, before)).toEqual([]);
         },
       );
 });

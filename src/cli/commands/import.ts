@@ -89,6 +89,13 @@ async function run(call: Call): Promise<number> {
       load: sources.load,
       folderName: pathOf(main) && paths.basename(folder),
     },
+    async check() {
+      const { lint } = await import("../../lint/lint.ts");
+      const { milvus, chart } = givenOf(call);
+      const optionsOf = () => ({ milvus, chart, isValues: chart !== undefined });
+      const { load } = sources;
+      return lint(files, { optionsOf, load, merge: true, entries: targetEntries, knownCodes: [] });
+    },
     paths: {
       folder: paths.relative(cwd, folder) || ".",
       program: paths.relative(folder, path),

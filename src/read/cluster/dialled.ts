@@ -189,11 +189,16 @@ export function splitAddresses(list: string): readonly string[] {
 }
 
 function addressesOf(list: Value, port: Value): readonly Value[] {
-  if (list.kind !== "known") return [list];
-  return splitAddresses(list.text).map((address) => {
+  const text = resolvedOf(list);
+  if (text === undefined) return [list];
+  const addresses = splitAddresses(text).map((address) => {
     const plain = address.replace(/\.(?=:\d+$|$)/, "");
     return /:\d+$/.test(plain) || port.text === ""
       ? known(plain, list.at)
       : { ...joined([plain, ":", port]), at: list.at };
   });
+  // An address with a variable keeps its text, and has the same form as the others once it is filled in.
+  return list.kind === "symbolic"
+    ? addresses.map((one) => ({ ...list, resolved: resolvedOf(one) }))
+    : addresses;
 }

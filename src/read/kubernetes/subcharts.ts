@@ -87,7 +87,7 @@ export function subchartWorkload(chart: Subchart, manifests: Manifests): Workloa
     ...own,
     definition: without(section, "replicaCount", "replicas"),
     isRolling: own.count > 2,
-    fixed: fixedOf(values, own.mounts ?? []),
+    fixed: fixedOf(chart, own.mounts ?? []),
   };
 }
 
@@ -241,8 +241,11 @@ const immutable = new RegExp(
     String.raw`global\.storageClass|useSingleCommonVolume|useMultiVolumes|volumes\.\w+\.(?:selector|storageClass))\b`,
 );
 
+/** MinIO's chart gives these to no StatefulSet. It annotates only the claim of a single server. */
+const changeableInMinio = /^(?:persistence\.(?:annotations|labels|selector)|podManagementPolicy)\b/;
+
 /** What ends up in the immutable fields of StatefulSets. Writing a default changes nothing. */
-function fixedOf(values: Section, mounts: readonly Mount[]): Fields {
+function fixedOf({ product, values }: Subchart, mounts: readonly Mount[]): Fields {
   const claims = mounts
     .filter(({ kind, isExternal }) => kind === "claim" && !isExternal)
     .map(({ path, size, storageClass }) => [
@@ -253,7 +256,9 @@ function fixedOf(values: Section, mounts: readonly Mount[]): Fields {
     .map(([path, { value }]) => [path.join("."), value] as const)
     .filter(
       ([key, value]) =>
-        immutable.test(key) && !/^(?:|null|false|ReadWriteOnce|Parallel)$/.test(String(value)),
+        immutable.test(key) &&
+        !(product === "minio" && changeableInMinio.test(key)) &&
+        !/^(?:|null|false|ReadWriteOnce|Parallel)$/.test(String(value)),
     );
 
   return { persistence: Object.fromEntries(claims), ...Object.fromEntries(rare) };

@@ -8,12 +8,12 @@ import { openBackend, targetBlock } from "./block.ts";
 import { entriesOf } from "./entries.ts";
 import { handover } from "./handover.ts";
 import { obstaclesIn, obstaclesOfFiles } from "./obstacles.ts";
-import { wayOn } from "./way-on.ts";
+import { workaround } from "./workaround.ts";
 
 export const importer: Importer = {
   passwordsIn: "variables",
   obstacles: obstaclesOfFiles,
-  wayOn,
+  workaround,
   statements: (draft, plain) => {
     draft.obstacles.push(...obstaclesIn(draft.view, plain));
     return [openBackend(draft), targetBlock(draft, plain)];

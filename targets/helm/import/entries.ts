@@ -12,6 +12,7 @@ import type { Entry } from "../../../src/import/ledger.ts";
 import { flagAt } from "../../../src/read/node.ts";
 import { resolvedOf } from "../../../src/read/value.ts";
 import type { View, Workload } from "../../../src/read/view.ts";
+import { surelyIgnores } from "../read/reader.ts";
 import { workloadSections } from "../read/workloads.ts";
 
 const sharedFields = ["nodeSelector", "tolerations"];
@@ -48,7 +49,7 @@ export function entriesOf(view: View, workload?: Workload): Entry[] {
     defaultOf: (path) => chart.defaultOf(...path) ?? longDefaultOf(...path),
     isChart: () => true,
     idle: (path) => {
-      if (!chart.reads(...path)) return `values that chart ${chart.version} does not read`;
+      if (surelyIgnores(chart, path)) return `values that chart ${chart.version} does not read`;
       const off = offSection(path);
       return off && `values of ${off.join(".")}, which is off`;
     },

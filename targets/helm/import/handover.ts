@@ -1,13 +1,15 @@
 /** The commands that give a Helm release our values, and the way back. None of them changes the release's chart. */
 import { chartName } from "../../../src/catalog/charts/index.ts";
-import { buildCommand, refuse } from "../../../src/changes/shell.ts";
+import { buildCommand, type Commands, refuse } from "../../../src/changes/shell.ts";
 import type { Handover, HandoverFiles } from "../../../src/import/importer.ts";
 import { saveCommand, secretChecks } from "../../../src/import/kubernetes.ts";
 import { resolvedOf } from "../../../src/read/value.ts";
 import type { Given, View } from "../../../src/read/view.ts";
 import { shellWord } from "../../../src/text/shell.ts";
 import { woodpeckerSection } from "../names.ts";
-import { parentName } from "./parent.ts";
+import { parentOf } from "./parent.ts";
+
+const installedValues = '"$tmp/values.yaml"';
 
 export function handover(
   before: View,
@@ -16,65 +18,95 @@ export function handover(
   given: Given,
 ): Handover {
   const { place, target } = after;
-  const [release, namespace, chart] = [place.release, place.namespace, after.chart].map((value) =>
+  const [release, namespace, version] = [place.release, place.namespace, after.chart].map((value) =>
     shellWord(resolvedOf(value) ?? ""),
-  );
-  const parent = parentName(before, given);
+  ) as [string, string, string];
+  const parent = parentOf(before, given);
   const out = `${release}-${target}`;
-  const [values, ...objects] = emitted.map((name) => `${out}/${name}`);
+  const [values = "", ...objects] = emitted.map((name) => `${out}/${name}`);
   const saved = `before-import.${release}.yaml`;
-  // In an upgraded release, the chart keeps the old queue in place of Woodpecker (templates/_helpers.tpl).
-  const mayDiffer =
-    after.mode === "standalone" && after.stores.at(-1)?.product === woodpeckerSection;
-  const queueCheck = `helm get manifest ${release} --namespace ${namespace} | grep 'message-queue:.*woodpecker'`;
-  const installed = parent === undefined ? `milvus-${chart}` : parent;
-  const pattern = shellWord(`"chart":"${installed}${parent === undefined ? '"' : "-"}`);
-  const advice = [
-    "The commands also compare with the installed values, which include those of --set.",
-    ...(mayDiffer
-      ? [
-          "If they stop at the queue, the release kept an older one: import it with standalone.messageQueue set.",
-        ]
-      : []),
-    `\`helm show values ${chartName} --version ${chart}\` prints the chart's defaults.`,
-    "To keep a value that is not carried over, pass it in a second -f file: see `milvusc explain own-settings`.",
-  ];
-  const prepare = [
-    `helm list --namespace ${namespace} --filter ${shellWord(`^${release}$`)} -o json | grep -F ${pattern} ||`,
-    `  ${refuse(`the release does not have the chart ${installed}`)}`,
-    ...secretChecks(after),
-    ...(mayDiffer ? [queueCheck] : []),
-    saveCommand(
-      `helm get values ${release} --namespace ${namespace}${parent === undefined ? "" : " --all"} -o yaml`,
-      saved,
-    ),
-    buildCommand([program], { target: [target], out: [out] }),
-    `milvusc diff ${saved} ${values} --release ${release} --namespace ${namespace} --chart ${chart} --fail-on data`,
-    ...objects.map((file) => `kubectl apply -f ${file}`),
-  ];
-  const remove = objects.map((file) => `kubectl delete --ignore-not-found -f ${file}`);
-  if (parent === undefined) {
-    // Without `--install`, a wrong name fails instead of starting a second, empty release.
-    const upgrade =
-      `helm upgrade ${release} ${chartName} --version ${chart} ` +
-      `--namespace ${namespace} --reset-values -f`;
-    return {
-      advice,
-      forward: [...prepare, `${upgrade} ${values}`],
-      back: [`${upgrade} ${saved}`, ...remove],
-    };
-  }
+  const chart = parent ? `${parent.name}-${parent.version}` : `milvus-${version}`;
+  const source = parent ? "." : `${chartName} --version ${version}`;
+  const compared = (...files: readonly string[]) =>
+    comparedUpgrade(release, namespace, source, files);
   return {
+    proviso: `these values belong to the chart milvus ${version} of zilliztech/milvus-helm`,
     advice: [
-      ...advice,
-      `Helm packs the files in a chart's folder: add ${out} and ${saved} to .helmignore.`,
+      "Values do not show which chart reads them. So the commands first compare what is installed with what the " +
+        "upgrade would install, and stop if data is at risk. They need Helm 3.13 or newer.",
+      ...(mayKeepQueue(after)
+        ? [
+            "If they stop at the queue, the release kept an older one: import it with standalone.messageQueue set.",
+          ]
+        : []),
+      `\`helm show values ${chartName} --version ${version}\` prints the chart's defaults.`,
+      "To keep a value that is not carried over, add a further -f file to `set --`: see `milvusc explain own-settings`.",
+      ...(parent
+        ? [
+            `The commands install ${parent.name} from this folder, and Helm packs all files in it: add ${out} and ` +
+              `${saved} to .helmignore.`,
+          ]
+        : []),
     ],
-    forward: prepare,
-    manual: [
-      `Remove the section \`milvus\` from your values, except for the keys that ${parent} itself reads.`,
-      `Upgrade the release with its own chart as you always do, and add -f ${values} as the last file.`,
-      "To go back, put the section back, and upgrade without that file.",
+    forward: [
+      `helm list --namespace ${namespace} --filter ${shellWord(`^${release}$`)} -o json | ` +
+        `grep -F ${shellWord(`"chart":"${chart}"`)} ||`,
+      `  ${refuse(`the release does not have the chart ${chart}`)}`,
+      ...secretChecks(after),
+      buildCommand([program], { target: [target], out: [out] }),
+      // The installed values also configure everything else that a parent deploys.
+      ...(parent ? compared(installedValues, values) : compared(values)),
+      saveCommand(`cat ${installedValues}`, saved),
+      ...objects.map((file) => `kubectl apply -f ${file}`),
+      'upgrade "$@"',
     ],
-    back: remove,
+    manual: parent && [
+      `From now on, add -f ${values} as the last file whenever you upgrade the release.`,
+      "The section `milvus` of your own values still applies where that file sets nothing. Once you no longer need " +
+        `the way back, remove its keys, except those that ${parent.name} itself reads.`,
+    ],
+    back: [
+      ...compared(saved),
+      'upgrade "$@"',
+      ...objects.map((file) => `kubectl delete --ignore-not-found -f ${file}`),
+    ],
   };
+}
+
+/** In an upgraded release, the chart keeps the old queue in place of Woodpecker (templates/_helpers.tpl). */
+function mayKeepQueue({ mode, stores }: View): boolean {
+  return mode === "standalone" && stores.at(-1)?.product === woodpeckerSection;
+}
+
+/**
+ * Defines `upgrade`, sets its files as "$@", and compares two dry runs with what is installed. With the installed
+ * values, the right chart renders the same objects, except for random tokens. With the files, no data may be at risk.
+ */
+function comparedUpgrade(
+  release: string,
+  namespace: string,
+  chart: string,
+  files: readonly string[],
+): Commands {
+  const place = `--namespace ${namespace}`;
+  const diff = `milvusc diff "$tmp/installed.yaml" "$tmp/upgraded.yaml" ${place} --fail-on`;
+  return [
+    // The manifests hold Secrets. Only its owner can read a folder of mktemp.
+    `tmp=$(mktemp -d); trap 'rm -rf "$tmp"' EXIT`,
+    `helm get manifest ${release} ${place} >"$tmp/installed.yaml"`,
+    `helm get values ${release} ${place} -o yaml >${installedValues}`,
+    // Without `--install`, a wrong name fails instead of starting a second, empty release.
+    `upgrade() { helm upgrade ${release} ${chart} ${place} --reset-values "$@"; }`,
+    // Only a dry run on the server lets the chart look up what is installed.
+    "render() {",
+    '  upgrade "$@" --dry-run=server >"$tmp/dry-run.txt"',
+    `  sed '1,/^MANIFEST:$/d; /^NOTES:$/,$d' "$tmp/dry-run.txt" >"$tmp/upgraded.yaml"`,
+    "}",
+    `render -f ${installedValues}`,
+    `${diff} refused >"$tmp/diff.txt" ||`,
+    `  { cat "$tmp/diff.txt"; echo 'this chart does not render what is installed' >&2; exit 1; }`,
+    `set -- ${files.map((file) => `-f ${file}`).join(" ")}`,
+    'render "$@"',
+    `${diff} data`,
+  ];
 }

@@ -25,7 +25,8 @@ import { resolvedOf } from "../../../src/read/value.ts";
 import type { Given, View, Workload } from "../../../src/read/view.ts";
 import { entriesOf } from "./entries.ts";
 import { handover } from "./handover.ts";
-import { parentName, parentObstacles } from "./parent.ts";
+import { otherChart } from "./other-chart.ts";
+import { parentObstacles, parentOf } from "./parent.ts";
 
 export const importer: Importer = {
   passwordsIn: "secrets",
@@ -38,6 +39,8 @@ export const importer: Importer = {
 /** The chart decides the default queue and the names of claims, so its version is never assumed. */
 function obstacles(view: View, given: Given): Obstacle[] {
   const { place, chart, workloads, neighbours } = view;
+  const foreign = otherChart(view, given);
+  if (foreign.length > 0) return foreign;
   const unclear = [...parentObstacles(view, given), ...mistyped(view), ...inMysql(view)];
   if (unclear.length > 0) return unclear;
   const flags = [
@@ -70,7 +73,7 @@ function statements(draft: Draft): Maybe[] {
   const { view } = draft;
   const { root, place } = view;
   const client = clientRole(view);
-  const parent = parentName(view, draft.given);
+  const parent = parentOf(view, draft.given)?.name;
   askForTheRest(draft, get(root, "serviceAccount", "name"));
   const installation = [
     place.release?.kind === "known" && fixedSetting(draft, "release", place.release),

@@ -2,17 +2,18 @@
 import type { Obstacle } from "../../../src/import/draft.ts";
 import { flagAt, get, itemsAt, textAt, type YamlNode } from "../../../src/read/node.ts";
 import type { Given, View } from "../../../src/read/view.ts";
-import { loadYaml } from "../../../src/read/yaml.ts";
+import { beside } from "./other-chart.ts";
 
 /** The Chart.yaml beside the first file, if that file has the chart's own values. */
-function parentChart({ files: [first] }: View, { load }: Given): YamlNode | undefined {
-  const isOwn = first !== undefined && /(?:^|[\\/])values\.yaml$/.test(first.source.name);
-  const source = isOwn ? load?.("Chart.yaml", first.source) : undefined;
-  return source && "name" in source ? loadYaml(source).value?.documents[0] : undefined;
+function parentChart(view: View, given: Given): YamlNode | undefined {
+  const isOwn = /(?:^|[\\/])values\.yaml$/.test(view.files[0]?.source.name ?? "");
+  return isOwn ? beside(view, given, "Chart.yaml") : undefined;
 }
 
-export function parentName(view: View, given: Given): string | undefined {
-  return view.hasParent ? (textAt(parentChart(view, given), "name") ?? "parent") : undefined;
+export function parentOf(view: View, given: Given): { name: string; version: string } | undefined {
+  if (!view.hasParent) return undefined;
+  const chart = parentChart(view, given);
+  return { name: textAt(chart, "name") ?? "parent", version: textAt(chart, "version") ?? "" };
 }
 
 export function parentObstacles(view: View, given: Given): Obstacle[] {

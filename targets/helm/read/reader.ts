@@ -172,6 +172,12 @@ const unlisted = [
   /^(?:indexNode\.hpa|\w+Coordinator\.service)(?:\.|$)/,
 ];
 
+/** Whether the catalog shows that the chart does not read a key. */
+export function surelyIgnores(chart: Chart, path: readonly string[]): boolean {
+  const isUnlisted = unlisted.some((pattern) => pattern.test(path.join(".")));
+  return isKnownChart(chart) && !isUnlisted && !chart.reads(...path);
+}
+
 /** The catalog starts at chart 4.0.0. Earlier ones had many keys of milvus.yaml, in these sections. */
 const earlier = [
   /^(?:authorization|common|knowhere|metadata|msgChannel|quotaAndLimits|standalone\.rocksmq)\b/,

@@ -1,6 +1,6 @@
 /** What the owner of a Compose file can do about a refusal, as commands that end with the next import. */
 import type { Obstacle } from "../../../src/import/draft.ts";
-import type { OldFiles, Step, WayOn } from "../../../src/import/importer.ts";
+import type { OldFiles, Step, Workaround } from "../../../src/import/importer.ts";
 import { isConfidential } from "../../../src/import/passwords.ts";
 import { itemsAt } from "../../../src/read/node.ts";
 import { known } from "../../../src/read/value.ts";
@@ -9,12 +9,12 @@ import { pathWord, shellWord } from "../../../src/text/shell.ts";
 import { type Copy, copyCommands, copyFolder, copyOf } from "./copy-out.ts";
 import { composeCommand, oldFiles } from "./handover.ts";
 
-export function wayOn(
+export function workaround(
   view: View,
   obstacles: readonly Obstacle[],
   files: OldFiles,
   given: Given,
-): WayOn {
+): Workaround {
   const old = oldFiles(files);
   const compose = composeCommand(view, old);
   const [milvus] = view.workloads.filter(({ product }) => product === "milvus");

@@ -1,0 +1,89 @@
+/** Refuses a program that would run less than the files do. A line in the report is too easy to overlook. */
+import { parseBytes, parseCpu } from "../model/quantity.ts";
+import { resolvedOf } from "../read/value.ts";
+import type { View, Workload } from "../read/view.ts";
+import { groupBy, listed } from "../text/lists.ts";
+import type { Obstacle } from "./draft.ts";
+import { type Difference, successorOf } from "./ledger.ts";
+
+const sizes = ["memory", "cpu", "gpu"] as const;
+
+/** A program gives all containers of a component the same image and size. */
+export function unevenComponents({ workloads }: View): Obstacle[] {
+  const running = workloads.filter(({ count, isTask, product }) => product && count > 0 && !isTask);
+  const uneven = [...groupBy(running, ({ component }) => component)].flatMap(([component, all]) => {
+    const fields = unevenFields(all);
+    if (fields.length === 0) return [];
+    const names = listed(all.map(({ name }) => name));
+    return {
+      what: `${names} differ in ${listed(fields)}, but a program has one kind of ${component}`,
+      span: all[1]?.at,
+      help: "Give them the same values first.",
+    };
+  });
+  const grouped = running.flatMap(({ name, groups = [] }) =>
+    groups.slice(0, 1).map(({ at }) => ({
+      what: `${name} runs in groups, which a program cannot have`,
+      span: at,
+      help: "Keep these files, and use `check` and `diff` on them. Or replace the groups by `replicas` first.",
+    })),
+  );
+  return [...uneven, ...grouped];
+}
+
+function unevenFields(all: readonly Workload[]): string[] {
+  const differs = (field: (one: Workload) => unknown) => new Set(all.map(field)).size > 1;
+  const resourceGroup = "MILVUS_SERVER_LABEL_RESOURCE_GROUP";
+  return [
+    ...(differs(({ image }) => resolvedOf(image)) ? ["image"] : []),
+    ...sizes.filter((size) =>
+      differs(({ limits, requests }) => [limits[size], requests[size]].map(resolvedOf).join()),
+    ),
+    ...(differs(({ variables }) => resolvedOf(variables.get(resourceGroup)?.value))
+      ? ["resource group"]
+      : []),
+  ];
+}
+
+/** Limits and replicas that the files write, and that the emitted files lower. */
+export function lostCapacity(
+  before: View,
+  after: View,
+  differences: readonly Difference[],
+): Obstacle[] {
+  const ofWorkloads = before.workloads.flatMap((old) => {
+    const now = old.count > 0 ? successorOf(old, before, after) : undefined;
+    return sizes
+      .filter((size) => now && amountOf(now, size) < Number(resolvedOf(old.limits[size])))
+      .map((size) => ({
+        what: `the program would give ${old.name} less ${size}`,
+        span: old.limits[size]?.at,
+        help: "Lower it in your file first. After the switch, raise it in settings of your own.",
+      }));
+  });
+  // A view has the size of only one process of a chart's store, such as that of Pulsar's bookies.
+  const ofValues = differences.flatMap(({ before: old, after: now }) => {
+    const [from = "", to = ""] = [old?.value.text, (now ?? old?.standard)?.value.text];
+    const parse = parserOf(old?.name ?? "");
+    const isLower = parse !== undefined && (parse(to) ?? Infinity) < (parse(from) ?? 0);
+    if (!isLower || old?.value.at === undefined || old.idle !== undefined) return [];
+    return {
+      what: `the program would lower ${old.name} from ${from} to ${to}`,
+      span: old.value.at,
+      help: "Import a copy without it, and keep it in settings of your own.",
+    };
+  });
+  return ofWorkloads.length > 0 ? ofWorkloads : ofValues;
+}
+
+/** No limit means no GPU, but all memory and cores. */
+function amountOf({ limits }: Workload, size: (typeof sizes)[number]): number {
+  return Number(resolvedOf(limits[size]) ?? (size === "gpu" ? 0 : Infinity));
+}
+
+function parserOf(name: string): ((text: string) => number | undefined) | undefined {
+  if (/\.(?:replicas|replicaCount)$/.test(name))
+    return (text) => (/^\d+$/.test(text) ? Number(text) : undefined);
+  if (name.endsWith(".limits.memory")) return parseBytes;
+  return name.endsWith(".limits.cpu") ? parseCpu : undefined;
+}
