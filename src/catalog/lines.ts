@@ -28,6 +28,7 @@ export type Feature =
   | "oldNameOverDefault"
   | "placeholderAuthority"
   | "prefixedVariables"
+  | "publicAzureOnly"
   | "queueSwitch"
   | "queueType"
   | "remoteStorage"

@@ -2,6 +2,7 @@
 
 import { normalizeKey } from "../catalog/configuration.ts";
 import { releaseOf } from "../catalog/images.ts";
+import { productOf } from "../catalog/products.ts";
 import { lineNamed } from "../catalog/version.ts";
 import type { Diagnostic } from "../diagnostics/diagnostic.ts";
 import { suggest } from "../diagnostics/suggest.ts";
@@ -10,9 +11,9 @@ import { currentText } from "../read/value.ts";
 import type { Port, Store, View, Workload } from "../read/view.ts";
 import { groupBy, listed, uniqueBy } from "../text/lists.ts";
 import type { Span } from "../text/source.ts";
-import type { Viewed } from "./yaml.ts";
+import type { LintContext } from "./yaml.ts";
 
-export function serversOf({ servers }: Viewed, store: Store): readonly Workload[] {
+export function serversOf({ servers }: LintContext, store: Store): readonly Workload[] {
   return store.placement === "deployed"
     ? servers.filter(({ name }) => store.workloads.includes(name))
     : [];
@@ -72,7 +73,7 @@ export interface Published {
 export function hostPorts({
   view,
   servers,
-}: Viewed): (Published & { rival?: Published | undefined })[] {
+}: LintContext): (Published & { rival?: Published | undefined })[] {
   const published = [...servers, ...view.neighbours.filter(({ count }) => count > 0)].flatMap(
     (workload) =>
       workload.ports
@@ -96,6 +97,17 @@ function overlap(one: Port, other: Port): boolean {
   return a === b || ((a === "" || b === "") && !`${a}${b}`.includes(":"));
 }
 
+/** The stores that Milvus waits for, but does not use. They are no part of the cluster, yet it needs them to start. */
+export function idleStores({ view, roles }: LintContext): readonly Workload[] {
+  const awaited = roles.flatMap(({ waitsFor = [] }) => waitsFor.map(({ workload }) => workload));
+  return view.neighbours.filter(
+    ({ name, count, product = "" }) =>
+      count > 0 &&
+      awaited.includes(name) &&
+      view.stores.some(({ kind }) => kind === productOf(product)?.kind),
+  );
+}
+
 interface Opening {
   readonly at: Span;
   readonly component: string;
@@ -104,7 +116,7 @@ interface Opening {
 
 /** The node ports and load balancers in front of the ports that `isMeant` selects. */
 export function openingsOf(
-  { servers, spell }: Viewed,
+  { servers, spell }: LintContext,
   isMeant: (server: Workload, port: Port) => boolean,
 ): readonly Opening[] {
   return servers.flatMap((server) => {
@@ -125,12 +137,12 @@ export function didYouMean(word: string, names: readonly string[]): string | und
 }
 
 /** The version, or else the newest one of the line that a tag such as `v3.0-beta` names. */
-export function likelyVersion({ version, roles }: Viewed): string | undefined {
+export function likelyVersion({ version, roles }: LintContext): string | undefined {
   const [line = ""] = /^\d+\.\d+/.exec(releaseOf(currentText(roles[0]?.image))) ?? [];
   return version ?? lineNamed(line)?.newest;
 }
 
 /** Whether a variable or the installer gives the key its value, so that no unread file can change it. */
-export function isSettled({ view, hasSettings }: Viewed, key: string): boolean {
+export function isSettled({ view, hasSettings }: LintContext, key: string): boolean {
   return hasSettings || view.settings.get(normalizeKey(key))?.from === "variable";
 }

@@ -12,6 +12,11 @@ const queue = (...lines) => values("pulsarv3: { enabled: false }", ...lines);
 const image = (tag = "v2.6.27") => `image: milvusdb/milvus:${tag}`;
 const needs = (fields, ...lines) =>
   resource(`components: { ${image()} }`, `dependencies: { ${fields} }`, ...lines);
+const woodpeckerClaim = (claim, ...lines) =>
+  needs(
+    `msgStreamType: woodpecker, woodpecker: { persistence: { enabled: true, persistentVolumeClaim: { ${claim} } } }`,
+    ...lines,
+  );
 const external = "external: true, endpoint: s3.example.com:9000";
 const cluster = (fields) => resource("mode: cluster", `components: { ${fields} }`);
 const withSecret = (keys, namespace) =>
@@ -183,6 +188,8 @@ export const wrong = {
     values("securityContext: { runAsUser: 1000, runAsGroup: 1000 }"),
     values("minio: { image: { repository: bitnamilegacy/minio } }"),
     values("minio: { gcsgateway: { enabled: true } }"),
+    woodpeckerClaim("", "mode: cluster"),
+    woodpeckerClaim("spec: { accessModes: [ReadWriteOnce] }", "mode: cluster"),
     needs("storage: { inCluster: { values: { existingSecret: own } } }"),
   ],
 };
@@ -240,4 +247,7 @@ export const right = [
   cluster(`${image("latest")}, version: 2.6.27, standalone: { replicas: 0 }`),
   cluster(`${image("v2.5.27")}, indexNode: { replicas: 2 }`),
   values("etcd: { podSecurityContext: { enabled: false } }", "securityContext: {}"),
+  values("# For OpenShift.", "securityContext: { runAsNonRoot: true }"),
+  woodpeckerClaim(""),
+  woodpeckerClaim("spec: { accessModes: [ReadWriteMany] }", "mode: cluster"),
 ];

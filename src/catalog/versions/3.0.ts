@@ -39,6 +39,8 @@ export const line30: MilvusLine = {
     ...line26.features,
     // `minio.ssl.tlsCACert` is empty by default: milvus-io/milvus#49460.
     placeholderAuthority: undefined,
+    // milvus-io/milvus-storage#478.
+    publicAzureOnly: undefined,
     // milvus-backup supports 3.0.0 in neither direction: zilliztech/milvus-backup#1224.
     backup: "3.0.1",
     restore: "3.0.1",

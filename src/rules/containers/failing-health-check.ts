@@ -1,14 +1,20 @@
-import { hasEtcdProbes, lacksProgram, originOf } from "../../catalog/image-traits.ts";
+import {
+  hasCurlEverywhere,
+  hasEtcdProbes,
+  lacksProgram,
+  originOf,
+} from "../../catalog/image-traits.ts";
 import { releaseOf } from "../../catalog/images.ts";
 import { hasFeature } from "../../catalog/version.ts";
 import { variable } from "../../read/cluster/disks.ts";
-import { get } from "../../read/node.ts";
+import { get, textAt } from "../../read/node.ts";
 import { currentText } from "../../read/value.ts";
 import type { Workload } from "../../read/view.ts";
 import { listeningOf } from "../listening.ts";
 import { podOf } from "../pods.ts";
 import { defineFileRule, message } from "../rule.ts";
-import type { Viewed } from "../yaml.ts";
+import { idleStores } from "../view-queries.ts";
+import type { LintContext } from "../yaml.ts";
 import { probesOf } from "./probes.ts";
 
 const checks: Readonly<Record<string, string>> = {
@@ -32,9 +38,10 @@ export const failingHealthCheck = defineFileRule({
     "restarts it or sends it no traffic.",
   help: "Correct the check.",
   source:
-    "etcd-io/etcd Dockerfile-release; minio/minio#18389; milvus-io/milvus internal/http/router.go",
+    "etcd-io/etcd Dockerfile-release; minio/minio#18389; milvus-io/milvus#45643; milvus-io/milvus internal/http/router.go",
   messages: {
     program: message`the ${"field"} of ${"name"} runs ${"program"}, which its image does not have`,
+    processor: message`the ${"field"} of ${"name"} runs curl, which this release lacks on some processors`,
     port: message`the ${"field"} of ${"name"} asks port ${"port"}, where nothing listens`,
     named: message`the ${"field"} of ${"name"} names a port that the container does not have`,
     path: message`the ${"field"} of ${"name"} asks for ${"path"}, which port ${"port"} does not serve`,
@@ -48,7 +55,7 @@ export const failingHealthCheck = defineFileRule({
   },
   check(context) {
     const { view, servers, isMain, report } = context;
-    for (const server of servers) {
+    for (const server of [...servers, ...idleStores(context)]) {
       const { name, component, product = "", image, node } = server;
       const origin = get(node, "build") ? undefined : originOf(currentText(image));
       const waiter = [...view.workloads, ...view.neighbours].find(
@@ -81,6 +88,12 @@ export const failingHealthCheck = defineFileRule({
             params: { field, name, program },
             severity: waiter ? "error" : "warning",
           });
+        else if (origin === "minio" && programs.includes("curl") && mayLackCurl(server))
+          report("processor", {
+            ...place,
+            params: { field, name },
+            why: "On arm64, such as Apple's computers, the container never counts as healthy.",
+          });
         else if (origin && isNoCommand(words))
           report("command", { ...place, params: { field, name, command: words.join(" ") } });
         else if (Number.isNaN(port)) report("named", { ...place, params: { field, name } });
@@ -100,6 +113,13 @@ export const failingHealthCheck = defineFileRule({
   },
 });
 
+function mayLackCurl({ image, node }: Workload): boolean {
+  return (
+    !hasCurlEverywhere(releaseOf(currentText(image))) &&
+    !/amd64|x86_64/.test(textAt(node, "platform") ?? "")
+  );
+}
+
 /** The port that etcdctl and mc ask if nothing names another. */
 function impliedPort({ variables }: Workload, words: readonly string[]): number | undefined {
   if (words.join(" ") === "mc ready local")
@@ -115,7 +135,7 @@ function isNoCommand([program = "", ...rest]: readonly string[]): boolean {
 }
 
 function serves(
-  { version }: Viewed,
+  { version }: LintContext,
   { product, image }: Workload,
   path: string,
   isClientPort: boolean,

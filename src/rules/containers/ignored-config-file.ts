@@ -11,6 +11,7 @@ import { uniqueBy } from "../../text/lists.ts";
 import { textOf } from "../../text/source.ts";
 import { isWhole, nameOf, objectsOf, podOf } from "../pods.ts";
 import { defineFileRule, message } from "../rule.ts";
+import type { LintContext } from "../yaml.ts";
 
 /** A YAML file, or a folder whose name promises settings. */
 const forSettings = /\.ya?ml$|^\/etc\/milvus$|milvus\/conf(?:igs?)?$|^\/conf(?:igs?)?$/;
@@ -32,7 +33,8 @@ export const ignoredConfigFile = defineFileRule({
     wrong: { standalone: "volumes: [./milvus:/var/lib/milvus, ./user.yaml:/milvus/user.yaml]" },
     right: {},
   },
-  check({ view, servers, roles, version = stableVersion, hasSettings, unread, report }) {
+  check(context) {
+    const { view, servers, roles, version = stableVersion, hasSettings, unread, report } = context;
     const nested = [...view.settings.values()].find(({ key }) => key.startsWith(belowMilvus));
     if (nested?.at)
       report("nested", {
@@ -58,7 +60,12 @@ export const ignoredConfigFile = defineFileRule({
       ),
     );
     for (const { path, at } of uniqueBy(mounts, ({ path }) => path))
-      if (at) report("unread", { at, params: { name: "Milvus", path }, help });
+      if (at)
+        report("unread", {
+          at,
+          params: { name: "Milvus", path },
+          help: helpFor(context, path) ?? help,
+        });
     for (const { name, component, image, mounts: own } of servers) {
       const { path, at } = own.find((one) => one.path.startsWith("/milvus/configs/")) ?? {};
       if (path && at && /^(?:etcd|minio)$/.test(originOf(currentText(image)) ?? ""))
@@ -85,6 +92,24 @@ export const ignoredConfigFile = defineFileRule({
     }
   },
 });
+
+/** The usual help is wrong for a file of etcd, and if another file is mounted as user.yaml. */
+function helpFor({ view, roles: [role], fileAt }: LintContext, path: string): string | undefined {
+  const file = role && fileAt(role, path);
+  const keys = file && !("why" in file) ? file.map(({ key }) => key) : [];
+  const isEtcds =
+    keys.length > 0 ? keys.some((key) => etcdKey.test(key)) : /etcd[^/]*$/i.test(path);
+  if (isEtcds)
+    return view.stores[0]?.placement === "inside"
+      ? `It is a file for the embedded etcd: set the variable ETCD_CONFIG_PATH to ${path}.`
+      : "It is a file for the embedded etcd, which this Milvus does not run. Remove the mount.";
+  const taken = role?.mounts.some((one) => isWithin("/milvus/configs/user.yaml", one.path));
+  return taken
+    ? "Move its keys into /milvus/configs/user.yaml. Settings that name a bucket or prefix then take effect too."
+    : undefined;
+}
+
+const etcdKey = /^(?:auto-compaction-|quota-backend-|(?:listen|advertise)-client-|snapshot-count)/;
 
 const ownFiles = /(?:^|\/)(?:milvus|user)\.ya?ml$/;
 

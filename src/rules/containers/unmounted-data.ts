@@ -1,9 +1,9 @@
 import { isLasting } from "../../read/cluster/disks.ts";
 import { currentText } from "../../read/value.ts";
-import type { Disk, Store, Workload } from "../../read/view.ts";
+import type { Disk, Mount, Store, Workload } from "../../read/view.ts";
 import { listed, uniqueBy } from "../../text/lists.ts";
 import { defineFileRule, message } from "../rule.ts";
-import type { Viewed } from "../yaml.ts";
+import type { LintContext } from "../yaml.ts";
 
 const contents = { metadata: "the metadata", objects: "the objects", queue: "the messages" };
 
@@ -17,6 +17,7 @@ export const unmountedData = defineFileRule({
   source: "docs.docker.com/engine/storage",
   messages: {
     lost: message`${"name"} keeps ${"what"}, without a persistent volume`,
+    likely: message`${"name"} keeps ${"what"} unless an unread file moves them, and has no persistent volume`,
     temporary: message`${"name"} keeps its data in ${"folder"}, a temporary folder of the host`,
   },
   examples: {
@@ -24,20 +25,12 @@ export const unmountedData = defineFileRule({
     right: {},
   },
   check(context) {
-    // No script or own image can make an embedded etcd last in a container without any volume.
-    const isBare =
-      context.unread.every(({ cause }) => cause?.kind === "script" || cause?.subject === "build") &&
-      context.roles.every(({ mounts }) => !mounts.some(isLasting));
     // No volume helps a distributed cluster with local objects. `unsupported-object-store` reports it.
     const canLast = ({ product }: Store) =>
       product !== "local" || context.view.mode === "standalone";
     const stores = context.view.stores
       .filter(canLast)
-      .filter(
-        (store) =>
-          context.stores.includes(store) ||
-          (isBare && store.kind === "metadata" && store.placement === "inside"),
-      );
+      .filter((store) => context.stores.includes(store) || isLostAnyway(context, store));
     const disks = stores.flatMap((store) => store.disks);
     for (const { workload: name, kind, source } of uniqueBy(disks, ({ workload }) => workload))
       if (kind === "folder" && source.at && /^\/(?:tmp|dev\/shm)\//.test(currentText(source)))
@@ -57,18 +50,45 @@ export const unmountedData = defineFileRule({
       if (lost[0] === undefined) continue;
       const { store, disk } = lost[0];
       const what = listed(lost.map((one) => `${contents[one.store.kind]} in ${one.disk.path}`));
-      context.report("lost", {
+      // Settings that were not read may still choose another queue.
+      const isCertain = context.stores.includes(store) || store.kind !== "queue";
+      // The folder of an embedded etcd has its own remedy.
+      const remedies = (store.placement === "inside" ? [...lost].reverse() : lost.slice(0, 1)).map(
+        (one) => remedy(context, server, one.store, one.disk),
+      );
+      context.report(isCertain ? "lost" : "likely", {
         at: disk.source.at ?? server.at,
         component: server.component,
         params: { name: server.name, what },
-        help: `Copy the data out of the running container first. Then ${remedy(context, server, store, disk)}.`,
-        severity: context.environment === "production" ? "error" : undefined,
+        help: `Copy the data out of the running container first. Then ${[...new Set(remedies)].join(", and ")}.`,
+        severity: context.environment === "production" && isCertain ? "error" : undefined,
       });
     }
   },
 });
 
-function remedy({ spell, view }: Viewed, server: Workload, store: Store, { path }: Disk): string {
+/** No unread setting, script or own image can make a store inside Milvus last, if no mount can hold data. */
+function isLostAnyway({ unread, roles }: LintContext, { kind, placement }: Store): boolean {
+  const mayHoldData = (mount: Mount) =>
+    !mount.path.startsWith("/") ||
+    (isLasting(mount) && !/^\/milvus\/configs(?:\/|$)|\.ya?ml$/.test(mount.path));
+  const mounts = roles.flatMap((role) => role.mounts);
+  if (placement !== "inside" || mounts.some(mayHoldData)) return false;
+  // The files have chosen an embedded etcd or local objects themselves. The queue is only the default.
+  if (kind !== "queue")
+    return unread.every(
+      ({ hides, cause }) =>
+        hides === "settings" || cause?.kind === "script" || cause?.subject === "build",
+    );
+  return unread.every(({ at, cause }) => !cause && mounts.some(({ source }) => source.at === at));
+}
+
+function remedy(
+  { spell, view }: LintContext,
+  server: Workload,
+  store: Store,
+  { path }: Disk,
+): string {
   if (path.endsWith("default.etcd"))
     return "set the variable ETCD_DATA_DIR to a folder in a volume";
   const field = spell("disk", server)?.replace("QUEUE", view.stores[2]?.product ?? "");

@@ -7,7 +7,7 @@ import { compareVersions, lineOf } from "../../catalog/version.ts";
 import { formatAmount } from "../../model/quantity.ts";
 import { resourcesOf } from "../../read/kubernetes/resources.ts";
 import type { Section } from "../../read/kubernetes/section.ts";
-import { nodeOf } from "../../read/node.ts";
+import { itemsAt, nodeOf, textAt } from "../../read/node.ts";
 import { defineFileRule } from "../rule.ts";
 import { values } from "../yaml-examples.ts";
 import {
@@ -70,6 +70,14 @@ function isRenamed(found: Found): boolean {
   return release?.kind === "known"
     ? full !== `${release.text}-${name}`
     : !full.endsWith(`-${name}`);
+}
+
+/** A file with an `allow` for this rule keeps the finding, or the `allow` would count as unused. */
+function isForOpenShift({ view }: Found): boolean {
+  const text = view.files.map(({ source }) => `${source.name} ${source.text}`).join("\n");
+  return (
+    /openshift|\b(?:ocp|okd)\b/i.test(text) && !/milvusc: ?allow conflicting-values/.test(text)
+  );
 }
 
 function isRootImage({ version, roles: [role] }: Found): boolean {
@@ -262,9 +270,10 @@ const traps: readonly Trap[] = [
       found.view.chart &&
       isOn(found) &&
       isRootImage(found) &&
-      securityOf(found, "runAsUser") === "",
+      securityOf(found, "runAsUser") === "" &&
+      !isForOpenShift(found),
     says: "is on, but Milvus' image has no other user than root",
-    help: "Add `runAsUser`. OpenShift does that by itself.",
+    help: "Add `runAsUser`. If these values are for OpenShift, which assigns a user, say so in a comment.",
     why: "The container is not created.",
   },
   {
@@ -310,6 +319,23 @@ const traps: readonly Trap[] = [
     says: "is changed, but the operator always uses port 9000 and the Secret NAME-minio",
     help: "Remove it.",
     why: "The operator's own test of the store fails, so it never deploys Milvus.",
+  },
+  {
+    // zilliztech/milvus-operator#444; pkg/controllers/deployment_updater.go, and pvc.go for the default.
+    in: ["operator"],
+    at: /^dependencies\.woodpecker\.persistence\.enabled$/,
+    when: (found) =>
+      isOn(found) &&
+      found.view.mode === "distributed" &&
+      found.view.stores[2]?.product === "woodpecker" &&
+      !found.scope.isOn("dependencies", "woodpecker", "external") &&
+      !textAt(found.above.node, "persistentVolumeClaim", "existingClaim") &&
+      !itemsAt(found.above.node, "persistentVolumeClaim", "spec", "accessModes").some(
+        ({ value }) => value === "ReadWriteMany",
+      ),
+    says: "is on, so every pod of the cluster mounts one claim that is not ReadWriteMany",
+    help: "Remove `persistence` if Woodpecker writes to the object store, as it does by default. Else use ReadWriteMany.",
+    why: "Only pods on one node can mount the claim. The others do not start.",
   },
 ];
 

@@ -1,10 +1,12 @@
 import { productOf } from "../../catalog/products.ts";
 import { publicationPath } from "../../model/origins.ts";
+import { isLoopback } from "../../model/queries.ts";
+import { currentText } from "../../read/value.ts";
 import type { Workload } from "../../read/view.ts";
 import { onLoopback } from "../fixes.ts";
 import { isOpen, loginKindOf, publishedComponent } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
-import { openingsOf } from "../view-queries.ts";
+import { idleStores, openingsOf } from "../view-queries.ts";
 import { needsSpecificMember } from "./shared-host-port.ts";
 
 export const exposedStore = defineRule({
@@ -61,6 +63,17 @@ export const exposedStore = defineRule({
           severity: "warning",
           help: `Set \`${opening.params.field}\` to ClusterIP, and use \`kubectl port-forward\`.`,
         });
+      for (const { name, component, ports } of idleStores(context)) {
+        const open = ports.find(({ address }) => !isLoopback(currentText(address)));
+        if (open)
+          context.report("login", {
+            at: open.at,
+            component,
+            params: { component: name },
+            severity: "warning",
+            why: "Anyone who reaches the port can try passwords and exploit vulnerabilities.",
+          });
+      }
     },
   },
 });

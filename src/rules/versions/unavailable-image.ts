@@ -6,6 +6,7 @@ import { currentText } from "../../read/value.ts";
 import { uniqueBy } from "../../text/lists.ts";
 import { write } from "../fixes.ts";
 import { defineRule, message } from "../rule.ts";
+import { idleStores } from "../view-queries.ts";
 
 interface Moved {
   readonly from: RegExp;
@@ -65,6 +66,11 @@ function minioCopy(image: string): string | undefined {
     .find((copy) => release !== "" && isReleaseAtLeast(releaseOf(copy), release));
 }
 
+function helpFor(image: string): string {
+  const there = moved.find(({ from }) => from.test(image))?.to(image);
+  return `Copy the image into a registry of your own${there ? `, or make a backup and change to ${there}` : ""}.`;
+}
+
 export const unavailableImage = defineRule({
   code: "unavailable-image",
   severity: "error",
@@ -100,15 +106,26 @@ export const unavailableImage = defineRule({
     via: "program",
     harm: "start",
     isTolerated: true,
-    help: ({ image }) => {
-      const there = moved.find(({ from }) => from.test(image))?.to(image);
-      return `Copy the image into a registry of your own${there ? `, or make a backup and change to ${there}` : ""}.`;
-    },
+    help: ({ image }) => helpFor(image),
     examples: {
       wrong: { minio: "image: minio/minio:RELEASE.2024-12-18T13-15-44Z" },
       right: {},
     },
-    check({ servers, report }) {
+    check(context) {
+      const { servers, report } = context;
+      for (const { image: written, component, node } of idleStores(context)) {
+        const image = currentText(written);
+        const { because } = moved.find(({ from }) => from.test(image)) ?? {};
+        if (!written?.at || !because || get(node, "build")) continue;
+        const params = { image, because };
+        report("moved", {
+          at: written.at,
+          component,
+          params,
+          severity: "warning",
+          help: helpFor(image),
+        });
+      }
       for (const { image: written, node } of uniqueBy(servers, ({ image }) => image?.text)) {
         const image = currentText(written).replace(/^docker\.io\//, "");
         const [pattern, replacement = "", because] =

@@ -6,6 +6,9 @@ import { dependencyOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 import { userYaml, values } from "../yaml-examples.ts";
 
+/** Azure's clouds for the US government, for China and for Germany. */
+const sovereign = /(?:^|\.)core\.(?:usgovcloudapi\.net|chinacloudapi\.cn|cloudapi\.de)$/;
+
 export const unsupportedObjectStore = defineRule({
   code: "unsupported-object-store",
   severity: "error",
@@ -13,12 +16,13 @@ export const unsupportedObjectStore = defineRule({
   why: "Milvus does not start, or does not find its files.",
   help: "Use another object store, such as `minio`.",
   source:
-    "milvus-io/milvus scripts/standalone_embed.sh, internal/storage; milvus-io/milvus#48667, #26398, #44592",
+    "milvus-io/milvus scripts/standalone_embed.sh, internal/storage; milvus-io/milvus#48667, #26398, #44592, #48899",
   messages: {
     mode: message`"local" stores files on one machine, where other processes of a ${"mode"} cluster cannot read them`,
     queue: message`"local" requires rocksmq or the woodpecker inside Milvus, not ${"queue"}`,
     version: message`Milvus ${"version"} does not support ${"store"}`,
     protocol: message`${"host"} is Azure Blob Storage, which does not speak S3`,
+    sovereign: message`Milvus ${"version"} cannot use the sovereign Azure cloud at ${"host"}`,
     woodpecker: message`woodpecker supports Azure from Milvus ${"since"} on, not in ${"version"}`,
   },
   examples: {
@@ -49,6 +53,19 @@ export const unsupportedObjectStore = defineRule({
         at,
         params: { version, store: objects.product },
         help: "Use a newer Milvus, or another object store.",
+      });
+    else if (
+      objects.product === "azure" &&
+      sovereign.test(host) &&
+      hasFeature(version, "publicAzureOnly")
+    )
+      report("sovereign", {
+        at,
+        params: { version, host },
+        // Such a cluster starts, and programs for it have compiled.
+        severity: "warning",
+        why: "It writes segments to blob.core.windows.net, whatever the address is, so no flush succeeds.",
+        help: "Use Milvus 3.0 or 2.5, or another object store.",
       });
     else if (objects.product === "azure" && queue.product === "woodpecker") {
       // Before Milvus 2.6, `unsupported-queue` already rejects woodpecker.
