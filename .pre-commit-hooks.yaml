@@ -5,10 +5,12 @@
   entry: milvusc check
   args: [.]
   language: node
-  files: \.mvs$
+  files: (\.mvs|(^|/)\.milvusc\.ya?ml)$
   pass_filenames: false
+  verbose: true
 
 # Set `files` if your deployment has other names. A file without Milvus passes.
+# Without `verbose`, pre-commit hides the warnings of a hook that passes, also those that can lose data.
 - id: milvusc-check-yaml
   name: milvusc check (YAML)
   description: check Compose files, manifests, Helm values and resources that deploy Milvus
@@ -17,6 +19,7 @@
   files: (?i)(milvus.*|(compose|values)[^/]*)\.ya?ml$
   exclude: (^|/)templates/
   require_serial: true
+  verbose: true
 
 - id: milvusc-fmt
   name: milvusc fmt

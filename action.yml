@@ -2,7 +2,7 @@ name: milvusc check
 description: Checks descriptions of Milvus clusters and annotates the mistakes.
 inputs:
   files:
-    description: Programs, YAML files and folders of programs to check, separated by spaces; shell patterns work
+    description: Folders, programs and YAML files to check, separated by spaces; shell patterns work
     default: .
   strict:
     description: "true: warnings fail the job too"
@@ -18,6 +18,9 @@ inputs:
     default: data
   target:
     description: The output formats that `diff` compares, separated by spaces (compose, k8s, helm or operator)
+    default: ""
+  fail-on-risk:
+    description: "data: warnings that can lose data fail the job too. start: also those that can stop the start"
     default: ""
 runs:
   using: composite
@@ -38,10 +41,12 @@ runs:
         FILES: ${{ inputs.files }}
         STRICT: ${{ inputs.strict }}
         AS: ${{ inputs.as }}
+        RISK: ${{ inputs.fail-on-risk }}
       run: |
         options=(--format github)
         if [[ $STRICT == true ]]; then options+=(--strict); fi
         if [[ -n $AS ]]; then options+=(--as "$AS"); fi
+        if [[ -n $RISK ]]; then options+=(--fail-on "$RISK"); fi
         # Not quoted, so that the shell splits the files and expands patterns.
         node "$MILVUSC" check "${options[@]}" -- $FILES
     - name: milvusc diff

@@ -7,6 +7,7 @@ const benchmarks = [
   ["release.mjs", other, "--runs", "21"],
   ["tools.mjs", "--runs", "9"],
   ["growth.mjs", "--runs", "3"],
+  ["folder.mjs", "--runs", "3"],
   ["bad-input.mjs"],
   ["doctor.mjs"],
 ];

@@ -19,10 +19,11 @@ const inputs = {
   variables: ["proxy { variables {\n", '# "value"\n', "} }"],
 };
 
+// A file without Milvus would pass.
 const refused = {
   "oversized YAML": composeOf(150_000),
-  "deeply nested YAML": `a: ${"[".repeat(1_000_000)}`,
-  "an alias bomb": `a0: &a0 x\n${repeat(30, (at) => `a${at + 1}: &a${at + 1} [*a${at}, *a${at}]\n`)}`,
+  "deeply nested YAML": `kind: Milvus\na: ${"[".repeat(1_000_000)}`,
+  "an alias bomb": `kind: Milvus\na0: &a0 x\n${repeat(30, (at) => `a${at + 1}: &a${at + 1} [*a${at}, *a${at}]\n`)}`,
 };
 
 function clusterOf([before, part, after]) {

@@ -19,7 +19,7 @@ export async function activate(context: ExtensionContext): Promise<void> {
     { module: context.asAbsolutePath("server.cjs"), transport: TransportKind.stdio },
     {
       documentSelector: [{ language: "mvs" }],
-      // Programs can import .mvs files, and `config file` reads YAML files.
+      // Programs can import .mvs files, and `config file` and the project file are YAML.
       synchronize: { fileEvents: workspace.createFileSystemWatcher("**/*.{mvs,yaml,yml}") },
       middleware: {
         async provideCompletionItem(document, position, context, token, next) {

@@ -21,7 +21,15 @@ const steps: {
 
 test("has the form of a composite action", () => {
   expect(action.runs.using).toBe("composite");
-  expect(Object.keys(inputs)).toEqual(["files", "strict", "as", "diff", "fail-on", "target"]);
+  expect(Object.keys(inputs)).toEqual([
+    "files",
+    "strict",
+    "as",
+    "diff",
+    "fail-on",
+    "target",
+    "fail-on-risk",
+  ]);
   for (const input of Object.values(inputs)) expect(input.description).toBeTypeOf("string");
   for (const { uses, run, shell } of steps) {
     expect(uses === undefined).toBe(run !== undefined);
@@ -44,7 +52,7 @@ describe("its check", () => {
     const { run = "", env = {} } = steps.at(-2) ?? {};
     const values = Object.entries(env).map(([name, text]) => [
       name,
-      text.replace(/\$\{\{ (?:github\.action_path|inputs\.(\w+)) \}\}/, (_, key?: string) =>
+      text.replace(/\$\{\{ (?:github\.action_path|inputs\.([\w-]+)) \}\}/, (_, key?: string) =>
         key === undefined ? root : (given[key] ?? inputs[key]?.default ?? ""),
       ),
     ]);
@@ -55,6 +63,14 @@ describe("its check", () => {
     });
     return { status, stdout };
   }
+
+  test("finds the deployments of a repository, reads its project file, and can fail on a risk", () => {
+    const files = join(root, "fixtures/repository");
+    const { status, stdout } = check({ files, "fail-on-risk": "data" });
+    expect(status).toBe(1);
+    expect(stdout).toContain("title=unmounted-data");
+    expect(stdout).not.toMatch(/::error|missing-restart-policy/);
+  });
 
   test("annotates the words, and fails", () => {
     const { status, stdout } = check({});

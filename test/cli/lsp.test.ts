@@ -92,6 +92,25 @@ describe("milvusc lsp", () => {
     await connection.sendNotification("textDocument/didClose", { textDocument: { uri: baseUri } });
   });
 
+  test("reads the project file, and shows a mistake in it there", async () => {
+    const project = join(folder, ".milvusc.yaml");
+    const shown = (at) => published.findLast((one) => one.uri === at)?.diagnostics;
+    const expectAfter = async (text, inProgram, inProject) => {
+      writeFileSync(project, text);
+      await write("cluster a standalone < >");
+      await vi.waitFor(() => {
+        expect(shown(uri)).toMatchObject(inProgram);
+        expect(shown(pathToFileURL(project).href)).toMatchObject(inProject);
+      }, patience);
+    };
+    const unpinned = [{ code: "unpinned-version" }];
+    await expectAfter("exlude: [a]", unpinned, [{ range: range(0, 0, 6) }]);
+    await expectAfter("allow: [{ code: unpinned-version, reason: a trial }]", [], []);
+    await expectAfter("", unpinned, []);
+    await expectAfter("exclude: main.mvs", [], []);
+    rmSync(project);
+  });
+
   test("offers fixes", async () => {
     const { position } = await write("cluster a standalone < milvus v‸2.6.27 >");
     const asked = { start: position, end: position };

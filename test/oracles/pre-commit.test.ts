@@ -1,6 +1,7 @@
 /** pre-commit installs the hooks from a clone of this repository, and runs them. */
 import {
   copyFileSync,
+  cpSync,
   existsSync,
   mkdirSync,
   mkdtempSync,
@@ -146,6 +147,28 @@ withOracle("pre-commit", findPreCommit, (preCommit) => {
     const passed = await git(fresh, "commit", "--message", "yaml");
     expect(passed.isGood, lastOf(passed, 30)).toBe(true);
   }, 120_000);
+
+  test("in a repository of YAML, the hook shows what can lose data, and fails only if asked to", async () => {
+    const shop = join(work, "shop");
+    cpSync(join(root, "fixtures/repository"), shop, { recursive: true });
+    const { output: revision } = await git(milvuscRepository, "rev-parse", "HEAD");
+    const hooked = async (args: string, ...files: string[]) => {
+      const hooks = `[{ id: milvusc-check-yaml, args: [${args}] }]`;
+      const config = `repos: [{ repo: ${milvuscRepository}, rev: ${revision.trim()}, hooks: ${hooks} }]\n`;
+      writeFileSync(join(shop, ".pre-commit-config.yaml"), config);
+      await git(shop, "add", "--all");
+      return await command(["env", home, preCommit, "run", ...files], { cwd: shop });
+    };
+    await git(shop, "init", "--quiet");
+    const passed = await hooked("", "--all-files");
+    expect(passed.isGood, lastOf(passed, 30)).toBe(true);
+    expect(passed.output).toMatch(/^milvusc check \(YAML\)\.+Passed$/m);
+    expect(passed.output).toContain("can lose data: unmounted-data");
+    expect(passed.output).not.toMatch(/no-milvus|third_party|missing-restart-policy|tmpl/);
+    const alone = await hooked("", "--files", "charts/wiki/values.tmpl.yaml");
+    expect([alone.isGood, alone.output.includes("no-milvus")]).toEqual([true, false]);
+    expect((await hooked("--fail-on, data", "--all-files")).isGood).toBe(false);
+  }, 300_000);
 
   test("the hook of docs/hooks-and-ci.md works without pre-commit", async () => {
     const hook = join(fresh, ".git/hooks/pre-commit");

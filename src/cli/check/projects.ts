@@ -12,7 +12,6 @@ import { isInside, problemOf } from "../sources.ts";
 interface ProjectFile extends Project {
   /** The absolute path of its folder. */
   readonly folder: string;
-  readonly name: string;
 }
 
 /** Tells whether the `for` of an `allow` names the component of a finding. */
@@ -70,7 +69,7 @@ export class Projects {
       });
     const { value, diagnostics } = readProject(source, knownCodes());
     this.diagnostics.push(...diagnostics);
-    return { ...value, name, folder: paths.dirname(path) };
+    return { ...value, folder: paths.dirname(path) };
   }
 
   #above(name: string): ProjectFile | undefined {
@@ -92,11 +91,9 @@ export class Projects {
     return [...this.#byFolder.values()].some((one) => one?.allows.length);
   }
 
-  /** The name of the project file that leaves out this file or folder, if one does. */
-  excluding(name: string, isFolder = false): string | undefined {
+  isExcluded(name: string, isFolder = false): boolean {
     const project = this.#above(name);
-    const isExcluded = project?.isExcluded(this.#pathIn(project, name) + (isFolder ? "/" : ""));
-    return isExcluded ? project?.name : undefined;
+    return project?.isExcluded(this.#pathIn(project, name) + (isFolder ? "/" : "")) ?? false;
   }
 
   /** `isValues` is set if an override names this very file, and not its folder, and gives it a chart. */

@@ -39,7 +39,7 @@ export async function select(call: Call, sources: Sources, projects: Projects): 
     await projects.load(host.paths.dirname(path));
     if (kind === "file" && isProjectFile(path)) continue;
     // A hook names each changed file, so `exclude` must hold for named files too.
-    if (kind === "file" && projects.excluding(path)) selection.excluded += 1;
+    if (kind === "file" && projects.isExcluded(path)) selection.excluded += 1;
     else selection.names.push(path);
   }
   return selection;
@@ -51,7 +51,7 @@ export function programsIn(
   sources: Sources,
   projects: Projects,
 ): readonly string[] {
-  return sources.programsIn(folder, (path, isFolder) => !projects.excluding(path, isFolder));
+  return sources.programsIn(folder, (path, isFolder) => !projects.isExcluded(path, isFolder));
 }
 
 export function isYamlSource(source: SourceFile): boolean {

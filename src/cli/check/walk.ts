@@ -37,7 +37,7 @@ export async function walk(host: Host, root: string, projects: Projects): Promis
       const isYaml = kind === "file" && /\.ya?ml$/i.test(name) && !isProjectFile(name);
       const isProgram = name.endsWith(".mvs") && kind !== "directory";
       if (!(isFolder || isYaml || isProgram)) continue;
-      if (isIgnored(ignores, name, isFolder) || projects.excluding(path, isFolder)) continue;
+      if (isIgnored(ignores, name, isFolder) || projects.isExcluded(path, isFolder)) continue;
       if (isFolder) below.push(name);
       else if (isYaml) files.push(path);
       else listing.hasPrograms ||= host.kindFollowingLinks(path) === "file";

@@ -69,7 +69,14 @@ export async function checkYaml(input: YamlInput, run: YamlRun): Promise<YamlOut
     return mergeRoles(projects.applyAllows(shown, sources[0], isNamedBy));
   });
   const namesOf = (some: readonly LintResult[]) => [
-    ...new Set(some.flatMap(({ sources }) => sources.map(({ name }) => name))),
+    ...new Set(
+      some
+        .flatMap(({ sources, view }) => [
+          ...sources,
+          ...(view?.files ?? []).map(({ source }) => source),
+        ])
+        .map(({ name }) => name),
+    ),
   ];
   const inState = (...states: readonly LintResult["state"][]) =>
     results.filter(({ state }) => states.includes(state));

@@ -5,6 +5,7 @@ import type { Host } from "../../host/host.ts";
 import { type Analysis, Program } from "../../service/program.ts";
 import { once } from "../../text/once.ts";
 import type { SourceFile, Span } from "../../text/source.ts";
+import { Projects } from "../check/projects.ts";
 import { UsageError } from "../command.ts";
 import { Sources } from "../sources.ts";
 
@@ -81,6 +82,14 @@ export class EditorFiles {
     return opened.file && (await opened.program.ask(opened.file, answer));
   }
 
+  /** Reads the project files of all open programs anew. */
+  async projects(): Promise<Projects> {
+    const projects = new Projects(this.#host);
+    for (const { path } of [...this.#openedByUri.values()])
+      await projects.load(this.#host.paths.dirname(path));
+    return projects;
+  }
+
   /** All `.mvs` files in the workspace folder. */
   programs(): SourceFile[] {
     try {
@@ -92,7 +101,8 @@ export class EditorFiles {
   }
 
   uriOf(source: SourceFile): string {
-    const path = this.#sources.pathOf(source) ?? source.name;
+    const path =
+      this.#sources.pathOf(source) ?? this.#host.paths.resolve(this.#host.cwd, source.name);
     return this.#openedAt(path)?.document.uri ?? pathToFileURL(path).href;
   }
 

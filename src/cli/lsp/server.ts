@@ -27,6 +27,7 @@ import { definition, links, nameAt, references, rename } from "../../service/nam
 import { clustersIn } from "../../service/outline.ts";
 import { statementOf } from "../../service/preview.ts";
 import type { Analysis } from "../../service/program.ts";
+import { groupBy } from "../../text/lists.ts";
 import { type SourceFile, type Span, textOf } from "../../text/source.ts";
 import {
   completionList,
@@ -102,6 +103,7 @@ class Server {
   readonly #host: Host;
   readonly #files: EditorFiles;
   #isWaiting = false;
+  #faultyProjects: readonly string[] = [];
 
   constructor(connection: Connection, host: Host, folder: string | undefined) {
     this.#connection = connection;
@@ -240,11 +242,28 @@ class Server {
 
   /** Publishes diagnostics for all open programs, because any of them may import the changed file. */
   async #publish(): Promise<void> {
+    const projects = await this.#files.projects();
     for (const uri of this.#files.uris) {
-      const diagnostics = await this.#files.ask(uri, (analysis) =>
-        analysis.diagnostics.map((one) => this.#diagnostic(one, analysis.file)),
+      const diagnostics = await this.#files.ask(uri, ({ file, diagnostics: all }) =>
+        (projects.isExcluded(file.name) ? [] : projects.applyAllows(all)).map((one) =>
+          this.#diagnostic(one, file),
+        ),
       );
       if (diagnostics !== undefined) await this.#connection.sendDiagnostics({ uri, diagnostics });
+    }
+    await this.#publishProjects(projects.diagnostics);
+  }
+
+  /** Shows the mistakes of project files in these files, and clears those that are corrected. */
+  async #publishProjects(mistakes: readonly Diagnostic[]): Promise<void> {
+    const byUri = groupBy(mistakes, ({ primary }) => this.#files.uriOf(primary.source));
+    const uris = new Set([...this.#faultyProjects, ...byUri.keys()]);
+    this.#faultyProjects = [...byUri.keys()];
+    for (const uri of uris) {
+      const diagnostics = (byUri.get(uri) ?? []).map((one) =>
+        this.#diagnostic(one, one.primary.source),
+      );
+      await this.#connection.sendDiagnostics({ uri, diagnostics });
     }
   }
 
