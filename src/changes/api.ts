@@ -4,7 +4,7 @@ import { readStamp } from "../emit/stamp.ts";
 import type { Resolved } from "../model/origins.ts";
 import type { Load, SourceFile } from "../text/source.ts";
 import { baseName } from "./files/snapshot.ts";
-import { compareVersions, type Version } from "./files/versions.ts";
+import { compareVersions, type DiffSide } from "./files/versions.ts";
 import type { TargetEntry } from "./platform.ts";
 import { reportOf } from "./render.ts";
 import type { Diffed, DiffOptions } from "./reported.ts";
@@ -28,8 +28,8 @@ export async function diffInputs(
   entries: readonly TargetEntry[],
 ): Promise<Diffed> {
   const [old, now] = [
-    await versionOf(before, options, entries),
-    await versionOf(after, options, entries),
+    await diffSideOf(before, options, entries),
+    await diffSideOf(after, options, entries),
   ];
   const errors = [...old.diagnostics, ...now.diagnostics].filter(isError);
   if (errors.length > 0) return { differences: [], diagnostics: errors };
@@ -41,11 +41,11 @@ export async function diffInputs(
   return { differences: value.map(reportOf), diagnostics: [...diagnostics, ...unread] };
 }
 
-async function versionOf(
+async function diffSideOf(
   { sources, yaml: recognized, load, compile }: Input,
   options: DiffOptions,
   entries: readonly TargetEntry[],
-): Promise<Result<Version>> {
+): Promise<Result<DiffSide>> {
   const named = sources.filter(({ name }) => /\.ya?ml$/i.test(name));
   // Beside emitted YAML there are scripts and other texts, which can look like it.
   const yaml = named.some(({ text }) => readStamp(text) !== undefined) ? named : recognized;

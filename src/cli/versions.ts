@@ -1,7 +1,7 @@
 /** Reads the two sides of `diff`: programs, YAML files or folders, from the disk or from a commit. */
 
 import type { Folder } from "../changes/files/snapshot.ts";
-import { readErrors, type Version } from "../changes/files/versions.ts";
+import { type DiffSide, readErrors } from "../changes/files/versions.ts";
 import type { Diagnostic } from "../diagnostics/diagnostic.ts";
 import { commitsBefore, createGitHost, forkOf, type GitHost } from "../host/git.ts";
 import type { Host } from "../host/host.ts";
@@ -36,8 +36,8 @@ export function givenOf(call: Call): Given {
 }
 
 export interface Versions {
-  readonly before: Version;
-  readonly after: Version;
+  readonly before: DiffSide;
+  readonly after: DiffSide;
   /** For two programs: the folders of their output. */
   readonly homes?: readonly [Folder, Folder] | undefined;
   /** The commit of the old side. */
@@ -165,7 +165,7 @@ async function readVersion(
   host: Host,
   names: readonly string[],
   isOld: boolean,
-): Promise<Version | Broken> {
+): Promise<DiffSide | Broken> {
   const [name] = names;
   if (name === undefined) return [];
   const root = call.value("root");

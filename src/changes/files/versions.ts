@@ -13,7 +13,8 @@ import { pairUp } from "./pairing.ts";
 import { type Folder, generated, type Loaded, type Snapshot, sideOf, treeOf } from "./snapshot.ts";
 
 type Program = readonly Resolved[];
-export type Version = Program | Folder;
+/** One of the two things that `diff` compares. */
+export type DiffSide = Program | Folder;
 
 export interface Request {
   /** All targets, the default one first. */
@@ -42,8 +43,8 @@ interface Plan {
 
 /** The diagnostics are the errors that prevent a comparison. */
 export async function compareVersions(
-  before: Version,
-  after: Version,
+  before: DiffSide,
+  after: DiffSide,
   request: Request,
 ): Promise<Result<readonly Difference[]>> {
   const { earlier, later, errors = [], together } = await planOf(before, after, request);
@@ -69,11 +70,11 @@ export async function compareVersions(
   return { value: differences, diagnostics: [] };
 }
 
-function isProgram(version: Version): version is Program {
-  return Array.isArray(version);
+function isProgram(side: DiffSide): side is Program {
+  return Array.isArray(side);
 }
 
-async function planOf(before: Version, after: Version, request: Request): Promise<Plan> {
+async function planOf(before: DiffSide, after: DiffSide, request: Request): Promise<Plan> {
   const errors = request.isBuild
     ? []
     : (await Promise.all([before, after].map(syntaxErrors))).flat();
@@ -85,17 +86,16 @@ async function planOf(before: Version, after: Version, request: Request): Promis
 }
 
 /** Broken YAML has no format. It must not pass for the absence of a deployment. */
-async function syntaxErrors(version: Version): Promise<readonly Diagnostic[]> {
-  if (isProgram(version) || (!version.isPicked && (await everythingIn(version)).length > 0))
-    return [];
-  return (await Promise.all(version.files.map(treeOf))).flatMap(({ diagnostics }) => diagnostics);
+async function syntaxErrors(side: DiffSide): Promise<readonly Diagnostic[]> {
+  if (isProgram(side) || (!side.isPicked && (await everythingIn(side)).length > 0)) return [];
+  return (await Promise.all(side.files.map(treeOf))).flatMap(({ diagnostics }) => diagnostics);
 }
 
-/** The errors that keep the files of a version from being read. */
-export async function readErrors(version: Version): Promise<readonly Diagnostic[]> {
-  const errors = await syntaxErrors(version);
-  if (errors.length > 0 || isProgram(version)) return errors;
-  const sides = await Promise.all((await everythingIn(version)).map(sideOf));
+/** The errors that keep the files of a side from being read. */
+export async function readErrors(side: DiffSide): Promise<readonly Diagnostic[]> {
+  const errors = await syntaxErrors(side);
+  if (errors.length > 0 || isProgram(side)) return errors;
+  const sides = await Promise.all((await everythingIn(side)).map(sideOf));
   return sides.flatMap(({ diagnostics }) => diagnostics.filter(isError));
 }
 
@@ -202,7 +202,7 @@ function beside(all: readonly Snapshot[]): (cluster: Resolved, target: string) =
   };
 }
 
-async function toFiles(before: Version, after: Folder, request: Request): Promise<Plan> {
+async function toFiles(before: DiffSide, after: Folder, request: Request): Promise<Plan> {
   const { targets, cluster } = request;
   // `--cluster` and `--target` select among emitted files. Hand-written ones are a single deployment.
   const isChosen = (one: Snapshot) =>
