@@ -127,6 +127,14 @@ test.each([
   expect(await findings(input)).toBe("");
 });
 
+test.each([
+  ["development", "warning"],
+  ["production", "error"],
+])("in %s, a store without a volume is reported as %s", async (environment, severity) => {
+  const found = await findings(compose.replace(":/etcd]", ":/e]"), { environment });
+  expect(found).toContain(`${severity} unmounted-data`);
+});
+
 test.each(["compose", "k8s", "helm", "operator"])(
   "our own output for %s has no finding",
   async (target) => {

@@ -15,6 +15,7 @@ export const sharedCodes = defineCodes({
       join: message`Kubernetes cannot join the Docker network ${"network"}`,
       logging: message`Kubernetes ignores the size and number of log files, because nodes rotate logs`,
       mount: message`Kubernetes cannot mount a path of your machine at "${"path"}"`,
+      mounted: message`the chart or the operator mounts its own files at "${"path"}"`,
       mtu: message`Kubernetes ignores the MTU of network ${"network"}`,
       plain: message`most Ingress controllers need TLS for gRPC, but this Ingress has none`,
       environment: message`manifests cannot read the environment variable ${"variable"}`,

@@ -28,12 +28,30 @@ export function mountVolumes(all: readonly Mount[] = []): { volumes: Yaml[]; mou
   };
 }
 
-export function checkMounts({ components }: Deployment, { unsupported }: SharedLimits): void {
+/** What the chart and the operator mount into each pod of Milvus. */
+const installerFolders: Readonly<Record<string, readonly string[]>> = {
+  helm: ["/milvus/tools"],
+  operator: ["/milvus/tools", "/milvus/configs/operator"],
+};
+
+export function checkMounts(
+  { components }: Deployment,
+  target: string,
+  { unsupported }: SharedLimits,
+): void {
   const help = "Add `configmap NAME` or `secret NAME` to the block of `mount`.";
   for (const { name, mounts = [] } of components)
-    for (const { path, object } of mounts)
-      if (object === undefined)
-        unsupported("mount", ["components", name, "mounts", path], { path }, help);
+    for (const { path, object } of mounts) {
+      const at = ["components", name, "mounts", path] as const;
+      if (object === undefined) unsupported("mount", at, { path }, help);
+      else if (installerFolders[target]?.includes(path))
+        unsupported(
+          "mounted",
+          at,
+          { path },
+          'Mount it at a path of its own, such as "/milvus/dicts".',
+        );
+    }
 }
 
 /** Header lines with the command that creates each ConfigMap and Secret. */

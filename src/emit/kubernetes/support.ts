@@ -32,7 +32,7 @@ export function checkShared(
   const help = 'Write the value itself, or use `secret "NAME"` for a password or key.';
   for (const { variable, at } of environmentUses(deployment, target, input))
     limits.unsupported("environment", at, { variable }, help);
-  checkMounts(deployment, limits);
+  checkMounts(deployment, target, limits);
   checkAccess(layout, limits);
   checkStorageClasses(layout, limits);
   checkLabels(layout, limits);
