@@ -34,6 +34,23 @@ test.each([
   },
 );
 
+test("data-check.sh is replaced with compose.yaml, and not before", async () => {
+  const withFile = (more) => program(`target compose { data-check-script file; ${more} }`);
+  const moved = await change(withFile(""), withFile('data all "./new"'));
+  expect(moved.now["data-check.sh"]).not.toBe(moved.old["data-check.sh"]);
+  const isNew = 'cmp -s data-check.sh "$BUILT/data-check.sh" && echo new || echo old';
+  const last = interruptions(moved.commands).findLast(({ line }) =>
+    line.includes("rm -f /data/is"),
+  );
+  const lines = [up, ...last.commands, isNew, ...moved.commands, isNew];
+  expect(run(moved, lines).output).toBe("old\nnew\n");
+
+  const added = await change(program(""), withFile('data all "./new"'));
+  expect(run(added, [up, ...added.commands, isNew]).output).toBe("new\n");
+  const own = run(added, [up, "echo mine >data-check.sh", ...added.commands, "cat data-check.sh"]);
+  expect(own.output).toBe("data-check.sh is your own file. Rename it.\nmine\n");
+});
+
 test("each MinIO is asked with its own login", async () => {
   const login = 'credentials { access-key "operator"; secret-key "test-password-1" }';
   const moved = await change(program(""), program(`storage minio(4) { ${login} }`));

@@ -25,8 +25,8 @@ export const sharedWoodpeckerEtcd = defineWorkspaceRule({
     "with a name that no other cluster has. Or give it an etcd of its own.",
   source: "zilliztech/woodpecker#165, meta/constant.go (v0.1.13); milvus-io/milvus PR #50201",
   messages: {
-    same: message`clusters ${"names"} both store woodpecker's metadata in etcd ${"address"}, under the same channel prefix`,
-    alone: message`the root path "${"path"}" does not separate woodpecker's metadata from that of other clusters`,
+    same: message`clusters ${"names"} use the same Woodpecker channels in etcd ${"address"}`,
+    alone: message`the root path "${"path"}" does not separate Woodpecker's metadata from that of other clusters`,
   },
   examples: {
     wrong: `${one}\n${two} >`,
