@@ -2,8 +2,10 @@
  * Reads containers into a `View`. It writes the Compose file that they would have come from: the user's file, with each
  * field replaced in which a container differs. So both views have the same spelling wherever they mean the same.
  */
+
 import { reader } from "../../targets/compose/read/reader.ts";
 import { type Environment, interpolate } from "../../targets/compose/read/variables.ts";
+import { isCheckMount } from "../read/cluster/data-check.ts";
 import { fieldsOf, isSame, without } from "../read/fields.ts";
 import { fileOf, get, itemsAt } from "../read/node.ts";
 import { normalPath } from "../read/paths.ts";
@@ -208,6 +210,7 @@ function mountsOf(
   });
   const others = mounts.filter(
     (one) =>
+      !isCheckMount(one.path) &&
       !kept.some(({ path }) => path === one.path) &&
       (one.kind !== "none" || wanted.some(({ path }) => path === one.path)),
   );

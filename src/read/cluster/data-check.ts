@@ -18,12 +18,17 @@ export function withoutCheck(command: readonly Value[]): readonly Value[] {
   return shell === -1 ? command : command.toSpliced(shell, length);
 }
 
+/** Whether a container has the record or the script of the check at this path. */
+export function isCheckMount(path: string): boolean {
+  return /^\/data-check(?:-names|-label|\.sh)?$/.test(path);
+}
+
 type Settings = Pick<Workload, "variables" | "mounts">;
 
 /** Leaves out the variables, the record and the script of the check, which hold none of Milvus' settings or data. */
 export function withoutCheckSettings({ variables, mounts }: Settings): Settings {
   return {
     variables: new Map([...variables].filter(([name]) => !name.startsWith(checkPrefix))),
-    mounts: mounts.filter(({ path }) => !/^\/data-check(?:-names|-label|\.sh)?$/.test(path)),
+    mounts: mounts.filter(({ path }) => !isCheckMount(path)),
   };
 }

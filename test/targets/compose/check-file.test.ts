@@ -5,6 +5,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
+import { runningView } from "../../../src/doctor/running.ts";
+import { loadYaml } from "../../../src/read/yaml.ts";
+import { reader } from "../../../targets/compose/read/reader.ts";
 import { milvusc } from "../../support/command-line.ts";
 
 const setting = "data-check-script file";
@@ -93,6 +96,30 @@ test("`check` and `import` take the file for the data check", async () => {
   const { exit, output, errors } = await milvusc(["import", "compose.yaml"], { files });
   expect([exit, output]).toEqual([0, expect.stringContaining(setting)]);
   expect(errors).not.toMatch(/the script in command|mount/);
+});
+
+test("the doctor does not take the mounts of the check for an unapplied change", async () => {
+  const text = (await build(program(setting))).files["compose.yaml"];
+  const file = reader.read([loadYaml({ name: "compose.yaml", text }).value], {}).value;
+  const mounts = [
+    { kind: "volume", source: "a_standalone", path: "/var/lib/milvus" },
+    { kind: "volume", source: "a_data-check", path: "/data-check" },
+    { kind: "folder", source: "/srv/a/data-check.sh", path: "/data-check.sh" },
+  ];
+  const rest = {
+    image: "milvusdb/milvus:v2.6.27",
+    command: [],
+    variables: {},
+    ports: [],
+    networks: [],
+  };
+  const seen = {
+    containers: [{ service: "standalone", mounts, ...rest }],
+    files: { folder: "/srv/a", loaded: {} },
+  };
+  const volumesOf = ({ workloads, neighbours }) =>
+    [...workloads, ...neighbours].find(({ name }) => name === "standalone").definition.volumes;
+  expect(volumesOf(runningView(seen, file, {}))).toEqual(volumesOf(file));
 });
 
 test("a script of the user, or an edited one, is not overwritten", async () => {
