@@ -34,7 +34,7 @@ export interface Platform {
   leftovers?(before: View, after: View): readonly Leftover[];
   /** The settings in the files with which the platform deletes data. */
   deletions?(view: View): readonly Deletion[];
-  /** Makes the data check start Milvus with stores that do not belong together. */
+  /** Makes the data check start Milvus with empty stores. Unlike `ACCEPT=1`, it cannot delete objects. */
   afresh?(view: View): string;
   /** Removes a cluster whose files are gone. */
   remove(view: View, context: RemovalContext): Pick<Removal, "stop" | "erase">;

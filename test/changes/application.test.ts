@@ -259,7 +259,7 @@ describe("the remedy comes before the way to give up data", () => {
     expect(errors).not.toMatch(/cannot be copied|Copy the objects first|ACCEPT/);
     host.writeFile("c.mvs", standalone(`${external}; allow data-left-behind "copied"`));
     expect((await build()).errors).toMatch(
-      /If you have copied.*rm -f \/data\/is.*DELETE.*ACCEPT=1/s,
+      /If you have copied.*rm -f \/data\/is.*To start empty.*\/data-check\/held/s,
     );
   });
 });

@@ -131,7 +131,7 @@ describe("build --out", () => {
     const allowed = await milvuscOn(host, out);
     expect(allowed.exit).toBe(0);
     expect(allowed.errors).not.toContain("error[");
-    expect(allowed.errors).toContain("docker compose run --rm -e ACCEPT=1 data-check\n");
+    expect(allowed.errors).toContain("data-check 'rm -f /data/is /data-check/held'\n");
     const after = await milvuscOn(host, out);
     expect(after.errors).toContain('this "allow data-left-behind" matches no diagnostic');
     expect((await milvuscOn(host, ["check", "a.mvs"])).errors).not.toContain("unused-allow");

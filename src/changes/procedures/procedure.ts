@@ -100,8 +100,8 @@ export function consentsFor(
   const copied =
     "The data check refuses other stores. If you have copied the data, let it compare the new ones:";
   const empty =
-    "If the data is not in the new place, the data check refuses to start. To start afresh, and let Milvus DELETE " +
-    "the objects that its metadata does not know:";
+    "To start empty, run this instead. If one store still has the old data, the data check refuses the start, " +
+    "and its log names the next step:";
   return [
     ...(accept === undefined ? [] : [{ title: copied, commands: [accept] }]),
     ...(afresh === undefined ? [] : [{ title: empty, commands: [afresh] }]),

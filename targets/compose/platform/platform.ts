@@ -29,7 +29,8 @@ export const platform: Platform = {
   leftovers: oldDataCheck,
   remove,
   addTo,
-  afresh: (view) => `docker compose run --rm -e ACCEPT=1 ${dataCheckOf(view)}`,
+  afresh: (view) =>
+    `docker compose run --rm ${dataCheckOf(view)} 'rm -f /data/is /data-check/held'`,
   forget: (view) => `docker compose run --rm ${dataCheckOf(view)} 'rm -f /data/is'`,
   move,
   upgrade,
