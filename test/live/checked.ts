@@ -14,10 +14,10 @@ export const twoDisks =
 export const quickVariables =
   'variables { DATACOORD_GC_INTERVAL "10"; DATACOORD_GC_MISSINGTOLERANCE "20"; DATA_CHECK_SECONDS "2" }';
 
-export function standalone(name, port, more = twoDisks) {
+export function standalone(name, port, more = twoDisks, queue = "rocksmq") {
   return `cluster ${name} standalone <
   milvus ${milvusVersion}
-  storage rocksmq
+  storage ${queue}
   standalone { ${quickVariables} }
   expose client 127.0.0.1:${port}
   ${more}
@@ -67,6 +67,11 @@ export class Checked extends Cluster {
     const lines = await refusal();
     expect(lines.filter((line) => !line.startsWith("data check: "))).toEqual([]);
     return lines.join("\n");
+  }
+
+  /** The lines of the data check. */
+  async said(since = "") {
+    return (await this.log(since)).filter((line) => line.startsWith("data check: "));
   }
 
   /** The segments in the folder of MinIO. */

@@ -80,6 +80,49 @@ function wrongStores(): void {
     await cluster.expectRows();
   });
 
+  const stores = "docker compose up -d --wait etcd minio";
+  const mc =
+    "docker compose exec -T -e MC_HOST_own=http://minioadmin:minioadmin@localhost:9000 minio mc";
+  const writeMark = (text) => `printf '${text}' | ${mc} pipe own/a-bucket/files/milvusc-mark`;
+
+  test.each([
+    ["an etcd that has only its marks left", "by-dev/meta", ":", "etcd is empty"],
+    ["an empty etcd, and a mark of zero bytes", "by-dev", writeMark(""), "etcd does not know"],
+  ])("%s", async (_, deleted, mistake, cause) => {
+    const objects = await cluster.objects();
+    await cluster.shell(
+      `${stores} && docker compose exec -T etcd etcdctl del --prefix ${deleted} && ${mistake}`,
+    );
+    expect(await cluster.refusalOf(up)).toContain(cause);
+    expect(await cluster.objects()).toEqual(objects);
+  });
+
+  test("an older mark over the bucket of a running Milvus", async () => {
+    await cluster.start();
+    const mark = await cluster.shell(`${mc} cat own/a-bucket/files/milvusc-mark`);
+    await cluster.shell(writeMark(mark.replace(/^\d+/, "2020")));
+    const said = async () => (await cluster.said()).join("\n");
+    await expect
+      .poll(said, { timeout: 120_000, interval: 1000 })
+      .toContain("warning: the stores disagree");
+    await smoke(cluster.place, "--check");
+    expect(await said()).not.toContain("Milvus is");
+    expect(await cluster.refusalOf("docker compose restart standalone")).toContain(
+      "overwritten it",
+    );
+  });
+
+  test("a Milvus without tini is stopped too", async () => {
+    await cluster.shell(
+      "echo 'services: {standalone: {entrypoint: [env], restart: \"no\"}}' >compose.override.yaml",
+    );
+    await cluster.start();
+    await cluster.shell("docker compose exec -T etcd etcdctl del --prefix by-dev/meta/root-coord");
+    const state = () => cluster.shell("docker compose ps -a --format '{{.State}}' standalone");
+    await expect.poll(state, { timeout: 120_000, interval: 1000 }).toContain("exited");
+    expect((await cluster.said()).join()).toContain("Milvus is stopped: etcd is empty");
+  });
+
   test("an empty etcd, through up, restart, docker start and --no-deps", async () => {
     const objects = await cluster.objects();
     await cluster.start();

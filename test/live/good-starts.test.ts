@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { Checked, down, seconds, slow, standalone } from "./checked.ts";
-import { milvusVersion, smoke, withClusters } from "./smoke.ts";
+import { canSearch, milvusVersion, smoke, withClusters } from "./smoke.ts";
 
 function ofStandalone(): void {
   const name = "data-check-good";
@@ -13,7 +13,7 @@ function ofStandalone(): void {
     (await cluster.shell("docker compose ps standalone")).includes("(healthy)");
   const becomesHealthy = () =>
     expect.poll(isHealthy, { timeout: 180_000, interval: 1000 }).toBe(true);
-  const said = async () => (await cluster.log()).filter((line) => line.startsWith("data check"));
+  const said = () => cluster.said();
 
   beforeAll(() => cluster.emit(program));
   afterAll(() => cluster.remove(), slow.timeout);
@@ -77,7 +77,10 @@ function ofStandalone(): void {
     await cluster.fill();
     await cluster.shell(`${down}; echo DATA=./copy >.env`);
     await cluster.expectRows();
-    expect(await said()).toEqual([expect.stringContaining("older than the last ones")]);
+    expect(await said()).toEqual([
+      expect.stringContaining("passed"),
+      expect.stringContaining("older than the last ones"),
+    ]);
   });
 
   test("an override file that has always moved MinIO and named the bucket", async () => {
@@ -97,6 +100,33 @@ function ofStandalone(): void {
     await cluster.shell(`${down} -v`);
     await cluster.asRoot("rm -r copy/data-check nas/own/files/milvusc-mark");
     await cluster.start();
+  });
+}
+
+function ofReadOnlyBucket(): void {
+  const program = standalone("data-check-quorum", 20409, "", "rocksmq, minio(4)");
+  const cluster = new Checked(program);
+  afterAll(() => cluster.remove(), slow.timeout);
+
+  test("starts with a warning, and leaves one new mark in etcd however often", async () => {
+    await cluster.emit(program);
+    await cluster.fill();
+    await cluster.shell("docker compose kill minio-0 minio-1");
+    for (let round = 0; round < 2; round++) {
+      const since = new Date().toISOString();
+      await cluster.shell("docker restart --time 3 $(docker compose ps -q standalone)");
+      const said = async () => (await cluster.said(since)).join();
+      await expect
+        .poll(said, { timeout: 120_000, interval: 1000 })
+        .toMatch(/passed.*cannot be written/);
+    }
+    const health = () => cluster.shell("docker compose ps standalone");
+    await expect.poll(health, { timeout: 180_000, interval: 1000 }).toContain("(healthy)");
+    if (canSearch) await smoke(cluster.place, "--check");
+    const marks = await cluster.shell(
+      "docker compose exec -T etcd etcdctl get --prefix by-dev/milvusc",
+    );
+    expect(marks.match(/^new$/gm)).toHaveLength(1);
   });
 }
 
@@ -151,5 +181,6 @@ function ofDistributed(): void {
 
 await withClusters(() => {
   describe("a standalone", slow, ofStandalone);
+  describe("a bucket that can be read but not written", slow, ofReadOnlyBucket);
   describe("a distributed cluster", slow, ofDistributed);
 });

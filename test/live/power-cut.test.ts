@@ -1,0 +1,69 @@
+/**
+ * A power cut just after the data check has renewed its mark. All stores are on one ext4 disk in a file, and a copy of
+ * that file has only what reached the disk. Needs root.
+ */
+import { describe, expect, test } from "vitest";
+import { Checked, down, seconds, slow, standalone } from "./checked.ts";
+import { countInserts, startInserts } from "./inserts.ts";
+import { smoke, usualQueue, withClusters } from "./smoke.ts";
+
+async function onDisk(queue, onTestFinished) {
+  const program = standalone(
+    "power-cut",
+    20411,
+    'target compose { data all "./disk/data" }',
+    queue,
+  );
+  const cluster = new Checked(program);
+  onTestFinished(async () => {
+    await cluster.tryShell(`${down}; umount disk`);
+    await cluster.remove();
+  }, slow.timeout);
+  await cluster.shell(
+    "truncate -s 3G disk.img && mkfs.ext4 -q disk.img && mkdir disk && mount -o loop disk.img disk",
+  );
+  await cluster.emit(program);
+  await cluster.fill();
+  return cluster;
+}
+
+/** Returns what the check says at the next start. `change` makes it renew the mark. */
+async function cutAfterRenewal(cluster, delay, change = ":") {
+  await cluster.shell(`set -e; all=$(docker compose ps -q); mark=disk/data/minio/a-bucket/files/milvusc-mark/xl.meta
+    before=$(cksum $mark); ${change}
+    while [ "$(cksum $mark)" = "$before" ]; do sleep 0.05; done; sleep ${delay}
+    docker pause $all; cp --sparse=always disk.img copy.img; docker kill $all
+    ${down}; umount disk; mv copy.img disk.img; mount -o loop disk.img disk`);
+  await cluster.up();
+  const [verdict] = await cluster.said();
+  process.stdout.write(`${verdict}\n`);
+  return verdict;
+}
+
+await withClusters(() =>
+  describe("a power cut", slow, () => {
+    test("with RocksMQ, Milvus starts with its rows", async ({ onTestFinished }) => {
+      const cluster = await onDisk("rocksmq", onTestFinished);
+      for (const delay of [0.3, 1]) {
+        await seconds(10);
+        const change = `sync -f disk; docker compose exec -T etcd etcdctl put by-dev/meta/test/${delay} x`;
+        expect(await cutAfterRenewal(cluster, delay, change)).toContain("passed");
+        await smoke(cluster.place, "--check");
+      }
+    });
+
+    test.skipIf(usualQueue !== "woodpecker").for([0.3, 1])(
+      "with Woodpecker under inserts, it starts with every acknowledged row or is refused: %s s",
+      async (delay, { onTestFinished }) => {
+        const cluster = await onDisk("woodpecker", onTestFinished);
+        const inserts = await startInserts(cluster.place);
+        await seconds(12);
+        const verdict = await cutAfterRenewal(cluster, delay);
+        if (verdict.includes("Milvus is not started")) return;
+        expect(await countInserts(cluster.place)).toBeGreaterThanOrEqual(
+          inserts.result().acknowledged,
+        );
+      },
+    );
+  }),
+);
