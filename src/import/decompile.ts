@@ -8,7 +8,7 @@ import { type Resolution, resolve } from "../compile.ts";
 import type { Deployment } from "../model/schema.ts";
 import { resolvedOf } from "../read/value.ts";
 import type { Given, View, Workload } from "../read/view.ts";
-import { groupBy } from "../text/lists.ts";
+import { compareText, groupBy } from "../text/lists.ts";
 import type { SourceFile, Span } from "../text/source.ts";
 import { componentSettings } from "./components.ts";
 import { config, security } from "./config.ts";
@@ -50,7 +50,8 @@ interface Part {
 }
 
 /** The view must have Milvus. If its version is unknown, the program has the default version. */
-export function decompile(view: View, plan: DecompilePlan): Decompiled {
+export function decompile(read: View, plan: DecompilePlan): Decompiled {
+  const view = plan.purpose === "import" ? withSortedRoles(read) : read;
   const version = resolvedOf(view.milvus) ?? stableVersion;
   const draft: Draft = {
     view,
@@ -93,6 +94,21 @@ export function decompile(view: View, plan: DecompilePlan): Decompiled {
   const { omitted, obstacles, tasks } = draft;
   const origin = (span: Span) => around(span).find(({ at }) => at !== undefined)?.at;
   return { source, cluster, origin, omitted, obstacles, tasks };
+}
+
+/** The first service of a role stands for all. Its ports and variables choose it, not its name or its place. */
+function withSortedRoles(view: View): View {
+  const keyOf = ({ product, ports, variables }: Workload): string =>
+    product === "milvus"
+      ? JSON.stringify([
+          ports.map(({ published }) => published?.text).sort(),
+          [...variables].map(([name, { value }]) => `${name}=${value.text}`).sort(),
+        ])
+      : "";
+  const workloads = [...groupBy(view.workloads, ({ component }) => component).values()].flatMap(
+    (all) => all.sort((one, other) => compareText(keyOf(one), keyOf(other))),
+  );
+  return { ...view, workloads };
 }
 
 /** Findings about the result call each component as the view does, unless several workloads stand for it. */

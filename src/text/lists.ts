@@ -17,6 +17,14 @@ export function compareText(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
+/** The first item with the most frequent key. Of equally frequent keys, the last in the alphabet counts. */
+export function mostCommon<T>(items: readonly T[], keyOf: (item: T) => string): T | undefined {
+  const groups = [...groupBy(items, keyOf)].sort(
+    ([one, a], [other, b]) => b.length - a.length || compareText(other, one),
+  );
+  return groups[0]?.[1][0];
+}
+
 /** `1 proxy`, `3 proxies`. */
 export function counted(count: number, one: string, many = `${one}s`): string {
   return `${count} ${count === 1 ? one : many}`;

@@ -59,12 +59,39 @@ function editsOf(documents) {
   return targets(documents).flatMap((_, index) => [edited(index, scale), edited(index, replace)]);
 }
 
-describe.each(readdirSync(root).filter((name) => name !== "README.md"))("%s", (fixture) => {
-  const texts = Object.fromEntries(
-    readdirSync(join(root, fixture))
-      .filter((name) => name !== "expected")
-      .map((name) => [name, readFileSync(join(root, fixture, name), "utf8")]),
-  );
+const fixtures = Object.fromEntries(
+  readdirSync(root)
+    .filter((name) => name !== "README.md")
+    .map((fixture) => [
+      fixture,
+      Object.fromEntries(
+        readdirSync(join(root, fixture))
+          .filter((name) => name !== "expected")
+          .map((name) => [name, readFileSync(join(root, fixture, name), "utf8")]),
+      ),
+    ]),
+);
+
+/** The distributed fixture with a second service of a role. */
+function withSecond(role, edit) {
+  const [file] = parseAllDocuments(fixtures.distributed["compose.yaml"]).map((one) => one.toJS());
+  file.services[role].environment.LOG_LEVEL = "warn";
+  file.services.second = structuredClone(file.services[role]);
+  edit(file.services.second);
+  return { "compose.yaml": stringify(file) };
+}
+
+const uneven = {
+  "two proxies": withSecond("proxy", (one) => {
+    one.ports = ["19531:19530"];
+    Object.assign(one.environment, { LOG_LEVEL: "error", GOGC: "50" });
+  }),
+  "two query nodes": withSecond("querynode", (one) =>
+    Object.assign(one, { mem_limit: "64m", image: "milvusdb/milvus:v2.3.5" }),
+  ),
+};
+
+describe.each(Object.entries({ ...fixtures, ...uneven }))("%s", (fixture, texts) => {
   const name = mainFiles.find((one) => one in texts);
   const parsed = (file) => parseAllDocuments(texts[file], { merge: true }).map((one) => one.toJS());
   const documents = parsed(name);
@@ -98,7 +125,7 @@ describe.each(readdirSync(root).filter((name) => name !== "README.md"))("%s", (f
 
   // The fixtures differ from each other in a line or two, so a few edits of each reach all kinds of services.
   const edits = editsOf(documents).filter(
-    (_, index) => fixture === "distributed" || (index + fixture.length) % 5 === 0,
+    (_, index) => fixture === "two query nodes" || (index + fixture.length) % 5 === 0,
   );
   test.skipIf(edits.length === 0)("diff", () =>
     expectAlike(async (change) => {

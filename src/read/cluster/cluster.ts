@@ -1,7 +1,7 @@
 /** Finds the Milvus cluster among the workloads of any format. Readers only translate their format to workloads. */
 import { releaseOf } from "../../catalog/images.ts";
 import { lineName, lineNamed, stableVersion } from "../../catalog/version.ts";
-import { groupBy, uniqueBy } from "../../text/lists.ts";
+import { groupBy, mostCommon, uniqueBy } from "../../text/lists.ts";
 import type { Span } from "../../text/source.ts";
 import { currentText, known, unknown, type Value } from "../value.ts";
 import type { Given, Unread, View, Workload } from "../view.ts";
@@ -110,10 +110,7 @@ function clustersIn(workloads: readonly Workload[]): readonly (readonly Workload
 /** The version of most roles, so that their order does not decide which of them is the odd one. */
 function commonVersion(roles: readonly Workload[], given: Given): Value {
   const versions = roles.map(({ image }) => versionOf(image, given));
-  const [[, [most] = []] = []] = [...groupBy(versions, ({ text }) => text)].sort(
-    ([one, a], [other, b]) => b.length - a.length || (one < other ? 1 : -1),
-  );
-  return most as Value;
+  return mostCommon(versions, ({ text }) => text) as Value;
 }
 
 export function versionOf(image: Value | undefined, given: Given): Value {

@@ -4,6 +4,7 @@ import { findKey, keyOfVariable, normalizeKey } from "../../catalog/configuratio
 import { nameKeys } from "../../catalog/data-names.ts";
 import { hidesOldName, newNameOf, yieldsToOldName } from "../../catalog/keys/renamed.ts";
 import { hasFeature } from "../../catalog/version.ts";
+import { mostCommon } from "../../text/lists.ts";
 import type { Span } from "../../text/source.ts";
 import { get, leavesOf, placeOf, type YamlNode } from "../node.ts";
 import { type Mounted, mountOf, normalPath } from "../paths.ts";
@@ -129,6 +130,13 @@ export function configure(
           unknown(`the roles may have different values for ${earlier.key}`, setting.at),
         );
     }
+  }
+  // Where roles disagree, most of them decide, and not their order.
+  for (const name of disputed.keys()) {
+    const { key, from } = settings.get(name) as Setting;
+    const all = [...roleSettings.values()].flatMap((own) => own.get(name) ?? []);
+    const rivals = all.filter((one) => one.from === from);
+    settings.set(name, { ...(mostCommon(rivals, ({ value }) => value.text) as Setting), key });
   }
   const written = (key: string): Value | undefined =>
     disputed.get(normalizeKey(key)) ?? settings.get(normalizeKey(key))?.value;
