@@ -1,4 +1,4 @@
-/** Measures `check .` in a large repository, against a script that only reads its files. Each figure is the least of its runs. */
+/** Measures `check .` in a large repository, against a script that only reads it. A figure is the least of its runs. */
 import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, truncateSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -55,7 +55,9 @@ const withMilvus = [
   ),
 ];
 
+/** Returns the names of the files with Milvus. */
 function repository(name, size) {
+  const names = [];
   write(
     `${name}/.gitignore`,
     repeat(50, (at) => `*.out${at}\nbuild${at}/\n`),
@@ -63,11 +65,11 @@ function repository(name, size) {
   for (let index = 0; index < size; index += 1) {
     const isMilvus = index % (size / 10) === 0;
     const text = isMilvus ? withMilvus[(index / (size / 10)) % 3] : others[index % 5](index);
-    write(
-      `${name}/team${Math.floor(index / 200)}/service${Math.floor(index / 10)}/${index}.yaml`,
-      text,
-    );
+    const file = `team${Math.floor(index / 200)}/service${Math.floor(index / 10)}/${index}.yaml`;
+    write(`${name}/${file}`, text);
+    if (isMilvus) names.push(file);
   }
+  return names;
 }
 
 const reader = `const fs = require("fs");
@@ -103,8 +105,7 @@ try {
     'process.on("exit", () => require("fs").writeSync(1, JSON.stringify(process.resourceUsage())));',
   );
   write("read.cjs", reader);
-  write("one/compose.yaml", composeOf(100));
-  repository("small", 5000);
+  const names = repository("small", 5000);
   repository("large", 50_000);
   write("odd/compose.yaml", composeOf(100));
   write("odd/binary.yaml", Buffer.alloc(3 * 2 ** 20, 0xfe));
@@ -117,7 +118,7 @@ try {
   symlinkSync("..", join(root, "odd/loop"));
   process.stdout.write(`${describeMachine()}\n`);
   const read = measure("small", join(root, "read.cjs"));
-  const one = measure("one", program, "check", "compose.yaml");
+  const one = measure("small", program, "check", ...names);
   const [small, large, odd] = ["small", "large", "odd"].map((name) =>
     measure(name, program, "check", "."),
   );
@@ -125,7 +126,7 @@ try {
     if (!last.startsWith("checked 10 deployments")) throw new Error(`unexpected result: ${last}`);
   const growth = large.time / small.time;
   row("reading 5,000 files", read);
-  row("check of one Compose file", one);
+  row("check of the ten with Milvus", one);
   row(
     "check . with 5,000 files",
     small,

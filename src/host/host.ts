@@ -67,6 +67,8 @@ export interface Host {
   realPath(path: string): string | undefined;
   /** The sorted names in a folder. */
   list(path: string): readonly string[];
+  /** The same with the kind of each name. A host has it if that is faster than `kindOf` for each. */
+  entries?(path: string): readonly (readonly [name: string, kind: EntryKind])[];
 
   /** Runs git without a shell. Returns undefined if it is not installed. */
   runGit(words: readonly string[], input: string): GitResult | undefined;

@@ -54,6 +54,10 @@ export function createNodeHost(): Host {
     },
     runGit,
     list: (folder) => attempt(folder, () => fs.readdirSync(folder).sort()),
+    entries: (folder) =>
+      attempt(folder, () => fs.readdirSync(folder, { withFileTypes: true }))
+        .map((entry) => [entry.name, kindOf(() => entry)] as const)
+        .sort(([a], [b]) => (a < b ? -1 : 1)),
     writeTemporary: (file, text) => attempt(file, () => writeTemporary(file, text)),
     rename: (from, to) => attempt(to, () => fs.renameSync(from, to)),
     removeFile: (file) => attempt(file, () => fs.unlinkSync(file)),

@@ -37,15 +37,21 @@ export function deploysMilvus({ name, text }: SourceFile): boolean {
 
 /** A key `milvus`, a chart of that name, or the image in any place. */
 const named =
-  /\bmilvus["']?:(?:\s|$)|\b(?:chart\w*|path|name)["']?: .{0,200}\bmilvus\b|milvusdb\/milvus/m;
+  /\bmilvus["']?:(?:\s|$)|\b(?:chart\w*|path|name)["']?: +["']?[\w./:@-]{0,200}\bmilvus\b|milvusdb\/milvus/m;
 /** A Compose file can take Milvus from another file. */
 const borrowed = /^include:|^ +extends:/m;
+/** A file that has none of these keys and does not say "milvus" needs no further look. Most files are such. */
+const anyKey = new RegExp(
+  `^\\ufeff?["']?(?:${sections}|image|include|pulsarv3|\\w+(?:Node|Coordinator))["']?:|extends:`,
+  "m",
+);
 
 /** Whether a file is worth parsing. Values of the chart need not have the word "milvus". */
 export function mayDeployMilvus(source: SourceFile): boolean {
   const { name, text } = source;
-  if (deploysMilvus(source) || borrowed.test(text)) return true;
   const isMentioned = mention.test(text);
+  if (!isMentioned && !anyKey.test(text) && !mention.test(name)) return false;
+  if (deploysMilvus(source) || borrowed.test(text)) return true;
   if (isMentioned && named.test(text)) return true;
   const hasHint =
     isMentioned || /milvus[^\\/]*(?:[\\/][^\\/]*)?$/i.test(name) || /\btag: "?v[23]\./.test(text);

@@ -3,9 +3,9 @@ import { readStamp } from "../../emit/stamp.ts";
 import type { Host } from "../../host/host.ts";
 import { deploysMilvus, deploysStore, mayDeployMilvus, mentionsMilvus } from "../../lint/signs.ts";
 import { groupBy } from "../../text/lists.ts";
-import { isInside } from "../sources.ts";
+import { once } from "../../text/once.ts";
 import type { Projects } from "./projects.ts";
-import type { Listing } from "./walk.ts";
+import type { ListedFolder, Listing } from "./walk.ts";
 
 /** The YAML loader refuses 2,000,000 characters anyway. */
 const mostBytes = 4 * 1024 * 1024;
@@ -28,42 +28,50 @@ interface Manifest {
   readonly isRelevant: boolean;
 }
 
-interface Folder {
-  readonly path: string;
-  readonly candidates: string[];
-  readonly manifests: Manifest[];
-  /** The texts of the manifests that deploy Milvus. */
-  readonly milvus: string[];
-  readonly hasKustomization: boolean;
+interface Folder extends ListedFolder {
+  readonly candidates: readonly string[];
+  /** The files with Kubernetes objects. */
+  readonly objects: readonly string[];
+  /** The texts of those that deploy Milvus. */
+  readonly milvus: readonly string[];
 }
 
 /** Beside programs, the files that they emit are left out: `build --check` compares those. */
 export function discover(host: Host, listing: Listing, projects: Projects): Discovery {
   const closed = [...listing.closed];
-  const folders = listing.folders.map(({ path, files }) => {
-    const hasKustomization = files.some((name) => kustomization.test(name));
-    const folder: Folder = { path, candidates: [], manifests: [], milvus: [], hasKustomization };
+  const folders = listing.folders.map((folder): Folder => {
+    const { files, isLeftOut } = folder;
+    const [candidates, objects, milvus]: [string[], string[], string[]] = [[], [], []];
     const chart = files.find((name) => /(?:^|[\\/])Chart\.yaml$/.test(name));
     // A dependency can have an alias, so that the values do not name Milvus.
     const isParent = chart !== undefined && mentionsMilvus(textOf(host, chart));
     for (const name of files) {
       const reading = host.read(name, mostBytes);
-      if (reading.kind === "large") closed.push({ path: name, reason: "it is larger than 4 MiB" });
-      if (reading.kind === "failed") closed.push({ path: name, reason: reading.reason });
-      if (!("text" in reading) || (listing.hasPrograms && readStamp(reading.text))) continue;
+      if (!("text" in reading)) {
+        const reason = reading.kind === "large" ? "it is larger than 4 MiB" : reading.reason;
+        if (!isLeftOut(name)) closed.push({ path: name, reason });
+        continue;
+      }
       const source = { name, text: reading.text };
+      if (listing.hasPrograms && readStamp(source.text)) continue;
+      const hasObjects = /^\ufeff?kind:/m.test(source.text) || kustomization.test(name);
+      if (hasObjects) objects.push(name);
       const isValues =
         (isParent && /values[^\\/]*$/.test(name)) || projects.defaultsOf(name).isValues;
-      const isCandidate = isValues || mayDeployMilvus(source);
-      if (isCandidate) folder.candidates.push(name);
-      if (!/^\ufeff?kind:/m.test(source.text) && !kustomization.test(name)) continue;
-      folder.manifests.push(manifestOf(name, source.text));
-      if (isCandidate && deploysMilvus(source)) folder.milvus.push(source.text);
+      if (!(isValues || mayDeployMilvus(source)) || isLeftOut(name)) continue;
+      candidates.push(name);
+      if (hasObjects && deploysMilvus(source)) milvus.push(source.text);
     }
-    return folder;
+    return { ...folder, candidates, objects, milvus };
   });
+  const manifestsOf = once(({ objects, isLeftOut }: Folder) =>
+    objects.filter((name) => !isLeftOut(name)).map((name) => manifestOf(name, textOf(host, name))),
+  );
   const groups = joinRoles(host, folders).map((own) => [
-    ...new Set([...own.flatMap((one) => one.candidates), ...related(host, own, folders)]),
+    ...new Set([
+      ...own.flatMap((one) => one.candidates),
+      ...related(host, own, folders, manifestsOf),
+    ]),
   ]);
   return { groups, closed };
 }
@@ -113,16 +121,26 @@ const mostSteps = 3;
  * The manifests that Milvus' manifests refer to, by the name of an object or by a label. They can be in its own folder,
  * or in one nearby that has no Milvus and no kustomization of its own.
  */
-function related(host: Host, own: readonly Folder[], all: readonly Folder[]): readonly string[] {
+function related(
+  host: Host,
+  own: readonly Folder[],
+  all: readonly Folder[],
+  manifestsOf: (folder: Folder) => readonly Manifest[],
+): readonly string[] {
   const [first] = own;
   let texts = own.flatMap(({ milvus }) => milvus);
   if (first === undefined || texts.length === 0) return [];
-  const parent = host.paths.join(first.path, "..");
-  const here = own.flatMap(({ manifests }) => manifests);
+  const parent = host.paths.dirname(first.path);
+  // All paths start with the named folder, and `.` is the only one that they do not spell out.
+  const isBelow = (path: string) =>
+    parent === "." || (path.startsWith(parent) && /^(?:$|[\\/])/.test(path.slice(parent.length)));
+  const here = own.flatMap(manifestsOf);
   const nearby = all
-    .filter((one) => one.milvus.length === 0 && !one.hasKustomization)
-    .filter(({ path }) => isInside(host, path, parent))
-    .flatMap(({ manifests }) => manifests);
+    .filter(
+      (one) => one.milvus.length === 0 && !one.objects.some((name) => kustomization.test(name)),
+    )
+    .filter(({ path }) => isBelow(path))
+    .flatMap(manifestsOf);
   const found = new Set(here.filter(({ isRelevant }) => isRelevant));
   const followed = new Set<Manifest>();
   for (let step = 0; step < mostSteps; step += 1) {

@@ -24,6 +24,7 @@ const isForComponent: IsFor = ({ name }, component = "") =>
 export class Projects {
   readonly #host: Host;
   readonly #byFolder = new Map<string, ProjectFile | undefined>();
+  readonly #all: ProjectFile[] = [];
   readonly #used = new Set<ProjectAllow>();
   /** The mistakes in the project files that were read so far. */
   readonly diagnostics: Diagnostic[] = [];
@@ -69,10 +70,13 @@ export class Projects {
       });
     const { value, diagnostics } = readProject(source, knownCodes());
     this.diagnostics.push(...diagnostics);
-    return { ...value, folder: paths.dirname(path) };
+    const project = { ...value, folder: paths.dirname(path) };
+    this.#all.push(project);
+    return project;
   }
 
   #above(name: string): ProjectFile | undefined {
+    if (this.#all.length === 0) return undefined;
     const { paths, cwd } = this.#host;
     let folder = paths.dirname(paths.resolve(cwd, name));
     while (!this.#byFolder.has(folder) && folder !== paths.dirname(folder))
@@ -88,7 +92,7 @@ export class Projects {
   }
 
   get hasAllows(): boolean {
-    return [...this.#byFolder.values()].some((one) => one?.allows.length);
+    return this.#all.some(({ allows }) => allows.length > 0);
   }
 
   isExcluded(name: string, isFolder = false): boolean {
@@ -100,7 +104,7 @@ export class Projects {
   defaultsOf(name: string): Defaults & { readonly isValues?: boolean } {
     const project = this.#above(name);
     if (project === undefined) return {};
-    const path = this.#pathIn(project, name);
+    const path = project.overrides.length > 0 ? this.#pathIn(project, name) : "";
     const own = project.overrides.filter(({ matches }) => matches(path));
     const isValues = own.some(
       ({ matches, defaults }) => defaults.chart && !matches(path.replace(/[^/]*$/, "any.yaml")),
@@ -135,10 +139,10 @@ export class Projects {
    */
   unusedAllows(folders: readonly string[], partial: readonly string[]): readonly Diagnostic[] {
     const { paths, cwd } = this.#host;
-    return [...new Set(this.#byFolder.values())].flatMap((project) => {
+    return this.#all.flatMap((project) => {
       const covers = (folder: string) =>
-        isInside(this.#host, project?.folder ?? "", paths.resolve(cwd, folder));
-      if (project === undefined || !folders.some(covers)) return [];
+        isInside(this.#host, project.folder, paths.resolve(cwd, folder));
+      if (!folders.some(covers)) return [];
       const own = partial.filter((name) => this.#above(name) === project);
       return project.allows
         .filter((one) => !this.#used.has(one) && !isFormerCode(one.code))

@@ -1,14 +1,21 @@
-/** Lists the programs and YAML files below a folder, without those that Git or the project file leave out. */
+/** Lists the programs and YAML files below a folder, and tells which of them Git or the project file leave out. */
 import type { Ignore } from "ignore";
-import { type Host, HostError } from "../../host/host.ts";
+import { type EntryKind, type Host, HostError } from "../../host/host.ts";
 import { isProjectFile } from "../../lint/diagnostics.ts";
 import { skippedFolders } from "../sources.ts";
 import type { Projects } from "./projects.ts";
 
+export interface ListedFolder {
+  readonly path: string;
+  /** Also those that are left out: to match the patterns takes longer than to read a file, so ask only if it matters. */
+  readonly files: readonly string[];
+  isLeftOut(file: string): boolean;
+}
+
 export interface Listing {
   hasPrograms: boolean;
   /** The YAML files, folder by folder. */
-  readonly folders: { readonly path: string; readonly files: readonly string[] }[];
+  readonly folders: ListedFolder[];
   /** The folders that could not be listed, each with the reason. */
   readonly closed: { readonly path: string; readonly reason: string }[];
 }
@@ -19,43 +26,44 @@ interface IgnoreFile {
   readonly prefix: string;
 }
 
-export async function walk(host: Host, root: string, projects: Projects): Promise<Listing> {
+export async function walk(host: Host, named: string, projects: Projects): Promise<Listing> {
+  const root = host.paths.join(named);
   const listing: Listing = { hasPrograms: false, folders: [], closed: [] };
   const visit = async (folder: string, outer: readonly IgnoreFile[]): Promise<void> => {
-    const names = folder === root ? host.list(folder) : namesIn(host, folder, listing);
+    const entries = entriesOf(host, folder, folder === root ? undefined : listing);
+    const names = entries.map(([name]) => name);
     await projects.load(folder, names);
     // Another repository, such as a submodule, has its own rules.
     const inherited = names.includes(".git") ? [] : outer;
     const ignores = [...(await ignoresIn(host, folder, names)), ...inherited];
-    const files: string[] = [];
-    const below: string[] = [];
-    for (const name of names) {
-      const path = host.paths.join(folder, name);
-      // Links are not followed, because they may form a cycle or lead out of the folder.
-      const kind = host.kindOf(path);
-      const isFolder = kind === "directory" && !skippedFolders.has(name);
-      const isYaml = kind === "file" && /\.ya?ml$/i.test(name) && !isProjectFile(name);
-      const isProgram = name.endsWith(".mvs") && kind !== "directory";
-      if (!(isFolder || isYaml || isProgram)) continue;
-      if (isIgnored(ignores, name, isFolder) || projects.isExcluded(path, isFolder)) continue;
-      if (isFolder) below.push(name);
-      else if (isYaml) files.push(path);
-      else listing.hasPrograms ||= host.kindFollowingLinks(path) === "file";
-    }
-    if (files.length > 0) listing.folders.push({ path: folder, files });
-    for (const name of below) await visit(host.paths.join(folder, name), enter(ignores, name));
+    const isLeftOut = (path: string, isFolder = false): boolean =>
+      isIgnored(ignores, host.paths.basename(path), isFolder) ||
+      projects.isExcluded(path, isFolder);
+    const pathsOf = (isMeant: (name: string, kind: EntryKind) => boolean): string[] =>
+      entries.filter((entry) => isMeant(...entry)).map(([name]) => host.paths.join(folder, name));
+    listing.hasPrograms ||= pathsOf((name) => name.endsWith(".mvs")).some(
+      (path) => host.kindFollowingLinks(path) === "file" && !isLeftOut(path),
+    );
+    // Links are not followed, because they may form a cycle or lead out of the folder.
+    const files = pathsOf(
+      (name, kind) => kind === "file" && /\.ya?ml$/i.test(name) && !isProjectFile(name),
+    );
+    if (files.length > 0) listing.folders.push({ path: folder, files, isLeftOut });
+    for (const path of pathsOf((name, kind) => kind === "directory" && !skippedFolders.has(name)))
+      if (!isLeftOut(path, true)) await visit(path, enter(ignores, host.paths.basename(path)));
   };
   await visit(root, await ignoresAbove(host, host.paths.resolve(host.cwd, root)));
   return listing;
 }
 
-/** A data folder that a container has written often belongs to root. */
-function namesIn(host: Host, path: string, { closed }: Listing): readonly string[] {
+/** With `listing`, a folder that cannot be read is noted there. The data folder of a container often belongs to root. */
+function entriesOf(host: Host, path: string, listing: Listing | undefined) {
+  const withKind = (name: string) => [name, host.kindOf(host.paths.join(path, name))] as const;
   try {
-    return host.list(path);
+    return host.entries?.(path) ?? host.list(path).map(withKind);
   } catch (error) {
-    if (!(error instanceof HostError)) throw error;
-    closed.push({ path, reason: error.message.replace(`${path}: `, "") });
+    if (!listing || !(error instanceof HostError)) throw error;
+    listing.closed.push({ path, reason: error.message.replace(`${path}: `, "") });
     return [];
   }
 }
