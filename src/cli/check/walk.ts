@@ -7,7 +7,7 @@ import type { Projects } from "./projects.ts";
 
 export interface ListedFolder {
   readonly path: string;
-  /** Also those that are left out: to match the patterns takes longer than to read a file, so ask only if it matters. */
+  /** With those that are left out: matching the patterns takes longer than reading a file. */
   readonly files: readonly string[];
   isLeftOut(file: string): boolean;
 }

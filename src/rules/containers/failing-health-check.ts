@@ -38,7 +38,8 @@ export const failingHealthCheck = defineFileRule({
     "restarts it or sends it no traffic.",
   help: "Correct the check.",
   source:
-    "etcd-io/etcd Dockerfile-release; minio/minio#18389; milvus-io/milvus#45643; milvus-io/milvus internal/http/router.go",
+    "etcd-io/etcd Dockerfile-release; minio/minio#18389; " +
+    "milvus-io/milvus#45643, internal/http/router.go",
   messages: {
     program: message`the ${"field"} of ${"name"} runs ${"program"}, which its image does not have`,
     processor: message`the ${"field"} of ${"name"} runs curl, which this release lacks on some processors`,

@@ -334,7 +334,7 @@ const traps: readonly Trap[] = [
         ({ value }) => value === "ReadWriteMany",
       ),
     says: "is on, so every pod of the cluster mounts one claim that is not ReadWriteMany",
-    help: "Remove `persistence` if Woodpecker writes to the object store, as it does by default. Else use ReadWriteMany.",
+    help: "Remove `persistence`: by default, Woodpecker writes to the object store. Or use ReadWriteMany.",
     why: "Only pods on one node can mount the claim. The others do not start.",
   },
 ];
