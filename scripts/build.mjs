@@ -1,5 +1,6 @@
 /** Builds dist/: the CLI with its launcher, the public API with its types, and the third-party licences. */
 import { execFileSync } from "node:child_process";
+import { createHash } from "node:crypto";
 import { chmodSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { build } from "esbuild";
@@ -17,7 +18,6 @@ const program = {
 };
 
 rmSync(folder, { recursive: true, force: true });
-await build({ ...program, entryPoints: { milvusc: "src/cli/start.ts" } });
 // start.ts runs the bundle as a script. A script has no `import()`, and its top-level names would be global.
 const { metafile } = await build({
   ...program,
@@ -26,7 +26,13 @@ const { metafile } = await build({
   banner: { js: "(function () {" },
   footer: { js: "})();" },
 });
-writeFileSync(`${folder}/program.js`, asciiOnly(readFileSync(`${folder}/program.js`, "utf8")));
+const text = asciiOnly(readFileSync(`${folder}/program.js`, "utf8"));
+writeFileSync(`${folder}/program.js`, text);
+await build({
+  ...program,
+  entryPoints: { milvusc: "src/cli/start.ts" },
+  define: { programHash: `"${createHash("sha256").update(text).digest("hex")}"` },
+});
 chmodSync(`${folder}/milvusc.js`, 0o755);
 writeFileSync(`${folder}/package.json`, '{ "type": "commonjs" }\n');
 writeFileSync(`${folder}/THIRD-PARTY-NOTICES.txt`, notices(Object.keys(metafile.inputs)));

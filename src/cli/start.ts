@@ -27,8 +27,12 @@ import { crc32 } from "node:zlib";
  */
 const worthSaving = 50_000;
 
+/** The hash of program.js, from scripts/build.mjs. Hashing it here would add 3 % to each `check`. */
+declare const programHash: string;
+
 const filename = join(__dirname, "program.js");
-const program = readFileSync(filename);
+// The time covers a bundle that somebody patched after the build.
+const program = `${programHash}-${statSync(filename).mtimeMs}`;
 // The file size distinguishes builds of the same Node version, such as those for different C libraries.
 const executable = `${process.version}-${process.arch}-${statSync(process.execPath).size}`;
 const folder = findFolder();
@@ -36,7 +40,7 @@ const file = folder && join(folder, `milvusc-${cacheName()}-${executable}.cache`
 const cache = file === undefined ? undefined : read(file);
 
 // The bundle is ASCII. Node keeps a long Latin-1 text outside of the heap, so V8 does not have to copy it.
-const script = new Script(program.toString("latin1"), {
+const script = new Script(readFileSync(filename, "latin1"), {
   filename,
   ...(cache && { cachedData: cache.code }),
 });
