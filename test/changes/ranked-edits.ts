@@ -31,6 +31,7 @@ const older = "milvus 2.5.«26|27»";
 const s3 = (own: string) => `external s3 "s3.example.com:443" { bucket one; ${own} }`;
 const etcd = (...all: string[]) => `external etcd ${all.map((one) => `"${one}:2379"`).join(", ")}`;
 const notDns: Exception = ["compose", "data", "outside Kubernetes, these are different host names"];
+const forKubernetes: Exception = ["compose", "nothing", "the block is for Kubernetes"];
 const inShop = "target k8s { namespace shop }";
 
 export const rankedEdits: readonly RankedEdit[] = [
@@ -56,10 +57,21 @@ export const rankedEdits: readonly RankedEdit[] = [
   edit(D("mixcoord { memory «4|5»Gi }"), "restart", together, recreated),
   edit(D("proxy { memory «2|3»Gi }"), "restart", together),
   edit(D('querynode x2 { «variables { GOGC "200" }» }'), "restart", together),
-  edit(D("«target k8s { clients namespace shop }»"), "restart", [
+  edit(D("«target k8s { clients namespace shop }»"), "restart", forKubernetes),
+  edit(S('«target k8s { annotate standalone "a/b" "c" }»'), "restart", forKubernetes),
+  edit(S('«target k8s { annotate pod standalone "a/b" "c" }»'), "outage", forKubernetes),
+  edit(
+    S('«target k8s { annotate serviceaccount standalone "a/b" "c" }»'),
+    "restart",
+    forKubernetes,
+    ["helm operator", "outage", "only then do their pods get a ServiceAccount of their own"],
+  ),
+  edit(S('target k8s { gateway "«a|b».example.com" { parent g } }'), "outage", forKubernetes),
+  edit(S("«monitor»"), "outage"),
+  edit(D("proxy x2..«4|8» { cpu 1 }"), "restart", [
     "compose",
     "nothing",
-    "the block is for Kubernetes",
+    "Compose runs the least number",
   ]),
   edit(D("proxy x«2|3»"), "restart"),
   edit(D("datanode x«3|2»"), "restart"),

@@ -63,6 +63,15 @@ test.each([
   expect(Object.values(await ranksOf(before, after, "a.yaml"))).toEqual([rank]);
 });
 
+test.each([
+  "metrics: { serviceMonitor: { enabled: true } }",
+  "mixCoordinator: { strategy: { type: Recreate } }",
+  "serviceAccount: { annotations: { a: b } }",
+])("the Helm value %s replaces no pod", async (value) => {
+  const before = "image: { all: { tag: v2.6.27 } }\n";
+  expect(await ranksOf(before, before + value, "values.yaml")).toEqual({ helm: "restart" });
+});
+
 test("etcd's flag for a new cluster counts as its variable does", async () => {
   const file = (flag: string) => `services:
 ${[0, 1, 2].map((n) => `  e${n}: { image: quay.io/coreos/etcd:v3.5.18, command: etcd --data-dir /e ${flag}, volumes: [./e${n}:/e] }`).join("\n")}

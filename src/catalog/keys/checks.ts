@@ -82,7 +82,7 @@ export const ranges: readonly Range[] = [
     keys: ["queryNode.maxDiskUsagePercentage"],
     least: 1,
     most: 100,
-    why: "With 0, query nodes load nothing onto their disks. With more than 100, nothing keeps them from filling the disks.",
+    why: "With 0, query nodes load nothing onto their disks. With more than 100, they can fill the disks.",
     source: yaml,
   },
   {

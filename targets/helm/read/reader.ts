@@ -35,7 +35,13 @@ import {
   valuesIn,
 } from "./recognize.ts";
 import { chartLayers } from "./settings.ts";
-import { type Release, readWorkloads, roleSections, workloadSections } from "./workloads.ts";
+import {
+  type Release,
+  readWorkloads,
+  roleSections,
+  valuesBesidePods,
+  workloadSections,
+} from "./workloads.ts";
 
 export const reader: Reader = { recognizes, read, spell };
 
@@ -133,7 +139,7 @@ function surroundings(
   return {
     addresses: [...addresses, `${type} service, port ${nodePort ?? port}`],
     required,
-    others: { ...others, service: plain("service"), ingress: plain("ingress"), switches },
+    others: { ...others, ...valuesBesidePods({ values }), switches },
   };
 }
 

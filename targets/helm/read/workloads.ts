@@ -41,6 +41,20 @@ export const roleSections: readonly string[] = ["standalone", "proxy", ...coordi
 const storeSections = ["etcd", "minio", "pulsar", "pulsarv3", "kafka", "woodpecker"];
 export const workloadSections: readonly string[] = [...roleSections, ...storeSections, "attu"];
 
+/** Values that change other objects, and replace no pod of Milvus. */
+const besidePods = {
+  sections: ["service", "ingress", "serviceAccount", "metrics", "tei", "cdc"],
+  ofRole: ["hpa", "strategy"],
+};
+
+export function valuesBesidePods({ values }: Pick<Release, "values">): Fields {
+  const paths = [
+    ...besidePods.sections.map((name) => [name]),
+    ...roleSections.flatMap((name) => besidePods.ofRole.map((key) => [name, key])),
+  ];
+  return Object.fromEntries(paths.map((path) => [path.join("."), values.take(...path)?.value]));
+}
+
 export function isEnabled({ values, reads }: Release, section: string): boolean {
   return reads(section, "enabled") && values.isOn(section, "enabled");
 }
@@ -100,7 +114,10 @@ function role(name: string, full: Value, release: Release): Workload {
   const servesClients = isStandalone || name === "proxy";
   const scaled = own.isOn("hpa", "enabled") ? own.value("hpa", "minReplicas") : undefined;
   const count = countOf(own.value("replicas"), scaled, leastReplicas(objects, component));
-  const shared = without(fieldsOf(values.node?.value), ...workloadSections, "service", "ingress");
+  const shared = {
+    ...without(fieldsOf(values.node?.value), ...workloadSections, ...besidePods.sections),
+    serviceAccount: ["create", "name"].map((key) => values.value("serviceAccount", key)?.text),
+  };
   return {
     ...pods(name, release),
     component,
@@ -123,7 +140,7 @@ function role(name: string, full: Value, release: Release): Workload {
     hosts: servesClients ? [full.text] : [],
     hasHealthCheck: values.value("readinessProbe", "enabled")?.text !== "false",
     definition: {
-      ...without(fieldsOf(own.node?.value), "replicas"),
+      ...without(fieldsOf(own.node?.value), "replicas", ...besidePods.ofRole),
       shared,
       configuration: configurationOf(release),
     },

@@ -25,7 +25,7 @@ import { known, unknown } from "../../../src/read/value.ts";
 import type { Given, Reader, Spelled, View, Workload } from "../../../src/read/view.ts";
 import { spanOf } from "../../../src/text/source.ts";
 import { operatorLayers, type Resource, storeWorkloads, unreadValues } from "./dependencies.ts";
-import { roleFields, roleWorkloads } from "./roles.ts";
+import { fieldsBesidePods, roleFields, roleWorkloads } from "./roles.ts";
 
 export const reader: Reader = {
   // A resource without the operator's `apiVersion` was never applied, so only `check` reads it.
@@ -123,6 +123,7 @@ function read(files: readonly YamlFile[], given: Given): Result<View | undefined
     required,
     others: {
       ...others,
+      ...fieldsBesidePods(resource),
       dependencies: get(spec.node, "dependencies")?.value,
       metadata: get(root, "metadata")?.value,
     },

@@ -34,6 +34,22 @@ export const roleFields: readonly string[] = [
   "streamingNode",
 ];
 
+/** Fields that change other objects, and replace no pod. */
+const besidePods = {
+  ofAll: ["disableMetric", "metricInterval", "metricLabels", "imageUpdateMode"],
+  ofRole: ["ingress", "serviceAnnotations", "serviceLabels"],
+};
+
+export function fieldsBesidePods({ spec }: Resource): Fields {
+  const paths = [
+    ...besidePods.ofAll.map((key) => [key]),
+    ...roleFields.flatMap((name) => besidePods.ofRole.map((key) => [name, key])),
+  ];
+  return Object.fromEntries(
+    paths.map((path) => [path.join("."), spec.take("components", ...path)?.value]),
+  );
+}
+
 export function roleWorkloads(resource: Resource): readonly Workload[] {
   const { spec, isCluster, hasStreaming } = resource;
   if (!isCluster) return [role("standalone", resource)];
@@ -64,7 +80,7 @@ function role(name: string, resource: Resource): Workload {
     [own.items("commands"), all.items("commands")].find(({ length }) => length > 0) ?? [];
   const shared = {
     ...without(fieldsOf(spec.node?.value), "components", "dependencies"),
-    ...without(fieldsOf(all.node?.value), ...roleFields),
+    ...without(fieldsOf(all.node?.value), ...roleFields, ...besidePods.ofAll),
     configuration: connectionsOf(resource),
   };
   return {
@@ -92,7 +108,14 @@ function role(name: string, resource: Resource): Workload {
     ...resourcesOf(own.take("resources") ?? resources),
     hosts: servesClients ? [`${release.text}-milvus`] : [],
     definition: {
-      ...without(fieldsOf(own.node?.value), "replicas", "serviceType", "port", "ingress", "groups"),
+      ...without(
+        fieldsOf(own.node?.value),
+        "replicas",
+        "serviceType",
+        "port",
+        "groups",
+        ...besidePods.ofRole,
+      ),
       groups: groupDefinitions(own),
       shared,
     },

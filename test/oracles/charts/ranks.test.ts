@@ -10,7 +10,13 @@ import { findHelms, renderRelease } from "./render.ts";
 
 const helm = targets.find(({ name }) => name === "helm");
 /** Clients notice these changes however the pods are replaced. */
-const forClients = ["changed-login", "changed-encryption", "changed-store-login", "moved-segments"];
+const forClients = [
+  "moved-address",
+  "changed-login",
+  "changed-encryption",
+  "changed-store-login",
+  "moved-segments",
+];
 
 /** A StatefulSet replaces one pod at a time. Brokers and proxies of Pulsar need no quorum, and its other tools no pod. */
 function interrupts({ kind, metadata, spec }: Tree): boolean {
