@@ -26,6 +26,7 @@ import {
   fieldErrors,
   mergeRoles,
 } from "./clusters.ts";
+import { contextOf } from "./context.ts";
 import { fileCodes } from "./diagnostics.ts";
 import { isLocal } from "./program.ts";
 import { deploysMilvus, deploysStore } from "./signs.ts";
@@ -153,7 +154,9 @@ function lintUnit(reader: Reader, files: Files, run: Run): LintResult {
   );
   diagnostics = withoutOwnKeys(found, view, () => run.templatesOf?.(own) ?? []);
   const others = sources.filter((one) => one !== own);
-  return { state: "checked", sources: [own, ...others], diagnostics, view };
+  // Of a patch or a fragment, the rules see no role.
+  const isSeen = contextOf(view, reader, "development").roles.length > 0;
+  return { state: isSeen ? "checked" : "unchecked", sources: [own, ...others], diagnostics, view };
 }
 
 function baseOf(source: SourceFile, { load }: Run): YamlFile | undefined {

@@ -6,6 +6,7 @@ import { createCollector, type Result, sortDiagnostics } from "../diagnostics/di
 import { isFormerCode } from "../diagnostics/former-codes.ts";
 import { suggest } from "../diagnostics/suggest.ts";
 import type { Allow } from "../read/allow.ts";
+import { pasteHelp } from "../read/diagnostics.ts";
 import { entriesAt, flagAt, get, placeOf, textAt, type YamlNode } from "../read/node.ts";
 import { parseYaml, YamlProblem } from "../read/yaml.ts";
 import type { Environment } from "../rules/rule.ts";
@@ -80,7 +81,7 @@ class ProjectReader {
     const file = parseYaml(source, "1.2");
     if (file instanceof YamlProblem) {
       const problem = file.message.replace(/^[A-Z](?=[a-z ])/, (letter) => letter.toLowerCase());
-      const help = /alias/i.test(problem) ? quoteHelp : undefined;
+      const help = /alias/i.test(problem) ? quoteHelp : pasteHelp(file.at);
       this.#report(code, "syntax", { at: file.at, params: { problem }, help });
       return undefined;
     }
@@ -146,6 +147,8 @@ class ProjectReader {
     else if (!text) this.#expected(node, what, "text");
     else if (/(?:^|\/)\.\.(?:\/|$)/.test(text))
       this.#expected(node, what, "inside the folder of this file");
+    else if (text.includes(", "))
+      this.#expected(node, what, "an item of its own", "Write `[a, b]`.");
     else if (/\\\w/.test(text)) this.#expected(node, what, "written with / between its parts");
     else return /^\.\/?$/.test(text) ? "*" : text.replace(/(?<=^!?)\.\//, "/");
     return undefined;

@@ -8,7 +8,8 @@ import type { SourceFile } from "../text/source.ts";
 const image =
   /^[^#\n]{0,200}?\b(?:image|repository)["']?: .{0,200}?\bmilvus(?:-standalone|[_.]image\w*|_version)?(?![\w/-])/im;
 const command = /\bmilvus["',\s-]+run["',\s-]+(?:standalone|mix|proxy|\w+(?:node|coord)|\{\{)/;
-const resource = /\bkind["']?: *["']?Milvus(?:Cluster)?\b/;
+/** Not further in, where the definition of this kind has it. */
+const resource = /(?:^\ufeff?(?:- | {2})?|[{,] *|")kind"?: *["']?Milvus(?:Cluster)?\b/m;
 const chartKey = /\b(?:pulsarv3|(?:mix|root|query|data)Coordinator|(?:query|streaming)Node)["']?:/;
 const valuesName = /(?:milvus[^\\/]*values|values[^\\/]*milvus|milvus[\\/]values)[^\\/]*$/i;
 

@@ -59,6 +59,18 @@ describe("the search", () => {
     });
   });
 
+  test("checks a file once if several operands have it", async () => {
+    const [files, expected] = [{ "a/b.yml": open }, ["a/b.yml exposed-metrics"]];
+    expect(await found(files, [".", "a"])).toEqual(expected);
+    expect(await found(files, ["a", "./a/b.yml"])).toEqual([`./${expected[0]}`]);
+  });
+
+  test("counts a fragment as not checked", async () => {
+    const files = { "gpu.yml": "services: { db: { image: milvusdb/milvus:v2.6.27-gpu } }" };
+    const { errors } = await milvusc(["check", "."], { files });
+    expect(errors).toMatch(/checked nothing: .*; 1 file could not be checked\n$/);
+  });
+
   test("finds values that never say milvus", async () => {
     const files = { "v.yaml": "cluster: { enabled: false }\netcd: { replicaCount: 2 }" };
     expect(await found(files)).toContain("v.yaml even-quorum");

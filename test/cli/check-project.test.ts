@@ -118,6 +118,8 @@ test.each([
   ["exclude:\n  - !a.yaml", "in double quotes"],
   ["exclude: [../a]", '1:11 each path in "exclude" must be inside the folder of this file'],
   ["exclude: ['a\\b']", "must be written with / between its parts"],
+  ["exclude: a, b", "must be an item of its own"],
+  ["```yaml\nall: true\n```", "which belong to Markdown"],
   ["exclude: a\nexclude: b", '2:1 "exclude" is written twice'],
   ["all: 1", '1:6 "all" must be true or false'],
   ["chart: 5.0", '1:8 "chart" must be a version of three numbers'],

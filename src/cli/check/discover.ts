@@ -146,7 +146,7 @@ function related(
   for (let step = 0; step < mostSteps; step += 1) {
     // Keys are left out, so that an object called `data` or `app` is not taken for named.
     const words = new Set(
-      texts.flatMap((text) => text.replace(/[\w./-]+:(?=\s)/g, "").split(/[^\w-]+/)),
+      texts.flatMap((text) => text.replace(/(?<![\w./-])[\w./-]+:(?=\s)/g, "").split(/[^\w-]+/)),
     );
     const isNamed = ({ names }: Manifest) => names.some((one) => words.has(one));
     const isSelected = ({ apps }: Manifest) => apps.some((one) => words.has(one));

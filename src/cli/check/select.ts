@@ -2,11 +2,10 @@
 import { isIr } from "../../compat/diagnostics.ts";
 import { isProjectFile, isYaml } from "../../lint/diagnostics.ts";
 import type { SourceFile } from "../../text/source.ts";
-import { type Call, UsageError } from "../command.ts";
+import type { Call } from "../command.ts";
 import { type Sources, standardInput } from "../sources.ts";
 import type { Projects } from "./projects.ts";
 import { type Listing, walk } from "./walk.ts";
-import type { YamlInput } from "./yaml.ts";
 
 export interface SelectedFolder {
   readonly path: string;
@@ -56,27 +55,4 @@ export function programsIn(
 
 export function isYamlSource(source: SourceFile): boolean {
   return !isIr(source) && isYaml(source);
-}
-
-/** Opens the YAML files of a folder that may deploy Milvus. Undefined if there is nothing to say about any. */
-export async function openFolder(
-  { host }: Call,
-  { path, listing }: SelectedFolder,
-  sources: Sources,
-  projects: Projects,
-): Promise<YamlInput | undefined> {
-  if (listing.folders.length + listing.closed.length === 0) return undefined;
-  const { groups, closed } = (await import("./discover.ts")).discover(host, listing, projects);
-  const names = [...new Set(groups.flat())].filter((name) => !sources.isOpen(name));
-  const opened = new Map(sources.open(names, path).map((one) => [one.name, one]));
-  const unreadable = sources.takeDiagnostics(({ name }) => names.includes(name));
-  const found = groups.map((group) => group.flatMap((name) => opened.get(name) ?? []));
-  return groups.length + closed.length > 0 ? { groups: found, unreadable, closed } : undefined;
-}
-
-export function nothingIn(folder: string): UsageError {
-  return new UsageError(
-    `no .mvs files in ${folder}, and no YAML file that deploys Milvus`,
-    "Name a file to see why it does not count. The search leaves out what .gitignore and .milvusc.yaml exclude.",
-  );
 }

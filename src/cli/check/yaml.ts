@@ -169,7 +169,8 @@ function withoutTemplates(results: readonly LintResult[]): readonly LintResult[]
       if (cause === undefined) return one;
       const more = group.length - 1;
       const what = more > 0 ? `this file and ${more} more in its folder were` : undefined;
-      const why = cause.message.replace(/^(?:this|the) file/, "it");
+      const why =
+        more > 0 ? "they are templates" : cause.message.replace(/^(?:this|the) file/, "it");
       const note = uncheckedNote({ why, at: cause.primary, help: cause.help }, what);
       const rest = one.diagnostics.slice(1);
       return { ...one, state: "unchecked", diagnostics: index === 0 ? [note, ...rest] : rest };

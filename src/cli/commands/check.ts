@@ -5,9 +5,9 @@ import { check as checkSources, type Fixed, fix } from "../../index.ts";
 import { counted } from "../../text/lists.ts";
 import type { SourceFile } from "../../text/source.ts";
 import { Projects } from "../check/projects.ts";
-import { isYamlSource, nothingIn, openFolder, programsIn, select } from "../check/select.ts";
+import { checkFolder, checkNamed } from "../check/search.ts";
+import { isYamlSource, select } from "../check/select.ts";
 import { emptyTally, summaryOf, type Tally } from "../check/summary.ts";
-import type { YamlInput, YamlOutcome, YamlRun } from "../check/yaml.ts";
 import {
   type Call,
   type Command,
@@ -99,19 +99,11 @@ async function checkFiles(call: Call): Promise<number> {
   const outcomes = await checkNamed(call, files.filter(isYamlSource), run);
   const whole: string[] = [];
   for (const folder of folders) {
-    const { path, listing, wantsYaml } = folder;
-    // Only a terminal is told about skipped deployments, so nothing else waits for the search.
-    if (!wantsYaml && !host.errors.isTerminal && !projects.hasAllows) continue;
-    const input = await openFolder(call, folder, sources, projects);
-    const found = input && (await checkYaml(input, { ...run, chosenBy: "search" }));
-    if (wantsYaml || !found?.hasMilvus) whole.push(path);
-    if (found && wantsYaml) outcomes.push(found);
-    else if (host.errors.isTerminal) tally.skipped += found?.deployments ?? 0;
-    if (listing.hasPrograms || found?.hasMilvus) continue;
-    const ignored = listing.closed.length > 0 ? [] : programsIn(path, sources, projects);
-    const isNamed = listing.folders.some((one) => one.files.some((name) => names.includes(name)));
-    if (ignored.length + sources.diagnostics.length === 0 && !isNamed) throw nothingIn(path);
-    programs.push(...sources.open(ignored));
+    const found = await checkFolder(call, folder, run);
+    if (found.outcome) outcomes.push(found.outcome);
+    if (found.skipped === 0) whole.push(folder.path);
+    if (host.errors.isTerminal) tally.skipped += found.skipped ?? 0;
+    programs.push(...(found.programs ?? []));
   }
   const diagnostics = [
     ...projects.applyAllows(await checkPrograms(call, sources, programs)),
@@ -125,24 +117,6 @@ async function checkFiles(call: Call): Promise<number> {
     for (const outcome of outcomes) tally[key] += outcome[key];
   tally.unchecked += sources.diagnostics.length;
   return await finish(call, diagnostics, { ...tally, programs: programs.length, excluded });
-}
-
-async function checkYaml(input: YamlInput, run: YamlRun): Promise<YamlOutcome> {
-  return await (await import("../check/yaml.ts")).checkYaml(input, run);
-}
-
-/** The YAML files that the command line names. */
-async function checkNamed(
-  call: Call,
-  files: readonly SourceFile[],
-  run: Omit<YamlRun, "chosenBy">,
-): Promise<YamlOutcome[]> {
-  const unreadable = run.sources.takeDiagnostics(({ name }) => /\.ya?ml$/i.test(name));
-  if (files.length + unreadable.length === 0) return [];
-  // pre-commit sets this variable. It names the changed files, which may well be a single one.
-  const isHook = call.host.variable("PRE_COMMIT") === "1";
-  const chosenBy = isHook ? "hook" : call.operands.length === 1 ? "only" : "user";
-  return [await checkYaml({ groups: [files], unreadable }, { ...run, chosenBy })];
 }
 
 async function checkPrograms(

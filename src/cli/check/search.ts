@@ -1,0 +1,73 @@
+/** Checks the YAML files of a folder, or those that are named. The code for YAML is loaded only if there are any. */
+import type { SourceFile } from "../../text/source.ts";
+import { type Call, UsageError } from "../command.ts";
+import { programsIn, type SelectedFolder } from "./select.ts";
+import type { YamlInput, YamlOutcome, YamlRun } from "./yaml.ts";
+
+type Run = Omit<YamlRun, "chosenBy">;
+
+interface FolderResult {
+  readonly outcome?: YamlOutcome | undefined;
+  /** The number of YAML deployments that were not asked for. Missing if nobody needs it. */
+  readonly skipped?: number;
+  /** The programs that Git ignores, if the folder has nothing else. */
+  readonly programs?: readonly SourceFile[];
+}
+
+export async function checkFolder(
+  call: Call,
+  folder: SelectedFolder,
+  run: Run,
+): Promise<FolderResult> {
+  const { host, sources, projects } = run;
+  const { path, listing, wantsYaml } = folder;
+  if (!wantsYaml) {
+    // A terminal is told about skipped deployments, and an `allow` may be meant for one of them.
+    if (!host.errors.isTerminal && !projects.hasAllows) return {};
+    return { skipped: (await search(folder, run))?.deployments ?? 0 };
+  }
+  const isShared =
+    call.operands.length > 1 &&
+    listing.folders.some(({ files }) => files.some((name) => sources.isOpen(name)));
+  const outcome = await search(folder, run);
+  if (listing.hasPrograms || outcome?.hasMilvus || isShared) return { outcome, skipped: 0 };
+  const ignored = listing.closed.length > 0 ? [] : programsIn(path, sources, projects);
+  if (ignored.length + sources.diagnostics.length > 0) return { programs: sources.open(ignored) };
+  throw new UsageError(
+    `no .mvs files in ${path}, and no YAML file that deploys Milvus`,
+    "Name a file to see why it does not count. The search leaves out what .gitignore and .milvusc.yaml exclude.",
+  );
+}
+
+async function search(
+  { path, listing }: SelectedFolder,
+  run: Run,
+): Promise<YamlOutcome | undefined> {
+  const { host, sources, projects } = run;
+  if (listing.folders.length + listing.closed.length === 0) return undefined;
+  const { groups, closed } = (await import("./discover.ts")).discover(host, listing, projects);
+  if (groups.length + closed.length === 0) return undefined;
+  const names = [...new Set(groups.flat())].filter((name) => !sources.isOpen(name));
+  const opened = new Map(sources.open(names, path).map((one) => [one.name, one]));
+  const unreadable = sources.takeDiagnostics(({ name }) => names.includes(name));
+  const found = groups.map((group) => group.flatMap((name) => opened.get(name) ?? []));
+  return await checkYaml({ groups: found, unreadable, closed }, { ...run, chosenBy: "search" });
+}
+
+/** The YAML files that the command line names. */
+export async function checkNamed(
+  call: Call,
+  files: readonly SourceFile[],
+  run: Run,
+): Promise<YamlOutcome[]> {
+  const unreadable = run.sources.takeDiagnostics(({ name }) => /\.ya?ml$/i.test(name));
+  if (files.length + unreadable.length === 0) return [];
+  // pre-commit sets this variable. It names the changed files, which may well be a single one.
+  const isHook = call.host.variable("PRE_COMMIT") === "1";
+  const chosenBy = isHook ? "hook" : call.operands.length === 1 ? "only" : "user";
+  return [await checkYaml({ groups: [files], unreadable }, { ...run, chosenBy })];
+}
+
+async function checkYaml(input: YamlInput, run: YamlRun): Promise<YamlOutcome> {
+  return await (await import("./yaml.ts")).checkYaml(input, run);
+}
