@@ -61,7 +61,7 @@ export function lostCapacity(
         help: "Lower it in your file first. After the switch, raise it in settings of your own.",
       }));
   });
-  // A view has the size of only one process of a chart's store, such as that of Pulsar's bookies.
+  // Of the processes of a chart's queue, a view has only those that hold the messages.
   const ofValues = differences.flatMap(({ before: old, after: now }) => {
     const [from = "", to = ""] = [old?.value.text, (now ?? old?.standard)?.value.text];
     const parse = parserOf(old?.name ?? "");
@@ -82,6 +82,7 @@ function amountOf({ limits }: Workload, size: (typeof sizes)[number]): number {
 }
 
 function parserOf(name: string): ((text: string) => number | undefined) | undefined {
+  if (!/\b(?:pulsar\w*|kafka)\./.test(name)) return undefined;
   if (/\.(?:replicas|replicaCount)$/.test(name))
     return (text) => (/^\d+$/.test(text) ? Number(text) : undefined);
   if (name.endsWith(".limits.memory")) return parseBytes;

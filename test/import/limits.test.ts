@@ -125,6 +125,16 @@ test.each([
   expect(await refused({ "a.yaml": text }, ...flags)).toContain(words);
 });
 
+test.each([
+  `${small}minio: {mode: standalone, replicas: 8}`,
+  resource({ mode: "standalone", components: { queryNode: { replicas: 3 } } }).replace(
+    "2.5.27",
+    "2.6.27",
+  ),
+])("replicas that never ran are no loss: %s", async (text) => {
+  expect((await imported({ "a.yaml": text }, ...flags)).report).toContain(".replicas");
+});
+
 test.each(["standalone", "distributed"])(
   "a %s MinIO may have annotations for its claim",
   async (mode) => {
