@@ -51,10 +51,15 @@ const asShown = (output, home) =>
     .replace(/^ *(?:Container|Network|Volume) .*\n/gm, "")
     .replaceAll(home, "/home/you")
     .replaceAll(project, "books")
+    .replaceAll(":21800", ":19530")
     .replace(/_\d{8}_\d{6}/g, "_20261224_093000");
 
-/** Versions, times and counts differ between runs. */
-const steady = (output) => output.replace(/ on Docker .*/, "").replace(/\d+ \w+ ago|\d+/g, "N");
+/** Versions, times and counts differ between runs. Only Milvus 2.6 and newer report on the logs of their channels. */
+const steady = (output) =>
+  output
+    .replace(/ on Docker .*/, "")
+    .replace(/^ +yes +the logs of all .*\n/m, "")
+    .replace(/\d+ \w+ ago|\d+/g, "N");
 
 await withClusters(() => {
   const terminal = new Terminal();
