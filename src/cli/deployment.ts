@@ -104,10 +104,11 @@ async function built(call: Call, names: readonly string[]): Promise<readonly Dep
 
 const composeVariables = ["COMPOSE_PROJECT_NAME", "COMPOSE_FILE", "COMPOSE_PROFILES"];
 
-/** Undefined if the files are in no known format. */
+/** Undefined if the files are in no known format. `envFiles` take the place of `.env`. */
 export async function readDeployment(
   call: Call,
   sources: readonly SourceFile[],
+  envFiles: readonly SourceFile[] = [],
 ): Promise<Deployment | undefined> {
   const { host } = call;
   const main = sources.map(({ name, text }) => ({ name, text }));
@@ -139,7 +140,16 @@ export async function readDeployment(
     loaded: {},
     folder: (within.path ?? "").replaceAll("\\", "/"),
   };
+  if (envFiles[0] !== undefined) {
+    files.envFiles = envFiles.map(({ name }) => name);
+    files.loaded[".env"] = {
+      name: envFiles[0].name,
+      text: envFiles.map(({ text }) => text).join("\n"),
+    };
+  }
   const load: Load = (path, from) => {
+    const own = files.loaded[path];
+    if (own !== undefined) return own;
     const found = within.given.load?.(path, from) ?? { problem: "missing", text: "" };
     if (!("problem" in found)) files.loaded[path] = { name: found.name, text: found.text };
     return found;
@@ -156,10 +166,9 @@ export async function readDeployment(
   });
   const { name, text } = files.loaded[".env"] ?? { name: `${within.prefix}.env`, text: "" };
   if (lines.length > 0) files.loaded[".env"] = { name, text: `${text}\n${lines.join("\n")}\n` };
-  const again: Load = (path, from) => files.loaded[path] ?? load(path, from);
   return {
     files,
-    view: (await readFileView(files, { ...givenOf(files, undefined), load: again })).value,
+    view: (await readFileView(files, { ...givenOf(files, undefined), load })).value,
   };
 }
 

@@ -1,4 +1,5 @@
 /** Chooses the deployment, the engine or the context that `doctor` looks at, and collects its observations. */
+
 import { subjectOf } from "../doctor/analyse.ts";
 import type { Observations } from "../doctor/observations.ts";
 import { redact } from "../doctor/redact.ts";
@@ -17,6 +18,7 @@ import {
 import type { Machine } from "../host/machine.ts";
 import { resolvedOf } from "../read/value.ts";
 import { listed } from "../text/lists.ts";
+import type { SourceFile } from "../text/source.ts";
 import { type Call, UsageError } from "./command.ts";
 import { ambiguity, type Deployment, findDeployments, readDeployment } from "./deployment.ts";
 import { contentOf } from "./write.ts";
@@ -175,7 +177,7 @@ function choose(candidates: readonly Candidate[]): Candidate {
   return first;
 }
 
-/** The files that Compose was given with `-f`, if the user has named none and they are not the ones found. */
+/** The deployment as Compose read it, if `-f` or `--env-file` gave it other files than those that were found. */
 async function startedFrom(
   call: Call,
   { own, deployment }: Candidate,
@@ -183,25 +185,36 @@ async function startedFrom(
   const { host } = call;
   const { paths, cwd } = host;
   const milvus = own.find(isMilvus);
-  if (
-    milvus === undefined ||
-    call.operands.some((one) => host.kindFollowingLinks(one) !== "directory")
-  )
-    return undefined;
+  if (milvus === undefined) return undefined;
   const folder = labelOf(milvus, "project.working_dir") ?? "";
-  const used = (labelOf(milvus, "project.config_files")?.split(",") ?? []).map((one) =>
-    paths.resolve(folder, one),
-  );
+  const pathsIn = (label: string): readonly string[] =>
+    (labelOf(milvus, `project.${label}`)?.split(",") ?? [])
+      .filter(Boolean)
+      .map((one) => paths.resolve(folder, one));
+  /** Empty unless all can be read. */
+  const sourcesAt = (all: readonly string[]): readonly SourceFile[] => {
+    const sources = all.flatMap((path) => {
+      const text = contentOf(host, path);
+      return text === undefined ? [] : { name: paths.relative(cwd, path), text };
+    });
+    return sources.length === all.length ? sources : [];
+  };
+  const used = pathsIn("config_files");
   const read = deployment?.view?.files.map(({ source }) => host.realPath(source.name));
-  if (used.every((one) => read?.includes(host.realPath(one)))) return undefined;
-  const sources = used.flatMap((path) => {
-    const text = contentOf(host, path);
-    return text === undefined ? [] : { name: paths.relative(cwd, path), text };
-  });
   const isHere =
     host.realPath(paths.dirname(used[0] ?? "")) ===
     host.realPath(deployment?.files.folder ?? folder);
-  return sources.length === used.length && isHere ? await readDeployment(call, sources) : undefined;
+  const isNamed = call.operands.some((one) => host.kindFollowingLinks(one) !== "directory");
+  const isRead = used.every((one) => read?.includes(host.realPath(one)));
+  const sources = isHere && !isNamed && !isRead ? sourcesAt(used) : [];
+  const values = pathsIn("environment_file");
+  const envFiles = values.every((one) => one === paths.join(folder, ".env"))
+    ? []
+    : sourcesAt(values);
+  if (sources.length > 0) return await readDeployment(call, sources, envFiles);
+  if (envFiles.length === 0 || deployment === undefined || deployment.files.builtFrom)
+    return undefined;
+  return await readDeployment(call, deployment.files.main, envFiles);
 }
 
 function nothingIn(call: Call, candidates: readonly Candidate[]): UsageError {

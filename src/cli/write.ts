@@ -7,6 +7,8 @@ export interface Change {
   readonly before: string | undefined;
   /** Undefined to remove the file. */
   readonly after: string | undefined;
+  /** Only the owner may read it. */
+  readonly isPrivate?: boolean;
 }
 
 /** Writes all temporary files before the first rename, so that a full disk changes no file. */
@@ -16,7 +18,7 @@ export function writeAll(host: Host, changes: readonly Change[]): void {
   try {
     for (const change of changes)
       if (change.after !== undefined)
-        temporaries.set(change, host.writeTemporary(change.path, change.after));
+        temporaries.set(change, host.writeTemporary(change.path, change.after, change.isPrivate));
     for (const change of changes) {
       const now = contentOf(host, change.path);
       // Finding the new text already on disk is not a conflict: another run may have written it.

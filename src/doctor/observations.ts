@@ -181,6 +181,8 @@ const Files = z.object({
   folder: text,
   /** The program, if the files were built from it only for this run. */
   builtFrom: maybe(text),
+  /** What Compose was given with `--env-file`. Their content is in `loaded`, as `.env`. */
+  envFiles: maybe(texts),
 });
 
 const Observations = z.object({

@@ -2,6 +2,7 @@
  * Removes passwords from observations, before any rule sees them. Each password becomes a word such as `HIDDEN_3`, the
  * same everywhere, so that rules can still tell whether two logins agree.
  */
+
 import { readVariables } from "../../targets/compose/read/variables.ts";
 import { findKey } from "../catalog/configuration.ts";
 import { productNames } from "../catalog/products.ts";
@@ -15,6 +16,7 @@ import type { SourceFile } from "../text/source.ts";
 import { milvusAddressIn } from "./clients.ts";
 import { assignment, referencesIn } from "./files.ts";
 import type { Container, Observations } from "./observations.ts";
+import { withoutOtherServices } from "./other-services.ts";
 
 /** Stands for `minioadmin`, which Milvus and MinIO use if nothing is set. */
 export const hiddenDefault = "HIDDEN_DEFAULT";
@@ -78,9 +80,12 @@ export function redact(
     ]);
     return { ...one, variables: Object.fromEntries(pairs) };
   };
-  const file = (one: SourceFile): SourceFile => ({
+  const file = (one: SourceFile, path: string): SourceFile => ({
     name: one.name,
-    text: isDotenv(one) ? rewritten(one, variable) : withoutSecretObjects(one.text),
+    text:
+      path === ".env" || isDotenv(one)
+        ? rewritten(one, variable)
+        : withoutSecretObjects(withoutOtherServices(one, view)),
   });
   const named: Observations = {
     ...seen,
@@ -88,9 +93,12 @@ export function redact(
     outsiders: outsiders?.map(container),
     files: files && {
       ...files,
-      main: files.main.map(({ name, text }) => ({ name, text: withoutSecretObjects(text) })),
+      main: files.main.map((one) => ({
+        name: one.name,
+        text: withoutSecretObjects(withoutOtherServices(one, view)),
+      })),
       loaded: Object.fromEntries(
-        Object.entries(files.loaded).map(([path, one]) => [path, file(one)]),
+        Object.entries(files.loaded).map(([path, one]) => [path, file(one, path)]),
       ),
     },
   };

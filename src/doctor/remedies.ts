@@ -29,7 +29,8 @@ export function compose(system: System, words: string): readonly string[] {
     files?.main.length === 1 && reader.mainFiles?.includes(files.main[0]?.name ?? "");
   const names = isDefault ? [] : file.files.map(({ source }) => ` -f ${pathWord(source.name)}`);
   const project = system.isPlaceNamed ? ` -p ${shellWord(place)}` : "";
-  return [`${tool(system)} compose${project}${names.join("")} ${words}`];
+  const values = (files?.envFiles ?? []).map((name) => ` --env-file ${pathWord(name)}`);
+  return [`${tool(system)} compose${project}${[...names, ...values].join("")} ${words}`];
 }
 
 /** Makes the containers what the file says. */

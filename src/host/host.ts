@@ -75,9 +75,9 @@ export interface Host {
 
   /**
    * Writes a uniquely named temporary file next to `path` and returns its path, for a later `rename`. Copies the owner
-   * and permissions of the file at `path`, if any. Creates missing folders.
+   * and permissions of the file at `path`, if any. Creates missing folders. Only its owner may read a private file.
    */
-  writeTemporary(path: string, text: string): string;
+  writeTemporary(path: string, text: string, isPrivate?: boolean): string;
   /** Overwrites `to` if it exists. */
   rename(from: string, to: string): void;
   removeFile(path: string): void;

@@ -58,7 +58,8 @@ export function createNodeHost(): Host {
       attempt(folder, () => fs.readdirSync(folder, { withFileTypes: true }))
         .map((entry) => [entry.name, kindOf(() => entry)] as const)
         .sort(([a], [b]) => (a < b ? -1 : 1)),
-    writeTemporary: (file, text) => attempt(file, () => writeTemporary(file, text)),
+    writeTemporary: (file, text, isPrivate) =>
+      attempt(file, () => writeTemporary(file, text, isPrivate)),
     rename: (from, to) => attempt(to, () => fs.renameSync(from, to)),
     removeFile: (file) => attempt(file, () => fs.unlinkSync(file)),
     removeEmptyFolder: (folder) => attempt(folder, () => fs.rmdirSync(folder)),
@@ -272,7 +273,7 @@ function kindOf(status: () => fs.Stats | fs.Dirent | undefined): EntryKind {
   }
 }
 
-function writeTemporary(file: string, text: string): string {
+function writeTemporary(file: string, text: string, isPrivate = false): string {
   const folder = path.dirname(file);
   fs.mkdirSync(folder, { recursive: true });
   const found = fs.lstatSync(file, allowMissing);
@@ -283,10 +284,10 @@ function writeTemporary(file: string, text: string): string {
   const unique = `${process.pid}-${process.hrtime.bigint().toString(36)}`;
   const temporary = path.join(folder, `.milvusc-${unique}.tmp`);
   const isScript = text.startsWith("#!");
-  const mode = old?.mode ?? (isScript ? 0o777 : 0o666);
+  const mode = isPrivate ? 0o600 : (old?.mode ?? (isScript ? 0o777 : 0o666));
   try {
     fs.writeFileSync(temporary, text, { flag: "wx", flush: true, mode });
-    if (old !== undefined) keepOwnerAndMode(temporary, old);
+    if (old !== undefined && !isPrivate) keepOwnerAndMode(temporary, old);
     // Whatever the umask is: a container may run the script as another user. Scripts hold no secrets.
     else if (isScript) letAllRead(temporary);
   } catch (error) {

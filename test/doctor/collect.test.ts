@@ -142,6 +142,40 @@ describe("passwords", () => {
     },
   );
 
+  const application = `  app: # was: secret-0
+    image: app
+    command: [serve, --header, "Authorization: Bearer secret-1"]
+    environment:
+      <<: *shared
+      REDIS_AUTH: secret-2
+      PIN: 73737373
+      DB_PASSWORD_OLD: |
+        secret-3
+      MILVUS_URI: http://localhost:19530
+    healthcheck: {test: "curl -H 'X-Key: secret-4' localhost", retries: 3}
+  worker:
+    image: app
+    environment:
+      - SENTRY_DSN=https://secret-5@sentry.test/1
+configs: {own: {content: secret-6}}
+`;
+  const withApplication = `x-shared: &shared {LICENCE: secret-7}\n${file()}${application}`;
+
+  test.each([
+    ["a valid file", withApplication, "MILVUS_URI: http://localhost:19530"],
+    ["a file with a syntax error", `${withApplication}  broken: [\n`, "broken: ["],
+  ])("of other services, %s keeps no value but the address of Milvus", async (_, text, kept) => {
+    const { seen } = await observeWith(docker(containers()), ["compose.yaml"], {
+      files: { ...files, "compose.yaml": text },
+    });
+    expect(JSON.stringify(seen)).not.toMatch(/secret-\d|73737373/);
+    const saved = seen.files.main[0].text;
+    expect(saved).toContain(kept);
+    expect(saved.split("\n").length).toBe(text.split("\n").length);
+    const { diagnostics } = await analyse(seen);
+    expect(diagnostics.some(({ code }) => code === "invalid-yaml")).toBe(text !== withApplication);
+  });
+
   test("a password of the shell wins over .env, and is hidden too", async () => {
     const { seen } = await observeWith(docker(containers()), [], {
       files,
@@ -247,6 +281,25 @@ describe("finding the deployment", () => {
     const { seen } = await observeWith(docker(all), [], { files: { ...files, "more.yaml": more } });
     expect(seen.files.main.map(({ name }) => name)).toEqual(["compose.yaml", "more.yaml"]);
     expect(await reportOf(seen)).toContain("memory changed");
+  });
+
+  test("the values that Compose was given with --env-file", async () => {
+    const all = containers("from-the-file", crashed);
+    all[2].State = { ...crashed.State, ExitCode: 143 };
+    for (const { Config } of all)
+      Config.Labels["com.docker.compose.project.environment_file"] = "/work/live";
+    const own = {
+      "compose.yaml": file(`\${PLAIN:?}`),
+      ".env": "PLAIN=other\n",
+      live: "PLAIN=from-the-file\n",
+    };
+    const { seen } = await observeWith(docker(all), [], { files: own });
+    expect(JSON.stringify(seen)).not.toContain("from-the-file");
+    expect((await analyse(seen)).diagnostics.map(({ code }) => code)).toEqual([
+      "stopped-container",
+      "unkept-data",
+    ]);
+    expect(seen.files.envFiles).toEqual(["live"]);
   });
 
   const pod = (name, image, instance, args = []) => ({

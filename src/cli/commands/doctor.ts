@@ -28,7 +28,8 @@ export const doctor: Command = {
   about: [
     "Looks at the containers or pods of a deployment with your own docker, podman or kubectl, and names the cause " +
       "of a fault with its evidence and its remedy. Before the first start, it checks the machine. On Docker and " +
-      "Podman, it also compares the containers with the files. It only reads.",
+      "Podman, it also compares the containers with the files. It says that Milvus is ready only if it saw Milvus " +
+      "work. It only reads.",
     "Without an operand, it looks for the deployment of this folder. The exit code is 0 if it finds no error, " +
       "1 if it does, and 2 if there is nothing to look at.",
   ],
@@ -111,7 +112,8 @@ async function examine(call: Call): Promise<number> {
   if (from !== undefined) onSubject(subjectOf(seen));
   const diagnosis = await analyse(seen);
   host.writeOutput(isJson ? renderReportJson(diagnosis) : renderReport(diagnosis, style));
-  if (save !== undefined) writeAll(host, [{ path: save, before, after: printObservations(seen) }]);
+  if (save !== undefined)
+    writeAll(host, [{ path: save, before, after: printObservations(seen), isPrivate: true }]);
   if (diagnosis.status === "failing") return exitCodes.errors;
   return diagnosis.status === "unseen" ? exitCodes.usage : exitCodes.success;
 }
