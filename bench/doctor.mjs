@@ -71,7 +71,7 @@ case $1 in
   container) cat inspect.json ;;
   image) echo '[]' ;;
   logs) ${logs} ;;
-  exec) printf 'OK\\n200' ;;
+  exec) printf 'HTTP/1.1 200 OK\\r\\n\\r\\nOK' ;;
 esac
 `;
   for (const name of ["docker", "podman"]) write(`${title}/${name}`, script, 0o755);

@@ -12,7 +12,7 @@ and prints the remedy with the names of your containers.
 To look a fault up yourself, search this page for the exit code or for some words of the message.
 \`docker compose ps --all\` shows exit codes, and \`docker compose logs SERVICE\` shows a log.
 
-A message marked **seen** appeared when the tests caused that fault in a real cluster, with Milvus 2.3.5.
+A message marked **seen** appeared when the tests caused that fault in a real cluster.
 Every other message comes only from the public thread or the source file beside it, and has not been reproduced.`;
 
 const printers: Readonly<Record<Signature["from"], string>> = {

@@ -26,7 +26,7 @@ const rows: Readonly<Record<string, readonly Row[]>> = {
   "etcd-quota-exceeded": [["server", "database space exceeded", seen, "2.3"]],
   "stalled-etcd": [
     ["milvus", "session keepalive channel closed", seen, "2.3"],
-    ["milvus", "confirm the lease is expired", milvus(50156, 50752), "2.6"],
+    ["milvus", "the session is expired without activing closing", seen, "2.6, 3.0"],
     ["milvus", "etcdserver: request timed out", milvus(50156, 50752), "2.6"],
     ["milvus", "requested lease not found", milvus(26846, 44116), "2.6"],
     ["milvus", "disconnected from etcd", milvus(26846, 31175)],

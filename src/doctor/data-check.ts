@@ -42,8 +42,8 @@ export function verdictsOf({ log = [] }: Member): readonly Verdict[] {
       return kind ? { kind, entry, lines: [entry, ...more].map(({ text }) => text) } : [];
     })
     .sort((one, other) => other.entry.last - one.entry.last);
-  const end = all.findIndex(({ entry }) => entry.text.startsWith(`${dataCheckPrefix}passed`));
-  return end === -1 ? all : all.slice(0, end + 1);
+  const passed = all.find(({ entry }) => entry.text.startsWith(`${dataCheckPrefix}passed`));
+  return all.filter(({ entry }) => entry.last >= (passed?.entry.last ?? 0));
 }
 
 /** Those of the run that goes on. Kubernetes gives the time of a start in whole seconds. */

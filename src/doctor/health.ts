@@ -31,7 +31,7 @@ export function checksOf(system: System): readonly Check[] {
   const milvus = liveMilvusOf(system);
   if (!milvus.some(({ state }) => state === "running")) return [];
   const results: Readonly<Record<Check["name"], Result | undefined>> = {
-    health: answers(milvus, "/healthz of "),
+    health: health(milvus),
     request: request(milvus.filter(servesClients)),
     metadata: store(system, "metadata"),
     objects: store(system, "objects"),
@@ -58,6 +58,15 @@ function answers(all: readonly Member[], prefix = ""): Result {
   if (unasked.length > 0) return unknown(`${prefix}${namesOf(unasked)} could not be asked`);
   const isOne = prefix !== "" || new Set(all.map(nameOf)).size === 1;
   return passed(`${prefix}${namesOf(all)} ${isOne ? "answers" : "answer"}`);
+}
+
+function health(milvus: readonly Member[]): Result {
+  const result = answers(milvus, "/healthz of ");
+  const has = (role: string): boolean => milvus.some(({ component }) => component === role);
+  const lacking = has("standalone") ? [] : ["querynode", "datanode"].filter((role) => !has(role));
+  return result.outcome === "passed" && lacking.length > 0
+    ? unknown(`${result.text}, but no ${lacking.join(" or ")} is among the containers`)
+    : result;
 }
 
 function request(proxies: readonly Member[]): Result {
@@ -99,6 +108,13 @@ function store(system: System, kind: Store["kind"]): Result | undefined {
       // Milvus does not dial these parts of a queue.
       !/zookeeper|bookie|autorecovery|pulsar-proxy/.test(component),
   );
+  // A Milvus that has started has registered itself, and has a bucket.
+  const hasStarted = milvus.some(({ answer }) => answer?.isGood);
+  const empty = servers.find(
+    ({ etcd, hasBuckets }) => etcd?.sessions?.length === 0 || hasBuckets === false,
+  );
+  if (hasStarted && empty)
+    return failed(`${nameOf(empty)} has no ${empty.etcd ? "session of Milvus" : "bucket"}`);
   if (servers.length > 0) return answers(servers);
   const isInside = milvus.some(({ variables, channels: seen, component }) =>
     kind === "objects"

@@ -127,6 +127,7 @@ const Container = z.object({
   channels: maybe(Channels),
   /** Of an object store: the IDs of the collections that have files in it. */
   collections: maybe(texts),
+  hasBuckets: flag,
   etcd: maybe(Etcd),
 });
 

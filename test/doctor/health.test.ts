@@ -40,7 +40,7 @@ const metrics = (state, ...lags) =>
     ].join("\n"),
   );
 const listing = (...ids) =>
-  `/data:\n.minio.sys\n\n/data/a-bucket/files/insert_log:\n${ids.join("\n")}\n`;
+  `/data:\n.minio.sys\na-bucket\n\n/data/a-bucket/files/insert_log:\n${ids.join("\n")}\n`;
 const key = (kind, id) => `by-dev/meta/datacoord-meta/${kind}/${id}/1/2\n`;
 const session = (address) => `{"Address":"${address}:19529","HostName":"host-${address}"}\n`;
 const silence = { status: 28 };
@@ -141,7 +141,11 @@ test.each([
     "the bucket is empty",
     {
       answers: {
-        "/insert_log": { status: 2, output: "/data:\n.minio.sys\n", errors: "No such file" },
+        "/insert_log": {
+          status: 2,
+          output: "/data:\n.minio.sys\na-bucket\n",
+          errors: "No such file",
+        },
       },
     },
     "failing missing-objects",
@@ -155,6 +159,22 @@ test.each([
     "the replaced container is still registered",
     { answers: { "/session/": session("172.18.0.2") + session("10.0.0.9") }, State: justStarted },
     "ready",
+  ],
+  ["Milvus' sessions are gone", { answers: { "/session/": "" } }, "failing unserved-request"],
+  [
+    "etcd has keys only below another root path",
+    { answers: { "/session/": "", "/datacoord-meta/s/": "", "--limit=1 -- ": "other/kv/gid" } },
+    "ready",
+  ],
+  [
+    "the bucket is gone",
+    {
+      answers: {
+        "/datacoord-meta/binlog/": "",
+        "/insert_log": { status: 2, output: "/data:\n.minio.sys\n", errors: "No such file" },
+      },
+    },
+    "failing unserved-request",
   ],
   ["the data check passed", check("passed: the marks"), "ready"],
   ["the data check was not done", check("not checked: no curl"), "ready unchecked-data"],

@@ -12,7 +12,7 @@ import { savedNames, savedText } from "./support.ts";
 const gibibyte = 2 ** 30;
 
 /** Changes saved observations, an hour after they were taken. */
-async function findings(change, name = "ready.hand-written") {
+async function diagnosis(change, name = "ready.hand-written") {
   const seen = JSON.parse(savedText(`0.4/${name}`));
   seen.at += 3600;
   const named = (service) => seen.containers.find((one) => one.service === service);
@@ -23,7 +23,13 @@ async function findings(change, name = "ready.hand-written") {
     etcd: named("etcd"),
     minio: named("minio"),
   });
-  return (await analyse(seen)).diagnostics.map(({ severity, code }) => `${severity} ${code}`);
+  return await analyse(seen);
+}
+
+async function findings(change, name) {
+  return (await diagnosis(change, name)).diagnostics.map(
+    ({ severity, code }) => `${severity} ${code}`,
+  );
 }
 
 function crash(container, at, exitCode = 1) {
@@ -41,23 +47,34 @@ function entry(text, last, more = {}) {
   return { level: "error", text, count: 20, first: last - 200, last, ...more };
 }
 
-const inLogs = signatures.filter(
-  ({ from, text }) => from !== "engine" && from !== "client" && !text.includes("waiting for"),
-);
-/** What a real line has around the signature, where a rule reads that too. */
-const around = { "unreachable-store": " minio:9000", "missing-objects": " files/insert_log/1" };
+const inLogs = readFileSync(new URL("log-lines.txt", import.meta.url), "utf8")
+  .split(/^(?=\w)/m)
+  .slice(1)
+  .flatMap((section) => {
+    const [code, ...lines] = section.trim().split("\n  ");
+    return lines.map((line) => ({
+      code,
+      line: line.replace(/^etcd: /, ""),
+      isEtcd: line.startsWith("etcd: "),
+    }));
+  });
+
+/** What the collector keeps of lines that were printed again and again until `last`. */
+function digested(last, ...lines) {
+  const digest = createDigest(false);
+  for (let before = 190; before >= 0; before -= 10)
+    for (const line of lines)
+      digest.add(`${new Date((last - before) * 1000).toISOString()} ${line}`);
+  return digest.result({}).log;
+}
 
 test.each(inLogs)(
-  "$text: $code while it fails, and no error after a recovery",
-  async ({ code, text, from }) => {
-    const line = `${code === "refused-start" ? "" : "[ERROR] "}${text}${around[code] ?? ""}`;
-    const digest = createDigest(false);
-    digest.add(`2026-03-01T12:00:00Z ${line}`);
-    expect(digest.result({}).log).toHaveLength(1);
+  "$code while it fails, and no error after a recovery: $line",
+  async ({ code, line, isEtcd }) => {
     const now = await findings(({ at, milvus, etcd }) => {
-      const container = from === "etcd" ? etcd : milvus;
+      const container = isEtcd ? etcd : milvus;
       crash(container, at);
-      container.log = [entry(line, at - 6)];
+      container.log = digested(at - 6, line);
       etcd.etcd = undefined;
     });
     // A slow disk does not explain a crash.
@@ -65,13 +82,49 @@ test.each(inLogs)(
       code === "slow-etcd-disk" ? ["error unknown-failure", `warning ${code}`] : [`error ${code}`],
     );
     const past = await findings(({ at, milvus, etcd }) => {
-      (from === "etcd" ? etcd : milvus).log = [entry(line, at - 600)];
+      (isEtcd ? etcd : milvus).log = digested(at - 600, line);
     });
     expect(past).toEqual([]);
   },
 );
 
+test("each signature of a server's log has a line", () => {
+  const lacking = signatures.filter(
+    ({ from, code, text }) =>
+      !["engine", "client"].includes(from) &&
+      !text.includes("waiting for") &&
+      !inLogs.some(
+        (one) => one.code === code && one.line.toLowerCase().includes(text.toLowerCase()),
+      ),
+  );
+  expect(lacking).toEqual([]);
+});
+
+const crawl =
+  (memoryShare) =>
+  ({ milvus }) =>
+    Object.assign(milvus, { health: "starting", answer: undefined, memoryShare });
+const leave =
+  (free) =>
+  ({ minio }) =>
+    Object.assign(minio.mounts[0], { space: { size: 1000 * gibibyte, free } });
+
 const cases = [
+  ["error out-of-memory", crawl(0.96)],
+  [undefined, crawl(0.95)],
+  ["error full-disk", leave(9.9 * gibibyte)],
+  [undefined, leave(10 * gibibyte)],
+  [
+    "warning repeated-error",
+    ({ milvus, at }) =>
+      Object.assign(milvus, {
+        log: digested(at, '[WARN] ["task canceled"] [error="task stale due to leader not found"]'),
+      }),
+  ],
+  [
+    undefined,
+    ({ milvus, at }) => Object.assign(milvus, { log: digested(at, '[WARN] ["db name is empty"]') }),
+  ],
   ["error unsuitable-processor", ({ milvus, at }) => crash(milvus, at, 132)],
   [
     "error unsuitable-processor",
@@ -204,6 +257,63 @@ test("when etcd runs out of memory, what Milvus logs about it is no finding", as
     ];
   });
   expect(found).toEqual(["error out-of-memory"]);
+});
+
+test("an unknown crash shows the lines before its signal, and the errors of a store that is ready", async () => {
+  const { diagnostics } = await diagnosis(({ at, milvus, minio }) => {
+    crash(milvus, at, 134);
+    milvus.log = digested(
+      at - 6,
+      "[INFO] all is well",
+      "runtime/cgo: pthread_create failed: try again",
+      "SIGABRT: abort",
+    );
+    minio.log = digested(at - 6, "Error: drive is faulty");
+  });
+  expect(diagnostics[0].seen.join("\n")).toMatch(
+    /error:\nruntime.*try again\nSIGABRT.*\nminio logged 20 .*\nError: drive/,
+  );
+});
+
+test("an image for another processor is named, although its line is older than its start", async () => {
+  const { diagnostics } = await diagnosis(({ seen, at, milvus }) => {
+    crash(milvus, at, 255);
+    seen.machine.architecture = "amd64";
+    const log = digested(at - 6.002, "exec /tini: exec format error");
+    Object.assign(milvus, { architecture: "arm64", startedAt: at - 6, log });
+  });
+  expect(diagnostics.map(({ message }) => message)).toEqual([
+    "the image of standalone is built for arm64, and the machine is amd64",
+  ]);
+});
+
+test("a user.yaml that was broken after the start is an error", async () => {
+  const found = await findings(({ seen, milvus }) => {
+    const [file] = seen.files.main;
+    const path = "/milvus/configs/user.yaml";
+    file.text = file.text.replace("      - ./volumes/milvus", `      - ./user.yaml:${path}\n$&`);
+    file.text = file.text.replace("v2.3.5", "v2.6.27");
+    milvus.image = milvus.image.replace("v2.3.5", "v2.6.27");
+    seen.files.loaded["./user.yaml"] = { name: "user.yaml", text: "log: [" };
+    milvus.mounts.push({ path, kind: "folder", source: "/srv/shop/user.yaml" });
+  });
+  expect(found).toEqual(["error invalid-config-file"]);
+});
+
+test.each([
+  [134, ["Get signal to exit", "SIGABRT: abort"], "stopped"],
+  [134, ["SIGABRT: abort"], "failing"],
+  [137, ["Get signal to exit"], "stopped"],
+  [137, [], "failing"],
+])("one container that ends with %i after %j is %s", async (exitCode, lines, expected) => {
+  const { status } = await diagnosis(({ seen, at }) => {
+    const [milvus] = seen.containers;
+    crash(milvus, at, exitCode);
+    milvus.log = lines.map((text, index) =>
+      entry(text, at - 7 + index, { count: 1, first: at - 7 + index }),
+    );
+  }, "ready.embedded");
+  expect(status).toBe(expected);
 });
 
 test("no remedy runs `up` while that would leave data behind", async () => {

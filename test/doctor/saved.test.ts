@@ -26,6 +26,8 @@ test.each(savedNames)("%s is the first finding, and the only error", async (name
   if (["ready", "running", "stopped", "absent"].includes(expected))
     expect([status, errors]).toEqual([expected, []]);
   else expect(diagnostics[0]?.code).toBe(codes[0]);
+  // That test lowers the limit by hand, so the next `up` would replace a container without a volume.
+  if (name === "out-of-memory.unkept") codes.push("drifted-data");
   expect(errors.filter((code) => !codes.includes(code))).toEqual([]);
   expect(savedText(name)).not.toMatch(/test-password|shop-user|"\/(?:tmp|home|root)\/milvusc/);
 });

@@ -9,9 +9,10 @@ import {
   handWritten,
   otherPassword,
   password,
+  watch,
   writeFile,
 } from "./doctor.ts";
-import { milvusVersion, smoke, trySmoke, withClusters } from "./smoke.ts";
+import { milvusVersion, smoke, trySmoke, usualQueue, withClusters } from "./smoke.ts";
 
 const prepare = process.env.MILVUSC_LIVE_PREPARE ?? ":";
 const timeout = 900_000;
@@ -31,8 +32,8 @@ function program(name: string, port: number, more = ""): string {
 await withClusters(() => {
   describe("a hand-written file", { timeout }, () => {
     const cluster = new Cluster("cluster doctor-hand");
-    const good = handWritten("doctor-hand", 21601);
-    const place = { host: "127.0.0.1", port: 21601, user: "", password: "" };
+    const good = handWritten("doctor-hand", 22601);
+    const place = { host: "127.0.0.1", port: 22601, user: "", password: "" };
     const write = (text: string) => writeFile(cluster, "docker-compose.yml", text);
     const up = async (text: string) => {
       await write(text);
@@ -58,7 +59,7 @@ await withClusters(() => {
       await write(good);
       const labels = "--label com.docker.compose.project=renamed-doctor-hand";
       await cluster.shell(`${prepare} docker-compose.yml
-        docker run -d --name doctor-squatter ${labels} -p 127.0.0.1:21601:80 ${image} sleep 600`);
+        docker run -d --name doctor-squatter ${labels} -p 127.0.0.1:22601:80 ${image} sleep 600`);
       await expectFirst(cluster, "occupied-host-port.before-start", "occupied-host-port");
       await up(good);
       const { diagnostics } = await expectFirst(
@@ -205,7 +206,7 @@ await withClusters(() => {
     });
 
     test("a proxy from the Docker client's settings", async () => {
-      const proxy = "http://127.0.0.1:21699";
+      const proxy = "http://127.0.0.1:22699";
       await write(good);
       await cluster.shell(`mkdir -p client
         ln -sfn "\${DOCKER_CONFIG:-$HOME/.docker}/cli-plugins" client/cli-plugins
@@ -242,11 +243,11 @@ await withClusters(() => {
   });
 
   describe("emitted files", { timeout }, () => {
-    const cluster = new Cluster(program("doctor-emitted", 21602));
+    const cluster = new Cluster(program("doctor-emitted", 22602));
     const values = (secret: string) =>
       writeFile(cluster, ".env", `KEYS_ACCESSKEY=shop-user\nKEYS_SECRETKEY=${secret}\n`);
     beforeAll(async () => {
-      cluster.write(program("doctor-emitted", 21602));
+      cluster.write(program("doctor-emitted", 22602));
       await cluster.build();
     });
     afterAll(() => cluster.remove(), timeout);
@@ -261,7 +262,7 @@ await withClusters(() => {
       await started;
       await smoke(cluster.place, "--keep");
       expect((await expectFirst(cluster, "ready.emitted", "ready")).diagnostics).toEqual([]);
-      cluster.write(program("doctor-emitted", 21602, "standalone { memory 6Gi }"));
+      cluster.write(program("doctor-emitted", 22602, "standalone { memory 6Gi }"));
       await cluster.build();
       await expectFirst(cluster, "unapplied-change.build", "unapplied-change");
     });
@@ -294,7 +295,7 @@ await withClusters(() => {
     onTestFinished,
   }) => {
     const cluster = new Cluster("cluster doctor-embedded");
-    const place = { host: "127.0.0.1", port: 21605, user: "", password: "" };
+    const place = { host: "127.0.0.1", port: 22605, user: "", password: "" };
     onTestFinished(async () => {
       await cluster.tryShell("docker rm -f doctor-embedded");
       await cluster.remove();
@@ -306,7 +307,7 @@ await withClusters(() => {
         `listen-client-urls: http://0.0.0.0:2379\nadvertise-client-urls: http://0.0.0.0:2379\nquota-backend-bytes: ${quota}\n`,
       );
     await settings("2097152");
-    await cluster.shell(`docker run -d --name doctor-embedded -p 127.0.0.1:21605:19530 --stop-timeout 2 \\
+    await cluster.shell(`docker run -d --name doctor-embedded -p 127.0.0.1:22605:19530 --stop-timeout 2 \\
       -e ETCD_USE_EMBED=true -e ETCD_DATA_DIR=/var/lib/milvus/etcd -e COMMON_STORAGETYPE=local \\
       -e ETCD_CONFIG_PATH=/milvus/configs/embedEtcd.yaml -e DEPLOY_MODE=STANDALONE \\
       -v "$PWD/volumes:/var/lib/milvus" -v "$PWD/etcd.yaml:/milvus/configs/embedEtcd.yaml" ${image} milvus run standalone`);
@@ -331,26 +332,15 @@ await withClusters(() => {
   }) => {
     const text = `cluster doctor-distributed distributed <
   milvus ${milvusVersion}
-  storage kafka(1), etcd(3), minio(1)
-  expose client 127.0.0.1:21603
+  storage ${usualQueue === "rocksmq" ? "kafka(1)" : usualQueue}, etcd(3), minio(1)
+  expose client 127.0.0.1:22603
 >
 `;
     const cluster = new Cluster(text);
     onTestFinished(() => cluster.remove(), timeout);
     await cluster.emit(text);
-    const watch = async (work: Promise<unknown>) => {
-      let isDone = false;
-      const ended = work.finally(() => {
-        isDone = true;
-      });
-      while (!isDone) {
-        await expectNoError(cluster);
-        await cluster.shell("sleep 8");
-      }
-      await ended;
-    };
-    await watch(cluster.start());
-    await watch(smoke(cluster.place));
+    await watch(cluster, cluster.start());
+    await watch(cluster, smoke(cluster.place));
     expect(
       (await expectFirst(cluster, "ready.distributed", "ready")).diagnostics.map(
         ({ code }) => code,
@@ -369,7 +359,7 @@ withOracle(
       onTestFinished,
     }) => {
       const cluster = new Cluster("cluster doctor-podman");
-      const good = handWritten("doctor-podman", 21604)
+      const good = handWritten("doctor-podman", 22604)
         .replace("image: m", "image: docker.io/m")
         .replace("image: m", "image: docker.io/m");
       onTestFinished(async () => {

@@ -12,7 +12,15 @@ export const otherPassword = "test-password-2";
 
 export interface Report {
   status: string;
-  diagnostics: { code: string; severity: string; help: string; commands: string[] }[];
+  diagnostics: {
+    code: string;
+    severity: string;
+    message: string;
+    help: string;
+    commands: string[];
+  }[];
+  checks: { name: string; outcome: string }[];
+  address?: string;
   notLookedAt: { what: string; why: string }[];
 }
 
@@ -122,4 +130,17 @@ export async function expectNoError(cluster: Cluster, options = ""): Promise<str
   if (status === "failing")
     throw new Error((await cluster.tryShell("milvusc doctor --from seen.json")).output);
   return status;
+}
+
+/** Examines the cluster again and again until the work is done. */
+export async function watch(cluster: Cluster, work: Promise<unknown>): Promise<void> {
+  let isDone = false;
+  const ended = work.finally(() => {
+    isDone = true;
+  });
+  while (!isDone) {
+    await expectNoError(cluster);
+    await cluster.shell("sleep 4");
+  }
+  await ended;
 }

@@ -1,16 +1,15 @@
-/** Asks the stores that run beside Milvus whether they answer, and what they hold. External stores are never asked. */
-import type { Container, Etcd } from "../../doctor/observations.ts";
-import { identityOf, nameOf, storeOf } from "../../doctor/system.ts";
+/** Asks the stores that run beside Milvus whether they answer. External stores are never asked. */
+import type { Container } from "../../doctor/observations.ts";
+import { identityOf, nameOf } from "../../doctor/system.ts";
 import { currentText } from "../../read/value.ts";
-import { doubtsOf, settingOf, type View } from "../../read/view.ts";
-import { uniqueBy } from "../../text/lists.ts";
+import { settingOf, type View } from "../../read/view.ts";
 import { filled, insideCommands } from "./commands.ts";
 import { fetchFrom, type Inside, noteReply, type Reply } from "./fetch.ts";
 import { etcdOf } from "./metrics.ts";
 import { parsed } from "./session.ts";
 
-/** Not every store has curl, so another container asks. No network policy keeps these roles from a store. */
-const askers = ["standalone", "streamingnode", "datanode", "querynode", "mixcoord"];
+/** Not every store has curl, so another container asks: the first of these, which network policies let through. */
+const askers = ["standalone", "streamingnode", "datanode", "querynode", "mixcoord", "proxy"];
 
 function fetchBeside(
   inside: Inside,
@@ -118,75 +117,21 @@ export async function askObjectStore(inside: Inside, store: Container): Promise<
   else noteUnasked(inside, `the health of ${nameOf(store)}`, reply);
 }
 
-/** By component: the port that Milvus dials. */
-const queuePorts: ReadonlyMap<string, number> = new Map([
+/** By component: the port that Milvus or its clients dial. */
+const ports: ReadonlyMap<string, number> = new Map([
   ["kafka", 9092],
   ["pulsar", 6650],
   ["pulsar-broker", 6650],
   ["woodpecker", 18_080],
+  ["balancer", 19_530],
 ]);
 
-/** Fills in `answer`. A broker that runs hangs up on a request in HTTP, and a frozen one does not. */
-export async function askQueue(inside: Inside, broker: Container): Promise<void> {
-  const port = queuePorts.get(identityOf(broker).component);
+/** Fills in `answer` of a broker or a balancer. One that runs reacts to any request, and a frozen one does not. */
+export async function askPort(inside: Inside, server: Container): Promise<void> {
+  const port = ports.get(identityOf(server).component);
   if (port === undefined) return;
-  const reply = await fetchBeside(inside, broker, port, "/");
-  if (reply?.status === "silent") broker.answer = silent;
-  else if (reply?.status === "other") broker.answer = good;
-  else noteUnasked(inside, `the health of ${nameOf(broker)}`, reply);
-}
-
-/** What Milvus has written into etcd: who is registered, and the oldest collection with segments and with files. */
-export async function readKeys(
-  { exec }: Inside,
-  etcd: Container,
-  view: View | undefined,
-): Promise<Pick<Etcd, "sessions" | "oldest">> {
-  const store = storeOf(view, "metadata");
-  if (view === undefined || store?.placement !== "deployed" || doubtsOf(store).length > 0)
-    return {};
-  const meta = currentText(settingOf(view, "etcd.metaSubPath")) || "meta";
-  const root = `${currentText(store.names.prefix)}/${meta}`;
-  const first = async (kind: string): Promise<string | undefined> => {
-    const prefix = `${root}/datacoord-meta/${kind}/`;
-    const { status, output } = await exec(etcd, filled(insideCommands.firstKey, [prefix]));
-    return status === 0 ? /^\d*/.exec(output.slice(prefix.length))?.[0] : undefined;
-  };
-  const [registered, segment, file] = await Promise.all([
-    exec(etcd, filled(insideCommands.values, [`${root}/session/`])),
-    first("s"),
-    first("binlog"),
-  ]);
-  const sessions = registered.output.split("\n").flatMap((line) => {
-    const { Address, HostName } = parsed<{ Address?: unknown; HostName?: unknown }>(line) ?? {};
-    return Address
-      ? { address: String(Address).replace(/:\d+$/, ""), host: String(HostName ?? "") }
-      : [];
-  });
-  return {
-    sessions: uniqueBy(sessions, ({ address }) => address),
-    oldest: segment === undefined || file === undefined ? undefined : { segment, file },
-  };
-}
-
-/** Fills in `collections`. Only a MinIO with one drive has each object as a folder of its own name. */
-export async function listCollections(
-  { exec, running }: Inside,
-  view: View | undefined,
-): Promise<void> {
-  const store = storeOf(view, "objects");
-  const [disk, another] = store?.disks ?? [];
-  if (store?.product !== "minio" || store.members !== 1 || doubtsOf(store).length > 0) return;
-  const server = running.find((one) =>
-    one.pod ? identityOf(one).product === "minio" : one.service === disk?.workload,
-  );
-  if (server === undefined || disk === undefined || another !== undefined) return;
-  const names = [store.names.bucket, store.names.prefix].map(currentText);
-  const folder = [disk.path, ...names, "insert_log"].join("/");
-  const { output, errors } = await exec(server, filled(insideCommands.list, [disk.path, folder]));
-  // Without the drive's own folder, the path is a wrong guess.
-  if (!/^\.minio\.sys$/m.test(output)) return;
-  const [, entries] = output.split(`${folder}:\n`);
-  if (entries !== undefined || errors.includes("No such file"))
-    server.collections = (entries?.match(/^\d+$/gm) ?? []).slice(0, 1000);
+  const reply = await fetchBeside(inside, server, port, "/");
+  if (reply?.status === "silent") server.answer = silent;
+  else if (reply?.status === "other" || typeof reply?.status === "number") server.answer = good;
+  else noteUnasked(inside, `the health of ${nameOf(server)}`, reply);
 }

@@ -237,7 +237,7 @@ function outsidersOf(
 }
 
 function factsOf(
-  { machine: facts, localRoot, session, all }: Survey,
+  { machine: facts, localRoot, session, all, listeners }: Survey,
   files: Files | undefined,
   view: View | undefined,
   members: readonly Container[],
@@ -265,7 +265,7 @@ function factsOf(
     instructions: machine.flags()?.filter((one) => ["sse4_2", "avx", "avx2"].includes(one)),
     pageSize: machine.pageSize(),
     space: machine.spaceAt(localRoot),
-    listeners: machine.listeners()?.filter(({ port }) => ports.has(port)),
+    listeners: listeners?.filter(({ port }) => ports.has(port)),
     folders: [...new Set([...paths, ...mounted])].flatMap((path) => {
       const status = path.startsWith("/") ? machine.statusOf(path) : undefined;
       if (status === undefined) gaps.push({ what: `the folder ${path}`, why: "it cannot be read" });

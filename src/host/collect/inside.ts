@@ -3,15 +3,9 @@ import type { Container } from "../../doctor/observations.ts";
 import { identityOf, nameOf, storeOf } from "../../doctor/system.ts";
 import type { View } from "../../read/view.ts";
 import { askMilvus } from "./ask-milvus.ts";
-import {
-  askEmbeddedEtcd,
-  askEtcd,
-  askObjectStore,
-  askQueue,
-  listCollections,
-  readKeys,
-} from "./ask-stores.ts";
+import { askEmbeddedEtcd, askEtcd, askObjectStore, askPort } from "./ask-stores.ts";
 import { filled, insideCommands } from "./commands.ts";
+import { listCollections, readKeys } from "./contents.ts";
 import type { Exec, Inside } from "./fetch.ts";
 import type { Session } from "./session.ts";
 
@@ -45,7 +39,7 @@ export async function lookInside(
       .map((one) => askEmbeddedEtcd(inside, one, view)),
     ...withRole("metadata").map((one) => askEtcd(inside, one)),
     ...withRole("objects").map((one) => askObjectStore(inside, one)),
-    ...withRole("queue").map((one) => askQueue(inside, one)),
+    ...withRole("queue", "other").map((one) => askPort(inside, one)),
   ];
   const [keys] = await Promise.all([
     etcd && readKeys(inside, etcd, view),

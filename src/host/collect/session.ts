@@ -6,7 +6,7 @@ import { filled, type Values } from "./commands.ts";
 /** After `allSeconds`, the report has what was seen so far. */
 export const limits = {
   commandSeconds: 10,
-  allSeconds: 30,
+  allSeconds: 24,
   bytes: 64 * 2 ** 20,
   atOnce: 6,
 } as const;

@@ -1,7 +1,9 @@
 /** Lists the containers of an engine, and picks those of one deployment. */
+
 import type { MachineFacts, Observations } from "../../doctor/observations.ts";
 import { identityOf } from "../../doctor/system.ts";
 import { isWithin } from "../../read/paths.ts";
+import type { Machine } from "../machine.ts";
 import { engineCommands } from "./commands.ts";
 import { containerOf, hostPath, type Inspected, labelOf } from "./inspect.ts";
 import { type Session, timeOf } from "./session.ts";
@@ -12,6 +14,8 @@ export interface Survey {
   /** Undefined if they could not be listed. */
   readonly all: readonly Inspected[] | undefined;
   readonly machine: Pick<MachineFacts, "memory" | "architecture">;
+  /** From before the containers were listed, so that a container which starts meanwhile is no stranger. */
+  readonly listeners: ReturnType<Machine["listeners"]>;
   /** The engine's folder, if it runs on this machine and not in a virtual one. */
   readonly localRoot: string | undefined;
   /** How many seconds the engine's clock is ahead of this machine's. */
@@ -44,6 +48,7 @@ export async function surveyEngine(
   context: string | undefined,
 ): Promise<Survey> {
   const { machine } = session;
+  const listeners = machine.listeners();
   const [info = {}, all] = await Promise.all([
     session.json<Info>("the engine", engineCommands.info),
     listAll(session),
@@ -63,6 +68,7 @@ export async function surveyEngine(
         undefined,
     },
     all,
+    listeners,
     machine: {
       memory: info.MemTotal || info.host?.memTotal,
       architecture:
