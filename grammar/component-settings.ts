@@ -67,6 +67,12 @@ export const mount = entry(
     },
   },
 );
+export const stopTimeout = entry(
+  "time that each replica or member gets to stop before it is killed; for Milvus, at least the " +
+    "`gracefulStopTimeout` in `config`",
+  "TIME:duration",
+  { default: "10 seconds to 10 minutes, by component and memory" },
+);
 const spread = entry("run replicas on different hosts or in different zones", "zone | host");
 export const newValue =
   "Put the new value into `.env`. On Kubernetes, change the Secret: add `--dry-run=client -o yaml | " +
@@ -92,4 +98,12 @@ export const credentials = (fallback: string, change: readonly string[]) =>
   });
 
 export const sizes = { cpu, memory, disk };
-export const common = { spread, image, alias, variables, healthcheck, logging };
+export const common = {
+  spread,
+  image,
+  alias,
+  variables,
+  healthcheck,
+  logging,
+  "stop-timeout": stopTimeout,
+};

@@ -17,6 +17,7 @@ import {
   newValue,
   restartMilvus,
   sizes,
+  stopTimeout,
   variables,
 } from "./component-settings.ts";
 import { type Entries, entry, memberForms, orEnv } from "./entry.ts";
@@ -49,7 +50,7 @@ const ca = entry("Secret with the CA that signed the server's certificate (`ca.c
 const monitorTool = (name: string) =>
   entry(`Compose: the container of ${name}`, "", {
     child: "merges",
-    settings: { image, cpu, memory },
+    settings: { image, cpu, memory, "stop-timeout": stopTimeout },
   });
 
 export const statements = {
@@ -65,7 +66,17 @@ export const statements = {
   roles: entry("settings for all Milvus roles, unless the block of a role has its own", "", {
     example: 'roles { variables { TZ "Europe/Berlin" } }',
     child: "merges",
-    settings: { cpu, memory, spread: common.spread, image, variables, healthcheck, logging, mount },
+    settings: {
+      cpu,
+      memory,
+      spread: common.spread,
+      image,
+      variables,
+      healthcheck,
+      logging,
+      mount,
+      "stop-timeout": stopTimeout,
+    },
   }),
   storage: entry(
     "dependencies to deploy: metadata store, object store and message queue",
@@ -146,6 +157,7 @@ export const statements = {
       logging,
       alias,
       variables,
+      "stop-timeout": stopTimeout,
       certificate: entry(
         "with `tls mutual`: Secret with the certificate and key that Attu shows to Milvus (`tls.crt`, `tls.key`)",
         secret,

@@ -237,6 +237,7 @@ export const bindCodes = defineCodes({
     background: "The setting seems to apply, but the output does not have its value.",
     messages: {
       overridden: message`"${"key"}" has no effect: another \`config\` overrides it`,
+      stop: message`"stop-timeout" has no effect: ${"key"} makes the time to stop ${"time"}`,
       login: message`"${"name"}" has no effect: the login comes from the Secret "${"secret"}"`,
       keys: message`"keys" has no effect: "credentials" names no Secret`,
     },

@@ -44,6 +44,7 @@ import { advertise, publish } from "./publish.ts";
 import { type BoundRole, selectRoles } from "./roles.ts";
 import { certificateOf, rootPassword, serverNameOf } from "./secrets.ts";
 import { mergeSizes, planWorkload, type SizedWorkload, sizedProduct, sizedRole } from "./sizes.ts";
+import { withStopTimeout } from "./stop-timeout.ts";
 
 export interface DeployPlan {
   /** Codes that `allow` may name. */
@@ -276,7 +277,8 @@ function finish(
   const source = `part of every ${mode} cluster of Milvus ${line.name} (${line.source})`;
   record.writtenOr(["components", planned.name], statement?.words, source);
   const own = overlay(context, advertise(context, planned), statement?.settings);
-  return withConfig(own, configured, milvusVersion);
+  const complete = withConfig(own, configured, milvusVersion);
+  return withStopTimeout(context, complete, statement?.settings, configured.configuration);
 }
 
 function compareConnections(a: Connection, b: Connection): number {

@@ -31,7 +31,7 @@ import { fixedText } from "./values.ts";
 
 /** `plain` is the component as it would be without settings. */
 export function componentSettings(draft: Draft, workload: Workload, plain: Component): Statement[] {
-  const own = present(draft.importer?.settings?.(draft, workload) ?? []);
+  const own = present(draft.importer?.settings?.(draft, workload, plain) ?? []);
   return present([
     image(draft, workload),
     range(draft, workload, "cpu"),

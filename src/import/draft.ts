@@ -1,5 +1,5 @@
 /** What the parts of the decompiler share, and what a target adds to it. */
-import type { Deployment } from "../model/schema.ts";
+import type { Component, Deployment } from "../model/schema.ts";
 import type { Given, View, Workload } from "../read/view.ts";
 import type { Span } from "../text/source.ts";
 import type { Maybe } from "./statement.ts";
@@ -50,7 +50,7 @@ export interface Dialect {
   /** The `target` block, and other statements that only this format leads to. `plain` has no optional settings. */
   statements(draft: Draft, plain: Deployment): readonly Maybe[];
   /** Settings of a component that the view has no field for. */
-  settings?(draft: Draft, workload: Workload): readonly Maybe[];
+  settings?(draft: Draft, workload: Workload, plain: Component): readonly Maybe[];
   /** Where a balancer forwards one of its ports. */
   forwarded?(
     view: View,

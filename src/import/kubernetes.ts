@@ -1,6 +1,7 @@
 /** What the importers for Kubernetes share: claims, placement, Services, and the fields that are left behind. */
 
-import { formatBytes, parseBytes } from "../model/quantity.ts";
+import { formatBytes, formatDuration, parseBytes } from "../model/quantity.ts";
+import type { Component } from "../model/schema.ts";
 import { entriesAt, flagAt, get, itemsAt, leavesOf, textAt, type YamlNode } from "../read/node.ts";
 import { known, resolvedOf } from "../read/value.ts";
 import { type Mount, settingOf, type View, type Workload } from "../read/view.ts";
@@ -53,6 +54,17 @@ export function secondService({
         /-(?:milvus|proxy|standalone)-client$/.test(textAt(one, "metadata", "name") ?? ""),
     );
   return found && { type: get(found, "spec", "type"), port: itemsAt(found, "spec", "ports")[0] };
+}
+
+/** The time to stop of a store's subchart. Pulsar's processes share one, which is that of the bookies. */
+export function stopTimeout({ isCheck }: Draft, { node }: Workload, plain: Component): Maybe[] {
+  if (isCheck || !["etcd", "kafka", "pulsar"].includes(plain.product)) return [];
+  const pulsar = get(node, "bookkeeper", "gracePeriod");
+  const written = pulsar ?? get(node, "terminationGracePeriodSeconds");
+  const seconds = Math.ceil(Number(textAt(written)));
+  // Only Pulsar gets our default. The other charts keep their own.
+  const isOwn = seconds > 0 && (pulsar === undefined || seconds !== plain.stopSeconds);
+  return [isOwn && statement(`stop-timeout ${formatDuration(seconds)}`, written?.at)];
 }
 
 /** Without the stores that a chart deploys although Milvus does not dial them. */

@@ -173,6 +173,8 @@ export const Component = z.strictObject({
   logging: z.strictObject({ maxSize: z.optional(Name), maxFile: z.optional(Count) }),
   /** Time between the stop signal and killing the process. */
   stopSeconds: Seconds,
+  /** The program asks for this time, so a target must not use a shorter one. */
+  isStopSet: z.optional(z.literal(true)),
   restart: z.enum(["always", "unless-stopped", "on-failure", "no"]),
   /** Needs an init process that reaps child processes. */
   needsInit: z.boolean(),

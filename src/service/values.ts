@@ -104,6 +104,7 @@ export function componentValues(component: Component, deployment: Deployment): N
     ),
     row("healthcheck", runsAlways ? healthText(health) : undefined, "health"),
     row("logging", loggingText(logging), "logging"),
+    row("stop-timeout", formatDuration(component.stopSeconds), "stopSeconds"),
     row("ports", listText(endpoints.map((one) => `${one.name} ${one.port}`)), "endpoints"),
     row("restart", runsAlways ? component.restart : undefined, "restart"),
     ...component.variables.map((variable) =>

@@ -1,4 +1,5 @@
 /** Backups on one machine: the script for `backup { to FOLDER }`, and what the header says about both kinds. */
+
 import type { Artifact } from "../../src/emit/artifact.ts";
 import { restoreLines } from "../../src/emit/drill.ts";
 import { renderTemplate } from "../../src/emit/template.ts";
@@ -9,6 +10,7 @@ import { dataPlacesOf } from "../../src/model/target-settings.ts";
 import { shellWord } from "../../src/text/shell.ts";
 import type { Layout } from "./layout.ts";
 import { serviceName, serviceNames } from "./names.ts";
+import { longestStop, stopSecondsOf } from "./shared.ts";
 import scriptTemplate from "./templates/backup.sh.ejs?raw";
 import { recordPlaces } from "./volume.ts";
 
@@ -40,6 +42,12 @@ export function backupScript(layout: Layout): Artifact[] {
       path,
     })),
     stages: stagesOf(deployment),
+    stopSeconds: Math.max(
+      longestStop,
+      ...[...storeComponents(deployment), ...deployment.components.filter(isMilvus)].map(
+        stopSecondsOf,
+      ),
+    ),
   };
   const header = [
     `Back up:  sh ${script}                  Milvus is down while its stores are copied.`,

@@ -28,15 +28,9 @@ import {
   textVariable,
   writingWords,
 } from "./settings-files.ts";
-import { type Fields, fieldsOf, type Service } from "./shared.ts";
+import { type Fields, fieldsOf, type Service, stopSecondsOf } from "./shared.ts";
 import { literal, type Member, renderText, secretMounts } from "./text.ts";
 import { mountsToChown, volumes } from "./volume.ts";
-
-/**
- * Upper limit for `stop_grace_period`, in seconds. Other targets give some Milvus roles longer to hand their work over
- * to other replicas. That would not help in Compose, which stops all replicas at once.
- */
-const longestStop = 60;
 
 export function componentServices(component: Component, layout: Layout): Service[] {
   const owner = ownerService(component, layout);
@@ -102,7 +96,7 @@ function memberService(
     networks: serviceNetworks(component, layout),
     depends_on: runsAlways ? dependsOn(startedWith(component, layout), layout, owner) : undefined,
     healthcheck: runsAlways ? healthcheck(component.health) : undefined,
-    stop_grace_period: formatDuration(Math.min(component.stopSeconds, longestStop)),
+    stop_grace_period: formatDuration(stopSecondsOf(component)),
     deploy: deploy(component),
     logging: logging(component.logging),
   });

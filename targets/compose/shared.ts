@@ -1,4 +1,5 @@
 /** Moves common fields of services into a YAML anchor, which the services merge. */
+
 import { Noted, noted, type Yaml } from "../../src/emit/artifact.ts";
 import { printYaml } from "../../src/emit/yaml.ts";
 import type { Component } from "../../src/model/schema.ts";
@@ -150,4 +151,14 @@ function areIdentical(all: readonly Yaml[]): boolean {
 /** The value as YAML with its comments, to compare it with others. */
 function textOf(value: Yaml): string {
   return printYaml([[value]]);
+}
+
+/**
+ * Upper limit for the default time to stop, in seconds. Other targets give some Milvus roles longer to hand their work
+ * over to other replicas. That would not help in Compose, which stops all replicas at once.
+ */
+export const longestStop = 60;
+
+export function stopSecondsOf({ stopSeconds, isStopSet }: Component): number {
+  return isStopSet ? stopSeconds : Math.min(stopSeconds, longestStop);
 }

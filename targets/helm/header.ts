@@ -5,6 +5,7 @@ import { nameLines } from "../../src/emit/charts/header.ts";
 import { type Installation, slotsOf } from "../../src/emit/charts/installation.ts";
 import { changeLine, instructions } from "../../src/emit/kubernetes/header.ts";
 import type { Form } from "../../src/emit/target.ts";
+import { groupBy } from "../../src/text/lists.ts";
 import { withRepeatedLogin } from "./stores.ts";
 
 export const valuesFile = "values.yaml";
@@ -78,14 +79,17 @@ const chartSeconds = 30;
 /** The chart has no value for the grace period. Helm leaves a field alone that the chart never sets. */
 function graceLines(layout: Installation): readonly string[] {
   const roles = slotsOf(layout, "role");
-  const seconds = Math.max(...roles.map(({ component }) => Math.round(component.stopSeconds)));
-  if (seconds <= chartSeconds) return [];
-  const names = roles.map(({ slot }) => `${layout.fullName}-${slot.label}`).join(" ");
-  const patch = JSON.stringify({
-    spec: { template: { spec: { terminationGracePeriodSeconds: seconds } } },
+  const defaults = roles.map(({ component }) => (component.isStopSet ? 0 : component.stopSeconds));
+  const bySeconds = groupBy(roles, ({ component }) =>
+    component.isStopSet ? component.stopSeconds : Math.max(...defaults),
+  );
+  bySeconds.delete(chartSeconds);
+  return [...bySeconds].map(([seconds, group]) => {
+    const names = group.map(({ slot }) => `${layout.fullName}-${slot.label}`).join(" ");
+    const patch = JSON.stringify({
+      spec: { template: { spec: { terminationGracePeriodSeconds: seconds } } },
+    });
+    const kubectl = `kubectl --namespace ${layout.namespace}`;
+    return `Then:   ${kubectl} patch deployment ${names} -p '${patch}'  # the chart allows ${chartSeconds} s to stop`;
   });
-  const kubectl = `kubectl --namespace ${layout.namespace}`;
-  return [
-    `Then:   ${kubectl} patch deployment ${names} -p '${patch}'  # the chart allows ${chartSeconds} s to stop`,
-  ];
 }

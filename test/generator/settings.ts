@@ -104,12 +104,17 @@ const milvusImage: Choice<Owner> = fc
     entry("image", quoted(`${image}:v${milvusVersion}`)),
   ]);
 
+const stopTimeout: Choice<unknown> = fc
+  .constantFrom("45s", "20m")
+  .map((time) => () => [entry("stop-timeout", time)]);
+
 const common = [
   maybe(spread, 6),
   aliasName,
   maybe(variables, 5),
   maybe(healthcheck, 6),
   maybe(logging, 6),
+  maybe(stopTimeout, 6),
 ];
 
 const mount: Choice<Owner> = fc

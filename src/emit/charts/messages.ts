@@ -11,5 +11,6 @@ export const subchartMessages = {
   unused: message`"${"setting"}" has no effect, because the cluster has no ${"what"}`,
   identity: message`the charts ignore "cluster-name", and name the queue after their release`,
   dataCheck: message`--target ${"target"} has no data check`,
+  stop: message`--target ${"target"} has no value for the time that ${"component"} gets to stop`,
   claim: message`${"component"} cannot use the existing claim ${"claim"}`,
 };

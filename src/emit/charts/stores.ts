@@ -46,6 +46,10 @@ function bitnamiUser({ options }: Installation): Values {
   return { podSecurityContext: off, containerSecurityContext: off };
 }
 
+function bitnamiStop({ stopSeconds, isStopSet }: Component): Values {
+  return { terminationGracePeriodSeconds: isStopSet && String(stopSeconds) };
+}
+
 function probeKeys(component: Component, layout: Installation): Values {
   const { liveness, readiness, startup } = writtenProbes(component, layout) ?? {};
   return { livenessProbe: liveness, readinessProbe: readiness, startupProbe: startup };
@@ -85,6 +89,7 @@ function etcd(store: Store, layout: Installation): Values {
     ...storeValues(store, layout),
     ...probeKeys(component, layout),
     ...bitnamiUser(layout),
+    ...bitnamiStop(component),
     serviceAccount: hasAccount ? { create: true } : undefined,
   };
 }
@@ -154,6 +159,7 @@ function kafka(store: Store, layout: Installation): Values {
     ...storeValues(store, layout),
     ...probeKeys(component, layout),
     ...bitnamiUser(layout),
+    ...bitnamiStop(component),
     zookeeper: {
       enabled: true,
       replicaCount: zookeeperCount(component, layout),

@@ -30,6 +30,7 @@ interface Output {
 
 export function checkSubcharts(layout: Installation, output: Output, limits: Reporter): void {
   for (const placed of layout.slots) checkStore(placed, limits);
+  for (const placed of layout.slots) checkStop(placed, layout, limits);
   checkPlacement(layout, output, limits);
   checkClaims(layout, limits);
   if (layout.deployment.dataCheck === "on") {
@@ -62,6 +63,22 @@ function checkStore(placed: Placed, { unsupported, dropped, isWritten }: Reporte
     const help = "Remove it, or use `--target k8s`.";
     dropped("variable", at, { component: component.group, variable: variable.name }, help);
   }
+}
+
+function checkStop({ component, slot }: Placed, layout: Installation, limits: Reporter): void {
+  const { target, chart } = layout;
+  const at = ["components", component.name, "stopSeconds"] as const;
+  if (!limits.isWritten(at) || slot.kind === "messages") return;
+  if (chart.reads(slot.section, "terminationGracePeriodSeconds")) return;
+  // The operator's standalone gets the time as Milvus' own timeout.
+  if (target === "operator" && component.role === "standalone") return;
+  const forRoles =
+    target === "helm"
+      ? "Run the `kubectl patch` at the top of values.yaml, which sets it, and `allow` this."
+      : "The operator waits up to a month. Remove it, and set `gracefulStopTimeout` in `config`.";
+  const help = slot.kind === "role" ? forRoles : "Remove it, or use `--target k8s`.";
+  const name = slot.kind === "role" ? "Milvus" : component.group;
+  limits.dropped("stop", at, { target, component: name }, help);
 }
 
 /** Keys that older charts lack, and the setting that needs them. */

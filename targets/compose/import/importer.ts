@@ -2,8 +2,11 @@
 
 import type { Importer } from "../../../src/import/importer.ts";
 import { block, type Maybe, quoted, statement, word } from "../../../src/import/statement.ts";
+import { formatDuration, parseDuration } from "../../../src/model/quantity.ts";
+import type { Component } from "../../../src/model/schema.ts";
 import { get, itemsAt, textAt } from "../../../src/read/node.ts";
 import type { View, Workload } from "../../../src/read/view.ts";
+import { stopSecondsOf } from "../shared.ts";
 import { openBackend, targetBlock } from "./block.ts";
 import { entriesOf } from "./entries.ts";
 import { handover } from "./handover.ts";
@@ -18,7 +21,8 @@ export const importer: Importer = {
     draft.obstacles.push(...obstaclesIn(draft.view, plain));
     return [openBackend(draft), targetBlock(draft, plain)];
   },
-  settings: ({ isCheck }, service) => (isCheck ? [] : [devices(service), logging(service)]),
+  settings: ({ isCheck }, service, plain) =>
+    isCheck ? [] : [devices(service), logging(service), stopTimeout(service, plain)],
   entriesOf,
   forwarded,
   handover,
@@ -51,4 +55,11 @@ function logging({ node }: Workload): Maybe {
     return text !== usual && statement(`${name} ${word(text)}`, get(node, "logging")?.keyAt);
   });
   return block("logging", settings);
+}
+
+function stopTimeout({ node }: Workload, plain: Component): Maybe {
+  const written = get(node, "stop_grace_period");
+  const seconds = Math.ceil(parseDuration(textAt(written) ?? "") ?? 0);
+  const isOwn = seconds > 0 && seconds !== stopSecondsOf(plain);
+  return isOwn && statement(`stop-timeout ${formatDuration(seconds)}`, written?.at);
 }

@@ -17,6 +17,7 @@ import {
   secondService,
   service,
   settingAt,
+  stopTimeout,
 } from "../../../src/import/kubernetes.ts";
 import { type Maybe, quoted, statement } from "../../../src/import/statement.ts";
 import { clientRole, fixedSetting } from "../../../src/import/values.ts";
@@ -32,6 +33,7 @@ export const importer: Importer = {
   passwordsIn: "secrets",
   obstacles,
   statements,
+  settings: stopTimeout,
   entriesOf,
   handover,
 };

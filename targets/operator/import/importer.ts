@@ -16,6 +16,7 @@ import {
   secretChecks,
   service,
   settingAt,
+  stopTimeout,
 } from "../../../src/import/kubernetes.ts";
 import { type Maybe, quoted, statement, word } from "../../../src/import/statement.ts";
 import { clientRole, fixedSetting } from "../../../src/import/values.ts";
@@ -31,6 +32,7 @@ export const importer: Importer = {
   loginSecret: ({ place }) => objectSecret(resolvedOf(place.release) ?? ""),
   obstacles,
   statements,
+  settings: stopTimeout,
   entriesOf,
   handover,
 };

@@ -61,6 +61,7 @@ export const ownSettings: readonly (readonly [path: string, text: string])[] = [
   ["spread", "spread zone"],
   ["image", 'image "r.example.com/bitnami/own:build"'],
   ["alias", "alias other"],
+  ["stop-timeout", "stop-timeout 17m"],
   ["variables variable", 'variables { OWN "1" }'],
   ["variables variable", 'variables { OWN secret own "key" }'],
   ["healthcheck interval", "healthcheck { interval 47s }"],

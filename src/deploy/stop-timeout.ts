@@ -1,0 +1,68 @@
+/** Decides how long a component may take to stop before it is killed. */
+import { type Body, numberOf } from "../bind/bound.ts";
+import { valuesByKey } from "../catalog/data-names.ts";
+import { keyValues } from "../catalog/keys/values.ts";
+import { formatDuration } from "../model/quantity.ts";
+import { isMilvus } from "../model/queries.ts";
+import type { Component, Configuration } from "../model/schema.ts";
+import type { DeployContext } from "./context.ts";
+
+/** The sections of milvus.yaml with a `gracefulStopTimeout` for a role, beside `common` (cmd/components @2.6.11). */
+const sections: Readonly<Record<string, readonly string[]>> = {
+  proxy: ["proxy"],
+  querynode: ["queryNode"],
+  datanode: ["dataNode"],
+  indexnode: ["indexNode"],
+  rootcoord: ["rootCoord"],
+  querycoord: ["queryCoord"],
+  datacoord: ["dataCoord"],
+  mixcoord: ["rootCoord", "queryCoord", "dataCoord"],
+};
+
+/** Applies `stop-timeout`. Milvus gets at least the time that the program tells it to wait. */
+export function withStopTimeout(
+  { record, report, milvusVersion }: DeployContext,
+  component: Component,
+  settings: Body | undefined,
+  configuration: Configuration,
+): Component {
+  const path = ["components", component.name, "stopSeconds"] as const;
+  const written = settings?.get("stop-timeout");
+  const wanted = numberOf(written, "time");
+  const own = ownTimeout(component, configuration, milvusVersion);
+  if (own === undefined || own.seconds <= (wanted ?? component.stopSeconds)) {
+    record.writtenOr(path, written?.words, "see `milvusc explain upgrades`, The time to stop");
+    if (wanted !== undefined)
+      return { ...component, stopSeconds: Math.ceil(wanted), isStopSet: true };
+    return own === undefined ? component : { ...component, isStopSet: true };
+  }
+  const { key, seconds } = own;
+  const because = `Milvus must not be killed before the end of ${key}`;
+  record.set(path, { kind: "derived", from: [["configuration", key]], because });
+  if (written !== undefined)
+    report("unused-setting", "stop", {
+      at: written.words,
+      params: { key, time: formatDuration(seconds) },
+      help: "Remove it, or lower the value of that key.",
+    });
+  return { ...component, stopSeconds: seconds, isStopSet: true };
+}
+
+/** The longest of Milvus' own timeouts that the program sets for this component. */
+function ownTimeout(
+  component: Component,
+  configuration: Configuration,
+  milvusVersion: string,
+): { readonly key: string; readonly seconds: number } | undefined {
+  if (!isMilvus(component)) return undefined;
+  const written = valuesByKey({ milvusVersion, configuration, components: [component] });
+  const values = keyValues(milvusVersion, written);
+  const own =
+    component.role === "standalone" ? Object.values(sections).flat() : sections[component.role];
+  return ["common", ...(own ?? [])]
+    .map((section) => `${section}.gracefulStopTimeout`)
+    .filter(values.has)
+    .map((key) => ({ key, seconds: Math.ceil(Number(values.get(key))) }))
+    .filter(({ seconds }) => Number.isSafeInteger(seconds))
+    .sort((one, other) => other.seconds - one.seconds)[0];
+}

@@ -1,0 +1,57 @@
+/** `stop-timeout` and Milvus' own `gracefulStopTimeout`, from the program to each target and back. */
+import { expect, test } from "vitest";
+import { parse } from "yaml";
+import { milvusc } from "../support/command-line.ts";
+
+const program = (body) => `cluster p distributed < milvus 2.6.27; ${body} >`;
+const built = (body, target) =>
+  milvusc(["build", "p.mvs", "--target", target, "--out", "."], {
+    files: { "p.mvs": program(body) },
+  });
+
+test.each([
+  ["querynode { memory 32Gi }", 360, "1m"],
+  ["querynode { stop-timeout 20m }", 1200, "20m"],
+  ["roles { stop-timeout 5s }", 5, "5s"],
+  ["config { common.gracefulStopTimeout 3600 }", 3600, "1h"],
+  ["config { queryNode.gracefulStopTimeout 900 }", 900, "15m"],
+  ["config { dataNode.gracefulStopTimeout 900 }", 60, "1m"],
+  ["querynode { memory 32Gi }; config { common.gracefulStopTimeout 120 }", 360, "6m"],
+  ["querynode { stop-timeout 2h }; config { common.gracefulStopTimeout 3600 }", 7200, "2h"],
+])("%s", async (body, seconds, compose) => {
+  const { files } = await built(body, "k8s");
+  const { spec } = parse(files["deployment-querynode.yaml"]).spec.template;
+  expect(spec.terminationGracePeriodSeconds).toBe(seconds);
+  const { services } = parse((await built(body, "compose")).files["compose.yaml"], { merge: true });
+  expect(services.querynode.stop_grace_period).toBe(compose);
+});
+
+test("a shorter time than Milvus' own is reported, and not used", async () => {
+  const body = "querynode { stop-timeout 1m }; config { common.gracefulStopTimeout 3600 }";
+  const { errors, files } = await built(body, "k8s");
+  expect(errors).toContain("common.gracefulStopTimeout makes the time to stop 1h");
+  expect(files["deployment-querynode.yaml"]).toContain("terminationGracePeriodSeconds: 3600");
+  const { output } = await milvusc(["explain", "p.mvs", "querynode.stop-timeout"], { files });
+  expect(output).toMatch(/1h.*gracefulStopTimeout/s);
+});
+
+test("Helm's header patches each role to its own time", async () => {
+  const { errors, files } = await built("querynode { stop-timeout 20m }", "helm");
+  expect(errors).toContain("has no value for the time that Milvus gets to stop");
+  expect(files["values.yaml"]).toMatch(/patch deployment p-milvus-querynode -p .*:1200}/);
+  expect(files["values.yaml"]).toMatch(/patch deployment .*p-milvus-proxy.* -p .*:60}/);
+});
+
+test.each([
+  ["compose", "compose.yaml"],
+  ["helm", "values.yaml"],
+  ["operator", "milvus.yaml"],
+])("import and diff know the time of a store: %s", async (target, file) => {
+  const stores = (time) =>
+    `storage etcd { stop-timeout ${time} }, pulsar(3) { stop-timeout 3m }; target ${target} {}`;
+  const { files } = await built(stores("2m"), target);
+  const { output } = await milvusc(["import", file], { files });
+  expect(output.match(/stop-timeout \w+/g)).toEqual(["stop-timeout 2m", "stop-timeout 3m"]);
+  const changed = { ...files, "p.mvs": program(stores("4m")) };
+  expect((await milvusc(["diff", ".", "p.mvs"], { files: changed })).output).toContain("etcd");
+});
