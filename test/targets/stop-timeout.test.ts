@@ -31,7 +31,7 @@ test("a shorter time than Milvus' own is reported, and not used", async () => {
   const { errors, files } = await built(body, "k8s");
   expect(errors).toContain("common.gracefulStopTimeout makes the time to stop 1h");
   expect(files["deployment-querynode.yaml"]).toContain("terminationGracePeriodSeconds: 3600");
-  const { output } = await milvusc(["explain", "p.mvs", "querynode.stop-timeout"], { files });
+  const { output } = await milvusc(["explain", "p.mvs", "p.querynode.stop-timeout"], { files });
   expect(output).toMatch(/1h.*gracefulStopTimeout/s);
 });
 

@@ -136,6 +136,7 @@ function checkMonitors(
       ["components", component, "image"],
       ["components", component, "requirements", "cpu"],
       ["components", component, "requirements", "memory"],
+      ["components", component, "stopSeconds"],
     ];
     const written = paths.filter(isWritten);
     if (written.length > 0)
