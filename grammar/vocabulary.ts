@@ -115,38 +115,53 @@ export const statements = {
       },
     },
   ),
-  external: entry("existing dependencies to connect to", "KIND:external-kind ENDPOINTS:endpoint…", {
-    example:
-      'external s3 "s3.eu-central-1.amazonaws.com:443" { bucket milvus; region eu-central-1 }',
-    list: "values",
-    twice: "adds",
-    child: "merges",
-    settings: {
-      "root-path": entry("prefix of all data of this cluster in the external service", "PATH:text"),
-      bucket: entry("bucket of the object store", "BUCKET:bucket"),
-      region: entry("region of the object store", "REGION:text"),
-      tls: entry("TLS towards the external service", "on | off", {
-        default: "`on` for port 443 of an object store, otherwise `off`",
-        settings: {
-          certificate: entry(
-            "Secret with the certificate and key that Milvus shows to etcd (`tls.crt`, `tls.key`)",
-            secret,
-            { change: [changeFiles, restartMilvus("restart")] },
-          ),
-          ca,
-        },
-      }),
-      sasl: entry("how Milvus logs in to Kafka", "PLAIN | SCRAM-SHA-256 | SCRAM-SHA-512"),
-      credentials: credentials("none, Milvus uses the cloud identity of its machine", [
-        "Create a second user or key in the external service, so that both are valid.",
-        newValue,
-        restartMilvus("up -d --wait"),
-        "Delete the old user or key.",
-      ]),
-      tenant: entry("Pulsar tenant", "TENANT:text"),
-      namespace: entry("Pulsar namespace", "NAMESPACE:text"),
+  external: entry(
+    "existing dependencies to connect to. A child may leave out the addresses of its parent",
+    "KIND:external-kind ENDPOINTS:endpoint… | KIND:external-kind",
+    {
+      example:
+        'external s3 "s3.eu-central-1.amazonaws.com:443" { bucket milvus; region eu-central-1 }',
+      list: "values",
+      twice: "adds",
+      child: "merges",
+      settings: {
+        "root-path": entry(
+          "prefix of all data of this cluster in the external service",
+          "PATH:text",
+        ),
+        bucket: entry("bucket of the object store", "BUCKET:bucket"),
+        region: entry("region of the object store", "REGION:text"),
+        tls: entry("TLS towards the external service", "on | off", {
+          default: "`on` for port 443 of an object store, otherwise `off`",
+          settings: {
+            certificate: entry(
+              "Secret with the certificate and key that Milvus shows to etcd (`tls.crt`, `tls.key`)",
+              secret,
+              { change: [changeFiles, restartMilvus("restart")] },
+            ),
+            ca,
+          },
+        }),
+        sasl: entry("how Milvus logs in to Kafka", "PLAIN | SCRAM-SHA-256 | SCRAM-SHA-512"),
+        credentials: credentials("none, Milvus uses the cloud identity of its machine", [
+          "Create a second user or key in the external service, so that both are valid.",
+          newValue,
+          restartMilvus("up -d --wait"),
+          "Delete the old user or key.",
+        ]),
+        tenant: entry("Pulsar tenant", "TENANT:text"),
+        namespace: entry("Pulsar namespace", "NAMESPACE:text"),
+      },
     },
-  }),
+  ),
+  "root-path": entry(
+    "prefix of this cluster's keys, objects and topics in all `external` stores that have no `root-path` of their own",
+    "PREFIX:name",
+    {
+      default: "those of Milvus, by-dev for keys and topics and files for objects",
+      example: 'external etcd "etcd.example.com:2379"; root-path acme',
+    },
+  ),
   attu: entry("Attu, the web console of Milvus", "| off", {
     example: "attu; expose attu 127.0.0.1:3000",
     child: "merges",
@@ -210,8 +225,8 @@ export const statements = {
         }),
         to: entry(
           "where the backups are kept: an object store outside of the cluster, or a folder of the Compose machine, " +
-            "for which Milvus stops",
-          "s3 ENDPOINT:endpoint | gcs ENDPOINT:endpoint | azure ENDPOINT:endpoint | FOLDER:folder",
+            "for which Milvus stops. A child may write only the block",
+          "s3 ENDPOINT:endpoint | gcs ENDPOINT:endpoint | | azure ENDPOINT:endpoint | FOLDER:folder",
           {
             child: "merges",
             settings: {

@@ -182,13 +182,14 @@ async function checkYaml(
 /** Applies all safe fixes to programs. Returns the changed sources and the diagnostics that are left. */
 export async function fix(
   sources: readonly SourceFile[],
-  options: CheckOptions = {},
+  options: CheckOptions & { readonly unsafeFixes?: boolean | undefined } = {},
 ): Promise<Fixed> {
   const compileNow = await createCompiler({ ...options, irs: await readIrs(sources) });
   const programs = sources.filter(isProgram);
   const fixed = applyFixes(programs, {
     check: (changed) => compileNow(changed).diagnostics,
     phase: ({ code }) => phaseOf(code),
+    unsafe: options.unsafeFixes,
   });
   return {
     ...fixed,

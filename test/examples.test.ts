@@ -45,6 +45,10 @@ test("the GKE example names the ServiceAccount that Milvus gets", () => {
   expect(read("gke.mvs")).toContain(`[vectors/${serviceAccount.name}]`);
 });
 
-test("the manual shows the EKS example as it is", () => {
-  expect(read("../docs/production.md")).toContain(read("eks.mvs").replace(/^\/\/.*\n/gm, ""));
+test.each([
+  ["eks", "production"],
+  ["environments", "environments"],
+  ["tenants", "environments"],
+])("the manual shows the example %s as it is", (name, page) => {
+  expect(read(`../docs/${page}.md`)).toContain(read(`${name}.mvs`).replace(/^(?:\/\/.*\n)+/, ""));
 });

@@ -27,6 +27,7 @@ export const bindCodes = defineCodes({
     background: "A missing argument cannot be guessed, and an extra one would have no effect.",
     messages: {
       missing: message`incomplete "${"name"}": expected ${"usages"}`,
+      address: message`"${"name"}" needs an address, because no parent of the cluster gives it one`,
       surplus: message`unexpected argument "${"found"}": expected ${"usages"}`,
       word: message`expected ${"words"}, found "${"found"}"`,
       items: message`missing "," between the items of "${"name"}"`,
@@ -239,6 +240,7 @@ export const bindCodes = defineCodes({
       overridden: message`"${"key"}" has no effect: another \`config\` overrides it`,
       stop: message`"stop-timeout" has no effect: ${"key"} makes the time to stop ${"time"}`,
       login: message`"${"name"}" has no effect: the login comes from the Secret "${"secret"}"`,
+      rootPath: message`"root-path" has no effect: no \`external\` store takes it`,
       keys: message`"keys" has no effect: "credentials" names no Secret`,
     },
     examples: {

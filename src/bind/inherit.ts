@@ -72,6 +72,14 @@ export function inherit(parent: Body, child: Body): Body {
       const settings = new Map([...other.settings].filter(([key]) => !keys.has(key)));
       body.set(other.key, { ...other, settings });
     }
+  // The child's `root-path` is for all stores, also for those that have one in the parent.
+  for (const store of child.has("root-path") ? entriesOf(body, "external") : []) {
+    const settings = new Map([...store.settings].filter(([key]) => key !== "root-path"));
+    body.set(store.key, {
+      ...store,
+      settings: bodyOf(settings, store.settings.invalid ?? new Map()),
+    });
+  }
   for (const [key, bound] of child) {
     const earlier = body.get(key);
     body.set(key, earlier === undefined ? bound : inheritOne(earlier, bound));
@@ -89,7 +97,7 @@ export const addedBy: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Takes components out of all lists, and drops the statements and settings that were only about them. */
-function without(components: readonly string[], body: Body): Body {
+export function without(components: readonly string[], body: Body): Body {
   const stays = (value: BoundValue) =>
     !components.includes(kindOf("endpoint-name", value)?.component ?? value.text);
   const kept = new Map<string, Bound>();
@@ -111,8 +119,11 @@ function without(components: readonly string[], body: Body): Body {
 function inheritOne(parent: Bound, child: Bound): Bound {
   const isSame = parent.keyword === child.keyword && productName(parent) === productName(child);
   if (child.entry.child !== "merges" || !isSame) return child;
-  // A plain `attu` turns on what the parent has turned off.
-  const writesArguments = child.form.length > 0 || hasWord(parent, "off");
+  // A plain `attu` turns on what the parent has turned off. `external s3 { … }` keeps the parent's address.
+  const writesArguments =
+    child.keyword === "external"
+      ? child.args.has("endpoints")
+      : child.form.length > 0 || hasWord(parent, "off");
   const settings = inherit(inheritedSettings(parent, child), child.settings);
   if (writesArguments) return { ...child, settings };
   return { ...child, form: parent.form, args: parent.args, settings };

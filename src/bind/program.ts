@@ -11,6 +11,7 @@ import { type BindReport, bindCodes } from "./diagnostics.ts";
 import { isName } from "./evaluate.ts";
 import { inherit } from "./inherit.ts";
 import { type LoadedFile, visibleFiles, withImportLabel } from "./load.ts";
+import { forMode } from "./modes.ts";
 import { reportUpperCase } from "./reports.ts";
 
 /** A bound cluster, merged with its parents. */
@@ -59,7 +60,9 @@ export function bindProgram(file: LoadedFile, cache: BodyCache): Result<readonly
       reportUnknownParent(report, cluster, parent, declared.byName);
     const merged = mergeParents(cluster, hierarchy, report);
     if (merged === undefined) return [];
-    const { body, mode } = merged;
+    const { inherited, mode } = merged;
+    const own = cache.get(cluster) ?? noBody;
+    const body = mode ? inheritOnce(forModeOnce(inherited, mode.text))(own) : merged.body;
     return [
       {
         name: name?.text ?? "",
@@ -118,7 +121,10 @@ function checkName(name: ast.Text, report: BindReport): void {
 
 /** A cluster's body and mode after inheritance. */
 interface Merged {
+  /** With the roles of both modes, because a child may have the other one. */
   readonly body: Body;
+  /** The body of the parent. */
+  readonly inherited: Body;
   readonly mode: ast.Text | undefined;
 }
 
@@ -132,6 +138,13 @@ interface Hierarchy {
 const noBody: Body = new Map();
 /** Memoized `inherit`: unchanged clusters keep the same body object, so later steps can reuse cached results. */
 const inheritOnce = once((parent: Body) => once((child: Body) => inherit(parent, child)));
+const bodiesByMode = once((_parent: Body) => new Map<string, Body>());
+
+function forModeOnce(parent: Body, mode: string): Body {
+  const known = bodiesByMode(parent);
+  if (!known.has(mode)) known.set(mode, forMode(parent, mode));
+  return known.get(mode) as Body;
+}
 
 /**
  * Merges a cluster with its parents. A parent is merged only once, however many children it has. Loops replace
@@ -143,7 +156,7 @@ function mergeParents(
   report: BindReport,
 ): Merged | undefined {
   const line: ast.Cluster[] = [];
-  let known: Merged | undefined = { body: noBody, mode: undefined };
+  let known: Merged | undefined = { body: noBody, inherited: noBody, mode: undefined };
   for (let one: ast.Cluster | undefined = cluster; one !== undefined; ) {
     if (merged.has(one)) {
       known = merged.get(one);
@@ -160,7 +173,7 @@ function mergeParents(
   for (const one of line.reverse()) {
     if (known === undefined) return undefined;
     const body = inheritOnce(known.body)(bodies.get(one) ?? noBody);
-    known = { body, mode: one.mode ?? known.mode };
+    known = { body, inherited: known.body, mode: one.mode ?? known.mode };
     merged.set(one, known);
   }
   return known;

@@ -76,6 +76,8 @@ export interface BackupChoice {
 
 /** The selected product for a dependency, deployed or not. */
 export interface SelectedDependency {
+  /** For a queue that is not external, but keeps its metadata in a shared etcd. */
+  readonly channelPrefix?: string | undefined;
   readonly product: Product;
   /** The number of members. 0 if the product is external or runs inside Milvus. */
   readonly count: number;

@@ -58,8 +58,9 @@ function clientVariables(context: ClusterContext): readonly Variable[] {
  */
 function naming(context: ClusterContext): readonly Variable[] {
   const { queue, metadata, milvusVersion } = context;
-  if (queue.external === undefined) return [];
-  const prefix = queue.external.rootPath ?? metadata.external?.rootPath;
+  const prefix = queue.external
+    ? (queue.external.rootPath ?? metadata.external?.rootPath)
+    : queue.channelPrefix;
   if (prefix === undefined) return [];
   const current = variableForKey("msgChannel.chanNamePrefix.cluster", prefix);
   return hasFeature(milvusVersion, "channelSection")

@@ -23,7 +23,7 @@ export function diagnose(differences: readonly Difference[]): readonly Diagnosti
   const found = differences.flatMap((one) => diagnoseOne(one, used));
   const compared = differences.flatMap(({ before, after }) => (before && after?.resolved) ?? []);
   const isOurs = (code: string) => Object.hasOwn(changeCodes, code);
-  const unused = [...new Set(compared)].flatMap((about) => unusedAllowances(about, used, isOurs));
+  const unused = unusedAllowances([...new Set(compared)], used, isOurs);
   // An error keeps the files from being written, so warnings about applying them are pointless.
   const shown = hasErrors(found)
     ? found.filter(({ severity }) => severity === "error")

@@ -1,5 +1,6 @@
 /** Reports how running clusters are affected when a build replaces or hides the files that they were started from. */
 import type { Difference } from "../changes/difference.ts";
+import { applicationAbove } from "../changes/files/above.ts";
 import type { Folder } from "../changes/files/snapshot.ts";
 import { compareVersions } from "../changes/files/versions.ts";
 import { isUnaccepted, summarize } from "../changes/kind.ts";
@@ -20,6 +21,8 @@ export interface Consequences {
   readonly isBlocked: boolean;
   /** What to print at the very end, if the files are written or refused. */
   readonly ending: string;
+  /** The files of applications that include our output, by `CLUSTER TARGET`. */
+  readonly includers: ReadonlyMap<string, string>;
 }
 
 /** Reports outages and data at risk. */
@@ -56,7 +59,12 @@ export async function reportConsequences(
   const ending = isRefused
     ? lastResorts(differences, isBlocked)
     : removals.flatMap(({ title, commands }) => ["", title, "", ...commands]);
-  return { isRefused, isBlocked, ending: textOf(ending) };
+  const includers = new Map<string, string>();
+  for (const output of outputs) {
+    const above = await applicationAbove(output);
+    if (above?.includes) includers.set(`${output.cluster} ${output.target}`, above.name);
+  }
+  return { isRefused, isBlocked, ending: textOf(ending), includers };
 }
 
 function textOf(lines: readonly string[]): string {

@@ -11,6 +11,7 @@ import configuration from "../../docs/configuration.md?raw";
 import dataCheck from "../../docs/data-check.md?raw";
 import doctor from "../../docs/doctor.md?raw";
 import editors from "../../docs/editors.md?raw";
+import environments from "../../docs/environments.md?raw";
 import existingDeployments from "../../docs/existing-deployments.md?raw";
 import glossary from "../../docs/glossary.md?raw";
 import helm from "../../docs/helm.md?raw";
@@ -46,6 +47,7 @@ export const pages: Readonly<Record<string, string>> = {
   "data-check": dataCheck,
   doctor,
   editors,
+  environments,
   "existing-deployments": existingDeployments,
   glossary,
   helm,

@@ -3,6 +3,7 @@ import { describeForm } from "../../grammar/entry.ts";
 import { argumentOf, type Bound, entriesOf, lacks, textOf, wordOf } from "../bind/bound.ts";
 import { bindCodes } from "../bind/diagnostics.ts";
 import type { BoundCluster } from "../bind/program.ts";
+import type { DependencyKind, SelectedDependency } from "../catalog/catalog.ts";
 import type { MilvusLine, Mode } from "../catalog/lines.ts";
 import {
   lineName,
@@ -31,6 +32,13 @@ export interface DeployContext {
   readonly line: MilvusLine;
   /** Sorted by `upstream`, so the catch-all registry comes first. */
   readonly registries: Deployment["registries"];
+}
+
+export interface BoundDependency {
+  readonly kind: DependencyKind;
+  readonly selected: SelectedDependency;
+  /** The statement for this dependency. Undefined if the program has none and the default is used. */
+  readonly bound: Bound | undefined;
 }
 
 export function createContext(

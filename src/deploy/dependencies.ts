@@ -24,16 +24,10 @@ import type { Fix } from "../diagnostics/diagnostic.ts";
 import { suggest } from "../diagnostics/suggest.ts";
 import type { Dependency } from "../model/schema.ts";
 import { removal } from "../syntax/remove.ts";
-import type { Span } from "../text/source.ts";
-import { type DeployContext, requireSetting } from "./context.ts";
+import { type Span, textOf as sourceText } from "../text/source.ts";
+import { type BoundDependency, type DeployContext, requireSetting } from "./context.ts";
+import { withRootPath } from "./root-path.ts";
 import { addHint, authorityOf, certificateOf, credentialsOf } from "./secrets.ts";
-
-export interface BoundDependency {
-  readonly kind: DependencyKind;
-  readonly selected: SelectedDependency;
-  /** The statement for this dependency. Undefined if the program has none and the default is used. */
-  readonly bound: Bound | undefined;
-}
 
 export function selectDependencies(context: DeployContext): readonly BoundDependency[] {
   reportUnknownProducts(context);
@@ -50,7 +44,7 @@ export function selectDependencies(context: DeployContext): readonly BoundDepend
   const [, objects, queue] = all.map(({ selected }) => selected);
   const limit = queue?.count ? queue.product.passwordLimit : undefined;
   if (limit && objects?.credentials) addHint(context, objects.credentials.password, limit);
-  return all;
+  return withRootPath(context, all);
 }
 
 /** Selects the default product for a dependency. `attempt` is the user's invalid statement, if any. */
@@ -131,6 +125,15 @@ export function readExternal(
   bound: Bound,
   name: string,
 ): ExternalChoice | undefined {
+  if (!bound.args.has("endpoints") && !bound.args.has("endpoint")) {
+    const words = sourceText(bound.words);
+    const help = `Write \`${words === "to" ? "to s3" : words} "HOST:PORT"\`.`;
+    context.report("invalid-arguments", "address", {
+      at: bound.words,
+      params: { name: words },
+      help,
+    });
+  }
   const values = [...bound.args.values()].flat();
   const endpoints = values.flatMap((value) => endpointOf(context, product, value));
   const [first] = endpoints;

@@ -27,8 +27,8 @@ import { compareText } from "../text/lists.ts";
 import type { FileKey, Span } from "../text/source.ts";
 import { allowances, targetSettings } from "./blocks.ts";
 import { type Configured, configure, readKeys, textsByKey } from "./configure.ts";
-import { createContext, type DeployContext } from "./context.ts";
-import { type BoundDependency, selectDependencies, toDependency } from "./dependencies.ts";
+import { type BoundDependency, createContext, type DeployContext } from "./context.ts";
+import { selectDependencies, toDependency } from "./dependencies.ts";
 import { recordProvider, withConfig, withIdentity } from "./implied.ts";
 import { planNetworks } from "./networks.ts";
 import {

@@ -22,6 +22,8 @@ export interface Edit {
 export interface Fix {
   readonly title: string;
   readonly safe: boolean;
+  /** What the fix does to a cluster that runs. `--unsafe-fixes` applies such a fix, and prints this. */
+  readonly warning?: string;
   readonly edits: readonly Edit[];
 }
 

@@ -11,6 +11,8 @@ export interface FixPlan {
    * those are not blamed on the fix.
    */
   readonly phase?: (diagnostic: Diagnostic) => number;
+  /** Also applies the fixes that have a `warning`. */
+  readonly unsafe?: boolean | undefined;
 }
 
 export interface Fixed {
@@ -19,6 +21,8 @@ export interface Fixed {
   readonly diagnostics: readonly Diagnostic[];
   /** The number of applied fixes. */
   readonly count: number;
+  /** What the applied fixes do to clusters that run. */
+  readonly warnings: readonly string[];
 }
 
 /** The maximum number of rounds of fixing. Several may be needed, because a fix can reveal further problems. */
@@ -32,7 +36,8 @@ export function applyFixes(sources: readonly SourceFile[], plan: FixPlan): Fixed
   let diagnostics = plan.check(current);
   let count = 0;
   let round = 0;
-  let fixes = compatible(diagnostics, current, phase);
+  const warnings: string[] = [];
+  let fixes = compatible(diagnostics, current, phase, plan.unsafe);
   for (let checks = 1; fixes.length > 0 && round < roundLimit && checks < checkLimit; checks += 1) {
     const changed = changeSources(
       current,
@@ -47,10 +52,11 @@ export function applyFixes(sources: readonly SourceFile[], plan: FixPlan): Fixed
     }
     [current, diagnostics] = [changed, found];
     count += fixes.length;
+    warnings.push(...fixes.flatMap(({ warning }) => warning ?? []));
     round += 1;
-    fixes = compatible(diagnostics, current, phase);
+    fixes = compatible(diagnostics, current, phase, plan.unsafe);
   }
-  return { sources: current, diagnostics, count };
+  return { sources: current, diagnostics, count, warnings };
 }
 
 /** Selects safe fixes within the given files. If two fixes conflict, the earlier one is selected. */
@@ -58,6 +64,7 @@ function compatible(
   diagnostics: readonly Diagnostic[],
   sources: readonly SourceFile[],
   phase: (diagnostic: Diagnostic) => number,
+  unsafe = false,
 ): Fix[] {
   const own = new Set(sources);
   // The parser skips the text of a syntax error. A later phase has not seen it, so its fix would delete it.
@@ -70,7 +77,9 @@ function compatible(
   const taken = new Map(sources.map((source) => [source, new Set<number>()]));
   const fixes: Fix[] = [];
   for (const diagnostic of diagnostics) {
-    const fix = diagnostic.fixes.find(({ safe, edits }) => safe && edits.length > 0);
+    const fix = diagnostic.fixes.find(
+      ({ safe, warning, edits }) => (safe || (unsafe && warning !== undefined)) && edits.length > 0,
+    );
     if (fix === undefined || !fix.edits.every(({ span }) => own.has(span.source))) continue;
     const isLater = phase(diagnostic) > 0;
     const clash = fix.edits.some(({ span: { source, start, end } }) => {

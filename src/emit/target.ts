@@ -29,6 +29,8 @@ export interface Written {
   readonly folder: string;
   /** Whether the main file did not exist before. */
   readonly isFirst: boolean;
+  /** The file of an application that includes the main file, and so starts the cluster. */
+  readonly includedBy?: string | undefined;
   /** Reads a file by its path from that folder. */
   read(path: string): string | undefined;
   exists(path: string): boolean;

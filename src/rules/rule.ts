@@ -51,6 +51,8 @@ export interface RulePlace extends Omit<Place, "at" | "see" | "fixes"> {
   /** The component that the diagnostic is about, if the path does not contain it. */
   readonly component?: string;
   readonly see?: readonly { at: IrPath | Span; in?: Resolved; message: string }[];
+  /** Leaves the diagnostic out of a run that checks only targets of the other platform. */
+  readonly onlyFor?: Finding["onlyFor"];
   /** A `FixMaker` is called with the span of `at`. It is skipped if the value is a default or derived. */
   readonly fixes?: readonly (Fix | FixMaker)[];
 }
@@ -85,6 +87,7 @@ export interface Rule extends RuleDefinition<Messages> {
 export interface Finding {
   readonly diagnostic: Diagnostic;
   readonly about: Resolved;
+  readonly onlyFor?: "compose" | "kubernetes" | undefined;
 }
 
 /** Defines a rule that checks one deployment at a time. */
@@ -198,7 +201,7 @@ function createRuleReport<M extends Messages>(
       diagnostic.severity === severity &&
       diagnostic.component !== component;
     if (isOfRole && findings.some(repeats)) return;
-    findings.push({ diagnostic: { ...found, component }, about: owner });
+    findings.push({ diagnostic: { ...found, component }, about: owner, onlyFor: place.onlyFor });
   };
 }
 

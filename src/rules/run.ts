@@ -8,6 +8,7 @@ import {
   renamedCodes,
 } from "../diagnostics/former-codes.ts";
 import { allowancePath, allowedCodePath, type Resolved } from "../model/origins.ts";
+import { isKubernetes } from "../model/queries.ts";
 import type { Allowance, Deployment } from "../model/schema.ts";
 import { overlapsAny } from "../text/lines.ts";
 import { createCache } from "../text/once.ts";
@@ -49,6 +50,8 @@ export interface RulePlan {
   readonly checkAs?: Deployment["environment"] | undefined;
   /** Diagnostics about settings that the output formats do not support. */
   readonly limits: readonly Finding[];
+  /** The targets that a deployment is checked for. */
+  readonly targets?: (deployment: Deployment) => readonly { readonly name: string }[];
   /** Codes that src/changes reports, such as `data-left-behind`. An `allow` for them is not flagged as unused here. */
   readonly otherCodes?: readonly string[];
 }
@@ -62,7 +65,7 @@ const findingsOf = createCache<readonly Finding[]>();
 export function runRules(
   resolved: readonly Resolved[],
   earlier: readonly Diagnostic[],
-  { rules, checkAs, limits, otherCodes = [] }: RulePlan,
+  { rules, checkAs, limits, otherCodes = [], targets: targetsOf = () => [] }: RulePlan,
 ): Diagnostic[] {
   const single = rules.filter(({ compares }) => !compares);
   const comparing = rules.filter(({ compares }) => compares);
@@ -89,16 +92,22 @@ export function runRules(
     if (allowance !== undefined) used.add(allowance);
     return allowance === undefined;
   });
-  const unused = resolved
-    .flatMap((one) =>
-      unusedAllowances(
-        one,
-        used,
-        (code) => !otherCodes.includes(code) && !isFormerCode(code) && !isTargetLimit(code),
-      ),
-    )
-    .filter(({ primary }) => !hasError(primary));
-  return [...earlier, ...kept.map(({ diagnostic }) => diagnostic), ...unused];
+  const unused = unusedAllowances(
+    resolved,
+    used,
+    (code, isImported) =>
+      // An imported template may have other children, in files that this run does not check.
+      !isImported && !otherCodes.includes(code) && !isFormerCode(code) && !isTargetLimit(code),
+  ).filter(({ primary }) => !hasError(primary));
+  const shown = kept.filter((one) => appliesTo(one, targetsOf(one.about.deployment)));
+  return [...earlier, ...shown.map(({ diagnostic }) => diagnostic), ...unused];
+}
+
+/** Advice for one platform is wrong on the other. Its `allow` still counts as used, for a run with other targets. */
+function appliesTo({ onlyFor }: Finding, targets: readonly { readonly name: string }[]): boolean {
+  if (onlyFor === undefined) return true;
+  if (onlyFor === "kubernetes") return targets.some(({ name }) => isKubernetes(name));
+  return targets.length === 0 || targets.some(({ name }) => !isKubernetes(name));
 }
 
 /** A run may not check that target, and a release may lift the limit. Neither must make `--strict` fail. */
@@ -115,20 +124,24 @@ function suppresses({ code, component }: Allowance, diagnostic: Diagnostic): boo
 
 /**
  * Reports each `allow` that suppressed nothing, for the codes that `isChecked` accepts. `allow … for pulsar` expands to
- * one allowance per Pulsar component, and counts as used if any of them is.
+ * one allowance per Pulsar component, and an inherited one to one per child. It counts as used if any of them is.
  */
 export function unusedAllowances(
-  { deployment, origins }: Resolved,
+  resolved: readonly Resolved[],
   used: ReadonlySet<Allowance>,
-  isChecked: (code: string) => boolean,
+  isChecked: (code: string, isImported: boolean) => boolean,
 ): Diagnostic[] {
   const diagnostics: Diagnostic[] = [];
   const report = createReport(ruleCodes, (diagnostic) => diagnostics.push(diagnostic));
-  const placeOf = (allowance: Allowance) => origins.placeOf(allowancePath(allowance));
-  const places = new Set(deployment.allowances.filter((one) => used.has(one)).map(placeOf));
-  for (const allowance of deployment.allowances.filter(({ code }) => isChecked(code))) {
-    const at = placeOf(allowance);
-    if (places.has(at)) continue;
+  const all = resolved.flatMap(({ deployment, origins }) =>
+    deployment.allowances.map((allowance) => {
+      const at = origins.placeOf(allowancePath(allowance));
+      return { allowance, at, isImported: at.source.name !== origins.placeOf([]).source.name };
+    }),
+  );
+  const places = new Set(all.filter(({ allowance }) => used.has(allowance)).map(({ at }) => at));
+  for (const { allowance, at, isImported } of all) {
+    if (places.has(at) || !isChecked(allowance.code, isImported)) continue;
     places.add(at);
     report("unused-allow", "unused", {
       at,

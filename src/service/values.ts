@@ -39,6 +39,7 @@ export function clusterValues(deployment: Deployment): NamedValue[] {
       const count = members > 1 ? `(${members})` : "";
       return [`storage.${kind}`, ["dependencies", kind], product + count];
     }),
+    ...rootPaths(deployment),
     ...deployment.publications.map(({ component, endpoint, port, address }): Row => {
       const text = address === undefined ? String(port) : `${address}:${port}`;
       return [`expose.${component}.${endpoint}`, publicationPath({ component, endpoint }), text];
@@ -60,6 +61,18 @@ export function clusterValues(deployment: Deployment): NamedValue[] {
       backup && formatDuration(backup.deadlineSeconds),
     ],
   ]);
+}
+
+/** The prefix of the cluster's data in each external store. */
+function rootPaths({ dependencies, dataNames }: Deployment): readonly Row[] {
+  const { metadataPrefix: metadata, objectPrefix: objects, channelPrefix: queue } = dataNames;
+  return dependencies
+    .filter(({ placement }) => placement === "external")
+    .map(({ kind, product }) => [
+      `root-path.${product}`,
+      ["externals", product, "root-path"],
+      textOf({ metadata, objects, queue }[kind]),
+    ]);
 }
 
 export function componentValues(component: Component, deployment: Deployment): NamedValue[] {

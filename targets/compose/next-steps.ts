@@ -13,11 +13,15 @@ export function nextSteps({ deployment }: Resolved, written: Written): readonly 
   const layout = layOut(deployment);
   const missing = [...variableSteps(layout, written), ...fileSteps(deployment, written)];
   if (!written.isFirst) return missing;
-  const enter = written.folder === "." ? "" : `cd ${pathWord(written.folder)} && `;
+  const { includedBy } = written;
+  const folder =
+    includedBy === undefined ? written.folder : includedBy.replace(/\/?[^/]*$/, "") || ".";
+  const enter = folder === "." ? "" : `cd ${pathWord(folder)} && `;
   const start = `Start:    ${enter}docker compose up -d --wait`;
   const beside =
     "          To start it with the Compose file one folder up: milvusc explain application";
-  const hasNeighbour = mainFiles.some((name) => written.exists(`../${name}`));
+  const hasNeighbour =
+    includedBy === undefined && mainFiles.some((name) => written.exists(`../${name}`));
   return [...missing, start, ...(hasNeighbour ? [beside] : []), ...addresses(layout)];
 }
 

@@ -17,7 +17,7 @@ const codes = defineCodes({
       ...subchartMessages,
       product: message`the operator cannot deploy ${"component"}`,
       inside: message`the operator does not support "storage ${"product"}"`,
-      service: message`the operator cannot deploy woodpecker as a service, only connect to an existing one`,
+      service: message`the operator cannot deploy woodpecker as a service`,
       secret: message`the operator reads MinIO credentials from Secret ${"wanted"}, not ${"secret"}`,
       keys: message`the operator needs the keys "${"user"}" and "${"password"}" in Secret ${"secret"}`,
       literal: message`the operator reads the credentials of ${"external"} only from a Secret`,

@@ -1,6 +1,7 @@
 /** Writes the files of a build, or shows how they differ from those in the folder. */
+import { readStamp } from "../../emit/stamp.ts";
 import { type Host, HostError } from "../../host/host.ts";
-import { groupBy } from "../../text/lists.ts";
+import { groupBy, uniqueBy } from "../../text/lists.ts";
 import { exitCodes } from "../command.ts";
 import type { FileState } from "../output.ts";
 import { isInside } from "../sources.ts";
@@ -16,6 +17,30 @@ export function reportRefused(host: Host, folder: string, states: readonly FileS
   for (const { path, reason } of refused)
     host.writeError(`milvusc: ${host.paths.join(folder, path)}: ${reason}\n`);
   return refused.length > 0;
+}
+
+/** Warns if the files of a cluster are in another folder now, because the number of clusters or targets has changed. */
+export function reportMoved(host: Host, out: string, states: readonly FileState[]): void {
+  const { dirname, join } = host.paths;
+  const placesOf = (wanted: FileState["state"]) => {
+    const places = states.flatMap(({ path, state, before, after }) => {
+      const stamp = state === wanted ? readStamp(after ?? before ?? "") : undefined;
+      return stamp
+        ? [{ name: `${stamp.cluster} for ${stamp.target}`, folder: dirname(join(out, path)) }]
+        : [];
+    });
+    return uniqueBy(places, ({ name }) => name);
+  };
+  const added = placesOf("new");
+  const stays = new Set([...placesOf("changed"), ...placesOf("unchanged")].map(({ name }) => name));
+  for (const { name, folder } of placesOf("removed")) {
+    const now = added.find((one) => one.name === name)?.folder;
+    if (now === undefined || now === folder || stays.has(name)) continue;
+    host.writeError(
+      `warning: the files of cluster ${name} moved from ${folder} to ${now}. Give the new path to Flux, Argo CD and ` +
+        "your scripts before you commit, or see `milvusc explain environments` to keep the old one\n",
+    );
+  }
 }
 
 export function compare(host: Host, folder: string, states: readonly FileState[]): number {

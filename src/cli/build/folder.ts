@@ -6,7 +6,7 @@ import { type Call, exitCodes, UsageError } from "../command.ts";
 import { selectClusters } from "../compiler.ts";
 import { hasApplication, sourceFrom } from "../folders.ts";
 import { compareWithDisk } from "../output.ts";
-import { compare, isChange, reportRefused, write } from "./files.ts";
+import { compare, isChange, reportMoved, reportRefused, write } from "./files.ts";
 import { printNextSteps } from "./next-steps.ts";
 
 export async function updateFolder(
@@ -54,6 +54,7 @@ export async function updateFolder(
     isRefused,
     isBlocked,
     ending = "",
+    includers,
   } = isCompared
     ? await (await import("../consequences.ts")).reportConsequences(
         call,
@@ -70,7 +71,8 @@ export async function updateFolder(
   }
   const exit = write(host, folder, states);
   if (exit !== exitCodes.success) return exit;
-  await printNextSteps(host, folder, states, resolved, targets);
+  reportMoved(host, folder, states);
+  await printNextSteps(host, folder, states, resolved, targets, includers);
   host.writeError(ending);
   return exit;
 }

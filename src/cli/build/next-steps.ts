@@ -16,6 +16,7 @@ export async function printNextSteps(
   states: readonly FileState[],
   clusters: readonly Resolved[],
   targets: readonly TargetEntry[],
+  includers: ReadonlyMap<string, string> = new Map(),
 ): Promise<void> {
   const { join, dirname } = host.paths;
   const emitted = states.flatMap(({ path, state, after = "" }) => {
@@ -32,6 +33,7 @@ export async function printNextSteps(
     const steps = emitter?.nextSteps?.(resolved, {
       folder,
       isFirst: state === "new" && clusters.length <= mostClusters,
+      includedBy: includers.get(`${cluster} ${target}`),
       read: (name) => contentOf(host, join(folder, name)),
       exists: (name) => host.kindFollowingLinks(join(folder, name)) !== "nothing",
     });

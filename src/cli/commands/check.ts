@@ -47,6 +47,11 @@ export const check: Command = {
   options: [
     formatOption(formats),
     { name: "fix", summary: "apply all safe fixes to the files" },
+    {
+      name: "unsafe-fixes",
+      summary:
+        "with --fix: also write each missing `root-path`, which hides data that the cluster has",
+    },
     { name: "strict", summary: "exit with code 1 on warnings too" },
     {
       name: "fail-on",
@@ -81,6 +86,8 @@ async function checkFiles(call: Call): Promise<number> {
   const { host } = call;
   if (call.has("fix") && call.operands.includes("-"))
     throw new UsageError("--fix cannot change standard input");
+  if (call.has("unsafe-fixes") && !call.has("fix"))
+    throw new UsageError("--unsafe-fixes needs --fix");
   const sources = new Sources(host, call.value("root"));
   const projects = new Projects(host);
   const { environment } = optionsOf(call, sources);
@@ -126,8 +133,9 @@ async function checkPrograms(
 ): Promise<readonly Diagnostic[]> {
   const progress = createProgress(call.host, files.length);
   const options = { ...optionsOf(call, sources), onProgress: progress.step };
+  const unsafeFixes = call.has("unsafe-fixes");
   const found = call.has("fix")
-    ? writeFixed(call.host, sources, files, await fix(files, options))
+    ? writeFixed(call.host, sources, files, await fix(files, { ...options, unsafeFixes }))
     : await checkSources(files, options);
   progress.end();
   const diagnostics = [...sources.diagnostics, ...found];
@@ -187,6 +195,7 @@ function writeFixed(
     return [{ path, before: file?.text, after: source.text }];
   });
   writeAll(host, changes);
+  for (const warning of fixed.warnings) host.writeError(`warning: ${warning}\n`);
   const [problems, places] = [counted(fixed.count, "problem"), counted(changes.length, "file")];
   if (fixed.count > 0) host.writeError(`fixed ${problems} in ${places}\n`);
   return fixed.diagnostics;

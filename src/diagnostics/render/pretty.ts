@@ -72,7 +72,8 @@ export function renderDiagnostic(diagnostic: Diagnostic, style: PrettyStyle): st
     // Commands are never wrapped, so that they can be pasted.
     ...commands.map((line) => " ".repeat(gutter + 11) + printable(line, style.ascii)),
     ...diagnostic.fixes.flatMap((fix) => [
-      ...remark("fix", fix.safe ? `${fix.title} (applied by --fix)` : fix.title, style, gutter),
+      ...remark("fix", fix.title + appliedBy(fix), style, gutter),
+      ...(fix.warning ? remark("note", fix.warning, style, gutter) : []),
       // If there are several fixes, only their titles are shown.
       ...(diagnostic.fixes.length === 1
         ? suggestion(edits, diagnostic.primary.source, style, gutter)
@@ -109,4 +110,9 @@ function remark(
       : wrap(plain, Math.max(30, style.columns - indent));
   });
   return words.map((line, index) => (index === 0 ? head : " ".repeat(indent)) + line);
+}
+
+function appliedBy({ safe, warning }: Diagnostic["fixes"][number]): string {
+  if (safe) return " (applied by --fix)";
+  return warning === undefined ? "" : " (applied by --fix --unsafe-fixes)";
 }

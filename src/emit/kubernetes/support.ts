@@ -125,6 +125,10 @@ function checkComponents({ components }: Deployment, { unsupported, dropped }: S
   }
 }
 
+/** Without a `target` block, `check` assumes Compose, and would ask for the setting again. */
+const eitherPlatform =
+  "Then write `target k8s { }`. Or keep it for Compose, and write `target compose { }`.";
+
 /** Reports settings for the built-in monitoring stack, which is not deployed on Kubernetes. */
 function checkMonitors(
   whole: Deployment,
@@ -148,7 +152,7 @@ function checkMonitors(
         "monitor",
         ["publications", `${component}.${endpoint}`],
         { component },
-        "Remove this `expose`, and open the existing one.",
+        `Remove this \`expose\`, and open the existing one. ${eitherPlatform}`,
       );
   for (const external of whole.externals)
     if (!deployed.externals.includes(external))
@@ -156,7 +160,7 @@ function checkMonitors(
         "alert",
         ["externals", external.name],
         {},
-        "Add a receiver to that Alertmanager instead.",
+        `Add a receiver to that Alertmanager instead. ${eitherPlatform}`,
       );
 }
 

@@ -101,7 +101,8 @@ function reportClash(
     "Publish one of them on another port, or set `host` if they run on different machines.";
   if (first.one === second.one) report("twice", place);
   // No fix: one note stands for all clusters on this port, and they may run on different machines.
-  else if (host === "") report("perhaps", { ...place, severity: "note", help, fixes: [] });
+  else if (host === "")
+    report("perhaps", { ...place, severity: "note", onlyFor: "compose", help, fixes: [] });
   else report("clusters", place);
 }
 

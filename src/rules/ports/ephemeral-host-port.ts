@@ -30,6 +30,7 @@ export const ephemeralHostPort = defineRule({
       const [from, to] = [String(port), String(targetPort)];
       report("ephemeral", {
         at: publicationPath(publication),
+        onlyFor: "compose",
         params: { port },
         fixes: isFree ? [writeWithin(`publish port ${to}`, from, to)] : [],
       });

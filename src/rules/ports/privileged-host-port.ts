@@ -25,6 +25,7 @@ export const privilegedHostPort = defineRule({
       const higher = String(publication.port + 8000);
       report("low", {
         at: publicationPath(publication),
+        onlyFor: "compose",
         params: { port },
         fixes: [writeWithin(`publish port ${higher}`, port, higher)],
       });

@@ -33,6 +33,7 @@ export const unexposedAttu = defineRule({
       const { help, fixes } = exposure("attu", deployment, place([]));
       report("closed", {
         at: ["components", name],
+        onlyFor: "compose",
         params: { component: name },
         help: help + ownPage(deployment),
         fixes,

@@ -36,6 +36,7 @@ export const unexposedRest = defineRule({
     const statement = `${expose} ${client?.address === undefined ? "" : `${client.address}:`}${port}`;
     report("moved", {
       at: ["tls"],
+      onlyFor: "compose",
       params: { port: rest.port },
       help: `Add \`${statement}\`, or \`${expose} off\` if no client uses REST.`,
       fixes: fixAt(place([]), addStatements(statement)),

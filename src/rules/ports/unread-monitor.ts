@@ -25,9 +25,10 @@ export const unreadMonitor = defineRule({
     if (monitoring === undefined) return;
     const at = ["monitoring"] as const;
     const isOnKubernetes = Object.keys(targets).some(isKubernetes);
-    if (isOnKubernetes && Object.keys(monitoring.labels).length === 0) {
+    if (Object.keys(monitoring.labels).length === 0) {
       report("unlabelled", {
         at,
+        onlyFor: isOnKubernetes ? undefined : "kubernetes",
         why: "Prometheus then collects no metrics of this cluster, and sends no alerts.",
         help:
           'Add `label "release" "NAME"` to `monitor`. NAME is the Helm release of ' +
@@ -38,7 +39,7 @@ export const unreadMonitor = defineRule({
     if (!runsOnHost(deployment) || written(["publications"]) !== undefined) return;
     const isShown = publications.some(({ component }) => component === "grafana");
     if (!isShown && !sendsAlerts(deployment))
-      report("hidden", { at, ...exposure("grafana", deployment, place([])) });
+      report("hidden", { at, onlyFor: "compose", ...exposure("grafana", deployment, place([])) });
   },
   yaml: {
     via: "never",

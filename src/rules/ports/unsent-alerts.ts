@@ -23,6 +23,7 @@ export const unsentAlerts = defineRule({
     if (variable !== undefined && runsOnHost(deployment))
       report("unset", {
         at: ["monitoring", "alertVariable"],
+        onlyFor: "compose",
         params: { variable },
         severity: "warning",
         why: "All containers start without the variable, so its absence goes unnoticed.",
@@ -31,7 +32,7 @@ export const unsentAlerts = defineRule({
     // If Grafana is not exposed either, `unread-monitor` reports the missing `alert`.
     const isShown = publications.some(({ component }) => component === "grafana");
     if (monitoring !== undefined && runsOnHost(deployment) && isShown && !sendsAlerts(deployment))
-      report("shown", { at: ["monitoring"] });
+      report("shown", { at: ["monitoring"], onlyFor: "compose" });
   },
   yaml: {
     via: "never",

@@ -41,7 +41,7 @@ export const sharedWoodpeckerEtcd = defineWorkspaceRule({
     });
     for (const shared of clashes) {
       const { names, address } = shared;
-      // No fix: a new channel prefix would hide the log of a cluster that has data.
+      // No fix: both clusters have root paths, so they may have data, and a new channel prefix would hide their log.
       report("same", { ...placeOfSharing(shared), params: { names, address }, fixes: [] });
     }
     // A root path says that the etcd is shared, perhaps with a cluster that is not in these files.

@@ -1,9 +1,10 @@
 /** Finds clusters that use the same external service. */
 import { plainText } from "../../catalog/variables.ts";
+import type { Fix } from "../../diagnostics/diagnostic.ts";
 import type { Resolved } from "../../model/origins.ts";
 import type { Dependency, Deployment } from "../../model/schema.ts";
-import { type Span, textOf } from "../../text/source.ts";
-import { addStatements, edit, isWithin, withSetting } from "../fixes.ts";
+import type { Span } from "../../text/source.ts";
+import { addStatements, isWithin } from "../fixes.ts";
 import { addressText, bothNames, externalOf, valueOfKey } from "../queries.ts";
 import type { RulePlace } from "../rule.ts";
 
@@ -56,18 +57,30 @@ export function placeOfSharing(
   };
   const [place, other] = [placeIn(later), placeIn(earlier)];
   const isShared = isSamePlace(place, other);
-  const [cluster, words] = [later.origins.placeOf([]), later.origins.placeOf(service)];
-  const setting = `root-path "${later.deployment.name}"`;
-  const statement = `${textOf(words)} { ${setting} }`;
-  const fixes = isWithin(words, cluster)
-    ? edit(`write \`${setting}\``, (at) => withSetting(at, setting))(words)
-    : addStatements(statement)(cluster);
   return {
-    at: isShared ? cluster : place,
+    at: isShared ? later.origins.placeOf([]) : place,
     in: later,
     see: [{ at: other, message: isShared ? "shared by both" : "also here" }],
-    fixes: later.origins.get(["externals", kind, "root-path"]) ? [] : fixes,
+    fixes: ownRootPath(later, earlier),
   };
+}
+
+/** Never a safe fix: the files do not tell which of the two clusters has the data. */
+function ownRootPath({ deployment, origins }: Resolved, earlier: Resolved): readonly Fix[] {
+  const { name, externals, configuration } = deployment;
+  const cluster = origins.placeOf([]);
+  const hasOwn = externals.some((one) => {
+    const words = origins.spanOf(["externals", one.name, "root-path"]);
+    return words !== undefined && isWithin(words, cluster);
+  });
+  const hasKey = configuration.settings.some(({ key }) =>
+    /^(?:etcd|minio)\.rootPath$|\.chanNamePrefix\.cluster$/.test(key),
+  );
+  if (hasOwn || hasKey) return [];
+  const warning =
+    `with \`root-path ${name}\`, cluster "${name}" starts empty, and "${earlier.deployment.name}" keeps the shared ` +
+    `prefixes. If "${name}" already has data, give the other cluster a root path instead`;
+  return addStatements(`root-path ${name}`)(cluster).map((fix) => ({ ...fix, warning }));
 }
 
 export function isSamePlace(one: Span, other: Span): boolean {

@@ -31,7 +31,7 @@ function statementsIn(body: Body, parents: readonly Statement[] = []): Statement
 }
 
 function statementsOf(text: string): Statement[] {
-  return statementsIn(bind(documentOf({ name: "main.mvs", text }).clusters[0]).value);
+  return statementsIn(bind(documentOf({ name: "main.mvs", text }).clusters.at(-1)).value);
 }
 
 const textAt = ({ source, start, end }: Span) => source.text.slice(start, end);

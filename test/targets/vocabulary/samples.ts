@@ -113,6 +113,7 @@ const others: Readonly<Record<string, string>> = {
   ...logins("backup to", (login) => backup("", login)),
   external: 'external etcd "e:«2379|2479»"',
   "external root-path": s3('«root-path "own"»'),
+  "root-path": `${s3("credentials secret s")}; «root-path own»`,
   "external bucket": `external ${store} { bucket data«2» }`,
   "external region": s3("«region north»"),
   "external tls": 'external kafka "k:9093" { «tls on» }',
@@ -298,6 +299,9 @@ export const argumentValues: Readonly<Record<string, readonly string[]>> = {
 
 const values = 'credentials { access-key "first"; secret-key "longenough" }';
 
+const child = (parent: string, body: string) =>
+  `cluster b < milvus 2.6.27; ${parent} > cluster p standalone extends b < ${body} >`;
+
 /** Programs in which all forms of a statement are valid, where that is not so in its sample. */
 export const forAllForms: readonly Sample[] = Object.entries({
   "storage credentials": `storage minio { ${values} }`,
@@ -310,7 +314,10 @@ export const forAllForms: readonly Sample[] = Object.entries({
   tls: "tls mutual { certificate secret t; ca secret c }",
   "target compose data": 'target compose { data minio "own" }',
   ...inBlock("", { clients: 'clients namespace shop { address "192.0.2.0/24" }' }),
-}).map(sampleOf);
+  external: child('external etcd "old:2379"', 'external etcd "e:2379"'),
+})
+  .concat([["backup to", child(backup().replace("s3.ex", "old.ex"), backup())]])
+  .map(sampleOf);
 
 /**
  * Derived samples whose two programs rightly give the same output: the change, the targets, and why.
