@@ -121,7 +121,7 @@ describe("Milvus' own checks", () => {
     ["2.6.27", `${tiered}.warmup.vectorIndex off`, "error invalid-config-value"],
     ["2.5.27", "dataCoord.gc.interval 0", "error config-value-out-of-range"],
     ["2.5.27", 'autoIndex.params.build "{}"', conflict],
-    ["2.6.27", "common.session.ttl 0", "warning config-value-out-of-range"],
+    ["2.6.27", "common.session.ttl 0", "error config-value-out-of-range"],
     ["2.6.27", "common.session.retryTimes 0", "warning config-value-out-of-range"],
     ["2.6.27", "quotaAndLimits.limits.topK 3000000000", ""],
     ["2.6.27", "common.clusterID 8", "error config-value-out-of-range"],

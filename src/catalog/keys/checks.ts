@@ -33,10 +33,9 @@ export const ranges: readonly Range[] = [
   {
     keys: ["common.session.ttl"],
     ...count,
-    isTolerated: true,
     why:
-      "Milvus starts, but etcd gives it the shortest lease, of about two seconds. A pause of etcd or Milvus " +
-      "that lasts longer ends the process.",
+      "Milvus has no time to renew its lease in etcd. A process can exit as soon as it has registered, with " +
+      '"session expired at client side".',
     source: session,
   },
   {
