@@ -56,7 +56,7 @@ export async function walk(host: Host, named: string, projects: Projects): Promi
   return listing;
 }
 
-/** With `listing`, a folder that cannot be read is noted there. The data folder of a container often belongs to root. */
+/** With `listing`, an unreadable folder is noted there. The data folder of a container often belongs to root. */
 function entriesOf(host: Host, path: string, listing: Listing | undefined) {
   const withKind = (name: string) => [name, host.kindOf(host.paths.join(path, name))] as const;
   try {
