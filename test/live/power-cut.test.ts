@@ -27,13 +27,17 @@ async function onDisk(queue, onTestFinished) {
   return cluster;
 }
 
-/** Returns what the check says at the next start. `change` makes it renew the mark. */
+/** `change` makes the check renew the mark. */
 async function cutAfterRenewal(cluster, delay, change = ":") {
   await cluster.shell(`set -e; all=$(docker compose ps -q); mark=disk/data/minio/a-bucket/files/milvusc-mark/xl.meta
     before=$(cksum $mark); ${change}
     while [ "$(cksum $mark)" = "$before" ]; do sleep 0.05; done; sleep ${delay}
     docker pause $all; cp --sparse=always disk.img copy.img; docker kill $all
     ${down}; umount disk; mv copy.img disk.img; mount -o loop disk.img disk`);
+}
+
+/** Returns what the check says. */
+async function startAgain(cluster) {
   await cluster.up();
   const [verdict] = await cluster.said();
   process.stdout.write(`${verdict}\n`);
@@ -47,7 +51,8 @@ await withClusters(() =>
       for (const delay of [0.3, 1]) {
         await seconds(10);
         const change = `sync -f disk; docker compose exec -T etcd etcdctl put by-dev/meta/test/${delay} x`;
-        expect(await cutAfterRenewal(cluster, delay, change)).toContain("passed");
+        await cutAfterRenewal(cluster, delay, change);
+        expect(await startAgain(cluster)).toContain("passed");
         await smoke(cluster.place, "--check");
       }
     });
@@ -58,11 +63,10 @@ await withClusters(() =>
         const cluster = await onDisk("woodpecker", onTestFinished);
         const inserts = await startInserts(cluster.place);
         await seconds(12);
-        const verdict = await cutAfterRenewal(cluster, delay);
-        if (verdict.includes("Milvus is not started")) return;
-        expect(await countInserts(cluster.place)).toBeGreaterThanOrEqual(
-          inserts.result().acknowledged,
-        );
+        await cutAfterRenewal(cluster, delay);
+        const { acknowledged } = await inserts.stop();
+        if ((await startAgain(cluster)).includes("Milvus is not started")) return;
+        expect(await countInserts(cluster.place)).toBeGreaterThanOrEqual(acknowledged);
       },
     );
   }),
