@@ -4,7 +4,7 @@ import type { Disk, Store } from "../read/view.ts";
 import { once } from "../text/once.ts";
 import type { MachineFacts } from "./observations.ts";
 import { absolutePath } from "./running.ts";
-import type { System } from "./system.ts";
+import { type System, storeOf } from "./system.ts";
 
 export interface MissingFolder {
   readonly store: Store;
@@ -19,9 +19,16 @@ type Folder = NonNullable<MachineFacts["folders"]>[number];
 /** The data folders that are gone or empty, although the cluster has run. */
 export const missingFoldersOf = once((system: System): readonly MissingFolder[] => {
   const { running, file, files, machine, members } = system;
-  const folderOf = ({ kind, source }: Disk): Folder | undefined => {
-    const path = absolutePath(currentText(source), files?.folder ?? "");
-    return kind === "folder" ? machine?.folders?.find((one) => one.path === path) : undefined;
+  const folderAt = (path: string): Folder | undefined =>
+    machine?.folders?.find((one) => one.path === path);
+  const mountOf = ({ kind, source }: Disk): Folder | undefined =>
+    kind === "folder"
+      ? folderAt(absolutePath(currentText(source), files?.folder ?? ""))
+      : undefined;
+  // An embedded etcd has its data in a folder below the mount.
+  const folderOf = (disk: Disk): Folder | undefined => {
+    const mount = mountOf(disk);
+    return (mount?.owner && folderAt(`${mount.path}/${disk.below}`)) || mount;
   };
   const stores = (running?.mode ? running : file)?.stores ?? [];
   const hasObjects = stores.some(
@@ -35,7 +42,9 @@ export const missingFoldersOf = once((system: System): readonly MissingFolder[] 
       const isGone = folder.owner === undefined;
       // The engine creates a folder when its container first starts, and etcd then writes to it at once.
       const isMissing =
-        (isGone && own.some(({ startedAt }) => startedAt !== undefined)) ||
+        (isGone &&
+          folder === mountOf(disk) &&
+          own.some(({ startedAt }) => startedAt !== undefined)) ||
         (store.kind === "metadata" && hasObjects && (isGone || folder.hasFiles === false));
       return isMissing ? { store, disk, path: folder.path, isGone } : [];
     });
@@ -43,6 +52,18 @@ export const missingFoldersOf = once((system: System): readonly MissingFolder[] 
     return store.members > 1 && missing.length * 2 < store.disks.length ? [] : missing;
   });
 });
+
+/** The volume of etcd, if it is gone with its container, while the object store has its own. */
+export function missingVolumeOf({ file, machine, members }: System): Disk | undefined {
+  const exists = ({ kind, source }: Disk): boolean | undefined =>
+    kind === "volume" ? machine?.volumes?.[currentText(source)] : undefined;
+  const { disks = [] } = storeOf(file, "metadata") ?? {};
+  const isGone = (disk: Disk): boolean =>
+    exists(disk) === false && !members.some(({ service }) => service === disk.workload);
+  const isUnused = members.some(({ hasBuckets }) => hasBuckets === false);
+  const hasObjects = storeOf(file, "objects")?.disks.some(exists) && !isUnused;
+  return hasObjects && disks.every(isGone) ? disks[0] : undefined;
+}
 
 export interface Contents {
   /** The IDs of the collections that have files in the object store. */
@@ -71,5 +92,9 @@ export function isMetadataLost(system: System): boolean {
 }
 
 export function isDataMissing(system: System): boolean {
-  return missingFoldersOf(system).length > 0 || isMetadataLost(system);
+  return (
+    missingFoldersOf(system).length > 0 ||
+    missingVolumeOf(system) !== undefined ||
+    isMetadataLost(system)
+  );
 }

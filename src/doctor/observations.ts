@@ -131,7 +131,7 @@ const Container = z.object({
   etcd: maybe(Etcd),
 });
 
-/** The machine that runs the containers. Only `memory` is known of a remote one. */
+/** The machine that runs the containers. Only `memory` and `volumes` are known of a remote one. */
 const MachineFacts = z.object({
   memory: maybe(number),
   architecture: maybe(text),
@@ -142,6 +142,8 @@ const MachineFacts = z.object({
   space: maybe(Space),
   /** Only the ports that the files publish. */
   listeners: maybe(z.array(z.object({ address: text, port: number }))),
+  /** Of the named volumes in which the files keep the stores: whether each exists. */
+  volumes: maybe(z.record(text, z.boolean())),
   /** The data folders of the files. A folder that does not exist has no `owner`. */
   folders: maybe(
     z.array(

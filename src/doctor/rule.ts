@@ -82,11 +82,18 @@ export function findingOf(
   system: System,
 ): Finding & { readonly params: { who: string } } {
   const members = all.map(({ member }) => member);
-  return { at: lineOf(members[0]), seen: describe(all, system), params: { who: namesOf(members) } };
+  return {
+    at: serviceSpanOf(members[0]),
+    seen: describe(all, system),
+    params: { who: namesOf(members) },
+  };
 }
 
 /** The line of a field of its service, or else that of the service. */
-export function lineOf(member: Member | undefined, ...path: readonly string[]): Span | undefined {
+export function serviceSpanOf(
+  member: Member | undefined,
+  ...path: readonly string[]
+): Span | undefined {
   const { node, at } = member?.workload ?? {};
   return (path.length > 0 && get(node, ...path)?.keyAt) || at;
 }

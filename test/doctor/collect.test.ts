@@ -272,6 +272,19 @@ describe("finding the deployment", () => {
     ]);
   });
 
+  test.each([
+    ["", []],
+    ["shop_etcd shop_minio", []],
+    ["shop_minio", ["missing-data"]],
+  ])("without containers, and with the volumes [%s]", async (volumes, expected) => {
+    const { seen } = await observeWith(
+      (words) => (words[1] === "volume" ? volumes.replace(" ", "\n") : docker([])(words)),
+      [],
+      { files: { "a.mvs": "cluster shop standalone < milvus 2.6.27 >" } },
+    );
+    expect((await analyse(seen)).diagnostics.map(({ code }) => code)).toEqual(expected);
+  });
+
   test("the files that Compose was given with -f", async () => {
     const all = containers();
     for (const { Config } of all)

@@ -108,6 +108,23 @@ describe("one container without a volume runs out of memory", () => {
   });
 });
 
+test("a stopped container is not started while the folder of its embedded etcd is gone", async () => {
+  const seen = JSON.parse(savedText("0.4/ready.embedded"));
+  Object.assign(seen.containers[0], {
+    state: "exited",
+    exitCode: 143,
+    answer: undefined,
+    etcd: undefined,
+  });
+  const owner = { user: 0, group: 0, mode: 0o755 };
+  seen.machine.folders = [
+    { path: "/srv/shop/volumes", owner, hasFiles: true },
+    { path: "/srv/shop/volumes/data", owner, hasFiles: true },
+    { path: "/srv/shop/volumes/etcd" },
+  ];
+  expect((await analyse(seen)).diagnostics).toMatchObject([{ code: "missing-data", commands: [] }]);
+});
+
 test("no pod without a claim is deleted", async () => {
   const seen = JSON.parse(savedText("0.4/ready.kubernetes"));
   const minio = seen.containers.find(({ service }) => service === "minio");

@@ -16,6 +16,7 @@ export interface Report {
     code: string;
     severity: string;
     message: string;
+    seen: string[];
     help: string;
     commands: string[];
   }[];
@@ -47,7 +48,9 @@ export async function expectFirst(
   const end = performance.now() + seconds * 1000;
   for (;;) {
     const report = await examine(cluster, options);
-    const isExpected = report.diagnostics[0]?.code === expected || report.status === expected;
+    // A finding of `check` has no evidence, and may come before.
+    const first = report.diagnostics.find(({ seen }) => seen.length > 0);
+    const isExpected = first?.code === expected || report.status === expected;
     if (isExpected) await keep(cluster, name);
     if (isExpected) return report;
     if (performance.now() > end)

@@ -10,6 +10,7 @@ export const engineCommands = {
   list: ["ps", "--all", "--quiet", "--no-trunc"],
   inspect: ["container", "inspect", "ID…"],
   images: ["image", "inspect", "ID…"],
+  volumes: ["volume", "ls", "--quiet"],
   logs: ["logs", "--timestamps", "--tail", "LINES", "ID"],
   memory: ["stats", "--no-stream", "--format", "{{.MemPerc}}", "ID"],
   events: [

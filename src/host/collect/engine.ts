@@ -41,6 +41,8 @@ export async function observeEngine(
   const members = containers.filter(isMember);
   const clients = containers.filter((one) => !isMember(one));
 
+  const running = runningView({ containers, files }, view, givenOf(files, place));
+
   const readLog = async (container: Container): Promise<void> => {
     const isClient = !members.includes(container);
     const digest = createDigest(isClient);
@@ -57,11 +59,12 @@ export async function observeEngine(
     container.memoryShare = Number(/[\d.]+(?=%)/.exec(output)?.[0]) / 100 || undefined;
   };
   const hasStarted = ({ startedAt }: Container): boolean => startedAt !== undefined;
-  const [composeVersion] = await Promise.all([
+  const [composeVersion, volumes] = await Promise.all([
     view && all && composeVersionOf(session),
+    all && volumesOf(view, session),
     lookInside(
       members,
-      runningView({ containers, files }, view, givenOf(files, place)),
+      running,
       (one, words) => session.run(engineCommands.exec, [idOf(one), words]),
       session,
     ),
@@ -86,7 +89,7 @@ export async function observeEngine(
     files,
     containers: all && containers.map((one) => (isMember(one) ? one : asClient(one))),
     outsiders: outsidersOf(others, containers, place, view).map(asClient),
-    machine: factsOf(survey, files, view, members),
+    machine: { ...factsOf(survey, files, view, members, running?.mode ? running : view), volumes },
     notLookedAt: session.gaps,
   };
 }
@@ -111,6 +114,21 @@ async function composeVersionOf(session: Session): Promise<string | undefined> {
   const { status, output } = await session.run(engineCommands.composeVersion);
   if (status === 0) return output.trim().split("\n").at(-1);
   return typeof status === "number" ? "none" : undefined;
+}
+
+async function volumesOf(
+  view: View | undefined,
+  session: Session,
+): Promise<MachineFacts["volumes"]> {
+  const disks =
+    view?.stores.flatMap((one) => one.disks).filter(({ kind }) => kind === "volume") ?? [];
+  if (disks.length === 0) return undefined;
+  const ended = await session.run(engineCommands.volumes);
+  session.note("the volumes", ended);
+  if (ended.status !== 0) return undefined;
+  const existing = ended.output.split(/\s+/);
+  const names = disks.map(({ source }) => currentText(source));
+  return Object.fromEntries(names.map((name) => [name, existing.includes(name)]));
 }
 
 /** The fields in lower case are Podman's. */
@@ -241,6 +259,7 @@ function factsOf(
   files: Files | undefined,
   view: View | undefined,
   members: readonly Container[],
+  actual: View | undefined,
 ): MachineFacts {
   const { machine, gaps } = session;
   if (localRoot === undefined) {
@@ -260,15 +279,22 @@ function factsOf(
   const paths = mounts
     .filter(({ kind, path, isReadOnly }) => kind === "folder" && !isReadOnly && holdsData({ path }))
     .map(({ source }) => absolutePath(currentText(source), files?.folder ?? ""));
+  const inner = (actual?.stores ?? [])
+    .flatMap(({ kind, disks }) => (kind === "queue" ? [] : disks))
+    .filter(({ kind, below }) => kind === "folder" && below !== "")
+    .map(
+      ({ source, below }) => `${absolutePath(currentText(source), files?.folder ?? "")}/${below}`,
+    );
   return {
     ...facts,
     instructions: machine.flags()?.filter((one) => ["sse4_2", "avx", "avx2"].includes(one)),
     pageSize: machine.pageSize(),
     space: machine.spaceAt(localRoot),
     listeners: listeners?.filter(({ port }) => ports.has(port)),
-    folders: [...new Set([...paths, ...mounted])].flatMap((path) => {
+    folders: [...new Set([...paths, ...mounted, ...inner])].flatMap((path) => {
       const status = path.startsWith("/") ? machine.statusOf(path) : undefined;
-      if (status === undefined) gaps.push({ what: `the folder ${path}`, why: "it cannot be read" });
+      if (status === undefined && !inner.includes(path))
+        gaps.push({ what: `the folder ${path}`, why: "it cannot be read" });
       if (status === undefined) return [];
       const owner = status
         ? { user: status.user, group: status.group, mode: status.mode }

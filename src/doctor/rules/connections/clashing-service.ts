@@ -1,7 +1,7 @@
 import { shellWord } from "../../../text/shell.ts";
 import { describe, logged } from "../../evidence.ts";
 import { tool } from "../../remedies.ts";
-import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { nameOf } from "../../system.ts";
 
 export const clashingService = defineSystemRule({
@@ -33,7 +33,7 @@ export const clashingService = defineSystemRule({
       const { owner = "" } = first.member.pod ?? {};
       const object = `${owner.toLowerCase()}/${shellWord(first.member.service)}`;
       report("clash", {
-        at: lineOf(first.member),
+        at: serviceSpanOf(first.member),
         seen: [
           `${nameOf(first.member)} gets ${variable}=tcp://… from the Service ${name}`,
           ...describe(own, system),

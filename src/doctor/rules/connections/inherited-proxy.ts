@@ -1,7 +1,7 @@
 import { listed } from "../../../text/lists.ts";
 import { describe, loggedByUnready, namesOf, stateOf } from "../../evidence.ts";
 import { compose } from "../../remedies.ts";
-import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { proxyVariable } from "../../running.ts";
 import { isStore, type Member, milvusOf, nameOf } from "../../system.ts";
 
@@ -47,7 +47,7 @@ export const inheritedProxy = defineSystemRule({
       proxyVariable.test(name),
     )?.[1];
     report("proxied", {
-      at: written?.at ?? lineOf(first, "environment"),
+      at: written?.at ?? serviceSpanOf(first, "environment"),
       seen: [
         `${nameOf(first)} has ${listed(proxiesOf(first))}, and NO_PROXY does not cover the cluster`,
         stateOf(first, system),

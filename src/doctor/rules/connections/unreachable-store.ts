@@ -7,7 +7,7 @@ import { shellWord } from "../../../text/shell.ts";
 import { namesOf as hostNames, sharesLoopback } from "../../clients.ts";
 import { describe, logged, type Sighting, stateOf } from "../../evidence.ts";
 import { apply, compose, isKubernetes, tool } from "../../remedies.ts";
-import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { identityOf, type Member, milvusOf, nameOf, type System, storeOf } from "../../system.ts";
 
 /** Why a Milvus on Docker or Podman cannot reach any address of a store. Undefined if it may. */
@@ -104,7 +104,8 @@ export const unreachableStore = defineSystemRule({
       const unused = system.neighbours.find((one) => identityOf(one).role === kind);
       const apart = isProven && store?.placement === "deployed" ? servers[0] : undefined;
       report("unreachable", {
-        at: (apart && lineOf(apart, "networks")) ?? setting?.value.at ?? lineOf(first),
+        at:
+          (apart && serviceSpanOf(apart, "networks")) ?? setting?.value.at ?? serviceSpanOf(first),
         seen: [
           ...(why ? [why] : []),
           ...(unused

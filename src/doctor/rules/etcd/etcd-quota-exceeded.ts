@@ -4,7 +4,7 @@ import { shellWord } from "../../../text/shell.ts";
 import { describe, logged } from "../../evidence.ts";
 import type { Etcd } from "../../observations.ts";
 import { compose, edit, exec, restart } from "../../remedies.ts";
-import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { type Member, milvusOf, type System } from "../../system.ts";
 import { serversOf } from "./queries.ts";
 
@@ -85,7 +85,8 @@ export const etcdQuotaExceeded = defineSystemRule({
             `write \`storage etcd { variables { ETCD_QUOTA_BACKEND_BYTES "${bytes}" } }\``,
             `set ETCD_QUOTA_BACKEND_BYTES to ${bytes}`,
           );
-    const at = (workload && etcdOption(workload, "quota-backend-bytes")?.at) ?? lineOf(server);
+    const at =
+      (workload && etcdOption(workload, "quota-backend-bytes")?.at) ?? serviceSpanOf(server);
     if (!isExceeded) {
       const params = { share: Math.round(shareOf(server as Member) * 100) };
       report("near", {

@@ -1,6 +1,6 @@
 import { namesOf, stateOf } from "../../evidence.ts";
 import { apply } from "../../remedies.ts";
-import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { serversOf } from "./queries.ts";
 
 export const leaderlessEtcd = defineSystemRule({
@@ -21,7 +21,7 @@ export const leaderlessEtcd = defineSystemRule({
     if (all.length === 0) return;
     const seen = serversOf(system).map((one) => stateOf(one, system));
     report("none", {
-      at: lineOf(all[0]),
+      at: serviceSpanOf(all[0]),
       seen,
       commands: apply(system),
       params: { who: namesOf(all) },

@@ -1,6 +1,6 @@
 import { listed } from "../../../text/lists.ts";
 import type { Container } from "../../observations.ts";
-import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { milvusOf } from "../../system.ts";
 
 /** The session of a container that was replaced lasts until its lease ends. */
@@ -37,7 +37,7 @@ export const sharedMetadata = defineSystemRule({
     const names = [...new Set(users.map(({ name }) => name))];
     if (own.length === 0 || names.length < 2) return;
     report("shared", {
-      at: lineOf(own.at(-1)),
+      at: serviceSpanOf(own.at(-1)),
       seen: users.map(({ name, address }) => `etcd has sessions of ${name} at ${address}`),
       params: { who: listed(names) },
     });

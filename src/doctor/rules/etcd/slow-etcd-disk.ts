@@ -1,5 +1,5 @@
 import { describe, logged } from "../../evidence.ts";
-import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { fasterDisk, serversOf, syncText } from "./queries.ts";
 
 export const slowEtcdDisk = defineSystemRule({
@@ -21,7 +21,7 @@ export const slowEtcdDisk = defineSystemRule({
     const found = logged(system, "slow-etcd-disk");
     if (slow.length > 0 || found.length > 0)
       report("slow", {
-        at: lineOf(serversOf(system)[0], "volumes"),
+        at: serviceSpanOf(serversOf(system)[0], "volumes"),
         seen: [...syncText(slow), ...describe(found, system)],
       });
   },

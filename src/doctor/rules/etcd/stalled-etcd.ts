@@ -7,7 +7,7 @@ import {
   stateOf,
 } from "../../evidence.ts";
 import { onEach } from "../../remedies.ts";
-import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { isUnwell, milvusOf } from "../../system.ts";
 import { fasterDisk, serversOf, syncText } from "./queries.ts";
 
@@ -45,7 +45,7 @@ export const stalledEtcd = defineSystemRule({
     const down = members.filter(({ state }) => state === "exited");
     const isNow = members.some(isUnwell);
     report(isNow ? "now" : "past", {
-      at: lineOf(servers[0] ?? first),
+      at: serviceSpanOf(servers[0] ?? first),
       seen: [stateOf(first, system), ...syncText(servers), ...describe(all, system)],
       severity: isNow ? "error" : "warning",
       commands: first.pod ? [] : onEach(system, "start", down),

@@ -1,6 +1,6 @@
 import { groupBy } from "../../../text/lists.ts";
 import { namesOf } from "../../evidence.ts";
-import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { eventOf } from "./queries.ts";
 
 export const absentSecret = defineSystemRule({
@@ -31,7 +31,7 @@ export const absentSecret = defineSystemRule({
         ({ value }) => value.text.startsWith("<secret") && value.text.includes(first?.name ?? ""),
       );
       const seen = [`${namesOf(all.map(({ member }) => member))}: ${first?.text}`];
-      report("absent", { at: user?.at ?? lineOf(first?.member), seen, params: { what } });
+      report("absent", { at: user?.at ?? serviceSpanOf(first?.member), seen, params: { what } });
     }
   },
 });

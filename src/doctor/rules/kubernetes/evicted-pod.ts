@@ -1,7 +1,7 @@
 import { groupBy } from "../../../text/lists.ts";
 import { ago, namesOf } from "../../evidence.ts";
 import { onEach } from "../../remedies.ts";
-import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { eventOf } from "./queries.ts";
 
 export const evictedPod = defineSystemRule({
@@ -34,7 +34,7 @@ export const evictedPod = defineSystemRule({
         (one) => one.service === service && one.error !== undefined && one.reason !== "Evicted",
       );
       report("evicted", {
-        at: lineOf(member),
+        at: serviceSpanOf(member),
         seen: [`${ago(last, system)}: ${text}`],
         severity: (owner && owner.ready >= owner.wanted) || hasOtherFault ? "warning" : "error",
         commands: onEach(

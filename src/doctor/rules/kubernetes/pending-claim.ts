@@ -1,7 +1,7 @@
 import { listed } from "../../../text/lists.ts";
 import { ago } from "../../evidence.ts";
 import { tool } from "../../remedies.ts";
-import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { eventOf, patienceSeconds } from "./queries.ts";
 
 export const pendingClaim = defineSystemRule({
@@ -43,7 +43,7 @@ export const pendingClaim = defineSystemRule({
       ? `the storage class ${first.storageClass}`
       : "no storage class";
     report("pending", {
-      at: mount?.storageClass?.at ?? mount?.at ?? lineOf(first.user),
+      at: mount?.storageClass?.at ?? mount?.at ?? serviceSpanOf(first.user),
       seen: [
         `${first.name} was created ${ago(first.createdAt, system)} with ${storageClass}, and is ${first.phase}`,
         ...(first.event ? [first.event.message] : []),

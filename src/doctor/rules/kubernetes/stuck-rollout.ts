@@ -1,6 +1,6 @@
 import { groupBy, listed } from "../../../text/lists.ts";
 import { tool } from "../../remedies.ts";
-import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 
 export const stuckRollout = defineSystemRule({
   code: "stuck-rollout",
@@ -27,7 +27,7 @@ export const stuckRollout = defineSystemRule({
       // A rollout that makes progress has a young pod.
       if (pair.length < 2 || pods.some(({ createdAt }) => system.at - createdAt < 1800)) continue;
       report("both", {
-        at: lineOf(pods[0]),
+        at: serviceSpanOf(pods[0]),
         seen: pair.map(({ name, wanted }) => `${name} wants ${wanted}`),
         commands: [`${tool(system)} get hpa`],
         params: { names: listed(pair.map(({ name }) => name)) },

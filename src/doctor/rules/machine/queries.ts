@@ -1,6 +1,6 @@
-import type { lineOf } from "../../rule.ts";
+import type { serviceSpanOf } from "../../rule.ts";
 import type { System } from "../../system.ts";
 
-export function imageLine({ file }: System): ReturnType<typeof lineOf> {
+export function imageLine({ file }: System): ReturnType<typeof serviceSpanOf> {
   return file?.workloads.find(({ product }) => product === "milvus")?.image?.at;
 }

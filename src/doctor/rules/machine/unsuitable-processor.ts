@@ -1,7 +1,7 @@
 import { get } from "../../../read/node.ts";
 import { listed } from "../../../text/lists.ts";
 import { describe, loggedByUnready, namesOf, stateOf } from "../../evidence.ts";
-import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { isServing, isUnwell, type Member, nameOf } from "../../system.ts";
 import { imageLine } from "./queries.ts";
 
@@ -37,7 +37,7 @@ export const unsuitableProcessor = defineSystemRule({
     if (foreign !== undefined) {
       const built = isOther(foreign) ? `for ${foreign.architecture}` : "for another processor";
       report("foreign", {
-        at: lineOf(foreign, get(foreign.workload?.node, "platform") ? "platform" : "image"),
+        at: serviceSpanOf(foreign, get(foreign.workload?.node, "platform") ? "platform" : "image"),
         seen: [stateOf(foreign, system), ...describe(found, system)],
         why: "A program runs only on the kind of processor that it was built for, and emulators lack instructions.",
         help:
@@ -55,7 +55,7 @@ export const unsuitableProcessor = defineSystemRule({
         ...describe(found, system),
         ...has,
       ];
-      report("ended", { at: lineOf(all[0], "image"), seen, params: { who: namesOf(all) } });
+      report("ended", { at: serviceSpanOf(all[0], "image"), seen, params: { who: namesOf(all) } });
     } else if (
       architecture === "amd64" &&
       instructions?.includes("avx2") === false &&

@@ -4,7 +4,7 @@ import type { Span } from "../../../text/source.ts";
 import { describe, hasSignature, logged, loggedBeforeRestart } from "../../evidence.ts";
 import type { Space } from "../../observations.ts";
 import { isKubernetes, tool } from "../../remedies.ts";
-import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { absolutePath } from "../../running.ts";
 import { type Member, nameOf, type System } from "../../system.ts";
 import { mebibyte } from "./queries.ts";
@@ -19,7 +19,8 @@ interface Disk {
 function disksOf({ members, machine, file, files }: System): readonly Disk[] {
   const mounted = members.flatMap((member) =>
     member.mounts.flatMap(({ path, space }) => {
-      const at = member.workload?.mounts.find((one) => one.path === path)?.at ?? lineOf(member);
+      const at =
+        member.workload?.mounts.find((one) => one.path === path)?.at ?? serviceSpanOf(member);
       return space ? { name: `the disk of ${nameOf(member)} (${path})`, space, member, at } : [];
     }),
   );

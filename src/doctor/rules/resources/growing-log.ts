@@ -1,7 +1,7 @@
 import { formatAmount } from "../../../model/quantity.ts";
 import { namesOf } from "../../evidence.ts";
 import { apply } from "../../remedies.ts";
-import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { nameOf } from "../../system.ts";
 import { mebibyte } from "./queries.ts";
 
@@ -27,7 +27,7 @@ export const growingLog = defineSystemRule({
       (one) => `the log of ${nameOf(one)} takes ${formatAmount(one.logSize ?? 0)}`,
     );
     report("unlimited", {
-      at: lineOf(all[0]),
+      at: serviceSpanOf(all[0]),
       seen,
       commands: apply(system),
       params: { who: namesOf(all) },

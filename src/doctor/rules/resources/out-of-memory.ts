@@ -2,7 +2,7 @@ import { formatAmount } from "../../../model/quantity.ts";
 import { groupBy } from "../../../text/lists.ts";
 import { ago, hasRestarted, namesOf, stateOf } from "../../evidence.ts";
 import { apply, edit, isKubernetes } from "../../remedies.ts";
-import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { isStore, isUnwell, type Member, nameOf } from "../../system.ts";
 import { mebibyte } from "./queries.ts";
 
@@ -50,7 +50,7 @@ export const outOfMemory = defineSystemRule({
       );
       const isPast = !isUnwell(one) && !isCrawling(one);
       report(wasOutOfMemory ? "killed" : "crawling", {
-        at: one.workload?.limits.memory?.at ?? lineOf(one),
+        at: one.workload?.limits.memory?.at ?? serviceSpanOf(one),
         seen: [
           ...(wasOutOfMemory
             ? [`the kernel ended ${nameOf(one)} ${ago(one.endedAt, system)} (OOMKilled)`]

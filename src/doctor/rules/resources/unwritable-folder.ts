@@ -7,7 +7,7 @@ import { pathWord, shellWord } from "../../../text/shell.ts";
 import type { Span } from "../../../text/source.ts";
 import { describe, loggedByUnready } from "../../evidence.ts";
 import { apply, isKubernetes, onEach, restart } from "../../remedies.ts";
-import { defineSystemRule, findingOf, lineOf, message } from "../../rule.ts";
+import { defineSystemRule, findingOf, message, serviceSpanOf } from "../../rule.ts";
 import { absolutePath } from "../../running.ts";
 import { nameOf, type System } from "../../system.ts";
 
@@ -103,7 +103,7 @@ export const unwritableFolder = defineSystemRule({
         : onEach(system, "inspect --format '{{json .Mounts}}'", [member]);
       report("denied", {
         ...finding,
-        at: lineOf(member, "volumes"),
+        at: serviceSpanOf(member, "volumes"),
         seen: [...user, ...finding.seen],
         commands,
       });

@@ -1,7 +1,7 @@
 import { dataCheckPrefix, type Verdict, verdictsOf } from "../../data-check.ts";
 import { stateOf } from "../../evidence.ts";
 import { logs } from "../../remedies.ts";
-import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { isUnwell, type Member, milvusOf } from "../../system.ts";
 
 /** A refusal holds, also over restarts, until the check says something else or Milvus itself logs a line. */
@@ -43,7 +43,7 @@ export const refusedStart = defineSystemRule({
     const cause =
       found?.entry.text.replace(/^.*?(?:not started|stopped)/, "").replace(/\.$/, "") ?? "";
     report("refused", {
-      at: lineOf(member),
+      at: serviceSpanOf(member),
       seen: [`${stateOf(member, system)}:`, ...lines],
       commands: [logs(system, member)],
       params: { cause },

@@ -1,6 +1,6 @@
 import { namesOf } from "../../evidence.ts";
 import { apply } from "../../remedies.ts";
-import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 
 export const brokenHealthCheck = defineSystemRule({
   code: "broken-health-check",
@@ -34,7 +34,7 @@ export const brokenHealthCheck = defineSystemRule({
     if (first === undefined) return;
     const seen = [`its last check printed: ${first.healthOutput || "nothing"}`];
     report("failing", {
-      at: lineOf(first, "healthcheck"),
+      at: serviceSpanOf(first, "healthcheck"),
       seen,
       commands: apply(system),
       params: { who: namesOf(all) },

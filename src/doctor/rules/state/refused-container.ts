@@ -1,6 +1,6 @@
 import { namesOf } from "../../evidence.ts";
 import { apply } from "../../remedies.ts";
-import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import type { Member } from "../../system.ts";
 
 export const refusedContainer = defineSystemRule({
@@ -32,7 +32,7 @@ export const refusedContainer = defineSystemRule({
     const [first] = all;
     if (first !== undefined)
       report("refused", {
-        at: lineOf(first),
+        at: serviceSpanOf(first),
         seen: [first.error ?? ""],
         commands: apply(system),
         params: { who: namesOf(all) },

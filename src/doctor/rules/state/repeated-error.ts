@@ -2,7 +2,7 @@ import { ago, isCurrent } from "../../evidence.ts";
 import { isFailure } from "../../logs.ts";
 import type { LogEntry } from "../../observations.ts";
 import { logs } from "../../remedies.ts";
-import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { nameOf } from "../../system.ts";
 
 export const repeatedError = defineSystemRule({
@@ -28,7 +28,7 @@ export const repeatedError = defineSystemRule({
       const entry = member.log?.find((one) => lasting(one) && isCurrent(one, member, system));
       if (entry === undefined) continue;
       report("repeated", {
-        at: lineOf(member),
+        at: serviceSpanOf(member),
         seen: [
           `${entry.count} times, first ${ago(entry.first, system)}, last ${ago(entry.last, system)}:`,
           entry.text,

@@ -1,7 +1,7 @@
 import { listed } from "../../../text/lists.ts";
 import { isCurrent, stateOf } from "../../evidence.ts";
 import { apply, isKubernetes, onEach, tool } from "../../remedies.ts";
-import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { isUpRisky } from "../../safeguard.ts";
 import {
   isShutDown,
@@ -82,7 +82,8 @@ export const stoppedContainer = defineSystemRule({
         ? apply(system)
         : onEach(system, "start", [...stopped, ...unstarted]);
     report("stopped", {
-      at: lineOf(all[0]) ?? system.file?.workloads.find(({ name }) => name === absent[0])?.at,
+      at:
+        serviceSpanOf(all[0]) ?? system.file?.workloads.find(({ name }) => name === absent[0])?.at,
       seen: [
         ...all.slice(0, 5).map((one) => stateOf(one, system)),
         ...absent.map((name) => `${name} has no ${isKubernetes(system) ? "pod" : "container"}`),

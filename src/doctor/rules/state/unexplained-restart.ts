@@ -1,6 +1,6 @@
 import { ago, hasRestarted, namesOf, precedesRestart, stateOf } from "../../evidence.ts";
 import { logs } from "../../remedies.ts";
-import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { firstError } from "./queries.ts";
 
 export const unexplainedRestart = defineSystemRule({
@@ -30,7 +30,7 @@ export const unexplainedRestart = defineSystemRule({
       (first.log ?? []).filter((one) => precedesRestart(one, first, system)),
     );
     report("restarted", {
-      at: lineOf(first),
+      at: serviceSpanOf(first),
       seen: [
         stateOf(first, system),
         ...(errors.length > 0 ? ["before that, it logged:", ...errors] : []),

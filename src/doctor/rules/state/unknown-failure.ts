@@ -2,7 +2,7 @@ import { shellWord } from "../../../text/shell.ts";
 import { isCurrent, namesOf, stateOf, tellingLines } from "../../evidence.ts";
 import type { LogEntry } from "../../observations.ts";
 import { logs, tool } from "../../remedies.ts";
-import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { isStore, isUnwell, type Member, nameOf } from "../../system.ts";
 import { firstError } from "./queries.ts";
 
@@ -51,7 +51,7 @@ export const unknownFailure = defineSystemRule({
           : [];
     const event = system.objects?.events.findLast(({ object }) => object === `Pod/${first.name}`);
     report("failed", {
-      at: lineOf(first),
+      at: serviceSpanOf(first),
       seen: [
         stateOf(first, system),
         ...lines,

@@ -1,6 +1,6 @@
 import { namesOf, stateOf } from "../../evidence.ts";
 import { logs, restart } from "../../remedies.ts";
-import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { isStore } from "../../system.ts";
 
 export const unresponsiveContainer = defineSystemRule({
@@ -23,7 +23,7 @@ export const unresponsiveContainer = defineSystemRule({
     const [first] = all;
     if (first === undefined) return;
     report("silent", {
-      at: lineOf(first),
+      at: serviceSpanOf(first),
       seen: all.slice(0, 5).map((one) => stateOf(one, system)),
       commands: [logs(system, first), ...restart(system, all)],
       params: { who: namesOf(all), runs: all.length === 1 ? "runs, but does" : "run, but do" },

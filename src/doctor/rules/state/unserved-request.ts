@@ -1,7 +1,7 @@
 import { tellingLines } from "../../evidence.ts";
 import { checksOf, isSettling } from "../../health.ts";
 import { logs } from "../../remedies.ts";
-import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { isServing, milvusOf } from "../../system.ts";
 
 export const unservedRequest = defineSystemRule({
@@ -25,7 +25,7 @@ export const unservedRequest = defineSystemRule({
     if (member === undefined || failed.length === 0) return;
     if (!isServing(system) || isStarting || isSettling(system)) return;
     report("unserved", {
-      at: lineOf(member),
+      at: serviceSpanOf(member),
       seen: [...failed.map(({ text }) => text), ...tellingLines(system.members, system)],
       commands: [logs(system, member)],
     });

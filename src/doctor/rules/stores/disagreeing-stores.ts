@@ -1,7 +1,7 @@
 import { currentVerdictsOf } from "../../data-check.ts";
 import { ago } from "../../evidence.ts";
 import { logs } from "../../remedies.ts";
-import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { milvusOf, nameOf } from "../../system.ts";
 
 export const disagreeingStores = defineSystemRule({
@@ -19,7 +19,7 @@ export const disagreeingStores = defineSystemRule({
       const verdict = currentVerdictsOf(member).find(({ kind }) => kind === "disagree");
       if (verdict === undefined) continue;
       report("disagree", {
-        at: lineOf(member),
+        at: serviceSpanOf(member),
         seen: [`${nameOf(member)} logged ${ago(verdict.entry.last, system)}:`, ...verdict.lines],
         commands: [logs(system, member)],
         params: { cause: verdict.entry.text.replace(/^.*?disagree|\.$/g, "") },

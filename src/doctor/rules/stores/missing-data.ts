@@ -1,8 +1,8 @@
 import { contentsOf as kindOfData } from "../../../changes/stores.ts";
 import { counted, uniqueBy } from "../../../text/lists.ts";
-import { contentsOf, isMetadataLost, missingFoldersOf } from "../../missing.ts";
+import { contentsOf, isMetadataLost, missingFoldersOf, missingVolumeOf } from "../../missing.ts";
 import { isKubernetes, onEach } from "../../remedies.ts";
-import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { milvusOf } from "../../system.ts";
 
 const bringBack =
@@ -20,6 +20,7 @@ export const missingData = defineSystemRule({
   source: "milvus-io/milvus internal/datacoord/garbage_collector.go",
   messages: {
     folder: message`the folder with the ${"contents"} is ${"state"}`,
+    volume: message`the volume with the metadata is gone`,
     metadata: message`etcd knows none of the collections in the object store`,
     orphans: message`the object store has files of ${"collections"} that etcd does not know`,
   },
@@ -50,12 +51,23 @@ export const missingData = defineSystemRule({
       });
       return;
     }
+    const volume = missingVolumeOf(system);
+    if (volume !== undefined) {
+      report("volume", {
+        ...stop,
+        at: volume.source.at,
+        seen: [
+          `the volume ${volume.source.text} does not exist, but that of the object store does`,
+        ],
+      });
+      return;
+    }
     const { unknown = [] } = contentsOf(system) ?? {};
     // The data check has kept Milvus from starting, and names the cause itself.
     if (unknown.length === 0 || earlier.some(({ code }) => code === "refused-start")) return;
     const collections = counted(unknown.length, "collection");
     const finding = {
-      at: lineOf(
+      at: serviceSpanOf(
         system.members.find(({ role }) => role === "metadata"),
         "volumes",
       ),

@@ -1,6 +1,6 @@
 import { describe, logged } from "../../evidence.ts";
 import { contentsOf } from "../../missing.ts";
-import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 
 export const missingObjects = defineSystemRule({
   code: "missing-objects",
@@ -20,7 +20,7 @@ export const missingObjects = defineSystemRule({
     const lost = contentsOf(system)?.lost;
     if (found.length === 0 && lost === undefined) return;
     report("missing", {
-      at: lineOf(
+      at: serviceSpanOf(
         system.members.find(({ role }) => role === "objects") ?? found[0]?.member,
         "volumes",
       ),

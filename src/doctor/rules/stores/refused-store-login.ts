@@ -2,7 +2,7 @@ import { currentText } from "../../../read/value.ts";
 import { describe, logged } from "../../evidence.ts";
 import { hiddenDefault } from "../../redact.ts";
 import { apply, isKubernetes, restart } from "../../remedies.ts";
-import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { type Member, milvusOf, nameOf, type System, storeOf } from "../../system.ts";
 
 /** The variables in which MinIO has its user and password. The first that is set counts. */
@@ -74,7 +74,8 @@ export const refusedStoreLogin = defineSystemRule({
         `Set ${variable} of Milvus to the value of ${difference.variable} of ` +
           `${nameOf(difference.server)}, and apply the change.`;
     report("refused", {
-      at: ours?.at ?? store?.login?.password?.at ?? theirs?.at ?? lineOf(milvusOf(system)[0]),
+      at:
+        ours?.at ?? store?.login?.password?.at ?? theirs?.at ?? serviceSpanOf(milvusOf(system)[0]),
       seen: [
         ...(difference
           ? [

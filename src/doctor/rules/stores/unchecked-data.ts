@@ -1,6 +1,6 @@
 import { currentVerdictsOf } from "../../data-check.ts";
 import { ago } from "../../evidence.ts";
-import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { milvusOf, nameOf } from "../../system.ts";
 
 export const uncheckedData = defineSystemRule({
@@ -20,7 +20,7 @@ export const uncheckedData = defineSystemRule({
       );
       if (verdict === undefined) continue;
       report("unchecked", {
-        at: lineOf(member),
+        at: serviceSpanOf(member),
         seen: [`${nameOf(member)} logged ${ago(verdict.entry.last, system)}:`, ...verdict.lines],
         params: { who: nameOf(member) },
       });

@@ -1,7 +1,7 @@
 import { describe, logged, tellingLines } from "../../evidence.ts";
 import { checksOf, isSettling } from "../../health.ts";
 import { logs } from "../../remedies.ts";
-import { defineSystemRule, lineOf, message } from "../../rule.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { milvusOf } from "../../system.ts";
 
 export const unwritableLog = defineSystemRule({
@@ -33,7 +33,7 @@ export const unwritableLog = defineSystemRule({
     const member = found[0]?.member ?? writers[0] ?? milvus[0];
     if (member === undefined || !(isStuck || found.length > 0)) return;
     report("stuck", {
-      at: lineOf(member),
+      at: serviceSpanOf(member),
       seen: [
         ...(isStuck ? [check.text] : []),
         ...(found.length > 0 ? describe(found, system) : tellingLines(system.members, system)),
