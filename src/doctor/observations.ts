@@ -83,6 +83,7 @@ const Container = z.object({
   command: texts,
   isImageCommand: flag,
   user: maybe(text),
+  workingFolder: maybe(text),
   variables: z.record(text, text),
   /** The names of the variables that the image or the engine sets. Missing if the image was not looked at. */
   inherited: maybe(texts),

@@ -3,7 +3,7 @@
  * before a remedy that would lose it, or withholds that remedy.
  */
 import type { Diagnostic } from "../diagnostics/diagnostic.ts";
-import { isWithin } from "../read/paths.ts";
+import { isWithin, normalPath } from "../read/paths.ts";
 import { listed, uniqueBy } from "../text/lists.ts";
 import { pathWord, shellWord } from "../text/shell.ts";
 import { changesOf } from "./changes.ts";
@@ -42,10 +42,14 @@ function unkeptOf({ running, file, members }: System): readonly Unkept[] {
   const inContainers = (running?.stores ?? []).flatMap(({ disks, product }) =>
     disks
       .filter(({ kind }) => kind === "none")
-      .flatMap(({ workload, path }) =>
+      .flatMap(({ workload, path: written }) =>
         started
           .filter(({ service }) => service === workload)
           .flatMap((member) => {
+            // Without `--data-dir`, etcd writes below its working folder.
+            const path = written.startsWith("/")
+              ? written
+              : normalPath(`${member.workingFolder ?? ""}/${written}`);
             const isInMemory = member.mounts.some(
               (one) => one.isInMemory && isWithin(path, one.path),
             );

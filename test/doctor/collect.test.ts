@@ -186,6 +186,13 @@ configs: {own: {content: secret-6}}
   });
 });
 
+test("data in a relative folder is copied from the working folder", async () => {
+  const all = containers();
+  all[0].Config.WorkingDir = "/var/lib/etcd/";
+  const { seen } = await observeWith(docker(all), [], { files });
+  expect(await reportOf(seen)).toContain("docker cp work-etcd-1:/var/lib/etcd/default.etcd/. ");
+});
+
 describe("logs", () => {
   test("a line cannot control the terminal", async () => {
     const answers = docker(containers("minioadmin", crashed), {

@@ -92,7 +92,8 @@ export function docker(containers, logs = {}) {
     if (verb === "image") return [{ Id: "sha256:1", Config: {} }];
     if (verb === "exec" && rest.includes("curl"))
       return reply(200, rest.at(-1).endsWith("/collections") ? '{"status":{}}' : "OK");
-    if (verb === "exec") return "";
+    if (verb === "exec")
+      return rest.at(-1).endsWith("/session/") ? '{"Address":"172.18.0.2:1"}' : "";
     const service = containers.find(({ Id }) => Id === rest.at(-1))?.Name.split("-")[1];
     return (logs[service] ?? [])
       .map((line, index) => `2026-03-01T11:59:50.${100 + index}000000Z ${line}`)

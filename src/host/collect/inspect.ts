@@ -8,6 +8,7 @@ type Maybe<T> = T | null | undefined;
 export interface Config {
   readonly Image?: string;
   readonly User?: string;
+  readonly WorkingDir?: string;
   readonly Hostname?: string;
   readonly Env?: Maybe<readonly string[]>;
   readonly Cmd?: Maybe<readonly string[]>;
@@ -127,6 +128,7 @@ export function containerOf(raw: Inspected, image?: Config): Container {
     command: [...(isImageEntry ? [] : entrypointOf(config)), ...(config?.Cmd ?? [])],
     isImageCommand: image && isImageEntry && isSame(config?.Cmd ?? [], image.Cmd ?? []),
     user: config?.User || undefined,
+    workingFolder: config?.WorkingDir || undefined,
     variables,
     inherited:
       image &&
