@@ -90,7 +90,9 @@ export function claimsAtRisk(before: View, after: View): Note[] {
     .filter((one) => one.isInstalled && successorOf(one, before, after) === undefined)
     .filter(({ mounts }) => mounts.some(({ kind }) => kind === "claim"))
     .map(({ name, at }) => ({
-      what: `Milvus does not use ${name}: save its data and turn it off, because the switch stops rather than DELETE a claim`,
+      what:
+        `Milvus does not use ${name}: save its data and turn it off, ` +
+        "because the switch stops rather than DELETE a claim",
       span: at,
     }));
 }

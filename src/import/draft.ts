@@ -18,8 +18,9 @@ export interface Obstacle {
   readonly span: Span | undefined;
   readonly help: string;
   /**
-   * Lets a format offer a better workaround. `script`: the workload sets things that the files do not show. `unsaved`: its
-   * data is in its container. `foreign`: no program can run it. `unresolved`: the format's tool can fill in the value.
+   * Lets a format offer a better workaround. `script`: the workload sets things that the files do not show.
+   * `unsaved`: its data is in its container. `foreign`: no program can run it. `unresolved`: the format's tool can
+   * fill in the value.
    */
   readonly kind?: "version" | "script" | "unsaved" | "foreign" | "unresolved" | undefined;
   readonly workload?: string | undefined;

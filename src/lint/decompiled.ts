@@ -1,12 +1,11 @@
 /** Where a decompiled program is not what the files say: it has one kind of each component, and our defaults. */
-import { storeVariables } from "../catalog/charts/long-defaults.ts";
 import { productOf } from "../catalog/products.ts";
 import type { Resolved } from "../model/origins.ts";
 import type { Component } from "../model/schema.ts";
 import { etcdOption } from "../read/cluster/commands.ts";
-import { get } from "../read/node.ts";
 import { isSameValue } from "../read/value.ts";
 import type { Setting, View, Workload } from "../read/view.ts";
+import { chartVariables } from "../rules/view-queries.ts";
 import { uniqueBy } from "../text/lists.ts";
 
 /** The workloads that the program of a view does not stand for, because an earlier one says something else. */
@@ -70,16 +69,15 @@ function asWritten(component: Component, workload: Workload): Component {
 }
 
 function isSet({ name, value }: Component["variables"][number], workload: Workload): boolean {
-  const { variables, isInstalled, node, product = "" } = workload;
+  const { variables, product } = workload;
   const flag = name
     .replace(/^ETCD_/, "")
     .toLowerCase()
     .replaceAll("_", "-");
-  const ofChart = isInstalled && !get(node, "extraEnvVars") ? storeVariables[product] : undefined;
   return (
     variables.has(name) ||
     variables.has(name.replace("PULSAR_PREFIX_", "")) ||
     (product === "etcd" && etcdOption(workload, flag) !== undefined) ||
-    ofChart?.[name] === value
+    chartVariables(workload)[name] === value
   );
 }

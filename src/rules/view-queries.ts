@@ -1,5 +1,6 @@
 /** Questions about a view that several rules ask. */
 
+import { storeVariables } from "../catalog/charts/long-defaults.ts";
 import { normalizeKey } from "../catalog/configuration.ts";
 import { releaseOf } from "../catalog/images.ts";
 import { productOf } from "../catalog/products.ts";
@@ -145,4 +146,14 @@ export function likelyVersion({ version, roles }: LintContext): string | undefin
 /** Whether a variable or the installer gives the key its value, so that no unread file can change it. */
 export function isSettled({ view, hasSettings }: LintContext, key: string): boolean {
   return hasSettings || view.settings.get(normalizeKey(key))?.from === "variable";
+}
+
+/** The variables that a store gets from its chart. A list in the values replaces them all. */
+export function chartVariables({
+  isInstalled,
+  node,
+  product = "",
+}: Workload): Readonly<Record<string, string>> {
+  const hasDefaults = isInstalled && !node?.fields?.has("extraEnvVars");
+  return (hasDefaults && storeVariables[product]) || {};
 }

@@ -40,7 +40,8 @@ export function handover(
           ]
         : []),
       `\`helm show values ${chartName} --version ${version}\` prints the chart's defaults.`,
-      "To keep a value that is not carried over, add a further -f file to `set --`: see `milvusc explain own-settings`.",
+      "To keep a value that is not carried over, add a further -f file to `set --`: " +
+        "see `milvusc explain own-settings`.",
       ...(parent
         ? [
             `The commands install ${parent.name} from this folder, and Helm packs all files in it: add ${out} and ` +
