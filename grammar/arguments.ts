@@ -28,7 +28,8 @@ export const argumentTypes = {
   mtu: "a packet size from 576 to 65535 bytes",
   name: "a name of lower-case letters, digits and `-`, at most 40 characters",
   "node-port": "a node port from 30000 to 32767",
-  "object-kind": "a kind of Kubernetes object such as service, pod or statefulset",
+  "object-kind":
+    "a kind of Kubernetes object such as service, pod or statefulset, or object for all kinds",
   "object-name": "a name of lower-case letters, digits, `-` and `.`",
   path: 'a path such as "./volumes"',
   port: "a port from 1 to 65535",

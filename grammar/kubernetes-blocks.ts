@@ -80,20 +80,30 @@ const kubernetes: Entries = {
     "fixed | assigned",
     { default: "`fixed`" },
   ),
-  place: entry("nodes that a component may run on", "COMPONENT:member", {
-    keyBy: ["component"],
-    child: "merges",
-    settings: {
-      "node-label": entry("a label that the node must have", "KEY:label-key VALUE:optional-text", {
-        keyBy: ["key"],
-      }),
-      tolerate: entry(
-        "a node taint that the component tolerates",
-        "KEY:label-key VALUE:text | KEY:label-key",
-        { keyBy: ["key"] },
-      ),
+  place: entry(
+    "nodes that a component may run on, and the classes of its pods",
+    "COMPONENT:member",
+    {
+      keyBy: ["component"],
+      child: "merges",
+      settings: {
+        "node-label": entry(
+          "a label that the node must have",
+          "KEY:label-key VALUE:optional-text",
+          {
+            keyBy: ["key"],
+          },
+        ),
+        tolerate: entry(
+          "a node taint that the component tolerates",
+          "KEY:label-key VALUE:text | KEY:label-key",
+          { keyBy: ["key"] },
+        ),
+        "priority-class": entry("PriorityClass of the pods", "CLASS:object-name"),
+        "runtime-class": entry("RuntimeClass of the pods, such as nvidia", "CLASS:object-name"),
+      },
     },
-  }),
+  ),
   annotate: entry(
     "an annotation of a component's Service, or of another object",
     forObject("text"),
@@ -101,13 +111,26 @@ const kubernetes: Entries = {
       keyBy: ["kind", "component", "key"],
     },
   ),
-  label: entry("a label of a component's Service, or of another object", forObject("label-value"), {
-    keyBy: ["kind", "component", "key"],
-  }),
+  label: entry(
+    "a label of a component's Service, of another kind of object, or with the kind `object` of all kinds",
+    forObject("label-value"),
+    {
+      keyBy: ["kind", "component", "key"],
+    },
+  ),
   "pull-secret": entry(
     "Secret with the login of the registry that images come from",
     "SECRET:object-name",
     { keyBy: ["secret"] },
+  ),
+};
+
+/** The operator always starts the new pod first. */
+const spareGpu: Entries = {
+  "spare-gpu": entry(
+    "whether GPUs are free for one more pod. If not, an update stops a node with GPUs before it starts the new one",
+    "on | off",
+    { default: "`off`" },
   ),
 };
 
@@ -116,6 +139,7 @@ export const kubernetesBlocks = {
     example: "target k8s { namespace milvus; storage-class fast-ssd }",
     settings: {
       ...kubernetes,
+      ...spareGpu,
       namespace: entry(
         "namespace of all objects; `dedicated` restricts every pod in it, `existing` writes no Namespace object",
         "NAMESPACE:label-name dedicated | NAMESPACE:label-name existing | NAMESPACE:label-name",
@@ -146,6 +170,7 @@ export const kubernetesBlocks = {
         default: "the newest one for the Milvus version",
       }),
       ...kubernetes,
+      ...spareGpu,
       ...helmWords,
     },
   }),

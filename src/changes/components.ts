@@ -106,6 +106,8 @@ const sections: Readonly<Record<string, string>> = {
   topologySpreadConstraints: "placement",
   nodeSelector: "placement",
   tolerations: "placement",
+  priorityClassName: "priority class",
+  runtimeClassName: "runtime class",
   securityContext: "privileges",
   healthcheck: "health check",
   probes: "health check",

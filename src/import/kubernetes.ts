@@ -93,11 +93,25 @@ export function placements(view: View, shared: YamlNode | undefined): Maybe[] {
         const words = ["key", "value"].flatMap((name) => textAt(one, name) || []);
         return words.length > 0 && statement(`tolerate ${words.map(quoted).join(" ")}`, one.at);
       }),
+      settingAt("priority-class", field("priorityClassName")),
+      settingAt("runtime-class", field("runtimeClassName")),
     ]);
   });
   const texts = blocks.map((one) => (one ? one.settings.map(({ words }) => words).join() : ""));
   const [first] = blocks;
   return first && new Set(texts).size === 1 ? [{ ...first, words: "place all" }] : blocks;
+}
+
+/** Keeps the order of updates: the chart starts the new pod first, unless the values say otherwise. */
+export function spareGpu({ workloads }: View): Maybe {
+  const startsFirst = workloads.some(
+    ({ component = "", node }) =>
+      component.endsWith("node") &&
+      get(node, "resources", "limits", "nvidia.com/gpu") !== undefined &&
+      textAt(node, "strategy", "type") !== "Recreate" &&
+      textAt(node, "strategy", "rollingUpdate", "maxSurge") !== "0",
+  );
+  return startsFirst && statement("spare-gpu on");
 }
 
 /** Classes and sizes of claims, which Kubernetes does not let change. The other sizes are `disk` settings. */

@@ -3,7 +3,11 @@ import { nonEmpty, noted, type Yaml } from "../../src/emit/artifact.ts";
 import type { Layout } from "../../src/emit/kubernetes/layout.ts";
 import { monitoringObjects } from "../../src/emit/kubernetes/monitoring.ts";
 import { type KubernetesObject, object } from "../../src/emit/kubernetes/objects.ts";
-import { exemptionAnnotations, exemptions } from "../../src/emit/kubernetes/pod.ts";
+import {
+  exemptionAnnotations,
+  exemptions,
+  fullPoolStrategy,
+} from "../../src/emit/kubernetes/pod.ts";
 import { autoscaler, disruptionBudget } from "../../src/emit/kubernetes/scaling.ts";
 import { cronJob, serviceAccount } from "../../src/emit/kubernetes/scheduled.ts";
 import { configMapName, isStateful } from "../../src/emit/kubernetes/volumes.ts";
@@ -74,7 +78,7 @@ export function workload(component: Component, layout: Layout): KubernetesObject
   const stateful = isStateful(component);
   const fields = stateful
     ? statefulFields(component, claims, layout)
-    : { strategy: strategy(component) };
+    : { strategy: fullPoolStrategy(component, layout.options) ?? strategy(component) };
   return object(stateful ? "StatefulSet" : "Deployment", component.name, layout, {
     labels: labelsOf(component, layout),
     annotations: exemptionAnnotations(allExemptions(component, layout)),

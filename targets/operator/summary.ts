@@ -26,6 +26,7 @@ const codes = defineCodes({
       removed: message`the operator ignores ${"key"} and sets the addresses of dependencies itself`,
       disk: message`the operator gives a standalone a claim only if its queue runs inside it`,
       keeper: message`the claims of Kafka's ZooKeeper have the default class, not ${"class"}`,
+      spare: message`the operator starts a new ${"component"} before it stops an old one, which needs free GPUs`,
       ids: message`the operator names fixed user IDs in the pods of Milvus`,
       authority: message`the operator reads Kafka's CA only from the Secret of its login`,
     },

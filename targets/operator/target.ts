@@ -88,7 +88,7 @@ function resourceHeader(layout: Installation, also: readonly string[]): readonly
 
 function resource(layout: Installation): Yaml {
   const { mode } = layout.deployment;
-  return {
+  const plain = {
     apiVersion: "milvus.io/v1beta1",
     kind: "Milvus",
     metadata: { name: layout.name, namespace: layout.namespace, labels: layout.labels },
@@ -99,4 +99,5 @@ function resource(layout: Installation): Yaml {
       config: config(layout),
     },
   };
+  return withMetadata([plain], layout)[0];
 }

@@ -222,6 +222,8 @@ const place: Choice<Company> = die.map((thrown) => ({ groups }) => [
       entry("node-label", '"example.com/disk"', '"ssd"'),
       entry("tolerate", '"dedicated"', '"milvus"'),
       entry("tolerate", '"spot"'),
+      entry("priority-class", "databases"),
+      entry("runtime-class", "sandbox"),
     ],
   ),
 ]);

@@ -23,6 +23,7 @@ import {
   type Release,
   withKnownKinds,
 } from "./api-server.ts";
+import { gpuPool } from "./charts/programs.ts";
 import { notKept } from "./kept.ts";
 import { type Availability, withOracle } from "./support.ts";
 
@@ -105,6 +106,8 @@ function checkWith(server: OperatorServer): void {
     for (const [index, one] of sent.entries())
       expect(notKept(one, answered[index], `${one.kind}/${one.metadata.name}`)).toEqual([]);
   }
+
+  test("a GPU pool", () => check(compileProgram(gpuPool).resolved));
 
   describe("the API server rejects", () => {
     const [one] = compileProgram("cluster odd standalone < milvus 2.6.27 >").resolved;

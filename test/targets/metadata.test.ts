@@ -33,8 +33,27 @@ test.each([
   ["annotate networkpolicy minio", ["NetworkPolicy minio"]],
   ["label namespace all", ["Namespace a"]],
   ["annotate pod proxy", []],
+  ["label all", ["Service etcd", "Service minio", "Service proxy"]],
 ])("%s", (setting, objects) => {
   expect(changedBy(setting)).toEqual(objects);
+});
+
+test("label object all reaches each object and each template of pods and Jobs", () => {
+  const text = `cluster a distributed < milvus 2.5.27; storage pulsar(3); proxy x2..4; monitor; attu
+    backup { to s3 "s:443" { bucket dumps } }
+    target k8s { ingress "m.example.com"; label pod proxy "team" "edge"; label object all "team" "search" } >`;
+  const objects = emitted(compileProgram(text).resolved[0], k8s)
+    .flatMap((file) => readYaml(file.text))
+    .filter(({ kind }) => kind !== "Kustomization");
+  const others = objects.flatMap(({ kind, metadata, spec }) =>
+    [{ metadata }, spec?.template, spec?.jobTemplate, spec?.jobTemplate?.spec.template]
+      .filter((one) => one && one.metadata?.labels.team !== "search")
+      .map((one) => `${kind} ${metadata.name} ${one.metadata?.labels.team}`),
+  );
+  expect(objects.map(({ kind }) => kind)).toEqual(
+    expect.arrayContaining(["Job", "CronJob", "Namespace"]),
+  );
+  expect(others).toEqual(["Deployment proxy edge"]);
 });
 
 function readYaml(text) {

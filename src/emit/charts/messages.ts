@@ -6,6 +6,8 @@ export const subchartMessages = {
   variable: message`the chart cannot set the variable ${"variable"} of ${"component"}`,
   lost: message`${"setting"} has no effect on ${"component"}: chart ${"chart"} does not read ${"key"}`,
   metadata: message`--target ${"target"} cannot put "${"key"}" on the ${"kind"} of ${"components"}`,
+  everything: message`--target ${"target"} puts "${"key"}" on most objects, but has no field for it on all`,
+  class: message`--target ${"target"} has no field for the "${"setting"}" of ${"components"}`,
   absent: message`--target ${"target"} has no ${"kind"} for ${"components"}`,
   account: message`all Milvus roles share one ServiceAccount, so "${"key"}" has the value "${"value"}" for all`,
   unused: message`"${"setting"}" has no effect, because the cluster has no ${"what"}`,

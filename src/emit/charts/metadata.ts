@@ -2,6 +2,7 @@
 
 import { groupBy } from "../../text/lists.ts";
 import { nonEmpty } from "../artifact.ts";
+import { anyKind } from "../kubernetes/metadata.ts";
 import { type AddedMetadata, type Field, metadataOf } from "../kubernetes/settings.ts";
 import { asText, type Entry, type Path } from "./entries.ts";
 import { type Installation, type Placed, slotsOf } from "./installation.ts";
@@ -58,8 +59,13 @@ export function isChartLabel({ field, key }: AddedMetadata): boolean {
 }
 
 /** The settings for one kind of object that name this component. */
-export function metadataFor({ component }: Placed, layout: Installation): readonly AddedMetadata[] {
-  return layout.options.metadata.filter(({ components }) => components.includes(component.name));
+export function metadataFor(placed: Placed, layout: Installation): readonly AddedMetadata[] {
+  const kinds = installedKinds(placed, layout).filter((kind) => kind !== "serviceaccount");
+  return layout.options.metadata
+    .filter(({ components }) => components.includes(placed.component.name))
+    .flatMap((added) =>
+      added.kind === anyKind ? kinds.map((kind) => ({ ...added, kind })) : added,
+    );
 }
 
 export function namesAll({ components }: AddedMetadata, all: readonly Placed[]): boolean {

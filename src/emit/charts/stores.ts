@@ -5,7 +5,7 @@ import { loginIn, publishedEndpoint } from "../../model/queries.ts";
 import type { Component, Template, Variable } from "../../model/schema.ts";
 import { nonEmpty, type Yaml } from "../artifact.ts";
 import type { Layout } from "../kubernetes/layout.ts";
-import { placement } from "../kubernetes/settings.ts";
+import { placement, podClasses } from "../kubernetes/settings.ts";
 import { knownText, literal, onlySecret } from "../kubernetes/text.ts";
 import { allAsText } from "./entries.ts";
 import { imageValues } from "./images.ts";
@@ -37,6 +37,7 @@ export function storeValues({ component, slot }: Store, layout: Installation): V
     ...spreadValues(component, [slot.section], podLabels(slot, layout), layout),
     nodeSelector,
     tolerations,
+    ...podClasses(component, layout.options),
   };
 }
 
@@ -167,6 +168,7 @@ function kafka(store: Store, layout: Installation): Values {
       ...spreadValues(component, [slot.section, kafkaCalls.keeper], labels, layout),
       nodeSelector,
       tolerations,
+      ...podClasses(component, layout.options),
       ...bitnamiUser(layout),
     },
   };

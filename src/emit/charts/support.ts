@@ -2,11 +2,11 @@
 
 import type { CodeTable } from "../../diagnostics/define.ts";
 import type { IrPath } from "../../model/origins.ts";
-import { uniqueBy } from "../../text/lists.ts";
+import { groupBy, uniqueBy } from "../../text/lists.ts";
 import { nonEmpty } from "../artifact.ts";
-import type { AddedMetadata } from "../kubernetes/metadata.ts";
+import { type AddedMetadata, anyKind } from "../kubernetes/metadata.ts";
 import { isAbout, type KubernetesObject } from "../kubernetes/objects.ts";
-import { metadataOf } from "../kubernetes/settings.ts";
+import { metadataOf, podClasses } from "../kubernetes/settings.ts";
 import type { Limits } from "../support.ts";
 import type { Entry } from "./entries.ts";
 import { hasBitnamiScripts } from "./images.ts";
@@ -26,12 +26,15 @@ interface Output {
   readonly objects: () => readonly KubernetesObject[];
   /** Whether an `annotate` or `label` reaches the installer's object for a Milvus role. */
   readonly reachesRole: (added: AddedMetadata, role: Placed) => boolean;
+  /** Whether the installer has this field of a pod for a Milvus role. */
+  readonly hasRoleField: (field: string, section: string) => boolean;
 }
 
 export function checkSubcharts(layout: Installation, output: Output, limits: Reporter): void {
   for (const placed of layout.slots) checkStore(placed, limits);
   for (const placed of layout.slots) checkStop(placed, layout, limits);
   checkPlacement(layout, output, limits);
+  checkClasses(layout, output, limits);
   checkClaims(layout, limits);
   if (layout.deployment.dataCheck === "on") {
     const help = "Remove `data-check on`, or use `--target k8s`.";
@@ -110,6 +113,38 @@ function checkPlacement(layout: Installation, { entries }: Output, { dropped }: 
   }
 }
 
+const classSettings = [
+  ["priorityClassName", "priority-class"],
+  ["runtimeClassName", "runtime-class"],
+] as const;
+
+function checkClasses(
+  layout: Installation,
+  output: Output,
+  { dropped, isWritten }: Reporter,
+): void {
+  const { chart, slots, options, target } = layout;
+  for (const [field, setting] of classSettings) {
+    const missed = slots.filter(({ component, slot }) => {
+      if (podClasses(component, options)[field] === undefined) return false;
+      if (slot.kind === "role") return !output.hasRoleField(field, slot.section);
+      return slot.kind === "messages" || !chart.reads(slot.section, field);
+    });
+    const placeOf = ({ component: { name, group } }: Placed): IrPath =>
+      [name, group, "all"]
+        .flatMap((word) =>
+          [target, "k8s"].map((block) => ["targets", block, `place:${word}`, setting] as const),
+        )
+        .find(isWritten) ?? ["targets"];
+    for (const same of groupBy(missed, (one) => placeOf(one).join()).values()) {
+      const components = [...new Set(same.map(({ component }) => component.group))].join(", ");
+      const help =
+        "Set it with a patch: see `milvusc explain own-settings`. Or use `--target k8s`.";
+      dropped("class", placeOf(same[0] as Placed), { target, setting, components }, help);
+    }
+  }
+}
+
 function checkClaims(layout: Installation, { unsupported, dropped }: Reporter): void {
   const { claims, target, slots } = layout;
   for (const setting of ["journal", "ledgers", "zookeeper", "zookeepers"] as const) {
@@ -145,6 +180,13 @@ function checkMetadata(
   const named = layout.deployment.components.filter(({ name }) => components.includes(name));
   const isForAll = named.length === layout.deployment.components.length;
   const at = added.at.filter(isWritten).at(isForAll ? -1 : 0) ?? ["targets"];
+  if (kind === anyKind) {
+    const help =
+      "See `milvusc explain own-settings` for the others, and how to reach them. Or use `--target k8s`.";
+    if (slots.some(({ component }) => named.includes(component)))
+      dropped("everything", at, { target, key }, help);
+    return;
+  }
   const owners = slots.filter(
     (placed) =>
       components.includes(placed.component.name) && installedKinds(placed, layout).includes(kind),

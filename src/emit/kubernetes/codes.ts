@@ -37,6 +37,7 @@ export const sharedCodes = defineCodes({
       identity: message`"${"name"}" does not look like an identity of ${"cloud"}`,
       unusedIdentity: message`no object store logs in with an identity of ${"cloud"}`,
       noClaim: message`"storage-class" has no effect, because ${"component"} has no disk of its own`,
+      noGpu: message`"spare-gpu" has no effect, because no query, data or index node has GPUs`,
       object: message`the output for ${"target"} has no ${"kind"}${"owner"}`,
       label: message`the label "${"key"}" is reserved for pod selectors`,
       monitor: message`${"component"} is not deployed: on Kubernetes, "monitor" uses the existing monitoring`,

@@ -17,19 +17,23 @@ export interface AddedMetadata {
   readonly at: readonly IrPath[];
 }
 
+/** The kind that stands for all kinds. */
+export const anyKind = "object";
+
 const fields: Readonly<Record<string, Field>> = { annotate: "annotations", label: "labels" };
 
-/** Reads the `annotate` and `label` settings of each target in `names`, in order. */
+/** Reads the `annotate` and `label` settings of each target in `names`, with those for all kinds first. */
 export function readMetadata(
   { targets, components }: Deployment,
   names: readonly string[],
 ): readonly AddedMetadata[] {
-  return names.flatMap((target) =>
+  const all = names.flatMap((target) =>
     (targets[target] ?? []).flatMap((setting) => {
       const field = fields[setting.name];
       return field === undefined ? [] : [readOne(setting, field, target, components)];
     }),
   );
+  return all.sort((a, b) => Number(b.kind === anyKind) - Number(a.kind === anyKind));
 }
 
 function readOne(

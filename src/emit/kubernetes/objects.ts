@@ -1,7 +1,7 @@
 /** Helpers that create Kubernetes objects with valid names and labels. */
 import type { Yaml } from "../artifact.ts";
 import type { Layout } from "./layout.ts";
-import type { AddedMetadata, Field } from "./settings.ts";
+import { type AddedMetadata, anyKind, type Field } from "./metadata.ts";
 
 export type KubernetesObject = {
   readonly apiVersion: string;
@@ -94,7 +94,7 @@ export function isAbout(
   object: KubernetesObject,
   { deployment, componentByName }: Layout,
 ): boolean {
-  if (object.kind.toLowerCase() !== kind) return false;
+  if (kind !== anyKind && object.kind.toLowerCase() !== kind) return false;
   const { name, labels } = object.metadata;
   // A certificate has one owner: the gRPC Ingress, which lists both host names.
   if (kind === "ingress" && name.endsWith("-rest") && certificateKeys.test(key)) return false;
@@ -103,7 +103,7 @@ export function isAbout(
     deployment.jobs.find((job) => job.name === label)?.component ??
     label ??
     (componentByName.has(name) ? name : undefined);
-  if (owner === undefined)
+  if (owner === undefined || (kind === anyKind && !componentByName.has(owner)))
     return deployment.components.every(({ name: one }) => components.includes(one));
   // If a component has several Services, match only the client-facing one, which has the component's name.
   return components.includes(owner) && (kind !== "service" || name === owner);

@@ -82,6 +82,20 @@ function formatQuantity(amount: number | undefined, format: (amount: number) => 
   return amount === undefined ? undefined : format(Math.max(1, Math.round(amount)));
 }
 
+/** Whether the component is a query, data, index or streaming node with GPUs. */
+export function isGpuNode({ requirements, role }: Component): boolean {
+  return requirements.gpu !== undefined && role.endsWith("node");
+}
+
+/** The update strategy for a pool whose GPUs are all in use, where a further pod would stay pending. */
+export function fullPoolStrategy(component: Component, { choiceOf }: KubernetesSettings): Yaml {
+  if (!isGpuNode(component) || choiceOf("spare-gpu") === "on") return undefined;
+  return noted(
+    { type: "RollingUpdate", rollingUpdate: { maxUnavailable: 1, maxSurge: 0 } },
+    { before: "An old pod stops first, so that the new one gets its GPUs." },
+  );
+}
+
 export const topologyKeys = {
   zone: "topology.kubernetes.io/zone",
   host: "kubernetes.io/hostname",

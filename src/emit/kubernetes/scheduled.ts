@@ -3,9 +3,10 @@ import { manual } from "../../model/schedule.ts";
 import type { Component } from "../../model/schema.ts";
 import { nonEmpty, noted, type Yaml } from "../artifact.ts";
 import type { Labels, Layout } from "./layout.ts";
+import { anyKind, type Field } from "./metadata.ts";
 import { type KubernetesObject, object } from "./objects.ts";
 import { container, exemptionAnnotations, exemptions, podSecurity } from "./pod.ts";
-import { imagePullSecrets, placement } from "./settings.ts";
+import { imagePullSecrets, metadataOf, placement, podClasses } from "./settings.ts";
 import { type PartRenderer, renderTexts } from "./text.ts";
 import { podVolumes, resources } from "./volumes.ts";
 
@@ -50,6 +51,7 @@ export function cronJob(
     securityContext: podSecurity(component, layout.options),
     nodeSelector,
     tolerations,
+    ...podClasses(component, layout.options),
     containers: [
       container(component, resources(component), {
         name,
@@ -78,10 +80,23 @@ export function cronJob(
       }),
       // No retries: each backup gets a new name, so a retry would not complete the one that failed.
       jobTemplate: {
+        metadata: nonEmpty(ofJobs(component, layout)),
         spec: { backoffLimit: 0, activeDeadlineSeconds, template: { metadata, spec } },
       },
     },
   });
+}
+
+/** What the Jobs of a component, and the pods of its one-time Jobs, get from settings for all kinds of objects. */
+export function ofJobs(
+  component: Component,
+  { options }: Layout,
+): Map<Field, ReadonlyMap<string, string>> {
+  const fields = (["labels", "annotations"] as const).flatMap((field) => {
+    const pairs = metadataOf(component, options, anyKind, field);
+    return pairs === undefined ? [] : [[field, pairs] as const];
+  });
+  return new Map(fields);
 }
 
 /** A CronJob must have a schedule, even if it is only the template for `kubectl create job --from`. */

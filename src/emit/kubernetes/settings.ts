@@ -3,7 +3,13 @@ import type { IrPath } from "../../model/origins.ts";
 import type { Component, Deployment, TargetSetting } from "../../model/schema.ts";
 import { nonEmpty, type Yaml } from "../artifact.ts";
 import type { Identity } from "./identity.ts";
-import { type AddedMetadata, type Field, identityMetadata, readMetadata } from "./metadata.ts";
+import {
+  type AddedMetadata,
+  anyKind,
+  type Field,
+  identityMetadata,
+  readMetadata,
+} from "./metadata.ts";
 
 export type { AddedMetadata, Field };
 
@@ -46,6 +52,8 @@ interface Placement {
   readonly components: readonly string[];
   readonly nodeLabels: Pairs;
   readonly tolerations: readonly Yaml[];
+  readonly priorityClass: string | undefined;
+  readonly runtimeClass: string | undefined;
 }
 
 export interface KubernetesSettings {
@@ -222,6 +230,8 @@ function readPlacement(setting: TargetSetting): readonly Placement[] {
       tolerations: inner("tolerate").map(({ arguments: { key, value } }) =>
         value === undefined ? { key, operator: "Exists" } : { key, operator: "Equal", value },
       ),
+      priorityClass: textOf(inner("priority-class")[0]),
+      runtimeClass: textOf(inner("runtime-class")[0]),
     },
   ];
 }
@@ -249,6 +259,17 @@ export function placement(component: Component, settings: KubernetesSettings) {
   };
 }
 
+/** The classes of a component's pods. The narrower `place` wins in any order: `querynode` over `all`. */
+export function podClasses(component: Component, settings: KubernetesSettings) {
+  const own = placementsOf(component, settings).sort(
+    (a, b) => b.components.length - a.components.length,
+  );
+  return {
+    priorityClassName: own.findLast((one) => one.priorityClass)?.priorityClass,
+    runtimeClassName: own.findLast((one) => one.runtimeClass)?.runtimeClass,
+  };
+}
+
 /** The user's annotations or labels for a component's objects of one kind. Undefined if there are none. */
 export function metadataOf(
   { name }: Component,
@@ -256,8 +277,10 @@ export function metadataOf(
   kind: string,
   field: Field,
 ): ReadonlyMap<string, string> | undefined {
+  // Metadata makes an installer create a ServiceAccount, which would replace the one that the pods have.
+  const kinds = kind === "serviceaccount" ? [kind] : [kind, anyKind];
   const own = metadata.filter(
-    (one) => one.kind === kind && one.field === field && one.components.includes(name),
+    (one) => kinds.includes(one.kind) && one.field === field && one.components.includes(name),
   );
   return own.length === 0 ? undefined : new Map(own.map(({ key, value }) => [key, value]));
 }

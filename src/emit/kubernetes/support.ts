@@ -9,6 +9,7 @@ import { type SharedLimits, sharedCodes } from "./codes.ts";
 import type { Layout } from "./layout.ts";
 import { checkMounts } from "./mounts.ts";
 import { isAbout, type KubernetesObject } from "./objects.ts";
+import { isGpuNode } from "./pod.ts";
 import { isServiceName } from "./services.ts";
 import { checkAccess } from "./support-access.ts";
 import { hasClaims } from "./volumes.ts";
@@ -36,6 +37,9 @@ export function checkShared(
   checkAccess(layout, limits);
   checkStorageClasses(layout, limits);
   checkLabels(layout, limits);
+  // Only a note: a child without GPUs cannot remove what it inherits.
+  if (layout.options.choiceOf("spare-gpu") === "on" && !deployment.components.some(isGpuNode))
+    limits.ignored("noGpu", layout.options.pathOf("spare-gpu"), {}, "Remove it.");
   if (emitted !== undefined) checkMetadata(layout, emitted, limits);
   return limits.diagnostics;
 }

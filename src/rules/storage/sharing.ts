@@ -61,16 +61,22 @@ export function placeOfSharing(
     at: isShared ? later.origins.placeOf([]) : place,
     in: later,
     see: [{ at: other, message: isShared ? "shared by both" : "also here" }],
-    fixes: ownRootPath(later, earlier),
+    fixes: ownRootPath(later, earlier, kind),
   };
 }
 
 /** Never a safe fix: the files do not tell which of the two clusters has the data. */
-function ownRootPath({ deployment, origins }: Resolved, earlier: Resolved): readonly Fix[] {
-  const { name, externals, configuration } = deployment;
+function ownRootPath(
+  { deployment, origins }: Resolved,
+  earlier: Resolved,
+  store: string,
+): readonly Fix[] {
+  const { name, configuration } = deployment;
   const cluster = origins.placeOf([]);
-  const hasOwn = externals.some((one) => {
-    const words = origins.spanOf(["externals", one.name, "root-path"]);
+  // Topics follow the root path in etcd.
+  const deciding = externalOf(deployment, "queue")?.name === store ? [store, "etcd"] : [store];
+  const hasOwn = deciding.some((one) => {
+    const words = origins.spanOf(["externals", one, "root-path"]);
     return words !== undefined && isWithin(words, cluster);
   });
   const hasKey = configuration.settings.some(({ key }) =>

@@ -17,6 +17,7 @@ import {
   secondService,
   service,
   settingAt,
+  spareGpu,
   stopTimeout,
 } from "../../../src/import/kubernetes.ts";
 import { type Maybe, quoted, statement } from "../../../src/import/statement.ts";
@@ -97,6 +98,7 @@ function statements(draft: Draft): Maybe[] {
       ...ingress(view),
       ...identity(get(root, "serviceAccount", "annotations")),
       ...placements(view, root),
+      spareGpu(view),
       ...itemsAt(root, "image", "all", "pullSecrets").map((one) => settingAt("pull-secret", one)),
       openNetwork(draft),
     ]),

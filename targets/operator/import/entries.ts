@@ -12,7 +12,7 @@ import { currentText } from "../../../src/read/value.ts";
 import type { View, Workload } from "../../../src/read/view.ts";
 import { storeDefaults } from "../read/dependencies.ts";
 
-const sharedFields = ["image", "resources", "nodeSelector", "tolerations"];
+const sharedFields = ["image", "resources", "nodeSelector", "tolerations", "priorityClassName"];
 
 /** By the last key of a path (zilliztech/milvus-operator apis/milvus.io/v1beta1, its CRD and webhook). */
 const defaults: ReadonlyMap<string, string | number | boolean> = new Map(

@@ -18,7 +18,7 @@ import {
 } from "../api-server.ts";
 import { examplesFor } from "../examples.ts";
 import { type Availability, withOracle } from "../support.ts";
-import { platforms } from "./programs.ts";
+import { gpuPool, platforms } from "./programs.ts";
 import { violations } from "./properties.ts";
 import { findHelms, type Helm, renderDependencies, renderRelease, template } from "./render.ts";
 
@@ -100,6 +100,33 @@ withOracle("helm", findAll, ({ helms, server }) => {
     );
 
   const tool = helms[0] as Helm;
+
+  test.for([
+    [helm, "etcd kafka minio zookeeper", "etcd querynode"],
+    [operator, "etcd kafka minio zookeeper", "etcd"],
+  ] as const)(
+    "a GPU pool: classes and labels reach the pods %#",
+    ([target, ...classes], { skip }) => {
+      const objects = render(resolveText(gpuPool), target, tool) ?? skip(noChart);
+      const workloads = objects.filter(({ kind }) => /StatefulSet|Deployment/.test(kind));
+      const having = (field: string) =>
+        workloads
+          .filter(({ spec }) => spec.template.spec[field])
+          .map(({ metadata }) => metadata.name.split("-").at(-1))
+          .sort()
+          .join(" ");
+      expect([having("priorityClassName"), having("runtimeClassName")]).toEqual(classes);
+      expect(
+        workloads.filter(({ spec }) => spec.template.metadata.labels.team !== "search"),
+      ).toEqual([]);
+      const plain = render(resolveText(gpuPool.replace(/label .*/, "")), target, tool) ?? [];
+      expect(fixedParts(objects)).toEqual(fixedParts(plain));
+      if (target === helm)
+        expect(
+          find(objects, "Deployment", "p-milvus-querynode").spec.strategy.rollingUpdate.maxSurge,
+        ).toBe(0);
+    },
+  );
 
   test("each property notices its fault", ({ skip }) => {
     const one = resolveText(platforms["every setting with Pulsar"] ?? "");

@@ -22,7 +22,15 @@ const everything = (milvus: string, queue: string) => `cluster p distributed < m
     ${metadata}
   } >`;
 
+export const gpuPool = `cluster p distributed < milvus 2.6.27
+  querynode x2 { gpu 1 }; storage etcd(3), minio(4), kafka(3)
+  target k8s {
+    place all { priority-class system-cluster-critical; runtime-class nvidia }
+    label object all "team" "search"
+  } >`;
+
 export const platforms: Readonly<Record<string, string>> = {
+  "a GPU pool": gpuPool,
   "default sizes": "cluster p standalone < milvus 2.6.27 >",
   "default sizes of Pulsar": "cluster p distributed < milvus 2.5.27 >",
   "every setting with Pulsar": everything("2.6.27", "pulsar(3)"),

@@ -81,7 +81,9 @@ export const namingSettings: readonly (readonly [path: string, text: string])[] 
   ["egress", 'egress $ "192.0.2.0/24" 4317'],
   ["place node-label", 'place $ { node-label "pool" "m" }'],
   ["place tolerate", 'place $ { tolerate "spot" }'],
-  ...["pod", "service", "serviceaccount", "deployment", "statefulset"].flatMap((kind) =>
+  ["place priority-class", "place $ { priority-class high }"],
+  ["place runtime-class", "place $ { runtime-class nvidia }"],
+  ...["object", "pod", "service", "serviceaccount", "deployment", "statefulset"].flatMap((kind) =>
     ["annotate", "label"].map((word) => [word, `${word} ${kind} $ "a/b" "c"`] as const),
   ),
 ];
@@ -202,6 +204,10 @@ const others: Readonly<Record<string, string>> = {
     "etcd-chart": "«etcd-chart v6»",
     "claims existing": "«claims { existing minio old }»",
   }),
+  "target TARGET spare-gpu": cluster(
+    "querynode x2 { gpu 1 }; target TARGET { spare-gpu «off|on» }",
+    "distributed",
+  ),
   ...inBlock("storage pulsar(3);", {
     "pulsar-chart": "«pulsar-chart v2»",
     "claims journal": "«claims { journal 7Gi }»",
