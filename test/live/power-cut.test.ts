@@ -57,16 +57,24 @@ await withClusters(() =>
       }
     });
 
-    test.skipIf(usualQueue !== "woodpecker").for([0.3, 1])(
-      "with Woodpecker under inserts, it starts with every acknowledged row or is refused: %s s",
-      async (delay, { onTestFinished }) => {
-        const cluster = await onDisk("woodpecker", onTestFinished);
+    // MinIO acknowledges an object before its name is on the disk. No other store knows of that last write.
+    test.skipIf(usualQueue !== "woodpecker").for([
+      ["by default, Milvus loses at most the row that MinIO took last", "minio", 1],
+      [
+        "if MinIO syncs each write, Milvus has every row",
+        'minio { variables { MINIO_FS_OSYNC "on" } }',
+        0,
+      ],
+    ])(
+      "with Woodpecker under inserts: %s, or is refused",
+      async ([, minio, most], { onTestFinished }) => {
+        const cluster = await onDisk(`woodpecker, ${minio}`, onTestFinished);
         const inserts = await startInserts(cluster.place);
         await seconds(12);
-        await cutAfterRenewal(cluster, delay);
+        await cutAfterRenewal(cluster, 0.3);
         const { acknowledged } = await inserts.stop();
         if ((await startAgain(cluster)).includes("Milvus is not started")) return;
-        expect(await countInserts(cluster.place)).toBeGreaterThanOrEqual(acknowledged);
+        expect(acknowledged - (await countInserts(cluster.place))).toBeLessThanOrEqual(most);
       },
     );
   }),
