@@ -68,6 +68,11 @@ withOracle("podman", missing, () => {
       await withCluster(program("standalone", body), async (cluster) => {
         await up(cluster);
         await smoke(cluster.place, "--keep");
+        // Before the first mark, the refusal has other words.
+        const marked = () => cluster.tryShell("[ -e volumes/minio/a-bucket/files/milvusc-mark ]");
+        await expect
+          .poll(marked, { timeout: 120_000, interval: 2000 })
+          .toMatchObject({ isGood: true });
         await cluster.shell(
           `${compose} down -t 10; mv volumes/etcd volumes/away; ${compose} up -d`,
         );
