@@ -109,6 +109,8 @@ export interface Upgrade {
   readonly needs?: readonly RoleName[];
   /** Roles that start before the others. */
   readonly first?: readonly RoleName[];
+  /** Whether Milvus documents that the roles can be replaced one by one while the cluster runs. */
+  readonly isRolling?: true;
   /** Whether Milvus documents the upgrade of a distributed cluster with Docker Compose. */
   readonly coversComposeClusters: boolean;
   /** The oldest Milvus operator that supports the upgrade. */

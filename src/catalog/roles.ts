@@ -54,6 +54,15 @@ export const roles: readonly Role[] = [
   { name: "indexnode", summary: "builds indexes (up to 2.5)", kind: "worker", port: 21121 },
 ];
 
+/**
+ * The order of a rolling upgrade: zilliztech/milvus-operator pkg/controllers/dependency_graph.go and
+ * deployment_updater.go @1.3.8.
+ */
+export const upgradeOrder: readonly string[] =
+  "cdc indexnode rootcoord datacoord indexcoord querycoord mixcoord streamingnode querynode datanode proxy".split(
+    " ",
+  );
+
 export function roleNamed(name: RoleName): Role {
   return roles.find((role) => role.name === name) as Role;
 }

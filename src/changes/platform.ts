@@ -45,6 +45,32 @@ export interface Platform {
   /** Copies the data to where the new files expect it. Undefined if only a backup can move it. */
   move?(comparison: Comparison, rebuild: Rebuild): Procedure | undefined;
   readonly upgrade: Upgrading;
+  /** Missing if the platform cannot start a new container beside the old one. */
+  readonly rolling?: Rolling;
+}
+
+/** An upgrade that replaces the roles one by one while Milvus runs. */
+export interface Rolling {
+  /** What the user should know about the way this platform does it. */
+  readonly note?: string;
+  obstacle?(before: View, after: View): Obstacle | undefined;
+  /** Runs the component that makes backups once, under the name `job`, and fails unless it succeeds. */
+  backup(running: View, component: string, job: string): Commands;
+  /** Deletes what that run has left, but not the backup. */
+  forgetBackup(running: View, job: string): string;
+  /** Applies the files of `after`, role by role in the given order, and waits for each. */
+  replace(before: View, after: View, roles: readonly RoleComponents[]): Commands;
+}
+
+export interface RoleComponents {
+  readonly role: string;
+  readonly components: readonly string[];
+}
+
+/** Why there is no rolling upgrade. */
+export interface Obstacle {
+  readonly reason: string;
+  readonly help?: string;
 }
 
 export interface Leftover {
@@ -98,9 +124,9 @@ export interface Upgrading {
   readonly changesOwner: string;
   /** Whether the documentation of Milvus covers the upgrade on this platform. */
   isDocumented(upgrade: Upgrade, deployment: Deployment): boolean;
-  /** What to do before the upgrade to another line, as a sentence. */
+  /** What to do before the upgrade to another release series, as a sentence. */
   prerequisite?(upgrade: Upgrade): string;
-  /** A setting of the `target` block that the upgrade to another line needs. */
+  /** A setting of the `target` block that the upgrade to another release series needs. */
   setting?(upgrade: Upgrade, before: Deployment): { text: string; why: string } | undefined;
   /** Prints the name of the copy if it exists, and otherwise nothing. */
   find(running: View, copy: Copy): string;

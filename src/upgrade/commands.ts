@@ -44,6 +44,16 @@ export function buildLine({ rebuild: { files, options, out } }: Location): strin
   return buildCommand(files, { ...options, out: [out] });
 }
 
+/** The build, for commands that run `inFolder`. */
+export function buildInFolder(location: Location): string {
+  const line = buildLine(location);
+  return folderIn(location.rebuild, location.folder) === "." ? line : `(cd "$OLDPWD" && ${line})`;
+}
+
+export function saveFiles(running: View, folder: string): Commands {
+  return continued(`cp ${namesOf(running).join(" ")} ${folder}`);
+}
+
 export function copyCommands(way: Way): Commands {
   const { platform, running, copy, hasData } = way;
   const state = stateFile(way);
@@ -58,7 +68,7 @@ export function copyCommands(way: Way): Commands {
     `! grep -qs changed ${state} || ${refuse("The upgrade has begun. Go on, or take the way back.")}`,
     ...(hasData ? [...(platform.upgrade.prepare?.(running, copy) ?? []), ...refuseOther] : []),
     `mkdir -p ${copy.folder}; rm -f ${state}`,
-    ...continued(`cp ${namesOf(running).join(" ")} ${copy.folder}`),
+    ...saveFiles(running, copy.folder),
     ...copyOthers(way, ".", copy.folder),
     ...platform.stop(running),
     ...(hasData ? platform.upgrade.copy(running, copy) : []),
@@ -74,13 +84,13 @@ export function upgradeCommands(
   after: View,
   first: readonly string[],
 ): Commands {
-  const { platform, rebuild, folder } = way;
+  const { platform } = way;
   const state = stateFile(way);
   return inFolder(way, [
     `grep -qs -e copied -e changed ${state} || ${refuse("Copy the data first.")}`,
     ...platform.stop(before),
     `echo changed >${state}`,
-    folderIn(rebuild, folder) === "." ? buildLine(way) : `(cd "$OLDPWD" && ${buildLine(way)})`,
+    buildInFolder(way),
     ...platform.start(before, after, first),
   ]);
 }
@@ -138,7 +148,7 @@ function namesOf({ files }: View): readonly string[] {
   return files.map(({ source }) => shellWord(source.name));
 }
 
-function pause(task: string): string {
+export function pause(task: string): string {
   return `echo ${shellWord(`${task}, then press Enter.`)}; read -r answer`;
 }
 

@@ -3,14 +3,16 @@ import { productOf } from "../catalog/products.ts";
 import { compareVersions, isAtLeast, lineName, lineOf } from "../catalog/version.ts";
 import { filesFor } from "../changes/files/snapshot.ts";
 import { comparisonOf } from "../changes/pair.ts";
-import type { Platform, TargetEntry } from "../changes/platform.ts";
+import type { Obstacle, Platform, TargetEntry } from "../changes/platform.ts";
 import { isSameDisk } from "../changes/stores.ts";
 import { type Diagnostic, invariant } from "../diagnostics/diagnostic.ts";
 import type { Resolved } from "../model/origins.ts";
 import type { View } from "../read/view.ts";
 import type { SourceFile } from "../text/source.ts";
 import { type Compile, clusterIn, rewrite } from "./rewrite.ts";
-import { type Step, stepsFor, type Tools } from "./steps.ts";
+import { findBasicObstacle, findObstacle } from "./rolling.ts";
+import { rollingNotes, rollingSteps } from "./rolling-steps.ts";
+import { type Step, stepsFor, type Tools, versionOf } from "./steps.ts";
 import {
   consoleFrom,
   isMergedFor,
@@ -24,8 +26,10 @@ export interface Request {
   /** The program first, then its imports. */
   readonly sources: readonly SourceFile[];
   readonly cluster: Resolved;
-  /** The version to upgrade to. Its release line, such as 2.6, must be in the catalog. */
+  /** The version to upgrade to. Its release series, such as 2.6, must be in the catalog. */
   readonly to: string;
+  /** Whether to replace the roles one by one while Milvus runs. */
+  readonly isRolling?: boolean;
   readonly platform: Platform;
   /** Emits a cluster and reads the files back. */
   readonly viewOf: (cluster: Resolved) => View;
@@ -40,6 +44,10 @@ export interface Plan {
   readonly platform: string;
   /** All versions on the upgrade path, including the current one. */
   readonly versions: readonly string[];
+  /** Whether the roles are replaced one by one while Milvus runs. */
+  readonly rolling: boolean;
+  /** What to know before the first step. */
+  readonly notes: readonly string[];
   readonly steps: readonly Step[];
 }
 
@@ -66,15 +74,39 @@ export async function loadTarget(
 }
 
 export function planUpgrade(request: Request, tools: Tools): Plan | Refusal {
+  const { cluster, to, platform, isRolling = false } = request;
+  const basic = findBasicObstacle(cluster.deployment, to, platform);
+  const hasPath = upgradePath(cluster.deployment.milvusVersion, to) !== undefined;
+  if (isRolling && hasPath && basic !== undefined) return notRolling(basic);
   const stops = planStops(request);
   if ("reason" in stops) return stops;
-  const versions = stops.map(({ resolved }) => resolved.deployment.milvusVersion);
+  // Without a basic obstacle, there is only one step.
+  const [before, after] = stops as [Stop, Stop];
+  const obstacle = basic ?? findObstacle(before, after, platform);
+  if (isRolling && obstacle !== undefined) return notRolling(obstacle);
+  const usualNotes = obstacle === undefined ? [rollingHint] : [];
   return {
-    cluster: request.cluster.deployment.name,
-    target: (stops[0] as Stop).view.target,
-    platform: request.platform.name,
-    versions: [...new Set(versions)],
-    steps: stepsFor(stops, request.platform, tools),
+    cluster: cluster.deployment.name,
+    target: before.view.target,
+    platform: platform.name,
+    versions: [...new Set(stops.map(versionOf))],
+    rolling: isRolling,
+    notes: isRolling ? rollingNotes(before, after) : usualNotes,
+    steps: isRolling
+      ? rollingSteps(before, after, platform, tools)
+      : stepsFor(stops, platform, tools),
+  };
+}
+
+const rollingHint =
+  "This plan stops Milvus, to copy its data for a quick way back. With --rolling, you get a plan that replaces the " +
+  "roles while Milvus runs.";
+
+function notRolling({ reason, help }: Obstacle): Refusal {
+  const usual = "Without --rolling, you get a plan that stops Milvus.";
+  return {
+    reason: `no rolling upgrade: ${reason}`,
+    help: help === undefined ? usual : `${help}\n${usual}`,
   };
 }
 
@@ -92,7 +124,9 @@ export function planStops(request: Request): readonly Stop[] | Refusal {
           : "An older Milvus may not read the data of a newer one. Restore a backup instead.",
     };
   const view = viewOf(cluster);
-  const refusal = findUnsupported(cluster, path) ?? findDiskOff(view);
+  // A rolling upgrade restarts no store, so one without a disk keeps its data.
+  const refusal =
+    findUnsupported(cluster, path) ?? (request.isRolling ? undefined : findDiskOff(view));
   if (refusal !== undefined) return refusal;
   // If separate coordinators must first be merged into mixcoord, add a step that stays on the current version.
   const versions = isMergedFor(cluster, path[0] as string) ? path : [from, ...path];
@@ -107,7 +141,7 @@ export function planStops(request: Request): readonly Stop[] | Refusal {
 
 /**
  * Returns the versions to install in order, ending with `to`. Undefined if there is no path, as for a downgrade. The
- * release lines of both versions must be in the catalog.
+ * release series of both versions must be in the catalog.
  */
 export function upgradePath(from: string, to: string): readonly string[] | undefined {
   if (compareVersions(from, to) >= 0) return undefined;

@@ -4,16 +4,18 @@ import { escaped, fenced } from "../text/markdown.ts";
 import type { Plan } from "./plan.ts";
 import type { Action, Step } from "./steps.ts";
 
-function titleOf({ cluster, versions, platform }: Plan): string {
-  return `Upgrade ${cluster} from Milvus ${versions[0]} to ${versions.at(-1)} with ${platform}`;
+function titleOf({ cluster, versions, platform, rolling }: Plan): string {
+  const start = rolling ? "Rolling upgrade of" : "Upgrade";
+  return `${start} ${cluster} from Milvus ${versions[0]} to ${versions.at(-1)} with ${platform}`;
 }
 
-function introductionOf({ versions }: Plan): readonly string[] {
+function introductionOf({ versions, notes }: Plan): readonly string[] {
   const between = versions.slice(1, -1);
   return [
     ...(between.length === 0
       ? []
       : [`Milvus supports this only in several steps: ${versions.join(", ")}.`]),
+    ...notes,
     "Run the commands in the folder where you made this plan. If those of a step stop, run them again.",
   ];
 }

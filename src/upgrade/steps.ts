@@ -82,11 +82,14 @@ interface Planned extends Tools, Way {
   readonly sources: readonly SourceFile[];
 }
 
-function versionOf({ resolved }: Stop): string {
+export function versionOf({ resolved }: Stop): string {
   return resolved.deployment.milvusVersion;
 }
 
-function lookStep(way: Way, notes: readonly string[]): Step {
+export function lookStep(
+  way: Location & Pick<Way, "platform" | "running">,
+  notes: readonly string[],
+): Step {
   return {
     title: "Look at what runs",
     notes: [
@@ -126,12 +129,9 @@ function copyStep(way: Way): Step {
 }
 
 function upgradeStep(before: Stop, after: Stop, way: Planned): Step {
-  const { sources, platform, difference } = way;
+  const { sources, platform } = way;
   const [from, to] = [versionOf(before), versionOf(after)];
-  const edits = changedFiles(before.sources, after.sources).map(([old, now]) => ({
-    file: old.name,
-    difference: difference(old.text, now.text, old.name),
-  }));
+  const { edits, notes } = editsOf(before, after, way);
   const roles = after.resolved.deployment.components.map(({ role }) => role);
   const first = (lineOf(to).upgrade?.first ?? []).filter(
     (role) => lineName(from) !== lineName(to) && roles.includes(role),
@@ -139,12 +139,7 @@ function upgradeStep(before: Stop, after: Stop, way: Planned): Step {
   const files = listed(changedFiles(sources, after.sources).map(([{ name }]) => name));
   return {
     title: from === to ? "Merge the coordinators" : `Upgrade to Milvus ${to}`,
-    notes: [
-      ...changeNotes(before, after, platform),
-      ...edits
-        .slice(edits[0]?.file === sources[0]?.name ? 1 : 0)
-        .map(({ file }) => `This also changes other files that import ${file}.`),
-    ],
+    notes: [...changeNotes(before, after, platform), ...notes],
     edits,
     commands: upgradeCommands(way, before.view, after.view, first),
     effect:
@@ -166,6 +161,22 @@ function upgradeStep(before: Stop, after: Stop, way: Planned): Step {
       commands: backCommands(way),
     },
   };
+}
+
+/** The edits of the program for one step, with a note for each imported file among them. */
+export function editsOf(
+  before: Stop,
+  after: Stop,
+  { difference }: Tools,
+): Pick<Step, "edits" | "notes"> {
+  const edits = changedFiles(before.sources, after.sources).map(([old, now]) => ({
+    file: old.name,
+    difference: difference(old.text, now.text, old.name),
+  }));
+  const notes = edits
+    .filter(({ file }) => file !== before.sources[0]?.name)
+    .map(({ file }) => `This also changes other files that import ${file}.`);
+  return { edits, notes };
 }
 
 function changedFiles(

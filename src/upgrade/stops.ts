@@ -89,7 +89,7 @@ export function consoleFrom({ deployment }: Resolved, after: Resolved): readonly
   });
 }
 
-/** The setting that the platform needs for the upgrade to another line. */
+/** The setting that the platform needs for the upgrade to another release series. */
 export function settingFrom(
   { resolved, view }: Stop,
   after: Resolved,

@@ -2,15 +2,18 @@
 
 import { chartFor, chartName } from "../../src/catalog/charts/index.ts";
 import { compareVersions } from "../../src/catalog/version.ts";
-import type { Platform } from "../../src/changes/platform.ts";
-import type { Commands } from "../../src/changes/shell.ts";
+import type { Platform, RoleComponents } from "../../src/changes/platform.ts";
+import { type Commands, indented } from "../../src/changes/shell.ts";
 import { deletions } from "../../src/kubectl/deletions.ts";
+import { deleteJob, runBackup, waitForRole } from "../../src/kubectl/rolling.ts";
 import { deleteClaims, withSnapshots } from "../../src/kubectl/snapshots.ts";
 import {
   applyOthers,
   deleteGone,
+  isMilvus,
   kubectl,
   leftObjects,
+  milvusOf,
   orphanOwners,
   placeSettings,
   releaseOf,
@@ -32,8 +35,7 @@ export const platform: Platform = {
     if (after.hasParent)
       return [...applyOthers(after), byOwner(after), ...waking, ...deleteGone(before, after)];
     return [
-      // A machine without internet has the chart beside the values.
-      `chart=./milvus-${after.chart?.text}.tgz; [ -e $chart ] || { helm repo update; chart=${chartName}; }`,
+      findChart(after),
       ...applyOthers(after),
       ...(waking.length === 0 ? [] : [...install(after, ""), ...waking]),
       ...install(after, " --wait --timeout 1h"),
@@ -66,7 +68,47 @@ export const platform: Platform = {
       };
     },
   },
+  rolling: {
+    note:
+      "The chart has one image for all roles. So the commands give each role the new image with kubectl, as Milvus' " +
+      "rollingUpdate.sh does, and upgrade the release last. Run no other `helm upgrade` in between. The chart stops " +
+      "a proxy without a delay, so clients should retry. If values.yaml has a `kubectl patch` at its top, you must " +
+      "have run it, or nodes are killed before they have handed over their data.",
+    obstacle: ({ chart: old }, { chart: now }) =>
+      old?.text === now?.text
+        ? undefined
+        : {
+            reason: `the chart would change from ${old?.text} to ${now?.text}, which replaces all roles at once`,
+          },
+    backup: runBackup,
+    forgetBackup: deleteJob,
+    replace: replaceRoles,
+  },
 };
+
+/** A machine without internet has the chart beside the values. */
+function findChart({ chart }: View): string {
+  return `chart=./milvus-${chart?.text}.tgz; [ -e $chart ] || { helm repo update; chart=${chartName}; }`;
+}
+
+/** The chart names each container after its role, and gives all Deployments of a role the same `component`. */
+function replaceRoles(before: View, after: View, roles: readonly RoleComponents[]): Commands {
+  const image = shellWord(after.workloads.find(isMilvus)?.image?.text ?? "");
+  const release = milvusOf(releaseOf(after), textAt(after.root, "nameOverride"));
+  return [
+    ...(after.hasParent ? [] : [findChart(after)]),
+    ...applyOthers(after),
+    `for role in ${roles.map(({ role }) => role).join(" ")}; do`,
+    ...indented([
+      `selector=${release.replace("-l ", "")},component=$role`,
+      `${kubectl(after)} set image deployment -l "$selector" $role=${image}`,
+      ...waitForRole(after, '-l "$selector"'),
+    ]),
+    "done",
+    ...(after.hasParent ? [byOwner(after)] : install(after, " --wait --timeout 1h")),
+    ...deleteGone(before, after),
+  ];
+}
 
 /** Only the owner knows where the parent chart is, and which other values it needs. */
 function byOwner(view: View): string {

@@ -1,6 +1,8 @@
 /** The commands that operate plain manifests. */
-import type { Leftover, Platform } from "../../src/changes/platform.ts";
+import type { Leftover, Platform, RoleComponents } from "../../src/changes/platform.ts";
+import { type Commands, indented } from "../../src/changes/shell.ts";
 import { deletions } from "../../src/kubectl/deletions.ts";
+import { deleteJob, runBackup, waitForRole } from "../../src/kubectl/rolling.ts";
 import { deleteClaims, withSnapshots } from "../../src/kubectl/snapshots.ts";
 import {
   autoscaled,
@@ -56,7 +58,25 @@ export const platform: Platform = {
     ]),
     isDocumented: () => false,
   },
+  rolling: { backup: runBackup, forgetBackup: deleteJob, replace: replaceRoles },
 };
+
+function replaceRoles(before: View, after: View, roles: readonly RoleComponents[]): Commands {
+  const label = "app.kubernetes.io/component";
+  // One word for each role, with the names of all its components.
+  const words = roles.map(({ components }) => components.join(","));
+  return [
+    `kubectl apply -k . -l '${label} notin (${words.join(",")})'`,
+    `for role in ${words.join(" ")}; do`,
+    ...indented([
+      `selector="app.kubernetes.io/instance=${instanceOf(after)},${label} in ($role)"`,
+      'kubectl apply -k . -l "$selector"',
+      ...waitForRole(after, '-l "$selector"'),
+    ]),
+    "done",
+    ...deleteGone(before, after),
+  ];
+}
 
 function instanceOf({ workloads }: View): string {
   return (

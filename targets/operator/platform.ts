@@ -1,11 +1,13 @@
 /** The commands that operate a resource of the Milvus operator. */
-import type { Platform } from "../../src/changes/platform.ts";
+import type { Obstacle, Platform } from "../../src/changes/platform.ts";
 import type { Commands } from "../../src/changes/shell.ts";
 import { deletions } from "../../src/kubectl/deletions.ts";
+import { deleteJob, runBackup } from "../../src/kubectl/rolling.ts";
 import { deleteClaims, withSnapshots } from "../../src/kubectl/snapshots.ts";
 import {
   applyOthers,
   deleteGone,
+  isMilvus,
   kubectl,
   leftObjects,
   orphanOwners,
@@ -13,8 +15,10 @@ import {
   releaseOf,
   showPods,
 } from "../../src/kubectl/workloads.ts";
-import { entriesAt, get } from "../../src/read/node.ts";
+import { entriesAt, get, textAt } from "../../src/read/node.ts";
 import type { View } from "../../src/read/view.ts";
+import { listed } from "../../src/text/lists.ts";
+import { shellWord } from "../../src/text/shell.ts";
 import { leftovers } from "./leftovers.ts";
 
 export const platform: Platform = {
@@ -51,7 +55,47 @@ export const platform: Platform = {
     prerequisite: ({ operator }) =>
       `The operator must have version ${operator} or later. Upgrade it first.`,
   },
+  rolling: {
+    note: "The operator replaces the roles itself, and goes on if the commands stop.",
+    obstacle,
+    backup: runBackup,
+    forgetBackup: deleteJob,
+    replace: (before, after) => [
+      ...applyOthers(after),
+      "kubectl apply -f milvus.yaml",
+      // The condition may still be that of the old version. The proxy gets its image last.
+      `${on(after, "wait")} --timeout=24h \\`,
+      `  --for=jsonpath='{.status.componentsDeployStatus.proxy.image}'=${shellWord(imageOf(after))}`,
+      `${on(after, "wait")} --timeout=24h --for=condition=milvusupdated`,
+      ...deleteGone(before, after),
+    ],
+  },
 };
+
+function imageOf({ root }: View): string {
+  return textAt(root, "spec", "components", "image") ?? "";
+}
+
+/** zilliztech/milvus-operator pkg/controllers: updateMilvusContainer and IsImageUpdated @1.3.8. */
+function obstacle(_: View, after: View): Obstacle | undefined {
+  const roles = after.workloads.filter((one) => isMilvus(one) && one.count > 0);
+  if (get(after.root, "spec", "components", "enableRollingUpdate")?.value !== true) {
+    const coordinators = roles.filter(({ component }) => component.endsWith("coord"));
+    const statements = coordinators.map(({ component }) => `\`${component} x2\``);
+    return {
+      reason:
+        "without a standby coordinator, the operator replaces all roles at once and Milvus pauses",
+      help: `Write ${listed(statements)}, build and apply that change, and plan again.`,
+    };
+  }
+  const own = roles.find(({ image }) => image?.text !== imageOf(after));
+  return (
+    own && {
+      reason: `${own.component} has an image of its own, so the operator would wait for it without end`,
+      help: "Give all roles one image with `roles { image … }`, build and apply that change, and plan again.",
+    }
+  );
+}
 
 function on(view: View, verb: string): string {
   return `${kubectl(view)} ${verb} milvus ${releaseOf(view)}`;

@@ -1,5 +1,5 @@
 /**
- * `milvusc upgrade`. upgrades/ has three complete plans: read them like somebody who runs the commands. `UPDATE=1`
+ * `milvusc upgrade`. upgrades/ has complete plans: read them like somebody who runs the commands. `UPDATE=1`
  * overwrites them.
  */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
@@ -30,6 +30,17 @@ cluster prod distributed extends base <
 >
 `,
     to: "2.6.27",
+  },
+  "k8s-rolling": {
+    program: `cluster prod distributed <
+  milvus 2.6.22
+  proxy x2
+  querynode x2..8 { cpu 2; memory 8Gi }
+  backup { to s3 "s3.example.com:443" { bucket dumps; credentials secret "dumps" } }
+>
+`,
+    to: "2.6.27",
+    options: ["--target", "k8s", "--rolling", "--format", "markdown"],
   },
   "standalone-2.6-to-3.0": {
     program: `cluster search standalone <
@@ -87,7 +98,7 @@ describe("if no upgrade is supported, the exit code is 1", () => {
     );
   });
 
-  test("for an unknown line", async () => {
+  test("for an unknown release series", async () => {
     expect(await refused(one, "2.7.1")).toContain("Milvus 2.7 is unknown");
     expect(await refused(one, "2.1.4")).toContain("Milvus 2.1 is unknown");
   });

@@ -15,7 +15,7 @@ const wordsFor = ({ host, port }) => [
 
 /** Returns once the first row is acknowledged. */
 export async function startInserts(place) {
-  const child = spawn(python, wordsFor(place), { stdio: ["pipe", "pipe", "ignore"] });
+  const child = spawn(python, wordsFor(place), { stdio: ["pipe", "pipe", "inherit"] });
   let output = "";
   child.stdout.on("data", (chunk) => {
     output += String(chunk);

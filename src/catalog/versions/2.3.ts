@@ -17,6 +17,7 @@ export const line23: MilvusLine = {
   upgrade: {
     from: "2.2.0",
     source: "milvus-io/web-content v2.3.x/site/en/adminGuide/upgrade_milvus_*.md",
+    isRolling: true,
     coversComposeClusters: true,
     operator: "0.9.12",
   },

@@ -16,6 +16,7 @@ export const line24: MilvusLine = {
   upgrade: {
     from: "2.2.0",
     source: "milvus-io/web-content v2.4.x/site/en/adminGuide/upgrade_milvus_*.md",
+    isRolling: true,
     coversComposeClusters: true,
     operator: "1.1.9",
   },

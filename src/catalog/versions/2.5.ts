@@ -16,6 +16,7 @@ export const line25: MilvusLine = {
   upgrade: {
     from: "2.2.0",
     source: "milvus-io/web-content v2.5.x/site/en/adminGuide/upgrade_milvus_*.md",
+    isRolling: true,
     coversComposeClusters: true,
     operator: "1.2.0",
   },

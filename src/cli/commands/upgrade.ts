@@ -30,16 +30,23 @@ const formats = ["pretty", "json", "markdown"] as const;
 export const upgrade: Command = {
   name: "upgrade",
   summary: "plan the upgrade of a running cluster to another Milvus version",
-  usage: ["FILE --to X.Y.Z", "FILE --to X.Y.Z --cluster NAME --target NAME"],
+  usage: [
+    "FILE --to X.Y.Z",
+    "FILE --to X.Y.Z --rolling",
+    "FILE --to X.Y.Z --cluster NAME --target NAME",
+  ],
   about: [
     "Prints the steps for a cluster with data: the versions on the way, what to change in FILE, and the commands. " +
       "Each step says how to check it and how to go back. Nothing is run or written. The exit code is 1 if there is " +
       "no upgrade path, or no way back.",
+    "The usual plan stops Milvus. With --rolling, the plan for a distributed cluster on Kubernetes replaces the " +
+      "roles while Milvus runs. Its way back is to restore a backup.",
     "The plan starts from the version in FILE, which must be the version that runs now.",
   ],
   operands: { least: 1, most: 1, choices: "files", what: "FILE" },
   options: [
     { name: "to", value: "X.Y.Z", summary: "the Milvus version that you want" },
+    { name: "rolling", summary: "replace the roles one by one while Milvus runs" },
     { name: "cluster", value: "NAME", summary: "the cluster to upgrade, if there are several" },
     targetOption("how it was deployed (default: the one with a `target` block, or else compose)"),
     {
@@ -53,6 +60,7 @@ export const upgrade: Command = {
   ],
   examples: {
     "plan the upgrade of a cluster": "milvusc upgrade cluster.mvs --to 2.6.27",
+    "plan it without a stop": "milvusc upgrade cluster.mvs --to 2.6.27 --target k8s --rolling",
     "write the plan as a checklist":
       "milvusc upgrade cluster.mvs --to 3.0.6 --target helm --format markdown",
   },
@@ -83,9 +91,16 @@ async function printUpgrade(call: Call): Promise<number> {
   const [cluster] = selectClusters(resolved, name);
   const plan =
     lineNamed(lineName(to)) === undefined
-      ? unknownLine(to)
+      ? unknownSeries(to)
       : planUpgrade(
-          { sources, cluster, to, compile, ...(await loadTarget(target)) },
+          {
+            sources,
+            cluster,
+            to,
+            compile,
+            isRolling: call.has("rolling"),
+            ...(await loadTarget(target)),
+          },
           { ...location, difference },
         );
   return "reason" in plan ? await refuse(call, plan) : print(call, plan);
@@ -147,7 +162,7 @@ function wantedVersion(text: string | undefined): string {
   throw new UsageError(`"${text}" is not a released version`, help);
 }
 
-function unknownLine(version: string): Refusal {
+function unknownSeries(version: string): Refusal {
   const known = lines.map(({ name }) => name).join(", ");
   return {
     reason: `Milvus ${lineName(version)} is unknown, so there is no plan for it`,

@@ -127,6 +127,28 @@ withOracle("helm", findAll, ({ helms, server }) => {
         ).toBe(0);
     },
   );
+  test.for([helm, operator])("stop-timeout reaches the stores: $name", (target, { skip }) => {
+    const seconds = (queue: string) => {
+      const one = resolveText(`cluster p distributed < milvus 2.6.27
+        storage etcd { stop-timeout 2m }, ${queue}(3) { stop-timeout 3m } >`);
+      const objects = render(one, target, tool) ?? skip(noChart);
+      expect(refusals(objects)).toBe("");
+      const sets = objects.filter(({ kind }) => kind === "StatefulSet");
+      return Object.fromEntries(
+        sets.map(({ metadata, spec }) => [
+          metadata.name.replace(/.*-/, ""),
+          spec.template.spec.terminationGracePeriodSeconds,
+        ]),
+      );
+    };
+    expect(seconds("kafka")).toMatchObject({ etcd: 120, kafka: 180 });
+    expect(seconds("pulsar")).toMatchObject({
+      etcd: 120,
+      bookie: 180,
+      broker: 180,
+      zookeeper: 180,
+    });
+  });
 
   test("each property notices its fault", ({ skip }) => {
     const one = resolveText(platforms["every setting with Pulsar"] ?? "");

@@ -1,0 +1,163 @@
+/**
+ * The steps of a rolling upgrade. A folder beside the deployment files keeps the old files, and the file `rolling`
+ * with the state: `saved` or `begun`. With it, no step that runs twice or out of order replaces the way back.
+ */
+import { hasFeature, isAtLeast, lines } from "../catalog/version.ts";
+import type { Platform, Rolling } from "../changes/platform.ts";
+import { refuse } from "../changes/shell.ts";
+import { listed } from "../text/lists.ts";
+import { buildInFolder, inFolder, pause, saveFiles } from "./commands.ts";
+import { changeNotes, ownImageNotes } from "./notes.ts";
+import { pausingRoles, rolesOf } from "./rolling.ts";
+import { editsOf, lookStep, type Step, type Tools, versionOf } from "./steps.ts";
+import type { Stop } from "./stops.ts";
+
+interface Context extends Tools {
+  readonly platform: Platform;
+  readonly rolling: Rolling;
+  readonly before: Stop;
+  readonly after: Stop;
+  /** The folder with the old files. */
+  readonly saved: string;
+  readonly state: string;
+  /** The component that makes backups, and the name for the run before the upgrade. */
+  readonly backup: { readonly component: string; readonly job: string } | undefined;
+}
+
+export function rollingSteps(
+  before: Stop,
+  after: Stop,
+  platform: Platform,
+  tools: Tools,
+): readonly Step[] {
+  const saved = `.milvus-${versionOf(before)}`;
+  const component = before.resolved.deployment.components.find((one) => one.schedule)?.name;
+  const job = `${component}-of-${versionOf(before).replaceAll(".", "-")}`;
+  const context: Context = {
+    ...tools,
+    platform,
+    rolling: platform.rolling as Rolling,
+    before,
+    after,
+    saved,
+    state: `${saved}/rolling`,
+    backup: component === undefined ? undefined : { component, job },
+  };
+  return [
+    lookStep({ ...tools, platform, running: before.view }, ownImageNotes([after])),
+    backupStep(context),
+    replaceStep(context),
+    cleanStep(context),
+  ];
+}
+
+/** What to know before the first step: which roles pause, and what the way back loses. */
+export function rollingNotes(before: Stop, after: Stop): readonly string[] {
+  const pausing = pausingRoles(before, after);
+  const statements = pausing.map((role) => `\`${role} x2\``);
+  return [
+    pausing.length === 0
+      ? "No role pauses: each has a pod that is ready at all times. Requests can wait for some seconds while a " +
+        "coordinator or a streaming node hands over."
+      : `These roles pause, because the old pod stops before the new one starts: ${listed(pausing)}. Requests that ` +
+        `need them fail until the new pod is ready. To prevent that, write ${listed(statements)}, build and apply ` +
+        "that change, and plan again. `build` says what the change itself restarts.",
+    `The only safe way back to Milvus ${versionOf(before)} is to restore a backup into a new cluster. That loses all ` +
+      "that was written after the backup began.",
+  ];
+}
+
+function backupStep(context: Context): Step {
+  const { before, rolling, saved, state, backup } = context;
+  return {
+    title: "Make a backup",
+    notes: [
+      backup === undefined
+        ? "The program has no `backup`, so the commands wait while you make one with your own tools. Better: add " +
+          "`backup { to s3 … }` as `milvusc explain backups` shows, apply it, and plan again."
+        : "Note the name of the backup, which the commands print. If `backup` has `keep`, later backups delete it.",
+      ...restoreNotes(versionOf(before)),
+    ],
+    edits: [],
+    commands: inFolder(context, [
+      `! grep -qs begun ${state} || ${refuse("The upgrade has begun. Go on with the next step.")}`,
+      `mkdir -p ${saved}; rm -f ${state}`,
+      ...saveFiles(before.view, saved),
+      ...(backup === undefined
+        ? [pause("Back up all collections")]
+        : rolling.backup(before.view, backup.component, backup.job)),
+      `echo saved >${state}`,
+    ]),
+    effect: "Milvus keeps running.",
+    check: { text: "No command reports an error.", commands: [] },
+    back: { text: "", commands: [] },
+  };
+}
+
+function restoreNotes(version: string): readonly string[] {
+  if (hasFeature(version, "restore")) return [];
+  const first = lines
+    .map(({ features }) => features.restore)
+    .find((one) => one && isAtLeast(one, version));
+  return [
+    `milvus-backup cannot restore into Milvus ${version}, only into ${first} or newer. So a backup saves your data, ` +
+      "but does not lead back to this version. The plan without --rolling does.",
+  ];
+}
+
+function replaceStep(context: Context): Step {
+  const { before, after, platform, rolling, saved, state } = context;
+  const roles = rolesOf(after);
+  const pausing = pausingRoles(before, after);
+  const { edits, notes } = editsOf(before, after, context);
+  const files = listed(edits.map(({ file }) => file));
+  return {
+    title: `Replace the roles with Milvus ${versionOf(after)}`,
+    notes: [
+      `The order is ${roles.map(({ role }) => role).join(", ")}. Kubernetes needs room for more pods, ` +
+        "because a role without GPUs starts new ones before it stops old ones.",
+      ...(rolling.note === undefined ? [] : [rolling.note]),
+      ...changeNotes(before, after, platform),
+      ...notes,
+    ],
+    edits,
+    commands: inFolder(context, [
+      `[ -e ${state} ] || ${refuse("Make the backup first.")}`,
+      `echo begun >${state}`,
+      buildInFolder(context),
+      ...rolling.replace(before.view, after.view, roles),
+    ]),
+    effect:
+      (pausing.length === 0 ? "Milvus keeps running." : `Milvus pauses for ${listed(pausing)}.`) +
+      " Both versions run side by side until the end. If the commands stop, run them again.",
+    check: {
+      text: `Everything is healthy and runs Milvus ${versionOf(after)}. No rows are missing, and a search finds them.`,
+      commands: inFolder(context, platform.look(after.view)),
+    },
+    back: {
+      text:
+        `Undo all changes in ${files}, and restore the backup into a new cluster: \`milvusc explain backups\` has ` +
+        "the steps. What was written after the backup began is lost. Do not give this cluster the old image again: " +
+        "an older Milvus may not read the data of a newer one. Only if no new pod has ever started, for example " +
+        `because the image is missing, you can copy the old files back from ${saved}, apply them, and run ` +
+        "the last step.",
+      commands: [],
+    },
+  };
+}
+
+function cleanStep(context: Context): Step {
+  const { before, rolling, saved, backup } = context;
+  return {
+    title: "Delete the old files",
+    notes: ["Do this when the upgrade is complete. The backup stays."],
+    edits: [],
+    commands: inFolder(context, [
+      `rm -rf ${saved}`,
+      ...(backup === undefined ? [] : [rolling.forgetBackup(before.view, backup.job)]),
+    ]),
+    effect: "",
+    check: { text: "", commands: [] },
+    back: { text: "", commands: [] },
+  };
+}

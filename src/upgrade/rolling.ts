@@ -1,0 +1,119 @@
+/** Decides whether an upgrade can replace the roles one by one while Milvus runs, and which of them pause. */
+import { upgradeOrder } from "../catalog/roles.ts";
+import { isAtLeast, lineName, lineOf } from "../catalog/version.ts";
+import { compareComponents } from "../changes/components.ts";
+import { isInterrupted } from "../changes/kinds/outage.ts";
+import { comparisonOf } from "../changes/pair.ts";
+import type { Obstacle, Platform, RoleComponents } from "../changes/platform.ts";
+import type { Deployment } from "../model/schema.ts";
+import { milvusComponents } from "../rules/queries.ts";
+import { listed } from "../text/lists.ts";
+import type { Stop } from "./stops.ts";
+
+/** Coordinators hand over to a standby from this release on: milvus-io/milvus deployments/upgrade/README.md. */
+const firstRolling = "2.2.3";
+
+/** What rules out a rolling upgrade whatever else the program says. */
+export function findBasicObstacle(
+  { mode, milvusVersion: from }: Deployment,
+  to: string,
+  platform: Platform,
+): Obstacle | undefined {
+  if (platform.rolling === undefined)
+    return { reason: `${platform.name} stops a container before it starts the new one` };
+  if (mode === "standalone")
+    return { reason: "a standalone is one process, which must stop before the new one starts" };
+  if (!isAtLeast(from, firstRolling))
+    return { reason: `Milvus supports it from ${firstRolling} on, and the cluster runs ${from}` };
+  if (lineName(from) === lineName(to) || lineOf(to).upgrade?.isRolling) return undefined;
+  const { name, newest } = lineOf(from);
+  const added = lineOf(to).roles.distributed.filter(
+    (role) => !lineOf(from).roles.distributed.includes(role),
+  );
+  return {
+    reason:
+      added.length > 0
+        ? `Milvus ${lineName(to)} has other roles than ${name}, and milvusc cannot add ${listed(added)} while it runs`
+        : `Milvus documents none from the release series ${name} to ${lineName(to)}`,
+    ...(!isAtLeast(from, newest) && {
+      help: `There is one within ${name}, such as --to ${newest}.`,
+    }),
+  };
+}
+
+/** What the new version changes beside the image of Milvus, so that old and new pods could not work together. */
+export function findObstacle(before: Stop, after: Stop, platform: Platform): Obstacle | undefined {
+  return (
+    findOtherRoles(before, after) ??
+    platform.rolling?.obstacle?.(before.view, after.view) ??
+    findOtherStores(before, after) ??
+    findOtherPolicies(before, after)
+  );
+}
+
+function findOtherRoles(before: Stop, after: Stop): Obstacle | undefined {
+  const [old = [], now = []] = [before, after].map((one) => rolesOf(one).map(({ role }) => role));
+  const changed = [...old, ...now].filter((role) => old.includes(role) !== now.includes(role));
+  if (changed.length === 0) return undefined;
+  return { reason: `the new version adds or removes roles: ${listed(changed)}` };
+}
+
+function findOtherStores(before: Stop, after: Stop): Obstacle | undefined {
+  const stores = before.view.stores.filter(({ placement }) => placement === "deployed");
+  const replaced = compareComponents(before.view, after.view).flatMap((one) => one.replaced);
+  const store = stores.find(({ workloads }) =>
+    replaced.some(({ name }) => workloads.includes(name)),
+  );
+  if (store === undefined) return undefined;
+  const { components } = before.resolved.deployment;
+  const image = components.find(({ product }) => product === store.product)?.image;
+  return {
+    reason: `the new version would also restart ${store.product}`,
+    help: `To keep its image, write \`image "${image}"\` in the block of ${store.product}.`,
+  };
+}
+
+/** Our NetworkPolicies admit the connections of one version only. mixcoord has another port from 2.6.8 on. */
+function findOtherPolicies(before: Stop, after: Stop): Obstacle | undefined {
+  const hasPolicies = Object.keys(before.view.others).some((name) => /^NetworkPolicy /.test(name));
+  const [old, now] = [before, after].map(({ resolved }) => callsOf(resolved.deployment));
+  const changed = [...(old ?? []), ...(now ?? [])].find(
+    (call) => old?.includes(call) !== now?.includes(call),
+  );
+  if (!hasPolicies || changed === undefined) return undefined;
+  return {
+    reason: `the network policies of one version would block a connection of the other: ${changed}`,
+    help: "For the time of the upgrade, write `network-policies off` and delete the policies.",
+  };
+}
+
+function callsOf(deployment: Deployment): readonly string[] {
+  const roles = milvusComponents(deployment);
+  return deployment.connections.flatMap(({ from, to, endpoint }) => {
+    const port = roles
+      .find(({ name }) => name === to)
+      ?.endpoints.find(({ name }) => name === endpoint)?.port;
+    return port === undefined ? [] : `${from} to ${to}:${port}`;
+  });
+}
+
+/** The roles of the cluster in the order in which they are replaced. */
+export function rolesOf({ resolved }: Stop): readonly RoleComponents[] {
+  const all = milvusComponents(resolved.deployment);
+  return upgradeOrder.flatMap((role) => {
+    const components = all.filter((one) => one.role === role).map(({ name }) => name);
+    return components.length === 0 ? [] : { role, components };
+  });
+}
+
+/** The roles whose old pods are gone before a new one is ready. */
+export function pausingRoles(before: Stop, after: Stop): readonly string[] {
+  const side = { cluster: "", folder: "" };
+  const comparison = comparisonOf({ ...before.view, ...side }, { ...after.view, ...side });
+  const names = comparison.components
+    .filter((change) => isInterrupted(change, comparison))
+    .map(({ name }) => name);
+  return rolesOf(before)
+    .filter(({ role, components }) => [role, ...components].some((name) => names.includes(name)))
+    .map(({ role }) => role);
+}

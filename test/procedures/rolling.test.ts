@@ -1,0 +1,115 @@
+/** `milvusc upgrade --rolling`: when there is a plan, what it says, and its commands in a shell. */
+import { describe, expect, test } from "vitest";
+import { roles, upgradeOrder } from "../../src/catalog/roles.ts";
+import { milvusc } from "../support/command-line.ts";
+import { build, interruptions, run } from "./machine.ts";
+
+const cluster = (version, body = "", mode = "distributed") =>
+  `cluster a ${mode} < milvus ${version}; ${body} >\n`;
+const backup = 'backup { to s3 "s3.example.com:443" { bucket dumps; credentials secret d } }';
+
+const upgrade = (text, to, target, ...options) =>
+  milvusc(["upgrade", "a.mvs", "--to", to, "--target", target, "--format", "json", ...options], {
+    files: { "a.mvs": text },
+  });
+const plan = async (...given) => JSON.parse((await upgrade(...given)).output);
+
+test("each role of a distributed cluster has a place in the order", () => {
+  const missing = roles.filter(({ name }) => !upgradeOrder.includes(name));
+  expect(missing.map(({ name }) => name)).toEqual(["standalone"]);
+});
+
+test.each([
+  ["compose", cluster("2.6.22"), "2.6.27", "Docker Compose stops a container"],
+  ["k8s", cluster("2.6.22", "", "standalone"), "2.6.27", "a standalone is one process"],
+  ["k8s", cluster("2.2.2"), "2.2.16", "from 2.2.3 on"],
+  ["k8s", cluster("2.5.27"), "2.6.27", "cannot add streamingnode"],
+  ["k8s", cluster("2.6.22"), "3.0.6", "such as --to 2.6.27"],
+  ["k8s", cluster("2.4.24"), "2.5.27", "adds or removes roles"],
+  ["k8s", cluster("2.6.7"), "2.6.8", "to mixcoord:53100"],
+  ["helm", cluster("2.4.24", "mixcoord x2"), "2.5.27", "the chart would change"],
+  ["operator", cluster("2.6.22"), "2.6.27", "Write `mixcoord x2`"],
+  [
+    "operator",
+    cluster("2.6.22", "mixcoord x2; querynode { gpu 1 }"),
+    "2.6.27",
+    "querynode has an image of its own",
+  ],
+])("%s refuses %s to %s", async (target, text, to, reason) => {
+  const { exit, output, errors } = await upgrade(text, to, target, "--rolling");
+  expect({ exit, output }).toEqual({ exit: 1, output: "" });
+  expect(errors).toContain(reason);
+  expect((await plan(text, to, target)).notes).toEqual([]);
+});
+
+test.each([
+  ["k8s", cluster("2.6.22"), "2.6.27", "No role pauses"],
+  ["k8s", cluster("2.6.7", "target k8s { network-policies off }"), "2.6.8", "No role pauses"],
+  ["k8s", cluster("2.5.20"), "2.5.27", "`mixcoord x2`"],
+  ["k8s", cluster("2.5.20", "mixcoord x2"), "2.5.27", "No role pauses"],
+  ["k8s", cluster("2.4.20"), "2.4.24", "`rootcoord x2`, `datacoord x2` and `querycoord x2`"],
+  ["k8s", cluster("3.0.1", "storage woodpecker(4)"), "3.0.6", "No role pauses"],
+  ["k8s", cluster("2.6.22", "querynode { gpu 1 }"), "2.6.27", "`querynode x2`"],
+  ["helm", cluster("2.6.22"), "2.6.27", "`mixcoord x2`"],
+  ["helm", cluster("2.6.22", "mixcoord x2; storage kafka"), "2.6.27", "No role pauses"],
+  ["operator", cluster("2.6.22", "mixcoord x2; storage pulsar(3)"), "2.6.27", "No role pauses"],
+])("%s has a plan for %s to %s", async (target, text, to, said) => {
+  expect((await plan(text, to, target, "--rolling")).notes[0]).toContain(said);
+  const usual = await plan(text, to, target);
+  expect(usual).toMatchObject({ rolling: false, notes: [expect.stringContaining("--rolling")] });
+});
+
+test("the plan says if a backup cannot lead back to the old version", async () => {
+  const notesFrom = async (version) =>
+    (await plan(cluster(version), "2.6.27", "k8s", "--rolling")).steps[1].notes.join();
+  expect(await notesFrom("2.6.11")).toContain("only into 2.6.12 or newer");
+  expect(await notesFrom("2.6.12")).not.toContain("cannot restore");
+});
+
+describe.each(["k8s", "helm", "operator"])("the commands for %s", async (target) => {
+  const text = cluster("2.6.22", `mixcoord x2; querynode x2..8 { cpu 1 }; ${backup}`);
+  const options = { targets: [target] };
+  const files = {
+    old: (await build(text, options)).files,
+    now: (await build(text.replace("2.6.22", "2.6.27"), options)).files,
+  };
+  const { steps } = await plan(text, "2.6.27", target, "--rolling");
+  const [, save, replace] = steps.map(({ commands }) => commands);
+  const tools = (succeeded = "1") => [
+    'helm() { echo helm "$@"; }',
+    `kubectl() { case "$*" in *failed*) echo 1;; *succeeded*) echo ${succeeded};;`,
+    '  *deletionTimestamp*) ;; *) echo "$@";; esac; }',
+  ];
+
+  test("replace nothing after a backup that failed", () => {
+    const { output } = run(files, [...tools(""), ...save, ...replace]);
+    expect(output).toMatch(/The backup failed.\nMake the backup first.\n$/);
+  });
+
+  test("apply nothing after a build that failed", () => {
+    const { output } = run(files, [...tools(), ...save, "milvusc() { false; }", ...replace]);
+    expect(output).not.toMatch(/apply|image|upgrade/);
+  });
+
+  test("keep the old files, and never scale, also if they stop after any line and run again", () => {
+    const kept = "grep -oh 'Milvus 2.6.2[27]' .milvus-2.6.22/*.yaml | uniq";
+    for (const { line, commands } of interruptions(replace).slice(2)) {
+      const { output } = run(files, [...tools(), ...save, ...commands, ...replace, ...save, kept]);
+      expect(output, line).toMatch(/The upgrade has begun.*\nMilvus 2.6.22\n$/);
+      expect(output).not.toContain("scale");
+    }
+  });
+
+  test.skipIf(target === "operator")("wait for each role before the next one", () => {
+    const { output } = run(files, [...tools(), ...save, ...replace]);
+    const calls = output.matchAll(/(apply -k|set image|rollout).*component(?:=| in \()(\w+)/g);
+    expect(
+      [...calls].map(([, verb, role]) => `${verb === "rollout" ? "wait" : "new"} ${role}`),
+    ).toEqual(
+      ["mixcoord", "streamingnode", "querynode", "datanode", "proxy"].flatMap((role) => [
+        `new ${role}`,
+        `wait ${role}`,
+      ]),
+    );
+  });
+});
