@@ -37,6 +37,11 @@ await withClusters(() => {
       handWritten("doctor-evidence", place.port)
         .replace("    restart: on-failure\n", '    user: "0"\n')
         .replace('COMMON_SESSION_TTL: "15"', `COMMON_SESSION_TTL: "30"\n      MQ_TYPE: ${queue}`);
+    // With a buffered log, Milvus 2.6 may end before it has written why.
+    const unbuffered = file("rocksmq").replace(
+      "      MQ_TYPE",
+      '      LOG_ASYNCWRITE_ENABLE: "false"\n$&',
+    );
     const up = async (text = file()) => {
       await writeFile(cluster, "docker-compose.yml", text);
       await cluster.shell(`${prepare} docker-compose.yml && docker compose up -d --remove-orphans`);
@@ -187,11 +192,11 @@ await withClusters(() => {
     ])(
       "the files of %s are damaged, and the printed repair brings all rows back",
       async (name, damage) => {
-        await anew(file("rocksmq"));
+        await anew(unbuffered);
         await smoke(place, "--keep");
         await cluster.shell("docker compose stop");
         await cluster.asRoot(damage);
-        await up(file("rocksmq"));
+        await up(unbuffered);
         await cluster.shell(
           commandsOf(await expectFirst(cluster, `damaged-store.${name}`, "damaged-store")),
         );
