@@ -337,12 +337,13 @@ describe("a restore", () => {
     });
     rmSync(join(one.backups, own), { recursive: true });
     expect(one.run("list")).toMatchObject({
-      output: `${other}\n`,
-      errors: expect.stringContaining("OTHER"),
+      output: "",
+      errors: expect.stringContaining("list --all"),
     });
+    expect(one.run("list --all").output).toBe(`${other}\n`);
 
     const note = expect.stringContaining("a backup of the project wiki, not of shop");
-    const refused = one.run(`restore --replace ${other}`);
+    const refused = one.run(`restore ${other}`);
     expect(refused).toMatchObject({ exit: 1, errors: note });
     expect(one.stopped()).toEqual([]);
     const [, words] = /: sh '?.*backup\.sh'? (.*)/.exec(refused.errors) ?? [];
