@@ -61,7 +61,7 @@ const states = {
   },
   segments: {
     fine: {},
-    foreign: { objects: segmentObjects(77, "."), without: /insert_log\/41/ },
+    foreign: { objects: segmentObjects(77, "."), without: /(?:insert_log|binlog|meta\/s)\/41/ },
     missing: { without: /insert_log/ },
   },
   queue: {
@@ -95,15 +95,18 @@ const bucket = "table";
 function prepare(cluster, combination) {
   const parts = Object.values(states).map((some, at) => some[combination[at]]);
   const merged = (field) => Object.assign({}, ...parts.map((part) => part[field]));
-  const objects = Object.entries(merged("objects"))
-    .filter(([name]) => !parts[2].without?.test(name))
-    .map(([name, text]) => [`${cluster.name}/${name.replace("./", "")}`, text]);
+  const kept = (field) =>
+    Object.entries(merged(field)).filter(([name]) => !parts[2].without?.test(name));
+  const objects = kept("objects").map(([name, text]) => [
+    `${cluster.name}/${name.replace("./", "")}`,
+    text,
+  ]);
   cluster.program = parts[3].program ?? cluster.program;
   Object.assign(cluster.variables, { MINIO_BUCKET_NAME: bucket, MINIO_ROOT_PATH: cluster.name });
   return async () => {
     for (const [path, text] of Object.entries(merged("files"))) cluster.write(path, text);
     await minio.add(bucket, Object.fromEntries(objects));
-    await etcd.put(cluster.name, merged("keys"));
+    await etcd.put(cluster.name, Object.fromEntries(kept("keys")));
   };
 }
 
