@@ -107,3 +107,9 @@ export const common = {
   logging,
   "stop-timeout": stopTimeout,
 };
+
+export const secret = "secret SECRET:object-name";
+export const ca = entry(
+  "Secret with the CA that signed the server's certificate (`ca.crt`)",
+  secret,
+);

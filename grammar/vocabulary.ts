@@ -5,6 +5,7 @@
 import { targetBlocks } from "./blocks.ts";
 import {
   alias,
+  ca,
   changeFiles,
   common,
   cpu,
@@ -16,11 +17,13 @@ import {
   mount,
   newValue,
   restartMilvus,
+  secret,
   sizes,
   stopTimeout,
   variables,
 } from "./component-settings.ts";
 import { type Entries, entry, memberForms, orEnv } from "./entry.ts";
+import { backup, logFiles, monitor } from "./operations.ts";
 
 /** The statement for each Milvus role, such as `querynode x2 { memory 8Gi }`. src/catalog/roles.ts lists the roles. */
 export const roleStatement = entry(
@@ -43,15 +46,6 @@ export const roleStatement = entry(
     },
   },
 );
-
-const secret = "secret SECRET:object-name";
-const ca = entry("Secret with the CA that signed the server's certificate (`ca.crt`)", secret);
-
-const monitorTool = (name: string) =>
-  entry(`Compose: the container of ${name}`, "", {
-    child: "merges",
-    settings: { image, cpu, memory, "stop-timeout": stopTimeout },
-  });
 
 export const statements = {
   milvus: entry("Milvus version", "VERSION:version", {
@@ -179,81 +173,8 @@ export const statements = {
       ),
     },
   }),
-  monitor: entry(
-    "metrics, a dashboard and alerts, in a new Prometheus and Grafana or on Kubernetes in the existing ones",
-    "| off",
-    {
-      example: "monitor; expose grafana 127.0.0.1:3000",
-      child: "merges",
-      settings: {
-        alert: entry(
-          "URL that gets the alerts: a webhook, also of Slack, Discord or Microsoft Teams",
-          orEnv("URL:url"),
-          { default: "none, alerts are only shown in Grafana" },
-        ),
-        from: entry("Kubernetes: namespace of the Prometheus", "NAMESPACE:label-name", {
-          default: "`monitoring`",
-        }),
-        label: entry(
-          "Kubernetes: a label that the Prometheus expects on its rules and monitors",
-          "KEY:label-key VALUE:label-value",
-          { keyBy: ["key"] },
-        ),
-        prometheus: monitorTool("Prometheus"),
-        grafana: monitorTool("Grafana"),
-        alertmanager: monitorTool("Alertmanager"),
-      },
-    },
-  ),
-  backup: entry(
-    "backups of all collections, to a folder or an object store. Without a schedule, you start each one",
-    "off | SCHEDULE:schedule |",
-    {
-      example:
-        'backup "0 2 * * *" { keep 7; to s3 "s3.example.com:443" { bucket dumps; credentials secret "dumps" } }',
-      child: "merges",
-      settings: {
-        keep: entry(
-          "number of backups to keep: after each one, older ones are deleted",
-          "COUNT:positive",
-          {
-            default: "all",
-          },
-        ),
-        deadline: entry("time after which a backup is stopped and has failed", "TIME:duration", {
-          default: "the longest time between two backups, at least 24 hours",
-        }),
-        to: entry(
-          "where the backups are kept: an object store outside of the cluster, or a folder of the Compose machine, " +
-            "for which Milvus stops. A child may write only the block",
-          "s3 ENDPOINT:endpoint | gcs ENDPOINT:endpoint | | azure ENDPOINT:endpoint | FOLDER:folder",
-          {
-            child: "merges",
-            settings: {
-              bucket: entry(
-                "bucket for the backups, which are in a folder named after the cluster: clusters with the same name " +
-                  "need different buckets",
-                "BUCKET:bucket",
-              ),
-              region: entry("region of the object store", "REGION:text"),
-              tls: entry("TLS towards the object store", "on | off", {
-                default: "`on` for port 443, otherwise `off`",
-                settings: { ca },
-              }),
-              credentials: credentials("none, Milvus uses the cloud identity of its machine", [
-                newValue,
-              ]),
-            },
-          },
-        ),
-        image,
-        cpu,
-        memory,
-        logging,
-        variables,
-      },
-    },
-  ),
+  monitor,
+  backup,
   expose: entry(
     "publishes an endpoint outside the cluster",
     "WHAT:endpoint-name off | WHAT:endpoint-name PORT:host-port",
@@ -281,6 +202,7 @@ export const statements = {
   ),
   healthcheck,
   logging,
+  "log-files": logFiles,
   workload: entry("expected data, from which replicas and sizes are calculated", "", {
     example: "workload { vectors 50M; dim 768; index hnsw { m 30 } }",
     child: "merges",

@@ -240,6 +240,7 @@ export const bindCodes = defineCodes({
       overridden: message`"${"key"}" has no effect: another \`config\` overrides it`,
       stop: message`"stop-timeout" has no effect: ${"key"} makes the time to stop ${"time"}`,
       login: message`"${"name"}" has no effect: the login comes from the Secret "${"secret"}"`,
+      claim: message`"${"name"}" has no effect: the claim "${"claim"}" exists already`,
       rootPath: message`"root-path" has no effect: no \`external\` store takes it`,
       keys: message`"keys" has no effect: "credentials" names no Secret`,
     },

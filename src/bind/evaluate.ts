@@ -41,8 +41,8 @@ export function isHostName(text: string): boolean {
 /** The object kinds that the Kubernetes targets generate, in lower case as in `kubectl get`. */
 const objectKinds = new Set(
   (
-    "object configmap cronjob deployment grpcroute httproute ingress job namespace networkpolicy pod poddisruptionbudget " +
-    "backendtlspolicy horizontalpodautoscaler podmonitor prometheusrule service serviceaccount statefulset"
+    "configmap cronjob deployment grpcroute httproute ingress job namespace networkpolicy pod poddisruptionbudget " +
+    "backendtlspolicy horizontalpodautoscaler podmonitor prometheusrule service serviceaccount statefulset object"
   ).split(" "),
 );
 

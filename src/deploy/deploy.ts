@@ -30,6 +30,7 @@ import { type Configured, configure, readKeys, textsByKey } from "./configure.ts
 import { type BoundDependency, createContext, type DeployContext } from "./context.ts";
 import { selectDependencies, toDependency } from "./dependencies.ts";
 import { recordProvider, withConfig, withIdentity } from "./implied.ts";
+import { logFilesOf, withLogFiles } from "./log-files.ts";
 import { planNetworks } from "./networks.ts";
 import {
   backupOf,
@@ -85,7 +86,7 @@ export function deploy(written: BoundCluster, plan: DeployPlan): Result<Resolved
       (name) => [name, monitor?.settings.get(name) ?? monitor] as const,
     ),
   ]);
-  const planned = plans.flatMap((one) => one.components);
+  const planned = plans.flatMap((one) => one.components).map((one) => withLogFiles(context, one));
   const configured = configure(context, clusterContext, planned, keys);
   const { configuration } = configured;
   const finished = (all: readonly PlannedComponent[]) =>
@@ -156,6 +157,7 @@ export function deploy(written: BoundCluster, plan: DeployPlan): Result<Resolved
       region: backup.store.region,
     },
     folderBackup: folderBackupOf(context),
+    logFiles: logFilesOf(context),
     allowances: allowances(context, components, plan.knownCodes),
     targets: targetSettings(context, components),
   };

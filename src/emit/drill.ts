@@ -30,6 +30,8 @@ export function restoreLines(
   const statements = [
     ...deployment.dependencies.flatMap((one) => ownStore(deployment, one, copy)),
     ...(hasHostPorts ? ownPorts(deployment) : []),
+    // A named folder or claim belongs to the original.
+    ...((deployment.logFiles?.folder ?? deployment.logFiles?.claim) ? ["log-files off"] : []),
     ...blocks.map(([block, written]) => {
       const settings = isKubernetes(block)
         ? [...ownNamespace(written, copy), ...sameNames(deployment, block)]

@@ -11,7 +11,7 @@ import type { Given, View, Workload } from "../read/view.ts";
 import { compareText, groupBy } from "../text/lists.ts";
 import type { SourceFile, Span } from "../text/source.ts";
 import { componentSettings } from "./components.ts";
-import { config, security } from "./config.ts";
+import { config, logFiles, security } from "./config.ts";
 import type { Dialect, Draft, Note, Obstacle } from "./draft.ts";
 import { publications } from "./ports.ts";
 import {
@@ -66,7 +66,7 @@ export function decompile(read: View, plan: DecompilePlan): Decompiled {
   };
   const roles = roleParts(view);
   const others = [...storeParts(draft), ...consoleParts(view)];
-  const access = security(draft);
+  const access = [...security(draft), logFiles(draft)];
   const clusterOf = (statements: readonly Maybe[]): Statement =>
     statement(`cluster ${draft.name} ${view.mode}`, roles[0]?.workloads[0]?.at, [
       statement(`milvus ${word(version)}`, view.milvus.at),

@@ -36,6 +36,7 @@ export type IrPath =
       section:
         | "configuration"
         | "folderBackup"
+        | "logFiles"
         | "publications"
         | "registries"
         | "secrets"

@@ -236,3 +236,8 @@ export function totalBytes(volumes: readonly { readonly sizeBytes: number }[]): 
 export function accessRole({ mode }: Pick<Deployment, "mode">): "standalone" | "proxy" {
   return mode === "standalone" ? "standalone" : "proxy";
 }
+
+/** Whether the variable names the folder that `log-files` gives to a replica. */
+export function isLogFolder({ value }: Variable, { logFiles }: Deployment): boolean {
+  return logFiles !== undefined && typeof value !== "string" && value[0] === `${logFiles.path}/`;
+}

@@ -181,6 +181,18 @@ export const FolderBackup = z.strictObject({
   deadlineSeconds: z.int().check(z.positive()),
 });
 
+/** A volume that all Milvus roles mount for their log files. Their variables say where in it each one writes. */
+export const LogFiles = z.strictObject({
+  /** In the containers. */
+  path: Name,
+  /** A folder of the machine that runs the cluster. A relative path starts in the folder of the emitted files. */
+  folder: z.optional(Name),
+  sizeBytes: z.number().check(z.positive()),
+  storageClass: z.optional(Name),
+  /** An existing claim on Kubernetes. */
+  claim: z.optional(Name),
+});
+
 export const Deployment = z.strictObject({
   name: Name,
   /** The name of the source file, without its folder. */
@@ -215,6 +227,7 @@ export const Deployment = z.strictObject({
   /** The location of the backups in the external object store named `backups`. */
   backup: z.optional(z.strictObject({ bucket: Name, folder: Name, region: z.optional(Name) })),
   folderBackup: z.optional(FolderBackup),
+  logFiles: z.optional(LogFiles),
   allowances: z.array(Allowance),
   /** The image for load balancers. Targets add these themselves, so they are not in `components`. */
   balancerImage: Name,

@@ -25,7 +25,7 @@ function fromRows(rows: readonly Row[]): NamedValue[] {
 export function clusterValues(deployment: Deployment): NamedValue[] {
   const { mode, milvusVersion, environment, registries, host, authorization, tls, workload } =
     deployment;
-  const backup = deployment.folderBackup;
+  const { folderBackup: backup, logFiles: logs } = deployment;
   return fromRows([
     ["mode", ["mode"], mode],
     ["milvus", ["milvusVersion"], milvusVersion],
@@ -52,6 +52,14 @@ export function clusterValues(deployment: Deployment): NamedValue[] {
     ["tls", ["tls"], tls],
     ["data-check", ["dataCheck"], deployment.dataCheck],
     ["workload", ["workload"], workload && workloadText(workload)],
+    ["log-files.folder", ["logFiles", "folder"], logs?.folder && JSON.stringify(logs.folder)],
+    [
+      "log-files.disk",
+      ["logFiles", "disk"],
+      logs && !logs.claim ? formatBytes(logs.sizeBytes) : undefined,
+    ],
+    ["log-files.storage-class", ["logFiles", "storage-class"], logs?.storageClass],
+    ["log-files.claim", ["logFiles", "claim"], logs?.claim],
     ["backup.to", ["folderBackup", "folder"], backup && JSON.stringify(backup.folder)],
     ["backup.schedule", ["folderBackup", "schedule"], backup?.schedule],
     ["backup.keep", ["folderBackup", "keep"], backup && String(backup.keep ?? "all")],

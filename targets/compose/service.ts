@@ -30,7 +30,7 @@ import {
 } from "./settings-files.ts";
 import { type Fields, fieldsOf, type Service, stopSecondsOf } from "./shared.ts";
 import { literal, type Member, renderText, secretMounts } from "./text.ts";
-import { mountsToChown, volumes } from "./volume.ts";
+import { logFolderWords, mountsToChown, volumes } from "./volume.ts";
 
 export function componentServices(component: Component, layout: Layout): Service[] {
   const owner = ownerService(component, layout);
@@ -70,7 +70,15 @@ function memberService(
       : noted("no", { quote: true }),
     ...privileges(component),
     entrypoint: refusingWords(component) ?? texts(component.entrypoint, reader, layout),
-    command: texts([...writingWords(settings), ...(component.command ?? [])], reader, layout),
+    command: texts(
+      [
+        ...writingWords(settings),
+        ...logFolderWords(component, layout),
+        ...(component.command ?? []),
+      ],
+      reader,
+      layout,
+    ),
     environment: environment(
       [...component.variables, ...dataCheckVariables(component, layout)],
       reader,

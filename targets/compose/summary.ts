@@ -16,6 +16,7 @@ const codes = defineCodes({
       disk: message`Docker volumes have no size limit, so ${"components"} may fill the disk`,
       range: message`Compose has no autoscaling, and runs the smallest number of ${"components"}`,
       monitor: message`Compose runs its own Prometheus and ignores "${"setting"}" in "monitor"`,
+      logClaim: message`Compose has no claims, and ignores "${"setting"}" in "log-files"`,
       opened: message`network ${"network"} is not internal: ${"component"} connects to external ${"external"}`,
       fallback: message`the default of the environment variable ${"variable"} must not contain braces or line breaks`,
       name: message`"${"name"}" is not a valid name in Docker`,

@@ -103,6 +103,14 @@ function checkLosses(
   if (deployment.dataCheck === "off" && wantsCheckFile(deployment))
     ignored("noCheck", ["targets", "compose", "data-check-script"], {});
   if (isShared) return;
+  for (const setting of ["disk", "storage-class", "claim"])
+    if (isWritten(["logFiles", setting]))
+      dropped(
+        "logClaim",
+        ["logFiles", setting],
+        { setting },
+        "Remove it, or write `target k8s { }`.",
+      );
   const remove = "Remove it: it is for a Prometheus on Kubernetes.";
   const from = ["monitoring", "namespace"] as const;
   if (isWritten(from)) dropped("monitor", from, { setting: "from" }, remove);

@@ -1,7 +1,7 @@
 /** Data volumes: named volumes by default, or the folders and volumes given in `data` settings. */
 import { nonEmpty, noted, type Yaml } from "../../src/emit/artifact.ts";
 import { dutyOf, isChecked } from "../../src/model/data-check.ts";
-import { isMilvus } from "../../src/model/queries.ts";
+import { isLogFolder, isMilvus } from "../../src/model/queries.ts";
 import type { Component } from "../../src/model/schema.ts";
 import {
   type DataPlace,
@@ -11,7 +11,7 @@ import {
   within,
 } from "../../src/model/target-settings.ts";
 import type { Layout } from "./layout.ts";
-import { dataCheckName } from "./names.ts";
+import { dataCheckName, ownName } from "./names.ts";
 import { literal, renderPlace } from "./text.ts";
 
 type Mounted = Pick<DataPlace, "name" | "source">;
@@ -22,7 +22,9 @@ export function placesOf({ name }: Component, { deployment }: Layout): readonly 
 
 export function volumes(component: Component, member: number, layout: Layout): readonly Yaml[] {
   const own = placesOf(component, layout).filter((place) => place.member === member);
-  const record = [...recordPlaces(component, layout)].map(([path, place]) => mount(place, path));
+  const record = [...recordPlaces(component, layout), ...logPlaces(component, layout)].map(
+    ([path, place]) => mount(place, path),
+  );
   return [
     ...own.map((place) => {
       const target = literal(place.volume.path);
@@ -46,6 +48,17 @@ export function recordPlaces(component: Component, layout: Layout): ReadonlyMap<
   return names.source === undefined ? places : places.set("/data-check-names", names);
 }
 
+/** The volume or folder of `log-files`, by its path in the containers. */
+function logPlaces(component: Component, layout: Layout): ReadonlyMap<string, Mounted> {
+  const { logFiles } = layout.deployment;
+  if (logFiles === undefined || !isMilvus(component)) return new Map();
+  const { path, folder } = logFiles;
+  const place = helperPlace(ownName("log-files", layout.deployment), layout);
+  const source =
+    folder === undefined ? place.source : ({ kind: "folder", base: folder, rest: "" } as const);
+  return new Map([[path, { ...place, source }]]);
+}
+
 /** Mounts for the `chown` helper container, keyed by path: all data that the image's user may not own yet. */
 export function mountsToChown(component: Component, layout: Layout): ReadonlyMap<string, Yaml> {
   const { user } = component;
@@ -57,7 +70,8 @@ export function mountsToChown(component: Component, layout: Layout): ReadonlyMap
   const { deployment } = layout;
   const writesRecord = isChecked(component, deployment) && dutyOf(component, deployment) === "mark";
   const record = writesRecord ? recordPlaces(component, layout) : [];
-  return new Map([...data, ...record].map(([path, place]) => [path, mount(place, path)]));
+  const logs = logPlaces(component, layout);
+  return new Map([...data, ...record, ...logs].map(([path, place]) => [path, mount(place, path)]));
 }
 
 /** The top-level `volumes`. */
@@ -70,12 +84,25 @@ export function volumeDeclarations(layout: Layout): Yaml {
   }
   const check = dataCheckName(layout.deployment);
   if (check !== undefined) declared.set(check, {});
+  for (const component of layout.deployment.components)
+    for (const { name, source } of logPlaces(component, layout).values())
+      if (source === undefined) declared.set(name, {});
   return nonEmpty(declared);
 }
 
 /** Whether to use anonymous volumes. Replicas must not share a volume, and cannot each be given a named one. */
 export function isAnonymous(component: Component): boolean {
   return component.identity === "replicas" && component.count > 1;
+}
+
+/**
+ * The words before Milvus' command, not yet escaped. The replicas of a service have the same variables, so each adds
+ * its host name to the folder for log files. read/additions.ts knows these words by the fourth.
+ */
+export function logFolderWords(component: Component, { deployment }: Layout): readonly string[] {
+  const name = component.variables.find((one) => isLogFolder(one, deployment))?.name;
+  if (name === undefined || component.count === 1) return [];
+  return ["bash", "-c", `${name}=$${name}/$HOSTNAME exec "$@"`, "log-folder"];
 }
 
 export function sourceText({ base, rest }: DataSource): string {

@@ -4,6 +4,7 @@ import { noted, type Yaml } from "../../src/emit/artifact.ts";
 import { type Entry, entriesOf, valuesOf } from "../../src/emit/charts/entries.ts";
 import type { Installation } from "../../src/emit/charts/installation.ts";
 import { accountMetadata, metadataEntries, storePaths } from "../../src/emit/charts/metadata.ts";
+import { logClaim } from "../../src/emit/kubernetes/log-files.ts";
 import { dependencyOf } from "../../src/model/queries.ts";
 import { once } from "../../src/text/once.ts";
 import { access } from "./access.ts";
@@ -80,11 +81,20 @@ export function switches(layout: Installation): readonly Yaml[] {
       // Name the queue explicitly. The default differs between chart versions, so an upgrade could lose messages.
       [standaloneSection]: { messageQueue: isCluster ? undefined : queue.product },
       customConfigMap: chart.defaultOf("customConfigMap") === undefined ? undefined : "",
-      log: { persistence: { enabled: false } },
+      log: { persistence: logPersistence(layout) },
       serviceAccount: account
         ? { create: true, name: layout.fullName, ...account }
         : { create: false },
       metrics: { serviceMonitor: { enabled: false } },
     },
   ];
+}
+
+/** The chart creates the claim, and keeps it when the release is deleted. */
+function logPersistence(layout: Installation): Yaml {
+  const { logFiles } = layout.deployment;
+  if (logFiles === undefined) return { enabled: false };
+  const { accessMode: accessModes, storageClass, size } = logClaim(layout) ?? {};
+  const persistentVolumeClaim = { existingClaim: logFiles.claim, accessModes, storageClass, size };
+  return { enabled: true, mountPath: logFiles.path, persistentVolumeClaim };
 }

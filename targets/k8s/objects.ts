@@ -1,6 +1,7 @@
 /** All objects, in the order in which they must be applied. */
 import { nonEmpty, noted, type Yaml } from "../../src/emit/artifact.ts";
 import type { Layout } from "../../src/emit/kubernetes/layout.ts";
+import { logClaimObjects } from "../../src/emit/kubernetes/log-files.ts";
 import { monitoringObjects } from "../../src/emit/kubernetes/monitoring.ts";
 import { type KubernetesObject, object } from "../../src/emit/kubernetes/objects.ts";
 import {
@@ -31,6 +32,7 @@ export function objects(layout: Layout): readonly KubernetesObject[] {
     ),
     ...configMap(layout),
     ...dataCheckObjects(layout),
+    ...logClaimObjects(layout.deployment.name, layout),
     ...components.flatMap((component) => services(component, layout)),
     ...components.map((component) => workload(component, layout)),
     ...jobs.map((job) => jobWorkload(job, layout)),

@@ -7,6 +7,7 @@ import type { Installation } from "../../src/emit/charts/installation.ts";
 import { monitoring, networkPolicies } from "../../src/emit/charts/network.ts";
 import { autoscalers, budgets } from "../../src/emit/charts/scaling.ts";
 import { changeLine, instructions } from "../../src/emit/kubernetes/header.ts";
+import { logClaimObjects } from "../../src/emit/kubernetes/log-files.ts";
 import { kubernetesSteps } from "../../src/emit/kubernetes/next-steps.ts";
 import { type KubernetesObject, withMetadata } from "../../src/emit/kubernetes/objects.ts";
 import { checkShared } from "../../src/emit/kubernetes/support.ts";
@@ -35,6 +36,7 @@ const layoutOf = once((input: Resolved) => layOutResource(input, summary.name));
 /** Includes PodMonitors, because the operator's own lack labels. */
 const objectsOf = once((layout: Installation): readonly KubernetesObject[] => [
   ...accounts(layout),
+  ...logClaimObjects(layout.fullName, layout),
   ...accessObjects(layout),
   ...networkPolicies(layout, operatorPods),
   ...budgets(layout),

@@ -57,6 +57,16 @@ export const monitor: Choice<Head> = fc
     ),
   ]);
 
+export const logFiles: Choice<Head> = fc
+  .boolean()
+  .map((isOwn) => () => [
+    withBlock(
+      "log-files",
+      [],
+      [entry(isOwn ? "claim" : "storage-class", "shared"), entry("keep", "3")],
+    ),
+  ]);
+
 export const registry: Choice<Head> = fc
   .subarray(
     [

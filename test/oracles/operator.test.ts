@@ -24,7 +24,7 @@ import {
   type Release,
   withKnownKinds,
 } from "./api-server.ts";
-import { gpuPool } from "./charts/programs.ts";
+import { gpuPool, withLogFiles } from "./charts/programs.ts";
 import { notKept } from "./kept.ts";
 import { type Availability, withOracle } from "./support.ts";
 
@@ -109,6 +109,9 @@ function checkWith(server: OperatorServer): void {
   }
 
   test("a GPU pool", () => check(compileProgram(gpuPool).resolved));
+
+  test("log files", () =>
+    check(Object.values(withLogFiles).flatMap((one) => compileProgram(one).resolved)));
 
   describe("the API server rejects", () => {
     const [one] = compileProgram("cluster odd standalone < milvus 2.6.27 >").resolved;

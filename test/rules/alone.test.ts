@@ -9,7 +9,7 @@ import { afterAll, describe, expect, it } from "vitest";
 import type { Resolution } from "../../src/compile.ts";
 import { rules } from "../../src/rules/index.ts";
 import { described } from "../support/compile.ts";
-import { checkFixture, resolveFixture } from "../support/fixture.ts";
+import { checkFixture, checkForAllTargets, resolveFixture } from "../support/fixture.ts";
 
 const root = join(import.meta.dirname, "../../fixtures");
 
@@ -29,7 +29,7 @@ it.each(rules)("$code", (rule) => {
   for (const folder of below(join(root, "valid"))) {
     const golden = join(folder, "expected/diagnostics.txt");
     const shown = existsSync(golden) ? readFileSync(golden, "utf8").split("\n") : [];
-    const { diagnostics } = checkFixture(resolution(folder), [rule]);
+    const { diagnostics } = checkForAllTargets(resolution(folder), [rule]);
     const own = diagnostics.filter(({ code }) => code === rule.code);
     const expected = shown.filter((line) => line.includes(`[${rule.code}] `));
     expect(

@@ -59,8 +59,11 @@ export function checkFixture(
 }
 
 /** Checks for all targets, so that the goldens also show what a format does not support. */
-export function checkForAllTargets(resolution: Resolution): Checked {
-  return check(resolution, { rules, targets: () => targets });
+export function checkForAllTargets(
+  resolution: Resolution,
+  chosen: readonly Rule[] = rules,
+): Checked {
+  return check(resolution, { rules: chosen, targets: () => targets });
 }
 
 /** The files of a cluster for one target. Empty if the target does not support the cluster. */

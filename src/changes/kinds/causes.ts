@@ -16,6 +16,7 @@ const pathsByWord: readonly (readonly [
   [/^ports$/, () => [["publications", ""]]],
   [/^networks$/, () => [["networks", ""]]],
   [/^logging$|^max-/, (name) => [["components", name, "logging"]]],
+  [/^POD_NAME$|^LOG_FILE_|^log-files$/, () => [["logFiles"]]],
   [/AUTHORIZATION/, () => [["authorization"]]],
   [/ETCD/, () => [["dependencies", "metadata"]]],
   [

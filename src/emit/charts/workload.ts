@@ -6,7 +6,7 @@ import { noted, type Yaml } from "../artifact.ts";
 import type { Labels } from "../kubernetes/layout.ts";
 import { podAntiAffinity, probes, quantities, spread } from "../kubernetes/pod.ts";
 import { storageClassOf } from "../kubernetes/settings.ts";
-import { type PartRenderer, renderTexts } from "../kubernetes/text.ts";
+import { type PartRenderer, podName, renderTexts } from "../kubernetes/text.ts";
 import { scratchBytes } from "../kubernetes/volumes.ts";
 import { repeatedText } from "../target.ts";
 import type { Path } from "./entries.ts";
@@ -106,7 +106,7 @@ export function partRenderer(layout: Installation): PartRenderer {
       case "environment":
         return part.default ?? "";
       case "self":
-        return "";
+        return part.what === "name" ? podName : "";
     }
   };
 }

@@ -14,6 +14,8 @@ export const sharedCodes = defineCodes({
       devices: message`Kubernetes cannot select the GPUs of ${"component"} by device ID`,
       join: message`Kubernetes cannot join the Docker network ${"network"}`,
       logging: message`Kubernetes ignores the size and number of log files, because nodes rotate logs`,
+      logClaim: message`the pods of a distributed cluster need a claim with ReadWriteMany for their log files`,
+      logFolder: message`Kubernetes keeps the log files in a claim, not in the folder "${"folder"}"`,
       mount: message`Kubernetes cannot mount a path of your machine at "${"path"}"`,
       mounted: message`the chart or the operator mounts its own files at "${"path"}"`,
       mtu: message`Kubernetes ignores the MTU of network ${"network"}`,

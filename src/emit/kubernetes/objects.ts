@@ -21,6 +21,7 @@ const apiVersions = {
   Ingress: "networking.k8s.io/v1",
   Job: "batch/v1",
   NetworkPolicy: "networking.k8s.io/v1",
+  PersistentVolumeClaim: "v1",
   PodDisruptionBudget: "policy/v1",
   PodMonitor: "monitoring.coreos.com/v1",
   PrometheusRule: "monitoring.coreos.com/v1",

@@ -7,6 +7,7 @@ import { dockerNetworksOf } from "../../model/target-settings.ts";
 import { createLimits, environmentUses } from "../support.ts";
 import { type SharedLimits, sharedCodes } from "./codes.ts";
 import type { Layout } from "./layout.ts";
+import { checkLogFiles } from "./log-files.ts";
 import { checkMounts } from "./mounts.ts";
 import { isAbout, type KubernetesObject } from "./objects.ts";
 import { isGpuNode } from "./pod.ts";
@@ -37,6 +38,7 @@ export function checkShared(
   checkAccess(layout, limits);
   checkStorageClasses(layout, limits);
   checkLabels(layout, limits);
+  checkLogFiles(layout, limits, forCompose);
   // Only a note: a child without GPUs cannot remove what it inherits.
   if (layout.options.choiceOf("spare-gpu") === "on" && !deployment.components.some(isGpuNode))
     limits.ignored("noGpu", layout.options.pathOf("spare-gpu"), {}, "Remove it.");

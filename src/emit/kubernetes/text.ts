@@ -16,6 +16,11 @@ export interface PodField {
   readonly suffix?: string;
 }
 
+export const podName: PodField = {
+  name: "POD_NAME",
+  source: { fieldRef: { fieldPath: "metadata.name" } },
+};
+
 /** Resolves one reference in a template, such as a host name, to a string or a run-time value. */
 export type PartRenderer = (part: Exclude<TemplatePart, SecretPart>) => string | PodField;
 

@@ -5,6 +5,7 @@ import type { Component, Confinement, Deployment, Variable, Volume } from "../..
 import { noted, type Yaml } from "../artifact.ts";
 import { takeName } from "../target.ts";
 import type { Layout } from "./layout.ts";
+import { logVolumes } from "./log-files.ts";
 import { mountVolumes } from "./mounts.ts";
 import { neverPruned } from "./objects.ts";
 import { quantities } from "./pod.ts";
@@ -50,8 +51,9 @@ export function podVolumes(component: Component, layout: Layout): PodVolumes {
   const defaultMode = noted(0o440, { after: "0440" });
   const secrets = secretVolumes(component.secretFiles, { defaultMode });
   const own = mountVolumes(component.mounts);
-  volumes.push(...secrets.volumes, ...own.volumes);
-  mounts.push(...secrets.mounts, ...own.mounts);
+  const logs = logVolumes(layout.deployment.name, component, layout);
+  volumes.push(...secrets.volumes, ...own.volumes, ...logs.volumes);
+  mounts.push(...secrets.mounts, ...own.mounts, ...logs.mounts);
   const { file, settings } = layout.deployment.configuration;
   if (isMilvus(component) && file !== undefined && settings.length > 0) {
     const key = file.slice(file.lastIndexOf("/") + 1);

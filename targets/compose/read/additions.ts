@@ -11,6 +11,15 @@ export function withoutSettingsScript(command: readonly Value[]): readonly Value
   return isOurs ? command.toSpliced(at - 2, 4) : command;
 }
 
+/** The script of volume.ts, which gives each replica its own folder for log files. */
+export function withoutLogScript(command: readonly Value[]): readonly Value[] {
+  const at = command.findIndex(({ text }) =>
+    /^(LOG_\w+)=\$+\1\/\$+HOSTNAME exec "\$+@"$/.test(text),
+  );
+  const isOurs = at >= 2 && command[at + 1]?.text === "log-folder";
+  return isOurs ? command.toSpliced(at - 2, 4) : command;
+}
+
 /** `hasScript`: whether the command has the settings script. */
 export function withoutAdditions(
   variables: Workload["variables"],

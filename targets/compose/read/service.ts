@@ -14,7 +14,7 @@ import {
 } from "../../../src/read/node.ts";
 import { amountOf, type Cause, currentText, known, type Value } from "../../../src/read/value.ts";
 import type { Network, Port, Resources, Variable, Wait, Workload } from "../../../src/read/view.ts";
-import { withoutAdditions, withoutSettingsScript } from "./additions.ts";
+import { withoutAdditions, withoutLogScript, withoutSettingsScript } from "./additions.ts";
 import { bytesOf, definitionOf } from "./definition.ts";
 import { hostPath, mountsOf } from "./mounts.ts";
 import { baseOf, declared, loadFile, type Project, valueAt } from "./project.ts";
@@ -26,7 +26,7 @@ export function readService(name: string, node: YamlNode, project: Project): Wor
   const whole = withoutCheck(
     ["entrypoint", "command"].flatMap((key) => wordsOf(get(node, key), project)),
   );
-  const written = withoutSettingsScript(whole);
+  const written = withoutLogScript(withoutSettingsScript(whole));
   const stated = project.given.scripts?.get(name);
   const command = stated ? withoutScript(written) : written;
   const policy = get(node, "deploy", "restart_policy");

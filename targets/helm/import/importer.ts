@@ -20,11 +20,12 @@ import {
   spareGpu,
   stopTimeout,
 } from "../../../src/import/kubernetes.ts";
-import { type Maybe, quoted, statement } from "../../../src/import/statement.ts";
+import { type Maybe, quoted, statement, word } from "../../../src/import/statement.ts";
 import { clientRole, fixedSetting } from "../../../src/import/values.ts";
 import { flagAt, get, itemsAt, textAt } from "../../../src/read/node.ts";
 import { resolvedOf } from "../../../src/read/value.ts";
 import type { Given, View, Workload } from "../../../src/read/view.ts";
+import { fullName } from "../names.ts";
 import { entriesOf } from "./entries.ts";
 import { handover } from "./handover.ts";
 import { otherChart } from "./other-chart.ts";
@@ -88,6 +89,7 @@ function statements(draft: Draft): Maybe[] {
   ];
   return [
     clientPort(get(secondService(view)?.port ?? get(root, "service"), "port")),
+    logFiles(draft),
     statement("target helm", undefined, [
       ...installation,
       ...claims(draft),
@@ -103,6 +105,18 @@ function statements(draft: Draft): Maybe[] {
       openNetwork(draft),
     ]),
   ];
+}
+
+/** Names the chart's claim as an existing one, because its size, class and access mode cannot change. */
+function logFiles({ view: { root, place }, isCheck }: Draft): Maybe {
+  const node = get(root, "log", "persistence");
+  if (isCheck || !flagAt(node, "enabled")) return undefined;
+  const owner =
+    textAt(root, "fullnameOverride") ||
+    fullName(resolvedOf(place.release) ?? "", textAt(root, "nameOverride") || "milvus");
+  const claim =
+    textAt(node, "persistentVolumeClaim", "existingClaim") || `${owner.slice(0, 58)}-logs`;
+  return statement("log-files", node?.at, [statement(`claim ${word(claim)}`, node?.at)]);
 }
 
 /** The chart mounts that disk at the folder of Milvus' cache, unless the values turn it off. */

@@ -18,7 +18,7 @@ import {
 } from "../api-server.ts";
 import { examplesFor } from "../examples.ts";
 import { type Availability, withOracle } from "../support.ts";
-import { gpuPool, platforms } from "./programs.ts";
+import { gpuPool, platforms, withLogFiles } from "./programs.ts";
 import { violations } from "./properties.ts";
 import { findHelms, type Helm, renderDependencies, renderRelease, template } from "./render.ts";
 
@@ -148,6 +148,27 @@ withOracle("helm", findAll, ({ helms, server }) => {
       broker: 180,
       zookeeper: 180,
     });
+  });
+
+  test("log files: each pod of the chart has its own folder in the claim", ({ skip }) => {
+    const objects =
+      render(resolveText(withLogFiles["log files of Milvus 3.0"]), helm, tool) ?? skip(noChart);
+    expect(find(objects, "PersistentVolumeClaim", "p-milvus-logs").spec).toMatchObject({
+      accessModes: ["ReadWriteMany"],
+      storageClassName: "nfs",
+    });
+    for (const role of ["proxy", "mixcoord", "querynode", "datanode", "streamingnode"]) {
+      const { containers, securityContext } = find(objects, "Deployment", `p-milvus-${role}`).spec
+        .template.spec;
+      expect(securityContext.fsGroup).toBe(999);
+      expect(containers[0].volumeMounts.map(({ mountPath }) => mountPath)).toContain(
+        "/var/log/milvus",
+      );
+      expect(containers[0].env).toContainEqual({
+        name: "LOG_FILE_ROOTPATH",
+        value: "/var/log/milvus/$(POD_NAME)",
+      });
+    }
   });
 
   test("each property notices its fault", ({ skip }) => {

@@ -29,8 +29,15 @@ export const gpuPool = `cluster p distributed < milvus 2.6.27
     label object all "team" "search"
   } >`;
 
+export const withLogFiles = {
+  "log files of a standalone": "cluster p standalone < milvus 2.6.27; log-files >",
+  "log files of Milvus 3.0":
+    "cluster p distributed < milvus 3.0.6; proxy x2; log-files { storage-class nfs; keep 3 } >",
+};
+
 export const platforms: Readonly<Record<string, string>> = {
   "a GPU pool": gpuPool,
+  ...withLogFiles,
   "default sizes": "cluster p standalone < milvus 2.6.27 >",
   "default sizes of Pulsar": "cluster p distributed < milvus 2.5.27 >",
   "every setting with Pulsar": everything("2.6.27", "pulsar(3)"),

@@ -147,6 +147,13 @@ const others: Readonly<Record<string, string>> = {
   ...Object.fromEntries(
     ownSettings.filter(([path]) => path.includes(" ")).map(([path, text]) => [path, `«${text}»`]),
   ),
+  "log-files": "«log-files»",
+  "log-files max-size": "log-files { «max-size 7m» }",
+  "log-files keep": "log-files { «keep 7» }",
+  "log-files folder": 'log-files { «folder "./logs"» }',
+  "log-files disk": "log-files { «disk 77Gi» }",
+  "log-files storage-class": "log-files { «storage-class shared» }",
+  "log-files claim": "log-files { «claim own» }",
   "workload vectors": "workload { vectors «1|9»M; dim 768 }",
   "workload dim": "workload { vectors 5M; dim «128|1536» }",
   "workload index m": vectors("index hnsw { «m 1024» }"),
