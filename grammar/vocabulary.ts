@@ -25,27 +25,9 @@ import {
 import { type Entries, entry, memberForms, orEnv } from "./entry.ts";
 import { backup, logFiles, monitor } from "./operations.ts";
 
-/** The statement for each Milvus role, such as `querynode x2 { memory 8Gi }`. src/catalog/roles.ts lists the roles. */
-export const roleStatement = entry(
-  "a Milvus role and its number of replicas, or a range such as `x2..8` for autoscaling",
-  "| REPLICAS:replicas",
-  {
-    default: "one of each role that the Milvus version needs",
-    example: "querynode x2 { memory 16Gi }",
-    child: "merges",
-    keyword: "role",
-    settings: {
-      ...sizes,
-      gpu: entry(
-        "GPUs of each replica, as a number or as device IDs",
-        "devices DEVICES:text… | COUNT:positive",
-        { list: "values" },
-      ),
-      ...common,
-      mount,
-    },
-  },
-);
+import { groupStatement, roleStatement } from "./role-statements.ts";
+
+export { roleStatement };
 
 export const statements = {
   milvus: entry("Milvus version", "VERSION:version", {
@@ -72,6 +54,7 @@ export const statements = {
       "stop-timeout": stopTimeout,
     },
   }),
+  group: groupStatement,
   storage: entry(
     "dependencies to deploy: metadata store, object store and message queue",
     "PRODUCT:product",

@@ -7,7 +7,15 @@ import type { Diagnostic, Result } from "../diagnostics/diagnostic.ts";
 import type * as ast from "../syntax/ast.ts";
 import { once } from "../text/once.ts";
 import { joinSpans, type Span } from "../text/source.ts";
-import { type Body, type Bound, type BoundValue, bodyOf, lookUp, type Scope } from "./bound.ts";
+import {
+  type Body,
+  type Bound,
+  type BoundValue,
+  bodyOf,
+  hasWord,
+  lookUp,
+  type Scope,
+} from "./bound.ts";
 import { type BindReport, bindCodes } from "./diagnostics.ts";
 import { types } from "./evaluate.ts";
 import { matchForms } from "./forms.ts";
@@ -188,7 +196,11 @@ function evaluate(
 function add(report: BindReport, body: Map<string, Bound>, bound: Bound): void {
   const earlier = body.get(bound.key);
   if (earlier === undefined) body.set(bound.key, bound);
-  else if (bound.entry.twice === "adds" && !bound.key.startsWith("dependency:")) {
+  else if (
+    bound.entry.twice === "adds" &&
+    !bound.key.startsWith("dependency:") &&
+    hasWord(bound, "off") === hasWord(earlier, "off")
+  ) {
     const settings = new Map(earlier.settings);
     for (const setting of bound.settings.values()) add(report, settings, setting);
     body.set(bound.key, { ...earlier, settings });

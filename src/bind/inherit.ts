@@ -1,4 +1,5 @@
 /** Decides which statements repeat or override each other, and merges a cluster with its parent. */
+import { groupRoles, nameInGroup } from "../catalog/groups.ts";
 import { exposableEndpoints, productOf } from "../catalog/products.ts";
 import {
   argumentOf,
@@ -64,6 +65,9 @@ export function inherit(parent: Body, child: Body): Body {
       .map(({ keyword }) => keyword),
   );
   const off = [...addedBy].filter(([, by]) => hasWord(child.get(by), "off")).map(([name]) => name);
+  off.push(
+    ...entriesOf(child, "group").flatMap((one) => (hasWord(one, "off") ? nodesOf(one) : [])),
+  );
   const kept = off.length === 0 ? parent : without(off, parent);
   const body = new Map([...kept].filter(([, { keyword }]) => !replaced.has(keyword)));
   // A key of the child overrides the parent's, whichever `config` statement each of them is in.
@@ -85,6 +89,11 @@ export function inherit(parent: Body, child: Body): Body {
     body.set(key, earlier === undefined ? bound : inheritOne(earlier, bound));
   }
   return bodyOf(body, new Map([...(parent.invalid ?? []), ...(child.invalid ?? [])]));
+}
+
+/** The names of the components that a `group` can have. */
+export function nodesOf(group: Bound): string[] {
+  return Object.keys(groupRoles).map((role) => nameInGroup(role, textOf(group, "name")));
 }
 
 /** Maps each optional component to the statement that adds it. */

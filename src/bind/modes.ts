@@ -1,14 +1,27 @@
 /** Adapts what a cluster inherits to its mode, so that one template serves standalone and distributed clusters. */
+import { withoutGroup } from "../catalog/groups.ts";
 import { roleNames } from "../catalog/products.ts";
 import { uniqueBy } from "../text/lists.ts";
-import { type Body, type Bound, type BoundValue, bodyOf, kindOf, textOf } from "./bound.ts";
-import { keyOf, without } from "./inherit.ts";
+import {
+  type Body,
+  type Bound,
+  type BoundValue,
+  bodyOf,
+  entriesOf,
+  kindOf,
+  textOf,
+} from "./bound.ts";
+import { keyOf, nodesOf, without } from "./inherit.ts";
 
 /** Takes out the roles of the other mode, and the statements and settings that are only about them. */
 export function forMode(body: Body, mode: string): Body {
   const isStandalone = mode === "standalone";
   const foreign = roleNames.filter((name) => (name === "standalone") !== isStandalone);
-  const kept = [...body].filter(([, one]) => one.keyword !== "role" || !foreign.includes(one.name));
+  const groups = isStandalone ? entriesOf(body, "group") : [];
+  foreign.push(...groups.flatMap(nodesOf));
+  const kept = [...body].filter(
+    ([, one]) => !groups.includes(one) && (one.keyword !== "role" || !foreign.includes(one.name)),
+  );
   const rest = bodyOf(new Map(kept), body.invalid ?? new Map());
   return without(foreign, withRoles(rest, isStandalone ? forStandalone : forDistributed));
 }
@@ -60,7 +73,7 @@ function withRoles(body: Body, successor: Successor): Body {
 function renamed(value: BoundValue, statement: Bound, successor: Successor): BoundValue {
   const endpoint = kindOf("endpoint-name", value);
   const role = endpoint?.component ?? value.text;
-  const component = roleNames.includes(role) ? successor(statement, role) : undefined;
+  const component = roleNames.includes(withoutGroup(role)) ? successor(statement, role) : undefined;
   if (component === undefined) return value;
   const text = value.text.replace(role, component);
   return { ...value, text, value: endpoint ? { ...endpoint, component } : component };

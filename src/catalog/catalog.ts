@@ -292,6 +292,9 @@ export interface PlannedRole {
   readonly name: RoleName;
   readonly count: number;
   readonly maxCount?: number | undefined;
+  readonly resourceGroup?: string | undefined;
+  /** Whether the group has `default`. */
+  readonly isDefaultGroup?: boolean | undefined;
   readonly sizes: Sizes;
 }
 

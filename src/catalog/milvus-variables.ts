@@ -1,8 +1,10 @@
 /** Environment variables of a Milvus process: connections to dependencies, and settings from statements. */
+
 import type { Template, Variable } from "../model/schema.ts";
 import { uniqueBy } from "../text/lists.ts";
 import type { ClusterContext, PlannedRole } from "./catalog.ts";
 import { environmentName, normalizeKey } from "./configuration.ts";
+import { groupVariables } from "./groups.ts";
 import type { RoleName } from "./lines.ts";
 import { indexBuilder, restPort, roleNamed, rootCoordPort, separateCoordinators } from "./roles.ts";
 import { diskIndexes } from "./sizing/indexes.ts";
@@ -26,6 +28,7 @@ export function milvusVariables(
     ...ports(context, role.name),
     ...standby(context, role.name, roles),
     ...localDisk(context, role),
+    ...groupVariables(context, role, roles),
     ...logins(context, role.name),
     ...encryption(context, role.name),
   ];

@@ -1,4 +1,5 @@
 /** Plans the Milvus roles as components, with their connections and start dependencies. */
+
 import type { Connection, Health, Volume } from "../model/schema.ts";
 import { uniqueBy } from "../text/lists.ts";
 import type {
@@ -11,6 +12,7 @@ import type {
   Sizes,
 } from "./catalog.ts";
 import { etcdTlsFolder } from "./components/etcd.ts";
+import { nameInGroup } from "./groups.ts";
 import { milvusImage } from "./images.ts";
 import type { Call, RoleName } from "./lines.ts";
 import { milvusVariables, servesTls, tlsFolder } from "./milvus-variables.ts";
@@ -40,7 +42,7 @@ import { hasFeature } from "./version.ts";
 
 export function planMilvus(context: ClusterContext, roles: readonly PlannedRole[]): Plan {
   const connections = connectionsOf(context, roles);
-  const toDependencies = connections.filter(({ to }) => !roles.some(({ name }) => name === to));
+  const toDependencies = connections.filter(({ to }) => !roles.some((role) => nameOf(role) === to));
   return {
     components: roles.map((role) => componentOf(context, role, roles)),
     jobs: [],
@@ -81,6 +83,10 @@ export function autoscaledRoleSizes(role: RoleName): DefaultSizes {
 /** The default of the Helm chart: zilliztech/milvus-helm charts/milvus/values.yaml 5.0.19, standalone.persistence. */
 const standaloneDiskBytes = 50 * 2 ** 30;
 
+function nameOf({ name, resourceGroup }: PlannedRole): string {
+  return nameInGroup(name, resourceGroup);
+}
+
 function componentOf(
   context: ClusterContext,
   role: PlannedRole,
@@ -90,10 +96,11 @@ function componentOf(
   const { milvusVersion: version, line } = context;
   const hasRestPort = servesTls(context, name) && hasFeature(version, "restPort");
   return {
-    name,
+    name: nameOf(role),
     product: "milvus",
     role: name,
-    group: name,
+    group: nameOf(role),
+    ...(role.resourceGroup !== undefined && { resourceGroup: role.resourceGroup }),
     // Only a standalone has persistent data. Other roles use their disks as caches.
     identity: name === "standalone" ? "members" : "replicas",
     count,
@@ -248,8 +255,9 @@ function runs({ line }: ClusterContext, component: RoleName): readonly RoleName[
 }
 
 function connectionsOf(context: ClusterContext, roles: readonly PlannedRole[]): Connection[] {
-  const all = roles.flatMap(({ name: from }) => {
-    const inside = runs(context, from);
+  const all = roles.flatMap((role) => {
+    const from = nameOf(role);
+    const inside = runs(context, role.name);
     const calls = from === "standalone" ? standaloneCalls : context.line.calls;
     const own = calls.filter((call) => inside.includes(call.from));
     return [
@@ -268,15 +276,17 @@ const standaloneCalls: readonly Call[] = [
 
 function connectionsFor(
   context: ClusterContext,
-  from: RoleName,
+  from: string,
   { to, endpoint = internalEndpoint(to), why }: Call,
   roles: readonly PlannedRole[],
 ): Connection[] {
   if (to === "objects" || to === "queue") return connectionsTo(from, context[to], why);
-  const target = roles.find(({ name }) => runs(context, name).includes(to));
-  if (target === undefined) return [];
-  const endpoints = endpointsOf(target.name, context.milvusVersion, false);
+  const first = roles.find(({ name }) => runs(context, name).includes(to));
+  if (first === undefined) return [];
+  const endpoints = endpointsOf(first.name, context.milvusVersion, false);
   // Skip connections to idle roles, such as indexcoord in 2.3 to 2.5, which start but do not open this port.
-  const isServed = endpoints.some(({ name }) => name === endpoint);
-  return isServed ? [{ from, to: target.name, endpoint, why }] : [];
+  if (!endpoints.some(({ name }) => name === endpoint)) return [];
+  // Nodes of different groups call each other too, for example while a collection moves.
+  const targets = roles.filter(({ name }) => name === first.name);
+  return targets.map((target) => ({ from, to: nameOf(target), endpoint, why }));
 }

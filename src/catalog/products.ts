@@ -1,4 +1,5 @@
 /** All dependencies and consoles that programs can name, and queries by name. */
+
 import type { Product } from "./catalog.ts";
 import { attu } from "./components/attu.ts";
 import { backup } from "./components/backup.ts";
@@ -12,6 +13,7 @@ import { pulsar } from "./components/pulsar.ts";
 import { rustfs } from "./components/rustfs.ts";
 import { silo } from "./components/silo.ts";
 import { woodpecker } from "./components/woodpecker.ts";
+import { withoutGroup } from "./groups.ts";
 import type { Mode } from "./lines.ts";
 import { roles } from "./roles.ts";
 
@@ -70,6 +72,6 @@ export function productOf(name: string): Product | undefined {
 /** Endpoints that `expose` accepts, the default one first. */
 export function exposableEndpoints(group: string): readonly string[] {
   if (group === "proxy" || group === "standalone") return ["client", "rest", "metrics"];
-  if (roleNames.includes(group)) return ["metrics"];
+  if (roleNames.includes(withoutGroup(group))) return ["metrics"];
   return productOf(group)?.exposable ?? [];
 }

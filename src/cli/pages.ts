@@ -14,6 +14,7 @@ import editors from "../../docs/editors.md?raw";
 import environments from "../../docs/environments.md?raw";
 import existingDeployments from "../../docs/existing-deployments.md?raw";
 import glossary from "../../docs/glossary.md?raw";
+import groups from "../../docs/groups.md?raw";
 import helm from "../../docs/helm.md?raw";
 import hooksAndCi from "../../docs/hooks-and-ci.md?raw";
 import install from "../../docs/install.md?raw";
@@ -50,6 +51,7 @@ export const pages: Readonly<Record<string, string>> = {
   environments,
   "existing-deployments": existingDeployments,
   glossary,
+  groups,
   helm,
   "hooks-and-ci": hooksAndCi,
   install,

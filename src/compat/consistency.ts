@@ -1,6 +1,8 @@
 /** What the compiler guarantees for its own deployments and the rules rely on, checked for one from a file. */
+
 import { targetBlocks } from "../../grammar/blocks.ts";
 import { type Entries, own } from "../../grammar/entry.ts";
+import { nameInGroup } from "../catalog/groups.ts";
 import { productOf, roleNames } from "../catalog/products.ts";
 import { lineName, lineNamed } from "../catalog/version.ts";
 import {
@@ -42,7 +44,7 @@ function checkParts(deployment: Deployment, need: Require): void {
   ];
   for (const role of roles)
     need(
-      components.some((one) => isMilvus(one) && one.name === role),
+      components.some((one) => isMilvus(one) && one.name === nameInGroup(role, one.resourceGroup)),
       `${role} is missing`,
       "components",
     );

@@ -1,4 +1,5 @@
 /** Turns a bound cluster into a deployment (the IR), with the origin of every value. */
+
 import { type Body, enabled, hasWord, textOf } from "../bind/bound.ts";
 import type { BoundCluster } from "../bind/program.ts";
 import type {
@@ -29,6 +30,7 @@ import { allowances, targetSettings } from "./blocks.ts";
 import { type Configured, configure, readKeys, textsByKey } from "./configure.ts";
 import { type BoundDependency, createContext, type DeployContext } from "./context.ts";
 import { selectDependencies, toDependency } from "./dependencies.ts";
+import { recordGroups } from "./groups.ts";
 import { recordProvider, withConfig, withIdentity } from "./implied.ts";
 import { logFilesOf, withLogFiles } from "./log-files.ts";
 import { planNetworks } from "./networks.ts";
@@ -79,7 +81,9 @@ export function deploy(written: BoundCluster, plan: DeployPlan): Result<Resolved
   const monitor = body.get("monitor");
   const statements = new Map<string, ComponentStatement | undefined>([
     ...chosen.map(({ selected, bound }) => [selected.product.name, bound] as const),
-    ...roles.map(({ name, bound, settings }) => [name, { words: bound?.words, settings }] as const),
+    ...roles.map(
+      ({ component, bound, settings }) => [component, { words: bound?.words, settings }] as const,
+    ),
     ["attu", body.get("attu")],
     ["backup", body.get("backup")],
     ...monitorNames(clusterContext.monitor).map(
@@ -96,6 +100,7 @@ export function deploy(written: BoundCluster, plan: DeployPlan): Result<Resolved
   const backups =
     backup === undefined ? [] : [planProduct(context, { ...clusterContext, backup }, "backup")];
   const components = [...running, ...finished(backups.flatMap((one) => one.components))];
+  recordGroups(context, components);
   const publications = publish(context, components);
   const configuredCluster = { milvusVersion, components, configuration };
   const values = keyValues(milvusVersion, valuesByKey(configuredCluster));
@@ -217,13 +222,15 @@ function planAll(
   const deployed = dependencies.filter(
     ({ selected }) => selected.count > 0 && selected.external === undefined,
   );
-  const sizedRoles = roles.map(({ name, count, maxCount, settings }) => ({
+  const sizedRoles = roles.map(({ name, component, count, maxCount, settings, ...role }) => ({
     name,
     count,
     maxCount,
+    resourceGroup: role.resourceGroup,
+    isDefaultGroup: role.isDefaultGroup,
     sizes: mergeSizes(
       context,
-      name,
+      component,
       settings,
       sizedRole(workload, name, count),
       maxCount === undefined ? defaultRoleSizes(name) : autoscaledRoleSizes(name),

@@ -1,4 +1,5 @@
 /** Builds a cluster's networks from its `network` statements, or from defaults. */
+
 import {
   type Bound,
   type BoundValue,
@@ -10,6 +11,7 @@ import {
   valuesOf,
 } from "../bind/bound.ts";
 import { addedBy } from "../bind/inherit.ts";
+import { withoutGroup } from "../catalog/groups.ts";
 import { nearestFix } from "../diagnostics/define.ts";
 import { suggest } from "../diagnostics/suggest.ts";
 import { isMilvus } from "../model/queries.ts";
@@ -96,7 +98,9 @@ function groupOf(
   value: BoundValue,
 ): string[] {
   const { text } = value;
-  const group = components.filter((one) => [one.group, one.name, "all"].includes(text));
+  const group = components.filter((one) =>
+    [one.group, one.name, withoutGroup(one.name), "all"].includes(text),
+  );
   if (group.length === 0) reportUnknownComponent(context, components, value, "all");
   return group.map(({ name }) => name);
 }

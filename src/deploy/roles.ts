@@ -1,12 +1,19 @@
 /** Selects the Milvus roles of a cluster and their replicas. */
+
 import { argumentOf, type Body, type Bound, kindOf, numberOf } from "../bind/bound.ts";
 import { inherit } from "../bind/inherit.ts";
+import { nameInGroup } from "../catalog/groups.ts";
 import type { RoleName } from "../catalog/lines.ts";
 import type { Sizing } from "../catalog/sizing/roles.ts";
 import type { DeployContext } from "./context.ts";
+import { type GroupMember, groupMembers } from "./groups.ts";
 
 export interface BoundRole {
   readonly name: RoleName;
+  /** The name of the component, such as `querynode`, or `querynode-hot` in a group. */
+  readonly component: string;
+  readonly resourceGroup?: string;
+  readonly isDefaultGroup?: boolean;
   readonly count: number;
   readonly maxCount?: number | undefined;
   readonly bound: Bound | undefined;
@@ -26,9 +33,20 @@ export function selectRoles(context: DeployContext, sized: Sizing["roles"]): rea
     ...(written.keys() as Iterable<RoleName>),
   ]);
   const shared = context.cluster.body.get("roles")?.settings ?? new Map();
-  return [...names].map((name) => {
+  const members = groupMembers(context);
+  type Member = Partial<Omit<GroupMember, "name" | "bound">> & Pick<BoundRole, "name" | "bound">;
+  // A role that is in a group also runs outside of the groups only if the program says so.
+  const all = [...names].flatMap((name): Member[] => {
+    const grouped = members.filter((one) => one.name === name);
     const bound = written.get(name);
-    const path = ["components", name, "count"] as const;
+    return bound === undefined && grouped.length > 0 ? grouped : [{ name, bound }, ...grouped];
+  });
+  // A role that the version lacks stays, so that a rule reports it.
+  all.push(...members.filter(({ name }) => !names.has(name)));
+  return all.map((member) => {
+    const { name, bound } = member;
+    const component = nameInGroup(name, member.resourceGroup);
+    const path = ["components", component, "count"] as const;
     const settings = inherit(shared, bound?.settings ?? new Map());
     const range = kindOf("replicas", argumentOf(bound, "replicas"));
     const count = range?.least ?? numberOf(bound, "replicas");
@@ -36,11 +54,11 @@ export function selectRoles(context: DeployContext, sized: Sizing["roles"]): rea
     if (count === undefined && wanted !== undefined) {
       const { because } = wanted;
       context.record.set(path, { kind: "derived", because, from: [["workload"]] });
-      return { name, count: wanted.count, bound, settings };
+      return { ...member, component, count: wanted.count, settings };
     }
     const source = "one replica of each role";
     context.record.writtenOr(path, count === undefined ? undefined : bound?.words, source);
-    return { name, count: count ?? 1, maxCount: range?.most, bound, settings };
+    return { ...member, component, count: count ?? 1, maxCount: range?.most, settings };
   });
 }
 

@@ -124,6 +124,8 @@ export const Component = z.strictObject({
   role: Name,
   /** The name used in `members` and `expose`: for example, `pulsar` for all of Pulsar's components. */
   group: Name,
+  /** The Milvus resource group that a query node or streaming node joins. Its name is then `ROLE-GROUP`. */
+  resourceGroup: z.optional(Name),
   /** `replicas` are interchangeable. `members` each have a name, a number and separate data. */
   identity: z.enum(["replicas", "members"]),
   /** With `maxCount`, the smallest number of replicas. */

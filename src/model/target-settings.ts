@@ -73,7 +73,8 @@ function wordFor({ components }: Deployment, names: readonly string[]): string {
   const [first = ""] = names;
   if (names.length === 1) return first;
   if (names.length === components.length) return "all";
-  return components.find(({ name }) => name === first)?.group ?? first;
+  const owner = components.find(({ name }) => name === first);
+  return (owner?.resourceGroup === undefined ? owner?.group : owner.role) ?? first;
 }
 
 /** A `join` or `network` setting of `target compose`. */

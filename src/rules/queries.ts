@@ -95,6 +95,11 @@ export function statementOf({ dependencies }: Deployment, group: string): string
   return `storage ${product}${members > 1 ? `(${members})` : ""}`;
 }
 
+/** A statement of a role as the cluster has it, which may be inside a `group`. */
+export function inGroup(group: string | undefined, statement: string): string {
+  return group === undefined ? statement : `group ${group} { ${statement} }`;
+}
+
 /** The component to name in a diagnostic about a deployed dependency. */
 export function firstComponent(deployment: Deployment, dependency: Dependency): string {
   return componentsOf(deployment, dependency)[0]?.name ?? dependency.product;

@@ -1,6 +1,8 @@
 /** Finds where names are declared and used, across imports, and renames clusters. */
+
 import { isName } from "../bind/evaluate.ts";
 import { type LoadedFile, load, visibleFiles } from "../bind/load.ts";
+import { withoutGroup } from "../catalog/groups.ts";
 import type { Edit } from "../diagnostics/diagnostic.ts";
 import type * as ast from "../syntax/ast.ts";
 import { type SourceFile, type Span, spanInFile, spanOf } from "../text/source.ts";
@@ -45,7 +47,7 @@ function componentAt(analysis: Analysis, place: Place): Span | undefined {
   const resolved = resolvedAt(analysis, place);
   const [name] = place.text.text.split(".");
   const component = resolved?.deployment.components.find((one) =>
-    [one.name, one.group].includes(name as string),
+    [one.name, one.group, withoutGroup(one.name)].includes(name as string),
   );
   if (resolved === undefined || component === undefined) return undefined;
   return spanInFile(resolved.origins.placeOf(["components", component.name]));

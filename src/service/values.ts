@@ -1,5 +1,7 @@
 /** Lists the values of a deployment under their names in the language, with their paths in the IR. */
+
 import { findKey } from "../catalog/configuration.ts";
+import { withoutGroup } from "../catalog/groups.ts";
 import { lineOf } from "../catalog/version.ts";
 import { type ComponentValue, type IrPath, publicationPath } from "../model/origins.ts";
 import { formatBytes, formatCpu, formatDuration } from "../model/quantity.ts";
@@ -102,6 +104,7 @@ export function componentValues(component: Component, deployment: Deployment): N
       countPath(component, deployment),
       [component.count, component.maxCount ?? []].flat().join(".."),
     ],
+    row("group", component.resourceGroup, "resourceGroup"),
     row("image", component.image, "image"),
     row("cpu", rangeText(requirements.cpu, formatCpu), "requirements", "cpu"),
     row("memory", rangeText(requirements.memory, formatBytes), "requirements", "memory"),
@@ -176,7 +179,9 @@ export function valuesAt(
   if (first === "config") return configurationValues(deployment, rest.join("."));
   const all = allValues(deployment);
   if (first === undefined) return all;
-  const members = deployment.components.filter(({ group }) => group === first);
+  const members = deployment.components.filter(({ group }) =>
+    [group, withoutGroup(group)].includes(first),
+  );
   // `pulsar.memory` means the memory of every Pulsar component.
   for (const heads of [[first], members.map(({ name }) => name)]) {
     const names = heads.map((head) => [head, ...rest].join("."));

@@ -1,6 +1,7 @@
 /** The commands at the top of values.yaml. */
 
 import { chartName, chartRepository } from "../../src/catalog/charts/index.ts";
+import { deploymentOf } from "../../src/emit/charts/groups.ts";
 import { nameLines } from "../../src/emit/charts/header.ts";
 import { type Installation, slotsOf } from "../../src/emit/charts/installation.ts";
 import { changeLine, instructions } from "../../src/emit/kubernetes/header.ts";
@@ -85,7 +86,7 @@ function graceLines(layout: Installation): readonly string[] {
   );
   bySeconds.delete(chartSeconds);
   return [...bySeconds].map(([seconds, group]) => {
-    const names = group.map(({ slot }) => `${layout.fullName}-${slot.label}`).join(" ");
+    const names = group.map(({ slot }) => `${layout.fullName}-${deploymentOf(slot)}`).join(" ");
     const patch = JSON.stringify({
       spec: { template: { spec: { terminationGracePeriodSeconds: seconds } } },
     });

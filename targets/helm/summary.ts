@@ -30,6 +30,8 @@ const codes = defineCodes({
       length: message`the release name is too long: "${"name"}" exceeds ${"most"} characters`,
       unread: message`milvusc does not know chart ${"chart"} yet, and writes values for ${"known"}`,
       console: message`the chart supports only Attu 2, not ${"image"}`,
+      groups: message`the chart cannot deploy ${"component"} beside ${"first"}`,
+      log: message`the chart gives the whole log to "${"group"}", and restarts all pods for a new group`,
       health: message`the chart ignores this health check: all Milvus roles use that of ${"component"}`,
     },
     examples: {

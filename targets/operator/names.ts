@@ -50,6 +50,9 @@ export const operatorPods = {
   podSelector: { matchLabels: { "app.kubernetes.io/name": "milvus-operator" } },
 };
 
+/** Tells the pods of a role's `groups` apart (docs/design/deployment-groups.md). */
+export const deploymentGroupLabel = "milvus.io/deployment-group";
+
 /** Query nodes have two Deployments, which take turns at updates. An autoscaler rests while its own has no pods. */
 export function deploymentSuffixes(role: string): readonly string[] {
   return role === "querynode" ? ["-0", "-1"] : [""];

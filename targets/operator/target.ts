@@ -12,6 +12,7 @@ import { kubernetesSteps } from "../../src/emit/kubernetes/next-steps.ts";
 import { type KubernetesObject, withMetadata } from "../../src/emit/kubernetes/objects.ts";
 import { checkShared } from "../../src/emit/kubernetes/support.ts";
 import type { Form, Target } from "../../src/emit/target.ts";
+import { hasGroups } from "../../src/model/groups.ts";
 import type { Resolved } from "../../src/model/origins.ts";
 import { externalOf } from "../../src/model/queries.ts";
 import { once } from "../../src/text/once.ts";
@@ -25,8 +26,8 @@ import { checkSupport } from "./support.ts";
 
 /** The first version with `topologySpreadConstraints` (config/crd/bases/milvus.io_milvuses.yaml). */
 const oldestOperator = "1.3.6";
-/** The first version that reads Kafka's login from a Secret. */
-const firstWithKafkaLogin = "1.3.8";
+/** The first version that reads Kafka's login from a Secret, and that has `groups`. */
+const newerOperator = "1.3.8";
 
 const resourceFile = "milvus.yaml";
 const servicesFile = "services.yaml";
@@ -72,7 +73,10 @@ export const operator: Target = {
 };
 
 function resourceHeader(layout: Installation, also: readonly string[]): readonly string[] {
-  const needed = secretOf(layout, "queue") ? firstWithKafkaLogin : oldestOperator;
+  const needed =
+    secretOf(layout, "queue") || hasGroups(layout.deployment.components)
+      ? newerOperator
+      : oldestOperator;
   return [
     `Needs the Milvus operator (zilliztech/milvus-operator ${needed} or later) in the cluster.`,
     `Before: kubectl create namespace ${layout.namespace}`,

@@ -3,7 +3,7 @@
  * workload.
  */
 import { totalBytes } from "../../model/queries.ts";
-import type { Deployment, Workload } from "../../model/schema.ts";
+import type { Component, Deployment, Workload } from "../../model/schema.ts";
 import { valuesByKey } from "../data-names.ts";
 import { keyValues } from "../keys/values.ts";
 import { parityOf } from "../object-stores.ts";
@@ -48,19 +48,23 @@ function needsOf(deployment: Deployment, workload: Workload): number[] | undefin
  * standalone.
  */
 function capacityOf({ components, dependencies, mode }: Deployment, shape: Shape) {
-  const searching = components.find(
+  const searching = components.filter(
     ({ product, role }) => product === "milvus" && (role === "querynode" || role === "standalone"),
   );
-  if (searching === undefined) return undefined;
-  const { limit, request } = searching.requirements.memory;
-  const memory = limit ?? request;
-  if (memory === undefined) return undefined;
+  // The query nodes of all resource groups count.
+  const sumOf = (amountOf: (one: Component) => number | undefined): number =>
+    searching.reduce(
+      (sum, one) => sum + one.count * (amountOf(one) || Number.POSITIVE_INFINITY),
+      0,
+    );
+  const memory = sumOf(({ requirements: { memory } }) => memory.limit ?? memory.request);
+  if (searching.length === 0 || !Number.isFinite(memory)) return undefined;
   const store = components.find(({ product }) =>
     dependencies.some((one) => one.kind === "objects" && one.product === product),
   );
   return [
-    searching.count * memory,
-    searching.count * totalBytes(searching.volumes) || Number.POSITIVE_INFINITY,
+    memory,
+    sumOf(({ volumes }) => totalBytes(volumes)),
     store === undefined
       ? Number.POSITIVE_INFINITY
       : (store.count - parityOf(store.count)) * totalBytes(store.volumes),

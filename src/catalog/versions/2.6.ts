@@ -80,6 +80,9 @@ export const line26: MilvusLine = {
     alwaysStandby: "2.6.8",
     // Woodpecker uses locks in etcd if the object store has no conditional writes: dab59810d0d. Earlier patches exit.
     etcdLocks: "2.6.8",
+    // A variable puts a query node into a resource group (#46402), and later also a streaming node (#48632).
+    queryGroups: "2.6.8",
+    streamingGroups: "2.6.16",
     // Embedding and rerank functions: internal/util/function.
     functions: "2.6.0",
     // The coordinator's port is no longer 53100, which is in the ephemeral port range of Linux: 49de65d1dd1,

@@ -102,8 +102,13 @@ export function podLabels(slot: Exclude<Slot, { kind: "messages" }>, layout: Ins
     case "metadata":
     case "brokers":
       return { "app.kubernetes.io/name": app, "app.kubernetes.io/instance": release };
+    case "role":
+      return {
+        ...layout.ownLabels(slot.label),
+        ...(slot.part && { [slot.part.key]: slot.part.name }),
+      };
     default:
-      return layout.ownLabels(slot.kind === "role" ? slot.label : slot.section);
+      return layout.ownLabels(slot.section);
   }
 }
 

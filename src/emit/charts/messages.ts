@@ -14,5 +14,6 @@ export const subchartMessages = {
   identity: message`the charts ignore "cluster-name", and name the queue after their release`,
   dataCheck: message`--target ${"target"} has no data check`,
   stop: message`--target ${"target"} has no value for the time that ${"component"} gets to stop`,
+  unlike: message`--target ${"target"} gives all groups the same ${"fields"}, but ${"other"} differs from ${"first"}`,
   claim: message`${"component"} cannot use the existing claim ${"claim"}`,
 };

@@ -41,7 +41,7 @@ export const planPods = once((layout: Installation): PodPlan => {
   const kinds = ["role", "metadata", "objects", "log", "console"] as const;
   const own = kinds.flatMap((kind) =>
     slotsOf(layout, kind).map(({ component, slot }): Pods => {
-      const name = slot.kind === "role" ? slot.label : slot.section;
+      const name = slot.kind === "role" ? component.name : slot.section;
       return { name, labels: podLabels(slot, layout), component, owner: component };
     }),
   );

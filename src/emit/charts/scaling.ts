@@ -1,7 +1,9 @@
 /** Disruption budgets and autoscalers for the workloads of a chart or of the operator. */
+
 import type { Component } from "../../model/schema.ts";
 import { type KubernetesObject, truncateName } from "../kubernetes/objects.ts";
 import { autoscaler, disruptionBudget } from "../kubernetes/scaling.ts";
+import { deploymentOf } from "./groups.ts";
 import { type Installation, objectLabels, slotsOf } from "./installation.ts";
 import { planPods } from "./pods.ts";
 import { hasOwnBudgets } from "./pulsar.ts";
@@ -31,7 +33,7 @@ export function autoscalers(
 ): readonly KubernetesObject[] {
   return slotsOf(layout, "role").flatMap(({ component, slot }) =>
     suffixesOf(slot.label).flatMap((suffix) => {
-      const name = `${layout.fullName}-${slot.label}${suffix}`;
+      const name = `${layout.fullName}-${deploymentOf(slot)}${suffix}`;
       const workload = { apiVersion: "apps/v1", kind: "Deployment", name };
       return autoscaler(name, component, workload, layout, objectLabels(component, layout));
     }),

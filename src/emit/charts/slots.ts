@@ -43,7 +43,13 @@ export function withHelpers(parts: readonly PulsarPart[]): readonly PulsarProces
 /** The place of a component in the chart's values. */
 export type Slot =
   /** A Milvus role. All roles have sections with the same keys. */
-  | { readonly kind: "role"; readonly section: string; readonly label: string }
+  | {
+      readonly kind: "role";
+      readonly section: string;
+      readonly label: string;
+      /** If the role has a Deployment for each group: the label that tells their pods apart. */
+      readonly part?: { readonly key: string; readonly name: string };
+    }
   | StoreSlot
   /** Pulsar. The chart has no standalone Pulsar, so one component may map to several processes. */
   | { readonly kind: "messages"; readonly parts: readonly PulsarPart[] };

@@ -3,6 +3,7 @@ import { objectPort } from "../../catalog/object-stores.ts";
 import { productOf } from "../../catalog/products.ts";
 import { portKeys, rootCoordPort } from "../../catalog/roles.ts";
 import { plainText } from "../../catalog/variables.ts";
+import { groupVariable } from "../../model/groups.ts";
 import type { Deployment, Template } from "../../model/schema.ts";
 import { atVariable } from "../fixes.ts";
 import { addressText, dependencyOf, externalOf, milvusComponents } from "../queries.ts";
@@ -56,8 +57,13 @@ export const conflictingVariable = defineRule({
     const wiring = expectedValues(deployment);
     // Cached by variable name, because the same variables recur in every role.
     const decisions = new Map<string, ExpectedValue | undefined>();
-    for (const { name: component, variables } of milvusComponents(deployment))
+    for (const { name: component, resourceGroup, variables } of milvusComponents(deployment))
       for (const { name: variable, value } of variables) {
+        if (variable === groupVariable && resourceGroup !== undefined && value !== resourceGroup)
+          report("other", {
+            ...atVariable(component, variable, "safe"),
+            params: { variable, component, conflict: `contradicts \`group ${resourceGroup}\`` },
+          });
         if (!decisions.has(variable))
           decisions.set(variable, wiring.get(keyOfVariable(variable, deployment.milvusVersion)));
         const decided = decisions.get(variable);

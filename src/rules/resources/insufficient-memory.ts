@@ -38,7 +38,11 @@ export const insufficientMemory = defineRule({
       if (limit === undefined || limit >= least) continue;
       report("small", {
         at: sizePath(component, "memory"),
-        params: { role: nameOf(role), limit: formatAmount(limit), least: formatAmount(least) },
+        params: {
+          role: nameOf(component.name),
+          limit: formatAmount(limit),
+          least: formatAmount(least),
+        },
         fixes: [write(`memory ${formatAmount(smallestRoleSizes(role as RoleName).memoryBytes)}`)],
       });
     }

@@ -29,7 +29,7 @@ export const lowCpu = defineRule({
       if (limit === undefined || limit >= least) continue;
       report("few", {
         at: sizePath(component, "cpu"),
-        params: { role: nameOf(component.role), limit: formatCpu(limit), least: formatCpu(least) },
+        params: { role: nameOf(component.name), limit: formatCpu(limit), least: formatCpu(least) },
         fixes: [
           write(
             `cpu ${request === limit ? "" : `${formatCpu(request ?? 0)}..`}${formatCpu(least)}`,

@@ -31,7 +31,11 @@ export const lowMemory = defineRule({
       if (limit < memoryWhenIdle(role) || lacksMemory(deployment, component)) continue;
       report("small", {
         at: sizePath(component, "memory"),
-        params: { role: nameOf(role), limit: formatAmount(limit), least: formatAmount(least) },
+        params: {
+          role: nameOf(component.name),
+          limit: formatAmount(limit),
+          least: formatAmount(least),
+        },
         fixes: [write(`memory ${formatAmount(least)}`)],
       });
     }

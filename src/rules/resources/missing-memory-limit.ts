@@ -1,3 +1,4 @@
+import { nameInGroup } from "../../catalog/groups.ts";
 import type { RoleName } from "../../catalog/lines.ts";
 import { productOf } from "../../catalog/products.ts";
 import { isIdle } from "../../catalog/roles.ts";
@@ -37,9 +38,15 @@ export const missingMemoryLimit = defineRule({
       const least = publishedMemoryBytes(deployment, component);
       if (origins.get(at)?.kind === "default") {
         if (least === undefined || (limit ?? 0) >= least) continue;
-        const statement = statementOf(deployment, group);
+        const { role, resourceGroup } = component;
+        const statement = resourceGroup === undefined ? statementOf(deployment, group) : role;
         const words = written(["components", name]);
-        unset.push({ statement, words, setting: `memory ${formatAmount(least)}` });
+        unset.push({
+          statement,
+          group: resourceGroup,
+          words,
+          setting: `memory ${formatAmount(least)}`,
+        });
         continue;
       }
       if (request === undefined || limit !== undefined) continue;
@@ -53,7 +60,9 @@ export const missingMemoryLimit = defineRule({
       });
     }
     if (unset.length === 0) return;
-    const names = unset.map(({ statement }) => statement.replace(/^storage |\(.*/g, ""));
+    const names = unset.map(({ statement, group }) =>
+      nameInGroup(statement.replace(/^storage |\(.*/g, ""), group),
+    );
     report("unset", {
       at: [],
       params: { components: listed(names) },

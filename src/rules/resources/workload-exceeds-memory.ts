@@ -13,7 +13,7 @@ import type { Component, Deployment } from "../../model/schema.ts";
 import { keyValuesOf } from "../configuration/conflicting-config-keys.ts";
 import { type FixMaker, fixAt, write } from "../fixes.ts";
 import { mayHaveReplicas } from "../ports/shared-host-port.ts";
-import { formatAmount, milvusComponents, sizePath, totalBytes } from "../queries.ts";
+import { formatAmount, inGroup, milvusComponents, sizePath, totalBytes } from "../queries.ts";
 import { type DeploymentContext, defineRule, message } from "../rule.ts";
 import { memoryWhenIdle } from "./insufficient-memory.ts";
 
@@ -38,9 +38,7 @@ export const workloadExceedsMemory = defineRule({
   check(context) {
     const { deployment } = context;
     const needs = needsOf(deployment);
-    const component = milvusComponents(deployment).find(
-      ({ role }) => role === "querynode" || role === "standalone",
-    );
+    const [component] = searchersOf(deployment);
     if (needs === undefined || component === undefined) return;
     // `workload-exceeds-standalone` reports workloads that are too large for any standalone.
     if (component.role === "standalone" && needs.scale.standalone === "is-too-small") return;
@@ -76,13 +74,40 @@ function needsOf(deployment: Deployment): Needs | undefined {
 type Context = DeploymentContext<typeof messages>;
 
 const see = [{ at: ["workload"] as const, message: "the workload" }];
-const counted = ({ role, count }: Component) => (count > 1 ? `${role} x${count}` : role);
+const counted = ({ name, count }: Component) => (count > 1 ? `${name} x${count}` : name);
+
+/** The components that hold loaded collections, the one with the most memory first. */
+function searchersOf(deployment: Deployment): readonly Component[] {
+  return milvusComponents(deployment)
+    .filter(({ role }) => role === "querynode" || role === "standalone")
+    .sort((a, b) => b.count * memoryOf(b) - a.count * memoryOf(a));
+}
+
+function memoryOf({ requirements: { memory } }: Component): number {
+  return memory.limit ?? memory.request ?? Number.POSITIVE_INFINITY;
+}
+
+/** What the other resource groups have. Clients may spread their collections over all groups. */
+function inOtherGroups(
+  deployment: Deployment,
+  component: Component,
+  amountOf: (one: Component) => number,
+): number {
+  const others = searchersOf(deployment).filter(({ name }) => name !== component.name);
+  return others.reduce((sum, one) => sum + one.count * amountOf(one), 0);
+}
+
+function subjectOf(deployment: Deployment, component: Component): string {
+  const hasOthers = searchersOf(deployment).length > 1;
+  return hasOthers ? `${counted(component)} with the other groups` : counted(component);
+}
 
 function checkMemory(context: Context, component: Component, needs: Needs): void {
   const { footprint, mapped, copies, memoryBytes } = needs;
-  const memory = memoryIfTooSmall(needs, component);
+  const memory = memoryIfTooSmall(context.deployment, needs, component);
   if (memory === undefined) return;
-  const total = component.count * memory;
+  const others = inOtherGroups(context.deployment, component, memoryOf);
+  const total = component.count * memory + others;
   const settings = [
     ...(mapped.savedBytes > 0 ? ["mmap"] : []),
     ...(copies > 1 ? [`${copies} replicas`] : []),
@@ -94,12 +119,12 @@ function checkMemory(context: Context, component: Component, needs: Needs): void
     at: sizePath(component, "memory"),
     component: component.name,
     params: {
-      role: counted(component),
+      role: subjectOf(context.deployment, component),
       because: footprint.because + adjusted,
       total: formatAmount(total),
     },
     see,
-    fixes: fixesFor(context, component, { memory, loadingBytes: memoryBytes }),
+    fixes: fixesFor(context, component, { memory, loadingBytes: memoryBytes - others }),
     ...(total >= footprint.loadingBytes - mapped.savedBytes && {
       severity: "warning",
       why:
@@ -111,16 +136,29 @@ function checkMemory(context: Context, component: Component, needs: Needs): void
   });
 }
 
-function checkDisk({ report }: Context, component: Component, { footprint, mapped }: Needs): void {
+function checkDisk(
+  { deployment, report }: Context,
+  component: Component,
+  { footprint, mapped }: Needs,
+): void {
   const { name, group, count, volumes } = component;
-  const total = count * totalBytes(volumes);
+  const others = inOtherGroups(
+    deployment,
+    component,
+    (one) => totalBytes(one.volumes) || Number.POSITIVE_INFINITY,
+  );
+  const total = count * totalBytes(volumes) + others;
   const needed = footprint.diskBytes + mapped.diskBytes / usableDisk;
-  if (total === 0 || total >= needed) return;
-  const larger = `disk ${Math.ceil(needed / count / 2 ** 30)}Gi`;
+  if (total === others || total >= needed) return;
+  const larger = `disk ${Math.ceil((needed - others) / count / 2 ** 30)}Gi`;
   const place = {
     at: ["components", group, "volumes"] as const,
     component: name,
-    params: { role: counted(component), total: formatAmount(total), needed: formatAmount(needed) },
+    params: {
+      role: subjectOf(deployment, component),
+      total: formatAmount(total),
+      needed: formatAmount(needed),
+    },
     see,
     fixes: [write(larger)],
   };
@@ -135,27 +173,33 @@ function checkDisk({ report }: Context, component: Component, { footprint, mappe
       ...place,
       severity: "warning",
       why: "Milvus maps files on this disk (`queryNode.mmap`). Loads and searches fail when it is full.",
-      help: `Write \`${name} { ${larger} }\`.`,
+      help: `Write \`${inGroup(component.resourceGroup, `${component.role} { ${larger} }`)}\`.`,
     });
 }
 
 /** Whether all replicas together have too little memory for the workload. */
 export function lacksMemory(deployment: Deployment, component: Component): boolean {
   const needs = needsOf(deployment);
-  return needs !== undefined && memoryIfTooSmall(needs, component) !== undefined;
+  return needs !== undefined && memoryIfTooSmall(deployment, needs, component) !== undefined;
 }
 
 /**
  * Returns the memory per replica if the workload does not fit. Ignores limits that are too low even to start, which
  * `insufficient-memory` reports.
  */
-function memoryIfTooSmall({ memoryBytes }: Needs, component: Component): number | undefined {
+function memoryIfTooSmall(
+  deployment: Deployment,
+  { memoryBytes }: Needs,
+  component: Component,
+): number | undefined {
   const { role, count, requirements } = component;
   if (role !== "querynode" && role !== "standalone") return undefined;
-  const { limit, request } = requirements.memory;
-  const memory = limit ?? request ?? Number.POSITIVE_INFINITY;
+  const { limit } = requirements.memory;
+  const memory = memoryOf(component);
   if (limit !== undefined && limit < memoryWhenIdle(role)) return undefined;
-  return count * memory < memoryBytes ? memory : undefined;
+  return count * memory + inOtherGroups(deployment, component, memoryOf) < memoryBytes
+    ? memory
+    : undefined;
 }
 
 export function sizingOf({ workload, milvusVersion, mode }: Deployment): Sizing | undefined {

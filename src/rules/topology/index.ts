@@ -1,6 +1,9 @@
+export { emptyDefaultGroup } from "./empty-default-group.ts";
+export { emptyGroup } from "./empty-group.ts";
 export { evenQuorum } from "./even-quorum.ts";
 export { extraStandby } from "./extra-standby.ts";
 export { idleRole } from "./idle-role.ts";
+export { implicitDefaultGroup } from "./implicit-default-group.ts";
 export { invalidErasureSet } from "./invalid-erasure-set.ts";
 export { mixedCoordinators } from "./mixed-coordinators.ts";
 export { replicatedStandalone } from "./replicated-standalone.ts";

@@ -45,12 +45,15 @@ export const singleReplica = defineRule({
       return what === undefined ? [] : [{ name, role, count, what }];
     });
     if (roles.every(({ count }) => count === 1)) return;
-    const single = roles.filter(({ count }) => count === 1);
+    // The streaming nodes of all groups take over each other's channels, but not those of a node outside of groups.
+    const writers = roles.filter(({ role }) => role === "streamingnode");
+    const backed = writers.length > 1 ? writers.filter(({ name, role }) => name !== role) : [];
+    const single = roles.filter((one) => one.count === 1 && !backed.includes(one));
     for (const { name, role, what } of single) {
       const at = ["components", name] as const;
       if (written(at) === undefined) continue;
       const fixes = mayHaveReplicas(deployment, name) ? [write(`${role} x2`)] : [];
-      report("single", { at, params: { role, what }, fixes });
+      report("single", { at, params: { role: name, what }, fixes });
     }
     const unwritten = single.filter(({ name }) => written(["components", name]) === undefined);
     // Default roles have no source text, so they are reported together, at the cluster.

@@ -1,11 +1,13 @@
+import { groupKeys, nameInGroup } from "../../catalog/groups.ts";
 import { loadedCopies } from "../../catalog/sizing/mapped.ts";
+import type { Deployment } from "../../model/schema.ts";
 import { keyPath, keyValuesOf } from "../configuration/conflicting-config-keys.ts";
-import { listed, milvusComponents } from "../queries.ts";
+import { inGroup, listed, milvusComponents } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 import { userYaml, values } from "../yaml-examples.ts";
+import { hasQueryGroups, loadGroupsOf, nodesByGroup } from "./groups.ts";
 
-const key = "queryCoord.clusterLevelLoadReplicaNumber";
-const holders = ["querynode", "streamingnode", "standalone"];
+const key = groupKeys.replicas;
 
 export const unloadableReplicas = defineRule({
   code: "unloadable-replicas",
@@ -26,14 +28,19 @@ export const unloadableReplicas = defineRule({
     const values = keyValuesOf(deployment);
     if (!values.has(key)) return;
     const copies = loadedCopies(values);
-    const few = milvusComponents(deployment).filter(
-      ({ role, count }) => holders.includes(role) && count < copies,
-    );
+    const few = holdersOf(deployment, copies).filter(({ count, needed }) => count < needed);
     if (few.length === 0) return;
-    const enough = few.map(({ role }) => `${role} x${copies}`).join("; ");
+    const enough = few
+      .map(({ role, needed, group }) => inGroup(group, `${role} x${needed}`))
+      .join("; ");
+    const at = keyPath(context, key);
+    const mark = ["components", "mixcoord", "resourceGroup"] as const;
     report("few", {
-      at: keyPath(context, key),
-      params: { copies, nodes: listed(few.map(({ role, count }) => `${role} x${count}`)) },
+      at: context.written(at) === undefined && context.written(mark) ? mark : at,
+      params: {
+        copies,
+        nodes: listed(few.map(({ role, group, count }) => `${nameInGroup(role, group)} x${count}`)),
+      },
       ...(deployment.mode === "distributed" && {
         help: `Write \`${enough}\`, or lower the number.`,
       }),
@@ -54,3 +61,30 @@ export const unloadableReplicas = defineRule({
     },
   },
 });
+
+interface Holder {
+  readonly role: string;
+  readonly group?: string | undefined;
+  readonly count: number;
+  readonly needed: number;
+}
+
+/** Query nodes count in the groups that collections load into, and streaming nodes in the whole cluster. */
+function holdersOf(deployment: Deployment, copies: number): readonly Holder[] {
+  const groups = hasQueryGroups(deployment) ? loadGroupsOf(deployment) : undefined;
+  const roles = new Set(milvusComponents(deployment).map(({ role }) => role));
+  return [...roles].flatMap((role): Holder[] => {
+    const nodes = nodesByGroup(deployment, role);
+    if (role === "querynode" && groups !== undefined)
+      return [...nodes].map(([name, { resourceGroup: group, count }]) => {
+        const named = groups.filter((one) => one === name).length;
+        return { role, group, count, needed: groups.length === 1 ? named * copies : named };
+      });
+    if (!["querynode", "streamingnode", "standalone"].includes(role)) return [];
+    const all = [...nodes.values()];
+    const count = all.reduce((sum, one) => sum + one.count, 0);
+    return [
+      { role, group: all.length === 1 ? all[0]?.resourceGroup : undefined, count, needed: copies },
+    ];
+  });
+}

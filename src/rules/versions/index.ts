@@ -11,6 +11,7 @@ export { unpinnedVersion } from "./unpinned-version.ts";
 export { unrestorableBackup } from "./unrestorable-backup.ts";
 export { unsupportedBackup } from "./unsupported-backup.ts";
 export { unsupportedGpu } from "./unsupported-gpu.ts";
+export { unsupportedGroup } from "./unsupported-group.ts";
 export { unsupportedMetadataStore } from "./unsupported-metadata-store.ts";
 export { unsupportedObjectStore } from "./unsupported-object-store.ts";
 export { unsupportedQueue } from "./unsupported-queue.ts";

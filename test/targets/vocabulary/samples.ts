@@ -35,6 +35,14 @@ export const subjects: readonly (readonly [statement: string, subject: string, t
         ),
       ] as const,
   ),
+  ...["querynode", "streamingnode"].map(
+    (role) =>
+      [
+        `group ${role}`,
+        `${role}-hot`,
+        cluster(`group hot { ${role} x2 { @ } }; %`, "distributed"),
+      ] as const,
+  ),
   ["roles", "milvus", cluster("proxy x2; roles { @ }; %", "distributed")],
   ...["etcd(3)", "minio", "minio(4)", "kafka(3)", "pulsar", "pulsar(3)", "rustfs"].map(
     (one) => ["storage", one.replace(/\(.*/, ""), cluster(`storage ${one} { @ }; %`)] as const,
@@ -105,6 +113,13 @@ const logins = (path: string, around: (login: string) => string) => ({
 /** Statements of a standalone, or whole programs. `TARGET` stands for each Kubernetes block that has the setting. */
 const others: Readonly<Record<string, string>> = {
   role: cluster("querynode x2«..8» { cpu 1; memory 8Gi }", "distributed"),
+  group: cluster("querynode; «group hot { querynode }»", "distributed"),
+  "group querynode": cluster("group hot { querynode x«2|3» { cpu 1; memory 8Gi } }", "distributed"),
+  "group streamingnode": cluster("group hot { querynode; streamingnode x«2|3» }", "distributed"),
+  "group default": cluster(
+    "group a { querynode; streamingnode }; group b { querynode; streamingnode; «default» }",
+    "distributed",
+  ),
   milvus: cluster("", "standalone", "2.6.«26|27»"),
   storage: "storage etcd«(3)»",
   "storage journal-disk": "storage pulsar(3) { «journal-disk 77Gi» }",

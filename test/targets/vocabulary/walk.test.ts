@@ -58,7 +58,7 @@ const samples: readonly Sample[] = [
         path: `target k8s ${path}`,
         subject,
         text: text
-          .replace("@", subject === "querynode" ? "disk 99Gi" : "")
+          .replace("@", subject.startsWith("querynode") ? "disk 99Gi" : "")
           .replace("%", `«${written}»`),
       };
     }),

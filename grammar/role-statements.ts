@@ -1,0 +1,51 @@
+/** The statements for Milvus roles, and for resource groups of them. */
+import { common, mount, sizes } from "./component-settings.ts";
+import { entry } from "./entry.ts";
+
+/** The statement for each Milvus role, such as `querynode x2 { memory 8Gi }`. src/catalog/roles.ts lists the roles. */
+export const roleStatement = entry(
+  "a Milvus role and its number of replicas, or a range such as `x2..8` for autoscaling",
+  "| REPLICAS:replicas",
+  {
+    default: "one of each role that the Milvus version needs",
+    example: "querynode x2 { memory 16Gi }",
+    child: "merges",
+    keyword: "role",
+    settings: {
+      ...sizes,
+      gpu: entry(
+        "GPUs of each replica, as a number or as device IDs",
+        "devices DEVICES:text… | COUNT:positive",
+        { list: "values" },
+      ),
+      ...common,
+      mount,
+    },
+  },
+);
+
+const groupRole = (summary: string) =>
+  entry(summary, "| REPLICAS:replicas", {
+    child: "merges",
+    settings: roleStatement.settings ?? {},
+  });
+
+export const groupStatement = entry(
+  "a resource group: nodes of their own size, into which clients can load collections",
+  "NAME:name off | NAME:name",
+  {
+    example: "querynode x2; group hot { querynode x4 { memory 64Gi } }",
+    keyBy: ["name"],
+    twice: "adds",
+    child: "merges",
+    settings: {
+      querynode: groupRole("the query nodes of the group, which are named `querynode-NAME`"),
+      streamingnode: groupRole(
+        "the streaming nodes of the group, which are named `streamingnode-NAME`",
+      ),
+      default: entry("a client that names no group loads one replica into this group", "| off", {
+        default: "the query nodes outside of groups, or else the group with the most memory",
+      }),
+    },
+  },
+);

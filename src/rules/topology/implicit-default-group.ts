@@ -1,0 +1,35 @@
+import { groupKeys, milvusDefaultGroup } from "../../catalog/groups.ts";
+import { withSetting } from "../../syntax/edit.ts";
+import { keyPath } from "../configuration/conflicting-config-keys.ts";
+import { edit } from "../fixes.ts";
+import { defineRule, message } from "../rule.ts";
+import { hasQueryGroups, loadGroupsOf, nodesByGroup } from "./groups.ts";
+
+const program = (mark: string): string =>
+  `distributed < group hot { ${mark}querynode x2 }; group cold { querynode }; allow empty-default-group "none does" >`;
+
+export const implicitDefaultGroup = defineRule({
+  code: "implicit-default-group",
+  severity: { development: "note", test: "note", production: "warning" },
+  summary: "the sizes of the groups decide where collections are loaded",
+  why: "No group has more memory than this one. If another outgrows it, Milvus moves these collections there.",
+  help: "Write `default` in the group that they belong in.",
+  source: "milvus-io/milvus internal/querycoordv2/load_config_watcher.go",
+  messages: { largest: message`clients that name no group load into "${"group"}"` },
+  examples: { wrong: program(""), right: program("default; ") },
+  check(context) {
+    const { deployment, written, report } = context;
+    if (!hasQueryGroups(deployment)) return;
+    const searchers = nodesByGroup(deployment, "querynode");
+    if (searchers.size < 2 || searchers.has(milvusDefaultGroup)) return;
+    const mark = written(["components", "mixcoord", "resourceGroup"]);
+    if (mark ?? written(keyPath(context, groupKeys.load))) return;
+    const [group = ""] = loadGroupsOf(deployment);
+    report("largest", {
+      at: ["components", searchers.get(group)?.name ?? "", "resourceGroup"],
+      params: { group },
+      fixes: [edit("write `default`", (words) => withSetting(words, "default"))],
+    });
+  },
+  yaml: { via: "never", reason: "Only milvusc chooses a group by its size." },
+});

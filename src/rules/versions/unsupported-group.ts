@@ -1,0 +1,36 @@
+import { groupRoles, isGroupRole } from "../../catalog/groups.ts";
+import { hasFeature, lineOf, stableVersion } from "../../catalog/version.ts";
+import { milvusComponents } from "../queries.ts";
+import { defineRule, message } from "../rule.ts";
+
+export const unsupportedGroup = defineRule({
+  code: "unsupported-group",
+  severity: "error",
+  summary: "this Milvus version cannot put a node into a resource group at its start",
+  why: "The node would ignore its group, and serve the collections of all groups.",
+  help: "Use a newer Milvus, or write the role outside of the group.",
+  source: "milvus-io/milvus#46402, #48632",
+  messages: {
+    early: message`Milvus ${"version"} cannot put a ${"role"} into a group: that needs ${"first"}`,
+  },
+  examples: {
+    wrong: "distributed < milvus 2.5.27; querynode; group hot { querynode x2 } >",
+    right: "distributed < querynode; group hot { querynode x2 } >",
+  },
+  check({ deployment, report }) {
+    const version = deployment.milvusVersion;
+    const known: readonly string[] = lineOf(version).roles.distributed;
+    for (const { name, role, resourceGroup } of milvusComponents(deployment)) {
+      // `unsupported-role` reports a role that this version does not have.
+      if (resourceGroup === undefined || !isGroupRole(role) || !known.includes(role)) continue;
+      if (hasFeature(version, groupRoles[role])) continue;
+      const first = lineOf(stableVersion).features[groupRoles[role]] ?? "";
+      report("early", { at: ["components", name], params: { version, role, first } });
+    }
+  },
+  yaml: {
+    via: "never",
+    reason:
+      "In a YAML file, the variable of a group is also a label, by which older releases can filter nodes.",
+  },
+});
