@@ -2,6 +2,7 @@
  * All statements and settings of the language. Binding, suggestions, the reference, `milvusc explain`, editor grammars,
  * completion and the program generator of the tests use this table. Roles and products come from the catalogue.
  */
+
 import { targetBlocks } from "./blocks.ts";
 import {
   alias,
@@ -24,8 +25,8 @@ import {
 } from "./component-settings.ts";
 import { type Entries, entry, memberForms, orEnv } from "./entry.ts";
 import { backup, logFiles, monitor } from "./operations.ts";
-
 import { groupStatement, roleStatement } from "./role-statements.ts";
+import { standbyOf } from "./standby.ts";
 
 export { roleStatement };
 
@@ -139,6 +140,7 @@ export const statements = {
       example: 'external etcd "etcd.example.com:2379"; root-path acme',
     },
   ),
+  "standby-of": standbyOf,
   attu: entry("Attu, the web console of Milvus", "| off", {
     example: "attu; expose attu 127.0.0.1:3000",
     child: "merges",

@@ -2,12 +2,14 @@
  * The compiler pipeline: `resolve` turns files into deployments, `check` turns deployments into diagnostics. Output
  * files are created in src/emit/produce.ts, so that checking does not load the code that prints files.
  */
+
 import { type FileCache, load } from "./bind/load.ts";
-import { type BodyCache, bindProgram } from "./bind/program.ts";
+import { type BodyCache, type BoundCluster, bindProgram } from "./bind/program.ts";
 import { changeCodes } from "./changes/diagnostics.ts";
 import { adaptedToIr } from "./compat/diagnostics.ts";
 import { readConfigFiles } from "./deploy/config-files.ts";
 import { deploy } from "./deploy/deploy.ts";
+import { findPairs, joinPairs } from "./deploy/pairs.ts";
 import {
   createCollector,
   type Diagnostic,
@@ -56,14 +58,20 @@ export function resolve(sources: readonly SourceFile[], plan: ResolvePlan): Reso
   const parts = groupBy(sources, (source) => source.within?.file ?? source).values();
   for (const [index, file] of [...parts].entries()) {
     plan.onProgress?.(index);
-    for (const cluster of log.take(bindProgram(log.take(load(file, plan.load, files)), bodies))) {
+    const clusters = log.take(bindProgram(log.take(load(file, plan.load, files)), bodies));
+    const pairs = log.take(findPairs(clusters));
+    const deployed = new Map<BoundCluster, Resolved>();
+    for (const cluster of clusters) {
       const fileKeys = log.take(readConfigFiles(cluster, plan.load, plan.readKeys));
       const { knownCodes, withoutRegistry } = plan;
-      const run = () => deploy(cluster, { knownCodes, fileKeys, withoutRegistry });
-      const about = [knownCodes, fileKeys, cluster.body];
+      const { statement, standby } = pairs.get(cluster) ?? {};
+      const pair = statement && { statement, isStandby: standby === cluster };
+      const run = () => deploy({ ...cluster, pair }, { knownCodes, fileKeys, withoutRegistry });
+      const about = [knownCodes, fileKeys, ...(statement ? [statement] : []), cluster.body];
       const one = log.take(withoutRegistry ? run() : deployments(about, run));
-      if (one !== undefined) resolved.push(one);
+      if (one !== undefined) deployed.set(cluster, one);
     }
+    for (const one of joinPairs(deployed, pairs)) resolved.push(one);
   }
   return { resolved, diagnostics: log.diagnostics };
 }

@@ -49,6 +49,7 @@ test.each([
   ["eks", "production"],
   ["environments", "environments"],
   ["tenants", "environments"],
+  ["standby", "standby"],
 ])("the manual shows the example %s as it is", (name, page) => {
   expect(read(`../docs/${page}.md`)).toContain(read(`${name}.mvs`).replace(/^(?:\/\/.*\n)+/, ""));
 });

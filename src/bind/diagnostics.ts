@@ -200,6 +200,24 @@ export const bindCodes = defineCodes({
       right: "cluster a standalone < milvus 2.6.27; expose minio.console 127.0.0.1:9001 >",
     },
   },
+  "invalid-primary": {
+    severity: "error",
+    summary: "`standby-of` does not name one other cluster of the same file",
+    background: "The files of each cluster in a pair depend on the other cluster.",
+    messages: {
+      unknown: message`this file has no cluster "${"name"}"`,
+      itself: message`a cluster cannot be its own standby`,
+      template: message`"${"name"}" is a template, so it cannot be part of a pair`,
+      taken: message`"${"name"}" is already part of a pair`,
+      address: message`"${"name"}" is not part of this pair`,
+    },
+    examples: {
+      wrong: 'cluster b standalone < milvus 2.6.27; host "b.example.com"; standby-of a >',
+      right:
+        'cluster a standalone < milvus 2.6.27; host "a.example.com" >\n' +
+        'cluster b standalone < milvus 2.6.27; host "b.example.com"; standby-of a >',
+    },
+  },
   "wrong-mode": {
     severity: "error",
     summary: "a statement is only allowed in the other cluster mode",

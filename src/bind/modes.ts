@@ -16,7 +16,9 @@ import { keyOf, nodesOf, without } from "./inherit.ts";
 /** Takes out the roles of the other mode, and the statements and settings that are only about them. */
 export function forMode(body: Body, mode: string): Body {
   const isStandalone = mode === "standalone";
-  const foreign = roleNames.filter((name) => (name === "standalone") !== isStandalone);
+  const foreign = roleNames.filter(
+    (name) => name !== "cdc" && (name === "standalone") !== isStandalone,
+  );
   const groups = isStandalone ? entriesOf(body, "group") : [];
   foreign.push(...groups.flatMap(nodesOf));
   const kept = [...body].filter(
@@ -73,7 +75,10 @@ function withRoles(body: Body, successor: Successor): Body {
 function renamed(value: BoundValue, statement: Bound, successor: Successor): BoundValue {
   const endpoint = kindOf("endpoint-name", value);
   const role = endpoint?.component ?? value.text;
-  const component = roleNames.includes(withoutGroup(role)) ? successor(statement, role) : undefined;
+  const component =
+    roleNames.includes(withoutGroup(role)) && role !== "cdc"
+      ? successor(statement, role)
+      : undefined;
   if (component === undefined) return value;
   const text = value.text.replace(role, component);
   return { ...value, text, value: endpoint ? { ...endpoint, component } : component };

@@ -6,7 +6,7 @@ import type * as ast from "../syntax/ast.ts";
 import { once } from "../text/once.ts";
 import type { Span } from "../text/source.ts";
 import { bind } from "./bind.ts";
-import type { Body } from "./bound.ts";
+import type { Body, Bound } from "./bound.ts";
 import { type BindReport, bindCodes } from "./diagnostics.ts";
 import { isName } from "./evaluate.ts";
 import { inherit } from "./inherit.ts";
@@ -27,6 +27,8 @@ export interface BoundCluster {
    * parent changes.
    */
   readonly body: Body;
+  /** The `standby-of` that pairs this cluster with another. deploy/pairs.ts finds it. */
+  readonly pair?: { readonly statement: Bound; readonly isStandby: boolean } | undefined;
 }
 
 interface Declared {

@@ -48,6 +48,8 @@ export interface ClusterContext {
   readonly attuCertificate?: string | undefined;
   /** What `config` sets, keyed by `normalizeKey(name)`. */
   readonly config: ReadonlyMap<string, Template>;
+  /** The prefix of the channels if the cluster is a standby, and nothing else gives it one. */
+  readonly standbyPrefix?: string | undefined;
   readonly workload?: Workload | undefined;
   readonly monitor?: Monitor | undefined;
   /** Only set while planning the backup component, which is planned last. */

@@ -145,4 +145,5 @@ export type RoleName =
   | "streamingnode"
   | "querynode"
   | "datanode"
-  | "indexnode";
+  | "indexnode"
+  | "cdc";

@@ -25,7 +25,7 @@ export function milvusVariables(
   const all = [
     ...clientVariables(context),
     ...naming(context),
-    ...ports(context, role.name),
+    ...ports(context, role.name, roles),
     ...standby(context, role.name, roles),
     ...localDisk(context, role),
     ...groupVariables(context, role, roles),
@@ -61,9 +61,10 @@ function clientVariables(context: ClusterContext): readonly Variable[] {
  */
 function naming(context: ClusterContext): readonly Variable[] {
   const { queue, metadata, milvusVersion } = context;
-  const prefix = queue.external
+  const written = queue.external
     ? (queue.external.rootPath ?? metadata.external?.rootPath)
     : queue.channelPrefix;
+  const prefix = written ?? context.standbyPrefix;
   if (prefix === undefined) return [];
   const current = variableForKey("msgChannel.chanNamePrefix.cluster", prefix);
   return hasFeature(milvusVersion, "channelSection")
@@ -72,8 +73,13 @@ function naming(context: ClusterContext): readonly Variable[] {
 }
 
 /** Pins `rootCoord.port`: its default changed within 2.6 (configs/milvus.yaml) and differs in the Helm chart. */
-function ports(context: ClusterContext, role: RoleName): readonly Variable[] {
-  if (role !== "rootcoord" && role !== "mixcoord") return [];
+function ports(
+  context: ClusterContext,
+  role: RoleName,
+  roles: readonly PlannedRole[],
+): readonly Variable[] {
+  const servesCdc = role === "standalone" && roles.some(({ name }) => name === "cdc");
+  if (role !== "rootcoord" && role !== "mixcoord" && !servesCdc) return [];
   return [variableForKey("rootCoord.port", String(rootCoordPort(context.milvusVersion)))];
 }
 

@@ -27,6 +27,7 @@ import {
   volume,
   waitsFor,
 } from "./processes.ts";
+import { cdcCalls, endpointsForCdc } from "./replication.ts";
 import {
   commandOf,
   endpointsOf,
@@ -94,6 +95,7 @@ function componentOf(
 ): PlannedComponent {
   const { name, count, sizes } = role;
   const { milvusVersion: version, line } = context;
+  const servesCdc = name === "standalone" && roles.some((one) => one.name === "cdc");
   const hasRestPort = servesTls(context, name) && hasFeature(version, "restPort");
   return {
     name: nameOf(role),
@@ -110,7 +112,10 @@ function componentOf(
     command: [...commandOf(name, line)],
     variables: [...milvusVariables(context, role, roles)],
     secretFiles: secretFilesOf(context, name),
-    endpoints: [...endpointsOf(name, version, hasRestPort)],
+    endpoints: [
+      ...endpointsOf(name, version, hasRestPort),
+      ...(servesCdc ? endpointsForCdc(version) : []),
+    ],
     health: healthOf(version),
     volumes: volumesOf(name, sizes),
     requirements: sizes.requirements,
@@ -243,7 +248,7 @@ function stopSeconds({ name, sizes }: PlannedRole): number {
  */
 function isExclusive(context: ClusterContext, { name, count }: PlannedRole): boolean {
   const { kind } = roleNamed(name);
-  if (kind === "standalone") return true;
+  if (kind === "standalone" || name === "cdc") return true;
   if (kind !== "coordinator" || isIdle(name, context.line)) return false;
   return count === 1 && !hasFeature(context.milvusVersion, "alwaysStandby");
 }
@@ -258,7 +263,7 @@ function connectionsOf(context: ClusterContext, roles: readonly PlannedRole[]): 
   const all = roles.flatMap((role) => {
     const from = nameOf(role);
     const inside = runs(context, role.name);
-    const calls = from === "standalone" ? standaloneCalls : context.line.calls;
+    const calls = from === "standalone" ? standaloneCalls : [...context.line.calls, ...cdcCalls];
     const own = calls.filter((call) => inside.includes(call.from));
     return [
       ...connectionsTo(from, context.metadata, "registers, stores metadata and reads settings"),
@@ -281,6 +286,7 @@ function connectionsFor(
   roles: readonly PlannedRole[],
 ): Connection[] {
   if (to === "objects" || to === "queue") return connectionsTo(from, context[to], why);
+  if (context.mode === "standalone") return [{ from, to: "standalone", endpoint, why }];
   const first = roles.find(({ name }) => runs(context, name).includes(to));
   if (first === undefined) return [];
   const endpoints = endpointsOf(first.name, context.milvusVersion, false);

@@ -1,8 +1,11 @@
 /** What is monitored: the metrics of all components, alerts about them, and a dashboard. */
+
 import { componentLabel } from "../model/monitoring.ts";
+import { isReplicator } from "../model/replication.ts";
 import type { Component, External, MetricRule, Monitoring, Template } from "../model/schema.ts";
 import alerts from "./alerts.json" with { type: "json" };
 import board from "./board.json" with { type: "json" };
+import { replicationAlerts } from "./replication.ts";
 import { hasFeature } from "./version.ts";
 
 export function monitoringOf(
@@ -18,6 +21,9 @@ export function monitoringOf(
     rules: [
       { name: "processes", rules: processCounts(components) },
       ...used.map(({ products: [name = ""], rules }) => ({ name, rules })),
+      ...(components.some(isReplicator)
+        ? [{ name: "standby", rules: [...replicationAlerts] }]
+        : []),
     ],
     board: boardFor(milvusVersion),
   };

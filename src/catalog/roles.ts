@@ -52,6 +52,7 @@ export const roles: readonly Role[] = [
     port: 21124,
   },
   { name: "indexnode", summary: "builds indexes (up to 2.5)", kind: "worker", port: 21121 },
+  { name: "cdc", summary: "copies the log to a standby (from 2.6)", kind: "worker" },
 ];
 
 /**
@@ -69,7 +70,7 @@ export function roleNamed(name: RoleName): Role {
 
 /** Port keys such as `proxy.port`, which Milvus matches case-insensitively. mixcoord uses `rootcoord.port`. */
 export const portKeys: readonly string[] = roles
-  .filter(({ name }) => name !== "standalone" && name !== "mixcoord")
+  .filter(({ name }) => !["standalone", "mixcoord", "cdc"].includes(name))
   .map(({ name }) => `${name}.port`);
 
 /** Port of rootcoord, also used by mixcoord. */
@@ -119,7 +120,7 @@ export function endpointsOf(
 /** The internal gRPC servers that a role's process runs, named by role. Each has its own port. */
 function serversOf(role: RoleName, line: MilvusLine): readonly RoleName[] {
   const separate = separateCoordinators(line);
-  if (role === "standalone") return [];
+  if (role === "standalone" || role === "cdc") return [];
   if (role === "mixcoord" && separate.length > 0) return separate;
   // A streaming node contains a query node, which has a separate port: cmd/milvus/util.go @2.6.19.
   if (role === "streamingnode") return [role, "querynode"];

@@ -12,7 +12,7 @@ export interface ComponentChange {
   readonly replaced: readonly Workload[];
   /** Short labels for what changed, such as `image` or `memory`. */
   readonly what: readonly string[];
-  /** Whether clients can do without the component: a console, or a task that runs once. */
+  /** Whether clients can do without the component: a console, cdc, or a task that runs once. */
   readonly isOptional: boolean;
 }
 
@@ -52,7 +52,9 @@ function compareComponent(name: string, before: View, after: View): readonly Com
       replaced: replaced.map(([one]) => one),
       what: [...new Set([...lostDefaults(old, before, after), ...what])],
       isOptional:
-        productOf(name)?.kind === "console" || [...old, ...now].every(({ isTask }) => isTask),
+        name === "cdc" ||
+        productOf(name)?.kind === "console" ||
+        [...old, ...now].every(({ isTask }) => isTask),
     },
   ];
 }

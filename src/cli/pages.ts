@@ -29,6 +29,7 @@ import podman from "../../docs/podman.md?raw";
 import production from "../../docs/production.md?raw";
 import reference from "../../docs/reference.md?raw";
 import rules from "../../docs/rules.md?raw";
+import standby from "../../docs/standby.md?raw";
 import targets from "../../docs/targets.md?raw";
 import troubleshooting from "../../docs/troubleshooting.md?raw";
 import tutorial from "../../docs/tutorial.md?raw";
@@ -66,6 +67,7 @@ export const pages: Readonly<Record<string, string>> = {
   production,
   reference,
   rules,
+  standby,
   targets,
   troubleshooting,
   tutorial,

@@ -128,7 +128,7 @@ export function configure(
 }
 
 /** Overrides milvus.yaml in Milvus 2.4.1 and later. Earlier releases need environment variables instead. */
-const settingsFile = "/milvus/configs/user.yaml";
+export const settingsFile = "/milvus/configs/user.yaml";
 
 function textOfValue(value: Setting["value"] | Template): string {
   return Array.isArray(value) ? value.map(String).join(",") : String(value);

@@ -47,6 +47,7 @@ import { advertise, publish } from "./publish.ts";
 import { type BoundRole, selectRoles } from "./roles.ts";
 import { certificateOf, rootPassword, serverNameOf } from "./secrets.ts";
 import { mergeSizes, planWorkload, type SizedWorkload, sizedProduct, sizedRole } from "./sizes.ts";
+import { standbyPrefix, withStandby, wordsOfRole } from "./standby.ts";
 import { withStopTimeout } from "./stop-timeout.ts";
 
 export interface DeployPlan {
@@ -82,7 +83,8 @@ export function deploy(written: BoundCluster, plan: DeployPlan): Result<Resolved
   const statements = new Map<string, ComponentStatement | undefined>([
     ...chosen.map(({ selected, bound }) => [selected.product.name, bound] as const),
     ...roles.map(
-      ({ component, bound, settings }) => [component, { words: bound?.words, settings }] as const,
+      ({ component, bound, settings }) =>
+        [component, { words: wordsOfRole(context, component, bound), settings }] as const,
     ),
     ["attu", body.get("attu")],
     ["backup", body.get("backup")],
@@ -207,6 +209,7 @@ function clusterContextOf(
       ? certificateOf(context, attu, "attu")?.secret
       : undefined,
     config,
+    standbyPrefix: standbyPrefix(context, config),
     monitor: monitorOf(context),
   };
 }
@@ -241,7 +244,7 @@ function planAll(
     ...deployed.map(({ selected: { product, count }, bound }) =>
       planProduct(context, clusterContext, product.name, count, workload, bound),
     ),
-    planMilvus(clusterContext, sizedRoles),
+    withStandby(context, planMilvus(clusterContext, sizedRoles)),
     ...(attu === undefined ? [] : [planProduct(context, clusterContext, "attu")]),
   ];
   const { monitor } = clusterContext;
@@ -290,7 +293,7 @@ function finish(
   return withStopTimeout(context, complete, statement?.settings, configured.configuration);
 }
 
-function compareConnections(a: Connection, b: Connection): number {
+export function compareConnections(a: Connection, b: Connection): number {
   return (
     compareText(a.from, b.from) ||
     compareText(a.to, b.to) ||

@@ -15,6 +15,7 @@ import { withoutGroup } from "../catalog/groups.ts";
 import { nearestFix } from "../diagnostics/define.ts";
 import { suggest } from "../diagnostics/suggest.ts";
 import { isMilvus } from "../model/queries.ts";
+import { isReplicator } from "../model/replication.ts";
 import type { Component, Connection, Network, Publication } from "../model/schema.ts";
 import { compareText } from "../text/lists.ts";
 import { type DeployContext, requireSetting } from "./context.ts";
@@ -37,7 +38,8 @@ export function planNetworks(
   // If any `network` is invalid, its members are unknown. Use the default networks to avoid follow-up errors.
   const isWhole =
     lacks(body, "network") && written.every(({ settings }) => settings.invalid === undefined);
-  if (networks.length > 0 && isWhole) return networks.sort((a, b) => compareText(a.name, b.name));
+  if (networks.length > 0 && isWhole)
+    return withReplicator(networks, components).sort((a, b) => compareText(a.name, b.name));
   const source =
     "without `network`, `backend` has all components, and `frontend` the published ones";
   for (const name of ["frontend", "backend"])
@@ -48,12 +50,26 @@ export function planNetworks(
   const exposed = new Set([
     ...publications.map(({ component }) => component),
     ...beside.filter((name) => outgoing.includes(name)),
+    // No role connects to cdc, so it can leave through `frontend`, and `backend` stays closed.
+    ...components.filter(isReplicator).map(({ name }) => name),
   ]);
   const backend: Network = { name: "backend", internal: true, members: names };
   const members = names.filter((name) => exposed.has(name));
   return members.length === 0
     ? [backend]
     : [backend, { name: "frontend", internal: false, members }];
+}
+
+/** A cdc that no network names joins those of the other roles. */
+function withReplicator(networks: Network[], components: readonly Component[]): Network[] {
+  const cdc = components.find(isReplicator)?.name;
+  if (cdc === undefined || networks.some(({ members }) => members.includes(cdc))) return networks;
+  const roles = components.filter(isMilvus).map(({ name }) => name);
+  return networks.map((one) =>
+    one.members.some((name) => roles.includes(name))
+      ? { ...one, members: [...one.members, cdc] }
+      : one,
+  );
 }
 
 function readNetwork(

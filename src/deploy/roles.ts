@@ -31,6 +31,7 @@ export function selectRoles(context: DeployContext, sized: Sizing["roles"]): rea
   const names = new Set([
     ...defaultNames(context, written),
     ...(written.keys() as Iterable<RoleName>),
+    ...(context.cluster.pair ? (["cdc"] as const) : []),
   ]);
   const shared = context.cluster.body.get("roles")?.settings ?? new Map();
   const members = groupMembers(context);
@@ -84,7 +85,7 @@ function defaultNames(
 /** Whether a role is valid in the cluster's mode. Reports `wrong-mode` if not. */
 function belongs({ cluster, mode, report }: DeployContext, bound: Bound): boolean {
   const isStandalone = bound.name === "standalone";
-  if (isStandalone === (mode === "standalone")) return true;
+  if (bound.name === "cdc" || isStandalone === (mode === "standalone")) return true;
   const see =
     cluster.modeSpan === undefined ? [] : [{ span: cluster.modeSpan, message: `${mode} here` }];
   if (isStandalone) {

@@ -13,7 +13,12 @@ import { type DeployContext, requireSetting } from "./context.ts";
 type Keys = Secret["keys"];
 
 /** Registers a Secret. If several statements name the same Secret, their keys are merged. */
-function addSecret({ secrets }: DeployContext, name: string, purpose: string, keys: Keys): void {
+export function addSecret(
+  { secrets }: DeployContext,
+  name: string,
+  purpose: string,
+  keys: Keys,
+): void {
   const earlier = secrets.get(name);
   const all = new Map([...(earlier?.keys ?? []), ...keys].map((one) => [one.key, one]));
   secrets.set(name, { name, purpose: earlier?.purpose ?? purpose, keys: [...all.values()] });

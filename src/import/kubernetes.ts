@@ -242,9 +242,7 @@ export function askForTheRest({ view, tasks }: Draft, account: YamlNode | undefi
         span: at,
       });
   for (const [path, { value, at }] of leavesOf(view.root)) {
-    const isExtra = /^(?:(?:tei|cdc)\.enabled|spec\.\w+\.(?:tei\.enabled|cdc\.replicas))$/.test(
-      path.join("."),
-    );
+    const isExtra = /^(?:(?:tei|cdc)\.enabled|spec\.\w+\.tei\.enabled)$/.test(path.join("."));
     if (isExtra && value)
       tasks.push({
         what: `a program has no ${path.at(-2)}: keep it in settings of your own, or the switch removes it`,

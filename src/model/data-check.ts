@@ -55,7 +55,7 @@ export function storeParts(deployment: Deployment): readonly string[] {
     ...logParts(deployment),
     // With `disk off` for both, empty stores are what the program asks for.
     ...(lasts(deployment, "metadata") || lasts(deployment, "objects") ? ["lasting"] : []),
-    ...(deployment.mode === "distributed" ? ["roles"] : []),
+    ...(deployment.components.filter(isMilvus).length > 1 ? ["roles"] : []),
     ...(deployment.dataNames.others?.some(({ kind }) => kind === "metadata") ? ["own-layout"] : []),
     ...(namesInFile(deployment).length > 0 ? ["names-in-file"] : []),
   ];

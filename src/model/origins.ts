@@ -39,6 +39,7 @@ export type IrPath =
         | "logFiles"
         | "publications"
         | "registries"
+        | "replication"
         | "secrets"
         | "workload",
       key: string,

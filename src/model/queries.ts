@@ -47,7 +47,7 @@ export const onKubernetes = once((whole: Deployment): Deployment => {
 });
 
 /** Targets that deploy to Kubernetes. All others run containers on a single machine. */
-const kubernetesTargets: readonly string[] = ["k8s", "helm", "operator"];
+export const kubernetesTargets: readonly string[] = ["k8s", "helm", "operator"];
 
 export function isKubernetes(target: string): boolean {
   return kubernetesTargets.includes(target);
@@ -73,14 +73,10 @@ export function externalOf(deployment: Deployment, kind: Dependency["kind"]): Ex
 }
 
 /** The components of the deployed stores, and a standalone, whose disk may hold stores too. Other roles only cache. */
-export function storeComponents({
-  components,
-  dependencies,
-  mode,
-}: Deployment): readonly Component[] {
+export function storeComponents({ components, dependencies }: Deployment): readonly Component[] {
   return components.filter((one) =>
     isMilvus(one)
-      ? mode === "standalone"
+      ? one.role === "standalone"
       : dependencies.some(({ product }) => product === one.product),
   );
 }

@@ -8,9 +8,11 @@
  */
 import * as z from "zod/mini";
 import { Component, Count, Job, LoginVariables, Port } from "./schema-components.ts";
+import { Replication } from "./schema-replication.ts";
 import { Name, Scalar, Template, TemplatePart } from "./schema-texts.ts";
 
 export * from "./schema-components.ts";
+export * from "./schema-replication.ts";
 export * from "./schema-texts.ts";
 
 /** A service outside the deployment that components connect to. */
@@ -228,6 +230,8 @@ export const Deployment = z.strictObject({
   backup: z.optional(z.strictObject({ bucket: Name, folder: Name, region: z.optional(Name) })),
   folderBackup: z.optional(FolderBackup),
   logFiles: z.optional(LogFiles),
+  /** Only if the cluster has a standby, or is one. */
+  replication: z.optional(Replication),
   allowances: z.array(Allowance),
   /** The image for load balancers. Targets add these themselves, so they are not in `components`. */
   balancerImage: Name,

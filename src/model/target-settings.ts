@@ -11,7 +11,11 @@ function settingsNamed({ targets }: Deployment, target: string, name: string): T
 }
 
 /** The text of a setting whose only argument has the setting's name, such as `release RELEASE`. */
-function writtenText(deployment: Deployment, target: string, name: string): string | undefined {
+export function writtenText(
+  deployment: Deployment,
+  target: string,
+  name: string,
+): string | undefined {
   return wordsOf(settingsNamed(deployment, target, name).at(-1), name)[0];
 }
 

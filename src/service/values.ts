@@ -52,6 +52,7 @@ export function clusterValues(deployment: Deployment): NamedValue[] {
     }),
     ["authorization", ["authorization"], authorization ? "on" : "off"],
     ["tls", ["tls"], tls],
+    ...standbyValues(deployment),
     ["data-check", ["dataCheck"], deployment.dataCheck],
     ["workload", ["workload"], workload && workloadText(workload)],
     ["log-files.folder", ["logFiles", "folder"], logs?.folder && JSON.stringify(logs.folder)],
@@ -71,6 +72,23 @@ export function clusterValues(deployment: Deployment): NamedValue[] {
       backup && formatDuration(backup.deadlineSeconds),
     ],
   ]);
+}
+
+function standbyValues({ name, replication }: Deployment): readonly Row[] {
+  if (replication === undefined) return [];
+  const { primary, standby } = replication;
+  return [
+    name === standby.name
+      ? ["standby-of", ["replication"], primary.name]
+      : ["standby", ["replication"], standby.name],
+    ...[primary, standby].map(
+      (site): Row => [
+        `standby-of.address.${site.name}`,
+        ["replication", `address ${site.name}`],
+        site.url && JSON.stringify(site.url),
+      ],
+    ),
+  ];
 }
 
 /** The prefix of the cluster's data in each external store. */

@@ -3,6 +3,7 @@
  * must reach. So it joins one network of the cluster, and a shared network only together with all other roles. On its
  * other networks, the load balancer stands in for it.
  */
+
 import { takeName } from "../../src/emit/target.ts";
 import {
   componentsByName,
@@ -10,6 +11,7 @@ import {
   isMilvus,
   publishedEndpoint,
 } from "../../src/model/queries.ts";
+import { isReplicator, replicatorOf } from "../../src/model/replication.ts";
 import type {
   Component,
   Deployment,
@@ -90,6 +92,7 @@ export function attach(deployment: Deployment): Attachments {
     if (names.length < (networksOf.get(component.name)?.length ?? 0)) pinned.add(component.name);
     networksOf.set(component.name, names);
   }
+  followRoles(deployment, networksOf);
   const isAbsent = ({ name }: Component) =>
     joined.some(
       (one) => one.setting.members.includes(name) && !networksOf.get(name)?.includes(one.name),
@@ -106,10 +109,23 @@ export function attach(deployment: Deployment): Attachments {
   };
 }
 
+/** The replicator connects to the addresses that other roles register, which can be on any of their networks. */
+function followRoles(deployment: Deployment, networksOf: Map<string, string[]>): void {
+  const name = replicatorOf(deployment)?.name;
+  if (name === undefined) return;
+  const roles = deployment.components
+    .filter(isMilvus)
+    .filter((one) =>
+      deployment.connections.some(({ from, to }) => from === name && to === one.name),
+    );
+  const all = [name, ...roles.map((one) => one.name)].flatMap((one) => networksOf.get(one) ?? []);
+  networksOf.set(name, [...new Set(all)]);
+}
+
 /** The Milvus roles that are not members of a network. */
 export function rolesOutside({ members }: Network, { components }: Deployment): readonly string[] {
   return components.flatMap((one) =>
-    isMilvus(one) && !members.includes(one.name) ? one.name : [],
+    isMilvus(one) && !isReplicator(one) && !members.includes(one.name) ? one.name : [],
   );
 }
 
@@ -157,7 +173,8 @@ function findPeers(deployment: Deployment) {
       !balanced.some((one) => one.component === to && one.endpoint === endpoint),
   );
   const called = deployment.components.filter(
-    ({ name, identity }) => identity === "replicas" && inside.some(({ to }) => to === name),
+    (one) =>
+      one.identity === "replicas" && !isReplicator(one) && inside.some(({ to }) => to === one.name),
   );
   return {
     called: new Set(called.map(({ name }) => name)),

@@ -1,6 +1,8 @@
 /** Docker Compose: writes compose.yaml, and the scripts and .env.example that go with it. */
+
 import { type Artifact, plain, type Yaml, yamlFile } from "../../src/emit/artifact.ts";
 import { allowedLines, noticeLines } from "../../src/emit/header.ts";
+import { standbyScript } from "../../src/emit/standby/script.ts";
 import type { Target } from "../../src/emit/target.ts";
 import { renderTemplate } from "../../src/emit/template.ts";
 import type { Resolved } from "../../src/model/origins.ts";
@@ -33,6 +35,7 @@ export const compose: Target = {
       ...checkFile(layout),
       ...example(layout.secretVariables.used),
       ...backupScript(layout),
+      ...standbyScript(input.deployment, summary.name),
     ];
   },
 };

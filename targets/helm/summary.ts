@@ -20,6 +20,7 @@ const codes = defineCodes({
       scaling: message`chart ${"chart"} cannot leave the replicas of ${"component"} to an autoscaler`,
       repeated: message`the chart repeats two variables of ${"component"} for its Secret, which Helm 4 refuses`,
       encrypted: message`the chart cannot give TLS settings to ${"component"}, so its preset connection fails`,
+      noVariables: message`the chart gives ${"component"} no variables, so it lacks ${"variable"}`,
       product: message`the chart cannot deploy ${"component"}`,
       images: message`the chart uses one image for all Milvus roles, so ${"component"} cannot use ${"image"}`,
       keys: message`the chart needs the keys "accesskey" and "secretkey" in Secret ${"secret"}`,

@@ -10,6 +10,7 @@ import { autoscalers, budgets } from "../../src/emit/charts/scaling.ts";
 import { kubernetesSteps } from "../../src/emit/kubernetes/next-steps.ts";
 import { type KubernetesObject, withMetadata } from "../../src/emit/kubernetes/objects.ts";
 import { checkShared } from "../../src/emit/kubernetes/support.ts";
+import { standbyScript } from "../../src/emit/standby/script.ts";
 import type { Form, Target } from "../../src/emit/target.ts";
 import type { Resolved } from "../../src/model/origins.ts";
 import { once } from "../../src/text/once.ts";
@@ -47,11 +48,13 @@ export const helm: Target = {
       [values(layout)],
       leftOut(contents, form),
     );
-    if (form === "stream" || objects.length === 0) return [main];
+    if (form === "stream") return [main];
+    const script = standbyScript(input.deployment, summary.name);
+    if (objects.length === 0) return [main, ...script];
     const header = [
       `Holds what the chart lacks: ${contents}.`,
       `Apply in addition to the release ${layout.name}: kubectl apply -f ${objectsFile}`,
     ];
-    return [main, yamlFile(objectsFile, header, withMetadata(objects, layout))];
+    return [main, yamlFile(objectsFile, header, withMetadata(objects, layout)), ...script];
   },
 };

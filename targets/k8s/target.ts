@@ -1,4 +1,5 @@
 /** Kubernetes: plain manifests, as one stream or as a folder for kustomize. */
+
 import type { Diagnostic } from "../../src/diagnostics/diagnostic.ts";
 import { type Artifact, type Yaml, yamlFile } from "../../src/emit/artifact.ts";
 import { certificateLines, instructions } from "../../src/emit/kubernetes/header.ts";
@@ -6,6 +7,7 @@ import { type Layout, layOut } from "../../src/emit/kubernetes/layout.ts";
 import { kubernetesSteps } from "../../src/emit/kubernetes/next-steps.ts";
 import { type KubernetesObject, withMetadata } from "../../src/emit/kubernetes/objects.ts";
 import { checkShared } from "../../src/emit/kubernetes/support.ts";
+import { standbyScript } from "../../src/emit/standby/script.ts";
 import { createLimits } from "../../src/emit/support.ts";
 import type { Form, Target } from "../../src/emit/target.ts";
 import type { Resolved } from "../../src/model/origins.ts";
@@ -26,7 +28,9 @@ export const k8s: Target = {
   nextSteps: (input, written) => kubernetesSteps(() => k8s.emit(input), written),
   emit: (input, form: Form = "files") => {
     const layout = layoutOf(input.deployment);
-    return form === "stream" ? [stream(layout)] : files(layout);
+    return form === "stream"
+      ? [stream(layout)]
+      : [...files(layout), ...standbyScript(input.deployment, summary.name)];
   },
 };
 

@@ -6,7 +6,7 @@ import type { Component, Dependency } from "../../src/model/schema.ts";
 
 /** A Milvus role's field in `spec.components`. Undefined for other components. */
 export function fieldOf(component: Component): string | undefined {
-  return isMilvus(component) ? roleFields[component.role] : undefined;
+  return isMilvus(component) ? (roleFields[component.role] ?? component.role) : undefined;
 }
 
 /** Separate coordinators. If one of these fields is set, the operator starts all four (DefaultComponents). */

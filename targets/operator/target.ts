@@ -11,6 +11,7 @@ import { logClaimObjects } from "../../src/emit/kubernetes/log-files.ts";
 import { kubernetesSteps } from "../../src/emit/kubernetes/next-steps.ts";
 import { type KubernetesObject, withMetadata } from "../../src/emit/kubernetes/objects.ts";
 import { checkShared } from "../../src/emit/kubernetes/support.ts";
+import { standbyScript } from "../../src/emit/standby/script.ts";
 import type { Form, Target } from "../../src/emit/target.ts";
 import { hasGroups } from "../../src/model/groups.ts";
 import type { Resolved } from "../../src/model/origins.ts";
@@ -67,6 +68,7 @@ export const operator: Target = {
         resource(layout),
       ]),
       yamlFile(servicesFile, header, objects),
+      ...standbyScript(input.deployment, summary.name),
     ];
   },
   chartImages: (input) => chartImages(layoutOf(input)),

@@ -49,8 +49,14 @@ test("explains how to change a password", async () => {
 async function build(statement: string, target: string): Promise<string> {
   const mode = /querynode|workload|proxy;|proxy }/.test(statement) ? "distributed" : "standalone";
   const isComplete = /allow|milvus 2/.test(statement);
-  const input = `cluster a ${mode} < ${isComplete ? "" : "milvus 2.6.27; "}${statement} >`;
-  const { exit, output, errors } = await milvusc(["build", "-", "--target", target], { input });
+  const primary = statement.includes("standby-of")
+    ? '\ncluster east standalone < host "east.example.com" >'
+    : "";
+  const input = `cluster a ${mode} < ${isComplete ? "" : "milvus 2.6.27; "}${statement} >${primary}`;
+  const { exit, output, errors } = await milvusc(
+    ["build", "-", "--target", target, "--cluster", "a"],
+    { input },
+  );
   expect({ exit, input, errors }).toMatchObject({ exit: 0 });
   return output;
 }

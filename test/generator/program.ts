@@ -2,13 +2,37 @@
 import fc from "fast-check";
 import { clusterNamed } from "./cluster.ts";
 import { rarely } from "./facts.ts";
-import type { Cluster, Entry, Program } from "./tree.ts";
+import { type Cluster, type Entry, entry, type Program, quoted, withBlock } from "./tree.ts";
 
 export const soleCluster: fc.Arbitrary<Cluster> = clusterNamed("dev");
 
 export const oneCluster: fc.Arbitrary<Program> = soleCluster.map((cluster) => ({
   clusters: [cluster],
 }));
+
+/** A cluster, and a standby with the same version and logins. The rules refuse those whose stores do not suit cdc. */
+export const withStandby: fc.Arbitrary<Program> = soleCluster
+  .filter(({ entries }) =>
+    entries.every(
+      ({ name, items }) => name !== "milvus" || /^(?:2\.6\.2\d|3)/.test(items[0].values[0]),
+    ),
+  )
+  .map((primary) => {
+    const statement = withBlock(
+      "standby-of",
+      [primary.name],
+      [
+        ...[primary.name, "dr"].map((name) =>
+          entry("address", name, quoted(`https://${name}.example.com:443`)),
+        ),
+        entry("ca", "secret", "sites-ca"),
+        entry("certificate", "secret", "sites-client"),
+      ],
+    );
+    const shared = primary.entries.filter(({ name }) => ["milvus", "authorization"].includes(name));
+    const entries = [...shared, entry("host", quoted("dr.example.com")), statement];
+    return { clusters: [primary, { name: "dr", mode: "distributed", entries }] };
+  });
 
 const names = ["dev", "prod", "a-1"];
 

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { check } from "../../src/index.ts";
 import { targets } from "../../targets/all.ts";
 import { compileProgram, emitted, isAccepted, isSupported } from "../generator/compiled.ts";
-import { oneCluster } from "../generator/program.ts";
+import { oneCluster, withStandby } from "../generator/program.ts";
 import { runs } from "../generator/runs.ts";
 import { printProgram } from "../generator/tree.ts";
 
@@ -26,6 +26,13 @@ test("generated programs", { timeout: 900_000 }, async () => {
   const texts = fc.sample(oneCluster.map(printProgram), runs(6));
   const valid = texts.filter((text) => isAccepted(compileProgram(text)));
   expect(valid.length).toBeGreaterThan(texts.length / 2);
+  for (const text of valid) expect.soft(await errorsInOutput(text), text).toEqual([]);
+});
+
+test("generated primaries", { timeout: 900_000 }, async () => {
+  const texts = fc.sample(withStandby.map(printProgram), runs(4));
+  const valid = texts.filter((text) => isAccepted(compileProgram(text)));
+  expect(valid.length).toBeGreaterThan(0);
   for (const text of valid) expect.soft(await errorsInOutput(text), text).toEqual([]);
 });
 

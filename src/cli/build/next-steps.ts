@@ -1,9 +1,11 @@
 /** Ends a build with what the user does next. Each target knows its own steps. */
+
 import type { TargetEntry } from "../../changes/platform.ts";
 import { readStamp } from "../../emit/stamp.ts";
 import type { Host } from "../../host/host.ts";
 import type { Resolved } from "../../model/origins.ts";
 import { uniqueBy } from "../../text/lists.ts";
+import { pathWord } from "../../text/shell.ts";
 import type { FileState } from "../output.ts";
 import { contentOf } from "../write.ts";
 
@@ -42,6 +44,11 @@ export async function printNextSteps(
     const title = `Next${ofCluster}${targets.length > 1 ? `, with ${target}` : ""}:`;
     host.writeError(`\n${title}\n${steps.map((step) => `  ${step}\n`).join("")}`);
   }
+  const script = emitted.find(({ path, state }) => state === "new" && path.endsWith("standby.py"));
+  if (script !== undefined)
+    host.writeError(
+      `\nWhen both clusters run, start the copying: python3 ${pathWord(join(out, script.path))} pair\n`,
+    );
   const added = mains.find(({ state }) => state === "new");
   if (added !== undefined && clusters.length > mostClusters)
     host.writeError(

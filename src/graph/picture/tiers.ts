@@ -1,10 +1,12 @@
 /** Sorts the components of a deployment into the tiers of the picture. */
+
 import { backupStore } from "../../catalog/components/backup.ts";
 import type { RoleName } from "../../catalog/lines.ts";
 import { receiverName } from "../../catalog/monitoring.ts";
 import { products } from "../../catalog/products.ts";
 import { roleNamed } from "../../catalog/roles.ts";
 import { isMilvus } from "../../model/queries.ts";
+import { peerName } from "../../model/replication.ts";
 import type { Component, Dependency, Deployment } from "../../model/schema.ts";
 import { groupBy } from "../../text/lists.ts";
 
@@ -109,7 +111,11 @@ function servicesOf(externals: Deployment["externals"]): Store {
     purposes: [
       ...new Set(
         members.map((name) =>
-          [backupStore, receiverName].includes(name) ? name : "embeddings and ranking",
+          name === peerName
+            ? "replication"
+            : [backupStore, receiverName].includes(name)
+              ? name
+              : "embeddings and ranking",
         ),
       ),
     ],

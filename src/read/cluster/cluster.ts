@@ -100,11 +100,26 @@ export function anotherCluster(name: string, at: Span): Unread {
 /** Each standalone is a cluster, and all other roles are one. A Milvus that is switched off counts if none runs. */
 function clustersIn(workloads: readonly Workload[]): readonly (readonly Workload[])[] {
   const all = workloads.filter(({ product }) => product === "milvus");
-  const clusters = [
-    ...groupBy(all, (one) => (one.component === "standalone" ? one : "roles")).values(),
+  const [helpers, roles] = [all.filter(isCdc), all.filter((one) => !isCdc(one))];
+  const groups = [
+    ...groupBy(roles, (one) => (one.component === "standalone" ? one : "roles")).values(),
   ];
+  // cdc runs beside a standalone too. Among several clusters, its own is the one with the same variables.
+  const homeOf = (cdc: Workload) =>
+    groups.find(([first]) => first && sharesStores(cdc, first)) ?? groups[0];
+  const clusters = groups.map((one) => [...one, ...helpers.filter((cdc) => homeOf(cdc) === one)]);
   const running = clusters.filter((roles) => roles.some(({ count }) => count > 0));
   return running.length > 0 ? running : clusters;
+}
+
+function isCdc({ component }: Workload): boolean {
+  return component === "cdc";
+}
+
+function sharesStores(one: Workload, other: Workload): boolean {
+  return ["ETCD_ENDPOINTS", "ETCD_ROOT_PATH"].every(
+    (name) => one.variables.get(name)?.value.text === other.variables.get(name)?.value.text,
+  );
 }
 
 /** The version of most roles, so that their order does not decide which of them is the odd one. */

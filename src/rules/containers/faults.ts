@@ -73,7 +73,7 @@ export function milvusFault(
       };
   }
   if (verb !== "run" || role === "") return { because: 'it lacks "run" and a role', help };
-  if (![...roleNames, "mixture", "embedded", "cdc"].includes(role))
+  if (![...roleNames, "mixture", "embedded"].includes(role))
     return { because: `Milvus has no role "${role}"`, help: didYouMean(role, roleNames) ?? help };
   if (role === "mixture" && rest.length === 0)
     return {

@@ -1,4 +1,5 @@
 import { isOwnHost } from "../../model/hosts.ts";
+import { peerName } from "../../model/replication.ts";
 import { dialledHosts } from "../dialled.ts";
 import { within } from "../fixes.ts";
 import { defineRule, message } from "../rule.ts";
@@ -21,7 +22,8 @@ export const loopbackExternal = defineRule({
   check({ deployment, written, report }) {
     for (const { name, addresses } of deployment.externals) {
       const own = addresses.find(({ host }) => isOwnHost(host));
-      if (own === undefined) continue;
+      // `invalid-standby` reports the address of the other site.
+      if (own === undefined || name === peerName) continue;
       const address = `${own.host}:${own.port}`;
       const at = ["externals", name] as const;
       report("own", { at: within(written(at), address) ?? at, params: { address } });

@@ -24,7 +24,10 @@ export const unsupportedRole = defineRule({
     const line = lineOf(deployment.milvusVersion);
     const roles = milvusComponents(deployment);
     const absent = roles.flatMap(({ name, role }) =>
-      isRole(role) && !line.roles[deployment.mode].includes(role) ? [{ name, role }] : [],
+      // `unsupported-cdc` knows the releases that have cdc.
+      isRole(role) && role !== "cdc" && !line.roles[deployment.mode].includes(role)
+        ? [{ name, role }]
+        : [],
     );
     // Roles with the same successor are reported together.
     for (const successor of new Set(absent.map(({ role }) => line.successors[role]))) {

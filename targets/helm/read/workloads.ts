@@ -112,6 +112,10 @@ function role(name: string, full: Value, release: Release): Workload {
   const component = name.toLowerCase().replace("coordinator", "coord");
   const isStandalone = name === "standalone";
   const servesClients = isStandalone || name === "proxy";
+  const both = (key: string) => [
+    ...values.items(key),
+    ...(release.reads(name, key) ? own.items(key) : []),
+  ];
   const scaled = own.isOn("hpa", "enabled") ? own.value("hpa", "minReplicas") : undefined;
   const count = countOf(own.value("replicas"), scaled, leastReplicas(objects, component));
   const shared = {
@@ -134,7 +138,7 @@ function role(name: string, full: Value, release: Release): Workload {
     image: imageOf(values.part("image", "all")),
     mounts: [
       ...(isStandalone ? ownDisk(own, full) : []),
-      ...mountsOf(values.items("volumeMounts"), values.items("volumes"), release),
+      ...mountsOf(both("volumeMounts"), both("volumes"), release),
     ],
     ports: servesClients ? clientPorts(values) : [],
     hosts: servesClients ? [full.text] : [],

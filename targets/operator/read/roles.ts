@@ -32,6 +32,7 @@ export const roleFields: readonly string[] = [
   "dataNode",
   "indexNode",
   "streamingNode",
+  "cdc",
 ];
 
 /** Fields that change other objects, and replace no pod. */
@@ -52,8 +53,9 @@ export function fieldsBesidePods({ spec }: Resource): Fields {
 
 export function roleWorkloads(resource: Resource): readonly Workload[] {
   const { spec, isCluster, hasStreaming } = resource;
-  if (!isCluster) return [role("standalone", resource)];
   const has = (name: string) => get(spec.node, "components", name) !== undefined;
+  const inBothModes = ["cdc"].filter(has);
+  if (!isCluster) return ["standalone", ...inBothModes].map((name) => role(name, resource));
   const isMixed = hasStreaming || has("mixCoord") || !coordinators.some(has);
   const names = [
     "proxy",
@@ -62,6 +64,7 @@ export function roleWorkloads(resource: Resource): readonly Workload[] {
     "dataNode",
     ...(hasStreaming ? [] : ["indexNode"]),
     ...(hasStreaming || has("streamingNode") ? ["streamingNode"] : []),
+    ...inBothModes,
   ];
   return names.map((name) => role(name, resource));
 }

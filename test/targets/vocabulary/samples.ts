@@ -99,6 +99,13 @@ export const namingSettings: readonly (readonly [path: string, text: string])[] 
 const s3 = (own: string) => `external ${store} { bucket data; ${own} }`;
 const vectors = (own: string) => `workload { vectors 20M; dim 768; ${own} }`;
 const tls = "tls server { certificate secret t }";
+const pair = (own: string) =>
+  ["first", "second", "p"]
+    .map(
+      (name) =>
+        `cluster ${name} distributed < milvus 2.6.27; host "${name}.example.com"; ${tls}; ${name === "p" ? own : ""} >`,
+    )
+    .join(" ");
 const logins = (path: string, around: (login: string) => string) => ({
   [`${path} credentials`]: around("credentials secret «other|p-minio»"),
   [`${path} credentials keys`]: around('credentials secret p-minio { «keys "u" "p"» }'),
@@ -131,6 +138,10 @@ const others: Readonly<Record<string, string>> = {
   external: 'external etcd "e:«2379|2479»"',
   "external root-path": s3('«root-path "own"»'),
   "root-path": `${s3("credentials secret s")}; «root-path own»`,
+  "standby-of": pair("«standby-of first»"),
+  "standby-of address": pair('standby-of first { «address first "https://a.example.com:443"» }'),
+  "standby-of ca": pair("standby-of first { «ca secret corp» }"),
+  "standby-of certificate": pair("standby-of first { ca secret corp; «certificate secret own» }"),
   "external bucket": `external ${store} { bucket data«2» }`,
   "external region": s3("«region north»"),
   "external tls": 'external kafka "k:9093" { «tls on» }',
@@ -320,6 +331,8 @@ export const typeValues: Readonly<Record<string, readonly string[]>> = {
 
 /** Values for an argument that the values of its type do not suit, by path and argument. */
 export const argumentValues: Readonly<Record<string, readonly string[]>> = {
+  "standby-of address cluster": ["first", "p"],
+  "standby-of address url": ['"https://b.example.com:443"', '"https://c.example.com:443"'],
   "chart chart": ["5.0.4", "5.0.5"],
   "network members except": ["minio", "etcd"],
   "join members except": ["minio", "etcd"],

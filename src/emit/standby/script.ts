@@ -1,0 +1,65 @@
+/** standby.py, which pairs a cluster with its standby, and switches between them. */
+import { isKubernetes } from "../../model/queries.ts";
+import { replicatorRole as cdc } from "../../model/replication.ts";
+import type { Deployment, Site } from "../../model/schema.ts";
+import { shellWord } from "../../text/shell.ts";
+import type { Artifact } from "../artifact.ts";
+import { partName } from "../charts/slots.ts";
+import { renderTemplate } from "../template.ts";
+import template from "./standby.py.ejs?raw";
+
+const path = "standby.py";
+
+/** Both clusters get the script, so that it is at hand when either site is lost. */
+export function standbyScript({ name, replication }: Deployment, target: string): Artifact[] {
+  if (replication === undefined) return [];
+  const sites = [replication.primary, replication.standby].map((site) => ({
+    name: site.name,
+    id: site.id ?? "",
+    url: site.url ?? "",
+    prefix: site.channels?.prefix ?? "",
+    count: site.channels?.count ?? 0,
+    login: site.authorization,
+    ...commandsOf(site, site.name === name ? target : likelyTarget(site, target)),
+  }));
+  const header = [
+    `Pair:        python3 ${path} pair         once, when both clusters run`,
+    `Look:        python3 ${path} status       fails unless the standby is current`,
+    `Switch:      python3 ${path} switchover   loses nothing, and needs both clusters`,
+    `Fail over:   python3 ${path} failover     if the primary is lost`,
+    "Manual:      milvusc explain standby",
+  ];
+  // A JSON string is also a Python string.
+  const text = renderTemplate(template, { sites }, (value) => JSON.stringify(value).slice(1, -1));
+  return [{ kind: "text", path, header, comment: "#", text }];
+}
+
+/** The other cluster may be built for another target. Its `target` blocks tell, and Helm and the operator read `k8s`. */
+function likelyTarget({ targets }: Site, built: string): string {
+  const installer = targets.find((one) => isKubernetes(one) && one !== "k8s");
+  if (targets.includes(built) && built !== "k8s") return built;
+  if (installer !== undefined) return installer;
+  return isKubernetes(built) && targets.includes("k8s") ? built : (targets.at(-1) ?? built);
+}
+
+/** `run` runs a program in the container of cdc. `stop` keeps the cluster from taking writes, and keeps its data. */
+function commandsOf(site: Site, target: string): { run: string; stop: string } {
+  if (!isKubernetes(target)) {
+    const compose = `docker compose -p ${shellWord(site.project)}`;
+    return { run: `${compose} exec -T ${cdc}`, stop: `${compose} down` };
+  }
+  const kubectl = `kubectl -n ${site.namespaces[target]}`;
+  const run = (prefix: string) => `${kubectl} exec deploy/${prefix}${cdc} -c ${cdc} --`;
+  const scale = (instance: string) =>
+    `${kubectl} scale deploy,statefulset -l app.kubernetes.io/instance=${instance} --replicas=0`;
+  if (target === "k8s") return { run: run(""), stop: scale(site.name) };
+  if (target === "helm") {
+    const full = site.fullnameOverride ?? partName(site.release, site.nameOverride ?? "milvus");
+    return { run: run(`${full}-`), stop: scale(site.release) };
+  }
+  const patch = JSON.stringify({ spec: { components: { [site.access]: { replicas: 0 } } } });
+  return {
+    run: run(`${site.resource}-milvus-`),
+    stop: `${kubectl} patch milvus ${site.resource} --type merge -p '${patch}'`,
+  };
+}

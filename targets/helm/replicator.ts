@@ -1,0 +1,51 @@
+/** The chart's Deployment for cdc, which takes no variables (templates/cdc-deployment.yaml @5.0.19). */
+import { type Installation, slotsOf } from "../../src/emit/charts/installation.ts";
+import { isReplicator, replicatorOf } from "../../src/model/replication.ts";
+import type { Configuration } from "../../src/model/schema.ts";
+import { compareText } from "../../src/text/lists.ts";
+import type { HelmLimits } from "./support.ts";
+
+/** The program's settings, and the prefixes that the other roles get as variables. */
+export function settingsWithPrefixes({ deployment }: Installation): Configuration["settings"] {
+  const { configuration, dataNames } = deployment;
+  const settings = configuration.file === undefined ? [] : configuration.settings;
+  if (replicatorOf(deployment) === undefined) return settings;
+  const names = Object.entries({
+    "etcd.rootPath": dataNames.metadataPrefix,
+    "msgChannel.chanNamePrefix.cluster": dataNames.channelPrefix,
+  }).flatMap(([key, value]) =>
+    typeof value === "string" && settings.every((one) => one.key !== key) ? [{ key, value }] : [],
+  );
+  return [...settings, ...names].sort((a, b) => compareText(a.key, b.key));
+}
+
+/** Without these, the role cannot connect to etcd or to the other cluster. */
+const needed = /^(?:ETCD_(?:AUTH|SSL)_|SSL_CERT_FILE$)/;
+
+export function checkReplicator(layout: Installation, limits: HelmLimits): void {
+  const placed = slotsOf(layout, "role").find(({ component }) => isReplicator(component));
+  if (placed === undefined) return;
+  const { chart, deployment } = layout;
+  const { name: component, variables } = placed.component;
+  const at = ["components", component] as const;
+  if (!chart.reads(placed.slot.section, "enabled")) {
+    limits.unsupported("product", at, { component }, "Use chart 5.0.8 or later.");
+    return;
+  }
+  if (chart.reads(placed.slot.section, "extraEnv")) return;
+  const isLate = typeof deployment.dataNames.metadataPrefix !== "string";
+  const lacking = variables.find(
+    ({ name }) => needed.test(name) || (isLate && name === "ETCD_ROOT_PATH"),
+  );
+  if (lacking !== undefined) {
+    const other = lacking.name.startsWith("ETCD_") ? "" : ", or add `certificate` beside `ca`";
+    const help = `Use \`--target k8s\` or \`operator\`${other}.`;
+    limits.unsupported("noVariables", at, { component, variable: lacking.name }, help);
+  }
+  for (const { name: variable } of variables) {
+    const written = [...at, "variables", variable] as const;
+    const help = "Use `config` for keys of Milvus, or `--target k8s`.";
+    if (limits.isWritten(written))
+      limits.dropped("noVariables", written, { component, variable }, help);
+  }
+}

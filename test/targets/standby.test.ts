@@ -1,0 +1,144 @@
+/** `standby-of`: what both clusters get, on each target. test/live/standby.test.ts runs the script. */
+import { describe, expect, test } from "vitest";
+import { parse } from "yaml";
+import { check, diff } from "../../src/index.ts";
+import { dutyOf, storeParts } from "../../src/model/data-check.ts";
+import { targets } from "../../targets/all.ts";
+import { emitted } from "../generator/compiled.ts";
+import { compileText, described } from "../support/compile.ts";
+
+const east = (body = "", mode = "standalone") =>
+  `cluster east ${mode} < milvus 2.6.27; host "east.example.com"; ${body} >\n`;
+const west = (body = "", block = "") =>
+  `cluster west distributed < milvus 2.6.27; host "west.example.com"; standby-of east ${block}; ${body} >\n`;
+const targetNamed = (name) => targets.find((one) => one.name === name);
+
+function filesOf(text, target, index = 0) {
+  const { resolved, diagnostics } = compileText(text);
+  expect(diagnostics.filter(({ severity }) => severity === "error")).toEqual([]);
+  const files = emitted(resolved[index], targetNamed(target));
+  return Object.fromEntries(files.map(({ path, text }) => [path, text]));
+}
+const composeOf = (text, index = 0) =>
+  parse(filesOf(text, "compose", index)["compose.yaml"], { merge: true });
+
+describe("the pair", () => {
+  test("the primary keeps its names, and the standby gets a prefix", () => {
+    const [primary, standby] = compileText(east() + west()).resolved.map((one) => one.deployment);
+    expect(primary.dataNames).toEqual(compileText(east()).resolved[0].deployment.dataNames);
+    expect(standby.dataNames.channelPrefix).toBe("west");
+    expect(primary.replication).toEqual(standby.replication);
+  });
+
+  test("a written prefix wins", () => {
+    const text = east() + west("config { msgChannel.chanNamePrefix.cluster dr }");
+    expect(described(compileText(text))).toBe("");
+    expect(filesOf(text, "k8s")["standby.py"]).toContain('channels=["dr-rootcoord-dml_"');
+  });
+
+  test("a child of the standby is an ordinary cluster", () => {
+    const text = `${east() + west()}cluster copy extends west < host "c.example.com" >`;
+    const { components, replication, dataNames } = compileText(text).resolved[2].deployment;
+    expect([replication, dataNames.channelPrefix]).toEqual([undefined, "by-dev"]);
+    expect(components.map(({ name }) => name)).not.toContain("cdc");
+  });
+
+  test.each([
+    [west(), 'this file has no cluster "east" «east»'],
+    [east("standby-of east"), "a cluster cannot be its own standby «east»"],
+    [`cluster east < >\n${west()}`, '"east" is a template, so it cannot be part of a pair «east»'],
+    [east("standby-of west") + west(), '"east" is already part of a pair «standby-of east»'],
+    [east() + west("", '{ address est "http://e:1" }'), '"est" is not part of this pair «est»'],
+  ])("%s", (text, problem) => {
+    expect(described(compileText(text))).toBe(`error[invalid-primary] ${problem}`);
+  });
+
+  test("cdc of a standalone only compares the record of the data check", () => {
+    const { deployment } = compileText(east() + west()).resolved[0];
+    expect(dutyOf(deployment.components.at(-1), deployment)).toBe("record");
+    expect(storeParts(deployment)).toContain("roles");
+  });
+});
+
+describe("Compose", () => {
+  test.each(["standalone", "distributed"])("no store of a %s primary changes", (mode) => {
+    const [before, after] = [east("monitor", mode), east("monitor", mode) + west()].map((text) =>
+      composeOf(text),
+    );
+    for (const name of ["etcd", "minio"])
+      expect(after.services[name]).toEqual(before.services[name]);
+    expect(after.networks).toEqual(before.networks);
+    expect(after.services.cdc.networks).toEqual(["backend", "frontend"]);
+  });
+
+  test("cdc joins each network on which the standalone may register its address", () => {
+    const networks = `network front { members standalone }; network back internal { members etcd, minio, standalone }
+      target compose { join "shop" { members standalone } }`;
+    const { services } = composeOf(east(networks) + west());
+    expect(services.cdc.networks).toEqual(services.standalone.networks);
+  });
+});
+
+describe.each(targets.map(({ name }) => name))("%s", (target) => {
+  const tls = "monitor; tls mutual { certificate secret t; ca secret c }";
+  const text = east(tls) + west(tls, "{ ca secret c; certificate secret own }");
+
+  test.each([0, 1])(
+    "cluster %i has cdc, its certificate and the alerts, and passes check",
+    async (index) => {
+      const files = filesOf(text, target, index);
+      const yaml = Object.entries(files).flatMap(([name, text]) =>
+        name.endsWith(".yaml") ? { name, text } : [],
+      );
+      const all = yaml.map((one) => one.text).join("\n");
+      for (const word of [
+        "MilvusStandbyBehind",
+        "clientPemPath: /milvus/standby/tls.crt",
+        "standby.py pair",
+      ])
+        expect(all).toContain(word);
+      const found = await check(yaml, { files });
+      expect(described({ diagnostics: found.filter(({ severity }) => severity !== "note") })).toBe(
+        "",
+      );
+    },
+  );
+
+  test("diff finds no data at risk when a cluster becomes a primary, and does when a standby loses its prefix", async () => {
+    const rankOf = async (before, after, cluster) => {
+      const sides = [before, after].map((text) => [{ name: "a.mvs", text }]);
+      const { differences } = await diff(sides[0], sides[1], { targets: [target] });
+      return differences.find((one) => one.cluster === cluster).rank;
+    };
+    const alone = west().replace("standby-of east", "");
+    expect(await rankOf(east() + alone, east() + west(), "east")).toMatch(/restart|outage/);
+    expect(await rankOf(east() + west(), east() + alone, "west")).toMatch(/data/);
+  });
+});
+
+test("the script reaches each cluster on its own target, and holds no password", () => {
+  const login = 'authorization on { root secret "root" }';
+  const text =
+    east(`${login}; target compose { project shop }`) +
+    west(`${login}; target helm { release dr; namespace db }`);
+  const [ours, theirs] = [filesOf(text, "compose"), filesOf(text, "helm", 1)].map((files) =>
+    files["standby.py"].replace(/^#.*\n/gm, ""),
+  );
+  expect(ours).toBe(theirs);
+  expect(ours).toContain('run="docker compose -p shop exec -T cdc"');
+  expect(ours).toContain('run="kubectl -n db exec deploy/dr-milvus-cdc -c cdc --"');
+});
+
+test.each([
+  [
+    "helm",
+    'external etcd "e.example.com:2379" { credentials secret e }',
+    /gives cdc no variables, so it lacks ETCD_AUTH/,
+  ],
+  ["helm", 'cdc { variables { TZ "UTC" } }', /gives cdc no variables, so it lacks TZ/],
+  ["helm", "target helm { chart 5.0.4 }", /cannot deploy cdc/],
+  ["operator", "", /mounts the standalone's claim in cdc/],
+])("%s reports: %s", (target, body, message) => {
+  const [one] = compileText(east(body) + west()).resolved;
+  expect(described({ diagnostics: targetNamed(target).supports(one) })).toMatch(message);
+});
