@@ -2,6 +2,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { lexer, walkTokens } from "marked";
 import { expect, test } from "vitest";
+import { products } from "../../src/catalog/products.ts";
+import { roles } from "../../src/catalog/roles.ts";
 import { commands } from "../../src/cli/commands/index.ts";
 import { check } from "../../src/index.ts";
 import { described } from "../support/compile.ts";
@@ -63,4 +65,11 @@ test("command lines use commands and options that exist", async () => {
       expect.arrayContaining(line.match(/--[a-z-]+/g) ?? []),
     );
   }
+});
+
+test("the tables of the language have each role and each store", () => {
+  const rows = read("docs/language.md").match(/^## Roles$.*?^## Line breaks$/ms)[0];
+  const stores = products.filter(({ kind }) => ["metadata", "objects", "queue"].includes(kind));
+  const isListed = ({ name }) => new RegExp(`\`(?:storage |external )?${name}\``).test(rows);
+  expect([...roles, ...stores].filter((one) => !isListed(one)).map(({ name }) => name)).toEqual([]);
 });
