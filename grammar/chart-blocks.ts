@@ -5,7 +5,7 @@ const fromDisk = { default: "a share of `disk`" };
 
 const subcharts: Entries = {
   claims: entry(
-    "single PersistentVolumeClaims, to match those of an existing installation",
+    "sizes and names of PersistentVolumeClaims, to match those of an existing installation",
     "| off",
     {
       child: "merges",

@@ -167,7 +167,7 @@ export const kubernetesBlocks = {
     settings: {
       release: entry("name of the release", "RELEASE:label-name", clusterName),
       chart: entry("version of the Milvus chart", "CHART:version", {
-        default: "the newest one for the Milvus version",
+        default: "the one that milvusc chooses for the Milvus version",
       }),
       ...kubernetes,
       ...spareGpu,

@@ -55,7 +55,7 @@ export function createContext(
   record.writtenOr(
     ["milvusVersion"],
     body.invalid?.get("milvus") ?? version?.words,
-    `${stableVersion} is the newest release of the stable line`,
+    `${stableVersion} is the newest stable release`,
   );
   const environment = body.get("environment");
   record.writtenOr(

@@ -58,7 +58,7 @@ export function lostCapacity(
       .map((size) => ({
         what: `the program would give ${old.name} less ${size}`,
         span: old.limits[size]?.at,
-        help: "Lower it in your file first. After the switch, raise it in settings of your own.",
+        help: "Lower it in your file first. After the switch, raise it in a file of your own.",
       }));
   });
   // Of the processes of a chart's queue, a view has only those that hold the messages.
@@ -70,7 +70,7 @@ export function lostCapacity(
     return {
       what: `the program would lower ${old.name} from ${from} to ${to}`,
       span: old.value.at,
-      help: "Import a copy without it, and keep it in settings of your own.",
+      help: "Import a copy without it, and keep it in a file of your own.",
     };
   });
   return ofWorkloads.length > 0 ? ofWorkloads : ofValues;

@@ -114,7 +114,7 @@ export function movedClients(view: View): Note[] {
           [...command, ...[...variables.values()].map(({ value }) => value)]
             .filter((value) => currentText(value).split(/\D/).includes(String(old)))
             .map(({ at }) => ({
-              what: `${name} seems to dial port ${old} of ${server.name}: change that to ${usual}`,
+              what: `${name} seems to connect to port ${old} of ${server.name}: change that to ${usual}`,
               span: at,
             })),
         ),

@@ -32,7 +32,7 @@ export function unreadable(
       },
     ];
   if (view?.mode !== undefined) {
-    const what = "manifests can only be checked: ours have other names and selectors";
+    const what = "manifests can only be checked: those of milvusc have other names and selectors";
     return [{ what, span: view.workloads[0]?.at, help: viaBackup }];
   }
   const what = "it deploys no Milvus, or is in no format that milvusc reads";
@@ -118,7 +118,7 @@ export function movedData(before: View, after: View, platform: Platform): Obstac
         return {
           what: `the closest program differs: ${object}: ${message}`,
           span: store?.disks[0]?.source.at ?? workload?.at ?? store?.at,
-          help: `A program has no words for this layout. ${viaBackup}`,
+          help: `A program cannot express this layout. ${viaBackup}`,
           ...ofStore(workload),
         };
       })
@@ -136,7 +136,7 @@ export function unsure(
     return {
       what: `${before.name} cannot be carried over, and may decide where data is`,
       span: before.value.at,
-      help: "If it does not, import a copy without it, and keep it in settings of your own.",
+      help: "If it does not, import a copy without it, and keep it in a file of your own.",
       ...ofStore(view.workloads.find(({ name }) => name === subject)),
     };
   });

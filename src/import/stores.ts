@@ -50,7 +50,7 @@ function external(draft: Draft, store: Store): Statement {
     const text = fixedText(draft, address, `the address of ${store.product}`, store.product);
     if (text === undefined || isOwnHost(text.replace(/:\d+$/, "")))
       draft.obstacles.push({
-        what: `the files do not say where ${title} runs: Milvus dials ${address.text}`,
+        what: `the files do not say where ${title} runs: Milvus connects to ${address.text}`,
         span: address.at ?? draft.view.workloads.find(({ product }) => product === "milvus")?.at,
         help: "Set the address that Milvus uses when it runs. In a container, localhost is that container.",
       });

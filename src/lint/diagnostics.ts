@@ -62,7 +62,7 @@ export const fileCodes = defineCodes({
   },
   "partly-checked": {
     severity: "note",
-    summary: "something that decides what runs could not be read",
+    summary: "a part of the deployment could not be read",
     why: "Findings that depend on it are not reported.",
     source: "milvusc explain checking-yaml",
     messages: {

@@ -230,7 +230,7 @@ describe("logs", () => {
       [],
       { files },
     );
-    expect(await reportOf(seen)).toContain("error[misdirected-client]: app dials 127.0.0.1");
+    expect(await reportOf(seen)).toContain("error[misdirected-client]: app connects to 127.0.0.1");
   });
 });
 

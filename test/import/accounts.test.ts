@@ -37,7 +37,9 @@ test("a neighbour that dials a port which changes is named", async () => {
   });
   const { report } = await imported(file(text));
   expect(report).toContain("minio.address minio:9010 -> minio:9000");
-  expect(report).toMatch(/:\d+: uploader seems to dial port 9010 of minio: change that to 9000/);
+  expect(report).toMatch(
+    /:\d+: uploader seems to connect to port 9010 of minio: change that to 9000/,
+  );
 });
 
 test("an option of etcd is kept as a variable", async () => {

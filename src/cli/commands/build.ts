@@ -52,7 +52,8 @@ export const build: Command = {
     },
     {
       name: "fix",
-      summary: "with --out: add to FILE what keeps a cluster of an earlier milvusc as it runs",
+      summary:
+        "with --out: add the statements to FILE that keep a cluster of an earlier milvusc unchanged",
     },
     {
       name: "stage",

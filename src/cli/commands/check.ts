@@ -50,7 +50,7 @@ export const check: Command = {
     {
       name: "unsafe-fixes",
       summary:
-        "with --fix: also write each missing `root-path`, which hides data that the cluster has",
+        "with --fix: also write each missing `root-path`, which makes a cluster with data start empty",
     },
     { name: "strict", summary: "exit with code 1 on warnings too" },
     {

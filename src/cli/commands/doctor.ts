@@ -30,7 +30,7 @@ export const doctor: Command = {
       "of a fault with its evidence and its remedy. Before the first start, it checks the machine. On Docker and " +
       "Podman, it also compares the containers with the files. It says that Milvus is ready only if it saw Milvus " +
       "work. It only reads.",
-    "Without an operand, it looks for the deployment of this folder. The exit code is 0 if it finds no error, " +
+    "Without an argument, it looks for the deployment of this folder. The exit code is 0 if it finds no error, " +
       "1 if it does, and 2 if there is nothing to look at.",
   ],
   operands: { least: 0, most: Infinity, choices: "files", what: "FILE" },

@@ -31,7 +31,7 @@ export const explain: Command = {
     "With a file and a path, shows the value and whether it is written in the file, a default " +
       "or derived from other values.",
     "Settings of a component: replicas (or members), cpu, memory, disk, gpu, image, " +
-      "spread, alias, variables, healthcheck, logging, ports, restart. Of a cluster: mode, " +
+      "spread, alias, variables, healthcheck, logging, stop-timeout, ports, restart. Of a cluster: mode, " +
       "milvus, environment, storage, expose, network, authorization, tls, registry, host, " +
       "workload, config. A shorter path lists all values below it.",
   ],

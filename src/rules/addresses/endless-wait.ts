@@ -21,7 +21,7 @@ export const endlessWait = defineFileRule({
   harm: "start",
   summary: "a container waits for something that never happens",
   why: "The container is never started.",
-  help: "Wait for the address that Milvus dials.",
+  help: "Wait for the address that Milvus connects to.",
   source:
     "kubernetes.io/docs/concepts/workloads/pods/init-containers; docs.docker.com/compose/how-tos/startup-order",
   messages: {

@@ -21,9 +21,9 @@ export const invalidAddress = defineFileRule({
   messages: {
     url: message`the address of the object store is a URL: "${"text"}"`,
     bare: message`the address of Pulsar has a port, but no "pulsar://"`,
-    split: message`Woodpecker dials port ${"other"} of the object store, and Milvus port ${"port"}`,
+    split: message`Woodpecker connects to port ${"other"} of the object store, and Milvus to port ${"port"}`,
     portless: message`the address "${"text"}" of etcd has no port`,
-    cloud: message`Milvus dials port 9000 of ${"host"}`,
+    cloud: message`Milvus connects to port 9000 of ${"host"}`,
     path: message`${"host"} wants the bucket in the host name`,
     underscore: message`MinIO refuses the host name "${"host"}", because of its underscore`,
     spaced: message`the value of "${"key"}" has ${"extra"} around it`,
@@ -53,7 +53,7 @@ export const invalidAddress = defineFileRule({
           at,
           params: { host: address.host },
           why: 'MinIO answers "Invalid Request (invalid hostname)", and Milvus exits.',
-          help: "Dial a name with hyphens: rename the service, or give it an alias.",
+          help: "Use a name with hyphens: rename the service, or give it an alias.",
         });
       else if (
         port === 9000 &&

@@ -15,20 +15,20 @@ import { hostMachine, isOpenOnHost } from "./clients.ts";
 import { missedNamespace } from "./services.ts";
 
 const messages = {
-  dialled: message`Milvus dials "${"host"}", but no service has this name`,
+  dialled: message`Milvus connects to "${"host"}", but no service has this name`,
   off: message`${"what"} is turned off, and no external one is enabled`,
   awaited: message`${"name"} waits for "${"workload"}", but no service has this name`,
   empty: message`${"what"} is external, but has no address`,
-  stopped: message`Milvus dials ${"name"}, which does not run`,
-  unpublished: message`Milvus dials ${"address"}, but ${"name"} does not publish this port for Milvus`,
-  elsewhere: message`Milvus dials "${"host"}", but that Service is in the namespace "${"namespace"}"`,
+  stopped: message`Milvus connects to ${"name"}, which does not run`,
+  unpublished: message`Milvus connects to ${"address"}, but ${"name"} does not publish this port for Milvus`,
+  elsewhere: message`Milvus connects to "${"host"}", but that Service is in the namespace "${"namespace"}"`,
 };
 
 export const unknownHost = defineFileRule({
   code: "unknown-host",
   severity: "warning",
   harm: "start",
-  summary: "Milvus dials a name that nothing in the files has",
+  summary: "Milvus connects to a host name that no service in the files has",
   why: "Unless another file adds this service, Milvus cannot start.",
   help: "Add the store, or correct the address.",
   source: "docs.docker.com/compose/how-tos/networking",
@@ -59,7 +59,7 @@ export const unknownHost = defineFileRule({
         report("elsewhere", {
           ...place,
           params: { host, namespace },
-          help: `Dial ${host.split(".")[0]}.${namespace}.`,
+          help: `Connect to ${host.split(".")[0]}.${namespace}.`,
         });
       else if (
         host === hostMachine &&
@@ -119,7 +119,7 @@ export const unknownHost = defineFileRule({
           at,
           component: store.product,
           params: { host, namespace },
-          help: `Dial ${host}.${namespace}.`,
+          help: `Connect to ${host}.${namespace}.`,
         });
     }
     const names = new Set(all.map(({ name }) => name));

@@ -26,14 +26,14 @@ export const unreachableMilvus = defineFileRule({
     loopback: message`${"client"} looks for Milvus at ${"host"}, which is its own container`,
     unknown: message`${"client"} looks for Milvus at "${"host"}", but no service has this name`,
     apart: message`${"client"} cannot resolve "${"host"}": it shares no network with ${"server"}`,
-    port: message`${"client"} dials port ${"port"} of ${"host"}, where Milvus does not accept clients`,
-    desktop: message`${"client"} dials ${"host"}, which only Docker Desktop knows`,
-    elsewhere: message`${"client"} dials "${"host"}", but that Service is in the namespace "${"namespace"}"`,
-    encrypted: message`${"client"} dials Milvus with https, but Milvus has no TLS`,
+    port: message`${"client"} connects to port ${"port"} of ${"host"}, where Milvus does not accept clients`,
+    desktop: message`${"client"} connects to ${"host"}, which only Docker Desktop knows`,
+    elsewhere: message`${"client"} connects to "${"host"}", but that Service is in the namespace "${"namespace"}"`,
+    encrypted: message`${"client"} connects to Milvus with https, but Milvus has no TLS`,
     anonymous: message`Milvus demands a login, but that of ${"client"} is empty`,
     spaced: message`the address that ${"client"} gets starts or ends with a space`,
     quoted: message`the quotes are part of the address that ${"client"} gets`,
-    unpublished: message`${"client"} dials port ${"port"} of the host machine, which is not open to containers`,
+    unpublished: message`${"client"} connects to port ${"port"} of the host machine, which is not open to containers`,
   },
   examples: {
     wrong: { app: ["image: example/app:1", "MILVUS_URI: http://localhost:19530"] },
@@ -80,7 +80,7 @@ export const unreachableMilvus = defineFileRule({
         report("elsewhere", {
           ...place,
           params: { ...params, namespace },
-          help: `Dial ${host.split(".")[0]}.${namespace}.`,
+          help: `Connect to ${host.split(".")[0]}.${namespace}.`,
         });
       else if (isOwnHost(host)) {
         if (!sharesLoopback(client)) report("loopback", place);

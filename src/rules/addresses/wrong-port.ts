@@ -23,7 +23,7 @@ export const wrongPort = defineFileRule({
   help: "Use the port in the container.",
   source: "milvus-io/milvus#43240, #45688",
   messages: {
-    dialled: message`Milvus dials port ${"port"} of ${"host"}, but ${"name"} accepts it on port ${"right"}`,
+    dialled: message`Milvus connects to port ${"port"} of ${"host"}, but ${"name"} accepts it on port ${"right"}`,
     forwarded: message`this entry leads to port ${"port"}, but ${"name"} accepts clients on port ${"right"}`,
     dead: message`this entry leads to port ${"port"}, where ${"name"} does not listen`,
     discarded: message`${"name"} is in the network of the host, so Docker ignores its ports`,
@@ -51,7 +51,7 @@ export const wrongPort = defineFileRule({
         component: server.component,
         params: { port, host, name: server.name, right },
         severity: address.value.kind === "known" && context.hasSettings ? "error" : "warning",
-        help: `Dial ${host}:${right}.`,
+        help: `Connect to ${host}:${right}.`,
       });
     }
     for (const server of servers) {

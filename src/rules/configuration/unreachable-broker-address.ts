@@ -46,7 +46,7 @@ export const unreachableBrokerAddress = defineRule({
   yaml: {
     via: "view",
     harm: "start",
-    help: "Advertise the name that Milvus dials.",
+    help: "Advertise the name that Milvus connects to.",
     examples: {
       wrong: {
         kafka: [

@@ -144,7 +144,7 @@ const traps: readonly Trap[] = [
     at: /^replica(?:s|Count)$/,
     when: ({ text, scope, own }) =>
       text === "0" && own.defaults() !== undefined && scope.value("mode")?.text !== "standalone",
-    says: "is 0, but Milvus dials this store",
+    says: "is 0, but Milvus connects to this store",
     help: "Run at least one member. To use another store, turn this one off with `enabled: false`.",
   },
   {
@@ -159,8 +159,8 @@ const traps: readonly Trap[] = [
     in: ["etcd", "minio", "pulsar", "kafka"],
     at: /^(?:name|nameOverride|fullnameOverride)$/,
     when: (found) => isChanged(found) && isRenamed(found),
-    says: "makes the name of the store's Service differ from the one that Milvus dials",
-    help: "Remove it. Milvus dials the name of the release, followed by that of the store.",
+    says: "makes the name of the store's Service differ from the one that Milvus uses",
+    help: "Remove it. Milvus uses the name of the release, followed by that of the store.",
   },
   {
     in: ["etcd"],
@@ -170,7 +170,7 @@ const traps: readonly Trap[] = [
       isChanged(found) &&
       compareVersions(found.view.chart?.text ?? "5.0.5", "5.0.5") >= 0 &&
       found.view.chart !== undefined,
-    says: "changes the port that Milvus dials, but not the one of etcd's pods",
+    says: "changes the port that Milvus connects to, but not the one of etcd's pods",
     help: "Write the same port in `containerPorts.client`, or remove it.",
   },
   {
@@ -179,7 +179,7 @@ const traps: readonly Trap[] = [
     when: ({ above, view }) => !above.isOn("external") && view.stores[0]?.placement === "external",
     says: "names another etcd than the one that the operator installs",
     help: "Write `external: true` in `etcd`, or remove the list.",
-    why: "Milvus dials these addresses, and the installed etcd stays empty.",
+    why: "Milvus connects to these addresses, and the installed etcd stays empty.",
   },
   {
     in: ["operator"],
@@ -204,7 +204,7 @@ const traps: readonly Trap[] = [
       !isOn(found) &&
       isDerived(found, "pulsar.address") &&
       found.view.stores[2]?.product === "pulsar",
-    says: "is off, but Milvus dials Pulsar's proxy",
+    says: "is off, but Milvus connects to Pulsar's proxy",
     help: "Turn it on.",
   },
   {
@@ -249,7 +249,7 @@ const traps: readonly Trap[] = [
     in: ["chart"],
     at: /^service\.port$/,
     when: (found) => isChanged(found) && found.scope.isOn("attu", "enabled"),
-    says: "is not 19530, which the chart's Attu always dials",
+    says: "is not 19530, which the chart's Attu always uses",
     help: "Keep the port, or type the address into Attu's login form.",
     why: "Attu cannot connect with the address that it suggests.",
     isHarmless: true,

@@ -205,7 +205,7 @@ const traps: readonly Trap[] = [
       setting(found, "minio.cloudProvider") === "azure" && /\bblob\./.test(found.text),
     says: 'has "blob.", which Milvus adds itself for Azure, with the account',
     help: "Write only the suffix, such as `core.windows.net`.",
-    why: "Milvus dials a name that does not exist.",
+    why: "Milvus connects to a name that does not exist.",
   },
   {
     in: ["chart", "operator"],

@@ -74,7 +74,7 @@ const traps: readonly Trap[] = [
       isOn(found) && lacks(found, "minio.port") && /^[^:]+$/.test(setting(found, "minio.address")),
     says: 'needs "port"',
     help: "Write `externalS3.port`, such as 443 with `useSSL: true`.",
-    why: 'Milvus dials "HOST:", and fails to build and load indexes.',
+    why: 'Milvus connects to "HOST:", and fails to build and load indexes.',
   },
   {
     in: ["chart"],

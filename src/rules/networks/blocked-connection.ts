@@ -28,7 +28,7 @@ export const blockedConnection = defineRule({
   summary: "two components that must connect share no network",
   why: "A component that cannot connect keeps retrying or restarting.",
   help: "Put both on one network, e.g. `members all`.",
-  source: "milvus-io/milvus internal/distributed/*/service.go: who dials whom",
+  source: "milvus-io/milvus internal/distributed/*/service.go: which role connects to which",
   messages: {
     ...messages,
     unnamed: message`${"role"} cannot resolve "${"host"}": ${"outsider"} has a \`network_mode\``,
@@ -91,7 +91,7 @@ export const blockedConnection = defineRule({
             at,
             params: { role: role.name, host, outsider: outsider.name },
             why: "Names of services exist only in the networks of a project.",
-            help: "Remove `network_mode`, or dial a port of the host.",
+            help: "Remove `network_mode`, or connect to a port of the host.",
           });
         if (sharesLoopback(role)) continue;
         const bound = server.product === "minio" ? flagOf(server, "address") : undefined;

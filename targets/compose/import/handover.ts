@@ -149,7 +149,7 @@ function aboutFiles(files: OldFiles): string[] {
   );
   const overrides = files.overrides
     .filter((name) => files.exists(name) && !files.old.includes(name))
-    .map((name) => `Rename ${name} first: Compose would lay it over the new ${ours}.`);
+    .map((name) => `Rename ${name} first: Compose would merge it into the new ${ours}.`);
   return [...foreign, ...overrides];
 }
 

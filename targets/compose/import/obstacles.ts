@@ -167,7 +167,7 @@ function ownHosts({ workloads }: View, { addresses, product }: Store): Obstacle[
     .filter(({ value }) => hosts.some((host) => JSON.stringify(value).toLowerCase().includes(host)))
     .map((node) => ({
       what: `a program cannot define the host name of ${product}`,
-      help: "Let Milvus dial the real address first.",
+      help: "First give Milvus the store's real address.",
       span: placeOf(node),
     }));
 }

@@ -19,7 +19,7 @@ export const inheritedProxy = defineSystemRule({
     "variables of each service, or list the stores and the containers' networks in `noProxy`. Then " +
     "recreate the containers.",
   source: "milvus-io/milvus#39950; docs.docker.com/engine/cli/proxy",
-  messages: { proxied: message`${"who"} dials its stores through a proxy${"origin"}` },
+  messages: { proxied: message`${"who"} connects to its stores through a proxy${"origin"}` },
   check(system, report) {
     const hosts = system.members.filter(isStore).map(({ service }) => service);
     const proxiesOf = ({ variables }: Member): readonly string[] => {

@@ -30,7 +30,7 @@ function obstacle(system: System, milvus: Member, store: Store): string | undefi
   }
   const hosts = store.addresses.map((one) => hostOf(currentText(one)));
   if (hosts.length > 0 && hosts.every(isOwnHost))
-    return `Milvus dials ${currentText(store.addresses[0])}, which is its own container`;
+    return `Milvus connects to ${currentText(store.addresses[0])}, which is its own container`;
   const isUnknown = (host: string): boolean =>
     !host.includes(".") && !others.some((one) => hostNames(one, milvus).includes(host));
   return hosts.length > 0 && hosts.every(isUnknown)
@@ -109,7 +109,7 @@ export const unreachableStore = defineSystemRule({
         seen: [
           ...(why ? [why] : []),
           ...(unused
-            ? [`the project has the service ${unused.service}, which Milvus does not dial`]
+            ? [`the project has the service ${unused.service}, which Milvus does not use`]
             : []),
           stateOf(first, system),
           ...describe(own, system),

@@ -7,7 +7,7 @@ export const wrongStoreAddress = defineSystemRule({
   severity: "error",
   effect: "replaces",
   mayBeEffect: true,
-  summary: "Milvus dials its store with the wrong port, protocol, certificate or bucket name",
+  summary: "Milvus connects to its store with the wrong port, protocol, certificate or bucket name",
   symptoms: [],
   why: "Something answers at the address, but not as Milvus expects.",
   help:

@@ -12,18 +12,18 @@ export const driftedData = defineSystemRule({
     "The containers have their data somewhere else than the files say. After the next `up`, Milvus " +
     "would not find it.",
   help:
-    "Do not run `up`. Make the files and `.env` name what runs, or move the data first: " +
+    "Do not run `up`. Make the files and `.env` match the containers, or move the data first: " +
     "see `milvusc explain moving-data`.",
   source: "milvusc explain changes",
   messages: {
-    data: message`what runs differs from the files, and applying them puts data at risk`,
+    data: message`the containers differ from the files, and applying the files puts data at risk`,
   },
   check(system, report) {
     const all = changesOf(system).filter(({ rank }) => rank === "data");
     const [first] = all;
     if (first === undefined) return;
     const isPlace = /^(?:moved|renamed)-/.test(first.code);
-    const seen = ["from what runs to the files:", ...all.map(textOf)];
+    const seen = ["applying the files would change:", ...all.map(textOf)];
     report("data", { at: lineFor(first, system), seen, why: isPlace ? undefined : first.why });
   },
 });

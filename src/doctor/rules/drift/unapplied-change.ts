@@ -6,8 +6,8 @@ import { defineSystemRule, message } from "../../rule.ts";
 import { lineFor, textOf } from "./queries.ts";
 
 const effects: Readonly<Record<string, string>> = {
-  refused: "a part of them cannot be applied",
-  outage: "applying them is an outage",
+  refused: "a part of the files cannot be applied",
+  outage: "applying the files is an outage",
   restart: "applying them restarts containers",
 };
 
@@ -18,9 +18,9 @@ export const unappliedChange = defineSystemRule({
   summary: "the containers are not what the files say",
   symptoms: ["a change of the file has no effect, also after `docker compose restart`"],
   why: "The files changed after the last `up`, or somebody changed a container by hand.",
-  help: "Apply the files, or write into them what runs.",
+  help: "Apply the files, or change them to match the containers.",
   source: "milvusc explain changes",
-  messages: { differs: message`what runs differs from the files, and ${"effect"}` },
+  messages: { differs: message`the containers differ from the files, and ${"effect"}` },
   check(system, report) {
     const changes = changesOf(system);
     const all = changes.filter(({ rank }) => Object.hasOwn(effects, rank));
@@ -35,7 +35,7 @@ export const unappliedChange = defineSystemRule({
     report("differs", {
       at: lineFor(first, system),
       seen: [
-        "from what runs to the files:",
+        "applying the files would change:",
         ...byRank.flatMap(([rank, own]) => own.map((one) => `${textOf(one)} (${rank})`)),
       ],
       // Compose does not notice what `docker update` or `docker network` has changed.

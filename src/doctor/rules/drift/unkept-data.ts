@@ -23,7 +23,8 @@ export const unkeptData = defineSystemRule({
     report("unkept", {
       at: file?.workloads.find(({ name }) => name === disks[0]?.workload)?.at,
       seen: disks.map(
-        ({ workload, path }) => `${workload} writes to ${path}, where nothing lasting is mounted`,
+        ({ workload, path }) =>
+          `${workload} writes to ${path}, where no persistent volume is mounted`,
       ),
       ...rescueOf(system),
       params: { contents: listed(stores.map(contentsOf)) },

@@ -6,7 +6,7 @@ export const earlyEtcdRequest = defineLogRule({
   severity: "error",
   effect: "starts",
   look: loggedByUnready,
-  summary: "Milvus asked its embedded etcd before etcd had elected itself",
+  summary: "Milvus used its embedded etcd before etcd had a leader",
   symptoms: ["a single container ends at each start after a reboot or an upgrade"],
   why: "This is a race in Milvus. The data is not damaged.",
   help: "Start the container again, if need be several times, or upgrade to the newest patch. Do not delete the data.",

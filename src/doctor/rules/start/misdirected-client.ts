@@ -28,18 +28,18 @@ export const misdirectedClient = defineSystemRule({
   code: "misdirected-client",
   severity: "error",
   effect: "replaces",
-  summary: "an application's container dials an address at which Milvus is not",
+  summary: "an application's container has a wrong address for Milvus",
   symptoms: [
     "`Fail connecting to server on 127.0.0.1:19530` or `localhost:19530`, while Milvus is healthy",
   ],
   why: "In a container, localhost is that container itself, and a service's name is known only on its networks.",
-  help: "Dial the name of Milvus' service with port 19530, and put both containers on one network.",
+  help: "Connect to the name of Milvus' service with port 19530, and put both containers on one network.",
   source: "langgenius/dify#8725",
   messages: {
-    loopback: message`${"who"} dials ${"host"}, which is its own container and not Milvus`,
+    loopback: message`${"who"} connects to ${"host"}, which is its own container and not Milvus`,
     apart: message`${"who"} shares no network with Milvus`,
-    unknown: message`${"who"} dials ${"host"}, but no container on its networks has that name`,
-    port: message`${"who"} dials Milvus at port ${"port"}, which exists only on the host`,
+    unknown: message`${"who"} connects to ${"host"}, but no container on its networks has that name`,
+    port: message`${"who"} connects to Milvus at port ${"port"}, which exists only on the host`,
   },
   check(system, report) {
     const servers = system.members.filter(
@@ -89,7 +89,7 @@ export const misdirectedClient = defineSystemRule({
           : [
               address.variable
                 ? `point ${address.variable} to ${address.port ? right : server.service}`
-                : `make the application dial ${right}`,
+                : `make the application connect to ${right}`,
             ]),
         ...(isApart ? [`add the network ${network} to ${nameOf(client)}`] : []),
       ];

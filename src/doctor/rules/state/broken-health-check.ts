@@ -7,7 +7,7 @@ export const brokenHealthCheck = defineSystemRule({
   severity: "error",
   effect: "replaces",
   mayBeEffect: true,
-  summary: "a health check or a probe fails for a reason of its own",
+  summary: "a health check or a probe is itself wrong",
   symptoms: [
     "`dependency failed to start: container is unhealthy`",
     "`curl: not found`",
