@@ -256,7 +256,7 @@ export const bindCodes = defineCodes({
     background: "The setting seems to apply, but the output does not have its value.",
     messages: {
       overridden: message`"${"key"}" has no effect: another \`config\` overrides it`,
-      stop: message`"stop-timeout" has no effect: ${"key"} makes the time to stop ${"time"}`,
+      stop: message`"stop-timeout" is shorter than ${"key"}, so ${"time"} is used`,
       login: message`"${"name"}" has no effect: the login comes from the Secret "${"secret"}"`,
       claim: message`"${"name"}" has no effect: the claim "${"claim"}" exists already`,
       rootPath: message`"root-path" has no effect: no \`external\` store takes it`,

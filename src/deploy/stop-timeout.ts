@@ -43,7 +43,7 @@ export function withStopTimeout(
     report("unused-setting", "stop", {
       at: written.words,
       params: { key, time: formatDuration(seconds) },
-      help: "Remove it, or lower the value of that key.",
+      help: "Raise it, or lower the value of that key.",
     });
   return { ...component, stopSeconds: seconds, isStopSet: true };
 }

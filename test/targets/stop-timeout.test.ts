@@ -29,7 +29,7 @@ test.each([
 test("a shorter time than Milvus' own is reported, and not used", async () => {
   const body = "querynode { stop-timeout 1m }; config { common.gracefulStopTimeout 3600 }";
   const { errors, files } = await built(body, "k8s");
-  expect(errors).toContain("common.gracefulStopTimeout makes the time to stop 1h");
+  expect(errors).toContain("is shorter than common.gracefulStopTimeout, so 1h is used");
   expect(files["deployment-querynode.yaml"]).toContain("terminationGracePeriodSeconds: 3600");
   const { output } = await milvusc(["explain", "p.mvs", "p.querynode.stop-timeout"], { files });
   expect(output).toMatch(/1h.*gracefulStopTimeout/s);
