@@ -1,7 +1,9 @@
 /** Decides how long a component may take to stop before it is killed. */
 import { type Body, numberOf } from "../bind/bound.ts";
+import { variableFor } from "../catalog/configuration.ts";
 import { valuesByKey } from "../catalog/data-names.ts";
 import { keyValues } from "../catalog/keys/values.ts";
+import type { IrPath } from "../model/origins.ts";
 import { formatDuration } from "../model/quantity.ts";
 import { isMilvus } from "../model/queries.ts";
 import type { Component, Configuration } from "../model/schema.ts";
@@ -38,7 +40,10 @@ export function withStopTimeout(
   }
   const { key, seconds } = own;
   const because = `Milvus must not be killed before the end of ${key}`;
-  record.set(path, { kind: "derived", from: [["configuration", key]], because });
+  const variable = variableFor(key, component.variables)?.name ?? "";
+  const inVariables: IrPath = ["components", component.name, "variables", variable];
+  const from: IrPath = record.spanOf(inVariables) ? inVariables : ["configuration", key];
+  record.set(path, { kind: "derived", from: [from], because });
   if (written !== undefined)
     report("unused-setting", "stop", {
       at: written.words,

@@ -35,6 +35,14 @@ test("a shorter time than Milvus' own is reported, and not used", async () => {
   expect(output).toMatch(/1h.*gracefulStopTimeout/s);
 });
 
+test("explain shows the variable that sets Milvus' own timeout", async () => {
+  const files = {
+    "p.mvs": program('querynode { variables { COMMON_GRACEFULSTOPTIMEOUT "4000" } }'),
+  };
+  const { output } = await milvusc(["explain", "p.mvs", "p.querynode.stop-timeout"], { files });
+  expect(output).toMatch(/1h6m40s.*from .*COMMON_GRACEFULSTOPTIMEOUT:/s);
+});
+
 test("Helm's header patches each role to its own time", async () => {
   const { errors, files } = await built("querynode { stop-timeout 20m }", "helm");
   expect(errors).toContain("has no value for the time that Milvus gets to stop");
