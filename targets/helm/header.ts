@@ -35,6 +35,7 @@ export function valuesHeader(
       ? ["        Apply this file even if you have no use for network policies."]
       : []),
     ...graceLines(layout),
+    ...drainLines(layout),
     changeLine,
     ...nameLines(layout),
     ...instructions(layout),
@@ -93,4 +94,16 @@ function graceLines(layout: Installation): readonly string[] {
     const kubectl = `kubectl --namespace ${layout.namespace}`;
     return `Then:   ${kubectl} patch deployment ${names} -p '${patch}'  # the chart allows ${chartSeconds} s to stop`;
   });
+}
+
+/** Without a delay, a proxy closes its port while the Service still sends it connections. The chart has no value. */
+function drainLines({ client, deployment, fullName, namespace }: Installation): readonly string[] {
+  if (deployment.mode === "standalone") return [];
+  const { role } = client.component;
+  const containers = [
+    { name: role, lifecycle: { preStop: { exec: { command: ["sleep", "10"] } } } },
+  ];
+  const patch = JSON.stringify({ spec: { template: { spec: { containers } } } });
+  const command = `kubectl --namespace ${namespace} patch deployment ${fullName}-${role} -p '${patch}'`;
+  return [`Then:   ${command}  # or requests fail while a proxy stops`];
 }

@@ -71,9 +71,9 @@ export const platform: Platform = {
   rolling: {
     note:
       "The chart has one image for all roles. So the commands give each role the new image with kubectl, as Milvus' " +
-      "rollingUpdate.sh does, and upgrade the release last. Run no other `helm upgrade` in between. The chart stops " +
-      "a proxy without a delay, so clients should retry. If values.yaml has a `kubectl patch` at its top, you must " +
-      "have run it, or nodes are killed before they have handed over their data.",
+      "rollingUpdate.sh does, and upgrade the release last. Run no other `helm upgrade` in between. You must have " +
+      "run each `kubectl patch` at the top of values.yaml before. Otherwise nodes are killed before they have handed " +
+      "over their data, and some requests fail while a proxy stops.",
     obstacle: ({ chart: old }, { chart: now }) =>
       old?.text === now?.text
         ? undefined

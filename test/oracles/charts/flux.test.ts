@@ -52,5 +52,7 @@ withOracle("helm", findTools, ([tool]) => {
       expect(
         find(patched, "Deployment", name).spec.template.spec.terminationGracePeriodSeconds,
       ).toBe(Number(seconds));
+    const [proxy] = find(patched, "Deployment", "prod-milvus-proxy").spec.template.spec.containers;
+    expect(values).toContain(JSON.stringify({ name: proxy.name, lifecycle: proxy.lifecycle }));
   }, 60_000);
 });
