@@ -63,6 +63,11 @@ describe.each(Object.entries(hazards))("%s", (_, { cause, loses, effects, first 
   });
 });
 
+test("a stopped cluster without the data check starts its stores first, because etcd may have started empty", async () => {
+  const [{ commands }] = (await analyse(JSON.parse(savedText("stopped")))).diagnostics;
+  expect(commands).toEqual([expect.stringMatching(/^docker start \S+-etcd-1 \S+-minio-1$/)]);
+});
+
 test("a rule whose help starts or changes a container declares that", () => {
   const words = /(?<!not |the )\b(?:start|restart|recreate|apply|raise|set|add|upgrade|correct)\b/i;
   const harmless = systemRules.filter(({ effect, help }) => effect === "none" && words.test(help));

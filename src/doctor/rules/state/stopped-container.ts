@@ -1,3 +1,4 @@
+import { checksData } from "../../../changes/pair.ts";
 import { listed } from "../../../text/lists.ts";
 import { isCurrent, stateOf } from "../../evidence.ts";
 import { apply, isKubernetes, onEach, tool } from "../../remedies.ts";
@@ -8,6 +9,7 @@ import {
   isStore,
   isUnwell,
   type Member,
+  milvusOf,
   nameOf,
   type System,
   stopTimeOf,
@@ -33,6 +35,17 @@ function absentOf({ file, members, objects, at }: System): readonly string[] {
     ({ name, product, count }) => count > 0 && (product === "milvus" || stores.includes(name)),
   );
   return (needed ?? []).map(({ name }) => name).filter((name) => !has(name));
+}
+
+/**
+ * An etcd that has started empty has files like any other, so only stores that run can be compared. Without the data
+ * check, nothing else does that before Milvus deletes objects.
+ */
+function uncomparedOf(system: System, stopped: readonly Member[]): readonly Member[] {
+  const stores = stopped.filter(({ role }) => role === "metadata" || role === "objects");
+  const isGuarded = isKubernetes(system) || (system.file !== undefined && checksData(system.file));
+  const isLate = milvusOf(system).some(({ state }) => state !== "exited" && state !== "created");
+  return isGuarded || isLate ? [] : stores;
 }
 
 export const stoppedContainer = defineSystemRule({
@@ -77,10 +90,15 @@ export const stoppedContainer = defineSystemRule({
     if (names.length === 0) return;
     const wasKilled = stopped.some(({ exitCode }) => exitCode === 137);
     const isNormal = isShutDown(system) && absent.length === 0;
+    const stores = uncomparedOf(system, stopped);
+    const canApply = apply(system).length > 0 && (absent.length > 0 || !isUpRisky(system));
     const start =
-      apply(system).length > 0 && (absent.length > 0 || !isUpRisky(system))
+      stores.length === 0 && canApply
         ? apply(system)
-        : onEach(system, "start", [...stopped, ...unstarted]);
+        : onEach(system, "start", stores.length > 0 ? stores : [...stopped, ...unstarted]);
+    const storesFirst =
+      "Start the stores, and run the doctor again before you start Milvus. " +
+      "It can then see whether etcd knows the objects.";
     report("stopped", {
       at:
         serviceSpanOf(all[0]) ?? system.file?.workloads.find(({ name }) => name === absent[0])?.at,
@@ -98,7 +116,11 @@ export const stoppedContainer = defineSystemRule({
         : absent.length === 0 && all.every(({ role }) => role === "other")
           ? "warning"
           : "error",
-      help: isKubernetes(system) ? "Give it replicas again, or look at its events." : undefined,
+      help: isKubernetes(system)
+        ? "Give it replicas again, or look at its events."
+        : stores.length > 0
+          ? storesFirst
+          : undefined,
       commands: isKubernetes(system)
         ? [`${tool(system)} get deployments,statefulsets`]
         : [...onEach(system, "unpause", paused), ...(names.length > paused.length ? start : [])],
