@@ -274,9 +274,13 @@ export const statements = {
     "UPSTREAM:host-name REGISTRY:registry | REGISTRY:registry",
     { example: 'registry "quay.io" "registry.example.com/quay"', keyBy: ["upstream"] },
   ),
-  host: entry("name of the machine that the cluster runs on, if it is a single one", "HOST:text", {
-    example: 'host "laptop"',
-  }),
+  host: entry(
+    "name of the machine, or of the Kubernetes cluster, that this cluster runs on",
+    "HOST:text",
+    {
+      example: 'host "laptop"',
+    },
+  ),
   allow: entry(
     "suppresses a warning, or accepts that data is left behind, with a reason",
     "CODE:code for COMPONENT:member REASON:text | CODE:code REASON:text",

@@ -245,7 +245,7 @@ export function askForTheRest({ view, tasks }: Draft, account: YamlNode | undefi
     const isExtra = /^(?:(?:tei|cdc)\.enabled|spec\.\w+\.tei\.enabled)$/.test(path.join("."));
     if (isExtra && value)
       tasks.push({
-        what: `a program has no ${path.at(-2)}: keep it in settings of your own, or the switch removes it`,
+        what: `a program has no ${path.at(-2)}: keep it in a file of your own, or the switch removes it`,
         span: at,
       });
   }
