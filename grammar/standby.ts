@@ -25,7 +25,7 @@ export const standbyOf = entry(
         },
       ),
       certificate: entry(
-        "with `tls mutual`: Secret with the certificate and key that each cluster shows to the other (`tls.crt`, `tls.key`)",
+        "with `tls mutual`: Secret with the certificate that each cluster shows to the other (`tls.crt`, `tls.key`)",
         secret,
       ),
     },

@@ -1,8 +1,5 @@
-/** What is true of Milvus' replication: the role `cdc`, the names of channels, and the alerts. */
-import type { Component, Endpoint, MetricRule, Site } from "../model/schema.ts";
-import { normalizeKey } from "./configuration.ts";
-import { type Configured, dataNamesOf, valuesByKey } from "./data-names.ts";
-import { isTrue } from "./keys/values.ts";
+/** What is true of Milvus' replication: the role `cdc`, its certificates, and the alerts. */
+import type { Component, Endpoint, MetricRule } from "../model/schema.ts";
 import type { Call } from "./lines.ts";
 import { tcpEndpoint } from "./processes.ts";
 import { roleNamed, rootCoordPort } from "./roles.ts";
@@ -24,24 +21,6 @@ export function endpointsForCdc(version: string): readonly Endpoint[] {
     tcpEndpoint("mixcoord", rootCoordPort(version), "grpc"),
     tcpEndpoint("streamingnode", roleNamed("streamingnode").port as number, "grpc"),
   ];
-}
-
-/** The cluster's ID and channels, as Milvus wants them in `UpdateReplicateConfiguration`. */
-export function identityOf(cluster: Configured): Pick<Site, "id" | "channels"> {
-  const values = valuesByKey(cluster);
-  const get = (key: string) => values.get(normalizeKey(key));
-  const id = dataNamesOf(cluster).channelPrefix;
-  if (typeof id !== "string" || id === "") return {};
-  const key = "chanNamePrefix.rootCoordDml";
-  const middle = get(`msgChannel.${key}`) ?? get(`common.${key}`) ?? "rootcoord-dml";
-  const count = Number(get("rootCoord.dmlChannelNum") ?? 16);
-  const listed = get("common.preCreatedTopic.enabled") ?? "false";
-  const isKnown =
-    typeof middle === "string" &&
-    Number.isInteger(count) &&
-    typeof listed === "string" &&
-    !isTrue(listed);
-  return isKnown ? { id, channels: { prefix: `${id}-${middle}_`, count } } : { id };
 }
 
 const folder = "/milvus/standby";

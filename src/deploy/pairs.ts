@@ -1,9 +1,11 @@
 /** `standby-of`: finds the pairs among the clusters of a file, and tells each cluster about the other. */
+
 import { argumentOf, type Bound, type BoundValue, entriesOf, textOf } from "../bind/bound.ts";
 import { type BindReport, bindCodes } from "../bind/diagnostics.ts";
 import { isHostName } from "../bind/evaluate.ts";
 import type { BoundCluster } from "../bind/program.ts";
-import { certificateSettings, identityOf, showsCertificate } from "../catalog/replication.ts";
+import { identityOf } from "../catalog/channels.ts";
+import { certificateSettings, showsCertificate } from "../catalog/replication.ts";
 import { clientPort } from "../catalog/roles.ts";
 import { createReport, nearestFix } from "../diagnostics/define.ts";
 import { createCollector, type Result } from "../diagnostics/diagnostic.ts";

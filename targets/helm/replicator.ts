@@ -1,9 +1,10 @@
 /** The chart's Deployment for cdc, which takes no variables (templates/cdc-deployment.yaml @5.0.19). */
 import { type Installation, slotsOf } from "../../src/emit/charts/installation.ts";
+import type { Limits } from "../../src/emit/support.ts";
 import { isReplicator, replicatorOf } from "../../src/model/replication.ts";
 import type { Configuration } from "../../src/model/schema.ts";
 import { compareText } from "../../src/text/lists.ts";
-import type { HelmLimits } from "./support.ts";
+import type { summary } from "./summary.ts";
 
 /** The program's settings, and the prefixes that the other roles get as variables. */
 export function settingsWithPrefixes({ deployment }: Installation): Configuration["settings"] {
@@ -22,7 +23,7 @@ export function settingsWithPrefixes({ deployment }: Installation): Configuratio
 /** Without these, the role cannot connect to etcd or to the other cluster. */
 const needed = /^(?:ETCD_(?:AUTH|SSL)_|SSL_CERT_FILE$)/;
 
-export function checkReplicator(layout: Installation, limits: HelmLimits): void {
+export function checkReplicator(layout: Installation, limits: Limits<typeof summary.codes>): void {
   const placed = slotsOf(layout, "role").find(({ component }) => isReplicator(component));
   if (placed === undefined) return;
   const { chart, deployment } = layout;

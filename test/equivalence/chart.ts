@@ -2,9 +2,11 @@
  * The relation between the objects of the official chart and the components of the program, and known differences with
  * reasons.
  */
+
 import type { Deployment } from "../../src/model/schema.ts";
 import type { Tree } from "./from-kubernetes.ts";
 import type { Difference, Graph } from "./graph.ts";
+import { toOwnClientPort } from "./policies.ts";
 
 /** Suffixes of the Pulsar charts' workloads. */
 const pulsarParts: Readonly<Record<string, string>> = {
@@ -92,6 +94,11 @@ export const known: readonly Known[] = [
     where: /^edges\/(pulsar[\w-]*) > pulsar/,
     reason: "Pulsar's processes find each other by ways of the chart's",
   },
+  {
+    where: /^cdc\/settings\/(?:commonstoragetype|minio\w+)$/,
+    reason: "the chart gives cdc no variables, and cdc does not use the object store",
+  },
+  { where: toOwnClientPort, reason: "a policy matches the other site only by its port" },
   {
     where: /^edges\/woodpecker > woodpecker/,
     reason: "log servers talk to each other on one port for both protocols",

@@ -9,6 +9,7 @@ import { readCompose } from "./from-compose.ts";
 import { graphOf, withoutAliases } from "./from-ir.ts";
 import { readKubernetes } from "./from-kubernetes.ts";
 import { differences, type Graph, shown } from "./graph.ts";
+import { toOwnClientPort } from "./policies.ts";
 
 function isConfigured({ deployment }: Resolved) {
   return (name: string) => deployment.components.some((one) => one.name === name && isMilvus(one));
@@ -18,16 +19,17 @@ export function kubernetesDifferences(
   one: Resolved,
   files: readonly OutputFile[],
 ): readonly string[] {
-  const objects = files.flatMap(({ text }) =>
-    parseAllDocuments(text).map((document) => document.toJS()),
-  );
+  const objects = files
+    .filter(({ path }) => path.endsWith(".yaml"))
+    .flatMap(({ text }) => parseAllDocuments(text).map((document) => document.toJS()));
   const found = readKubernetes({
     objects,
     nameOf: ({ kind, metadata }) => (kind === "Job" ? undefined : metadata.name),
     isConfigured: isConfigured(one),
   });
   const wanted = graphOf(asDeployed(one.deployment));
-  return shown(differences(wanted, withPublished(wanted, found)));
+  const all = differences(wanted, withPublished(wanted, found));
+  return shown(all.filter(({ where }) => !toOwnClientPort.test(where)));
 }
 
 /** Ignores ports that the program does not publish: Services have them, too. */

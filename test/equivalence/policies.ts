@@ -57,3 +57,6 @@ function allows(rules: readonly Tree[], end: "from" | "to", peer: Workload, port
     return isPort && isPeer;
   });
 }
+
+/** cdc may connect to the client port of any address, so also to that of its own cluster, which is open to all. */
+export const toOwnClientPort = /^edges\/cdc > (?:standalone|proxy):19530$/;

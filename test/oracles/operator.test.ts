@@ -58,6 +58,7 @@ function fixtureDeployments(): readonly (readonly [string, Resolved])[] {
 /** The resource and the additional Services. */
 function textOf(one: Resolved): string {
   return emitted(one, operator)
+    .filter(({ path }) => path.endsWith(".yaml"))
     .map(({ text }) => withKnownKinds(text))
     .join("---\n");
 }

@@ -34,7 +34,7 @@ export function standbyScript({ name, replication }: Deployment, target: string)
   return [{ kind: "text", path, header, comment: "#", text }];
 }
 
-/** The other cluster may be built for another target. Its `target` blocks tell, and Helm and the operator read `k8s`. */
+/** The other cluster may be built for another target. Its blocks tell, but all Kubernetes targets read `k8s`. */
 function likelyTarget({ targets }: Site, built: string): string {
   const installer = targets.find((one) => isKubernetes(one) && one !== "k8s");
   if (targets.includes(built) && built !== "k8s") return built;
