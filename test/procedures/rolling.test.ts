@@ -59,6 +59,15 @@ test.each([
   expect(usual).toMatchObject({ rolling: false, notes: [expect.stringContaining("--rolling")] });
 });
 
+test("the groups of a role are replaced together", async () => {
+  const text = cluster("2.6.22", "group hot { querynode x2 }; group cold { querynode { gpu 1 } }");
+  const { notes, steps } = await plan(text, "2.6.27", "k8s", "--rolling");
+  expect(steps[2].commands.join("\n")).toMatch(
+    /for role in .* querynode-cold,querynode-hot datanode/,
+  );
+  expect(notes[0]).toContain("`querynode x2`");
+});
+
 test("the plan says if a backup cannot lead back to the old version", async () => {
   const notesFrom = async (version) =>
     (await plan(cluster(version), "2.6.27", "k8s", "--rolling")).steps[1].notes.join();
