@@ -54,14 +54,18 @@ export function rollingSteps(
 /** What to know before the first step: which roles pause, and what the way back loses. */
 export function rollingNotes(before: Stop, after: Stop): readonly string[] {
   const pausing = pausingRoles(before, after);
+  const hasCdc = rolesOf(after).some(({ role }) => role === "cdc");
   const statements = pausing.map((role) => `\`${role} x2\``);
   return [
     pausing.length === 0
-      ? "No role pauses: each has a pod that is ready at all times. Requests can wait for some seconds while a " +
-        "coordinator or a streaming node hands over."
+      ? `No role pauses${hasCdc ? " but cdc" : ""}: each has a pod that is ready at all times. Requests can wait ` +
+        "for some seconds while a coordinator or a streaming node hands over."
       : `These roles pause, because the old pod stops before the new one starts: ${listed(pausing)}. Requests that ` +
         `need them fail until the new pod is ready. To prevent that, write ${listed(statements)}, build and apply ` +
         "that change, and plan again. `build` says what the change itself restarts.",
+    ...(hasCdc
+      ? ["Copying to a standby waits while cdc is replaced, because only one may run."]
+      : []),
     `The only safe way back to Milvus ${versionOf(before)} is to restore a backup into a new cluster. That loses all ` +
       "that was written after the backup began.",
   ];

@@ -27,8 +27,8 @@ export function findBasicObstacle(
     return { reason: `Milvus supports it from ${firstRolling} on, and the cluster runs ${from}` };
   if (lineName(from) === lineName(to) || lineOf(to).upgrade?.isRolling) return undefined;
   const { name, newest } = lineOf(from);
-  const added = lineOf(to).roles.distributed.filter(
-    (role) => !lineOf(from).roles.distributed.includes(role),
+  const added = lineOf(to).defaultRoles.distributed.filter(
+    (role) => !lineOf(from).defaultRoles.distributed.includes(role),
   );
   return {
     reason:
