@@ -141,6 +141,16 @@ describe("advice", () => {
     expect((await milvusc(["check", "--strict", "a.mvs"], { files })).exit).toBe(0);
   });
 
+  test("does not offer an expose that an internal network would refuse", async () => {
+    const networks = "network front { members standalone }; network back internal { members all }";
+    const { errors } = await run(
+      `cluster a standalone < milvus 2.6.27; attu; ${networks} >`,
+      "check",
+    );
+    expect(errors).toContain("into a network that is not internal");
+    expect(errors).not.toContain("= fix");
+  });
+
   test.each(["k8s", "helm", "operator"])("for monitor follows --target %s", async (target) => {
     const check = (body: string) =>
       run(

@@ -1,7 +1,7 @@
 import { compareVersions } from "../../catalog/version.ts";
+import type { Resolved } from "../../model/origins.ts";
 import { accessRole } from "../../model/queries.ts";
 import type { Deployment } from "../../model/schema.ts";
-import type { Span } from "../../text/source.ts";
 import { addStatements, fixAt } from "../fixes.ts";
 import { joinsOf } from "../networks/joins.ts";
 import { runsOnHost } from "../queries.ts";
@@ -21,7 +21,7 @@ export const unexposedAttu = defineRule({
     wrong: "attu",
     right: "attu; expose attu 127.0.0.1:3000",
   },
-  check({ deployment, place, written, report }) {
+  check({ deployment, origins, written, report }) {
     // `written(["publications"])` marks an invalid `expose`. It is already reported, and may be meant for Attu.
     if (!runsOnHost(deployment) || written(["publications"]) !== undefined) return;
     const { components, publications } = deployment;
@@ -30,7 +30,7 @@ export const unexposedAttu = defineRule({
       const { name, product } = component;
       if (product !== "attu" || joined.includes(component)) continue;
       if (publications.some((publication) => publication.component === name)) continue;
-      const { help, fixes } = exposure("attu", deployment, place([]));
+      const { help, fixes } = exposure("attu", { deployment, origins });
       report("closed", {
         at: ["components", name],
         onlyFor: "compose",
@@ -54,13 +54,23 @@ function ownPage(deployment: Deployment): string {
 }
 
 /** Suggests an `expose` for a web page, on a free port that only this machine can reach. */
-export function exposure(component: string, { publications }: Deployment, cluster: Span) {
+export function exposure(component: string, { deployment, origins }: Resolved) {
+  const { publications, networks } = deployment;
   const usedPorts = new Set(publications.map(({ port }) => port));
   let port = webPort;
   while (usedPorts.has(port)) port += 1;
   const statement = `expose ${component} 127.0.0.1:${port}`;
+  // Default networks follow `expose`. In written ones, the port may be unreachable.
+  const isEnclosed =
+    networks.some(({ name }) => origins.spanOf(["networks", name]) !== undefined) &&
+    networks.every(({ internal, members }) => internal || !members.includes(component));
+  if (isEnclosed)
+    return {
+      help: `Add \`${statement}\`, and put ${component} into a network that is not internal.`,
+      fixes: [],
+    };
   return {
     help: `Add \`${statement}\`.`,
-    fixes: fixAt(cluster, addStatements(statement)),
+    fixes: fixAt(origins.placeOf([]), addStatements(statement)),
   };
 }

@@ -20,7 +20,7 @@ export const unreadMonitor = defineRule({
     wrong: "monitor",
     right: 'monitor { alert "https://alerts.example.com/hook" }',
   },
-  check({ deployment, place, written, report }) {
+  check({ deployment, origins, written, report }) {
     const { monitoring, publications, targets } = deployment;
     if (monitoring === undefined) return;
     const at = ["monitoring"] as const;
@@ -39,7 +39,7 @@ export const unreadMonitor = defineRule({
     if (!runsOnHost(deployment) || written(["publications"]) !== undefined) return;
     const isShown = publications.some(({ component }) => component === "grafana");
     if (!isShown && !sendsAlerts(deployment))
-      report("hidden", { at, onlyFor: "compose", ...exposure("grafana", deployment, place([])) });
+      report("hidden", { at, onlyFor: "compose", ...exposure("grafana", { deployment, origins }) });
   },
   yaml: {
     via: "never",
