@@ -1,6 +1,8 @@
 /** Finds the components whose containers change, and says in a few words what changes. */
+import { withoutGroup } from "../catalog/groups.ts";
 import { productOf } from "../catalog/products.ts";
 import { differences, isSame } from "../read/fields.ts";
+import { byResourceGroup, nameInProgram } from "../read/groups.ts";
 import type { View, Workload } from "../read/view.ts";
 import { isSameImage, isSameToday } from "./stores.ts";
 
@@ -17,8 +19,27 @@ export interface ComponentChange {
 }
 
 export function compareComponents(before: View, after: View): readonly ComponentChange[] {
-  const names = [...before.workloads, ...after.workloads].map(({ component }) => component);
-  return [...new Set(names)].flatMap((name) => compareComponent(name, before, after));
+  const now = withGroups(after);
+  const old = withGroups(before, now);
+  const names = [...old.workloads, ...now.workloads].map(({ component }) => component);
+  return [...new Set(names)].flatMap((name) => compareComponent(name, old, now));
+}
+
+/**
+ * Makes the nodes of each resource group a component, because no other group takes over their collections. A service
+ * that changes its group is replaced and not removed, so it counts for the group that it has `later`.
+ */
+function withGroups(view: View, later?: View): View {
+  const workloads = view.workloads.flatMap((whole) =>
+    byResourceGroup(whole).map((one) => {
+      const name = one === whole ? one.name : `${one.name} ${one.groups?.[0]?.name}`;
+      const same = later?.workloads.find((other) => other.name === name)?.component;
+      const isSameRole = same !== undefined && withoutGroup(same) === one.component;
+      const component = isSameRole ? same : nameInProgram(one);
+      return component === one.component && one === whole ? one : { ...one, name, component };
+    }),
+  );
+  return { ...view, workloads };
 }
 
 function compareComponent(name: string, before: View, after: View): readonly ComponentChange[] {
@@ -64,7 +85,10 @@ function countsOf(workloads: readonly Workload[]): ReadonlyMap<string, number> {
   return new Map(
     workloads.flatMap(
       ({ name, count, groups }): readonly (readonly [string, number])[] =>
-        groups?.map((group) => [`${name} ${group.name}`, group.count]) ?? [[name, count]],
+        groups?.map((group) => [
+          name.endsWith(` ${group.name}`) ? name : `${name} ${group.name}`,
+          group.count,
+        ]) ?? [[name, count]],
     ),
   );
 }

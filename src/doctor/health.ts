@@ -1,10 +1,12 @@
 /** The evidence that Milvus works. The doctor says "ready" only if each part of it was seen. */
+
 import { isAtLeast } from "../catalog/version.ts";
 import { currentText } from "../read/value.ts";
 import type { Store } from "../read/view.ts";
 import { counted, listed } from "../text/lists.ts";
 import type { Check } from "./diagnosis.ts";
 import { namesOf } from "./evidence.ts";
+import { groupsWithoutNodes } from "./groups.ts";
 import {
   hasChannels,
   type Member,
@@ -31,7 +33,7 @@ export function checksOf(system: System): readonly Check[] {
   const milvus = liveMilvusOf(system);
   if (!milvus.some(({ state }) => state === "running")) return [];
   const results: Readonly<Record<Check["name"], Result | undefined>> = {
-    health: health(milvus),
+    health: health(milvus, system),
     request: request(milvus.filter(servesClients)),
     metadata: store(system, "metadata"),
     objects: store(system, "objects"),
@@ -60,10 +62,14 @@ function answers(all: readonly Member[], prefix = ""): Result {
   return passed(`${prefix}${namesOf(all)} ${isOne ? "answers" : "answer"}`);
 }
 
-function health(milvus: readonly Member[]): Result {
+function health(milvus: readonly Member[], { file }: System): Result {
   const result = answers(milvus, "/healthz of ");
   const has = (role: string): boolean => milvus.some(({ component }) => component === role);
   const lacking = has("standalone") ? [] : ["querynode", "datanode"].filter((role) => !has(role));
+  if (lacking.length === 0 && !has("standalone"))
+    lacking.push(
+      ...groupsWithoutNodes(milvus, file).map((name) => `querynode of the group ${name}`),
+    );
   return result.outcome === "passed" && lacking.length > 0
     ? unknown(`${result.text}, but no ${lacking.join(" or ")} is among the containers`)
     : result;

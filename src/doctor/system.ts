@@ -1,6 +1,10 @@
 /** `System`: observations and views put together, as the doctor's rules read them. */
+
+import { withoutGroup } from "../catalog/groups.ts";
 import { productOf } from "../catalog/products.ts";
+import { groupVariable } from "../model/groups.ts";
 import { identify, roleOf } from "../read/cluster/commands.ts";
+import { labelOf } from "../read/groups.ts";
 import { known } from "../read/value.ts";
 import type { Store, View, Workload } from "../read/view.ts";
 import type { Container, Observations } from "./observations.ts";
@@ -39,7 +43,7 @@ export function identityOf({
   const isTask =
     pod?.isInit === true ||
     pod?.owner === "Job" ||
-    /^(?:data-check|backup$)|-(?:init|owner)(?:-\d+)?$/.test(service);
+    /^(?:data-check|backup$)|-(?:init|owner)(?:-\d+)?$/.test(withoutGroup(service));
   const words = command.map((word) => known(word));
   const { product, component } = identify(service, { image: known(image), command: words });
   if (isTask) return { product: undefined, component: service, role: "task" };
@@ -66,9 +70,12 @@ export function systemOf(
   const isMember = (one: Container): boolean => one.pod !== undefined || names.has(one.service);
   const members = all.filter(isMember).map((container): Member => {
     const identity = identityOf(container);
-    const workload = file?.workloads.find(({ name, component }) =>
+    const candidates = file?.workloads.filter(({ name, component }) =>
       container.pod === undefined ? name === container.service : component === identity.component,
     );
+    const workload =
+      candidates?.find((one) => labelOf(one) === container.variables[groupVariable]) ??
+      candidates?.[0];
     const role = workload?.isTask ? "task" : identity.role;
     const condition = conditionOf(container, role, seen.at);
     return { ...container, ...identity, role, workload, condition, log: logOf(container, seen.at) };

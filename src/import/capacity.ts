@@ -1,10 +1,20 @@
 /** Refuses a program that would run less than the files do. A line in the report is too easy to overlook. */
+import { isGroupRole } from "../catalog/groups.ts";
+import { groupVariable } from "../model/groups.ts";
 import { parseBytes, parseCpu } from "../model/quantity.ts";
 import { resolvedOf } from "../read/value.ts";
 import type { View, Workload } from "../read/view.ts";
 import { groupBy, listed } from "../text/lists.ts";
 import type { Obstacle } from "./draft.ts";
 import { type Difference, successorOf } from "./ledger.ts";
+
+const asGroups =
+  `Or give each its own value of ${groupVariable}, in lower-case letters, digits and \`-\`. ` +
+  "That needs Milvus 2.6.8, and 2.6.16 for streaming nodes.";
+
+function withGroupHelp(help: string, component: string): string {
+  return isGroupRole(component) ? `${help} ${asGroups}` : help;
+}
 
 const sizes = ["memory", "cpu", "gpu"] as const;
 
@@ -18,14 +28,17 @@ export function unevenComponents({ workloads }: View): Obstacle[] {
     return {
       what: `${names} differ in ${listed(fields)}, but a program has one kind of ${component}`,
       span: all[1]?.at,
-      help: "Give them the same values first.",
+      help: withGroupHelp("Give them the same values first.", component),
     };
   });
-  const grouped = running.flatMap(({ name, groups = [] }) =>
+  const grouped = running.flatMap(({ name, component, groups = [] }) =>
     groups.slice(0, 1).map(({ at }) => ({
-      what: `${name} runs in groups, which a program cannot have`,
+      what: `${name} runs in groups that \`group\` cannot keep as they are`,
       span: at,
-      help: "Keep these files, and use `check` and `diff` on them. Or replace the groups by `replicas` first.",
+      help: withGroupHelp(
+        "Keep these files, or replace the groups by `replicas` first.",
+        component,
+      ),
     })),
   );
   return [...uneven, ...grouped];
@@ -33,13 +46,12 @@ export function unevenComponents({ workloads }: View): Obstacle[] {
 
 function unevenFields(all: readonly Workload[]): string[] {
   const differs = (field: (one: Workload) => unknown) => new Set(all.map(field)).size > 1;
-  const resourceGroup = "MILVUS_SERVER_LABEL_RESOURCE_GROUP";
   return [
     ...(differs(({ image }) => resolvedOf(image)) ? ["image"] : []),
     ...sizes.filter((size) =>
       differs(({ limits, requests }) => [limits[size], requests[size]].map(resolvedOf).join()),
     ),
-    ...(differs(({ variables }) => resolvedOf(variables.get(resourceGroup)?.value))
+    ...(differs(({ variables }) => resolvedOf(variables.get(groupVariable)?.value))
       ? ["resource group"]
       : []),
   ];

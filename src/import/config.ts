@@ -13,6 +13,7 @@ import type { Deployment } from "../model/schema.ts";
 import { resolvedOf, type Value } from "../read/value.ts";
 import { type Setting, type Store, settingOf } from "../read/view.ts";
 import type { Draft } from "./draft.ts";
+import { isLoadKey, loadSettings } from "./groups.ts";
 import { argumentFor, askForSecret, fromVariable, isConfidential } from "./passwords.ts";
 import { block, type Maybe, quoted, statement, word } from "./statement.ts";
 import { certificates } from "./stores.ts";
@@ -110,7 +111,7 @@ export function config(draft: Draft, plain: Deployment): Maybe {
   const settings = [...view.settings.values()].map((setting): Maybe => {
     const { key, value, from, at } = setting;
     const name = normalizeKey(key);
-    if (managed.has(name) || isWiring(key, view.stores)) return undefined;
+    if (managed.has(name) || isWiring(key, view.stores) || isLoadKey(key, plain)) return undefined;
     // Of the keys that other statements set, only the region of a deployed store and an empty CA are mere defaults.
     const isRegion = key === "minio.region" && view.stores[1]?.placement === "deployed";
     const isSoft = isRegion || (key === authorityKey && given.get(name) === "");
@@ -128,5 +129,5 @@ export function config(draft: Draft, plain: Deployment): Maybe {
       : argumentFor(draft, key, value, isHiddenKey(version, setting));
     return argument !== undefined && statement(`${word(key)} ${argument}`, at ?? value.at);
   });
-  return block("config", settings);
+  return block("config", [...settings, ...loadSettings(draft, plain)]);
 }

@@ -2,6 +2,7 @@
  * Writes the program for a view. It first resolves an outline with only version, roles and stores. The rest is written
  * where the view differs from that outline, which keeps the program short without repeating the catalog here.
  */
+import { withoutGroup } from "../catalog/groups.ts";
 import { roleNames } from "../catalog/products.ts";
 import { lineName, lineNamed, stableVersion } from "../catalog/version.ts";
 import { type Resolution, resolve } from "../compile.ts";
@@ -13,6 +14,7 @@ import type { SourceFile, Span } from "../text/source.ts";
 import { componentSettings } from "./components.ts";
 import { config, logFiles, security } from "./config.ts";
 import type { Dialect, Draft, Note, Obstacle } from "./draft.ts";
+import { nestedInGroups } from "./groups.ts";
 import { publications } from "./ports.ts";
 import {
   block,
@@ -73,15 +75,23 @@ export function decompile(read: View, plan: DecompilePlan): Decompiled {
       ...statements,
     ]);
   const file = `${view.root.at.source.name}.mvs`;
-  const outline = clusterOf([...[...roles, ...others].map(({ head }) => head), ...access]);
+  const headsOf = (parts: readonly Part[]): Statement[] => parts.map(({ head }) => head);
+  const outline = clusterOf([
+    ...nestedInGroups(view, headsOf(roles)),
+    ...headsOf(others),
+    ...access,
+  ]);
   const plain = resolveProgram(joinCluster(outline, file).source, view).resolved[0]?.deployment;
   const cluster =
     plain === undefined
       ? outline
       : clusterOf([
-          ...shortened(
-            draft,
-            roles.map((part) => completed(draft, part, plain)),
+          ...nestedInGroups(
+            view,
+            shortened(
+              draft,
+              roles.map((part) => completed(draft, part, plain)),
+            ),
           ),
           ...others.map((part) => completed(draft, part, plain)),
           ...publications(draft, plain),
@@ -137,7 +147,7 @@ function clusterName(text: string): string {
 function roleParts(view: View): Part[] {
   const all = view.workloads.filter(
     ({ component, count, product }) =>
-      product === "milvus" && roleNames.includes(component) && count !== 0,
+      product === "milvus" && roleNames.includes(withoutGroup(component)) && count !== 0,
   );
   return [...groupBy(all, ({ component }) => component)].map(([role, workloads]) => {
     const count = workloads.reduce((sum, one) => sum + one.count, 0);

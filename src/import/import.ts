@@ -13,6 +13,7 @@ import { claimsAtRisk, objectsLeft, shrunkHeaps, whatChanges, whatStays } from "
 import { doubts } from "./doubts.ts";
 import type { Obstacle } from "./draft.ts";
 import { commonEntries } from "./entries.ts";
+import { withGroupsApart } from "./groups.ts";
 import type { Imported } from "./imported.ts";
 import type { ImportEntry, Importer, OldFiles, Workaround } from "./importer.ts";
 import { differencesOf } from "./ledger.ts";
@@ -93,7 +94,7 @@ export async function importFiles(
     mainFiles,
     overrides: companions.filter(isYamlName),
   };
-  const result = await attempt(view, { plan, entry, importer, files });
+  const result = await attempt(withGroupsApart(view), { plan, entry, importer, files });
   if ("report" in result) return result;
   return refused(importer.workaround?.(view, result, files, given) ?? { obstacles: result });
 }
@@ -197,5 +198,5 @@ async function readBack(
     isYamlName(file) ? missing : (given.load?.(file, main) ?? missing);
   const { value } = await readView(emitted, [entry], { load, milvus: resolvedOf(before.milvus) });
   invariant(value !== undefined, "emitted files cannot be read");
-  return value;
+  return withGroupsApart(value);
 }

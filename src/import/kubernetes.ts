@@ -1,5 +1,6 @@
 /** What the importers for Kubernetes share: claims, placement, Services, and the fields that are left behind. */
 
+import { withoutGroup } from "../catalog/groups.ts";
 import { formatBytes, formatDuration, parseBytes } from "../model/quantity.ts";
 import type { Component } from "../model/schema.ts";
 import { entriesAt, flagAt, get, itemsAt, leavesOf, textAt, type YamlNode } from "../read/node.ts";
@@ -86,7 +87,8 @@ export function placements(view: View, shared: YamlNode | undefined): Maybe[] {
   const blocks = members.map((workload) => {
     const own = get(workload.node, "bookkeeper") ?? workload.node;
     const isShared = workload.product === "milvus" || workload.product === "attu";
-    const field = (name: string) => inherited(own, isShared ? shared : undefined, name);
+    const field = (name: string) =>
+      get(workload.groupNode, name) ?? inherited(own, isShared ? shared : undefined, name);
     return block(`place ${memberOf(workload)}`, [
       ...pairs("node-label", field("nodeSelector")),
       ...itemsAt(field("tolerations")).map((one) => {
@@ -106,7 +108,7 @@ export function placements(view: View, shared: YamlNode | undefined): Maybe[] {
 export function spareGpu({ workloads }: View): Maybe {
   const startsFirst = workloads.some(
     ({ component = "", node }) =>
-      component.endsWith("node") &&
+      withoutGroup(component).endsWith("node") &&
       get(node, "resources", "limits", "nvidia.com/gpu") !== undefined &&
       textAt(node, "strategy", "type") !== "Recreate" &&
       textAt(node, "strategy", "rollingUpdate", "maxSurge") !== "0",
@@ -235,10 +237,10 @@ export function secretChecks({ required, place }: View): string[] {
 
 /** Asks for what a program cannot take from the files. Without it, the switch would break the cluster. */
 export function askForTheRest({ view, tasks }: Draft, account: YamlNode | undefined): void {
-  for (const { node, component, at } of view.workloads)
-    if (flagAt(node, "hpa", "enabled") || Number(textAt(node, "replicas")) < 0)
+  for (const { node, groupNode, component, at } of view.workloads)
+    if (flagAt(node, "hpa", "enabled") || Number(textAt(groupNode ?? node, "replicas")) < 0)
       tasks.push({
-        what: `write the range of the autoscaler, as in \`${component} x2..8\``,
+        what: `write the range of the autoscaler, as in \`${withoutGroup(component)} x2..8\``,
         span: at,
       });
   for (const [path, { value, at }] of leavesOf(view.root)) {

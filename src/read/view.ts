@@ -196,6 +196,8 @@ export interface Workload {
   readonly countAt?: Span | undefined;
   /** The Deployments into which an installer splits it. `count` is their sum. */
   readonly groups?: readonly Group[];
+  /** If it stands for one such group: the settings of that group, which override those in `node`. */
+  readonly groupNode?: YamlNode | undefined;
   readonly image?: Value | undefined;
   /** Entry point and arguments, word by word. */
   readonly command: readonly Value[];
@@ -239,6 +241,10 @@ export interface Workload {
 export interface Group {
   readonly name: string;
   readonly count: number;
+  /** What its pods get in addition to the variables of the workload. */
+  readonly variables?: Workload["variables"];
+  /** Its own settings, if it can have any. */
+  readonly node?: YamlNode;
   readonly at: Span;
 }
 

@@ -32,10 +32,14 @@ export function share(all: readonly Service[]): Shared {
   const blocks = new Map<string, Yaml>();
   const services = new Map<string, Yaml>(all.map(({ name, fields }) => [name, fields]));
   for (const group of new Set(all.flatMap((one) => one.group ?? []))) {
-    const names = all.filter((one) => one.group === group).map(({ name }) => name);
+    const members = all.filter((one) => one.group === group);
+    const names = members.map(({ name }) => name);
+    // The groups of one role have the same command. It refers to an anchor that a later service defines.
+    const own = members.some(({ runs }) => runs?.resourceGroup !== undefined) ? ["command"] : [];
     const merged = merge(
       group,
       names.map((name) => services.get(name) as Fields),
+      own,
     );
     if (merged === undefined) continue;
     blocks.set(`x-${group}`, noted(merged.block, { gap: true }));
@@ -85,20 +89,26 @@ interface Merged {
 
 /**
  * Extracts the keys that all services have into an anchored block, using each key's most frequent value.
+ * The keys in `own` stay with the services.
  * YAML's `<<` merge is shallow, so `environment` gets its own anchor if it differs between the services.
  */
-function merge(name: string, services: readonly Fields[]): Merged | undefined {
+function merge(
+  name: string,
+  services: readonly Fields[],
+  own: readonly string[],
+): Merged | undefined {
+  const keys = [...(services[0]?.keys() ?? [])].filter((key) => !own.includes(key));
   const environments = services.map((service) => service.get("environment"));
   const inner =
     environments.every((one) => one instanceof Map) && !areAlike(environments)
       ? split(`${name}-environment`, environments)
       : undefined;
-  if (inner === undefined) return split(name, services);
+  if (inner === undefined) return split(name, services, new Map(), keys);
   const merged = services.map((service, at) => {
     const own = inner.services[at];
     return new Map([...service, ["environment", isOnlyMerged(own) ? inner.block : own]]);
   });
-  return split(name, merged, new Map([["environment", inner.block]]));
+  return split(name, merged, new Map([["environment", inner.block]]), keys);
 }
 
 function split(

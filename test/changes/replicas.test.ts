@@ -51,9 +51,9 @@ test("the operator's groups count like replicas", async () => {
   ]);
 });
 
-test("the chart's resource groups count like replicas", async () => {
+test("each resource group of the chart is a component", async () => {
   const of = (groups) => `queryNode: { replicas: 3 }\nreplicaResourceGroups: [${groups}]`;
   expect(await changes(of("a, b"), of("a"), { chart: "5.0.19" })).toContain(
-    "moved-segments queryNode b: from 3 to 0 replicas",
+    "removed-component queryNode b: no longer part of the deployment",
   );
 });

@@ -29,6 +29,10 @@ export function componentOf(deployment: Deployment) {
       if (has(deployment, "pulsar")) return pulsar === "broker" ? "pulsar" : undefined;
       return pulsarParts[pulsar];
     }
+    const grouped = deployment.components.find(
+      ({ name, resourceGroup }) => resourceGroup && metadata.name.endsWith(`-${name}`),
+    );
+    if (grouped !== undefined) return grouped.name;
     const last = metadata.name.slice(metadata.name.lastIndexOf("-") + 1);
     return has(deployment, last) ? last : undefined;
   };

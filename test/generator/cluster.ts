@@ -73,6 +73,22 @@ function drawRoles(
     });
 }
 
+/** A group beside the other query nodes. The installers have one size for all groups, so they get none. */
+function drawGroup(
+  desired: DesiredRole | undefined,
+  head: Head & { readonly isSized: boolean },
+  written: readonly Entry[],
+): readonly Entry[] {
+  const hasCharts = head.targets.some((target) => target === "helm" || target === "operator");
+  const isPossible = head.mode === "distributed" && hasFeature(head.milvusVersion, "queryGroups");
+  const hasOthers = written.some(({ name }) => name === "querynode");
+  if (desired === undefined || hasCharts || !isPossible || !hasOthers) return [];
+  const nodes = drawRoles(new Map([["querynode", desired]]), head);
+  return [
+    withBlock("group", ["hot"], [...(desired.count === 2 ? [entry("default")] : []), ...nodes]),
+  ];
+}
+
 const console_: Choice<Owner> = consoleSettings.map((draw) => (owner: Owner) => [
   withBlock("attu", [], draw(owner)),
 ]);
@@ -187,6 +203,7 @@ export function clusterNamed(name: string): fc.Arbitrary<Cluster> {
       ...(head.environment === "development" ? [] : [entry("environment", head.environment)]),
       ...size,
       ...written,
+      ...drawGroup(choice.roles.get("datanode"), sized, written),
       ...(shared.length > 0 ? [withBlock("roles", [], shared)] : []),
       ...(choice.isUnchecked && head.environment !== "production"
         ? [entry("data-check", "off")]

@@ -111,6 +111,16 @@ function checkWith(server: OperatorServer): void {
 
   test("a GPU pool", () => check(compileProgram(gpuPool).resolved));
 
+  test("resource groups", () =>
+    check(
+      compileProgram(`cluster rg distributed < milvus 2.6.27; monitor; roles { cpu 2; memory 8Gi }; querynode x2
+        group hot { default; querynode x2..6 { spread zone; variables { A b } }; streamingnode x2 }
+        target k8s {
+          place querynode-hot { node-label "pool" "large"; tolerate "spot" }
+          label pod querynode-hot "a/b" "c"; annotate pod querynode-hot "a/b" "c"
+        } >`).resolved,
+    ));
+
   test("log files", () =>
     check(Object.values(withLogFiles).flatMap((one) => compileProgram(one).resolved)));
 

@@ -1,7 +1,11 @@
 /** Resource groups: what each target deploys, and what a change of the groups does. */
+
 import { expect, test } from "vitest";
+import { parse } from "yaml";
 import { plain } from "../../src/emit/artifact.ts";
 import { targets } from "../../targets/all.ts";
+import { built, edited } from "../changes/support.ts";
+import { milvuscOn } from "../support/command-line.ts";
 import { compileText } from "../support/compile.ts";
 
 const label = "MILVUS_SERVER_LABEL_RESOURCE_GROUP";
@@ -170,4 +174,69 @@ test.each([
     (one) => one.severity === "error" || one.code === code,
   );
   expect(found.map((one) => one.code)).toEqual([code]);
+});
+
+test("the Compose file defines each anchor before it uses it", async () => {
+  const { host } = await built(program(`querynode; ${hot}; ${cold}`));
+  const { services } = parse(host.files()["o/compose.yaml"], { merge: true, maxAliasCount: -1 });
+  expect(services["querynode-hot"].command.slice(-2)).toEqual(["run", "querynode"]);
+});
+
+const alike = (name: string, mark = "", count = "x2") =>
+  `group ${name} { ${mark} querynode ${count}; streamingnode };`;
+const two = `${alike("a", "default;")} ${alike("b")}`;
+
+test.each(["compose", "k8s", "operator", "helm"])("diff knows groups: %s", async (target) => {
+  const changes = async (before: string, after: string) => {
+    const found = (await edited(program(before), program(after), target)).changes;
+    return found.filter(({ object }) => /node|collections/i.test(object));
+  };
+  const codes = (all) => [...new Set(all.map(({ code }) => code))];
+  const added = await changes(two, two + alike("c"));
+  const restarts = added.filter(({ code }) =>
+    /^(?:rolling-restart|replaced-together|moved-)/.test(code),
+  );
+  expect(codes(added)).toContain("new-component");
+  // The chart puts the names of the groups into the configuration of all pods.
+  expect(codes(restarts)).toEqual(target === "helm" ? ["rolling-restart"] : []);
+
+  const removed = await changes(two, alike("a", "default;"));
+  expect(JSON.stringify(removed)).toContain("Load them into another group first");
+  expect(await changes(two, `${alike("a")} ${alike("b", "default;")}`)).toContainEqual(
+    expect.objectContaining({ code: "moved-collections", rank: "outage", message: "from a to b" }),
+  );
+});
+
+test("one group's restart is an outage, although the other group keeps running", async () => {
+  const { changes } = await edited(
+    program(`${hot}; ${cold}`),
+    program(`${hot}; ${cold.replace("16", "32")}`),
+  );
+  expect(changes).toMatchObject([{ code: "replaced-together", object: "querynode-cold" }]);
+});
+
+test.each(["compose", "k8s", "operator", "helm"])(
+  "`check` finds no error in the output: %s",
+  async (target) => {
+    const { host } = await built(
+      program(`${alike("a", "default;")} ${alike("b", "default;")}`),
+      target,
+    );
+    const { output } = await milvuscOn(host, ["build", "c.mvs", "--target", target]);
+    host.writeFile("own.yaml", output.replace(/^#.*\n/gm, ""));
+    const { exit, errors } = await milvuscOn(host, ["check", "own.yaml"]);
+    expect(exit, errors).toBe(0);
+  },
+);
+
+test("a setting of one group reaches its pods on the operator, or is reported", () => {
+  const place = (setting: string) => `${two} target k8s { place querynode-b { ${setting} } }`;
+  const [{ spec }] = documents("operator", place('node-label "pool" "m"'));
+  expect(spec.components.queryNode.nodeSelector).toBeUndefined();
+  expect(spec.components.queryNode.groups.map((one) => one.nodeSelector)).toEqual([
+    undefined,
+    { pool: "m" },
+  ]);
+  expect(errors("operator", place("priority-class own")).join()).toMatch(/same priorityClassName/);
+  expect(errors("helm", place("runtime-class own")).join()).toMatch(/same runtimeClassName/);
 });

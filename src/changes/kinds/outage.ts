@@ -1,5 +1,6 @@
 /** Changes that interrupt Milvus. */
 
+import { withoutGroup } from "../../catalog/groups.ts";
 import { isTrue } from "../../catalog/keys/values.ts";
 import { roleNames } from "../../catalog/products.ts";
 import { hasFeature } from "../../catalog/version.ts";
@@ -13,6 +14,7 @@ import type { Comparison } from "../pair.ts";
 import type { Platform } from "../platform.ts";
 import { isSameToday } from "../stores.ts";
 import { causesOf } from "./causes.ts";
+import { beforeRemoval, movedCollections } from "./groups.ts";
 
 /** Whether a component does not serve for a while, because its containers are replaced. */
 export function isInterrupted(change: ComponentChange, comparison: Comparison): boolean {
@@ -99,7 +101,7 @@ const removedComponent = defineChange({
 
 /** Finds components that are missing from the new files. `isOptional` selects optional or required components. */
 export function removed(
-  { components, after }: Comparison,
+  { components, before: old, after }: Comparison,
   platform: Platform,
   { isOptional }: Pick<ComponentChange, "isOptional">,
 ): readonly Found[] {
@@ -107,7 +109,7 @@ export function removed(
   return gone.map(({ name, before }) => ({
     object: namesOf(before),
     message: "no longer part of the deployment",
-    help: platform.removal(after, before),
+    help: [...beforeRemoval(name, old, after), platform.removal(after, before)].join(" "),
     causes: isOptional ? [] : [["components", name], ["mode"]],
   }));
 }
@@ -229,7 +231,7 @@ export function scaled(
   isMeant: (role: string) => boolean,
 ): readonly Found[] {
   return components
-    .filter(({ name }) => roleNames.includes(name) && isMeant(name))
+    .filter(({ name }) => roleNames.includes(withoutGroup(name)) && isMeant(withoutGroup(name)))
     .flatMap((change) =>
       otherCounts(change).map(({ object, from, to }) => ({
         object,
@@ -247,4 +249,5 @@ export const outages = [
   changedEncryption,
   changedStoreLogin,
   movedSegments,
+  movedCollections,
 ];

@@ -11,7 +11,7 @@ export const emptyDefaultGroup = defineRule({
   why:
     `Milvus puts such a load into ${milvusDefaultGroup}, and refuses it. ` +
     "A client that names neither a number nor a group is not affected.",
-  help: "Pass `resource_groups` with `replica_number`, or neither. Or add a `querynode` outside of the groups.",
+  help: "Pass both `resource_groups` and `replica_number`, or neither. Or add a `querynode` outside of the groups.",
   source: "milvus-io/milvus internal/querycoordv2, getDefaultResourceGroupsAndReplicaNumber",
   messages: {
     empty: message`a client that names ${"names"} cannot load`,

@@ -1,4 +1,5 @@
 /** The configuration that the chart writes for Milvus (zilliztech/milvus-helm charts/milvus/templates/config.tpl). */
+import { groupSettings, groupsKey } from "../../../src/catalog/charts/groups.ts";
 import type { Layer } from "../../../src/read/cluster/settings.ts";
 import { layerOfText } from "../../../src/read/cluster/settings-files.ts";
 import { readMounted } from "../../../src/read/kubernetes/container.ts";
@@ -27,6 +28,7 @@ export function chartLayers(release: Release, workloads: readonly Workload[]): r
     ...written(values.part("log"), "log", ["level", "format"]),
     ...written(values.part("log", "file"), "log.file", ["maxSize", "maxAge", "maxBackups"]),
     ...diskIndexes(values),
+    ...forGroups(release),
     ...["root", "query", "index", "data"].flatMap((name) => {
       const port = values.value(`${name}Coordinator`, "service", "port");
       return port && values.isOn("cluster", "enabled") ? installed(`${name}Coord.port`, port) : [];
@@ -53,6 +55,13 @@ function written(values: Section, group: string, keys: readonly string[]): reado
   return keys
     .map((key) => installed(`${group}.${key}`, values.value(key)))
     .filter(({ at }) => at !== undefined);
+}
+
+function forGroups({ values, reads }: Release): readonly Setting[] {
+  const groups =
+    reads(groupsKey) && values.isOn("cluster", "enabled") ? values.items(groupsKey) : [];
+  const settings = groupSettings(groups.map(({ value }) => String(value)));
+  return Object.entries(settings).map(([key, text]) => installed(key, text));
 }
 
 /** The chart turns disk indexes on by default, which Milvus itself does not. */

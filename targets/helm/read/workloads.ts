@@ -1,4 +1,5 @@
 /** What the Milvus chart deploys for a set of values (zilliztech/milvus-helm charts/milvus/templates). */
+import { groupVariable } from "../../../src/model/groups.ts";
 import { plainWorkload } from "../../../src/read/cluster/cluster.ts";
 import { type Fields, fieldsOf, without } from "../../../src/read/fields.ts";
 import {
@@ -24,7 +25,7 @@ import {
 } from "../../../src/read/kubernetes/subcharts.ts";
 import type { YamlNode } from "../../../src/read/node.ts";
 import { normalPath } from "../../../src/read/paths.ts";
-import { joined, type Value } from "../../../src/read/value.ts";
+import { joined, known, type Value } from "../../../src/read/value.ts";
 import type { Mount, Port, Workload } from "../../../src/read/view.ts";
 
 export interface Release extends Manifests {
@@ -132,6 +133,7 @@ function role(name: string, full: Value, release: Release): Workload {
       resourceGroups(name, release).map(({ value, at }) => ({
         name: String(value),
         count: count.count,
+        variables: new Map([[groupVariable, { value: known(String(value), at), at }]]),
         at,
       })),
     ),

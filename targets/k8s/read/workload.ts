@@ -1,4 +1,5 @@
 /** Reads a Deployment, StatefulSet, Job or Pod, with the Services that lead to it. */
+import { withoutGroup } from "../../../src/catalog/groups.ts";
 import { plainWorkload } from "../../../src/read/cluster/cluster.ts";
 import { identify } from "../../../src/read/cluster/commands.ts";
 import { withoutCheck, withoutCheckSettings } from "../../../src/read/cluster/data-check.ts";
@@ -190,7 +191,7 @@ function containerOf(
   return {
     name,
     product,
-    component: label ?? (product === undefined ? objectName : component),
+    component: (label && withoutGroup(label)) ?? (product === undefined ? objectName : component),
     image,
     command,
     ...withoutCheckSettings({

@@ -7,7 +7,7 @@ import {
   installerEntries,
 } from "../../../src/import/installer-entries.ts";
 import type { Entry } from "../../../src/import/ledger.ts";
-import { get } from "../../../src/read/node.ts";
+import { get, itemsAt, textAt, type YamlNode } from "../../../src/read/node.ts";
 import { currentText } from "../../../src/read/value.ts";
 import type { View, Workload } from "../../../src/read/view.ts";
 import { storeDefaults } from "../read/dependencies.ts";
@@ -97,9 +97,11 @@ export function entriesOf(view: View, workload?: Workload): Entry[] {
       section === "config" ||
       (value === "extraEnvVars" && isRun(name)) ||
       name === "env" ||
+      (field === "groups" && value === "extraEnv" && workloads.some((one) => one.groupNode)) ||
       (field === "env" && isRun(name)),
   })
     .filter((one) => !isShared(one))
+    .map((one) => byGroupName(one, components))
     .map((one) =>
       recorded.some((pattern) => pattern.test(one.name))
         ? {
@@ -109,4 +111,13 @@ export function entriesOf(view: View, workload?: Workload): Entry[] {
           }
         : one,
     );
+}
+
+/** A program writes the groups of a role in another order, so their names pair them. */
+function byGroupName(entry: Entry, components: YamlNode | undefined): Entry {
+  const key = entry.name.replace(/^spec\.components\.(\w+)\.groups\.(\d+)/, (_, role, index) => {
+    const group = itemsAt(get(components, role, "groups"))[Number(index)];
+    return `${role} group ${textAt(group, "name")}`;
+  });
+  return key === entry.name ? entry : { ...entry, key };
 }

@@ -17,7 +17,7 @@ import {
 } from "../../../src/read/kubernetes/objects.ts";
 import { resourcesOf } from "../../../src/read/kubernetes/resources.ts";
 import type { Section } from "../../../src/read/kubernetes/section.ts";
-import { get, textAt } from "../../../src/read/node.ts";
+import { get, itemsAt, textAt } from "../../../src/read/node.ts";
 import { joined, known } from "../../../src/read/value.ts";
 import type { Mount, Workload } from "../../../src/read/view.ts";
 import { queueOf, type Resource } from "./dependencies.ts";
@@ -99,6 +99,8 @@ function role(name: string, resource: Resource): Workload {
       own.items("groups").map((group) => ({
         name: textAt(group, "name") ?? "",
         count: countOf(knownAt(group, "replicas")).count,
+        variables: variablesOf(name, { env: itemsAt(get(group, "extraEnv")) }, resource),
+        node: group,
         at: group.at,
       })),
     ),

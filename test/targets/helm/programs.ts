@@ -6,6 +6,9 @@
 export const programs: Readonly<Record<string, string>> = {
   "queue of the line":
     "cluster prod distributed < querynode x2; proxy x2; storage pulsar, minio(4), etcd(3) >",
+  "resource groups": `cluster rg distributed < milvus 2.6.27; monitor
+    group a { querynode x2 { memory 8Gi }; streamingnode x2 }
+    group b { default; querynode x2 { memory 8Gi }; streamingnode x2 } >`,
   "production with everything": `cluster eps distributed <
   milvus 2.6.27;
   environment production;

@@ -1,0 +1,48 @@
+/** Changes of resource groups. */
+import { milvusDefaultGroup, withoutGroup } from "../../catalog/groups.ts";
+import { byResourceGroup, loadDefault, resourceGroupOf } from "../../read/groups.ts";
+import { currentText } from "../../read/value.ts";
+import type { View } from "../../read/view.ts";
+import { defineChange } from "../kind.ts";
+
+const groups = (first: string, second: string): string =>
+  `distributed < milvus 2.6.27; group a { ${first}querynode }; group b { ${second}querynode } >`;
+
+export const movedCollections = defineChange({
+  code: "moved-collections",
+  rank: "outage",
+  summary: "collections are loaded into other resource groups",
+  why:
+    "The coordinator moves each collection that was loaded without a number of replicas. Searches can fail until " +
+    "it is loaded there.",
+  source: "milvus-io/milvus internal/querycoordv2/load_config_watcher.go",
+  example: { target: "k8s", before: groups("default; ", ""), after: groups("", "default; ") },
+  find({ before, after, isElsewhere }) {
+    const [from, to] = [before, after].map(loadGroupsOf);
+    // Without defaults for loading, the coordinator moves nothing.
+    if (isElsewhere || from === to || !to) return [];
+    return [
+      {
+        object: "collections",
+        message: `from ${from || milvusDefaultGroup} to ${to}`,
+        causes: [["components", "mixcoord", "resourceGroup"]],
+      },
+    ];
+  },
+});
+
+function loadGroupsOf(view: View): string {
+  return currentText(loadDefault(view, "load")).split(",").sort().join(", ");
+}
+
+/** What to do before query nodes go while those of other groups stay. */
+export function beforeRemoval(component: string, before: View, after: View): readonly string[] {
+  const hasGroups = [before, after].some(({ workloads }) =>
+    workloads.flatMap(byResourceGroup).some(resourceGroupOf),
+  );
+  return withoutGroup(component) === "querynode" && hasGroups
+    ? [
+        "The collections of this resource group cannot be searched without it. Load them into another group first.",
+      ]
+    : [];
+}
