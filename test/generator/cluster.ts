@@ -109,7 +109,9 @@ function roleGroups({ line, mode }: Head, written: readonly Entry[]): readonly s
   const isMixed = written.some(({ name }) => name === "mixcoord");
   const isSeparate = written.some(({ name }) => separate.includes(name as RoleName));
   // One separate coordinator brings in the others.
-  if (isSeparate) for (const name of line.roles[mode]) if (separate.includes(name)) names.add(name);
+  if (isSeparate)
+    for (const name of line.roles[mode])
+      if (separate.includes(name) && name !== "indexcoord") names.add(name);
   return [...names].filter(
     (name) =>
       !(isMixed && separate.includes(name as RoleName)) && !(isSeparate && name === "mixcoord"),

@@ -236,7 +236,7 @@ function* policies({ all, workloads, options }: World) {
   }
 }
 
-function* platform({ workloads, options, named, isWarned }: World) {
+function* platform({ deployment, workloads, options, named, isWarned }: World) {
   for (const { name, spec, pod, owner } of workloads) {
     const volumes: Tree[] = pod.volumes ?? [];
     const claims = [
@@ -251,7 +251,10 @@ function* platform({ workloads, options, named, isWarned }: World) {
     const isExcused = name.endsWith("kafka-zookeeper") && isWarned("Kafka's ZooKeeper");
     if (
       claims.some(
-        (one) => (one.spec.storageClassName ?? undefined) !== storageClassOf(owner, options),
+        (one) =>
+          (one.spec.storageClassName ?? undefined) !==
+          ((one.metadata?.name?.endsWith("-logs") && deployment.logFiles?.storageClass) ||
+            storageClassOf(owner, options)),
       ) &&
       !isExcused
     )

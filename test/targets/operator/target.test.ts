@@ -212,7 +212,7 @@ describe("settings that the operator does not support", () => {
     ],
     [
       "cluster a distributed < milvus 3.0.6; storage woodpecker(4) >",
-      "error: the operator cannot deploy woodpecker as a service, only connect to an existing one",
+      "error: the operator cannot deploy woodpecker as a service",
     ],
     [
       'cluster a distributed < external etcd "e:2379" { credentials secret "s" } >',
