@@ -49,7 +49,16 @@ export function changeNotes(
     ...digestNotes(before.deployment, deployment),
     ...ownerNotes(before.deployment, deployment, platform),
     ...keyNotes(before.deployment, deployment),
+    ...pairNotes(deployment),
     ...reasons,
+  ];
+}
+
+function pairNotes({ replication }: Deployment): readonly string[] {
+  if (replication === undefined) return [];
+  return [
+    "Of a pair, upgrade the current standby first: `python3 standby.py status` shows the direction. " +
+      "A cluster that goes back to a copy of its data no longer fits the other, and must be paired anew.",
   ];
 }
 

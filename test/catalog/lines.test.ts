@@ -110,7 +110,8 @@ describe.each(lines.map((line) => [line.name, line] as const))("line %s", (name,
   });
 
   it("has a successor for each other role", () => {
-    const known = [...line.roles.standalone, ...line.roles.distributed];
+    // cdc belongs to neither mode, and `unsupported-cdc` knows its releases.
+    const known = [...line.roles.standalone, ...line.roles.distributed, "cdc"];
     for (const { name: role } of roles.filter((one) => !known.includes(one.name))) {
       const successor = line.successors[role];
       const isLater = lines

@@ -1,9 +1,12 @@
 /** `standby-of`: what both clusters get, on each target. test/live/standby.test.ts runs the script. */
+
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { check, diff } from "../../src/index.ts";
 import { dutyOf, storeParts } from "../../src/model/data-check.ts";
+import { changeNotes } from "../../src/upgrade/notes.ts";
 import { targets } from "../../targets/all.ts";
+import { platform } from "../../targets/compose/platform/platform.ts";
 import { emitted } from "../generator/compiled.ts";
 import { compileText, described } from "../support/compile.ts";
 
@@ -114,6 +117,11 @@ describe.each(targets.map(({ name }) => name))("%s", (target) => {
     expect(await rankOf(east() + alone, east() + west(), "east")).toMatch(/restart|outage/);
     expect(await rankOf(east() + west(), east() + alone, "west")).toMatch(/data/);
   });
+});
+
+test("an upgrade plan says which cluster goes first", () => {
+  const stop = { resolved: compileText(east() + west()).resolved[0], reasons: [] };
+  expect(changeNotes(stop, stop, platform).join()).toContain("upgrade the current standby first");
 });
 
 test("the script reaches each cluster on its own target, and holds no password", () => {

@@ -118,7 +118,11 @@ function checkAccess(one: Side, other: Side, report: Report): void {
       why: `Anybody could read the same data from ${params.other}.`,
       help: "Write the same `authorization` for both, for example in a common parent.",
     });
-  if (one.deployment.tls === "mutual" && cdc && !showsCertificate(cdc))
+  // One `certificate` serves both clusters, so it is asked for once.
+  const isAsked =
+    other.deployment.tls === "mutual" &&
+    params.other === other.deployment.replication?.primary.name;
+  if (one.deployment.tls === "mutual" && cdc && !showsCertificate(cdc) && !isAsked)
     report("certificate", {
       at: ["tls"],
       in: one.resolved,
