@@ -32,6 +32,8 @@ function ownerOf(name: string, { components }: Deployment) {
     .replace(/-[01]$/, "")
     .replace(/.*-/, "")
     .replace("zookeeper", "kafka");
+  const grouped = components.find((one) => one.resourceGroup && name.endsWith(`-${one.name}`));
+  if (grouped !== undefined) return grouped;
   const names = pulsar ? ["pulsar", `pulsar-${helpers[pulsar] ?? pulsar}`] : [last];
   return components.find((one) => names.includes(one.name));
 }

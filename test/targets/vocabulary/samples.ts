@@ -365,6 +365,8 @@ export const forAllForms: readonly Sample[] = Object.entries({
  * The change is matched with the marks, and with the rest of the program.
  */
 export const sameOutput: readonly (readonly [change: RegExp, targets: RegExp, why: string])[] = [
+  [/group «[^»]*» off/, /./, "no parent has either group"],
+  [/; group hot \{[^«]*«default»/, /./, "the only group is the default one anyway"],
   [/«egress /, /./, "without a component, `egress` is for Milvus"],
   [/«x2\.\.8/, /compose/, "Compose runs the least number, and says so"],
   [/«attu\|attu off»/, /operator/, "the operator has no Attu, and refuses `attu`"],
