@@ -86,11 +86,15 @@ function primaryOf(
   // A cluster with an unknown parent is not bound, and has its error already.
   else if (!standby.document.clusters.some((one) => one.name?.text === name)) {
     const others = clusters.filter((one) => one !== standby && one.mode !== undefined);
-    const names = others.map((one) => one.name);
+    const near = suggest(
+      name,
+      others.map((one) => one.name),
+    );
     report("invalid-primary", "unknown", {
       at,
       params: { name },
-      fixes: nearestFix(at, suggest(name, names)),
+      // Never applied unasked: the wrong primary would send its data here.
+      fixes: nearestFix(at, near && { ...near, only: false }),
       help: "Declare both clusters in this file, because each needs settings of the other.",
     });
   }
