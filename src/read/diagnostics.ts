@@ -23,7 +23,7 @@ export const readCodes = defineCodes({
     background: "What the file deploys depends on the values.",
     help: "Render it with its tool, such as `helm template` or `envsubst`, and pipe the result into milvusc.",
     messages: { found: message`this file is a template: \`${"mark"}\` is not filled in` },
-    examples: { wrong: "services:\n  standalone:\n    image: {{ image }}\n", right },
+    examples: { wrong: "services:\n  standalone:\n    image: milvusdb/milvus:{{ tag }}\n", right },
   },
   "oversized-yaml": {
     severity: "error",

@@ -26,7 +26,12 @@ export function graphOf(deployment: Deployment): Graph {
 }
 
 function nodeOf(component: Component, deployment: Deployment): GraphNode {
-  const kept = component.volumes.filter((volume) => volume.persistent);
+  const { logFiles } = deployment;
+  const logs =
+    logFiles !== undefined && isMilvus(component)
+      ? [{ ...logFiles, ...(logFiles.claim && { sizeBytes: 0 }) }]
+      : [];
+  const kept = [...component.volumes.filter((volume) => volume.persistent), ...logs];
   const { cpu, memory } = component.requirements;
   const command = [...(component.entrypoint ?? []), ...(component.command ?? [])];
   return {

@@ -233,6 +233,9 @@ function keptFolders(object: Tree, container: Tree, objects: readonly Tree[]) {
         kind === "PersistentVolumeClaim" && metadata.name === persistentVolumeClaim?.claimName,
     );
     if (claim !== undefined) claims.push({ name, spec: claim.spec });
+    // The program may name an existing claim, whose size it does not know.
+    else if (name === "log-files")
+      claims.push({ name, spec: { resources: { requests: { storage: "0" } } } });
   }
   return claims.flatMap(({ name, spec }: Tree) => {
     const path = mounts.find((mount) => mount.name === name)?.mountPath;

@@ -201,8 +201,12 @@ const traps: readonly Trap[] = [
   {
     in: ["chart", "operator"],
     at: /^(?:externalS3\.host|dependencies\.storage\.endpoint)$/,
+    // A variable may replace the address.
     when: (found) =>
-      setting(found, "minio.cloudProvider") === "azure" && /\bblob\./.test(found.text),
+      setting(found, "minio.cloudProvider") === "azure" &&
+      [found.text, setting(found, "minio.address") || found.text].every((one) =>
+        /\bblob\./.test(one),
+      ),
     says: 'has "blob.", which Milvus adds itself for Azure, with the account',
     help: "Write only the suffix, such as `core.windows.net`.",
     why: "Milvus connects to a name that does not exist.",

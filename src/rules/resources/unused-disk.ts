@@ -4,6 +4,10 @@ import { remove } from "../fixes.ts";
 import { isRole, milvusComponents } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
+function hasSize(words: string): boolean {
+  return /^disk\s+"?\d/.test(words.replace(/\/\*.*?\*\/|\/\/.*?\n/gs, " "));
+}
+
 export const unusedDisk = defineRule({
   code: "unused-disk",
   severity: "warning",
@@ -21,7 +25,7 @@ export const unusedDisk = defineRule({
       const at = ["components", name, "volumes"] as const;
       const words = written(at);
       // The IR is the same with any size and with `disk off`, which is true of these roles.
-      if (words === undefined || !/^disk\s+"?\d/.test(textOf(words))) continue;
+      if (words === undefined || !hasSize(textOf(words))) continue;
       if (isRole(role) && ["access", "coordinator"].includes(roleNamed(role).kind))
         report("idle", { at, params: { role }, fixes: [remove("`disk`", "safe")] });
     }
