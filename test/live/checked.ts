@@ -63,7 +63,7 @@ export class Checked extends Cluster {
     };
     await expect
       .poll(async () => (await refusal()).join(), { timeout: 180_000, interval: 1000 })
-      .toContain("not started");
+      .toContain("data check: Milvus is not started");
     const lines = await refusal();
     expect(lines.filter((line) => !line.startsWith("data check: "))).toEqual([]);
     return lines.join("\n");
