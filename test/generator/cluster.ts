@@ -83,7 +83,9 @@ function drawGroup(
   const isPossible = head.mode === "distributed" && hasFeature(head.milvusVersion, "queryGroups");
   const hasOthers = written.some(({ name }) => name === "querynode");
   if (desired === undefined || hasCharts || !isPossible || !hasOthers) return [];
-  const nodes = drawRoles(new Map([["querynode", desired]]), head);
+  // Settings such as `alias` take their values from the name of the component.
+  const settings = (owner: Owner) => desired.settings({ ...owner, component: "querynode-hot" });
+  const nodes = drawRoles(new Map([["querynode", { ...desired, settings }]]), head);
   return [
     withBlock("group", ["hot"], [...(desired.count === 2 ? [entry("default")] : []), ...nodes]),
   ];
