@@ -14,7 +14,7 @@ import {
 } from "../rules/fixes.ts";
 import { imageVersion, milvusComponents } from "../rules/queries.ts";
 import type * as ast from "../syntax/ast.ts";
-import { locate } from "../syntax/find.ts";
+import { isWithin, locate } from "../syntax/find.ts";
 import { documentOf } from "../syntax/parse.ts";
 import { quoted } from "../syntax/tokens.ts";
 import { type SourceFile, type Span, textOf } from "../text/source.ts";
@@ -119,7 +119,9 @@ function versionEdits(
   const isShared =
     written?.source !== name.source ||
     others.some((other) => other.origins.spanOf(["milvusVersion"])?.start === written?.start);
-  const present = isShared ? undefined : within(written, deployment.milvusVersion);
+  // A cluster cannot override its own statement. The plan then reports the children that would change too.
+  const isOwn = written !== undefined && isWithin(written, name);
+  const present = isShared && !isOwn ? undefined : within(written, deployment.milvusVersion);
   return present === undefined
     ? withStatements(name, `milvus ${version}`)
     : replaced(present, version);
