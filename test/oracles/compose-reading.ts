@@ -116,7 +116,7 @@ function mountOf(folder: string) {
     const [source = "", target, mode] = mount.split(":");
     if (target === undefined) return mountText({ target: mount });
     const place = /^[./~]/.test(source) ? resolve(folder, source) : source;
-    return mountText({ source: place, target, read_only: mode === "ro" });
+    return mountText({ source: place, target, read_only: mode?.split(",").includes("ro") });
   };
 }
 

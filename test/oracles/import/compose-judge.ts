@@ -83,10 +83,15 @@ function changedDefinitions(old, now) {
   );
 }
 
+/** The last word of the data check in a command: the name of the inline script, or its file. */
+const isCheckWord = (word) => word === "data-check" || word === "/data-check.sh";
+
 /** The words of the command, without our own scripts before them. */
 export function commandOf({ entrypoint, command }) {
   const words = [...(entrypoint ?? []), ...(command ?? [])];
-  return words.slice(Math.max(words.indexOf("data-check"), words.indexOf("settings-file")) + 1);
+  return words.slice(
+    words.findLastIndex((word) => isCheckWord(word) || word === "settings-file") + 1,
+  );
 }
 
 function optionsOf(service) {
@@ -200,7 +205,7 @@ function factsOf(project, name) {
         if (value !== defaults[`--${option}`]) add(`--${option}`, value, [`--${option}`]);
   }
   if (command?.includes("settings-file")) add("settings file", true, [], "writes user.yaml");
-  if (command?.includes("data-check")) add("data check", true, [], "data check");
+  if (command?.some(isCheckWord)) add("data check", true, [], "data check");
   for (const { type, source, target, read_only, bind, volume, tmpfs } of [...volumes, ...configs]) {
     const place =
       type === "volume" ? (project.volumes?.[source]?.name ?? target) : (source ?? target);
