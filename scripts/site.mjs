@@ -44,14 +44,17 @@ const separateYaml = {
   },
 };
 
-const ruleFiles = { filter: /src\/rules\/\w+\/.*\.ts$/ };
+const ruleFiles = { filter: /src\/(?:rules\/\w+\/.*|\w+\/diagnostics)\.ts$/ };
 
 function textWithoutExamples(path) {
   const examples = /^( {2}| {4})examples: \{\n.*?\n\1\},$/gms;
-  return readFileSync(path, "utf8").replace(examples, 'examples: { wrong: "", right: "" },');
+  const source = /^( {2}| {4})source:\s+(?:"(?:[^"\\\n]|\\.)*"(?: \+\s+)?)+,$/gm;
+  return readFileSync(path, "utf8")
+    .replace(examples, 'examples: { wrong: "", right: "" },')
+    .replace(source, 'source: "",');
 }
 
-/** Strips the examples from rules. Only `milvusc explain` and the tests need them. */
+/** Strips the examples and sources from rules. Only `milvusc explain` and the tests need them. */
 const withoutExamples = {
   name: "without-examples",
   setup({ onLoad }) {
@@ -59,7 +62,7 @@ const withoutExamples = {
   },
 };
 
-/** For a bundle that only meets programs. Strips the examples, the `yaml` of rules, and all that reads deployments. */
+/** For a bundle that only meets programs. Also strips the `yaml` of rules, and what reads deployments or IR files. */
 const onlyPrograms = {
   name: "only-programs",
   setup({ onLoad, onResolve }) {
@@ -68,7 +71,8 @@ const onlyPrograms = {
       contents: textWithoutExamples(path).replace(yaml, 'yaml: { via: "never" },'),
       loader: "ts",
     }));
-    const filter = /\/(?:lint|reader|platform|importer|import|api|observations|analyse)\.ts$/;
+    const filter =
+      /\/(?:lint|reader|platform|importer|import|api|observations|analyse|read-ir|pretty)\.ts$/;
     onResolve({ filter }, ({ path, kind }) =>
       kind === "dynamic-import" ? { path, external: true } : undefined,
     );
@@ -78,7 +82,14 @@ const onlyPrograms = {
 const [folder = "site"] = process.argv.slice(2);
 // Clean only the default folder, site/. A folder passed as an argument may contain unrelated files.
 if (folder === "site") rmSync(folder, { recursive: true, force: true });
-const page = { ...shared, outdir: folder, format: "esm", platform: "browser", target: "es2023" };
+const page = {
+  ...shared,
+  outdir: folder,
+  format: "esm",
+  platform: "browser",
+  target: "es2023",
+  charset: "utf8",
+};
 const plugins = [compiledTemplates, onlyVersion];
 const { metafile } = await build({
   ...page,

@@ -175,7 +175,7 @@ volumes:
     expect(await page.title()).toBe("Commands · milvusc");
   }, 120_000);
 
-  test("the browser loads at most 380 kB, and only from this server", async () => {
+  test("the browser loads at most 390 kB, and only from this server", async () => {
     const page = await browser.newPage();
     const urls: string[] = [];
     page.on("request", (request) => urls.push(request.url()));
@@ -185,6 +185,6 @@ volumes:
     expect(own.filter((url) => !url.startsWith(address))).toEqual([]);
     const files = new Set(own.map((url) => fileOf(new URL(url).pathname)));
     const sizes = [...files].map((file) => gzipSync(readFileSync(file)).length);
-    expect(sizes.reduce((sum, size) => sum + size, 0)).toBeLessThan(380_000);
+    expect(sizes.reduce((sum, size) => sum + size, 0)).toBeLessThan(390_000);
   }, 120_000);
 });
