@@ -59,7 +59,8 @@ script.runInThisContext();
 function cacheName(): string {
   const [command = "", ...words] = process.argv.slice(2);
   if (!["check", "build", "fmt", "diff"].includes(command)) return "program";
-  return words.some((word) => /\.ya?ml$/i.test(word)) ? `${command}-yaml` : command;
+  // A SARIF report describes the rules for YAML files too.
+  return words.some((word) => /\.ya?ml$|sarif$/i.test(word)) ? `${command}-yaml` : command;
 }
 
 /** File layout: checksum (4 bytes), V8's bytecode size at the time of saving (4 bytes), cached code. */
