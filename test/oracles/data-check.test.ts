@@ -393,7 +393,7 @@ function record() {
     await cluster.fill(41);
     await cluster.restore({ keys: [] });
     expect(await consenting("40")).toContain("newest=41 ");
-    expect(await consenting("41")).toBe(accepted);
+    expect(await consenting("41")).toEqual(accepted);
     await cluster.restore({ keys: [] });
     const [, newest] = /newest=(\S+) .* kubectl -n a apply/.exec(await consenting("41"));
     expect(readFileSync(cluster.at("dev/termination-log"), "utf8")).toContain("etcd is empty");
