@@ -73,8 +73,8 @@ try {
     ["100 lines of Compose", compose],
   ]) {
     const round = () => [ours, theirs].map((one) => measure([one, "check", file]));
-    // The first runs fill the caches.
-    const rounds = Array.from({ length: runs + 2 }, round).slice(2);
+    // The first runs fill the caches. Only one run in five adds to an existing cache.
+    const rounds = Array.from({ length: runs + 20 }, round).slice(20);
     const ratio = median(rounds.map(([own, earlier]) => own / earlier));
     const time = median(rounds.map(([own]) => own));
     process.stdout.write(

@@ -17,6 +17,14 @@ const program = {
   target: "node20.19",
 };
 
+/** Each start reads the whole bundle. The manual would be a sixth of it, and only `explain` prints it. */
+const manualBeside = {
+  name: "manual-beside",
+  setup({ onResolve }) {
+    onResolve({ filter: /^\.\/pages\.ts$/ }, () => ({ path: "./manual.js", external: true }));
+  },
+};
+
 rmSync(folder, { recursive: true, force: true });
 // start.ts runs the bundle as a script. A script has no `import()`, and its top-level names would be global.
 const { metafile } = await build({
@@ -25,7 +33,9 @@ const { metafile } = await build({
   supported: { "dynamic-import": false },
   banner: { js: "(function () {" },
   footer: { js: "})();" },
+  plugins: [manualBeside],
 });
+await build({ ...program, entryPoints: { manual: "src/cli/pages.ts" } });
 const text = asciiOnly(readFileSync(`${folder}/program.js`, "utf8"));
 writeFileSync(`${folder}/program.js`, text);
 await build({

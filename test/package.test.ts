@@ -64,8 +64,11 @@ test("pages are in the package, with those that they link to", () => {
 });
 
 test("the program prints the manual by itself, and the API does not carry it", () => {
-  const alone = join(folder, "program.cjs");
-  copyFileSync(join(installed, "dist/program.js"), alone);
+  // The wheel is compiled from these files, without docs/.
+  const bare = mkdtempSync(join(folder, "bare-"));
+  for (const name of ["program.js", "manual.js", "package.json"])
+    copyFileSync(join(installed, "dist", name), join(bare, name));
+  const alone = join(bare, "program.js");
   const title = "# Upgrading Milvus";
   for (const program of [join(installed, "dist/milvusc.js"), alone])
     expect(String(execFileSync(process.execPath, [program, "explain", "upgrades"]))).toContain(

@@ -7,9 +7,12 @@
  */
 import {
   accessSync,
+  closeSync,
   constants,
+  fstatSync,
   mkdirSync,
-  readFileSync,
+  openSync,
+  readSync,
   renameSync,
   rmSync,
   statSync,
@@ -17,7 +20,6 @@ import {
 } from "node:fs";
 import { homedir } from "node:os";
 import { isAbsolute, join } from "node:path";
-import { getHeapCodeStatistics } from "node:v8";
 import { Script } from "node:vm";
 import { crc32 } from "node:zlib";
 
@@ -26,6 +28,9 @@ import { crc32 } from "node:zlib";
  * that get called, so a cache saved by `--help` covers very little.
  */
 const worthSaving = 50_000;
+
+/** The share of runs with a cache that look for such growth. Looking takes 4 % of a `check`, and rarely finds any. */
+const measuredShare = 0.2;
 
 /** The hash of program.js, from scripts/build.mjs. Hashing it here would add 3 % to each `check`. */
 declare const programHash: string;
@@ -37,17 +42,18 @@ const program = `${programHash}-${statSync(filename).mtimeMs}`;
 const executable = `${process.version}-${process.arch}-${statSync(process.execPath).size}`;
 const folder = findFolder();
 const file = folder && join(folder, `milvusc-${cacheName()}-${executable}.cache`);
+let memory = Buffer.alloc(0);
+// The bundle is ASCII. Node keeps a long Latin-1 text outside of the heap, so V8 does not have to copy it.
+const text = load(filename).toString("latin1");
 const cache = file === undefined ? undefined : read(file);
 
-// The bundle is ASCII. Node keeps a long Latin-1 text outside of the heap, so V8 does not have to copy it.
-const script = new Script(readFileSync(filename, "latin1"), {
-  filename,
-  ...(cache && { cachedData: cache.code }),
-});
+const script = new Script(text, { filename, ...(cache && { cachedData: cache.code }) });
 process.on("exit", () => {
-  const size = getHeapCodeStatistics().bytecode_and_metadata_size;
   const known = script.cachedDataRejected === false && cache ? cache.size : 0;
-  if (file !== undefined && size > known + worthSaving) save(file, size);
+  if (file === undefined || (known > 0 && Math.random() >= measuredShare)) return;
+  const { getHeapCodeStatistics } = process.getBuiltinModule("node:v8");
+  const size = getHeapCodeStatistics().bytecode_and_metadata_size;
+  if (size > known + worthSaving) save(file, size);
 });
 Object.assign(globalThis, { require });
 script.runInThisContext();
@@ -59,14 +65,33 @@ script.runInThisContext();
 function cacheName(): string {
   const [command = "", ...words] = process.argv.slice(2);
   if (!["check", "build", "fmt", "diff"].includes(command)) return "program";
-  // A SARIF report describes the rules for YAML files too.
-  return words.some((word) => /\.ya?ml$|sarif$/i.test(word)) ? `${command}-yaml` : command;
+  // A SARIF report describes all rules, so it loads most of the program.
+  if (words.some((word) => word.endsWith("sarif"))) return "program";
+  return words.some((word) => /\.ya?ml$/i.test(word)) ? `${command}-yaml` : command;
+}
+
+/** Reads a file over the previous one. Fresh memory for the second file would add 2 % to each `check`. */
+function load(path: string): Buffer {
+  const descriptor = openSync(path, "r");
+  try {
+    const { size } = fstatSync(descriptor);
+    // A cache can be larger than the bundle. Memory that is never written costs nothing.
+    if (size > memory.length) memory = Buffer.allocUnsafeSlow(2 * size);
+    let [length, count] = [0, 0];
+    do {
+      count = readSync(descriptor, memory, length, size - length, length);
+      length += count;
+    } while (count > 0 && length < size);
+    return memory.subarray(0, length);
+  } finally {
+    closeSync(descriptor);
+  }
 }
 
 /** File layout: checksum (4 bytes), V8's bytecode size at the time of saving (4 bytes), cached code. */
 function read(path: string): { size: number; code: Buffer } | undefined {
   try {
-    const content = readFileSync(path);
+    const content = load(path);
     if (content.readUInt32LE() !== checksum(content.subarray(4))) return undefined;
     return { size: content.readUInt32LE(4), code: content.subarray(8) };
   } catch {

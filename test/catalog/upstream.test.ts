@@ -131,7 +131,7 @@ describe("Woodpecker", () => {
         return undefined;
       }
     };
-    expect(plainPassword.breaks.test(password)).toBe(read() !== password);
+    expect(plainPassword.isBrokenBy(password)).toBe(read() !== password);
   });
 
   test.each(["compose", "k8s", "helm"])(

@@ -34,7 +34,9 @@ beforeEach(() => {
     cpSync(join(built, file), join(dist, file));
 });
 
-const env = { ...process.env, XDG_CACHE_HOME: home };
+/** Fixes the draw that decides whether a run looks for growth of the compiled code. */
+const draw = (value) => `--import=data:text/javascript,Math.random=()=>${value}`;
+const env = { ...process.env, XDG_CACHE_HOME: home, NODE_OPTIONS: draw(0) };
 
 function check(...options: string[]): string {
   const words = [...options, join(dist, "milvusc.js"), "check", "-"];
@@ -68,6 +70,13 @@ describe("the cache of compiled code", () => {
     const { ino, size } = statSync(onlyCacheIn(dist));
     expect(size).toBeGreaterThan(Math.max(0, ...sizes) + 100_000);
     check();
+    expect(statSync(onlyCacheIn(dist)).ino).toBe(ino);
+  });
+
+  test("is always written if it is missing, and most later runs leave it as it is", () => {
+    spawnSync(process.execPath, [draw(0.2), join(dist, "milvusc.js"), "check", "-h"], { env });
+    const { ino } = statSync(onlyCacheIn(dist));
+    check(draw(0.2));
     expect(statSync(onlyCacheIn(dist)).ino).toBe(ino);
   });
 

@@ -46,7 +46,8 @@ const defaultSizes = (): DefaultSizes => ({
  * build/docker/scripts/start-woodpecker.sh @2823159), so YAML must read the password as a plain text.
  */
 export const plainPassword = {
-  breaks: /^[^\p{L}\p{N}_/+=.$(^;<\\-]|^-(?: |$)| #|:(?: |$)|\s$/u,
+  isBrokenBy: (password: string): boolean =>
+    /^[^\p{L}\p{N}_/+=.$(^;<\\-]|^-(?: |$)| #|:(?: |$)|\s$/u.test(password),
   advice: "start with a letter or digit, and have no spaces and no colon at the end",
 } as const;
 

@@ -7,11 +7,6 @@ export interface Cell {
   readonly width: number;
 }
 
-const emoji = /^\p{Emoji_Presentation}$/u;
-const combining = /^[\p{Mn}\p{Me}\u200b-\u200d\u1160-\u11ff]$/u;
-/** Characters that are invisible, move the cursor or reorder text. A source file must not control the terminal. */
-const control = /^[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]$/u;
-
 const tabStop = 4;
 const secondHalf: Cell = { text: "", width: 0 };
 
@@ -50,6 +45,11 @@ function cellOf(character: string, ascii: boolean): Cell {
     const text = `\\u{${code.toString(16)}}`;
     return { text, width: text.length };
   }
+  // These patterns are slow to create, and most texts never get here.
+  const emoji = /^\p{Emoji_Presentation}$/u;
+  const combining = /^[\p{Mn}\p{Me}\u200b-\u200d\u1160-\u11ff]$/u;
+  // Characters that are invisible, move the cursor or reorder text. A source file must not control the terminal.
+  const control = /^[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]$/u;
   if (combining.test(character)) return { text: character, width: 0 };
   if (control.test(character)) return { text: "\ufffd", width: 1 };
   return { text: character, width: emoji.test(character) ? 2 : eastAsianWidth(code) };

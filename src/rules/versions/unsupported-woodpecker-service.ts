@@ -66,7 +66,7 @@ export const unsupportedWoodpeckerService = defineRule({
       const external = externalOf(deployment, "objects");
       // Only a warning: a later release of the image may quote the password.
       if (
-        plainPassword.breaks.test(
+        plainPassword.isBrokenBy(
           literalOf(clientLogin(deployment, "objects")?.password.value) ?? "",
         )
       )
