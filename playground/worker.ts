@@ -23,6 +23,17 @@ function ask<T>(text: string, answer: (analysis: Analysis) => T | Promise<T>): P
   return program.ask(file, answer);
 }
 
+/** A template that is not loaded yet throws the promise of its loading (scripts/site.mjs). */
+async function withTemplates<T>(work: () => Promise<T>): Promise<T> {
+  try {
+    return await work();
+  } catch (thrown) {
+    if (!(thrown instanceof Promise)) throw thrown;
+    await thrown;
+    return await withTemplates(work);
+  }
+}
+
 const answers = {
   targets: () => targetEntries.map(({ name, summary }) => ({ name, summary })),
 
@@ -48,7 +59,7 @@ const answers = {
   preview: (text: string, cluster: string, target: string) =>
     ask(text, async (analysis) => ({
       picture: pictureFor(analysis, cluster),
-      files: (await filesFor(analysis, cluster, target)).files,
+      files: (await withTemplates(() => filesFor(analysis, cluster, target))).files,
     })),
 
   statement: (text: string, cluster: string, component: string) =>

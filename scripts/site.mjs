@@ -22,6 +22,22 @@ const compiledTemplates = {
   },
 };
 
+/** The scripts of `backup` and `standby-of` are loaded when a program first needs them: see `withTemplates` in worker.ts. */
+const lateTemplates = {
+  name: "late-templates",
+  setup({ onLoad }) {
+    onLoad({ filter: /\/(?:backup\.sh|standby\.py)\.ejs$/ }, ({ path, suffix }) => {
+      if (suffix === "?late") return undefined;
+      const contents = `let fill;
+        export default (...words) => {
+          if (fill) return fill(...words);
+          throw import(${JSON.stringify(`${path}?late`)}).then((loaded) => { fill = loaded.default; });
+        };`;
+      return { contents };
+    });
+  },
+};
+
 /** Reduces package.json to `version`, the only field that the compiler reads. esbuild would bundle all of it. */
 const onlyVersion = {
   name: "only-version",
@@ -62,7 +78,7 @@ const withoutExamples = {
   },
 };
 
-/** For a bundle that only meets programs. Also strips the `yaml` of rules, and what reads deployments or IR files. */
+/** For a bundle that only meets programs. Also strips the `yaml` of rules, what reads deployments or IR files, and the renderers. */
 const onlyPrograms = {
   name: "only-programs",
   setup({ onLoad, onResolve }) {
@@ -72,7 +88,7 @@ const onlyPrograms = {
       loader: "ts",
     }));
     const filter =
-      /\/(?:lint|reader|platform|importer|import|api|observations|analyse|read-ir|pretty)\.ts$/;
+      /\/(?:lint|reader|platform|importer|import|api|observations|analyse|read-ir|pretty|json|github|sarif)\.ts$/;
     onResolve({ filter }, ({ path, kind }) =>
       kind === "dynamic-import" ? { path, external: true } : undefined,
     );
@@ -95,7 +111,7 @@ const { metafile } = await build({
   ...page,
   entryPoints: ["playground/main.ts", "playground/worker.ts", "playground/style.css"],
   splitting: true,
-  plugins: [separateYaml, onlyPrograms, ...plugins],
+  plugins: [separateYaml, onlyPrograms, lateTemplates, ...plugins],
 });
 const pasted = await build({
   ...page,

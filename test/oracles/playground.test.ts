@@ -7,6 +7,7 @@ import { gzipSync } from "node:zlib";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import { examples } from "../../playground/examples.ts";
+import { encodeLink } from "../../playground/link.ts";
 import { build } from "../../src/index.ts";
 import { findBrowser, startBrowser } from "./browser.ts";
 import { lastLines, oracleFolder, run, withOracle } from "./support.ts";
@@ -106,6 +107,19 @@ withOracle("playground", findBrowser, (command) => {
     await page.getByRole("option", { name: "querynode" }).waitFor();
   }, 120_000);
 
+  test("the scripts of a backup and a standby arrive when a program needs them", async () => {
+    const text = `cluster east distributed < milvus 2.6.27; host "east.example.com"; backup { to "./backups" } >
+cluster west distributed < milvus 2.6.27; host "west.example.com"; standby-of east >`;
+    const page = await open(`${address}${await encodeLink({ text, target: "compose" })}`);
+    const plan = { targets: ["compose"], cluster: "east" };
+    const { files } = await build([{ name: "cluster.mvs", text }], plan);
+    for (const name of ["backup.sh", "standby.py"]) {
+      await page.getByLabel("File", { exact: true }).selectOption(name);
+      await page.getByRole("button", { name: /^Cop(?:y|ied)$/ }).click();
+      await expect.poll(() => clipboard(page)).toBe(files.find(({ path }) => path === name).text);
+    }
+  }, 120_000);
+
   test("a link opens the same program for the same target", async () => {
     const page = await open();
     await page.getByLabel("Example").selectOption({ index: 1 });
@@ -175,7 +189,7 @@ volumes:
     expect(await page.title()).toBe("Commands · milvusc");
   }, 120_000);
 
-  test("the browser loads at most 390 kB, and only from this server", async () => {
+  test("the browser loads at most 380 kB, and only from this server", async () => {
     const page = await browser.newPage();
     const urls: string[] = [];
     page.on("request", (request) => urls.push(request.url()));
@@ -185,6 +199,6 @@ volumes:
     expect(own.filter((url) => !url.startsWith(address))).toEqual([]);
     const files = new Set(own.map((url) => fileOf(new URL(url).pathname)));
     const sizes = [...files].map((file) => gzipSync(readFileSync(file)).length);
-    expect(sizes.reduce((sum, size) => sum + size, 0)).toBeLessThan(390_000);
+    expect(sizes.reduce((sum, size) => sum + size, 0)).toBeLessThan(380_000);
   }, 120_000);
 });
