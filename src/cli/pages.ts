@@ -1,4 +1,4 @@
-/** The pages of docs/ by name, for `milvusc explain PAGE`. They become dist/manual.js, because the wheel has no docs/. */
+/** The pages of docs/ by name, for `milvusc explain PAGE`. They become dist/manual.js: the wheel has no docs/. */
 import api from "../../docs/api.md?raw";
 import application from "../../docs/application.md?raw";
 import backups from "../../docs/backups.md?raw";

@@ -29,8 +29,8 @@ import { crc32 } from "node:zlib";
  */
 const worthSaving = 50_000;
 
-/** The share of runs with a cache that look for such growth. Looking takes 4 % of a `check`, and rarely finds any. */
-const measuredShare = 0.2;
+/** Looking for such growth takes 4 % of a `check`, and rarely finds any. So with a cache, one run in five looks. */
+const looksForGrowth = process.pid % 5 === 0;
 
 /** The hash of program.js, from scripts/build.mjs. Hashing it here would add 3 % to each `check`. */
 declare const programHash: string;
@@ -50,7 +50,7 @@ const cache = file === undefined ? undefined : read(file);
 const script = new Script(text, { filename, ...(cache && { cachedData: cache.code }) });
 process.on("exit", () => {
   const known = script.cachedDataRejected === false && cache ? cache.size : 0;
-  if (file === undefined || (known > 0 && Math.random() >= measuredShare)) return;
+  if (file === undefined || (known > 0 && !looksForGrowth)) return;
   const { getHeapCodeStatistics } = process.getBuiltinModule("node:v8");
   const size = getHeapCodeStatistics().bytecode_and_metadata_size;
   if (size > known + worthSaving) save(file, size);

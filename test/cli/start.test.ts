@@ -34,9 +34,10 @@ beforeEach(() => {
     cpSync(join(built, file), join(dist, file));
 });
 
-/** Fixes the draw that decides whether a run looks for growth of the compiled code. */
-const draw = (value) => `--import=data:text/javascript,Math.random=()=>${value}`;
-const env = { ...process.env, XDG_CACHE_HOME: home, NODE_OPTIONS: draw(0) };
+/** A run looks for growth of the compiled code only if five divides its process ID. */
+const pidWithRest = (rest) =>
+  `--import=data:text/javascript,Object.defineProperty(process,'pid',{value:process.pid*5+${rest}})`;
+const env = { ...process.env, XDG_CACHE_HOME: home, NODE_OPTIONS: pidWithRest(0) };
 
 function check(...options: string[]): string {
   const words = [...options, join(dist, "milvusc.js"), "check", "-"];
@@ -74,9 +75,9 @@ describe("the cache of compiled code", () => {
   });
 
   test("is always written if it is missing, and most later runs leave it as it is", () => {
-    spawnSync(process.execPath, [draw(0.2), join(dist, "milvusc.js"), "check", "-h"], { env });
+    spawnSync(process.execPath, [pidWithRest(1), join(dist, "milvusc.js"), "check", "-h"], { env });
     const { ino } = statSync(onlyCacheIn(dist));
-    check(draw(0.2));
+    check(pidWithRest(1));
     expect(statSync(onlyCacheIn(dist)).ino).toBe(ino);
   });
 

@@ -115,7 +115,8 @@ function runRules(one: Resolved, objects = manifests(one)): void {
     const pod = pods.get(component.name) as Pod;
     const needed = outsideOf(deployment, component.name);
     const isForTokens = (way: string) =>
-      component.cloudIdentity !== undefined && /^(?:169\.254\.|fd00:ec2:|\*:443$)/.test(way);
+      component.cloudIdentity !== undefined &&
+      /^(?:169\.254\.|100\.100\.100\.200\/|fd00:ec2:|\*:443$)/.test(way);
     expect(
       waysOut(objects, pod).filter((way) => needed.includes(way) || !isForTokens(way)),
     ).toEqual(needed);
