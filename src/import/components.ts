@@ -15,6 +15,7 @@ import type { Component } from "../model/schema.ts";
 import { known, resolvedOf } from "../read/value.ts";
 import { settingOf, type Variable, type Workload } from "../read/view.ts";
 import type { Draft } from "./draft.ts";
+import { logMounts } from "./log-files.ts";
 import { commandParts, etcdVariable } from "./options.ts";
 import { argumentFor, isConfidential } from "./passwords.ts";
 import {
@@ -46,6 +47,18 @@ export function componentSettings(draft: Draft, workload: Workload, plain: Compo
     ]),
     ...own,
   ]);
+}
+
+/** The sizes of Prometheus, Grafana and Alertmanager, if their limits are not the defaults. */
+export function monitorSettings(draft: Draft, plain: readonly Component[]): Statement[] {
+  const blocks = ["prometheus", "grafana", "alertmanager"].map((name) => {
+    const workload = draft.view.workloads.find(({ product }) => product === name);
+    const usual = plain.find((one) => one.name === name)?.requirements.memory.limit;
+    if (workload === undefined || usual === undefined) return undefined;
+    const isOwn = Number(resolvedOf(workload.limits.memory)) !== usual;
+    return block(name, [range(draft, workload, "cpu"), isOwn && range(draft, workload, "memory")]);
+  });
+  return present(blocks);
 }
 
 /** A store's image is always written: a later default may not read its data. */
@@ -91,9 +104,9 @@ function disk({ view }: Draft, { name, mounts, at }: Workload): Maybe {
   const disks = view.stores.flatMap((store) => store.disks).filter((one) => one.workload === name);
   if (disks.some(({ kind }) => kind === "none")) return statement("disk off", at);
   // The claims of a chart's Pulsar and ZooKeeper have settings of their own.
-  const claim = mounts.find(
-    ({ kind, path }) => kind === "claim" && !/\/(?:zoo|book)keeper/.test(path),
-  );
+  const claim = mounts
+    .filter(({ kind, path }) => kind === "claim" && !/\/(?:zoo|book)keeper/.test(path))
+    .find((mount) => !logMounts(view).includes(mount));
   const bytes = parseBytes(resolvedOf(claim?.size) ?? "");
   return bytes !== undefined && statement(`disk ${formatBytes(bytes)}`, claim?.size?.at);
 }

@@ -4,8 +4,6 @@ import type { Product, SelectedDependency } from "../catalog/catalog.ts";
 import { authorityKey } from "../catalog/components/cloud-stores.ts";
 import { findKey, isReadBy, managedKeysOf, normalizeKey } from "../catalog/configuration.ts";
 import { valuesByKey } from "../catalog/data-names.ts";
-import { logFolderKey } from "../catalog/keys/log-files.ts";
-import { absolutePath } from "../catalog/keys/needs.ts";
 import { productOf } from "../catalog/products.ts";
 import { hasFeature } from "../catalog/version.ts";
 import { dependencyOf } from "../model/queries.ts";
@@ -15,7 +13,7 @@ import { type Setting, type Store, settingOf } from "../read/view.ts";
 import type { Draft } from "./draft.ts";
 import { isLoadKey, loadSettings } from "./groups.ts";
 import { argumentFor, askForSecret, fromVariable, isConfidential } from "./passwords.ts";
-import { block, type Maybe, quoted, statement, word } from "./statement.ts";
+import { block, type Maybe, statement, word } from "./statement.ts";
 import { certificates } from "./stores.ts";
 import { fixedText, isTrue, secretOf } from "./values.ts";
 
@@ -36,21 +34,6 @@ export function security(draft: Draft): Maybe[] {
     mode !== undefined &&
       statement(`tls ${mode}`, tls?.at, certificates(draft, "tls", tls, mode === "mutual")),
   ];
-}
-
-/** Log files that Milvus writes into a folder of the machine, other than that of its data. */
-export function logFiles({ view, isCheck }: Draft): Maybe {
-  const path = settingOf(view, logFolderKey);
-  const inner = `${absolutePath(resolvedOf(path) || "/")}/`;
-  const holders = view.stores.flatMap(({ disks }) => disks.map(({ source }) => source.text));
-  const mount = view.workloads
-    .flatMap(({ product, mounts }) => (product === "milvus" ? mounts : []))
-    .find((one) => one.kind === "folder" && inner.startsWith(`${one.path}/`));
-  if (isCheck || mount?.source.kind !== "known" || holders.includes(mount.source.text))
-    return undefined;
-  return statement("log-files", path?.at, [
-    statement(`folder ${quoted(mount.source.text)}`, mount.at),
-  ]);
 }
 
 function rootPassword(draft: Draft): Maybe {

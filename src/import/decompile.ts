@@ -11,10 +11,11 @@ import { resolvedOf } from "../read/value.ts";
 import type { Given, View, Workload } from "../read/view.ts";
 import { compareText, groupBy } from "../text/lists.ts";
 import type { SourceFile, Span } from "../text/source.ts";
-import { componentSettings } from "./components.ts";
-import { config, logFiles, security } from "./config.ts";
+import { componentSettings, monitorSettings } from "./components.ts";
+import { config, security } from "./config.ts";
 import type { Dialect, Draft, Note, Obstacle } from "./draft.ts";
 import { nestedInGroups } from "./groups.ts";
+import { logFiles } from "./log-files.ts";
 import { publications } from "./ports.ts";
 import {
   block,
@@ -174,6 +175,7 @@ function consoleParts({ workloads }: View): Part[] {
 }
 
 function completed(draft: Draft, { head, workloads }: Part, { components }: Deployment): Statement {
+  if (head.keyword === "monitor") return { ...head, settings: monitorSettings(draft, components) };
   // Pulsar's processes share one block, in which `disk` is that of the bookies.
   const workload = workloads.find(({ component }) => component.endsWith("bookie")) ?? workloads[0];
   const plain =

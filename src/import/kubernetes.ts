@@ -11,6 +11,7 @@ import { shellWord } from "../text/shell.ts";
 import { textOf } from "../text/source.ts";
 import type { Draft, Obstacle } from "./draft.ts";
 import { inherited } from "./installer-entries.ts";
+import { logMounts } from "./log-files.ts";
 import { isConfidential } from "./passwords.ts";
 import { block, type Maybe, present, quoted, statement, word } from "./statement.ts";
 import { fixedSetting, isTrue } from "./values.ts";
@@ -138,8 +139,11 @@ export function claims(draft: Draft): Maybe[] {
             : "Restore a backup into a new cluster: see `milvusc explain backups`.",
       });
   }
+  const logs = logMounts(view);
   const all = used(view).flatMap((workload) =>
-    workload.mounts.filter(({ kind }) => kind === "claim").map((mount) => ({ ...mount, workload })),
+    workload.mounts
+      .filter((mount) => mount.kind === "claim" && !logs.includes(mount))
+      .map((mount) => ({ ...mount, workload })),
   );
 
   // The operator gives Kafka's ZooKeeper a class only if `storage-class` names Kafka.
