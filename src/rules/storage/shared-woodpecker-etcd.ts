@@ -88,8 +88,10 @@ export const sharedWoodpeckerEtcd = defineWorkspaceRule({
   },
 });
 
+/** `unsupported-queue` reports Woodpecker with a Milvus that lacks it. */
 function usesWoodpecker(deployment: Deployment): boolean {
-  return dependencyOf(deployment, "queue").product === "woodpecker";
+  const isChosen = dependencyOf(deployment, "queue").product === "woodpecker";
+  return isChosen && hasFeature(deployment.milvusVersion, "woodpecker");
 }
 
 function ignoresRootPath({ milvusVersion }: Deployment): boolean {
