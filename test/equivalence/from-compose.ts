@@ -75,7 +75,7 @@ function readNode(
   // A monitor's entry point is a script, followed by the entry point of its image.
   const entrypoint = String(first.entrypoint).includes("configs-mounted") ? [] : first.entrypoint;
   const words = [...(entrypoint ?? []), ...(first.command ?? [])];
-  const scripts = ["data-check", "/data-check.sh", "settings-file"];
+  const scripts = ["data-check", "/data-check.sh", "settings-file", "log-folder"];
   const command = words.slice(words.findLastIndex((word) => scripts.includes(word)) + 1);
   return {
     image: interpolated(first.image),

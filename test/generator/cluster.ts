@@ -114,9 +114,11 @@ function roleGroups({ line, mode }: Head, written: readonly Entry[]): readonly s
   if (isSeparate)
     for (const name of line.roles[mode])
       if (separate.includes(name) && name !== "indexcoord") names.add(name);
+  // The mixcoord of Milvus 2.2 does not include indexcoord.
+  const isInMixcoord = (name) =>
+    separate.includes(name) && (name !== "indexcoord" || isIdle(name, line));
   return [...names].filter(
-    (name) =>
-      !(isMixed && separate.includes(name as RoleName)) && !(isSeparate && name === "mixcoord"),
+    (name) => !(isMixed && isInMixcoord(name)) && !(isSeparate && name === "mixcoord"),
   );
 }
 

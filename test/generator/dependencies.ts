@@ -84,7 +84,7 @@ const endpoints = (name: string, port: number, cluster: string, count: number): 
   Array.from({ length: count }, (_, index) =>
     quoted(
       count === 2
-        ? `10.0.0.${index + 5}:${port}`
+        ? `10.0.${cluster.charCodeAt(0)}.${index + 5}:${port}`
         : `${name}-${index}.${cluster}.example.com:${port}`,
     ),
   );

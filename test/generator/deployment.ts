@@ -1,6 +1,6 @@
 /** Valid IRs: what valid programs resolve to. */
 
-import type fc from "fast-check";
+import fc from "fast-check";
 import type { Resolved } from "../../src/model/origins.ts";
 import { compileProgram, isAccepted } from "./compiled.ts";
 import { oneCluster } from "./program.ts";
@@ -10,6 +10,14 @@ import { printProgram } from "./tree.ts";
 export const resolved: fc.Arbitrary<Resolved> = oneCluster
   .map((program) => compileProgram(printProgram(program)))
   .filter(isAccepted)
-  .map((checked) => checked.resolved[0] as Resolved);
+  .map((checked) => printedAsProgram(checked.resolved[0] as Resolved));
+
+/** A property that fails then prints the program, and not its IR. */
+function printedAsProgram(one: Resolved): Resolved {
+  const value = () => one.origins.placeOf([]).source.text;
+  for (const part of [one, one.deployment])
+    Object.defineProperty(part, fc.toStringMethod, { value, configurable: true });
+  return one;
+}
 
 export const deployment = resolved.map((one) => one.deployment);

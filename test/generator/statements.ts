@@ -172,7 +172,7 @@ const byVersion = new Map<string, readonly ConfigurationKey[]>();
  * Milvus accepts only certain values for others.
  */
 const compared =
-  /^(?:etcd|minio|kafka|pulsar|mq|tls|internaltls|metastore|tikv|log|woodpecker|common\.simdType|msgChannel\.chanNamePrefix)\b/;
+  /^(?:etcd|minio|kafka|pulsar|mq|tls|internaltls|metastore|tikv|log|woodpecker|common\.simdType|(?:msgChannel|common)\.chanNamePrefix)\b/;
 
 /** Keys that a program may set at this version. */
 export function freeKeys({ line, milvusVersion }: Head): readonly ConfigurationKey[] {

@@ -66,6 +66,12 @@ function checkPlans(text: string, target: Target, files: Readonly<Record<string,
       expect(stops.reason).toContain("`disk off`");
       continue;
     }
+    if ("reason" in stops && stops.reason.includes("does not accept some statements")) {
+      // Only the user can decide these: a port of a role that takes over another's replicas, and who joins a network.
+      for (const { message } of stops.diagnostics)
+        expect(message).toMatch(/cannot share host port|cannot join network/);
+      continue;
+    }
     if ("reason" in stops) {
       // The plan stops if other clusters extend the same parent: a change for one cluster would also change the others.
       expect(stops.reason).toContain("would also change");
@@ -90,13 +96,14 @@ function checkStops(stops: readonly Stop[], target: Target): void {
 }
 
 test("every fixture", patience, () => {
-  for (const [index, name] of readdirSync(folder).entries()) {
+  for (const name of readdirSync(folder)) {
     const own = readdirSync(join(folder, name)).filter((file) => /\.(?:mvs|yaml)$/.test(file));
     const files = Object.fromEntries(
       own.map((file) => [file, readFileSync(join(folder, name, file), "utf8")]),
     );
     const { "main.mvs": text = "", ...others } = files;
-    checkPlans(text, targets[index % targets.length] as Target, others);
+    // The name chooses the target, so that a new fixture changes nothing for the others.
+    checkPlans(text, targets[name.length % targets.length] as Target, others);
   }
 });
 
