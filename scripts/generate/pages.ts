@@ -89,7 +89,7 @@ In [YAML files](checking-yaml.md), write \`# milvusc: allow CODE "reason"\`.
 ## What is not checked
 
 A file does not say which processor or which storage classes a machine has. Milvus needs SSE4.2 or AVX
-(milvus-io/milvus#27552), and fails on arm64 with pages of 64K (milvus-io/milvus#28843).`;
+(milvus-io/milvus#27552), and fails on arm64 with pages of 64K (milvus-io/milvus#28843). [The doctor](doctor.md) looks at the machine.`;
 
 export async function rulesPage(): Promise<string> {
   const examples = new Map(await Promise.all(ruleCodes.map(exampleOf)));

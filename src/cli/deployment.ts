@@ -45,7 +45,9 @@ export async function findDeployments(
   if (!first.endsWith(".mvs")) {
     const deployment = await readDeployment(call, sources);
     if (deployment === undefined)
-      throw new UsageError(`${first} is no Compose file, manifest, Helm values or Milvus resource`);
+      throw new UsageError(
+        `${first} is not a Compose file, a manifest, Helm values or a Milvus resource`,
+      );
     return [deployment];
   }
   const isBuiltFromIt = ({ files }: Deployment): boolean =>

@@ -7,6 +7,7 @@ export const irCodes = defineCodes({
   "invalid-ir": {
     severity: "error",
     summary: "an IR file does not match its schema, or contradicts itself",
+    source: "milvusc explain compatibility",
     background: "The rules can only check a complete deployment.",
     help: "Compare it with the output of `milvusc build FILE --emit ir`.",
     messages: {

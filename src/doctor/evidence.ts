@@ -145,7 +145,7 @@ export function stateOf(member: Member, system: System): string {
   if (state === "created") return `${name} has never started`;
   if (state === "paused") return `${name} is paused`;
   if (state !== "running")
-    return `${name} ended ${ago(member.endedAt, system)} with exit code ${exitCode}${again}`;
+    return `${name} exited ${ago(member.endedAt, system)} with code ${exitCode}${again}`;
   const says = answer?.isGood === false ? ` (${answer.text})` : "";
   const how = condition === "ready" ? "is ready" : `is not ready${says}`;
   const before = restarts === 0 ? "" : `, after ${counted(restarts, "restart")}`;

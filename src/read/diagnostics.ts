@@ -10,6 +10,7 @@ export const readCodes = defineCodes({
   "invalid-yaml": {
     severity: "error",
     summary: "a file is not valid YAML, or a field has the wrong type",
+    source: "milvusc explain checking-yaml",
     background: "Docker Compose, Helm and kubectl refuse the file too.",
     messages: {
       syntax: message`invalid YAML: ${"problem"}`,
@@ -20,6 +21,7 @@ export const readCodes = defineCodes({
   "unfilled-template": {
     severity: "error",
     summary: "a YAML file is a template whose values are not filled in",
+    source: "milvusc explain checking-yaml",
     background: "What the file deploys depends on the values.",
     help: "Render it with its tool, such as `helm template` or `envsubst`, and pipe the result into milvusc.",
     messages: { found: message`this file is a template: \`${"mark"}\` is not filled in` },
@@ -28,6 +30,7 @@ export const readCodes = defineCodes({
   "oversized-yaml": {
     severity: "error",
     summary: "a YAML file is too large or too deeply nested",
+    source: "milvusc explain checking-yaml",
     background: "The limits keep a broken file from using up time and memory.",
     help: "Pass only the documents that deploy Milvus.",
     messages: { found: message`the file has ${"problem"}` },

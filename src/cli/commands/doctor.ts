@@ -123,7 +123,8 @@ function saved(call: Call, path: string): Observations {
   if (other !== undefined || call.operands.length > 0)
     throw new UsageError(`--from cannot be combined with ${other ? `--${other}` : "a deployment"}`);
   const reading = path === "-" ? call.host.readInput() : call.host.read(path);
-  const reason = reading.kind === "failed" ? reading.reason : "it is not a text of at most 64 MiB";
+  const reason =
+    reading.kind === "failed" ? reading.reason : "it is not a text file of at most 64 MiB";
   const found = reading.kind === "text" ? parseObservations(reading.text) : reason;
   if (typeof found === "string") throw new UsageError(`cannot read ${path}: ${found}`);
   return found;

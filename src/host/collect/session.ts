@@ -87,7 +87,7 @@ function whyOf(program: string, { status, errors, output }: Ended): string {
   const [, verb, resource] = /cannot (\w+) resource "([^"]+)"/.exec(errors) ?? [];
   if (verb !== undefined) return `no permission to ${verb} ${resource}`;
   const line = (errors.trim() || output.trim()).split("\n").at(-1) ?? "";
-  return line.slice(0, 300) || `${program} ended with exit code ${status}`;
+  return line.slice(0, 300) || `${program} exited with code ${status}`;
 }
 
 /** Seconds since 1970. Engines give the year 1 for what has not happened. */

@@ -26,7 +26,7 @@ export const endlessWait = defineFileRule({
     "kubernetes.io/docs/concepts/workloads/pods/init-containers; docs.docker.com/compose/how-tos/startup-order",
   messages: {
     address: message`${"name"} waits for port ${"port"} of "${"host"}", where no Service of the files answers`,
-    completed: message`${"name"} waits until ${"server"} has ended, but ${"server"} keeps running`,
+    completed: message`${"name"} waits until ${"server"} has exited, but ${"server"} keeps running`,
   },
   examples: { wrong: waitingFor("etcd 2380"), right: waitingFor("etcd 2379") },
   check({ view, servers, unread, report }) {

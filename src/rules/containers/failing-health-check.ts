@@ -47,7 +47,7 @@ export const failingHealthCheck = defineFileRule({
     named: message`the ${"field"} of ${"name"} names a port that the container does not have`,
     path: message`the ${"field"} of ${"name"} asks for ${"path"}, which port ${"port"} does not serve`,
     protocol: message`the ${"field"} of ${"name"} speaks ${"protocol"}, which port ${"port"} does not`,
-    command: message`the ${"field"} of ${"name"} runs "${"command"}", which is no command`,
+    command: message`the ${"field"} of ${"name"} runs "${"command"}", which is not a command`,
     none: message`${"waiter"} waits until ${"name"} is healthy, but ${"name"} has no health check`,
   },
   examples: {

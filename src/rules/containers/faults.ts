@@ -58,7 +58,7 @@ export function milvusFault(
   const [first = "", verb, role = "", ...rest] = command.map(currentText);
   const help = "Write `milvus run standalone`, or another role in place of `standalone`.";
   if (first === "run" || roleNames.includes(first))
-    return { because: `"${first}" is no program`, help };
+    return { because: `"${first}" is not a program`, help };
   if (!/(?:^|\/)milvus$/.test(first)) return undefined;
   if (!/^(?:(?:\/milvus\/|\.\/)?bin\/)?milvus$/.test(first))
     return { because: `the program is /milvus/bin/milvus, not ${first}`, help };
@@ -204,7 +204,7 @@ export function minioFault({ unread }: Viewed, server: Workload): Fault | undefi
   const replacesEntry =
     (get(containerOf(server), "command") ?? get(node, "entrypoint")) !== undefined;
   if (words[0] === "server" && replacesEntry)
-    return { because: '"server" is no program', help: "Put `minio` before it." };
+    return { because: '"server" is not a program', help: "Put `minio` before it." };
   // The entry point puts `minio` before any other first word.
   if (/^(?:\/|(?:ba)?sh$)/.test(words[0] ?? "") && !replacesEntry)
     return {

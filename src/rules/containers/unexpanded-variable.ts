@@ -17,7 +17,7 @@ export const unexpandedVariable = defineFileRule({
   severity: "warning",
   harm: "start",
   summary: "a value has a reference to a variable that nothing replaces",
-  why: "The process gets the reference itself as a text, unless a tool fills it in before the file is used.",
+  why: "The process gets the reference as a literal string, unless a tool fills it in before the file is used.",
   help: "Write the value.",
   source:
     "kubernetes.io/docs/tasks/inject-data-application; milvus-io/milvus pkg/config/file_source.go",

@@ -49,14 +49,14 @@ const onFile = (): readonly Demand[] => [
   where(
     "Service.ports.*",
     (port) => !port.fields && !port.items && !isPort(textAt(port) ?? ""),
-    "has an entry that is no port",
+    "has an entry that is not a port",
     "Write `HOST:CONTAINER` or `IP:HOST:CONTAINER`, with ports up to 65535.",
   ),
   unless(
     "Service.volumes.*",
     // One letter is a drive of Windows.
     /^(?:[a-z]:)?[^:]+(?::(?:[a-z]:)?[^:]+){0,2}$/i,
-    "has an entry that is no mount",
+    "has an entry that is not a mount",
     "Write `SOURCE:TARGET` or `SOURCE:TARGET:ro,z`.",
   ),
   where(
@@ -80,7 +80,7 @@ const onFile = (): readonly Demand[] => [
   unless(
     "Service.pull_policy",
     /^(?:always|never|build|if_not_present|missing|refresh|daily|weekly|every_\w+)$/,
-    "is no policy of Compose",
+    "is not a policy that Compose knows",
     "Use `missing`, `always` or `never`.",
   ),
   unless(
@@ -226,7 +226,7 @@ export function composeProblems({ view, isMain }: Viewed): readonly Problem[] {
 const interpolation: Demand = {
   paths: "File",
   wrong: (found) => found.flatMap(badReferences),
-  problem: "has a `${` that is no variable of Compose",
+  problem: "has a `${` that is not a valid variable",
   help: "Put `:-` before a default, and write a `$` for the shell as `$$`.",
 };
 

@@ -12,13 +12,13 @@ export const onContainers = (root: YamlNode): readonly Demand[] => [
       !get(node, "deploy", "restart_policy") &&
       typeof policy.value === "string" &&
       !/^(?:|no|none|always|any|unless-stopped|on-failure(?::.*)?)$/.test(policy.value),
-    "is no restart policy",
+    "names an unknown restart policy",
     "Use `no`, `always`, `on-failure` or `unless-stopped`.",
   ),
   unless(
     "DeploymentRestartPolicy.condition",
     /^(?:no|none|any|always|unless-stopped|on-failure)$/,
-    "is no restart policy",
+    "names an unknown restart policy",
     "Use `none`, `on-failure` or `any`.",
   ),
   {
@@ -95,7 +95,7 @@ export const onContainers = (root: YamlNode): readonly Demand[] => [
       !/^(?:max-(?:size|file|buffer-size)|compress|mode|tag|(?:labels|env)(?:-regex)?|cache-.*)$/.test(
         key,
       ),
-    "is no option of the driver json-file",
+    "is not an option of the driver json-file",
     "Limit the log with `max-size` and `max-file`.",
   ),
   where(

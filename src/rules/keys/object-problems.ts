@@ -77,7 +77,7 @@ const demands = (): readonly Demand[] => [
   where(
     "ResourceRequirements.limits|requests.*",
     (_node, _owner, key) => !/^(?:cpu|memory|ephemeral-storage|hugepages-.+)$|\//.test(key),
-    "is no resource of a container",
+    "is not a resource of a container",
     "Use `cpu`, `memory`, `ephemeral-storage` or `nvidia.com/gpu`.",
   ),
   where(
@@ -150,7 +150,7 @@ const demands = (): readonly Demand[] => [
   unless(
     "MetricTarget.type",
     /^(?:Utilization|Value|AverageValue)$/,
-    "is no type of a target",
+    "is not a valid target type",
     "Use `Utilization`, `Value` or `AverageValue`.",
   ),
   where(

@@ -72,7 +72,7 @@ cluster b standalone < milvus 2.6.27; target k8s { namespace b-vectors } >`,
           fixes: ownName(later, isShared ? [] : [later, earlier]),
           ...(later.variant === "namespace" ? {} : { help: helpFor(words[later.variant]) }),
           ...(later.variant === "backup" && {
-            why: "Applying one cluster ends the backups of the other.",
+            why: "Applying one cluster stops the backups of the other.",
           }),
           ...(later.variant === "alias" && {
             why: "Clients that use this name may reach the wrong cluster.",

@@ -54,7 +54,7 @@ export const fragileStandby = defineWorkspaceRule({
       checkWay(standby, primary, report);
     }
   },
-  yaml: { via: "never", reason: "a pairing is an API call, which no file holds" },
+  yaml: { via: "never", reason: "Clusters are paired by an API call, which no file shows." },
 });
 
 /** The way from `other` to `one`. */

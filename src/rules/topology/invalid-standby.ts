@@ -44,7 +44,7 @@ export const invalidStandby = defineWorkspaceRule({
       }
     }
   },
-  yaml: { via: "never", reason: "a pairing is an API call, which no file holds" },
+  yaml: { via: "never", reason: "Clusters are paired by an API call, which no file shows." },
 });
 
 function checkNames(primary: Side, standby: Side, report: Report): void {

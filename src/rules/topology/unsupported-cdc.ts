@@ -48,5 +48,5 @@ export const unsupportedCdc = defineRule({
       report("inside", { at: ["dependencies", kind], params: { product }, see, help });
     }
   },
-  yaml: { via: "never", reason: "the files of one cluster do not tell whether it has a standby" },
+  yaml: { via: "never", reason: "The files of one cluster do not show whether it has a standby." },
 });

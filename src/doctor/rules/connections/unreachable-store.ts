@@ -63,7 +63,7 @@ export const unreachableStore = defineSystemRule({
   mayBeEffect: true,
   summary: "Milvus cannot reach a store",
   symptoms: [
-    "Milvus stays unhealthy, or ends after some minutes",
+    "Milvus stays unhealthy, or exits after some minutes",
     "`no such host`",
     "`context deadline exceeded`",
   ],

@@ -7,9 +7,9 @@ export const earlyEtcdRequest = defineLogRule({
   effect: "starts",
   look: loggedByUnready,
   summary: "Milvus used its embedded etcd before etcd had a leader",
-  symptoms: ["a single container ends at each start after a reboot or an upgrade"],
+  symptoms: ["a single container exits at each start after a reboot or an upgrade"],
   why: "This is a race in Milvus. The data is not damaged.",
   help: "Start the container again, if need be several times, or upgrade to the newest patch. Do not delete the data.",
   source: "milvus-io/milvus#53144, milvus-io/milvus#53367",
-  message: message`${"who"} ended while its etcd was electing a leader`,
+  message: message`${"who"} exited while its etcd was electing a leader`,
 });

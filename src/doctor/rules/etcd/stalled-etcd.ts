@@ -16,12 +16,12 @@ export const stalledEtcd = defineSystemRule({
   severity: "error",
   effect: "replaces",
   mayBeEffect: true,
-  summary: "etcd did not answer in time, so Milvus lost its session and ended",
+  summary: "etcd did not answer in time, so Milvus lost its session and exited",
   symptoms: [
     "exit code 1 or 80 of Milvus, now and then",
     "Milvus restarts by itself, and is healthy again afterwards",
   ],
-  why: "Each role of Milvus holds a lease in etcd, and ends when etcd is silent for longer than `common.session.ttl`.",
+  why: "Each role of Milvus holds a lease in etcd, and exits when etcd is silent for longer than `common.session.ttl`.",
   help: `${fasterDisk} To ride out longer stalls, raise \`common.session.ttl\`.`,
   source: "milvus-io/milvus#50156, milvus-io/milvus#50752",
   messages: {

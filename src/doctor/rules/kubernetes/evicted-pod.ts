@@ -14,7 +14,7 @@ export const evictedPod = defineSystemRule({
     "`The node was low on resource`",
     "`ephemeral local storage usage exceeds`",
   ],
-  why: "A node ends pods that exceed their limit of local storage, and any pod when its own memory or disk runs out.",
+  why: "A node evicts pods that exceed their limit of local storage, and any pod when its own memory or disk runs out.",
   help: "Raise the pod's request and limit for the resource that the message names, or free that resource on the node.",
   source: "kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction",
   messages: { evicted: message`${"who"} was evicted` },

@@ -44,7 +44,7 @@ export const foreignProject = defineSystemRule({
           seen: [
             `${other.name} is ${other.state}${other.folder ? `, and was started from ${other.folder}` : ""}`,
           ],
-          why: "The engine allows each name once, also for a container that has ended.",
+          why: "The engine allows each name once, also for a container that has exited.",
           help: "Remove `container_name`, or remove the other container if nobody needs it.",
           params: { name: other.name },
         });

@@ -23,7 +23,7 @@ export const outOfMemory = defineSystemRule({
     "a container that is very slow and never becomes healthy",
   ],
   why:
-    "The kernel ends a container that needs more than its limit, or than the machine has. Milvus " +
+    "The kernel kills a container that needs more than its limit, or than the machine has. Milvus " +
     "keeps loaded collections in memory.",
   help: "Raise the container's memory limit, or release collections.",
   source: "docs.docker.com/engine/containers/resource_constraints",
@@ -53,7 +53,7 @@ export const outOfMemory = defineSystemRule({
         at: one.workload?.limits.memory?.at ?? serviceSpanOf(one),
         seen: [
           ...(wasOutOfMemory
-            ? [`the kernel ended ${nameOf(one)} ${ago(one.endedAt, system)} (OOMKilled)`]
+            ? [`the kernel killed ${nameOf(one)} ${ago(one.endedAt, system)} (OOMKilled)`]
             : []),
           stateOf(one, system),
           ...(memoryShare === undefined

@@ -63,7 +63,7 @@ export const unwritableFolder = defineSystemRule({
   effect: "replaces",
   summary: "a container may not write to its data folder",
   symptoms: ["`mkdir /var/lib/milvus/data/: permission denied`, and exit code 134"],
-  why: "The container does not run as root, as Milvus 3.0 does not, and its folder belongs to another user.",
+  why: "The folder belongs to another user than the container's. Milvus 3.0, for example, runs as user 999.",
   help: "Give the folder to the container's user. With SELinux, add `:Z` to the mount. On Kubernetes, set `fsGroup`.",
   source: "milvus-io/milvus#49775",
   messages: { denied: message`${"who"} may not write to its data folder` },

@@ -7,7 +7,7 @@ export const refusedVersion = defineLogRule({
   effect: "replaces",
   look: loggedByUnready,
   summary: "Milvus refuses metadata that another version uses, or has used",
-  symptoms: ["Milvus ends at each start after a downgrade or an upgrade"],
+  symptoms: ["Milvus exits at each start after a downgrade or an upgrade"],
   why: "Milvus does not go back to an older minor version, and 2.6 does not start beside the coordinators of 2.5.",
   help:
     "After a downgrade, start the newer version again, or restore a backup. In an upgrade, stop all " +

@@ -59,7 +59,7 @@ export const stoppedContainer = defineSystemRule({
     "exit code 137 without `OOMKilled`",
     "nothing runs after a reboot",
   ],
-  why: "Somebody stopped it, or the engine did when it shut down. Without a restart policy, a container stays down.",
+  why: "Somebody stopped it, or the engine shut down and no restart policy brought it back.",
   help: "Start the container again.",
   source: "docs.docker.com/engine/containers/start-containers-automatically",
   messages: { stopped: message`${"who"} ${"is"} not running` },

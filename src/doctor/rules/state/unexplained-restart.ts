@@ -10,7 +10,7 @@ export const unexplainedRestart = defineSystemRule({
   mayBeEffect: true,
   summary: "a container crashed in the last 24 hours, and works again",
   symptoms: ["the count of restarts grows"],
-  why: "What ended it may come back.",
+  why: "The cause of the crash may come back.",
   help: "Read its log before the restart.",
   source: "the container's own log",
   messages: { restarted: message`${"who"} was restarted ${"when"}, and no rule knows why` },

@@ -6,7 +6,7 @@ export const fullQueue = defineLogRule({
   effect: "replaces",
   summary: "Pulsar refuses messages, because its backlog has reached the quota",
   symptoms: ["`ProducerBlockedQuotaExceededException`, and inserts hang"],
-  why: "Pulsar keeps messages for subscriptions that ended roles have left behind.",
+  why: "Pulsar keeps messages for subscriptions that former processes of Milvus have left behind.",
   help:
     "Set `subscriptionExpirationTimeMinutes` in the broker, and remove subscriptions without " +
     "consumers with `pulsar-admin topics unsubscribe`.",

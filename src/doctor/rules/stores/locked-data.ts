@@ -10,7 +10,7 @@ export const lockedData = defineLogRule({
   symptoms: [],
   why:
     "RocksMQ and etcd lock their files. A second container on the same folder, or one that has not " +
-    "ended yet, holds the lock.",
+    "exited yet, holds the lock.",
   help: "Stop the other container that mounts this folder. Do not delete the lock file.",
   source: "milvus-io/milvus#25182, milvus-io/milvus#41367",
   message: message`another process has locked the data of ${"who"}`,
