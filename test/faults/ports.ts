@@ -31,7 +31,10 @@ function letsOut(subject: Subject, component: string): boolean {
 }
 
 function clientOf({ deployment }: Subject): Publication | undefined {
-  return deployment.publications.find(({ endpoint }) => endpoint === "client");
+  // etcd has an endpoint of this name too.
+  return deployment.publications.find(
+    (one) => one.endpoint === "client" && one.component !== "etcd",
+  );
 }
 
 export const portFaults: readonly Fault[] = [
