@@ -73,13 +73,8 @@ export function entry<const T extends string>(
   forms: T & Checked<T>,
   more: Omit<Entry, "summary" | "forms"> = {},
 ): Entry {
-  const known = formsByText.get(forms) ?? forms.split("|").map(readForm);
-  formsByText.set(forms, known);
-  return { summary, forms: known, ...more };
+  return { summary, forms: forms.split("|").map(readForm), ...more };
 }
-
-/** Many entries have the same forms, and each start reads all entries. */
-const formsByText = new Map<string, readonly Form[]>();
 
 function readForm(text: string): Form {
   const words = text.split(" ").filter((word) => word !== "");
