@@ -22,7 +22,7 @@ const compiledTemplates = {
   },
 };
 
-/** The scripts of `backup` and `standby-of` are loaded when a program first needs them: see `withTemplates` in worker.ts. */
+/** Loads the scripts of `backup` and `standby-of` when a program first needs them: see worker.ts. */
 const lateTemplates = {
   name: "late-templates",
   setup({ onLoad }) {
@@ -78,7 +78,7 @@ const withoutExamples = {
   },
 };
 
-/** For a bundle that only meets programs. Also strips the `yaml` of rules, what reads deployments or IR files, and the renderers. */
+/** For a bundle that only meets programs. Also strips the `yaml` of rules, the readers and the renderers. */
 const onlyPrograms = {
   name: "only-programs",
   setup({ onLoad, onResolve }) {

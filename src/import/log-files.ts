@@ -14,9 +14,12 @@ export function logMounts(view: View): readonly Mount[] {
   // The last part of the path may be open, as in `/var/log/milvus/$(POD_NAME)`.
   const inner = `${absolutePath((resolvedOf(folder) ?? folder?.text) || "/")}/`;
   const holders = view.stores.flatMap(({ disks }) => disks.map(({ source }) => source.text));
+  // A claim over Milvus' data folder is the `disk` of its role, even if no store is in it.
+  const isApart = ({ kind, path }: Mount): boolean =>
+    kind === "folder" || (kind === "claim" && !"/var/lib/milvus/data/".startsWith(`${path}/`));
   return view.workloads
     .flatMap(({ product, mounts }) => (product === "milvus" ? mounts : []))
-    .filter(({ kind, path }) => ["folder", "claim"].includes(kind) && inner.startsWith(`${path}/`))
+    .filter((mount) => isApart(mount) && inner.startsWith(`${mount.path}/`))
     .filter(({ source }) => source.kind === "known" && !holders.includes(source.text));
 }
 

@@ -1,7 +1,7 @@
 /** Statements that import finds again in emitted files. round-trip.test.ts does so for random programs. */
 import { expect, test } from "vitest";
 import { build } from "../../src/index.ts";
-import { imported } from "./support.ts";
+import { imported, installed } from "./support.ts";
 
 async function importedAgain(mode, statements, target) {
   const text = `cluster shop ${mode} < milvus 2.6.27; ${statements} >`;
@@ -26,6 +26,19 @@ test.each([
   expect(program).toContain(statement);
   expect(program).toContain("storage-class fast");
   expect(program).not.toContain("existing");
+});
+
+test("a standalone's own claim stays its disk, although the logs are in it", async () => {
+  const values = `image: { all: { tag: v2.6.27 } }
+cluster: { enabled: false }
+pulsarv3: { enabled: false }
+standalone: { messageQueue: woodpecker }
+extraConfigFiles:
+  user.yaml: "log: { file: { rootPath: /var/lib/milvus/logs } }"
+`;
+  const { program } = await imported({ "values.yaml": values }, ...installed("5.0.19"));
+  expect(program).toContain("disk 50Gi");
+  expect(program).not.toContain("log-files");
 });
 
 test("a tool of `monitor` keeps a size of its own, and gets none that is the default", async () => {
