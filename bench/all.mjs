@@ -4,7 +4,8 @@ import { fileURLToPath } from "node:url";
 
 const [other] = process.argv.slice(2);
 const benchmarks = [
-  ["release.mjs", other, "--runs", "21"],
+  // With few rounds, its ratios vary by more than their distance from the limit.
+  ["release.mjs", other],
   ["tools.mjs", "--runs", "9"],
   ["growth.mjs", "--runs", "3"],
   ["folder.mjs", "--runs", "3"],

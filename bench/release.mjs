@@ -19,7 +19,7 @@ import {
 } from "./lib.mjs";
 
 const [other] = process.argv.slice(2);
-const runs = count("runs", 41);
+const runs = count("runs", 81);
 const measure = process.argv.includes("--cpu") ? worked : timed;
 const folder = mkdtempSync(join(tmpdir(), "milvusc-bench-"));
 const fixture = (name) => fileURLToPath(new URL(`../fixtures/${name}/main.mvs`, import.meta.url));
