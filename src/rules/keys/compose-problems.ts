@@ -80,7 +80,7 @@ const onFile = (): readonly Demand[] => [
   unless(
     "Service.pull_policy",
     /^(?:always|never|build|if_not_present|missing|refresh|daily|weekly|every_\w+)$/,
-    "is not a policy that Compose knows",
+    "names an unknown policy",
     "Use `missing`, `always` or `never`.",
   ),
   unless(

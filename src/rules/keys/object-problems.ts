@@ -150,7 +150,7 @@ const demands = (): readonly Demand[] => [
   unless(
     "MetricTarget.type",
     /^(?:Utilization|Value|AverageValue)$/,
-    "is not a valid target type",
+    "names an unknown target type",
     "Use `Utilization`, `Value` or `AverageValue`.",
   ),
   where(
