@@ -24,7 +24,7 @@ import {
   type Label,
   type Severity,
 } from "./diagnostics/diagnostic.ts";
-import { applyFixes, type Fixed } from "./diagnostics/fix.ts";
+import { type Fixed, fixAttempts } from "./diagnostics/fix.ts";
 import { mergeSimilar } from "./diagnostics/merge.ts";
 import type { PrettyStyle } from "./diagnostics/render/style.ts";
 import type { Diagnosis } from "./doctor/diagnosis.ts";
@@ -186,13 +186,15 @@ export async function fix(
   sources: readonly SourceFile[],
   options: CheckOptions & { readonly unsafeFixes?: boolean | undefined } = {},
 ): Promise<Fixed> {
-  const compileNow = await createCompiler({ ...options, irs: await readIrs(sources) });
+  const plan = { ...options, withBlocks: true, irs: await readIrs(sources) };
   const programs = sources.filter(isProgram);
-  const fixed = applyFixes(programs, {
-    check: (changed) => compileNow(changed).diagnostics,
+  const attempts = fixAttempts(programs, {
     phase: ({ code }) => phaseOf(code),
     unsafe: options.unsafeFixes,
   });
+  let attempt = attempts.next();
+  while (!attempt.done) attempt = attempts.next((await compile(attempt.value, plan)).diagnostics);
+  const fixed = attempt.value;
   return {
     ...fixed,
     sources: sources.map((source) => fixed.sources[programs.indexOf(source)] ?? source),

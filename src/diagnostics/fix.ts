@@ -31,9 +31,20 @@ const roundLimit = 10;
 const checkLimit = 30;
 
 export function applyFixes(sources: readonly SourceFile[], plan: FixPlan): Fixed {
+  const attempts = fixAttempts(sources, plan);
+  let attempt = attempts.next();
+  while (!attempt.done) attempt = attempts.next(plan.check(attempt.value));
+  return attempt.value;
+}
+
+/** Yields each version of the sources, and expects its diagnostics back. So a caller can compile asynchronously. */
+export function* fixAttempts(
+  sources: readonly SourceFile[],
+  plan: Omit<FixPlan, "check">,
+): Generator<readonly SourceFile[], Fixed, readonly Diagnostic[]> {
   const phase = plan.phase ?? (() => 0);
   let current = sources;
-  let diagnostics = plan.check(current);
+  let diagnostics = yield current;
   let count = 0;
   let round = 0;
   const warnings: string[] = [];
@@ -43,7 +54,7 @@ export function applyFixes(sources: readonly SourceFile[], plan: FixPlan): Fixed
       current,
       fixes.flatMap(({ edits }) => edits),
     );
-    const found = plan.check(changed);
+    const found = yield changed;
     const errors = newErrors(diagnostics, found, phase);
     if (errors.length > 0) {
       const causes = causesOf(errors, fixes);

@@ -19,7 +19,8 @@ export async function fixStatusOf(
   const isWritable = ({ edits }: Fix) => edits.every(({ span }) => files.has(span.source));
   const size = [...files].reduce((sum, { text }) => sum + text.length, 0);
   const unsafeFixes = fixes.some(({ safe }) => !safe);
-  const trial = size <= trialLimit && (await fixSources([...files], { ...options, unsafeFixes }));
+  const isTried = files.size > 0 && size <= trialLimit;
+  const trial = isTried && (await fixSources([...files], { ...options, unsafeFixes }));
   const remaining = trial && new Set(trial.diagnostics.map(keyOf));
   return (fix, diagnostic) => {
     const flags = optionsFor(fix);
