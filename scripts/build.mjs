@@ -6,7 +6,7 @@ import { createRequire } from "node:module";
 import { dirname, join, relative, resolve } from "node:path";
 import { brotliCompressSync } from "node:zlib";
 import { build } from "esbuild";
-import { notices, onlyVersion, shared } from "./bundle.mjs";
+import { compiledTemplates, notices, onlyVersion, shared } from "./bundle.mjs";
 
 const folder = "dist";
 const api = `${folder}/api`;
@@ -47,7 +47,7 @@ const { metafile } = await build({
   supported: { "dynamic-import": false },
   banner: { js: "(function () {" },
   footer: { js: "})();" },
-  plugins: [filesBeside, onlyVersion],
+  plugins: [filesBeside, compiledTemplates, onlyVersion],
 });
 const beside = await build({
   ...program,
@@ -72,7 +72,7 @@ await build({
   ...shared,
   entryPoints: ["src/index.ts"],
   outdir: api,
-  plugins: [onlyVersion],
+  plugins: [compiledTemplates, onlyVersion],
   format: "esm",
   // Makes the build fail if the API imports a Node built-in.
   platform: "browser",

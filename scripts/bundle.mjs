@@ -1,5 +1,6 @@
 /** Shared by all bundles: esbuild options and third-party licence notices. */
 import { readdirSync, readFileSync } from "node:fs";
+import ejs from "ejs";
 
 export const shared = {
   bundle: true,
@@ -18,6 +19,23 @@ export const onlyVersion = {
     onLoad({ filter: /package\.json$/ }, ({ path }) => ({
       contents: JSON.stringify(JSON.parse(readFileSync(path, "utf8")), ["version"]),
       loader: "json",
+    }));
+  },
+};
+
+/** Precompiles the ejs templates. That saves time in each build, and a web page may forbid `eval`. */
+export const compiledTemplates = {
+  name: "compiled-templates",
+  setup({ onLoad }) {
+    // Same options as in src/emit/template.ts.
+    const options = { strict: true, _with: false, localsName: "it", compileDebug: false };
+    onLoad({ filter: /\.ejs$/ }, ({ path }) => {
+      const template = new ejs.Template(readFileSync(path, "utf8"), options);
+      template.compile();
+      return { contents: `export default (it, escapeFn) => {${template.source}}` };
+    });
+    onLoad({ filter: /node_modules[\\/]ejs[\\/]/ }, () => ({
+      contents: "export default { compile: (fill, { escape }) => (view) => fill(view, escape) }",
     }));
   },
 };

@@ -1,25 +1,7 @@
 /** Builds the playground in the given folder, for scripts/site.mjs. Targets are loaded on demand. */
-import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
-import ejs from "ejs";
+import { copyFileSync, writeFileSync } from "node:fs";
 import { build } from "esbuild";
-import { notices, onlyVersion, shared } from "./bundle.mjs";
-
-/** Precompiles the ejs templates, because a server's Content-Security-Policy may forbid `eval`. */
-const compiledTemplates = {
-  name: "compiled-templates",
-  setup({ onLoad }) {
-    // Same options as in src/emit/template.ts.
-    const options = { strict: true, _with: false, localsName: "it", compileDebug: false };
-    onLoad({ filter: /\.ejs$/ }, ({ path }) => {
-      const template = new ejs.Template(readFileSync(path, "utf8"), options);
-      template.compile();
-      return { contents: `export default (it, escapeFn) => {${template.source}}` };
-    });
-    onLoad({ filter: /node_modules\/ejs\// }, () => ({
-      contents: "export default { compile: (fill, { escape }) => (view) => fill(view, escape) }",
-    }));
-  },
-};
+import { compiledTemplates, notices, onlyVersion, shared } from "./bundle.mjs";
 
 /** Loads the scripts of `backup` and `standby-of`, and the dictionary, when a program first needs them: see worker.ts. */
 const lateModules = {
