@@ -56,17 +56,16 @@ export function nonEmpty<T extends readonly unknown[] | ReadonlyMap<string, unkn
 
 /** Converts to plain objects and arrays, without comments or formatting. */
 export function plain(value: Yaml): unknown {
+  if (typeof value !== "object" || value === null) return value;
   if (value instanceof Noted) return plain(value.value);
   if (Array.isArray(value)) return value.map(plain);
-  if (value instanceof Map)
-    return Object.fromEntries([...value].map(([key, inner]) => [key, plain(inner as Yaml)]));
-  if (typeof value === "object" && value !== null)
-    return Object.fromEntries(
-      Object.entries(value)
-        .filter(([, inner]) => inner !== undefined)
-        .map(([key, inner]) => [key, plain(inner as Yaml)]),
-    );
-  return value;
+  const entries: [string, unknown][] =
+    value instanceof Map
+      ? [...value]
+      : Object.entries(value).filter((entry) => entry[1] !== undefined);
+  // Each build converts all of its output. Changing the entries in place saves a copy of each.
+  for (const entry of entries) entry[1] = plain(entry[1] as Yaml);
+  return Object.fromEntries(entries);
 }
 
 /** One output file. `documents` makes a YAML stream; `text` is written as it is. */

@@ -147,12 +147,15 @@ function literalParts(text: string, { start, end, kind }: SecretRange): readonly
   );
 }
 
+const templateMark = /\{[{%]|<%/;
+
 /** The quoted texts in the marks of a line that mentions a secret: `{{ .Values.password | default "x" }}`. */
 function templateTexts(text: string): readonly SecretRange[] {
+  if (!templateMark.test(text)) return [];
   const mentionsSecret = new RegExp(`${secretName}\\b`, "i");
   // In a Kubernetes variable, the name is on the line before the value.
   return [...text.matchAll(/^.+(?:\r?\n *value:.*)?/gm)].flatMap(({ 0: line, index }) => {
-    const mark = line.search(/\{[{%]|<%/);
+    const mark = line.search(templateMark);
     if (mark === -1 || !mentionsSecret.test(line)) return [];
     return rangesOf(line.slice(mark), /"[^"\n]*"|'[^'\n]*'/g, "password", index + mark).flatMap(
       (range) => literalParts(text, range),
@@ -162,6 +165,7 @@ function templateTexts(text: string): readonly SecretRange[] {
 
 /** The values under `data` and `stringData` of each Kubernetes Secret. A file in there is one value. */
 function secretData(text: string): readonly SecretRange[] {
+  if (!text.includes("Secret")) return [];
   const section = /^( *)"?(?:data|stringData)"?:(.*(?:(?:\r?\n)+\1 .*)*)/dgm;
   const ranges: SecretRange[] = [];
   let offset = 0;
