@@ -7,6 +7,7 @@ import { dirname, join, relative, resolve } from "node:path";
 import { brotliCompressSync } from "node:zlib";
 import { build } from "esbuild";
 import { compiledTemplates, notices, onlyVersion, shared } from "./bundle.mjs";
+import { joinChunks } from "./join-chunks.mjs";
 
 const folder = "dist";
 const api = `${folder}/api`;
@@ -40,20 +41,21 @@ const filesBeside = {
 };
 
 rmSync(folder, { recursive: true, force: true });
-// start.ts runs the bundle as a script. A script has no `import()`, and its top-level names would be global.
-const { metafile } = await build({
+// start.ts runs the bundle as a script. A script has no `import()`.
+const { metafile, outputFiles } = await build({
   ...program,
   entryPoints: { program: "src/cli/main.ts" },
   supported: { "dynamic-import": false },
-  banner: { js: "(function () {" },
-  footer: { js: "})();" },
+  format: "esm",
+  splitting: true,
+  write: false,
   plugins: [filesBeside, compiledTemplates, onlyVersion],
 });
 const beside = await build({
   ...program,
   entryPoints: { manual: "src/cli/generated/pages.ts", protocol },
 });
-const text = asciiOnly(readFileSync(`${folder}/program.js`, "utf8"));
+const text = asciiOnly(joinChunks(outputFiles, "program.js"));
 writeFileSync(`${folder}/program.js`, text);
 await build({
   ...program,
