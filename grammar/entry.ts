@@ -78,13 +78,23 @@ export function entry<const T extends string>(
 }
 
 function readForm(text: string): Form {
-  const words = text.split(" ").filter((word) => word !== "");
-  return words.map((word) => {
-    const [, name, type, many] = /^(\w+):([\w-]+)(…)?$/.exec(word) ?? [];
-    if (name === undefined) return word;
-    const argument = { name: name.toLowerCase(), type: type as ArgumentType };
-    return many ? { ...argument, many: true } : argument;
-  });
+  return (text.match(/[^ ]+/g) ?? []).map(readPart);
+}
+
+/** Each start reads all forms, and they share few different words. */
+const partsByWord = new Map<string, Form[number]>();
+
+function readPart(word: string): Form[number] {
+  const part = partsByWord.get(word) ?? readArgument(word) ?? word;
+  partsByWord.set(word, part);
+  return part;
+}
+
+function readArgument(word: string): Form[number] | undefined {
+  const [, name, type, many] = /^(\w+):([\w-]+)(…)?$/.exec(word) ?? [];
+  if (name === undefined) return undefined;
+  const argument = { name: name.toLowerCase(), type: type as ArgumentType };
+  return many ? { ...argument, many: true } : argument;
 }
 
 /** Lets a setting accept `env NAME` or `env NAME "default"` in place of a literal value. */

@@ -60,14 +60,6 @@ export type TableEntry = readonly [
 ];
 export type Patches = Pick<ConfigurationKey, "earlier" | "since" | "until" | "unread">;
 
-let table: readonly string[] | undefined;
-let byName: ReadonlyMap<string, readonly number[]> | undefined;
-
-function rows(): readonly string[] {
-  table ??= configurationTable.split("\n");
-  return table;
-}
-
 /** The key of a row in a line such as `2.6`, if that line has it. */
 function keyIn(line: string, row: string): readonly ConfigurationKey[] {
   const [name, entries] = row.split("\t") as [string, string];
@@ -76,14 +68,23 @@ function keyIn(line: string, row: string): readonly ConfigurationKey[] {
   return index === -1 || entry === undefined ? [] : [keyFrom(name, line, entry)];
 }
 
+const rowsByStart = new Map<string, ReadonlyMap<string, readonly string[]>>();
+
+/** The rows that start with these letters, by normalized name. Most runs need only a few sections of the table. */
+function rowsStartingWith(letters: string): ReadonlyMap<string, readonly string[]> {
+  const known = rowsByStart.get(letters);
+  if (known !== undefined) return known;
+  const rows = configurationTable.match(new RegExp(`^${letters}.*`, "gim")) ?? [];
+  const byName = groupBy(rows, (row) => normalizeKey(row.slice(0, row.indexOf("\t"))));
+  rowsByStart.set(letters, byName);
+  return byName;
+}
+
 /** Lines can spell one normalized name differently. */
 function keyNamed(line: string, normalized: string): ConfigurationKey | undefined {
-  if (byName === undefined) {
-    // One call for all names is much faster than a call for each.
-    const names = normalizeKey(configurationTable.replace(/\t.*/g, "")).split("\n");
-    byName = groupBy(names.keys(), (index) => names[index] as string);
-  }
-  return byName.get(normalized)?.flatMap((index) => keyIn(line, rows()[index] as string))[0];
+  if (!/^[a-z]{2}/.test(normalized)) return undefined;
+  const rows = rowsStartingWith(normalized.slice(0, 2)).get(normalized);
+  return rows?.flatMap((row) => keyIn(line, row))[0];
 }
 
 const keysByLine = new Map<string, ReadonlyMap<string, ConfigurationKey>>();
@@ -97,7 +98,7 @@ export function keysOf(line: string): ReadonlyMap<string, ConfigurationKey> | un
 }
 
 function readLine(line: string): Map<string, ConfigurationKey> {
-  const keys = rows().flatMap((row) => keyIn(line, row));
+  const keys = configurationTable.split("\n").flatMap((row) => keyIn(line, row));
   return new Map(keys.map((key) => [normalizeKey(key.name), key]));
 }
 

@@ -60,8 +60,9 @@ export function readVersion(text: string): ReadVersion {
 
 /** Negative if `a` is older. Both versions must have the form `X.Y.Z`. */
 export function compareVersions(a: string, b: string): number {
-  const [left, right] = [numbersOf(a), numbersOf(b)];
-  for (const index of [0, 1, 2]) {
+  const left = numbersOf(a);
+  const right = numbersOf(b);
+  for (let index = 0; index < 3; index += 1) {
     const difference = (left[index] as number) - (right[index] as number);
     if (difference !== 0) return difference;
   }

@@ -53,7 +53,8 @@ export function checkClusters(
     const context = { ...shared, earlier: [...earlier], planned: result.components, beside };
     earlier.push(view);
     for (const diagnostic of result.diagnostics) log.add(diagnostic);
-    for (const { yaml, ...rule } of [...rules, ...fileRules]) {
+    for (const rule of [...rules, ...fileRules]) {
+      const { yaml } = rule;
       if (yaml.via === "never") continue;
       const help = typeof yaml.help === "string" ? yaml.help : rule.help;
       yaml.check?.({

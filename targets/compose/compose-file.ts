@@ -21,7 +21,7 @@ import { fieldsOf, share } from "./shared.ts";
 import { renderPlace, secretDeclarations } from "./text.ts";
 import { volumeDeclarations } from "./volume.ts";
 
-export function composeFile(layout: Layout): Yaml {
+export function composeFile(layout: Layout): ReadonlyMap<string, Yaml> {
   const { deployment } = layout;
   const front = balancer(layout);
   const all = [

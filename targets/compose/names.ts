@@ -1,6 +1,8 @@
 /** Names in the Compose file, derived from names in the IR. */
+
 import { takeName } from "../../src/emit/target.ts";
 import type { Component, Deployment } from "../../src/model/schema.ts";
+import { once } from "../../src/text/once.ts";
 
 /** Whether the component gets one service per member (`etcd-0`, `etcd-1`, …). Replicas share a single service. */
 export function isSplit(component: Component): boolean {
@@ -38,9 +40,9 @@ export function ownName(wanted: string, deployment: Deployment): string {
 }
 
 /** Name of the `data-check` service and its volume. Undefined with `data-check off`. */
-export function dataCheckName(deployment: Deployment): string | undefined {
-  return deployment.dataCheck === "off" ? undefined : ownName("data-check", deployment);
-}
+export const dataCheckName = once((deployment: Deployment): string | undefined =>
+  deployment.dataCheck === "off" ? undefined : ownName("data-check", deployment),
+);
 
 /** The script of the data check, beside compose.yaml and in the root folder of a container. */
 export const checkFileName = "data-check.sh";

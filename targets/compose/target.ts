@@ -1,6 +1,6 @@
 /** Docker Compose: writes compose.yaml, and the scripts and .env.example that go with it. */
 
-import { type Artifact, plain, type Yaml, yamlFile } from "../../src/emit/artifact.ts";
+import { type Artifact, yamlFile } from "../../src/emit/artifact.ts";
 import { allowedLines, noticeLines } from "../../src/emit/header.ts";
 import { standbyScript } from "../../src/emit/standby/script.ts";
 import type { Target } from "../../src/emit/target.ts";
@@ -29,7 +29,9 @@ export const compose: Target = {
   emit: (input, form) => {
     const layout = layOut(input.deployment, form);
     const content = composeFile(layout);
-    const main: Artifact = yamlFile("compose.yaml", composeHeader(layout, content), [content]);
+    const main: Artifact = yamlFile("compose.yaml", composeHeader(layout, content.has("configs")), [
+      content,
+    ]);
     return [
       main,
       ...checkFile(layout),
@@ -65,12 +67,12 @@ function oneLine(text: string): string {
   return text.replace(/[\p{Cc}\u2028\u2029]+/gu, " ");
 }
 
-function composeHeader(layout: Layout, content: Yaml): readonly string[] {
+function composeHeader(layout: Layout, hasConfigs: boolean): readonly string[] {
   const { deployment } = layout;
   const values = requiredVariables(layout).join(", ");
   return [
     // Older versions reject inline `content` in `configs` (docs.docker.com/reference/compose-file/configs).
-    ...(hasConfigs(plain(content)) ? ["Needs Docker Compose 2.23.1 or later."] : []),
+    ...(hasConfigs ? ["Needs Docker Compose 2.23.1 or later."] : []),
     ...(values === "" ? [] : [`Before the first start: set ${values} in .env (see .env.example).`]),
     ...(needsLogin(deployment) ? ["Before the first start: docker login, for your registry."] : []),
     ...secretFileLines(deployment),
@@ -115,8 +117,4 @@ function secretFileLines({ components, secrets }: Deployment): readonly string[]
       return files.length === 0 ? [] : `        ${files.join(", ")}: ${purpose}`;
     }),
   ];
-}
-
-function hasConfigs(value: unknown): boolean {
-  return typeof value === "object" && value !== null && "configs" in value;
 }

@@ -126,3 +126,12 @@ describe("looking keys up", () => {
       if (!stubs.includes(key)) expect(linesWithKey(key), key).not.toEqual([]);
   });
 });
+
+it("finds each key of each line by its name", () => {
+  for (const { name: line } of lines) {
+    const missing = [...keysOf(line).values()].filter(
+      ({ name }) => findKey(line, name)?.key.name !== name,
+    );
+    expect(missing).toEqual([]);
+  }
+});

@@ -14,10 +14,18 @@ export interface Entry {
 
 /** Flattens nested objects into path/value entries. Arrays, Maps and `Noted` values count as leaves. */
 export function entriesOf(value: Yaml, path: Path = []): readonly Entry[] {
+  const entries: Entry[] = [];
+  addEntries(entries, value, path);
+  return entries;
+}
+
+function addEntries(entries: Entry[], value: Yaml, path: Path): void {
+  if (value === undefined) return;
   const isWhole = value instanceof Noted || value instanceof Map || Array.isArray(value);
-  if (isWhole || typeof value !== "object" || value === null)
-    return value === undefined ? [] : [{ path, value }];
-  return Object.entries(value).flatMap(([key, inner]) => entriesOf(inner, [...path, key]));
+  if (isWhole || typeof value !== "object" || value === null) entries.push({ path, value });
+  else
+    for (const key of Object.keys(value))
+      addEntries(entries, (value as Readonly<Record<string, Yaml>>)[key], path.concat(key));
 }
 
 type Tree = Map<string, Yaml>;

@@ -56,13 +56,14 @@ function partsOf(deployment: Deployment, platform: CheckPlatform): ReadonlySet<s
 
 /** The source without each `#if A|B` … `#end` for which `parts` has neither. `!A` is there if A is not. */
 function withParts(source: string, parts: ReadonlySet<string>): string {
+  const condition = /^#if (\S+)$/;
   const open: boolean[] = [];
   const has = (name: string) =>
     name.startsWith("!") ? !parts.has(name.slice(1)) : parts.has(name);
   return source
     .split(/\r?\n/)
     .filter((line) => {
-      const [, names] = /^#if (\S+)$/.exec(line) ?? [];
+      const names = condition.exec(line)?.[1];
       if (names !== undefined) open.push(names.split("|").some(has));
       else if (line === "#end") open.pop();
       else return open.every(Boolean);
