@@ -1,5 +1,5 @@
 /** The files of the chosen target: shows, copies and downloads them. */
-import type { OutputFile } from "../src/index.ts";
+import type { OutputFile } from "../src/emit/artifact.ts";
 import { element, find } from "./elements.ts";
 
 const choice = find<HTMLSelectElement>("#files");

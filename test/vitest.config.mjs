@@ -33,6 +33,9 @@ const slow = [
 
 const needOtherPrograms = ["**/oracles/**", "**/live/**"];
 
+// These tests are offline. With this variable, each Node that they start would first read all certificates.
+delete process.env.NODE_EXTRA_CA_CERTS;
+
 function tierOf(mode) {
   const { ONLY_SLOW } = process.env;
   if (mode !== "all") return { exclude: [...needOtherPrograms, ...slow], env: { SAMPLE: "1" } };

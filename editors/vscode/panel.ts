@@ -12,7 +12,11 @@ import {
 } from "vscode";
 import type { LanguageClient, Location } from "vscode-languageclient/node";
 import { latest } from "../../playground/elements.ts";
-import type { Preview, PreviewParams, StatementParams } from "../../src/cli/lsp/preview.ts";
+import type {
+  Preview,
+  PreviewParams,
+  StatementParams,
+} from "../../src/cli/lsp/preview-messages.ts";
 import type { Message } from "./view.ts";
 
 export class PreviewPanel {

@@ -2,7 +2,11 @@
 import { element, find } from "../../playground/elements.ts";
 import { copyFile, showFiles } from "../../playground/output.ts";
 import { showPicture } from "../../playground/picture.ts";
-import type { Preview, PreviewParams, StatementParams } from "../../src/cli/lsp/preview.ts";
+import type {
+  Preview,
+  PreviewParams,
+  StatementParams,
+} from "../../src/cli/lsp/preview-messages.ts";
 
 /** What the panel sends to the extension: a clicked component, or a newly selected cluster or target. */
 export type Message =

@@ -41,7 +41,8 @@ import {
   tokenLegend,
 } from "./answers.ts";
 import { EditorFiles, offsetOf, rangeOf } from "./files.ts";
-import { lenses, type PreviewParams, previewOf, type StatementParams } from "./preview.ts";
+import { lenses, previewOf } from "./preview.ts";
+import type { PreviewParams, StatementParams } from "./preview-messages.ts";
 
 const capabilities: ServerCapabilities = {
   textDocumentSync: TextDocumentSyncKind.Incremental,
