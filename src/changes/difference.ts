@@ -65,7 +65,7 @@ export interface Difference {
    */
   readonly catchUp?: Step | undefined;
   /** Set if the build would replace or hide an application's Compose file. `procedure` then says how to keep it. */
-  readonly isBlocked?: boolean;
+  readonly hidesApplicationFile?: boolean;
   /**
    * Commands to run after an accepted change, the safe one first. Without one of them, the emitted data check refuses
    * to start Milvus with other stores.
@@ -109,7 +109,7 @@ export async function comparePair(
     ...own,
     ...(added.length > 0 && { rank: "data", note: undefined, changes }),
     procedure: effect.recipe ?? (isNeighbourAtRisk ? undefined : own.procedure),
-    isBlocked: effect.recipe !== undefined,
+    hidesApplicationFile: effect.recipe !== undefined,
     warnings: [...own.warnings, ...effect.warnings],
   };
 }

@@ -22,8 +22,9 @@ interface EditedKey {
 
 /**
  * The position of the own value that caused a change. `places` says where each own value is written. The edited key
- * that the change's message mentions is taken as the cause. If it mentions none, an own value is blamed only if all
- * candidates are own values. Undefined if another statement of the program may be the cause.
+ * that the change's message mentions is taken as the cause. A message about the configuration points at an edited key
+ * of Milvus' configuration. For any other message, an own value is blamed only if all candidates are own values.
+ * Undefined if another statement of the program may be the cause.
  */
 export function spanOfCausingOwnValue(
   { object, message }: Change,
@@ -38,6 +39,7 @@ export function spanOfCausingOwnValue(
   const mentionedEdit = edits.find(
     ({ path, value }) => words.includes(path.at(-1) ?? "") || words.includes(String(value)),
   );
+  // The configuration is under `extraConfigFiles` in Helm values, and under `spec.config` for the operator.
   const configurationEdit = words.includes("configuration")
     ? edits.find(({ path }) => path[0] === userFilePath[0] || path[1] === "config")
     : undefined;

@@ -87,8 +87,8 @@ function inputsOfUnreadParts(
 }
 
 /**
- * Whether an environment variable may decide where the data is. Its value does not matter, because even a default can
- * override an unread value. Milvus reads only the variables that spell one of its keys.
+ * Whether an environment variable may decide where the data is. One that is set to Milvus' default counts too,
+ * because it overrides what the unread part says. Milvus reads only the variables that spell one of its keys.
  */
 function mayLocateData({ product }: Workload, variable: string): boolean {
   const isRead =

@@ -84,7 +84,8 @@ export async function compareFolder(
       newClusters.push({ name, doubt: "its earlier files deploy no Milvus" });
     // Earlier files were found, so the result "new" is dropped, unless it reports harm to the user's application.
     else
-      for (const one of own) if (!one.isBlocked && one.changes.length === 0) inFolder.delete(one);
+      for (const one of own)
+        if (!one.hidesApplicationFile && one.changes.length === 0) inFolder.delete(one);
   }
   const local = [...inFolder].flatMap((one) => baselineIn(build.folder, one));
   return {

@@ -72,7 +72,8 @@ export async function planFolder(
   const verdict = await verdictOn(request, comparison, folder, states);
   const plan = { ...files, comparison, verdict, diagnostics: verdict.diagnostics };
   if (verdict.isUnsafe) return { ...plan, refusal: "unsafe-change" };
-  const isApplicationInTheWay = areFilesInTheWay && inFolder.some(({ isBlocked }) => isBlocked);
+  const isApplicationInTheWay =
+    areFilesInTheWay && inFolder.some(({ hidesApplicationFile }) => hidesApplicationFile);
   return isApplicationInTheWay ? { ...plan, refusal: "application-in-the-way" } : plan;
 }
 

@@ -47,7 +47,7 @@ export async function verdictOn(
     hasScript === true && procedure?.script !== undefined && rank === "refused";
   const isUnsafe = hasErrors(diagnostics) || differences.some(isLeftToScript);
   const moves = differences.filter(
-    (one) => one.isBlocked || one.changes.some(isUnaccepted) || isLeftToScript(one),
+    (one) => one.hidesApplicationFile || one.changes.some(isUnaccepted) || isLeftToScript(one),
   );
   const removals = differences.flatMap(({ removal }) => (removal ? removalSteps(removal) : []));
   const advice = isUnsafe
@@ -65,7 +65,8 @@ export async function verdictOn(
  */
 function lastResorts({ inFolder, recovered }: FolderComparison): readonly string[] {
   const statements = [...new Set([...inFolder, ...recovered].flatMap(allowancesFor))];
-  if (statements.length === 0 || inFolder.some(({ isBlocked }) => isBlocked)) return [];
+  if (statements.length === 0 || inFolder.some(({ hidesApplicationFile }) => hidesApplicationFile))
+    return [];
   const refused = inFolder.filter(({ changes }) => changes.some(isUnaccepted));
   const deletion = refused.length > 0 ? "delete them and " : "";
   return [

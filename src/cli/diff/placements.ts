@@ -7,7 +7,7 @@ import type { Files } from "../../host/host.ts";
 import type { Resolved } from "../../model/origins.ts";
 import { outOf } from "../../model/target-settings.ts";
 import { folderWith } from "../../repository/files/folders.ts";
-import { placed } from "../../repository/pairs/compare.ts";
+import { anchorDataFolders } from "../../repository/pairs/compare.ts";
 import type { OutputLocations } from "../../repository/session.ts";
 import { type Call, retyped } from "../command.ts";
 import { namedTargets } from "../compiler.ts";
@@ -31,7 +31,10 @@ export async function locatePrograms(
   if (destinationsOf(call.host, [...before, ...after]).length > 0)
     return { clusterOutputs: await placementsOf(call, git, before, after) };
   const [old, now] = (await homesOf(call, git, [...before, ...after])) ?? [];
-  return { outputFolders: old && now && placed(old, now, old.prefix !== now.prefix, git) };
+  return {
+    outputFolders:
+      old && now && anchorDataFolders(old, now, { isMoved: old.prefix !== now.prefix, git }),
+  };
 }
 
 /** The targets and folders of the clusters of two programs, of which at least one has `out`. */
@@ -63,7 +66,10 @@ async function placementsOf(
       const { resolved, target, folder } = home;
       if (folder === undefined) return { resolved, target, baseFolder: undefined };
       const at = (where: Files) => folderWith(where, folder, [], call.value("root"), {});
-      const baseFolder = placed(at(git ?? host), at(host), hasMoved(home, own, other), git)[side];
+      const baseFolder = anchorDataFolders(at(git ?? host), at(host), {
+        isMoved: hasMoved(home, own, other),
+        git,
+      })[side];
       return { resolved, target, baseFolder };
     });
   return [...place(old, now, 0), ...place(now, old, 1)];

@@ -1,6 +1,8 @@
 /**
  * Compares the files that a build would write with the earlier files, which the cluster is assumed to run from. Those
  * are in the output folder, in another folder, or only in Git. `out` is the setting that names the output folder.
+ *
+ * Nothing here stops a build. The caller refuses it if a returned change puts data at risk, and has no `allow`.
  */
 
 import type { Difference } from "../../changes/difference.ts";
@@ -15,7 +17,7 @@ import type { Files, Host } from "../../host/host.ts";
 import { currentText } from "../../read/value.ts";
 import { folderText, readFolder, sourceFrom } from "../../repository/files/folders.ts";
 import { contentOf } from "../../repository/files/sources.ts";
-import { placed } from "../../repository/pairs/compare.ts";
+import { anchorDataFolders, inOwnFolder } from "../../repository/pairs/compare.ts";
 import { fileOf, isSameFolder } from "../destinations.ts";
 import type { NewFiles } from "../file-states.ts";
 import type { BuildRequest, FolderBuild } from "../request.ts";
@@ -38,7 +40,7 @@ export async function compareWithFolder(
 ): Promise<Result<readonly Difference[]>> {
   const former =
     formerFolder === undefined ? undefined : readFolder(host, formerFolder, root, given);
-  const outputFolders = former && placed(former, present, true, undefined);
+  const outputFolders = former && anchorDataFolders(former, present, { isMoved: true });
   const options = { root: root ? [root] : [], as: environment ? [environment] : [] };
   const result = await compareVersions(outputFolders?.[0] ?? present, program, {
     entries: present.entries,
@@ -47,6 +49,7 @@ export async function compareWithFolder(
     sources: clusters.map((one) => sourceFrom(host, formerFolder ?? folder, one)),
     outputFolders,
     isBuild: true,
+    // The arguments of the `milvusc build` that printed advice repeats.
     rebuild: { files: operands, options, out: folder },
   });
   if (formerFolder === undefined) return result;
@@ -76,9 +79,7 @@ export async function compareWithEarlier(
     const all = readFolder(from, path, request.root);
     const own = { ...all, files: all.files.filter((file) => !file.path.includes("/")) };
     // If the output folder has changed, a path such as `./data` means another folder on each side.
-    return hasFolderChanged
-      ? { ...own, path: undefined, given: { ...own.given, folder: own.prefix } }
-      : own;
+    return hasFolderChanged ? inOwnFolder(own) : own;
   };
   const [old, now] = [
     read(withRestored(host, earlier.folder, lost), earlier.folder),
@@ -99,9 +100,10 @@ export async function compareWithEarlier(
     .map((difference) => ({
       ...difference,
       procedure: difference.rank === "data" || difference.procedure ? procedure : undefined,
-      isBlocked: false,
+      hidesApplicationFile: false,
     }));
   // People also build into a second folder to preview a change or start a separate cluster, so that only warns.
+  // That is the case if the earlier files are still on the disk, and their header names this same program.
   const isSecondFolder = !earlier.inGit && isFromProgram(host, earlier, fileOf(resolved));
   return isSecondFolder
     ? { value: differences.map((one) => asWarning(one, earlier.folder)), diagnostics: [] }
@@ -116,6 +118,7 @@ function asWarning(difference: Difference, folder: string): Difference {
   return {
     ...difference,
     changes: difference.changes.filter(({ allowed }) => allowed !== undefined),
+    // These are the commands that tell the running cluster about an accepted change.
     consents: [],
     warnings: risks.length > 0 ? [warning] : [],
   };

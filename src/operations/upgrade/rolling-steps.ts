@@ -1,7 +1,8 @@
 /**
  * Writes the steps of a rolling upgrade, which replaces Milvus' roles one by one while it runs. A folder beside the
  * deployment files keeps the old files, and the state (`saved` or `begun`) in the file `rolling`. The steps test that
- * state, so a step that runs twice or out of order cannot replace what a rollback needs.
+ * state, so a step that runs twice or out of order cannot replace what a rollback needs. The last step tests nothing:
+ * the user decides that the upgrade is over, and the step deletes the folder. The backup stays.
  */
 
 import { hasFeature, isAtLeast, lines } from "../../catalog/version.ts";

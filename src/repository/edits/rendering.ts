@@ -43,6 +43,7 @@ export async function renderAll(
     if (!results.has(keyOf(root))) results.set(keyOf(root), await renderIfComplete(render, root));
   const foreseen = new Set(results.keys());
   const onlyIfLoading = trees.flatMap(({ changed }) => [...changed.keys()]);
+  // If data is at risk already, a render can find nothing worse.
   for (const root of deployments.flatMap(({ roots, difference }) =>
     difference.rank === "data" ? [] : roots,
   ))
@@ -98,8 +99,8 @@ function obstacleIn(result: Rendered): string | undefined {
 }
 
 /**
- * Returns why a render proves nothing, if the edited value does not appear in the output. No file says how such a chart
- * is installed, so a flag such as `--set` may turn on the part that uses the value.
+ * Returns why a render proves nothing, if the edited value does not appear in the output. This concerns a chart whose
+ * install command is in no file (`isAssumed`): a flag such as `--set` may turn on the part that uses the value.
  */
 function whyRenderProvesNothing(
   { roots, entries, weight }: InputEdit,
@@ -122,6 +123,7 @@ function whyRenderProvesNothing(
 
 /** Tells whether Helm has printed the entry. A condition or a Boolean leaves no text, and counts as printed. */
 function appearsIn(output: string, { at, path, id, value }: InputEntry): boolean {
+  // The id of a template's condition ends in " if".
   if (id.endsWith(" if") || /^(?:true|false)$/.test(value)) return true;
   const [template] =
     /\btemplates\/(?:.*\/)?[^_/][^/]*$/.exec(at.source.name.replaceAll("\\", "/")) ?? [];

@@ -2,6 +2,9 @@
  * Withdraws false alarms about patches and templates. Such a file cannot be evaluated alone, so its comparison reports
  * `unknown-data`. The file is settled, and the finding dropped, if each of its edits leaves the data where it is, or
  * has been rendered by Kustomize or Helm. A file's id is its path from the top of the repository.
+ *
+ * A deployment has an old and a new side. The `subjects` of a side are its own files, and its `inputs` are the files
+ * that it refers to or that refer to it, such as values and overlays.
  */
 import { worstRank } from "../../changes/compare.ts";
 import { comparePair, type Difference } from "../../changes/difference.ts";
@@ -34,8 +37,8 @@ export function hasUnknownData({ changes }: Difference): boolean {
 }
 
 /**
- * Returns the deployments to report, without the findings about settled files. The overlays and patches that the search
- * took for deployments are left out, unless they have something to report.
+ * Returns the deployments to report, without the findings about settled files. Overlays and patches that were
+ * mistaken for deployments are left out, unless they have something to report.
  */
 export async function withoutFalseAlarms(
   session: Session,
@@ -43,41 +46,43 @@ export async function withoutFalseAlarms(
   all: readonly EditedDeployment[],
   renders: Renders,
 ): Promise<readonly EditedDeployment[]> {
-  const overlays = new Set(all.flatMap(overlayFilesOf));
+  const overlayFiles = new Set(all.flatMap(overlayFilesOf));
   const editsIn = (file: string) =>
     all.flatMap(({ edits }) => edits).filter((edit) => edit.file === file);
   const hasKnownEffect = (edit: InputEdit) => edit.weight === "silent" || renders.isRendered(edit);
   const keepsData = (edit: InputEdit) => hasKnownEffect(edit) || edit.weight === "harmless";
+  // If the comparison has understood an edit of the file, its finding is real, and the file must not be ignored.
+  const hasUnderstoodEdit = (file: string) => all.some(({ compared }) => compared.includes(file));
   const isSettled = (file: string) =>
-    overlays.has(file) &&
-    !all.some(({ compared }) => compared.includes(file)) &&
-    editsIn(file).every(keepsData);
-  const settled: EditedDeployment[] = [];
-  for (const deployment of all) {
+    overlayFiles.has(file) && !hasUnderstoodEdit(file) && editsIn(file).every(keepsData);
+
+  /** A patch looks like a deployment of its own, although it only changes another one. */
+  const isOverlayWithNothingToReport = (deployment: EditedDeployment): boolean => {
+    const main = mainFileOf(deployment);
+    if (!overlayFiles.has(main) || deployment.sides.some(isKustomizationOfMilvus)) return false;
+    // The render reports the effect of these edits, for the deployment that they patch.
+    if (editsIn(main).some(renders.isRendered) && editsIn(main).every(hasKnownEffect)) return true;
+    if (deployment.difference.rank === "data") return changedFilesOf(deployment).every(isSettled);
+    // No data is at risk. A patch can still tell what restarts, but a kustomization.yaml has no workloads.
+    return isKustomizationFile(trees[1], main);
+  };
+
+  const correctedDifference = async (deployment: EditedDeployment): Promise<Difference> => {
     const { difference } = deployment;
-    const [main, changed] = [mainFileOf(deployment), changedFilesOf(deployment)];
-    if (overlays.has(main) && !deployment.sides.some(isKustomizationOfMilvus)) {
-      const isRendered =
-        editsIn(main).some(renders.isRendered) && editsIn(main).every(hasKnownEffect);
-      const risksData = difference.rank === "data";
-      const isOverlay = isKustomizationFile(trees[1], main);
-      if (isRendered || (risksData ? changed.every(isSettled) : isOverlay)) continue;
-    }
-    if (!hasUnknownData(difference) || changed.length === 0) settled.push(deployment);
-    else if (await isTemplate(deployment)) {
-      const isQuiet = changed.every(
-        (file) => isAccountedFor(deployment, file) && editsIn(file).every(keepsData),
-      );
-      settled.push(
-        isQuiet ? { ...deployment, difference: withoutUnknownData(difference) } : deployment,
-      );
-    } else
-      settled.push({
-        ...deployment,
-        difference: await compareIgnoring(session, trees, difference, changed.filter(isSettled)),
-      });
-  }
-  return settled;
+    const changed = changedFilesOf(deployment);
+    if (!hasUnknownData(difference) || changed.length === 0) return difference;
+    if (!(await isTemplate(deployment)))
+      return await compareIgnoring(session, trees, difference, changed.filter(isSettled));
+    const keepsAllData = changed.every(
+      (file) => areEditsListed(deployment, file) && editsIn(file).every(keepsData),
+    );
+    return keepsAllData ? withoutUnknownData(difference) : difference;
+  };
+
+  const reported: EditedDeployment[] = [];
+  for (const deployment of all.filter((one) => !isOverlayWithNothingToReport(one)))
+    reported.push({ ...deployment, difference: await correctedDifference(deployment) });
+  return reported;
 }
 
 /** A kustomization that a program has emitted, or that renders Milvus' chart, is a deployment itself. */
@@ -89,29 +94,32 @@ function isKustomizationOfMilvus({ subjects: [subject] }: DeploymentSide): boole
 /** The kustomizations that deploy the deployment, and the files of their patches. */
 function overlayFilesOf({ sides }: ComparedDeployment): readonly string[] {
   return sides.flatMap(({ subjects: [subject], inputs }) => {
-    if (
-      !subject ||
-      (!subject.emitted && subject.nodes.length === 0) ||
-      (isKustomizationFile(subject.tree, subject.main) && !subject.emitted)
-    )
-      return [];
+    if (subject === undefined) return [];
+    const isProgram = subject.emitted !== undefined;
+    const describesMilvus =
+      subject.nodes.length > 0 && !isKustomizationFile(subject.tree, subject.main);
+    if (!isProgram && !describesMilvus) return [];
     const { tree } = subject;
-    const routes = inputs.filter(({ links, roots }) => links && roots?.[0]?.tool === "kustomize");
-    const generated = new Set(
-      routes.flatMap(({ entries }) =>
+    const overlayChains = inputs.filter(
+      ({ links, roots }) => links && roots?.[0]?.tool === "kustomize",
+    );
+    const valuesFiles = new Set(
+      overlayChains.flatMap(({ entries }) =>
         entries
           .filter(({ isCompared }) => isCompared === "as values")
           .map(({ at }) => tree.fileOf(at)),
       ),
     );
-    const controllers = new Set(
-      routes.flatMap(({ controllers = [] }) => controllers.map(({ node }) => tree.fileOf(node.at))),
+    const fluxAndArgoFiles = new Set(
+      overlayChains.flatMap(({ controllers = [] }) =>
+        controllers.map(({ node }) => tree.fileOf(node.at)),
+      ),
     );
-    return routes
+    return overlayChains
       .flatMap(({ files }) => files)
       .filter(
         (path) =>
-          isKustomizationFile(tree, path) || !(generated.has(path) || controllers.has(path)),
+          isKustomizationFile(tree, path) || !(valuesFiles.has(path) || fluxAndArgoFiles.has(path)),
       )
       .map((path) => tree.idOf(path));
   });
@@ -120,16 +128,17 @@ function overlayFilesOf({ sides }: ComparedDeployment): readonly string[] {
 /** Tells whether both versions are unreadable only because they have placeholders, and not because of a mistake. */
 async function isTemplate({ difference: { before, after } }: ComparedDeployment): Promise<boolean> {
   if (!before?.found || !after?.found) return false;
+  // "hidden" means that Milvus is in a part that cannot be read at all, such as a missing file.
+  if (after.found.state === "hidden") return false;
   const sides = [await sideOf(before), await sideOf(after)];
-  return (
-    sides.every(
-      ({ value, diagnostics }) =>
-        !value && diagnostics.every(({ code }) => code === "unfilled-template"),
-    ) && after.found.state !== "hidden"
+  return sides.every(
+    ({ value, diagnostics }) =>
+      !value && diagnostics.every(({ code }) => code === "unfilled-template"),
   );
 }
 
-function isAccountedFor({ sides }: ComparedDeployment, file: string): boolean {
+/** Only an input of both sides is compared value by value. For another file, an empty list of edits proves nothing. */
+function areEditsListed({ sides }: ComparedDeployment, file: string): boolean {
   return sides.every(({ subjects: [subject], inputs }) =>
     inputs.some(({ files }) => files.includes(subject?.tree.pathOf(file) ?? "")),
   );

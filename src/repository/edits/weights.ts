@@ -2,6 +2,9 @@
  * Weighs an edited value (an entry) of a deployment: `silent` is not reported, `harmless` leaves the data where it is,
  * and `unknown` may move it. A variable is judged by the keys that use it, because its own name can mislead: with
  * `bucketName: {{ .Values.label }}`, an edit of `label` may move data.
+ *
+ * An entry arrives with the weight of its own key (changes/harmless.ts). This file corrects that weight by what the
+ * rest of the deployment does with the value. `once` caches a result for each argument.
  */
 
 import { maxWeight, minWeight, selectsNode } from "../../changes/harmless.ts";
@@ -51,6 +54,7 @@ export function weighEditsOf(side: DeploymentSide): WeighEdit {
   return ({ before, after }) => {
     const entry = (after ?? before) as InputEntry;
     const users = usersOf(side, entry);
+    // `usedByKey` is set for the definition of a variable, and names the key that gets its value.
     const keysOf = (entries: readonly InputEntry[]) =>
       entries.map(({ path, usedByKey = path }) => usedByKey);
     const keys = keysOf(users.length > 0 ? users : [entry]);
@@ -58,15 +62,18 @@ export function weighEditsOf(side: DeploymentSide): WeighEdit {
     const isAccount =
       keys.some((key) => /(?<!secret_?)access_?key(?:_?id)?$/i.test(key.join("."))) &&
       isOnAzure(side);
+    // SOPS gives the same value a new text each time. So an encrypted account is reported, but raises no alarm.
     if (isEncrypted(entry)) return isAccount ? "harmless" : entry.weight;
+    // A pod that moves to another node leaves its `hostPath` behind.
     if (isAccount || (keys.some(selectsNode) && hasHostPath(side))) return "unknown";
-    const deciding = users.filter(({ weight }) => weight === "unknown");
+    const riskyUsers = users.filter(({ weight }) => weight === "unknown");
     const weight =
-      deciding.length > 0 ? "unknown" : maxWeight(entry.weight, (before ?? entry).weight);
+      riskyUsers.length > 0 ? "unknown" : maxWeight(entry.weight, (before ?? entry).weight);
+    // For example, an image or a chart goes to its next patch release.
     const isRoutine =
       before &&
       after &&
-      keysOf(deciding.length > 0 ? deciding : [entry]).every((key) =>
+      keysOf(riskyUsers.length > 0 ? riskyUsers : [entry]).every((key) =>
         isRoutineUpdate(key, before.value, after.value),
       );
     return isRoutine ? minWeight(weight, "harmless") : weight;
@@ -84,7 +91,9 @@ function usersOf(
   const isEnvironment = /^(?:env|environment|extraEnv|ENV|ARG|values)$/.test(
     usedByKey.at(-2) ?? "",
   );
-  const hasShortName = isEnvironment || (isCompared === "as values" && weight === "unknown");
+  // A last key can match by chance. Among Helm values, it is tried only for those that may move data anyway.
+  const isRiskyHelmValue = isCompared === "as values" && weight === "unknown";
+  const hasShortName = isEnvironment || isRiskyHelmValue;
   const users = usersIn(side);
   const found =
     users.get(usedByKey.join(".")) ??

@@ -71,7 +71,7 @@ async function withBaseFolders(
 ): Promise<OutputLocations & Pick<Versions, "before" | "after">> {
   const { git, findOutputLocations } = session;
   if ("prefix" in before && "prefix" in after) {
-    const [old, now] = placed(before, after, isMoved, git);
+    const [old, now] = anchorDataFolders(before, after, { isMoved, git });
     return { before: old, after: now };
   }
   // Between files and a program, `placeInOwnFolders` returns a string (the reason) if both use the same folder.
@@ -99,23 +99,29 @@ async function withBaseFolders(
  * have left their data behind, so each side uses its own folder. Any other two files are versions of one file, wherever
  * the user keeps them, so both use the new folder.
  */
-export function placed(
+export function anchorDataFolders(
   before: YamlFolder,
   after: YamlFolder,
-  isMoved: boolean,
-  git: Commit | undefined,
+  { isMoved, git }: { readonly isMoved: boolean; readonly git?: Commit | undefined },
 ): readonly [YamlFolder, YamlFolder] {
   const place = (side: YamlFolder): YamlFolder => ({
-    ...side,
-    path: isMoved ? undefined : after.path,
-    // The reader puts `folder` before relative data folders. `folderName` is Compose's default project name.
-    given: {
-      ...side.given,
-      ...(isMoved ? { folder: side.prefix } : { folderName: after.given.folderName }),
-    },
+    ...(isMoved ? inOwnFolder(side) : inFolderOf(after, side)),
     isIgnored: (path) => git?.isIgnored(side.prefix + path) ?? false,
   });
   return [{ ...place(before), isCommit: git !== undefined }, place(after)];
+}
+
+/**
+ * Makes `./data` of the files in `deploy/` read as `deploy/data`, so that it differs from `./data` of another folder.
+ * `given` has what the files do not say themselves. Without `path`, absolute data folders stay absolute.
+ */
+export function inOwnFolder(side: YamlFolder): YamlFolder {
+  return { ...side, path: undefined, given: { ...side.given, folder: side.prefix } };
+}
+
+/** Reads `side` as if its files were in `home`. The folder's name is Compose's default project name. */
+function inFolderOf(home: YamlFolder, side: YamlFolder): YamlFolder {
+  return { ...side, path: home.path, given: { ...side.given, folderName: home.given.folderName } };
 }
 
 /** Adds a warning if a program's `out` folder has changed. That matters even if no data is in the folder. */
