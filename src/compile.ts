@@ -7,7 +7,7 @@ import { type FileCache, load } from "./bind/load.ts";
 import { type BodyCache, type BoundCluster, bindProgram } from "./bind/program.ts";
 import { changeCodes, unexplainedCode } from "./changes/diagnostics.ts";
 import { adaptedToIr } from "./compat/diagnostics.ts";
-import { readConfigFiles } from "./deploy/config-files.ts";
+import { readConfigFiles } from "./deploy/config/config-files.ts";
 import { deploy } from "./deploy/deploy.ts";
 import { withOwnValues } from "./deploy/own-values.ts";
 import { findPairs, joinPairs } from "./deploy/pairs.ts";

@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join, posix, relative, sep } from "node:path";
 import { expect, test } from "vitest";
+import { roles } from "../src/catalog/milvus/roles.ts";
 import { products } from "../src/catalog/products.ts";
-import { roles } from "../src/catalog/roles.ts";
 import { targetEntries } from "../targets/index.ts";
 
 const root = join(import.meta.dirname, "..");

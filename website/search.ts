@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { basename, dirname } from "node:path";
 import Slugger from "github-slugger";
-import { sectionsOf } from "../src/cli/manual-sections.ts";
+import { sectionsOf } from "../src/cli/explain/manual-sections.ts";
 
 interface SearchSection {
   readonly anchor: string;

@@ -1,7 +1,7 @@
 /** Generates the manual's pages on commands and rules. `npm run generate` writes them. */
 import type { Command } from "../../src/cli/command.ts";
 import { commands as registry } from "../../src/cli/commands/index.ts";
-import { allChanges } from "../../src/cli/explain-topic.ts";
+import { allChanges } from "../../src/cli/explain/topic.ts";
 import { allCodes, type Code } from "../../src/codes.ts";
 import { removedCodes, renamedCodes } from "../../src/diagnostics/former-codes.ts";
 import { groupBy } from "../../src/text/lists.ts";

@@ -1,7 +1,7 @@
 /** The site's page for each code of `check` and each kind of change of `diff`, made from the rule itself. */
 import { environments } from "../../grammar/vocabulary.ts";
 import type { ChangeKind } from "../../src/changes/kind.ts";
-import { allChanges } from "../../src/cli/explain-topic.ts";
+import { allChanges } from "../../src/cli/explain/topic.ts";
 import { allCodes, type Code } from "../../src/codes.ts";
 import { renderPretty } from "../../src/diagnostics/render/pretty.ts";
 import { check } from "../../src/index.ts";

@@ -1,5 +1,5 @@
 /** Decides which statements repeat or override each other, and merges a cluster with its parent. */
-import { groupRoles, nameInGroup } from "../catalog/groups.ts";
+import { groupRoles, nameInGroup } from "../catalog/milvus/groups.ts";
 import { exposableEndpoints, productOf } from "../catalog/products.ts";
 import {
   argumentOf,

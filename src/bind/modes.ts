@@ -1,5 +1,5 @@
 /** Adapts what a cluster inherits to its mode, so that one template serves standalone and distributed clusters. */
-import { withoutGroup } from "../catalog/groups.ts";
+import { withoutGroup } from "../catalog/milvus/groups.ts";
 import { roleNames } from "../catalog/products.ts";
 import { uniqueBy } from "../text/lists.ts";
 import {

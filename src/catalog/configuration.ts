@@ -3,7 +3,7 @@ import type { Variable } from "../model/schema.ts";
 import { groupBy } from "../text/lists.ts";
 import type { ClusterContext } from "./catalog.ts";
 import { configurationTable } from "./generated/configuration-table.ts";
-import { portKeys } from "./roles.ts";
+import { portKeys } from "./milvus/roles.ts";
 import { compareVersions, hasFeature, isAtLeast, lineName, lines } from "./version.ts";
 
 export const keyTypes = [

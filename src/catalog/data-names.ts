@@ -5,8 +5,8 @@ import { once } from "../text/once.ts";
 import type { DataKeys } from "./catalog.ts";
 import { keyOfVariable, normalizeKey } from "./configuration.ts";
 import { yieldsToOldName } from "./keys/renamed.ts";
-import { defaultBucket } from "./object-stores.ts";
 import { productOf } from "./products.ts";
+import { defaultBucket } from "./stores/object-stores.ts";
 
 /** The parts of a deployment that set configuration keys. */
 export interface Configured {

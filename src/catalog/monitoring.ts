@@ -7,7 +7,7 @@ import alerts from "./alerts.json" with { type: "json" };
 import board from "./board.json" with { type: "json" };
 import type { ServerFacts } from "./catalog.ts";
 import { minioDiskMetrics } from "./components/minio.ts";
-import { replicationAlerts } from "./replication.ts";
+import { replicationAlerts } from "./milvus/replication.ts";
 import { hasFeature } from "./version.ts";
 
 export function monitoringOf(

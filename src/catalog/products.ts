@@ -14,9 +14,9 @@ import { rustfs } from "./components/rustfs.ts";
 import { seaweedfs } from "./components/seaweedfs.ts";
 import { silo } from "./components/silo.ts";
 import { woodpecker } from "./components/woodpecker.ts";
-import { withoutGroup } from "./groups.ts";
 import type { Mode } from "./lines.ts";
-import { roles } from "./roles.ts";
+import { withoutGroup } from "./milvus/groups.ts";
+import { roles } from "./milvus/roles.ts";
 
 /** Suggestions list the products in this order. */
 export const products: readonly Product[] = [

@@ -5,7 +5,7 @@
  * workloads: Compose services, Kubernetes objects or sections of Helm values. An "installer" is the Helm chart or the
  * Milvus operator, which creates containers from the settings in the files.
  */
-import { withoutGroup } from "../catalog/groups.ts";
+import { withoutGroup } from "../catalog/milvus/groups.ts";
 import { productOf } from "../catalog/products.ts";
 import { changedPaths, isSame } from "../read/fields.ts";
 import { byResourceGroup, nameInProgram } from "../read/groups.ts";

@@ -3,7 +3,7 @@
  * holds Milvus' metadata, objects or message queue. Its "members" are its replicas, and its "names" say where the data
  * is inside it, such as a bucket and a prefix. This file also formats stores for messages.
  */
-import { amazonRegionAt, isGlobalAmazon } from "../catalog/clouds.ts";
+import { amazonRegionAt, isGlobalAmazon } from "../catalog/stores/clouds.ts";
 import { parseBytes } from "../model/quantity.ts";
 import { withRegistry } from "../model/registry.ts";
 import { currentText, joined, known, resolvedOf, type Value } from "../read/value.ts";

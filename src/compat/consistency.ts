@@ -2,7 +2,7 @@
 
 import { targetBlocks } from "../../grammar/blocks.ts";
 import { type Entries, own } from "../../grammar/entry.ts";
-import { nameInGroup } from "../catalog/groups.ts";
+import { nameInGroup } from "../catalog/milvus/groups.ts";
 import { productOf, roleNames } from "../catalog/products.ts";
 import { lineName, lineNamed } from "../catalog/version.ts";
 import {

@@ -17,8 +17,8 @@ import type {
   Product,
   SelectedDependency,
 } from "../catalog/catalog.ts";
-import { helpForOtherStore } from "../catalog/other-stores.ts";
 import { componentNames, productOf, products } from "../catalog/products.ts";
+import { helpForOtherStore } from "../catalog/stores/other-stores.ts";
 import { clientLogins } from "../catalog/variables.ts";
 import { nearestFix, safeFix, unsafeFix } from "../diagnostics/define.ts";
 import type { Fix } from "../diagnostics/diagnostic.ts";

@@ -1,7 +1,7 @@
 /** Reads the `group` statements. */
 import { type Bound, entriesOf, hasWord, lacks, textArgument } from "../bind/bound.ts";
 import { environmentName } from "../catalog/configuration.ts";
-import { type GroupRole, groupKeys, groupRoles } from "../catalog/groups.ts";
+import { type GroupRole, groupKeys, groupRoles } from "../catalog/milvus/groups.ts";
 import { groupVariable, hasGroups } from "../model/groups.ts";
 import type { Component } from "../model/schema.ts";
 import { compareText } from "../text/lists.ts";

@@ -11,7 +11,7 @@ import {
   valuesOf,
 } from "../bind/bound.ts";
 import { addedBy } from "../bind/inherit.ts";
-import { withoutGroup } from "../catalog/groups.ts";
+import { withoutGroup } from "../catalog/milvus/groups.ts";
 import { nearestFix } from "../diagnostics/define.ts";
 import { suggest } from "../diagnostics/suggest.ts";
 import { isMilvus } from "../model/queries.ts";

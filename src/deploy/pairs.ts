@@ -4,9 +4,9 @@ import { argumentOf, type Bound, type BoundValue, entriesOf, textArgument } from
 import { type BindReport, bindCodes } from "../bind/diagnostics.ts";
 import { isHostName } from "../bind/evaluate.ts";
 import type { BoundCluster } from "../bind/program.ts";
-import { identityOf } from "../catalog/channels.ts";
-import { certificateSettings, showsCertificate } from "../catalog/replication.ts";
-import { clientPort } from "../catalog/roles.ts";
+import { identityOf } from "../catalog/milvus/channels.ts";
+import { certificateSettings, showsCertificate } from "../catalog/milvus/replication.ts";
+import { clientPort } from "../catalog/milvus/roles.ts";
 import { createReport, nearestFix } from "../diagnostics/define.ts";
 import { createCollector, type Result } from "../diagnostics/diagnostic.ts";
 import { suggest } from "../diagnostics/suggest.ts";
@@ -24,7 +24,7 @@ import {
 import { isWithin } from "../syntax/find.ts";
 import { compareText } from "../text/lists.ts";
 import { createCache } from "../text/once.ts";
-import { settingsFile } from "./configure.ts";
+import { settingsFile } from "./config/configure.ts";
 import { compareConnections } from "./deploy.ts";
 
 export interface Pair {

@@ -3,8 +3,8 @@ import { argumentOf, type Bound, entriesOf, hasWord, kindOf, textArgument } from
 import { isHostName } from "../bind/evaluate.ts";
 import { webUiHint, webUiName } from "../bind/hints.ts";
 import type { PlannedComponent } from "../catalog/catalog.ts";
+import { clientPort } from "../catalog/milvus/roles.ts";
 import { exposableEndpoints, productOf } from "../catalog/products.ts";
-import { clientPort } from "../catalog/roles.ts";
 import { nearestFix } from "../diagnostics/define.ts";
 import { suggest } from "../diagnostics/suggest.ts";
 import { publicationPath } from "../model/origins.ts";

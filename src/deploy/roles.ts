@@ -2,8 +2,8 @@
 
 import { argumentOf, type Body, type Bound, kindOf, numberOf } from "../bind/bound.ts";
 import { inherit } from "../bind/inherit.ts";
-import { nameInGroup } from "../catalog/groups.ts";
 import type { RoleName } from "../catalog/lines.ts";
+import { nameInGroup } from "../catalog/milvus/groups.ts";
 import type { Sizing } from "../catalog/sizing/roles.ts";
 import type { DeployContext } from "./context.ts";
 import { type GroupMember, groupMembers } from "./groups.ts";

@@ -13,7 +13,7 @@ import {
 import type { DefaultSizes, Product, Sized, Sizes } from "../catalog/catalog.ts";
 import type { KeyValues } from "../catalog/keys/values.ts";
 import type { Mode } from "../catalog/lines.ts";
-import { localFolderBytes } from "../catalog/milvus.ts";
+import { localFolderBytes } from "../catalog/milvus/milvus.ts";
 import { gibibyte } from "../catalog/processes.ts";
 import { formatGib } from "../catalog/sizing/footprint.ts";
 import { indexKindOf, indexKinds } from "../catalog/sizing/indexes.ts";

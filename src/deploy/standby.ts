@@ -4,7 +4,7 @@ import { type Bound, entriesOf, textArgument } from "../bind/bound.ts";
 import type { ClusterContext, Plan } from "../catalog/catalog.ts";
 import { normalizeKey } from "../catalog/configuration.ts";
 import { nameKeys } from "../catalog/data-names.ts";
-import { cdcFiles, cdcVariables } from "../catalog/replication.ts";
+import { cdcFiles, cdcVariables } from "../catalog/milvus/replication.ts";
 import { isReplicator, peerName, replicatorRole } from "../model/replication.ts";
 import type { Span } from "../text/source.ts";
 import { type DeployContext, requireSetting } from "./context.ts";

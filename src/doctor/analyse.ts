@@ -2,11 +2,11 @@
 
 import { type Diagnostic, hasErrors } from "../diagnostics/diagnostic.ts";
 import { uniqueBy } from "../text/lists.ts";
-import { addressOf } from "./address.ts";
-import { withCopies } from "./copies.ts";
 import type { Check, Diagnosis } from "./diagnosis.ts";
+import { addressOf } from "./evidence/address.ts";
+import { withCopies } from "./evidence/copies.ts";
+import { checksOf } from "./evidence/health.ts";
 import { givenOf, readFileView } from "./files.ts";
-import { checksOf } from "./health.ts";
 import { findingsOfCheck } from "./lint.ts";
 import type { Observations } from "./observations.ts";
 import type { SystemRule } from "./rule.ts";

@@ -1,7 +1,7 @@
 /** Reduces a log of any length to its warnings and errors, line by line. */
 import { harmlessTexts, signatures } from "../catalog/signatures.ts";
 import { groupBy } from "../text/lists.ts";
-import { dataCheckPrefix, verdictKindOf } from "./data-check.ts";
+import { dataCheckPrefix, verdictKindOf } from "./evidence/data-check.ts";
 import type { Container, LogEntry } from "./observations.ts";
 import { stopText } from "./system.ts";
 

@@ -5,7 +5,7 @@ import { known } from "../read/value.ts";
 import type { View } from "../read/view.ts";
 import { commentsIn, loadYaml } from "../read/yaml.ts";
 import { type SourceFile, type Span, textOfSpan } from "../text/source.ts";
-import { milvusAddressIn } from "./clients.ts";
+import { milvusAddressIn } from "./evidence/clients.ts";
 
 /** The fields of another service that say where it is, and whether it runs. */
 const placement = [

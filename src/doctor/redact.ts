@@ -13,7 +13,7 @@ import type { View } from "../read/view.ts";
 import { loadYaml } from "../read/yaml.ts";
 import { positionAt } from "../text/lines.ts";
 import type { SourceFile } from "../text/source.ts";
-import { milvusAddressIn } from "./clients.ts";
+import { milvusAddressIn } from "./evidence/clients.ts";
 import { assignment, referencesIn } from "./files.ts";
 import type { Container, Observations } from "./observations.ts";
 import { withoutOtherServices } from "./other-services.ts";

@@ -4,7 +4,7 @@ import type { Diagnostic } from "../diagnostics/diagnostic.ts";
 import { get } from "../read/node.ts";
 import { createSpanReport, type Description } from "../rules/rule.ts";
 import { type Span, spanOf } from "../text/source.ts";
-import { describe, logged, namesOf, type Sighting } from "./evidence.ts";
+import { describe, logged, namesOf, type Sighting } from "./evidence/evidence.ts";
 import type { Effect, RemedyStep } from "./remedies.ts";
 import { safeguarded } from "./safeguard.ts";
 import type { Member, System } from "./system.ts";

@@ -7,8 +7,8 @@ import { isWithin, normalPath } from "../read/paths.ts";
 import { listed, uniqueBy } from "../text/lists.ts";
 import { pathWord, shellWord } from "../text/shell.ts";
 import { changesOf } from "./changes.ts";
-import { copyFolderOf } from "./copies.ts";
-import { isDataMissing, isStartUnguarded, uncomparedStoresOf } from "./missing.ts";
+import { copyFolderOf } from "./evidence/copies.ts";
+import { isDataMissing, isStartUnguarded, uncomparedStoresOf } from "./evidence/missing.ts";
 import { type Effect, edit, onEach, plainStep, type RemedyStep, tool } from "./remedies.ts";
 import { isStore, type Member, nameOf, type System } from "./system.ts";
 

@@ -1,6 +1,6 @@
 /** `System`: observations and views put together, as the doctor's rules read them. */
 
-import { withoutGroup } from "../catalog/groups.ts";
+import { withoutGroup } from "../catalog/milvus/groups.ts";
 import { productOf } from "../catalog/products.ts";
 import { groupVariable } from "../model/groups.ts";
 import { identify, roleOf } from "../read/cluster/commands.ts";

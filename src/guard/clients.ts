@@ -3,7 +3,7 @@
  * rules of `check` on the emitted files together with the user's override file or including file.
  */
 
-import { clientPort } from "../catalog/roles.ts";
+import { clientPort } from "../catalog/milvus/roles.ts";
 import { applicationAbove } from "../changes/files/above.ts";
 import { type Snapshot, sideOf } from "../changes/files/snapshot.ts";
 import type { Diagnostic } from "../diagnostics/diagnostic.ts";

@@ -2,8 +2,8 @@ import type { Value } from "../read/value.ts";
 import { groupBy } from "../text/lists.ts";
 import type { Note } from "./draft.ts";
 import type { Difference, Entry } from "./ledger.ts";
-import { isConfidential, isPublicLogin } from "./passwords.ts";
-import { secretOf, variableOf } from "./values.ts";
+import { isConfidential, isPublicLogin } from "./statements/passwords.ts";
+import { secretOf, variableOf } from "./statements/values.ts";
 
 export interface Accounts {
   readonly changed: readonly string[];

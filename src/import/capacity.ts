@@ -1,5 +1,5 @@
 /** Refuses a program that would run less than the files do. A line in the report is too easy to overlook. */
-import { isGroupRole } from "../catalog/groups.ts";
+import { isGroupRole } from "../catalog/milvus/groups.ts";
 import { groupVariable } from "../model/groups.ts";
 import { resolvedOf } from "../read/value.ts";
 import type { View, Workload } from "../read/view.ts";

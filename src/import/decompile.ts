@@ -3,7 +3,7 @@
  * where the view differs from that outline, which keeps the program short without repeating the catalog here.
  */
 
-import { withoutGroup } from "../catalog/groups.ts";
+import { withoutGroup } from "../catalog/milvus/groups.ts";
 import { roleNames } from "../catalog/products.ts";
 import { lineName, lineNamed, stableVersion } from "../catalog/version.ts";
 import { type Resolution, resolve } from "../compile.ts";
@@ -13,12 +13,7 @@ import { resolvedOf } from "../read/value.ts";
 import type { Given, View, Workload } from "../read/view.ts";
 import { compareText, groupBy } from "../text/lists.ts";
 import type { SourceFile, Span } from "../text/source.ts";
-import { componentSettings, monitorSettings } from "./components.ts";
-import { config, security } from "./config.ts";
 import type { Dialect, Draft, Note, Obstacle } from "./draft.ts";
-import { nestedInGroups } from "./groups.ts";
-import { logFiles } from "./log-files.ts";
-import { publications } from "./ports.ts";
 import {
   block,
   joinCluster,
@@ -28,7 +23,12 @@ import {
   statement,
   word,
 } from "./statement.ts";
-import { serversOf, storeStatement } from "./stores.ts";
+import { componentSettings, monitorSettings } from "./statements/components.ts";
+import { config, security } from "./statements/config.ts";
+import { nestedInGroups } from "./statements/groups.ts";
+import { logFiles } from "./statements/log-files.ts";
+import { publications } from "./statements/ports.ts";
+import { serversOf, storeStatement } from "./statements/stores.ts";
 
 export interface DecompilePlan {
   /** Any text. It is made a valid name of a cluster. */

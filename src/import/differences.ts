@@ -1,7 +1,7 @@
 import { shownStore } from "../changes/stores.ts";
 import { resolvedOf, type Value } from "../read/value.ts";
 import type { View, Workload } from "../read/view.ts";
-import { clientRole } from "./values.ts";
+import { clientRole } from "./statements/values.ts";
 
 const today = (value: Value | undefined): string | undefined => resolvedOf(value) ?? value?.text;
 

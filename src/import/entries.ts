@@ -8,8 +8,8 @@ import { belowMilvus } from "../read/cluster/settings.ts";
 import { spanOfNode, type YamlNode } from "../read/node.ts";
 import { known, type Value } from "../read/value.ts";
 import type { Setting, View, Workload } from "../read/view.ts";
-import { isDefault } from "./config.ts";
 import { type Entry, entryOf } from "./ledger.ts";
+import { isDefault } from "./statements/config.ts";
 
 /** A key of Milvus is one entry, wherever it is set: moving it from a variable to a file changes nothing. */
 export function commonEntries(view: View, workload: Workload): Entry[] {

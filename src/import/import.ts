@@ -5,12 +5,12 @@ import { hideSecrets } from "../diagnostics/secrets/hide.ts";
 import { readView } from "../read/read.ts";
 import type { Given } from "../read/view.ts";
 import type { SourceFile } from "../text/source.ts";
-import { withGroupsApart } from "./groups.ts";
 import type { Imported } from "./imported.ts";
 import type { OldFiles, Workaround } from "./importer.ts";
 import { type ImportPlan, type ImportResult, isYamlName, missing } from "./plan.ts";
 import { notWholeDeployment, unreadable } from "./refusals.ts";
 import { renderRefusal } from "./report.ts";
+import { withGroupsApart } from "./statements/groups.ts";
 
 const here: NonNullable<ImportPlan["paths"]> = {
   folder: ".",

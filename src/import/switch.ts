@@ -12,15 +12,15 @@ import { decompile } from "./decompile.ts";
 import { whatChanges, whatStays } from "./differences.ts";
 import type { Obstacle } from "./draft.ts";
 import { commonEntries } from "./entries.ts";
-import { withGroupsApart } from "./groups.ts";
 import type { ImportEntry, Importer } from "./importer.ts";
 import { compareEntries } from "./ledger.ts";
 import { type Attempt, type ImportResult, isYamlName, missing } from "./plan.ts";
-import { movedClients } from "./ports.ts";
 import { inexpressible, movedData, unsure } from "./refusals.ts";
 import { renderReport, switchScript } from "./report.ts";
 import { settle } from "./settle.ts";
 import { quoted, type Statement, statement } from "./statement.ts";
+import { withGroupsApart } from "./statements/groups.ts";
+import { movedClients } from "./statements/ports.ts";
 import { unreadObstacles } from "./unread.ts";
 
 export async function planSwitch(

@@ -6,7 +6,7 @@ import {
   minioWithoutFiles,
   oldestMinioOfPrograms,
   oldestSeaweedOfPrograms,
-} from "../catalog/store-releases.ts";
+} from "../catalog/stores/store-releases.ts";
 import { lineName, lineNamed, lines } from "../catalog/version.ts";
 import { resolvedOf, type Value } from "../read/value.ts";
 import {
@@ -18,7 +18,7 @@ import {
 } from "../read/view.ts";
 import { type Span, textOfSpan } from "../text/source.ts";
 import type { Obstacle } from "./draft.ts";
-import { serversOf } from "./stores.ts";
+import { serversOf } from "./statements/stores.ts";
 
 export function unreadObstacles(view: View): Obstacle[] {
   // The version decides which stores Milvus uses by default.

@@ -1,4 +1,4 @@
-/** Resource groups in a deployment. src/catalog/groups.ts has what Milvus does with them. */
+/** Resource groups in a deployment. src/catalog/milvus/groups.ts has what Milvus does with them. */
 import type { Component } from "./schema.ts";
 
 /** A node with this variable joins the group that it names. The coordinator creates a missing group. */

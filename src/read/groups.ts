@@ -1,7 +1,12 @@
 /** Finds the resource groups in a view. */
 
 import { normalizeKey } from "../catalog/configuration.ts";
-import { groupKeys, isGroupRole, milvusDefaultGroup, nameInGroup } from "../catalog/groups.ts";
+import {
+  groupKeys,
+  isGroupRole,
+  milvusDefaultGroup,
+  nameInGroup,
+} from "../catalog/milvus/groups.ts";
 import { groupVariable } from "../model/groups.ts";
 import { groupBy } from "../text/lists.ts";
 import { fieldsOf } from "./fields.ts";

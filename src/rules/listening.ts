@@ -1,7 +1,7 @@
 /** The ports on which the processes of a view listen, and the ports under which others reach them. */
 import { normalizeKey } from "../catalog/configuration.ts";
-import { objectPort } from "../catalog/object-stores.ts";
-import { clientPort, metricsPort } from "../catalog/roles.ts";
+import { clientPort, metricsPort } from "../catalog/milvus/roles.ts";
+import { objectPort } from "../catalog/stores/object-stores.ts";
 import { etcdOption, flagOf } from "../read/cluster/commands.ts";
 import { variable } from "../read/cluster/disks.ts";
 import { s3PortOf } from "../read/cluster/object-servers.ts";

@@ -1,5 +1,5 @@
 /** What leads from outside to a port of Milvus: an Ingress, a route of a Gateway or of OpenShift, or Traefik. */
-import { clientPort, metricsPort } from "../catalog/roles.ts";
+import { clientPort, metricsPort } from "../catalog/milvus/roles.ts";
 import { ofKind, titleOf } from "../read/kubernetes/objects.ts";
 import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../read/node.ts";
 import type { View, Workload } from "../read/view.ts";

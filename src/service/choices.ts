@@ -2,8 +2,8 @@
 import { argumentTypes } from "../../grammar/arguments.ts";
 import type { Argument } from "../../grammar/entry.ts";
 import { type Product, safeMembers } from "../catalog/catalog.ts";
+import { autoscalingRoles } from "../catalog/milvus/roles.ts";
 import { exposableEndpoints, isUndeployable, productOf, products } from "../catalog/products.ts";
-import { autoscalingRoles } from "../catalog/roles.ts";
 import { indexKinds } from "../catalog/sizing/indexes.ts";
 import { lines, stableVersion } from "../catalog/version.ts";
 import { allCodes } from "../codes.ts";

@@ -3,7 +3,7 @@
 import { isName } from "../bind/evaluate.ts";
 import { type LoadedFile, load, visibleFiles } from "../bind/load.ts";
 import { namedFiles } from "../bind/named-files.ts";
-import { withoutGroup } from "../catalog/groups.ts";
+import { withoutGroup } from "../catalog/milvus/groups.ts";
 import type { Edit } from "../diagnostics/diagnostic.ts";
 import type * as ast from "../syntax/ast.ts";
 import { type SourceFile, type Span, spanInFile, spanOf } from "../text/source.ts";

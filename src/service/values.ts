@@ -1,7 +1,7 @@
 /** Lists the values of a deployment under their names in the language, with their paths in the IR. */
 
 import { findKey } from "../catalog/configuration.ts";
-import { withoutGroup } from "../catalog/groups.ts";
+import { withoutGroup } from "../catalog/milvus/groups.ts";
 import { lineOf } from "../catalog/version.ts";
 import { type ComponentValue, type IrPath, publicationPath } from "../model/origins.ts";
 import { formatBytes, formatCpu, formatDuration } from "../model/quantity.ts";

@@ -5,7 +5,7 @@ import { bind } from "../../src/bind/bind.ts";
 import { terms } from "../../src/bind/dictionary/index.ts";
 import { chartKeys, operatorKeys } from "../../src/bind/dictionary/unmodelled.ts";
 import { chartNamed } from "../../src/catalog/charts/index.ts";
-import { searchText } from "../../src/cli/explain-search.ts";
+import { searchText } from "../../src/cli/explain/search.ts";
 import { parse } from "../../src/syntax/parse.ts";
 import { targets } from "../../targets/all.ts";
 import { compileProgram } from "../generator/compiled.ts";

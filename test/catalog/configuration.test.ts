@@ -17,7 +17,7 @@ import {
   variableName,
 } from "../../src/catalog/configuration.ts";
 import { lines } from "../../src/catalog/version.ts";
-import { readScalar } from "../../src/deploy/config-values.ts";
+import { readScalar } from "../../src/deploy/config/config-values.ts";
 import { settingOf } from "../support/setting.ts";
 
 const linesWithKey = (key: string) => lines.filter(({ name }) => findKey(name, key) !== undefined);

@@ -3,14 +3,14 @@ import { keyTableFile, readKeyTable } from "../../scripts/key-table.mjs";
 import type { Product } from "../../src/catalog/catalog.ts";
 import table from "../../src/catalog/images.json" with { type: "json" };
 import type { RoleName } from "../../src/catalog/lines.ts";
-import { products, queuesOf } from "../../src/catalog/products.ts";
 import {
   commandOf,
   endpointsOf,
   internalEndpoint,
   isIdle,
   roles,
-} from "../../src/catalog/roles.ts";
+} from "../../src/catalog/milvus/roles.ts";
+import { products, queuesOf } from "../../src/catalog/products.ts";
 import { sizeWorkload } from "../../src/catalog/sizing/roles.ts";
 import {
   compareVersions,

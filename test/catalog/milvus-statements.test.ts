@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import type { ClusterContext } from "../../src/catalog/catalog.ts";
 import { managedKeysOf, normalizeKey } from "../../src/catalog/configuration.ts";
-import { defaultRoleSizes } from "../../src/catalog/milvus.ts";
+import { defaultRoleSizes } from "../../src/catalog/milvus/milvus.ts";
 import {
   gib,
   noSizes,

@@ -1,8 +1,8 @@
 /** The plans of each product are complete, refer only to what exists, and keep Java's memory below the limit. */
 import { describe, expect, it } from "vitest";
 import { findKey } from "../../src/catalog/configuration.ts";
-import { parityOf } from "../../src/catalog/object-stores.ts";
 import { products } from "../../src/catalog/products.ts";
+import { parityOf } from "../../src/catalog/stores/object-stores.ts";
 import { lines } from "../../src/catalog/version.ts";
 import { Component, Connection, Job, StartDependency } from "../../src/model/schema.ts";
 import {

@@ -1,7 +1,7 @@
 /** Which release of a store can follow another on the same disks. */
 import { expect, test } from "vitest";
 import { imageOf } from "../../src/catalog/images.ts";
-import { canFollow, riskOfImageChange } from "../../src/catalog/store-releases.ts";
+import { canFollow, riskOfImageChange } from "../../src/catalog/stores/store-releases.ts";
 import { lines } from "../../src/catalog/version.ts";
 
 const change = (product, from, to, members = 1) => ({

@@ -1,6 +1,6 @@
 /** `milvusc explain WORD`, and the values that only the program's text has. */
 import { describe, expect, test } from "vitest";
-import { searchText } from "../../src/cli/explain-search.ts";
+import { searchText } from "../../src/cli/explain/search.ts";
 import { milvusc } from "../support/command-line.ts";
 
 const explain = (...words) => milvusc(["explain", ...words]);

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { pagePaths, readPage } from "../../scripts/manual-layout.ts";
-import { formerPages, pageText } from "../../src/cli/explain-page.ts";
+import { formerPages, pageText } from "../../src/cli/explain/page.ts";
 import { pages } from "../../src/cli/generated/pages.ts";
 import { milvusc } from "../support/command-line.ts";
 import { listFiles } from "../support/fixture.ts";

@@ -1,6 +1,6 @@
 /** Milvus answers its health check although a resource group has no node. */
 import { expect, test } from "vitest";
-import { groupsWithoutNodes } from "../../src/doctor/groups.ts";
+import { groupsWithoutNodes } from "../../src/doctor/evidence/groups.ts";
 
 const coordinator = {
   component: "mixcoord",

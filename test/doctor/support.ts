@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseArguments } from "../../src/cli/arguments.ts";
 import { doctor } from "../../src/cli/commands/doctor.ts";
-import { observe } from "../../src/cli/observe.ts";
+import { observe } from "../../src/cli/doctor/observe.ts";
 import { createMemoryHost } from "../support/memory-host.ts";
 import { clock, createMilvus, reply } from "./milvus.ts";
 

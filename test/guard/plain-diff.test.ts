@@ -1,6 +1,6 @@
 /** `diff` and `doctor` with programs that have `out`, in a real Git repository. */
 import { afterAll, beforeEach, describe, expect, test, vi } from "vitest";
-import { findDeployments } from "../../src/cli/deployment.ts";
+import { findDeployments } from "../../src/cli/doctor/deployment.ts";
 import { milvuscOn } from "../support/command-line.ts";
 import { createMemoryHost } from "../support/memory-host.ts";
 import { createRepository } from "../support/repository.ts";

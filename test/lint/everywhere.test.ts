@@ -1,7 +1,7 @@
 /** `explain` knows what any command prints, and `check` and `diff` read the same `allow` comments. */
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { topicText } from "../../src/cli/explain-topic.ts";
+import { topicText } from "../../src/cli/explain/topic.ts";
 import { check, diff } from "../../src/index.ts";
 import { compose } from "../read/support.ts";
 

@@ -1,6 +1,6 @@
 /** Two standalones on Compose, paired, switched and failed over by the emitted standby.py. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { firstWithStandby } from "../../src/catalog/replication.ts";
+import { firstWithStandby } from "../../src/catalog/milvus/replication.ts";
 import { isAtLeast } from "../../src/catalog/version.ts";
 import { Cluster } from "./cluster.ts";
 import { milvusVersion, python, withClusters } from "./smoke.ts";

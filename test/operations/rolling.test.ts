@@ -1,6 +1,6 @@
 /** `milvusc upgrade --rolling`: when there is a plan, what it says, and its commands in a shell. */
 import { describe, expect, test } from "vitest";
-import { roles, upgradeOrder } from "../../src/catalog/roles.ts";
+import { roles, upgradeOrder } from "../../src/catalog/milvus/roles.ts";
 import { milvusc } from "../support/command-line.ts";
 import { build, interruptions, run } from "./machine.ts";
 

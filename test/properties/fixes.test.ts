@@ -114,7 +114,7 @@ const invalid = join(import.meta.dirname, "..", "..", "fixtures", "invalid");
 const fixtures = readdirSync(invalid).map((name) =>
   readFileSync(join(invalid, name, "main.mvs"), "utf8"),
 );
-/** Invalid programs. test/rules.test.ts checks the fixes of rules in the same way. */
+/** Invalid programs. test/rules/examples.test.ts checks the fixes of rules in the same way. */
 const examples = [
   ...fixtures,
   ...allCodes().flatMap(({ wrong, code }) => (phaseOf(code) < 2 ? (wrong ?? []) : [])),

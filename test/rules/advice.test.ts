@@ -3,7 +3,7 @@
  * as the first, and if `diff` ranks it as data at risk, the help says so.
  */
 import { expect, test } from "vitest";
-import { hasRelease } from "../../src/catalog/store-releases.ts";
+import { hasRelease } from "../../src/catalog/stores/store-releases.ts";
 import { check, diff } from "../../src/index.ts";
 import { fileRules } from "../../src/rules/file-rules.ts";
 import { rules } from "../../src/rules/index.ts";

@@ -16,7 +16,7 @@ const folder = join(import.meta.dirname, "rendered");
 const isUpdate = process.env.UPDATE === "1";
 const style = { colour: false, ascii: false };
 
-/** Runs only this rule on a text. test/rules.test.ts runs all rules on the examples. */
+/** Runs only this rule on a text. test/rules/examples.test.ts runs all rules on the examples. */
 function ofText(rule: Rule, text: string): string {
   const resolution = resolveSources([{ name: "example.mvs", text }]);
   const { diagnostics } = check(resolution, { rules: [rule], targets: () => [] });

@@ -8,7 +8,7 @@ import type {
   Sizes,
 } from "../../src/catalog/catalog.ts";
 import type { Mode, RoleName } from "../../src/catalog/lines.ts";
-import { planMilvus } from "../../src/catalog/milvus.ts";
+import { planMilvus } from "../../src/catalog/milvus/milvus.ts";
 import { lineOf } from "../../src/catalog/version.ts";
 
 export const insideQueues: readonly string[] = ["rocksmq", "natsmq", "woodpecker"];

@@ -1,7 +1,7 @@
 /** What the chart does with `replicaResourceGroups` (templates/config.tpl @5.0.19). */
 import { type Configured, valuesByKey } from "../data-names.ts";
-import { groupKeys } from "../groups.ts";
 import { keyValues } from "../keys/values.ts";
+import { groupKeys } from "../milvus/groups.ts";
 
 export const groupsKey = "replicaResourceGroups";
 

@@ -9,6 +9,7 @@ import type {
   Sizes,
 } from "../catalog.ts";
 import { imageOf, isReleaseAtLeast, releaseOf } from "../images.ts";
+import { clientPort } from "../milvus/roles.ts";
 import {
   atMost,
   confined,
@@ -23,7 +24,6 @@ import {
   volume,
   wait,
 } from "../processes.ts";
-import { clientPort } from "../roles.ts";
 import { host, text, variable } from "../variables.ts";
 
 const name = "attu";

@@ -12,10 +12,9 @@ import type {
   SelectedDependency,
   Sizes,
 } from "../catalog.ts";
-import { cloudAt, cloudOf } from "../clouds.ts";
 import { normalizeKey } from "../configuration.ts";
 import { imageOf } from "../images.ts";
-import { objectLogin, objectPort } from "../object-stores.ts";
+import { clientPort, metricsPort, restPort } from "../milvus/roles.ts";
 import {
   atMost,
   confined,
@@ -29,7 +28,8 @@ import {
   planOf,
   withoutProcess,
 } from "../processes.ts";
-import { clientPort, metricsPort, restPort } from "../roles.ts";
+import { cloudAt, cloudOf } from "../stores/clouds.ts";
+import { objectLogin, objectPort } from "../stores/object-stores.ts";
 import { host, optional, text, variable } from "../variables.ts";
 import { hasFeature } from "../version.ts";
 import { withoutAccount } from "./cloud-stores.ts";

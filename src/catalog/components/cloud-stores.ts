@@ -1,9 +1,9 @@
 /** Cloud object stores and S3-compatible services. milvusc connects to them but does not deploy them. */
 import type { Variable } from "../../model/schema.ts";
 import type { ClusterContext, ExternalChoice, Product } from "../catalog.ts";
-import { cloudAt } from "../clouds.ts";
-import { objectKeys, storageType } from "../object-stores.ts";
 import { withoutProcess } from "../processes.ts";
+import { cloudAt } from "../stores/clouds.ts";
+import { objectKeys, storageType } from "../stores/object-stores.ts";
 import { authorityPath, clientLogins, optional, unlessConfigured, variable } from "../variables.ts";
 import { hasFeature, isAtLeast } from "../version.ts";
 

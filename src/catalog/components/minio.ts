@@ -3,6 +3,8 @@ import type { Check } from "../../model/schema.ts";
 import type { ClusterContext, PlannedComponent, Product, ServerFacts } from "../catalog.ts";
 import { hasCurlEverywhere } from "../image-traits.ts";
 import { releaseOf } from "../images.ts";
+import { fileCapabilities, gibibyte, health } from "../processes.ts";
+import { formatGib, isAtLeastMillions, processSize } from "../sizing/footprint.ts";
 import {
   dataPath,
   endpointsLikeMinio,
@@ -11,9 +13,7 @@ import {
   objectLogin,
   objectPort,
   objectServer,
-} from "../object-stores.ts";
-import { fileCapabilities, gibibyte, health } from "../processes.ts";
-import { formatGib, isAtLeastMillions, processSize } from "../sizing/footprint.ts";
+} from "../stores/object-stores.ts";
 import { variable } from "../variables.ts";
 
 export const minioDiskMetrics = {

@@ -4,6 +4,7 @@ import type { Job, Template, Variable } from "../../model/schema.ts";
 import type { ClusterContext, Plan, Product, SelectedDependency, Sizes } from "../catalog.ts";
 import { imageOf } from "../images.ts";
 import { gibibyte, peerConnections, planOf, wait } from "../processes.ts";
+import { isAtLeastMillions, processSize } from "../sizing/footprint.ts";
 import {
   bookieOf,
   brokerOf,
@@ -17,8 +18,7 @@ import {
   standaloneOf,
   zookeeperOf,
   zookeepers,
-} from "../pulsar-processes.ts";
-import { isAtLeastMillions, processSize } from "../sizing/footprint.ts";
+} from "../stores/pulsar-processes.ts";
 import { each, host, optional, ownHost, queueVariables, text, variable } from "../variables.ts";
 
 const initName = "pulsar-init";

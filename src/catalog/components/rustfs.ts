@@ -1,6 +1,7 @@
 /** RustFS: an object store with the S3 protocol. Its disk format differs from MinIO's. */
 import type { Template, Variable } from "../../model/schema.ts";
 import type { ClusterContext, Product, ServerFacts } from "../catalog.ts";
+import { curl, health } from "../processes.ts";
 import {
   dataPath,
   endpointsLikeMinio,
@@ -9,8 +10,7 @@ import {
   objectLogin,
   objectPort,
   objectServer,
-} from "../object-stores.ts";
-import { curl, health } from "../processes.ts";
+} from "../stores/object-stores.ts";
 import { variable } from "../variables.ts";
 
 const server: ServerFacts = {

@@ -5,10 +5,10 @@
 import type { Check, Endpoint, Variable } from "../../model/schema.ts";
 import type { ClusterContext, Product, ServerFacts, Sizes } from "../catalog.ts";
 import { isReleaseAtLeast } from "../images.ts";
-import { dataPath, loginVariables, objectLogin, objectServer } from "../object-stores.ts";
 import { gibibyte, health, mebibytes, metricsEndpoint, tcpEndpoint } from "../processes.ts";
 import { formatGib, processSize } from "../sizing/footprint.ts";
-import { seaweedReleaseOf } from "../store-releases.ts";
+import { dataPath, loginVariables, objectLogin, objectServer } from "../stores/object-stores.ts";
+import { seaweedReleaseOf } from "../stores/store-releases.ts";
 import { variable } from "../variables.ts";
 
 const diskMetric = (type: string): string =>

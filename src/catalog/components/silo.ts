@@ -1,6 +1,6 @@
 /** Silo: the maintained fork of MinIO. */
 import type { Product } from "../catalog.ts";
-import { likeMinio, objectServer } from "../object-stores.ts";
+import { likeMinio, objectServer } from "../stores/object-stores.ts";
 import { checkWithCurl, makesErasureSets, minioProcess, minioServer } from "./minio.ts";
 
 export const silo: Product = objectServer({

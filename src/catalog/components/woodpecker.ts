@@ -9,7 +9,6 @@ import type {
   Sizes,
 } from "../catalog.ts";
 import { imageOf } from "../images.ts";
-import { defaultBucket, objectLogin, objectPort } from "../object-stores.ts";
 import {
   atMost,
   confined,
@@ -27,6 +26,7 @@ import {
   volume,
   waitsFor,
 } from "../processes.ts";
+import { defaultBucket, objectLogin, objectPort } from "../stores/object-stores.ts";
 import { each, host, ownHost, ownName, queueVariables, text, variable } from "../variables.ts";
 import { hasFeature } from "../version.ts";
 

@@ -5,7 +5,7 @@
 import { isLoopback, isMilvus } from "../../model/queries.ts";
 import type { Component, Connection, External } from "../../model/schema.ts";
 import type { ClusterContext } from "../catalog.ts";
-import { localFolderBytes } from "../milvus.ts";
+import { localFolderBytes } from "../milvus/milvus.ts";
 import { connectionsTo, emptyFolder, gibibyte, mebibyte } from "../processes.ts";
 import type { Provider } from "./functions.ts";
 import { isTrue, type KeyValues } from "./values.ts";

@@ -6,7 +6,7 @@ import { totalBytes } from "../../model/queries.ts";
 import type { Component, Deployment, Workload } from "../../model/schema.ts";
 import { valuesByKey } from "../data-names.ts";
 import { keyValues } from "../keys/values.ts";
-import { parityOf } from "../object-stores.ts";
+import { parityOf } from "../stores/object-stores.ts";
 import { footprintOf, millionsOf768 } from "./footprint.ts";
 import { cachedShare, mappedOf } from "./mapped.ts";
 import { standaloneLimits } from "./roles.ts";

@@ -2,8 +2,8 @@
 import type { Workload } from "../../model/schema.ts";
 import type { Footprint, Sized } from "../catalog.ts";
 import type { Mode, RoleName } from "../lines.ts";
+import { indexBuilder, isIdle, separateCoordinators } from "../milvus/roles.ts";
 import { gibibyte as gib } from "../processes.ts";
-import { indexBuilder, isIdle, separateCoordinators } from "../roles.ts";
 import { lineOf } from "../version.ts";
 import { footprintOf, formatGib, millionsOf768, rawBytes } from "./footprint.ts";
 import { indexKindOf } from "./indexes.ts";

@@ -1,6 +1,7 @@
 /** Milvus 2.2: four separate coordinators, and no `mq.type`. */
-import { indexcoordCalls, separateCalls } from "../calls.ts";
+
 import type { MilvusLine, RoleName } from "../lines.ts";
+import { indexcoordCalls, separateCalls } from "../milvus/calls.ts";
 
 const separate: readonly RoleName[] = [
   "rootcoord",

@@ -1,6 +1,7 @@
 /** Milvus 2.3: `mq.type` exists, and indexcoord does nothing any more. */
-import { separateCalls } from "../calls.ts";
+
 import type { MilvusLine } from "../lines.ts";
+import { separateCalls } from "../milvus/calls.ts";
 import { line22 } from "./2.2.ts";
 
 const separate = line22.defaultRoles.distributed.filter((role) => role !== "indexcoord");

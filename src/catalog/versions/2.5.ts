@@ -1,6 +1,7 @@
 /** Milvus 2.5: by default, all coordinators run in one process, which an upgrade to 2.6 requires. */
-import { querycoordToProxy, separateCalls } from "../calls.ts";
+
 import type { MilvusLine } from "../lines.ts";
+import { querycoordToProxy, separateCalls } from "../milvus/calls.ts";
 import { line24 } from "./2.4.ts";
 
 export const line25: MilvusLine = {

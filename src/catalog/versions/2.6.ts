@@ -1,6 +1,7 @@
 /** Milvus 2.6: a single coordinator, streaming nodes, and index builds on data nodes. */
-import { streamingCalls } from "../calls.ts";
+
 import type { MilvusLine, RoleName } from "../lines.ts";
+import { streamingCalls } from "../milvus/calls.ts";
 import { line25 } from "./2.5.ts";
 
 const distributed: readonly RoleName[] = [

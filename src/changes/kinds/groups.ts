@@ -1,5 +1,5 @@
 /** Changes of Milvus' resource groups, the sets of query nodes into which collections are loaded. */
-import { milvusDefaultGroup, withoutGroup } from "../../catalog/groups.ts";
+import { milvusDefaultGroup, withoutGroup } from "../../catalog/milvus/groups.ts";
 import { byResourceGroup, loadDefault, resourceGroupOf } from "../../read/groups.ts";
 import { currentText } from "../../read/value.ts";
 import type { View } from "../../read/view.ts";

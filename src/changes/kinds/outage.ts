@@ -5,10 +5,10 @@
  */
 
 import { findKey } from "../../catalog/configuration.ts";
-import { withoutGroup } from "../../catalog/groups.ts";
 import { isTrue } from "../../catalog/keys/values.ts";
+import { withoutGroup } from "../../catalog/milvus/groups.ts";
 import { roleNames } from "../../catalog/products.ts";
-import { seaweedLossOf } from "../../catalog/store-releases.ts";
+import { seaweedLossOf } from "../../catalog/stores/store-releases.ts";
 import { hasFeature } from "../../catalog/version.ts";
 import type { IrPath } from "../../model/origins.ts";
 import { catalogVersion } from "../../read/cluster/cluster.ts";

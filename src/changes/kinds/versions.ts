@@ -3,10 +3,10 @@
  * is a release series of Milvus, such as 2.6.
  */
 
-import { formatChangeBetween } from "../../catalog/format-changes.ts";
 import { releaseOf } from "../../catalog/images.ts";
 import type { RoleName } from "../../catalog/lines.ts";
-import { riskOfImageChange, storeReleaseSources } from "../../catalog/store-releases.ts";
+import { formatChangeBetween } from "../../catalog/milvus/format-changes.ts";
+import { riskOfImageChange, storeReleaseSources } from "../../catalog/stores/store-releases.ts";
 import { isAtLeast, lineName, lineNamed } from "../../catalog/version.ts";
 import { versionOf as versionOfImage } from "../../read/cluster/cluster.ts";
 import { resolvedOf, type Value } from "../../read/value.ts";

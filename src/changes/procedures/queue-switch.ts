@@ -5,7 +5,7 @@
 
 import { isTrue } from "../../catalog/keys/values.ts";
 import type { ManagementSwitch } from "../../catalog/lines.ts";
-import { metricsPort } from "../../catalog/roles.ts";
+import { metricsPort } from "../../catalog/milvus/roles.ts";
 import { hasFeature, lineName, lineNamed, managementSwitchOf } from "../../catalog/version.ts";
 import { currentText } from "../../read/value.ts";
 import { settingOf, type View } from "../../read/view.ts";

@@ -2,7 +2,7 @@
 import { targetEntries } from "../../../targets/index.ts";
 import { shellWord } from "../../text/shell.ts";
 import { type Call, type Choices, type Command, exitCodes } from "../command.ts";
-import { topicNames } from "../explain-topic.ts";
+import { topicNames } from "../explain/topic.ts";
 
 const shells = { bash, zsh, fish } as const;
 

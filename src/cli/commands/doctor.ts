@@ -18,7 +18,7 @@ import {
   UsageError,
 } from "../command.ts";
 import { styleOf } from "../compiler.ts";
-import { observe } from "../observe.ts";
+import { observe } from "../doctor/observe.ts";
 import { writeAll } from "../write.ts";
 
 /** The options that need a running system. */

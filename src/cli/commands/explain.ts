@@ -4,10 +4,10 @@ import { unknownName } from "../arguments.ts";
 import { type Call, type Command, exitCodes, rootOption, UsageError } from "../command.ts";
 import { clustersOf } from "../compiler.ts";
 import { defaultPrograms } from "../default-program.ts";
-import { overview, pageText } from "../explain-page.ts";
-import { isForeignWord, searchText } from "../explain-search.ts";
-import { topicList, topicNames, topicText } from "../explain-topic.ts";
-import { explainPath } from "../explain-value.ts";
+import { overview, pageText } from "../explain/page.ts";
+import { isForeignWord, searchText } from "../explain/search.ts";
+import { topicList, topicNames, topicText } from "../explain/topic.ts";
+import { explainPath } from "../explain/value.ts";
 
 export const explain: Command = {
   name: "explain",

@@ -11,7 +11,7 @@ import { anchorDataFolders } from "../../repository/pairs/compare.ts";
 import type { OutputLocations } from "../../repository/session.ts";
 import { type Call, retyped } from "../command.ts";
 import { namedTargets } from "../compiler.ts";
-import { homesOf } from "../homes.ts";
+import { homesOf } from "./homes.ts";
 
 type Program = readonly Resolved[];
 

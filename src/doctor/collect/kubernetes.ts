@@ -5,7 +5,7 @@ import { createDigest, linesFor } from "../logs.ts";
 import type { Container, Files, Objects, Observations } from "../observations.ts";
 import { identityOf, nameOf } from "../system.ts";
 import { kubernetesCommands } from "./commands.ts";
-import { type Collected, lookInside } from "./inside.ts";
+import { type Collected, lookInside } from "./inside/inside.ts";
 import { containersOf, instanceOf, type Metadata, type Pod, type PodSpec } from "./pods.ts";
 import { type MarkedObject, procedureInNamespace } from "./procedures.ts";
 import { routesOf, type Service, serviceAt } from "./services.ts";

@@ -7,7 +7,7 @@ import type { View } from "../../read/view.ts";
 import type { Container, Files, MachineFacts } from "../observations.ts";
 import { absolutePath } from "../running.ts";
 import { identityOf, isBalancer } from "../system.ts";
-import { holdsData } from "./inside.ts";
+import { holdsData } from "./inside/inside.ts";
 import type { Inspected } from "./inspect.ts";
 import type { Session } from "./session.ts";
 import { hasLostFiles, type Survey } from "./survey.ts";

@@ -1,5 +1,5 @@
 /** Finds the Services of Milvus and of its stores, and the pods and the port to which each leads. */
-import { clientPort } from "../../catalog/roles.ts";
+import { clientPort } from "../../catalog/milvus/roles.ts";
 import { hostOf } from "../../read/cluster/stores.ts";
 import type { Container, Route, StoreProbe } from "../observations.ts";
 import { identityOf, isDialled, servesClients } from "../system.ts";

@@ -1,8 +1,8 @@
 /** The doctor's rules, causes before their effects. Findings are printed in this order, errors first. */
 
 import { storeKinds } from "../../read/view.ts";
+import { provenRouteOf, serversOf } from "../evidence/store-routes.ts";
 import type { SystemRule } from "../rule.ts";
-import { provenRouteOf, serversOf } from "../store-routes.ts";
 import { hasCrashedStore, type System } from "../system.ts";
 import { clashingService } from "./connections/clashing-service.ts";
 import { inheritedProxy } from "./connections/inherited-proxy.ts";

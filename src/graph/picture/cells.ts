@@ -1,6 +1,6 @@
 /** One component in the picture: its name, count, ports, place in the start order and findings. */
 import type { RoleName } from "../../catalog/lines.ts";
-import { roleNamed } from "../../catalog/roles.ts";
+import { roleNamed } from "../../catalog/milvus/roles.ts";
 import { type Diagnostic, isError } from "../../diagnostics/diagnostic.ts";
 import { isLoopback, isMilvus } from "../../model/queries.ts";
 import type { Component, Deployment } from "../../model/schema.ts";

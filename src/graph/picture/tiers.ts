@@ -2,9 +2,9 @@
 
 import { backupStore } from "../../catalog/components/backup.ts";
 import type { RoleName } from "../../catalog/lines.ts";
+import { roleNamed } from "../../catalog/milvus/roles.ts";
 import { receiverName } from "../../catalog/monitoring.ts";
 import { products } from "../../catalog/products.ts";
-import { roleNamed } from "../../catalog/roles.ts";
 import { isMilvus } from "../../model/queries.ts";
 import { peerName } from "../../model/replication.ts";
 import type { Component, Dependency, Deployment } from "../../model/schema.ts";

@@ -13,7 +13,7 @@ import type { Setting, View } from "../../read/view.ts";
 import { loadYaml } from "../../read/yaml.ts";
 import type { Span } from "../../text/source.ts";
 import type { Obstacle } from "../draft.ts";
-import { isPublicLogin } from "../passwords.ts";
+import { isPublicLogin } from "../statements/passwords.ts";
 
 export interface Password {
   readonly key: string;

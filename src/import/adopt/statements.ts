@@ -1,6 +1,6 @@
 /** The statements that Helm values and the operator's resource both lead to: claims, Services and identities. */
 
-import { withoutGroup } from "../../catalog/groups.ts";
+import { withoutGroup } from "../../catalog/milvus/groups.ts";
 import { formatBytes, formatDuration, parseBytes } from "../../model/quantity.ts";
 import type { Component } from "../../model/schema.ts";
 import { entriesAt, flagAt, get, leavesOf, textAt, type YamlNode } from "../../read/node.ts";
@@ -8,12 +8,12 @@ import { known, resolvedOf } from "../../read/value.ts";
 import type { Mount, View, Workload } from "../../read/view.ts";
 import { uniqueBy } from "../../text/lists.ts";
 import { textOfSpan } from "../../text/source.ts";
-import { knowsDefaults } from "../components.ts";
 import type { Draft, Obstacle } from "../draft.ts";
-import { logMounts } from "../log-files.ts";
-import { isConfidential } from "../passwords.ts";
 import { block, type Maybe, optional, present, quoted, statement, word } from "../statement.ts";
-import { fixedSetting } from "../values.ts";
+import { knowsDefaults } from "../statements/components.ts";
+import { logMounts } from "../statements/log-files.ts";
+import { isConfidential } from "../statements/passwords.ts";
+import { fixedSetting } from "../statements/values.ts";
 
 /** `keyword VALUE`, if the node has a text. */
 export function settingAt(keyword: string, node: YamlNode | undefined): Maybe {

@@ -1,5 +1,5 @@
 /** Decides whether an upgrade can replace the roles one by one while Milvus runs, and which of them pause. */
-import { upgradeOrder } from "../../catalog/roles.ts";
+import { upgradeOrder } from "../../catalog/milvus/roles.ts";
 import { isAtLeast, lineName, lineOf } from "../../catalog/version.ts";
 import { compareComponents } from "../../changes/components.ts";
 import { isInterrupted } from "../../changes/kinds/outage.ts";

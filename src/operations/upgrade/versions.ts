@@ -5,7 +5,7 @@
 import { releaseOf } from "../../catalog/images.ts";
 import type { RoleName } from "../../catalog/lines.ts";
 import { productOf } from "../../catalog/products.ts";
-import { riskOfImageChange } from "../../catalog/store-releases.ts";
+import { riskOfImageChange } from "../../catalog/stores/store-releases.ts";
 import { lineName, lineOf } from "../../catalog/version.ts";
 import type { Platform } from "../../changes/platform.ts";
 import type { IrPath, Resolved } from "../../model/origins.ts";

@@ -1,5 +1,5 @@
 /** The addresses of Milvus that applications and Attu have in their variables. */
-import { clientPort } from "../../catalog/roles.ts";
+import { clientPort } from "../../catalog/milvus/roles.ts";
 import { isLoopback } from "../../model/queries.ts";
 import { currentText, resolvedOf } from "../../read/value.ts";
 import type { Variable, View, Workload } from "../../read/view.ts";

@@ -1,7 +1,7 @@
-import { cloudAt } from "../../catalog/clouds.ts";
 import { originOf } from "../../catalog/image-traits.ts";
 import { isReleaseAtLeast, releaseOf } from "../../catalog/images.ts";
 import { minioChecksHosts } from "../../catalog/options.ts";
+import { cloudAt } from "../../catalog/stores/clouds.ts";
 import { isAtLeast } from "../../catalog/version.ts";
 import { isOwnHost } from "../../model/hosts.ts";
 import { currentText, resolvedOf } from "../../read/value.ts";

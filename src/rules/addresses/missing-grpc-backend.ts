@@ -1,4 +1,4 @@
-import { clientPort } from "../../catalog/roles.ts";
+import { clientPort } from "../../catalog/milvus/roles.ts";
 import { entriesAt, get, textAt, type YamlNode } from "../../read/node.ts";
 import { currentText } from "../../read/value.ts";
 import { settingOf, type View, type Workload } from "../../read/view.ts";

@@ -1,4 +1,4 @@
-import { separateCoordinators } from "../../catalog/roles.ts";
+import { separateCoordinators } from "../../catalog/milvus/roles.ts";
 import { lineOf } from "../../catalog/version.ts";
 import { catalogVersion } from "../../read/cluster/cluster.ts";
 import { flagAt, get } from "../../read/node.ts";

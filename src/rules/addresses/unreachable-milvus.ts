@@ -1,4 +1,4 @@
-import { clientPort } from "../../catalog/roles.ts";
+import { clientPort } from "../../catalog/milvus/roles.ts";
 import { isOwnHost } from "../../model/hosts.ts";
 import { hostOf } from "../../read/cluster/stores.ts";
 import { get } from "../../read/node.ts";

@@ -1,5 +1,5 @@
 import { originOf } from "../../catalog/image-traits.ts";
-import { roles } from "../../catalog/roles.ts";
+import { roles } from "../../catalog/milvus/roles.ts";
 import { flagOf } from "../../read/cluster/commands.ts";
 import { lacksS3 } from "../../read/cluster/seaweedfs.ts";
 import { hostOf } from "../../read/cluster/stores.ts";

@@ -1,7 +1,7 @@
 import { findKey, keyOfVariable, normalizeKey } from "../../catalog/configuration.ts";
-import { objectPort } from "../../catalog/object-stores.ts";
+import { portKeys, rootCoordPort } from "../../catalog/milvus/roles.ts";
 import { productOf } from "../../catalog/products.ts";
-import { portKeys, rootCoordPort } from "../../catalog/roles.ts";
+import { objectPort } from "../../catalog/stores/object-stores.ts";
 import { plainText } from "../../catalog/variables.ts";
 import { groupVariable } from "../../model/groups.ts";
 import type { Deployment, Template } from "../../model/schema.ts";

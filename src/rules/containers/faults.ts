@@ -1,6 +1,7 @@
 /** What `invalid-command` asks of each program: why it would exit at once. */
 
 import { isReleaseAtLeast, releaseOf } from "../../catalog/images.ts";
+import { commandOf } from "../../catalog/milvus/roles.ts";
 import {
   etcdFlags,
   etcdForms,
@@ -13,7 +14,6 @@ import {
   minioWithoutGateway,
 } from "../../catalog/options.ts";
 import { roleNames } from "../../catalog/products.ts";
-import { commandOf } from "../../catalog/roles.ts";
 import { isAtLeast, lineOf } from "../../catalog/version.ts";
 import { suggest } from "../../diagnostics/suggest.ts";
 import { isOwnHost } from "../../model/hosts.ts";

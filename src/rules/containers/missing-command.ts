@@ -1,5 +1,5 @@
 import { originOf } from "../../catalog/image-traits.ts";
-import { commandOf } from "../../catalog/roles.ts";
+import { commandOf } from "../../catalog/milvus/roles.ts";
 import { lineOf } from "../../catalog/version.ts";
 import { catalogVersion } from "../../read/cluster/cluster.ts";
 import { get } from "../../read/node.ts";

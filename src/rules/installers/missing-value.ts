@@ -1,5 +1,5 @@
 import { brokerKeys, objectKeys } from "../../catalog/charts/traps.ts";
-import { objectApiAt } from "../../catalog/clouds.ts";
+import { objectApiAt } from "../../catalog/stores/clouds.ts";
 import { ofKind } from "../../read/kubernetes/objects.ts";
 import { get } from "../../read/node.ts";
 import { nameOf, objectNamed, objectsOf, otherNamespace } from "../pods.ts";

@@ -1,5 +1,5 @@
 /** Hand-written Services in front of the pods that the chart or the operator makes. */
-import { clientPort, metricsPort } from "../../catalog/roles.ts";
+import { clientPort, metricsPort } from "../../catalog/milvus/roles.ts";
 import { ofKind } from "../../read/kubernetes/objects.ts";
 import { entriesAt, itemsAt, textAt, type YamlNode } from "../../read/node.ts";
 import { resolvedOf } from "../../read/value.ts";

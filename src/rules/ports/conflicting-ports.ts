@@ -1,4 +1,4 @@
-import { clientPort } from "../../catalog/roles.ts";
+import { clientPort } from "../../catalog/milvus/roles.ts";
 import { isAtLeast } from "../../catalog/version.ts";
 import { currentText } from "../../read/value.ts";
 import { settingOf } from "../../read/view.ts";

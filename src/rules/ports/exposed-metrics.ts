@@ -1,4 +1,4 @@
-import { clientPort, metricsPort } from "../../catalog/roles.ts";
+import { clientPort, metricsPort } from "../../catalog/milvus/roles.ts";
 import { publicationPath } from "../../model/origins.ts";
 import type { Port, Workload } from "../../read/view.ts";
 import { onLoopback } from "../fixes.ts";

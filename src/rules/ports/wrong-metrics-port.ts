@@ -1,4 +1,4 @@
-import { metricsPort } from "../../catalog/roles.ts";
+import { metricsPort } from "../../catalog/milvus/roles.ts";
 import { variable } from "../../read/cluster/disks.ts";
 import { resolvedOf } from "../../read/value.ts";
 import { probesOf } from "../containers/probes.ts";

@@ -1,7 +1,7 @@
-import { nameInGroup } from "../../catalog/groups.ts";
 import type { RoleName } from "../../catalog/lines.ts";
+import { nameInGroup } from "../../catalog/milvus/groups.ts";
+import { isIdle } from "../../catalog/milvus/roles.ts";
 import { productOf } from "../../catalog/products.ts";
-import { isIdle } from "../../catalog/roles.ts";
 import { smallestFootprint } from "../../catalog/sizing/footprint.ts";
 import { smallestRoleSizes } from "../../catalog/sizing/roles.ts";
 import { lineOf } from "../../catalog/version.ts";

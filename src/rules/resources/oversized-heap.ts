@@ -1,5 +1,5 @@
-import { javaSizes } from "../../catalog/java.ts";
 import { productOf } from "../../catalog/products.ts";
+import { javaSizes } from "../../catalog/stores/java.ts";
 import { plainText } from "../../catalog/variables.ts";
 import type { Component } from "../../model/schema.ts";
 import { remove } from "../fixes.ts";

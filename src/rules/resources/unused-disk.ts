@@ -1,4 +1,4 @@
-import { roleNamed } from "../../catalog/roles.ts";
+import { roleNamed } from "../../catalog/milvus/roles.ts";
 import { textOfSpan } from "../../text/source.ts";
 import { remove } from "../fixes.ts";
 import { isRole, milvusComponents } from "../queries.ts";

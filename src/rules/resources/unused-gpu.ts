@@ -1,4 +1,4 @@
-import { indexBuilder } from "../../catalog/roles.ts";
+import { indexBuilder } from "../../catalog/milvus/roles.ts";
 import { hasFeature, lineOf } from "../../catalog/version.ts";
 import type { Deployment } from "../../model/schema.ts";
 import { remove } from "../fixes.ts";

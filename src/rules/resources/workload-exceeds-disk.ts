@@ -1,4 +1,4 @@
-import { parityOf } from "../../catalog/object-stores.ts";
+import { parityOf } from "../../catalog/stores/object-stores.ts";
 import { write } from "../fixes.ts";
 import { dependencyOf, formatAmount, totalBytes } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";

@@ -1,5 +1,5 @@
-import { cloudAt } from "../../catalog/clouds.ts";
 import { productOf } from "../../catalog/products.ts";
+import { cloudAt } from "../../catalog/stores/clouds.ts";
 import type { Component, Deployment } from "../../model/schema.ts";
 import { serverCredential } from "../../read/cluster/object-servers.ts";
 import { seaweedUsers } from "../../read/cluster/seaweedfs.ts";

@@ -1,7 +1,7 @@
 import { environmentName } from "../../catalog/configuration.ts";
 import { isTrue } from "../../catalog/keys/values.ts";
 import type { ManagementSwitch } from "../../catalog/lines.ts";
-import { metricsPort } from "../../catalog/roles.ts";
+import { metricsPort } from "../../catalog/milvus/roles.ts";
 import { managementSwitchOf } from "../../catalog/version.ts";
 import { isKubernetes, isMilvus } from "../../model/queries.ts";
 import type { Deployment } from "../../model/schema.ts";

@@ -1,5 +1,5 @@
 import { productOf } from "../../catalog/products.ts";
-import { isTooOldSeaweed } from "../../catalog/store-releases.ts";
+import { isTooOldSeaweed } from "../../catalog/stores/store-releases.ts";
 import { dataWarnings } from "../../diagnostics/data-warnings.ts";
 import { remove } from "../fixes.ts";
 import { imageName } from "../queries.ts";

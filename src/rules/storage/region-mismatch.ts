@@ -1,5 +1,5 @@
-import { cloudAt } from "../../catalog/clouds.ts";
 import { backupStore } from "../../catalog/components/backup.ts";
+import { cloudAt } from "../../catalog/stores/clouds.ts";
 import { write } from "../fixes.ts";
 import { valueOfKey } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";

@@ -1,5 +1,5 @@
-import { groupKeys, milvusDefaultGroup } from "../../catalog/groups.ts";
 import { isTrue } from "../../catalog/keys/values.ts";
+import { groupKeys, milvusDefaultGroup } from "../../catalog/milvus/groups.ts";
 import { keyValuesOf } from "../configuration/conflicting-config-keys.ts";
 import { defineRule, message } from "../rule.ts";
 import { hasQueryGroups, nodesByGroup, overriddenProperties } from "./groups.ts";

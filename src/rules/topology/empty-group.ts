@@ -1,5 +1,5 @@
-import { groupKeys } from "../../catalog/groups.ts";
 import { isTrue } from "../../catalog/keys/values.ts";
+import { groupKeys } from "../../catalog/milvus/groups.ts";
 import { hasGroups } from "../../model/groups.ts";
 import { keyPath, keyValuesOf } from "../configuration/conflicting-config-keys.ts";
 import { inGroup, listed } from "../queries.ts";

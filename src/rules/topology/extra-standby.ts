@@ -1,4 +1,4 @@
-import { roleNamed } from "../../catalog/roles.ts";
+import { roleNamed } from "../../catalog/milvus/roles.ts";
 import { write } from "../fixes.ts";
 import { isRole, milvusComponents } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";

@@ -1,5 +1,5 @@
 /** What the rules about resource groups ask. */
-import { groupKeys, groupRoles, milvusDefaultGroup } from "../../catalog/groups.ts";
+import { groupKeys, groupRoles, milvusDefaultGroup } from "../../catalog/milvus/groups.ts";
 import { hasFeature } from "../../catalog/version.ts";
 import { hasGroups } from "../../model/groups.ts";
 import type { Component, Deployment } from "../../model/schema.ts";

@@ -1,4 +1,4 @@
-import { isIdle } from "../../catalog/roles.ts";
+import { isIdle } from "../../catalog/milvus/roles.ts";
 import { lineOf } from "../../catalog/version.ts";
 import { remove, safeIfPinned } from "../fixes.ts";
 import { isRole, milvusComponents } from "../queries.ts";

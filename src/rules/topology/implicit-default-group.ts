@@ -1,4 +1,4 @@
-import { groupKeys, milvusDefaultGroup } from "../../catalog/groups.ts";
+import { groupKeys, milvusDefaultGroup } from "../../catalog/milvus/groups.ts";
 import { withSetting } from "../../syntax/edit.ts";
 import { keyPath } from "../configuration/conflicting-config-keys.ts";
 import { edit } from "../fixes.ts";

@@ -1,4 +1,4 @@
-import { showsCertificate } from "../../catalog/replication.ts";
+import { showsCertificate } from "../../catalog/milvus/replication.ts";
 import { replicatorOf } from "../../model/replication.ts";
 import { isLoopback } from "../queries.ts";
 import { defineWorkspaceRule, message, type RuleReport } from "../rule.ts";

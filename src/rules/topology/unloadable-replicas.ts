@@ -1,4 +1,4 @@
-import { groupKeys, nameInGroup } from "../../catalog/groups.ts";
+import { groupKeys, nameInGroup } from "../../catalog/milvus/groups.ts";
 import { loadedCopies } from "../../catalog/sizing/mapped.ts";
 import type { Deployment } from "../../model/schema.ts";
 import { keyPath, keyValuesOf } from "../configuration/conflicting-config-keys.ts";

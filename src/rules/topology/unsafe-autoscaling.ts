@@ -1,4 +1,4 @@
-import { autoscalingRoles } from "../../catalog/roles.ts";
+import { autoscalingRoles } from "../../catalog/milvus/roles.ts";
 import { ofKind } from "../../read/kubernetes/objects.ts";
 import { get, textAt } from "../../read/node.ts";
 import { write } from "../fixes.ts";

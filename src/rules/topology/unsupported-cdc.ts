@@ -1,4 +1,4 @@
-import { firstWithCdc, firstWithStandby } from "../../catalog/replication.ts";
+import { firstWithCdc, firstWithStandby } from "../../catalog/milvus/replication.ts";
 import { isAtLeast } from "../../catalog/version.ts";
 import { dataWarnings } from "../../diagnostics/data-warnings.ts";
 import { replicatorOf } from "../../model/replication.ts";

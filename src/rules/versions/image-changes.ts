@@ -1,6 +1,6 @@
 /** Advice to give a store another image, which must be able to read the store's disks. */
 import { productOf } from "../../catalog/products.ts";
-import { riskOfImageChange } from "../../catalog/store-releases.ts";
+import { riskOfImageChange } from "../../catalog/stores/store-releases.ts";
 import { atRisk } from "../../diagnostics/data-warnings.ts";
 import type { Component } from "../../model/schema.ts";
 import type { FixMaker } from "../fixes.ts";

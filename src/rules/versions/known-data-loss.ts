@@ -1,5 +1,5 @@
 import { imageOf, releaseOf } from "../../catalog/images.ts";
-import { seaweedLossOf, seaweedReleaseOf } from "../../catalog/store-releases.ts";
+import { seaweedLossOf, seaweedReleaseOf } from "../../catalog/stores/store-releases.ts";
 import { currentText } from "../../read/value.ts";
 import { uniqueBy } from "../../text/lists.ts";
 import { write } from "../fixes.ts";

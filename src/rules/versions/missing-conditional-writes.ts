@@ -1,6 +1,6 @@
-import { cloudOf, conditionalWrites } from "../../catalog/clouds.ts";
 import { imageOf, isReleaseAtLeast, releaseOf } from "../../catalog/images.ts";
-import { conditionWriteKey, garageRegion } from "../../catalog/other-stores.ts";
+import { cloudOf, conditionalWrites } from "../../catalog/stores/clouds.ts";
+import { conditionWriteKey, garageRegion } from "../../catalog/stores/other-stores.ts";
 import { hasFeature, isAtLeast, lineName } from "../../catalog/version.ts";
 import type { Deployment } from "../../model/schema.ts";
 import { write } from "../fixes.ts";

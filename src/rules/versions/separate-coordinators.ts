@@ -1,4 +1,4 @@
-import { separateCoordinators as separateIn } from "../../catalog/roles.ts";
+import { separateCoordinators as separateIn } from "../../catalog/milvus/roles.ts";
 import { lineOf, lines } from "../../catalog/version.ts";
 import { listed, milvusComponents } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";

@@ -1,5 +1,5 @@
 import { imageOf, isReleaseAtLeast, releaseOf } from "../../catalog/images.ts";
-import { canFollow } from "../../catalog/store-releases.ts";
+import { canFollow } from "../../catalog/stores/store-releases.ts";
 import { lines } from "../../catalog/version.ts";
 import type { Severity } from "../../diagnostics/diagnostic.ts";
 import { get } from "../../read/node.ts";

@@ -1,4 +1,4 @@
-import { groupRoles, isGroupRole } from "../../catalog/groups.ts";
+import { groupRoles, isGroupRole } from "../../catalog/milvus/groups.ts";
 import { hasFeature, lineOf, stableVersion } from "../../catalog/version.ts";
 import { milvusComponents } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";

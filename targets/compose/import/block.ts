@@ -4,7 +4,12 @@ import { productOf } from "../../../src/catalog/products.ts";
 import type { Draft } from "../../../src/import/draft.ts";
 import { membersOf } from "../../../src/import/ledger.ts";
 import { type Maybe, quoted, statement, word } from "../../../src/import/statement.ts";
-import { clientRole, fixedSetting, fixedText, reference } from "../../../src/import/values.ts";
+import {
+  clientRole,
+  fixedSetting,
+  fixedText,
+  reference,
+} from "../../../src/import/statements/values.ts";
 import { isMilvus } from "../../../src/model/queries.ts";
 import type { Component, Deployment } from "../../../src/model/schema.ts";
 import { dataPlacesOf } from "../../../src/model/target-settings.ts";

@@ -3,7 +3,7 @@
 import { type Path, textOfNode, treeEntries, valuesBelow } from "../../../src/import/entries.ts";
 import { type Entry, entryOf, standardOf } from "../../../src/import/ledger.ts";
 import { commandParts, etcdVariable } from "../../../src/import/options.ts";
-import { isConfidential } from "../../../src/import/passwords.ts";
+import { isConfidential } from "../../../src/import/statements/passwords.ts";
 import { checkPrefix } from "../../../src/model/data-check.ts";
 import { isCheckFile } from "../../../src/read/cluster/data-check.ts";
 import {

@@ -1,6 +1,6 @@
 /** Compose deployments that would keep their data under a program, but would not run with it. */
 import type { Obstacle } from "../../../src/import/draft.ts";
-import { serversOf } from "../../../src/import/stores.ts";
+import { serversOf } from "../../../src/import/statements/stores.ts";
 import { isMilvus } from "../../../src/model/queries.ts";
 import type { Deployment } from "../../../src/model/schema.ts";
 import { entriesAt, get, itemsAt, spanOfNode, textAt } from "../../../src/read/node.ts";

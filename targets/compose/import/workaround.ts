@@ -2,7 +2,7 @@
 import type { Step } from "../../../src/changes/step.ts";
 import type { Obstacle } from "../../../src/import/draft.ts";
 import type { OldFiles, Workaround } from "../../../src/import/importer.ts";
-import { isConfidential } from "../../../src/import/passwords.ts";
+import { isConfidential } from "../../../src/import/statements/passwords.ts";
 import { itemsAt } from "../../../src/read/node.ts";
 import { known } from "../../../src/read/value.ts";
 import type { Given, View, Workload } from "../../../src/read/view.ts";

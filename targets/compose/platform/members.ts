@@ -1,8 +1,8 @@
 /** Copies a store whose files cannot be copied as they are: to another number of members, or to another product. */
 import { hasMinioClient } from "../../../src/catalog/image-traits.ts";
 import { imageOf } from "../../../src/catalog/images.ts";
-import { objectCopy } from "../../../src/catalog/object-copy.ts";
 import { productOf } from "../../../src/catalog/products.ts";
+import { objectCopy } from "../../../src/catalog/stores/object-copy.ts";
 import { lineName, stableVersion } from "../../../src/catalog/version.ts";
 import { type Commands, indented } from "../../../src/changes/shell.ts";
 import { invariant } from "../../../src/diagnostics/diagnostic.ts";

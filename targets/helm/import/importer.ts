@@ -13,10 +13,10 @@ import {
   spareGpu,
   stopTimeout,
 } from "../../../src/import/adopt/statements.ts";
-import { mirrorOf } from "../../../src/import/components.ts";
 import type { Draft, Obstacle } from "../../../src/import/draft.ts";
 import { type Maybe, optional, quoted, statement } from "../../../src/import/statement.ts";
-import { clientRole, fixedSetting } from "../../../src/import/values.ts";
+import { mirrorOf } from "../../../src/import/statements/components.ts";
+import { clientRole, fixedSetting } from "../../../src/import/statements/values.ts";
 import type { YamlNode } from "../../../src/read/node.ts";
 import { flagAt, get, itemsAt, textAt } from "../../../src/read/node.ts";
 import { resolvedOf } from "../../../src/read/value.ts";

@@ -1,5 +1,5 @@
 /** Reads a Deployment, StatefulSet, Job or Pod, with the Services that lead to it. */
-import { withoutGroup } from "../../../src/catalog/groups.ts";
+import { withoutGroup } from "../../../src/catalog/milvus/groups.ts";
 import { plainWorkload } from "../../../src/read/cluster/cluster.ts";
 import { identify } from "../../../src/read/cluster/commands.ts";
 import { withoutCheck, withoutCheckSettings } from "../../../src/read/cluster/data-check.ts";

@@ -12,7 +12,7 @@ import {
 } from "../../../src/import/adopt/statements.ts";
 import type { Draft, Obstacle } from "../../../src/import/draft.ts";
 import { type Maybe, optional, quoted, statement, word } from "../../../src/import/statement.ts";
-import { clientRole, fixedSetting } from "../../../src/import/values.ts";
+import { clientRole, fixedSetting } from "../../../src/import/statements/values.ts";
 import type { ValueMap } from "../../../src/model/value-keys.ts";
 import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../../src/read/node.ts";
 import { resolvedOf } from "../../../src/read/value.ts";

@@ -1,5 +1,5 @@
 import { shellWord } from "../../../text/shell.ts";
-import { describe, logged } from "../../evidence.ts";
+import { describe, logged } from "../../evidence/evidence.ts";
 import { toolStep } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { nameOf } from "../../system.ts";

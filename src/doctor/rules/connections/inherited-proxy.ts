@@ -1,5 +1,5 @@
 import { listed } from "../../../text/lists.ts";
-import { describe, loggedByUnready, namesOf, stateOf } from "../../evidence.ts";
+import { describe, loggedByUnready, namesOf, stateOf } from "../../evidence/evidence.ts";
 import { apply } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { proxyVariable } from "../../running.ts";

@@ -1,6 +1,6 @@
 import { shellWord } from "../../../text/shell.ts";
-import { wayOf } from "../../address.ts";
-import { isSettling } from "../../health.ts";
+import { wayOf } from "../../evidence/address.ts";
+import { isSettling } from "../../evidence/health.ts";
 import { apply, isKubernetes, toolStep } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { isBalancer, isServing } from "../../system.ts";

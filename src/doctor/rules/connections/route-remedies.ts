@@ -1,8 +1,8 @@
 /** How to repair the route from Milvus to a store that is well itself. */
 import { hostOf } from "../../../read/cluster/stores.ts";
 import { pathWord, shellWord } from "../../../text/shell.ts";
+import { type BrokenRoute, portOf, serversOf } from "../../evidence/store-routes.ts";
 import { apply, isKubernetes, type RemedyStep, toolStep } from "../../remedies.ts";
-import { type BrokenRoute, portOf, serversOf } from "../../store-routes.ts";
 import type { System } from "../../system.ts";
 
 interface Remedy {

@@ -4,11 +4,11 @@ import { currentText } from "../../../read/value.ts";
 import { type Store, storeKinds } from "../../../read/view.ts";
 import { listed } from "../../../text/lists.ts";
 import type { Span } from "../../../text/source.ts";
-import { namesOf as hostNames, sharesLoopback } from "../../clients.ts";
-import { describe, logged, type Sighting, stateOf } from "../../evidence.ts";
+import { namesOf as hostNames, sharesLoopback } from "../../evidence/clients.ts";
+import { describe, logged, type Sighting, stateOf } from "../../evidence/evidence.ts";
+import { type BrokenRoute, provenRouteOf, serversOf } from "../../evidence/store-routes.ts";
 import { apply, isKubernetes, toolStep } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { type BrokenRoute, provenRouteOf, serversOf } from "../../store-routes.ts";
 import { identityOf, type Member, milvusOf, nameOf, type System, storeOf } from "../../system.ts";
 import { remedyOf } from "./route-remedies.ts";
 

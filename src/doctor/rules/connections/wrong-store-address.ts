@@ -1,4 +1,4 @@
-import { logged } from "../../evidence.ts";
+import { logged } from "../../evidence/evidence.ts";
 import { apply } from "../../remedies.ts";
 import { defineSystemRule, findingOf, message } from "../../rule.ts";
 

@@ -1,4 +1,4 @@
-import { loggedByUnready } from "../../evidence.ts";
+import { loggedByUnready } from "../../evidence/evidence.ts";
 import { defineLogRule, message } from "../../rule.ts";
 
 export const earlyEtcdRequest = defineLogRule({

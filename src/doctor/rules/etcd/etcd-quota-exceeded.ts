@@ -1,7 +1,7 @@
 import { formatAmount } from "../../../model/quantity.ts";
 import { etcdOption } from "../../../read/cluster/commands.ts";
 import { shellWord } from "../../../text/shell.ts";
-import { describe, logged } from "../../evidence.ts";
+import { describe, logged } from "../../evidence/evidence.ts";
 import type { Etcd } from "../../observations.ts";
 import { apply, edit, exec, type RemedyStep, restart } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";

@@ -1,4 +1,4 @@
-import { namesOf, stateOf } from "../../evidence.ts";
+import { namesOf, stateOf } from "../../evidence/evidence.ts";
 import { apply } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { serversOf } from "./queries.ts";

@@ -1,4 +1,4 @@
-import { describe, logged } from "../../evidence.ts";
+import { describe, logged } from "../../evidence/evidence.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { fasterDisk, serversOf, syncText } from "./queries.ts";
 

@@ -6,7 +6,7 @@ import {
   loggedByUnready,
   namesOf,
   stateOf,
-} from "../../evidence.ts";
+} from "../../evidence/evidence.ts";
 import { onEach, restart } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { isUnwell, milvusOf } from "../../system.ts";

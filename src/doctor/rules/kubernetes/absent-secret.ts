@@ -1,5 +1,5 @@
 import { groupBy } from "../../../text/lists.ts";
-import { namesOf } from "../../evidence.ts";
+import { namesOf } from "../../evidence/evidence.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { eventOf } from "./queries.ts";
 

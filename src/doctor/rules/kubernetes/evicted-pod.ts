@@ -1,5 +1,5 @@
 import { groupBy } from "../../../text/lists.ts";
-import { ago, namesOf } from "../../evidence.ts";
+import { ago, namesOf } from "../../evidence/evidence.ts";
 import { onEach } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { eventOf } from "./queries.ts";

@@ -1,5 +1,5 @@
 import { listed } from "../../../text/lists.ts";
-import { ago } from "../../evidence.ts";
+import { ago } from "../../evidence/evidence.ts";
 import { toolStep } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { eventOf, patienceSeconds } from "./queries.ts";

@@ -1,4 +1,4 @@
-import { namesOf } from "../../evidence.ts";
+import { namesOf } from "../../evidence/evidence.ts";
 import { defineSystemRule, message } from "../../rule.ts";
 import { withReason } from "./queries.ts";
 

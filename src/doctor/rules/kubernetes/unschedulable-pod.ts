@@ -1,4 +1,4 @@
-import { namesOf } from "../../evidence.ts";
+import { namesOf } from "../../evidence/evidence.ts";
 import { toolStep } from "../../remedies.ts";
 import { defineSystemRule, message } from "../../rule.ts";
 import { eventOf, withReason } from "./queries.ts";

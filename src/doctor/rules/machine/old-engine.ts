@@ -1,6 +1,6 @@
 import { compareVersions } from "../../../catalog/version.ts";
 import { get } from "../../../read/node.ts";
-import { loggedByUnready } from "../../evidence.ts";
+import { loggedByUnready } from "../../evidence/evidence.ts";
 import { defineSystemRule, findingOf, message } from "../../rule.ts";
 import { isServing } from "../../system.ts";
 

@@ -1,6 +1,6 @@
 import { get } from "../../../read/node.ts";
 import { listed } from "../../../text/lists.ts";
-import { describe, loggedByUnready, namesOf, stateOf } from "../../evidence.ts";
+import { describe, loggedByUnready, namesOf, stateOf } from "../../evidence/evidence.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { isServing, isUnwell, type Member, nameOf } from "../../system.ts";
 import { imageLine } from "./queries.ts";

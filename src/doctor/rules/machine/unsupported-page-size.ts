@@ -1,4 +1,4 @@
-import { logged } from "../../evidence.ts";
+import { logged } from "../../evidence/evidence.ts";
 import { defineSystemRule, findingOf, message } from "../../rule.ts";
 import { milvusOf } from "../../system.ts";
 import { imageLine } from "./queries.ts";

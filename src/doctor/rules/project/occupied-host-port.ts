@@ -1,7 +1,7 @@
 import { currentText } from "../../../read/value.ts";
 import type { Port } from "../../../read/view.ts";
 import { uniqueBy } from "../../../text/lists.ts";
-import { hasSignature } from "../../evidence.ts";
+import { hasSignature } from "../../evidence/evidence.ts";
 import type { Container } from "../../observations.ts";
 import { apply, edit, onEach, plainStep, tool } from "../../remedies.ts";
 import { defineSystemRule, message } from "../../rule.ts";

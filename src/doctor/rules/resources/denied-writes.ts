@@ -1,5 +1,5 @@
 import { normalizeKey } from "../../../catalog/configuration.ts";
-import { quotaStatesOf } from "../../requests.ts";
+import { quotaStatesOf } from "../../evidence/requests.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { settingIn } from "../../settings.ts";
 import { milvusOf } from "../../system.ts";

@@ -1,5 +1,5 @@
-import { logged } from "../../evidence.ts";
-import { quotaStatesOf } from "../../requests.ts";
+import { logged } from "../../evidence/evidence.ts";
+import { quotaStatesOf } from "../../evidence/requests.ts";
 import { defineSystemRule, findingOf, message, serviceSpanOf } from "../../rule.ts";
 import { milvusOf } from "../../system.ts";
 

@@ -2,7 +2,7 @@ import { formatAmount } from "../../../model/quantity.ts";
 import { currentText } from "../../../read/value.ts";
 import { counted } from "../../../text/lists.ts";
 import type { Span } from "../../../text/source.ts";
-import { describe, hasSignature, logged, loggedBeforeRestart } from "../../evidence.ts";
+import { describe, hasSignature, logged, loggedBeforeRestart } from "../../evidence/evidence.ts";
 import type { Space } from "../../observations.ts";
 import { isKubernetes, onEach, toolStep } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";

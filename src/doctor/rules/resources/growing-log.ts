@@ -1,5 +1,5 @@
 import { formatAmount } from "../../../model/quantity.ts";
-import { namesOf } from "../../evidence.ts";
+import { namesOf } from "../../evidence/evidence.ts";
 import { apply } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { nameOf } from "../../system.ts";

@@ -1,6 +1,6 @@
 import { formatAmount } from "../../../model/quantity.ts";
 import { groupBy } from "../../../text/lists.ts";
-import { ago, hasRestarted, namesOf, stateOf } from "../../evidence.ts";
+import { ago, hasRestarted, namesOf, stateOf } from "../../evidence/evidence.ts";
 import { apply, edit, isKubernetes } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { isStore, isUnwell, type Member, nameOf } from "../../system.ts";

@@ -6,7 +6,7 @@ import type { View, Workload } from "../../../read/view.ts";
 import { listed, uniqueBy } from "../../../text/lists.ts";
 import { pathWord, shellWord } from "../../../text/shell.ts";
 import type { Span } from "../../../text/source.ts";
-import { describe, loggedByUnready, quoted } from "../../evidence.ts";
+import { describe, loggedByUnready, quoted } from "../../evidence/evidence.ts";
 import { apply, isKubernetes, logs, plainStep, restart, toolStep } from "../../remedies.ts";
 import { defineSystemRule, findingOf, message, serviceSpanOf } from "../../rule.ts";
 import { absolutePath } from "../../running.ts";

@@ -1,5 +1,5 @@
 import { normalizeKey } from "../../../catalog/configuration.ts";
-import { namesOf } from "../../evidence.ts";
+import { namesOf } from "../../evidence/evidence.ts";
 import { apply } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { divergenceOf } from "../../settings.ts";

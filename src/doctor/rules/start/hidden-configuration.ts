@@ -1,6 +1,6 @@
 import { isWithin } from "../../../read/paths.ts";
-import { sharesLoopback } from "../../clients.ts";
-import { loggedByUnready } from "../../evidence.ts";
+import { sharesLoopback } from "../../evidence/clients.ts";
+import { loggedByUnready } from "../../evidence/evidence.ts";
 import { apply } from "../../remedies.ts";
 import { defineSystemRule, findingOf, message } from "../../rule.ts";
 

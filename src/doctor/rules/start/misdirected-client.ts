@@ -1,8 +1,8 @@
 import { isOwnHost } from "../../../model/hosts.ts";
 import { listed } from "../../../text/lists.ts";
 import { shellWord } from "../../../text/shell.ts";
-import { namesOf as hostNames, milvusAddressesOf, sharesLoopback } from "../../clients.ts";
-import { ago, hasSignature } from "../../evidence.ts";
+import { namesOf as hostNames, milvusAddressesOf, sharesLoopback } from "../../evidence/clients.ts";
+import { ago, hasSignature } from "../../evidence/evidence.ts";
 import type { Container } from "../../observations.ts";
 import { apply, toolStep } from "../../remedies.ts";
 import { defineSystemRule, message } from "../../rule.ts";

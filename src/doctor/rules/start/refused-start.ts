@@ -1,5 +1,5 @@
-import { dataCheckPrefix, type Verdict, verdictsOf } from "../../data-check.ts";
-import { stateOf } from "../../evidence.ts";
+import { dataCheckPrefix, type Verdict, verdictsOf } from "../../evidence/data-check.ts";
+import { stateOf } from "../../evidence/evidence.ts";
 import { logs } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { isUnwell, type Member, milvusOf } from "../../system.ts";

@@ -1,6 +1,6 @@
-import { namesOf } from "../../evidence.ts";
+import { namesOf } from "../../evidence/evidence.ts";
+import { servesRequests } from "../../evidence/requests.ts";
 import { apply } from "../../remedies.ts";
-import { servesRequests } from "../../requests.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 
 export const brokenHealthCheck = defineSystemRule({

@@ -1,4 +1,4 @@
-import { tellingLines } from "../../evidence.ts";
+import { tellingLines } from "../../evidence/evidence.ts";
 import { logs } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { milvusOf } from "../../system.ts";

@@ -1,8 +1,8 @@
-import { ago, isCurrent } from "../../evidence.ts";
+import { ago, isCurrent } from "../../evidence/evidence.ts";
+import { servesRequests } from "../../evidence/requests.ts";
 import { isFailure } from "../../logs.ts";
 import type { LogEntry } from "../../observations.ts";
 import { logs } from "../../remedies.ts";
-import { servesRequests } from "../../requests.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { nameOf } from "../../system.ts";
 

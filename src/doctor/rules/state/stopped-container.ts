@@ -1,8 +1,8 @@
 import { listed } from "../../../text/lists.ts";
 import { shellWord } from "../../../text/shell.ts";
-import { isCurrent, stateOf } from "../../evidence.ts";
-import { isBeforeStreaming } from "../../health.ts";
-import { contentsOf, isStartUnguarded, uncomparedStoresOf } from "../../missing.ts";
+import { isCurrent, stateOf } from "../../evidence/evidence.ts";
+import { isBeforeStreaming } from "../../evidence/health.ts";
+import { contentsOf, isStartUnguarded, uncomparedStoresOf } from "../../evidence/missing.ts";
 import type { Objects } from "../../observations.ts";
 import { apply, isKubernetes, onEach, toolStep } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";

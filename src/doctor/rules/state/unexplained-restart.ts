@@ -1,4 +1,4 @@
-import { ago, hasRestarted, namesOf, precedesRestart, stateOf } from "../../evidence.ts";
+import { ago, hasRestarted, namesOf, precedesRestart, stateOf } from "../../evidence/evidence.ts";
 import { logs } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { firstError } from "./queries.ts";

@@ -1,5 +1,5 @@
 import { shellWord } from "../../../text/shell.ts";
-import { isCurrent, namesOf, stateOf, tellingLines } from "../../evidence.ts";
+import { isCurrent, namesOf, stateOf, tellingLines } from "../../evidence/evidence.ts";
 import type { LogEntry } from "../../observations.ts";
 import { logs, toolStep } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";

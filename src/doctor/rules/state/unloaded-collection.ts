@@ -1,9 +1,9 @@
-import { isCurrent, quoted } from "../../evidence.ts";
-import { isSettling } from "../../health.ts";
+import { isCurrent, quoted } from "../../evidence/evidence.ts";
+import { isSettling } from "../../evidence/health.ts";
+import { collectionNames, readsOf } from "../../evidence/requests.ts";
 import { isFailure } from "../../logs.ts";
 import type { LogEntry } from "../../observations.ts";
 import { logs } from "../../remedies.ts";
-import { collectionNames, readsOf } from "../../requests.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { isServing, milvusOf } from "../../system.ts";
 

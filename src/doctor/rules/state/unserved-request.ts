@@ -1,9 +1,9 @@
-import { tellingLines } from "../../evidence.ts";
-import { checksOf, isSettling } from "../../health.ts";
+import { tellingLines } from "../../evidence/evidence.ts";
+import { checksOf, isSettling } from "../../evidence/health.ts";
+import { readsOf } from "../../evidence/requests.ts";
+import { isRouteAwaited } from "../../evidence/store-routes.ts";
 import { logs } from "../../remedies.ts";
-import { readsOf } from "../../requests.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { isRouteAwaited } from "../../store-routes.ts";
 import { isServing, isStore, milvusOf } from "../../system.ts";
 
 export const unservedRequest = defineSystemRule({

@@ -1,5 +1,5 @@
 import { shellWord } from "../../../text/shell.ts";
-import { loggedByUnready, type Sighting } from "../../evidence.ts";
+import { loggedByUnready, type Sighting } from "../../evidence/evidence.ts";
 import { onEach, plainStep, type RemedyStep, tool } from "../../remedies.ts";
 import { defineSystemRule, findingOf, message } from "../../rule.ts";
 import { milvusOf, type System, storeOf } from "../../system.ts";

@@ -1,5 +1,5 @@
-import { currentVerdictsOf } from "../../data-check.ts";
-import { ago } from "../../evidence.ts";
+import { currentVerdictsOf } from "../../evidence/data-check.ts";
+import { ago } from "../../evidence/evidence.ts";
 import { logs } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { milvusOf, nameOf } from "../../system.ts";

@@ -1,13 +1,13 @@
 import { contentsOf as kindOfData } from "../../../changes/stores.ts";
 import { counted, uniqueBy } from "../../../text/lists.ts";
-import { ago } from "../../evidence.ts";
+import { ago } from "../../evidence/evidence.ts";
 import {
   contentsOf,
   isMetadataLost,
   missingFoldersOf,
   missingVolumeOf,
   newerSegmentOf,
-} from "../../missing.ts";
+} from "../../evidence/missing.ts";
 import { isKubernetes, onEach } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { milvusOf } from "../../system.ts";

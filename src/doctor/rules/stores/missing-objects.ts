@@ -1,5 +1,5 @@
-import { describe, logged } from "../../evidence.ts";
-import { contentsOf } from "../../missing.ts";
+import { describe, logged } from "../../evidence/evidence.ts";
+import { contentsOf } from "../../evidence/missing.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 
 export const missingObjects = defineSystemRule({

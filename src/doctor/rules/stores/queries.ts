@@ -1,7 +1,7 @@
 /** What several rules ask about the login at the object store. */
 import { productOf } from "../../../catalog/products.ts";
 import { currentText } from "../../../read/value.ts";
-import { logged, type Sighting } from "../../evidence.ts";
+import { logged, type Sighting } from "../../evidence/evidence.ts";
 import { hiddenDefault } from "../../redact.ts";
 import { type Member, type System, storeOf } from "../../system.ts";
 

@@ -1,5 +1,5 @@
 import { currentText } from "../../../read/value.ts";
-import { describe, logged } from "../../evidence.ts";
+import { describe, logged } from "../../evidence/evidence.ts";
 import { apply, isKubernetes, restart } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { milvusOf, nameOf, storeOf } from "../../system.ts";

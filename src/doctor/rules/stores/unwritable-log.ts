@@ -1,5 +1,5 @@
-import { describe, logged, tellingLines } from "../../evidence.ts";
-import { checksOf, isSettling } from "../../health.ts";
+import { describe, logged, tellingLines } from "../../evidence/evidence.ts";
+import { checksOf, isSettling } from "../../evidence/health.ts";
 import { logs } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { milvusOf } from "../../system.ts";

@@ -3,8 +3,8 @@
  * store's files cannot be copied as they are, so etcd is restored from a snapshot, and buckets are copied over S3.
  */
 
-import { objectCopy } from "../../../catalog/object-copy.ts";
 import { productOf } from "../../../catalog/products.ts";
+import { objectCopy } from "../../../catalog/stores/object-copy.ts";
 import type { Comparison, StoreChange } from "../../../changes/pair.ts";
 import type { ProcedureObstacle } from "../../../changes/platform.ts";
 import type { Commands } from "../../../changes/shell.ts";

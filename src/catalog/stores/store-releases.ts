@@ -1,0 +1,125 @@
+/** Which release of a store can follow another on the same disks. All commands ask here. */
+import { isReleaseAtLeast, releaseOf } from "../images.ts";
+
+/** A store keeps its disks, and gets another image. */
+export interface ImageChange {
+  readonly product: string;
+  readonly members: number;
+  readonly from: string;
+  readonly to: string;
+}
+
+/** Why the new image may not read the disks. Both texts are full sentences. */
+export interface ReleaseRisk {
+  readonly why: string;
+  readonly help: string;
+}
+
+interface Releases extends Pick<ImageChange, "product" | "members"> {
+  readonly old: string;
+  readonly next: string;
+}
+
+/** The first MinIO without the file system mode, in which a single server stored its objects before. */
+export const minioWithoutFiles = "2022-10-29";
+
+/** Earlier releases exit on `--console-address`, with which programs start MinIO. */
+export const oldestMinioOfPrograms = "RELEASE.2021-07-08T01-15-01Z";
+
+/** The oldest tested release. Much older ones exit on the flags that close their ports. */
+export const oldestSeaweedOfPrograms = "4.18";
+
+export function isTooOldSeaweed(product: string | undefined, image: string): boolean {
+  return product === "seaweedfs" && !isReleaseAtLeast(releaseOf(image), oldestSeaweedOfPrograms);
+}
+
+/** The SeaweedFS release that an image's tag names, such as `4.44` for `4.44_large_disk`. A digest names none. */
+export function seaweedReleaseOf(image: string): string | undefined {
+  return /^\d\.\d\d+/.exec(releaseOf(image))?.[0];
+}
+
+/** The worst comes first. */
+const seaweedLosses = [
+  { fixedIn: "4.24", loss: "can delete its data files after one I/O error" },
+  { fixedIn: "4.34", loss: "can lose objects if it is killed while it frees disk space" },
+  { fixedIn: "4.43", loss: "can lose an object that is written while it removes empty folders" },
+] as const;
+
+/** How the SeaweedFS of an image loses data, as the rest of a sentence. Undefined if no way is known. */
+export function seaweedLossOf(image: string): string | undefined {
+  const release = seaweedReleaseOf(image);
+  return release && seaweedLosses.find(({ fixedIn }) => !isReleaseAtLeast(release, fixedIn))?.loss;
+}
+
+export const storeReleaseSources =
+  "etcd.io/docs/v3.6/upgrades/upgrading-etcd and /downgrades; min.io/docs, Migrate from Gateway or Filesystem Mode; " +
+  "kafka.apache.org/40/documentation, Upgrading";
+
+/** The first row that returns a risk decides. */
+const risks: readonly ((releases: Releases) => ReleaseRisk | undefined)[] = [
+  function olderSeries({ old, next }) {
+    // Patch releases keep the format, so only the first two numbers count.
+    if (isReleaseAtLeast(next, seriesOf(old).join("."))) return undefined;
+    return {
+      why: "An older release may refuse what the newer one has written.",
+      help: "Keep the image.",
+    };
+  },
+  function minioFileSystem({ product, members, old, next }) {
+    if (!["minio", "silo"].includes(product) || members !== 1) return undefined;
+    if (isReleaseAtLeast(old, minioWithoutFiles)) return undefined;
+    if (!isReleaseAtLeast(next, minioWithoutFiles)) return undefined;
+    return {
+      why: `MinIO since ${minioWithoutFiles} refuses disks in its old file system format.`,
+      help: "Start the new release on an empty disk, and copy the bucket with `mc mirror`.",
+    };
+  },
+  function seaweedOffsets({ product, old, next }) {
+    if (product !== "seaweedfs" || old.includes("large_disk") === next.includes("large_disk"))
+      return undefined;
+    return {
+      why: "The `large_disk` images of SeaweedFS have another index format than the others.",
+      help: "Keep the variant of the image.",
+    };
+  },
+  function etcdMinor({ product, old, next }) {
+    const [[major, minor = 0], [nextMajor, nextMinor = 0]] = [seriesOf(old), seriesOf(next)];
+    if (product !== "etcd" || nextMajor !== major || nextMinor <= minor + 1) return undefined;
+    return {
+      why: "etcd must run each minor release in turn, and does not support a step that skips one.",
+      help: `Run the newest patch of etcd ${major}.${minor} first, and then that of ${major}.${minor + 1}.`,
+    };
+  },
+  function kafkaWithoutZookeeper({ product, old, next }) {
+    // Confluent's images have numbers of their own, from 5 on.
+    if (product !== "kafka" || seriesOf(next)[0] !== 4) return undefined;
+    if (isReleaseAtLeast(old, "3.3")) return undefined;
+    return {
+      why: "Kafka 4 reads only the metadata of Kafka 3.3 or newer, and cannot use ZooKeeper.",
+      help: "Run Kafka 3.9 first, and move its metadata to KRaft.",
+    };
+  },
+];
+
+/** Undefined if no risk is known. That is no all-clear for an old image without a release: ask `hasRelease`. */
+export function riskOfImageChange({ from, to, ...store }: ImageChange): ReleaseRisk | undefined {
+  if (!hasRelease(from)) return undefined;
+  // A tag such as `latest` counts as the newest release.
+  const releases = { ...store, old: releaseOf(from), next: hasRelease(to) ? releaseOf(to) : "" };
+  return risks.map((riskOf) => riskOf(releases)).find((risk) => risk !== undefined);
+}
+
+/** Whether advice may name the new image without a warning. Behind `latest`, any release may have written the disks. */
+export function canFollow(change: ImageChange): boolean {
+  return hasRelease(change.from) && riskOfImageChange(change) === undefined;
+}
+
+/** False for `latest`, and for an image without a tag. */
+export function hasRelease(image: string): boolean {
+  return seriesOf(releaseOf(image)).length > 0;
+}
+
+/** The first two numbers: 3 and 5 for `3.5.25`, year and month for MinIO. */
+function seriesOf(release: string): readonly number[] {
+  return /(\d+)[.-](\d+)/.exec(release)?.slice(1).map(Number) ?? [];
+}

@@ -1,0 +1,54 @@
+/** The two flags with which `doctor` does more than an anonymous reader: `--token-env` and `--write`. */
+import { analyse, obstacleToWrite } from "../../doctor/analyse.ts";
+import type { Collected } from "../../doctor/collect/inside/inside.ts";
+import { tryWrite } from "../../doctor/collect/inside/try-write.ts";
+import type { Observations, Write } from "../../doctor/observations.ts";
+import { identityOf } from "../../doctor/system.ts";
+import type { View } from "../../read/view.ts";
+import { listed } from "../../text/lists.ts";
+import { type Call, UsageError } from "../command.ts";
+
+/** No message repeats the value of the flag: somebody may have put the token itself there. */
+export function tokenOf(call: Call): string | undefined {
+  const name = call.value("token-env");
+  if (name === undefined) return undefined;
+  const token = call.host.variable(name);
+  const help =
+    "Put USER:PASSWORD into a variable, export it, and give its name: `--token-env MILVUS_TOKEN`.";
+  if (!token) throw new UsageError("the variable that --token-env names is not set", help);
+  if (/\p{Cc}/u.test(token))
+    throw new UsageError("the token has a line break or another control character", help);
+  return token;
+}
+
+/** The findings so far decide whether anything is written. */
+export async function writeIfSafe(
+  { seen, client, session }: Collected,
+  view: View | undefined,
+): Promise<Write> {
+  requireOneMilvus(seen, view);
+  const untried = { steps: [], dropped: [] };
+  const obstacle = obstacleToWrite(await analyse({ ...seen, write: untried }));
+  if (obstacle === undefined && client !== undefined) return await tryWrite(client, session);
+  return { ...untried, obstacle: obstacle ?? "Milvus has answered no request" };
+}
+
+function requireOneMilvus(seen: Observations, view: View | undefined): void {
+  const releases = seen.objects?.releases ?? [];
+  if (releases.length > 1)
+    throw new UsageError(
+      `--write needs one deployment, and the namespace has ${listed(releases)}`,
+      "Name one with --release.",
+    );
+  const standalones = (seen.containers ?? []).filter((container) => {
+    const { role, component } = identityOf(container);
+    return role === "milvus" && component === "standalone" && container.state === "running";
+  });
+  const services = new Set(standalones.map(({ service }) => service));
+  const isInFiles = seen.objects === undefined && (view?.clusters ?? 1) > 1;
+  if (services.size > 1 || isInFiles)
+    throw new UsageError(
+      `--write needs one deployment, and ${seen.place} has several of Milvus`,
+      "Run the doctor without --write.",
+    );
+}

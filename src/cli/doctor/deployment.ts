@@ -1,0 +1,209 @@
+/** Finds the files of the deployment that `doctor` is to look at, and reads all that they refer to. */
+import { targetEntries } from "../../../targets/index.ts";
+import { snapshotsIn } from "../../changes/files/folder.ts";
+import { sourcesOf } from "../../changes/files/snapshot.ts";
+import { assignment, givenOf, readFileView, referencesIn } from "../../doctor/files.ts";
+import type { Files } from "../../doctor/observations.ts";
+import { readStamp } from "../../emit/stamp.ts";
+import { destinationsOf, isSameFolder } from "../../guard/destinations.ts";
+import { build } from "../../index.ts";
+import { formatOf } from "../../read/read.ts";
+import type { View } from "../../read/view.ts";
+import { loadYaml } from "../../read/yaml.ts";
+import { folderWith, readFolder } from "../../repository/files/folders.ts";
+import { Sources } from "../../repository/files/sources.ts";
+import { listed, uniqueBy } from "../../text/lists.ts";
+import type { Load, SourceFile } from "../../text/source.ts";
+import { type Call, UsageError } from "../command.ts";
+import { report } from "../compiler.ts";
+import { defaultPrograms } from "../default-program.ts";
+
+export interface Deployment {
+  readonly files: Files;
+  /** Undefined if the files have errors. */
+  readonly view: View | undefined;
+}
+
+/** All deployments that the operands stand for. A folder may have one for each cluster and target. */
+export async function findDeployments(
+  call: Call,
+  operands: readonly string[],
+): Promise<readonly Deployment[]> {
+  const { host } = call;
+  const [first = "."] = operands;
+  if (host.kindFollowingLinks(first) === "directory") {
+    if (operands.length > 1)
+      throw new UsageError("doctor looks at one folder, or at the files of one deployment");
+    const named = await inDestinations(call, defaultPrograms(host, first));
+    const found = named.length > 0 ? named : await inFolder(call, first);
+    const programs = host.list(first).filter((name) => name.endsWith(".mvs"));
+    return found.length > 0
+      ? found
+      : await built(
+          call,
+          programs.map((name) => host.paths.join(first, name)),
+        );
+  }
+  const sources = new Sources(host, call.value("root")).open(operands);
+  if (!first.endsWith(".mvs")) {
+    const deployment = await readDeployment(call, sources);
+    if (deployment === undefined)
+      throw new UsageError(
+        `${first} is not a Compose file, a manifest, Helm values or a Milvus resource`,
+      );
+    return [deployment];
+  }
+  const named = await inDestinations(call, operands);
+  if (named.length > 0) return named;
+  const isBuiltFromIt = ({ files }: Deployment): boolean =>
+    host.paths.basename(readStamp(files.main[0]?.text ?? "")?.source ?? "") ===
+    host.paths.basename(first);
+  const emitted = (await inFolder(call, host.paths.dirname(first))).filter(isBuiltFromIt);
+  return emitted.length > 0 ? emitted : await built(call, operands);
+}
+
+/** The deployments in the folders that the `out` settings of these programs name. */
+async function inDestinations(
+  call: Call,
+  names: readonly string[],
+): Promise<readonly Deployment[]> {
+  if (names.length === 0) return [];
+  const sources = new Sources(call.host, call.value("root"));
+  // A cluster needs the doctor also while its program has errors.
+  const { resolved } = await build(sources.open(names), { files: sources.load, targets: [] });
+  const found = destinationsOf(call.host, resolved).map(async ({ folder }) => {
+    const isHere = ({ files }: Deployment) => isSameFolder(call.host, files.folder, folder);
+    return (await inFolder(call, folder)).filter(isHere);
+  });
+  return uniqueBy((await Promise.all(found)).flat(), ({ files }) => files.main[0]?.name);
+}
+
+async function inFolder(call: Call, path: string): Promise<readonly Deployment[]> {
+  const folder = readFolder(call.host, path, call.value("root"));
+  // Files with several Milvus are listed once for each, and are still one project.
+  const usual = uniqueBy((await snapshotsIn(folder)).map(sourcesOf), (sources) =>
+    sources.map(({ name }) => name).join("\n"),
+  );
+  // A file with another name, such as milvus-standalone-docker-compose.yml, is started with `-f`.
+  const others = folder.files
+    .filter((file) => !file.path.includes("/") && /milvus/i.test(file.text))
+    .map((file) => [file]);
+  for (const groups of [usual, others]) {
+    const all = await Promise.all(groups.map((sources) => readDeployment(call, sources)));
+    const found = all.flatMap((one) =>
+      one && (one.view === undefined ? groups === usual : one.view.mode) ? one : [],
+    );
+    if (found.length > 0) return found;
+  }
+  return [];
+}
+
+/** The output of programs that have none on the disk, as after `milvusc build … | kubectl apply -f -`. */
+async function built(call: Call, names: readonly string[]): Promise<readonly Deployment[]> {
+  const { host } = call;
+  const [name] = names;
+  if (name === undefined) return [];
+  const sources = new Sources(host, call.value("root"));
+  const programs = sources.open(names);
+  const { resolved } = await build(programs, { files: sources.load, targets: [] });
+  const named = [...new Set(resolved.flatMap(({ deployment }) => Object.keys(deployment.targets)))];
+  const targets = named.length > 0 ? named : [call.has("namespace") ? "k8s" : "compose"];
+  const { outputs, diagnostics } = await build(programs, { files: sources.load, targets });
+  await report(
+    host,
+    diagnostics.filter(({ severity }) => severity === "error"),
+  );
+  const found = outputs.map(async ({ files }) => {
+    const yaml = files.filter(({ path }) => path.endsWith(".yaml"));
+    const folder = host.paths.dirname(name);
+    const one = await readDeployment(
+      call,
+      yaml.map(({ path, text }) => ({
+        name: host.paths.join(folder, host.paths.basename(path)),
+        text,
+      })),
+    );
+    return one ? { ...one, files: { ...one.files, builtFrom: name } } : [];
+  });
+  return (await Promise.all(found)).flat();
+}
+
+const composeVariables = ["COMPOSE_PROJECT_NAME", "COMPOSE_FILE", "COMPOSE_PROFILES"];
+
+/** Undefined if the files are in no known format. `envFiles` take the place of `.env`. */
+export async function readDeployment(
+  call: Call,
+  sources: readonly SourceFile[],
+  envFiles: readonly SourceFile[] = [],
+): Promise<Deployment | undefined> {
+  const { host } = call;
+  const main = sources.map(({ name, text }) => ({ name, text }));
+  const trees = main.map((one) => loadYaml(one).value);
+  const stamp = readStamp(main[0]?.text ?? "");
+  // A Compose file with a syntax error may still have containers.
+  const broken =
+    trees.includes(undefined) && /^services:/m.test(main[0]?.text ?? "") ? "compose" : undefined;
+  const target =
+    stamp?.target ??
+    broken ??
+    (
+      await formatOf(
+        trees.flatMap((one) => one ?? []),
+        targetEntries,
+      )
+    )?.name;
+  if (target === undefined) return undefined;
+  const within = folderWith(
+    host,
+    host.paths.dirname(main[0]?.name ?? "."),
+    [],
+    call.value("root"),
+    {},
+  );
+  const files: Files = {
+    target,
+    main,
+    loaded: {},
+    folder: (within.path ?? "").replaceAll("\\", "/"),
+  };
+  if (envFiles[0] !== undefined) {
+    files.envFiles = envFiles.map(({ name }) => name);
+    files.loaded[".env"] = {
+      name: envFiles[0].name,
+      text: envFiles.map(({ text }) => text).join("\n"),
+    };
+  }
+  const load: Load = (path, from) => {
+    const own = files.loaded[path];
+    if (own !== undefined) return own;
+    const found = within.given.load?.(path, from) ?? { problem: "missing", text: "" };
+    if (!("problem" in found)) files.loaded[path] = { name: found.name, text: found.text };
+    return found;
+  };
+  await readFileView(files, { ...givenOf(files, undefined), load });
+  // Compose prefers the variables of the shell, so they are added at the end of `.env`.
+  const names = [
+    ...composeVariables,
+    ...referencesIn([...main, ...Object.values(files.loaded)].map(({ text }) => text)),
+  ];
+  const lines = names.flatMap((name) => {
+    const value = target === "compose" ? host.variable(name) : undefined;
+    return value === undefined ? [] : assignment(name, value);
+  });
+  const { name, text } = files.loaded[".env"] ?? { name: `${within.prefix}.env`, text: "" };
+  if (lines.length > 0) files.loaded[".env"] = { name, text: `${text}\n${lines.join("\n")}\n` };
+  return {
+    files,
+    view: (await readFileView(files, { ...givenOf(files, undefined), load })).value,
+  };
+}
+
+export function ambiguity(all: readonly Deployment[]): UsageError {
+  const names = all.map(({ files: { builtFrom, main, target } }) =>
+    builtFrom ? `${readStamp(main[0]?.text ?? "")?.cluster} for ${target}` : (main[0]?.name ?? ""),
+  );
+  return new UsageError(
+    `found several deployments: ${listed(names)}`,
+    "Name one file or folder, or use --project or --namespace.",
+  );
+}

@@ -1,0 +1,256 @@
+/** Chooses the deployment, the engine or the context that `doctor` looks at, and collects its observations. */
+
+import { subjectOf } from "../../doctor/analyse.ts";
+import { observeEngine } from "../../doctor/collect/engine.ts";
+import type { Collected } from "../../doctor/collect/inside/inside.ts";
+import { hostPath, labelOf } from "../../doctor/collect/inspect.ts";
+import { currentContext, observeKubernetes } from "../../doctor/collect/kubernetes.ts";
+import { createSessions } from "../../doctor/collect/session.ts";
+import {
+  isMilvus,
+  type Picked,
+  pick,
+  projectOrContainerName,
+  type Survey,
+  surveyEngine,
+} from "../../doctor/collect/survey.ts";
+import type { Observations } from "../../doctor/observations.ts";
+import { redact } from "../../doctor/redact.ts";
+import type { Machine } from "../../host/machine.ts";
+import { resolvedOf } from "../../read/value.ts";
+import type { View } from "../../read/view.ts";
+import { contentOf } from "../../repository/files/sources.ts";
+import { listed } from "../../text/lists.ts";
+import type { SourceFile } from "../../text/source.ts";
+import { type Call, UsageError } from "../command.ts";
+import { tokenOf, writeIfSafe } from "./client.ts";
+import { ambiguity, type Deployment, findDeployments, readDeployment } from "./deployment.ts";
+
+export interface Listener {
+  /** Called once, before anything of the cluster is asked. */
+  onSubject(subject: string): void;
+  onProgress(done: number, all: number): void;
+}
+
+/** What was collected, and the view of the deployment's files. */
+interface Found extends Collected {
+  readonly view: View | undefined;
+}
+
+type Open = ReturnType<typeof createSessions>;
+
+/** The observations have no passwords. */
+export async function observe(
+  call: Call,
+  machine: Machine,
+  listener: Listener,
+): Promise<Observations> {
+  const token = tokenOf(call);
+  const all = await findDeployments(call, call.operands);
+  const open = createSessions(machine, listener.onProgress);
+  const onEngine = all.filter(({ files }) => files.target === "compose");
+  const isEngineNamed = call.has("engine") || call.has("project");
+  const isClusterNamed = call.has("namespace") || call.has("release");
+  if (isEngineNamed && isClusterNamed)
+    throw new UsageError(
+      "--engine and --project are for Docker and Podman, --namespace and --release for Kubernetes",
+    );
+  const isKubernetes =
+    isClusterNamed ||
+    (!isEngineNamed && onEngine.length === 0 && (all.length > 0 || call.has("context")));
+  const found = isKubernetes
+    ? await onKubernetes(
+        call,
+        all.filter((one) => !onEngine.includes(one)),
+        open,
+        listener,
+        token,
+      )
+    : await onContainers(call, onEngine, open, listener, token);
+  // A token is `USER:PASSWORD`, or an API key.
+  const login = token === undefined ? [] : [token, token.slice(token.indexOf(":") + 1)];
+  const hide = (seen: Observations): Observations =>
+    redact(seen, found.view, [...found.secrets, ...login]);
+  const hidden = hide(found.seen);
+  if (!call.has("write")) return hidden;
+  return hide({ ...found.seen, write: await writeIfSafe({ ...found, seen: hidden }, found.view) });
+}
+
+async function onKubernetes(
+  call: Call,
+  all: readonly Deployment[],
+  open: Open,
+  listener: Listener,
+  token: string | undefined,
+): Promise<Found> {
+  const placeIn = ({ view }: Deployment, name: "namespace" | "release"): string | undefined =>
+    resolvedOf(view?.place[name]);
+  const fitting = all.filter((one) =>
+    (["namespace", "release"] as const).every((name) =>
+      [undefined, call.value(name) ?? placeIn(one, name)].includes(placeIn(one, name)),
+    ),
+  );
+  if (fitting.length > 1 && !call.has("namespace")) throw ambiguity(fitting);
+  const deployment = fitting.length === 1 ? fitting[0] : undefined;
+  const named = call.value("context");
+  const options = named === undefined ? [] : [`--context=${named}`];
+  const current = await currentContext(open("kubectl", options));
+  const namespace =
+    call.value("namespace") ??
+    (deployment && placeIn(deployment, "namespace")) ??
+    current.namespace ??
+    "default";
+  const platform = {
+    tool: "kubectl",
+    context: named ?? current.context,
+    isContextNamed: named === undefined ? undefined : true,
+  } as const;
+  const files = deployment?.files;
+  listener.onSubject(subjectOf({ platform, place: namespace, files }));
+  const release = call.value("release") ?? (deployment && placeIn(deployment, "release"));
+  const session = open("kubectl", [...options, `--namespace=${namespace}`]);
+  const collected = await observeKubernetes(session, {
+    platform,
+    namespace,
+    release,
+    files,
+    view: deployment?.view,
+    token,
+  });
+  return { ...collected, view: deployment?.view };
+}
+
+interface Candidate extends Picked {
+  readonly survey: Survey;
+  readonly deployment: Deployment | undefined;
+}
+
+async function onContainers(
+  call: Call,
+  all: readonly Deployment[],
+  open: Open,
+  listener: Listener,
+  token: string | undefined,
+): Promise<Found> {
+  const { host } = call;
+  const [named, context] = [call.value("project"), call.value("context")];
+  const projectOf = (one: Deployment | undefined): string | undefined =>
+    resolvedOf(one?.view?.place.project);
+  const namesakes = all.filter((one) => projectOf(one) === named);
+  const deployments = all.length === 0 ? [undefined] : namesakes.length > 0 ? namesakes : all;
+  const candidates: Candidate[] = [];
+  for (const tool of (["docker", "podman"] as const).filter(
+    (one) => one === (call.value("engine") ?? one),
+  )) {
+    const options =
+      context === undefined
+        ? []
+        : [`${tool === "docker" ? "--context" : "--connection"}=${context}`];
+    const survey = await surveyEngine(open(tool, options), tool, context);
+    for (const deployment of deployments) {
+      const folder =
+        deployment?.files.folder ?? host.paths.resolve(host.cwd, call.operands[0] ?? ".");
+      candidates.push({
+        survey,
+        deployment,
+        ...pick(survey, { named, project: projectOf(deployment), folder }),
+      });
+    }
+    if (candidates.some(({ own }) => own.length > 0)) break;
+  }
+  const chosen = choose(candidates);
+  const { survey, place, own } = chosen;
+  if (chosen.deployment === undefined && own.length === 0 && survey.all !== undefined)
+    throw nothingIn(call, candidates);
+  const deployment = (await startedFrom(call, chosen)) ?? chosen.deployment;
+  // Containers have their folders in the spelling that Compose was started with, which may go through a link.
+  const started = own.map((one) => labelOf(one, "project.working_dir")).find(Boolean);
+  const { machine } = survey.session;
+  const isSameFolder =
+    started !== undefined &&
+    machine.realPath(started) === machine.realPath(deployment?.files.folder ?? "");
+  const files = deployment && {
+    ...deployment.files,
+    ...(isSameFolder && { folder: hostPath(started) }),
+  };
+  listener.onSubject(subjectOf({ platform: survey.platform, place, files }));
+  const collected = await observeEngine(survey, chosen, files, deployment?.view, token);
+  const isPlaceNamed = (place !== undefined && place !== projectOf(deployment)) || undefined;
+  return { ...collected, seen: { ...collected.seen, isPlaceNamed }, view: deployment?.view };
+}
+
+/** The deployment that has containers. Without any, the first engine that answers or at least is installed. */
+function choose(candidates: readonly Candidate[]): Candidate {
+  const started = candidates.filter(({ own }) => own.length > 0);
+  const isUsed = ({ own, deployment }: Candidate): boolean =>
+    own.some((one) =>
+      labelOf(one, "project.config_files")?.includes(
+        deployment?.files.main[0]?.name.replace(/^.*\//, "") ?? "",
+      ),
+    );
+  const isInstalled = ({ survey }: Candidate): boolean => !survey.session.isMissing();
+  const lists = [started.filter(isUsed), started, candidates.filter(isInstalled), candidates];
+  const [first, ...rest] = lists.find((one) => one.length > 0) as [Candidate, ...Candidate[]];
+  const rivals = rest.filter(({ survey }) => survey === first.survey);
+  if (rivals.length > 0)
+    throw ambiguity([first, ...rivals].flatMap(({ deployment }) => deployment ?? []));
+  return first;
+}
+
+/** The deployment as Compose read it, if `-f` or `--env-file` gave it other files than those that were found. */
+async function startedFrom(
+  call: Call,
+  { own, deployment }: Candidate,
+): Promise<Deployment | undefined> {
+  const { host } = call;
+  const { paths, cwd } = host;
+  const milvus = own.find(isMilvus);
+  if (milvus === undefined) return undefined;
+  const folder = labelOf(milvus, "project.working_dir") ?? "";
+  const pathsIn = (label: string): readonly string[] =>
+    (labelOf(milvus, `project.${label}`)?.split(",") ?? [])
+      .filter(Boolean)
+      .map((one) => paths.resolve(folder, one));
+  /** Empty unless all can be read. */
+  const sourcesAt = (all: readonly string[]): readonly SourceFile[] => {
+    const sources = all.flatMap((path) => {
+      const text = contentOf(host, path);
+      return text === undefined ? [] : { name: paths.relative(cwd, path), text };
+    });
+    return sources.length === all.length ? sources : [];
+  };
+  const used = pathsIn("config_files");
+  const read = deployment?.view?.files.map(({ source }) => host.realPath(source.name));
+  const isHere =
+    host.realPath(paths.dirname(used[0] ?? "")) ===
+    host.realPath(deployment?.files.folder ?? folder);
+  const isNamed = call.operands.some((one) => host.kindFollowingLinks(one) !== "directory");
+  const isRead = used.every((one) => read?.includes(host.realPath(one)));
+  const sources = isHere && !isNamed && !isRead ? sourcesAt(used) : [];
+  const values = pathsIn("environment_file");
+  const envFiles = values.every((one) => one === paths.join(folder, ".env"))
+    ? []
+    : sourcesAt(values);
+  if (sources.length > 0) return await readDeployment(call, sources, envFiles);
+  if (envFiles.length === 0 || deployment === undefined || deployment.files.builtFrom)
+    return undefined;
+  return await readDeployment(call, deployment.files.main, envFiles);
+}
+
+function nothingIn(call: Call, candidates: readonly Candidate[]): UsageError {
+  const places = [
+    ...new Set(
+      candidates.flatMap(({ survey }) =>
+        (survey.all ?? []).filter(isMilvus).map(projectOrContainerName),
+      ),
+    ),
+  ];
+  const named = call.value("project");
+  return new UsageError(
+    named === undefined
+      ? `found no deployment of Milvus in ${call.operands[0] ?? "this folder"}`
+      : `found no project or container named ${named}`,
+    "Name its file or folder, or use --namespace for " +
+      `Kubernetes.${places.length > 0 ? ` Or use --project: Milvus is in ${listed(places)}.` : ""}`,
+  );
+}

@@ -1,0 +1,66 @@
+/** Reads what `/metrics` of etcd and of Milvus print. */
+import type { Channels, Etcd } from "../../observations.ts";
+
+interface Sample {
+  readonly labels: Readonly<Record<string, string>>;
+  readonly value: number;
+}
+
+function samplesOf(metrics: string, name: string): readonly Sample[] {
+  const lines = metrics.matchAll(new RegExp(String.raw`^${name}(?:\{(.*)\})? (\S+)$`, "gm"));
+  return [...lines].map(([, labels = "", value]) => ({
+    labels: Object.fromEntries([...labels.matchAll(/(\w+)="([^"]*)"/g)].map((one) => one.slice(1))),
+    value: Number(value),
+  }));
+}
+
+export function etcdOf(metrics: string): Etcd {
+  const samples = (name: string): readonly Sample[] => samplesOf(metrics, `etcd_${name}`);
+  const value = (name: string): number | undefined => samples(name)[0]?.value;
+  const syncs = value("disk_wal_fsync_duration_seconds_count");
+  const fast = samples("disk_wal_fsync_duration_seconds_bucket").find(
+    ({ labels }) => labels.le === "0.128",
+  )?.value;
+  const member = samples("server_id")[0]?.labels.server_id ?? "";
+  const leader = value("server_has_leader");
+  return {
+    size: value("mvcc_db_total_size_in_bytes"),
+    quota: value("server_quota_backend_bytes"),
+    revision: value("debugging_mvcc_current_revision"),
+    member: /^[\da-f]+$/.test(member) ? BigInt(`0x${member}`).toString() : undefined,
+    hasLeader: leader === undefined ? undefined : leader === 1,
+    syncs,
+    slowSyncs: syncs === undefined || fast === undefined ? undefined : syncs - fast,
+  };
+}
+
+/** `now` is the time of the Milvus that printed the metrics. */
+export function channelsOf(metrics: string, now: number): Channels {
+  const samples = (name: string): readonly Sample[] => samplesOf(metrics, `milvus_${name}`);
+  const byChannel = <T>(name: string, pick: (sample: Sample) => T): Record<string, T> =>
+    Object.fromEntries(samples(name).map((one) => [one.labels.channel_name, pick(one)]));
+  return {
+    version: /^v?(\d+\.\d+)/.exec(samples("build_info")[0]?.labels.version ?? "")?.[1],
+    queue: samples("wal_info")[0]?.labels.wal_name,
+    states: byChannel("streamingcoord_pchannel_info", ({ labels }) =>
+      (labels.state ?? "").replace("PCHANNEL_META_STATE_", "").toLowerCase(),
+    ),
+    lags: byChannel("wal_last_confirmed_time_tick", ({ value }) =>
+      Math.max(0, Math.round(now - value) || 0),
+    ),
+  };
+}
+
+/** Such as `DiskQuotaExhausted`. Milvus 2.3 prints all states, with 0 or 1, and later releases only those that hold. */
+export function quotaStatesOf(metrics: string): string[] {
+  const holding = samplesOf(metrics, "milvus_rootcoord_quota_states").filter(
+    ({ value }) => value > 0,
+  );
+  return [...new Set(holding.map(({ labels }) => labels.quota_states ?? ""))];
+}
+
+/** Newer versions have a sample for each database. */
+export function collectionCountOf(metrics: string): number | undefined {
+  const samples = samplesOf(metrics, "milvus_rootcoord_collection_num");
+  return samples.length === 0 ? undefined : samples.reduce((sum, { value }) => sum + value, 0);
+}
