@@ -1,15 +1,15 @@
 /** The files of the chosen target: shows, copies and downloads them. */
-import type { OutputFile } from "../src/emit/artifact.ts";
+import type { TextFile } from "./archive.ts";
 import { element, find } from "./elements.ts";
 
 const choice = find<HTMLSelectElement>("#files");
 const content = find("#text");
 
-let shown: readonly OutputFile[] = [];
+let shown: readonly TextFile[] = [];
 let folder = "";
 
 /** Shows new files. `files` is empty if the program has errors: the last files then stay visible. */
-export function showFiles(files: readonly OutputFile[], name: string): void {
+export function showFiles(files: readonly TextFile[], name: string): void {
   const isOutdated = files.length === 0;
   find("#output").classList.toggle("outdated", isOutdated);
   find<HTMLButtonElement>("#copy").disabled = isOutdated;
