@@ -21,11 +21,14 @@ export function labelCells(markdown: MarkdownRenderer): void {
     tokens.forEach((token, index) => {
       const text = (): string =>
         (tokens[index + 1]?.children ?? []).map(({ content }) => content).join("");
+      if (token.type === "table_open") headings.length = 0;
       if (token.type === "tr_open") column = 0;
       if (token.type === "th_open") headings[column++] = text();
       if (token.type !== "td_open") return;
       const heading = headings[column++];
-      if (heading) token.attrSet("data-column", heading);
+      // In a list of links, the same label on each row would only be noise.
+      const isLink = /^\[[^\]]+\]\([^)]+\)$/.test(tokens[index + 1]?.content ?? "");
+      if (heading && !(isLink && headings.length === 2)) token.attrSet("data-column", heading);
       if (/\S{20}/.test(text())) token.attrJoin("class", "long-word");
     });
   });
