@@ -16,6 +16,7 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { build } from "../src/index.ts";
 import { deadLinks } from "./docs/links.ts";
 import { listFiles } from "./support/fixture.ts";
 
@@ -75,6 +76,22 @@ test("the program prints the manual by itself, and the API does not carry it", (
       title,
     );
   expect(readFileSync(join(installed, "dist/api/index.js"), "utf8").includes(title)).toBe(false);
+});
+
+test.each([
+  ["standby.py", readFileSync(join(root, "fixtures/valid/standby/main.mvs"), "utf8")],
+  ["backup.sh", 'cluster a standalone < milvus 2.6.27; backup { to "./backups" } >'],
+])("the precompiled template of %s gives the bytes of the source", async (script, text) => {
+  const { files } = await build([{ name: "a.mvs", text }], { targets: ["compose"] });
+  expect(files.map(({ path }) => path).join()).toContain(script);
+  const cwd = mkdtempSync(join(folder, "templates-"));
+  writeFileSync(join(cwd, "a.mvs"), text);
+  const words = ["build", "a.mvs", "--target", "compose", "--out", "."];
+  execFileSync(process.execPath, [join(installed, "dist/milvusc.js"), ...words], {
+    cwd,
+    stdio: "pipe",
+  });
+  for (const file of files) expect(readFileSync(join(cwd, file.path), "utf8")).toBe(file.text);
 });
 
 test("the package has about 2 MB", () => {
