@@ -42,7 +42,9 @@ const lateModules = {
 const onlyCompiler = {
   name: "only-compiler",
   setup({ onResolve }) {
-    const filter = /\/(?:changes|import|doctor|lint|render)\/|\/platform\.ts$/;
+    // The readers of Helm and the operator stay, because they check own values.
+    const filter =
+      /\/(?:changes|import|doctor|lint|render|compose\/read|k8s\/read)\/|\/platform\.ts$/;
     onResolve({ filter }, ({ kind, importer }) =>
       kind === "dynamic-import" && importer.endsWith("index.ts") ? { external: true } : undefined,
     );
