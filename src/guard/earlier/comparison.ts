@@ -2,7 +2,8 @@
  * Compares the files that a build would write with the earlier files, which the cluster is assumed to run from. Those
  * are in the output folder, in another folder, or only in Git. `out` is the setting that names the output folder.
  *
- * Nothing here stops a build. The caller refuses it if a returned change puts data at risk, and has no `allow`.
+ * Nothing here stops a build. The caller refuses it if a returned change puts data at risk, unless an `allow` statement
+ * in the program (the .mvs file) accepts it. A `stamp` is the header of an emitted file, which names its program.
  */
 
 import type { Difference } from "../../changes/difference.ts";
@@ -32,7 +33,10 @@ import {
 import { type EmittedFiles, isFromProgram } from "./on-disk.ts";
 import type { EarlierFiles } from "./search.ts";
 
-/** Compares with the files in the output folder, or with those in `formerFolder` after `out` has changed. */
+/**
+ * Compares the compiled `program` with the files in the output folder (`present`), or with those in `formerFolder`
+ * after `out` has changed. `cluster` is the value of `--cluster`, and `entries` are the known file formats.
+ */
 export async function compareWithFolder(
   { host, root, environment, given }: BuildRequest,
   { folder, present, program, clusters, cluster, targets, operands }: FolderBuild,
@@ -40,6 +44,7 @@ export async function compareWithFolder(
 ): Promise<Result<readonly Difference[]>> {
   const former =
     formerFolder === undefined ? undefined : readFolder(host, formerFolder, root, given);
+  // After a move, `./data` in the old files and in the new ones are two folders.
   const outputFolders = former && anchorDataFolders(former, present, { isMoved: true });
   const options = { root: root ? [root] : [], as: environment ? [environment] : [] };
   const result = await compareVersions(outputFolders?.[0] ?? present, program, {
@@ -49,7 +54,7 @@ export async function compareWithFolder(
     sources: clusters.map((one) => sourceFrom(host, formerFolder ?? folder, one)),
     outputFolders,
     isBuild: true,
-    // The arguments of the `milvusc build` that printed advice repeats.
+    // Advice may tell the user to run `milvusc build` again, with these arguments.
     rebuild: { files: operands, options, out: folder },
   });
   if (formerFolder === undefined) return result;
@@ -72,14 +77,14 @@ export async function compareWithEarlier(
   const { host } = request;
   const folder = host.paths.dirname(main);
   const lost = lostFiles(host, earlier);
-  const hasFolderChanged =
+  const mayStrandData =
     !isSameFolder(host, earlier.folder, folder) &&
     (earlier.inGit !== undefined || (await hasDataBeside(request, earlier)));
   const read = (from: Files, path: string): YamlFolder => {
     const all = readFolder(from, path, request.root);
     const own = { ...all, files: all.files.filter((file) => !file.path.includes("/")) };
     // If the output folder has changed, a path such as `./data` means another folder on each side.
-    return hasFolderChanged ? inOwnFolder(own) : own;
+    return mayStrandData ? inOwnFolder(own) : own;
   };
   const [old, now] = [
     read(withRestored(host, earlier.folder, lost), earlier.folder),
@@ -96,6 +101,7 @@ export async function compareWithEarlier(
   // The commands that move data need the old files, so the user is first told to get those back.
   const procedure = restoreStep(host, earlier, lost, folder);
   const differences = value
+    // Other clusters in the old folder would look deleted.
     .filter(({ before, after }) => before !== undefined && after !== undefined)
     .map((difference) => ({
       ...difference,
@@ -118,7 +124,7 @@ function asWarning(difference: Difference, folder: string): Difference {
   return {
     ...difference,
     changes: difference.changes.filter(({ allowed }) => allowed !== undefined),
-    // These are the commands that tell the running cluster about an accepted change.
+    // The running cluster is to stay as it is, so it needs no command that makes it accept other stores.
     consents: [],
     warnings: risks.length > 0 ? [warning] : [],
   };

@@ -95,9 +95,9 @@ export async function withEdits(
       trees[index].fileOf(span) === trees[index].fileOf(at) &&
       span.start <= at.start &&
       at.start <= span.end;
-    if (entry === undefined || entry.isCompared === true) return true;
+    if (entry === undefined || entry.coverage === "always") return true;
     return (
-      entry.isCompared === "as values" && (values[index] ?? []).some((span) => isAt(entry, span))
+      entry.coverage === "as values" && (values[index] ?? []).some((span) => isAt(entry, span))
     );
   };
   const isCompared = ({ entries }: InputEdit) =>
@@ -108,9 +108,7 @@ export async function withEdits(
       folder !== undefined &&
       trees[1].isWithin(trees[1].pathOf(edit.file), trees[1].absolute(folder));
     const isOtherDeployment =
-      !isSearched &&
-      edit.entries?.after?.isCompared === "as values" &&
-      deploysMilvus(edit.at.source);
+      !isSearched && edit.entries?.after?.coverage === "as values" && deploysMilvus(edit.at.source);
     return isOtherDeployment ? { ...edit, weight: minWeight(edit.weight, "harmless") } : edit;
   };
   return deployments.map((deployment) => {

@@ -4,7 +4,7 @@
  * has been rendered by Kustomize or Helm. A file's id is its path from the top of the repository.
  *
  * A deployment has an old and a new side. The `subjects` of a side are its own files, and its `inputs` are the files
- * that it refers to or that refer to it, such as values and overlays.
+ * that it refers to or that refer to it, such as values and overlays. A program is a .mvs file, which emits YAML.
  */
 import { worstRank } from "../../changes/compare.ts";
 import { comparePair, type Difference } from "../../changes/difference.ts";
@@ -49,12 +49,14 @@ export async function withoutFalseAlarms(
   const overlayFiles = new Set(all.flatMap(overlayFilesOf));
   const editsIn = (file: string) =>
     all.flatMap(({ edits }) => edits).filter((edit) => edit.file === file);
+  // A `silent` edit has nothing to report. A `harmless` one moves no data, but may restart pods. A rendered one gets
+  // its findings from the render.
   const hasKnownEffect = (edit: InputEdit) => edit.weight === "silent" || renders.isRendered(edit);
-  const keepsData = (edit: InputEdit) => hasKnownEffect(edit) || edit.weight === "harmless";
+  const needsNoAlarm = (edit: InputEdit) => hasKnownEffect(edit) || edit.weight === "harmless";
   // If the comparison has understood an edit of the file, its finding is real, and the file must not be ignored.
   const hasUnderstoodEdit = (file: string) => all.some(({ compared }) => compared.includes(file));
-  const isSettled = (file: string) =>
-    overlayFiles.has(file) && !hasUnderstoodEdit(file) && editsIn(file).every(keepsData);
+  const isSettledPatch = (file: string) =>
+    overlayFiles.has(file) && !hasUnderstoodEdit(file) && editsIn(file).every(needsNoAlarm);
 
   /** A patch looks like a deployment of its own, although it only changes another one. */
   const isOverlayWithNothingToReport = (deployment: EditedDeployment): boolean => {
@@ -62,7 +64,8 @@ export async function withoutFalseAlarms(
     if (!overlayFiles.has(main) || deployment.sides.some(isKustomizationOfMilvus)) return false;
     // The render reports the effect of these edits, for the deployment that they patch.
     if (editsIn(main).some(renders.isRendered) && editsIn(main).every(hasKnownEffect)) return true;
-    if (deployment.difference.rank === "data") return changedFilesOf(deployment).every(isSettled);
+    if (deployment.difference.rank === "data")
+      return changedFilesOf(deployment).every(isSettledPatch);
     // No data is at risk. A patch can still tell what restarts, but a kustomization.yaml has no workloads.
     return isKustomizationFile(trees[1], main);
   };
@@ -72,11 +75,11 @@ export async function withoutFalseAlarms(
     const changed = changedFilesOf(deployment);
     if (!hasUnknownData(difference) || changed.length === 0) return difference;
     if (!(await isTemplate(deployment)))
-      return await compareIgnoring(session, trees, difference, changed.filter(isSettled));
-    const keepsAllData = changed.every(
-      (file) => areEditsListed(deployment, file) && editsIn(file).every(keepsData),
+      return await compareIgnoring(session, trees, difference, changed.filter(isSettledPatch));
+    const isSettledTemplate = changed.every(
+      (file) => areEditsListed(deployment, file) && editsIn(file).every(needsNoAlarm),
     );
-    return keepsAllData ? withoutUnknownData(difference) : difference;
+    return isSettledTemplate ? withoutUnknownData(difference) : difference;
   };
 
   const reported: EditedDeployment[] = [];
@@ -91,11 +94,16 @@ function isKustomizationOfMilvus({ subjects: [subject] }: DeploymentSide): boole
   return (subject.emitted ?? subject.installation) !== undefined;
 }
 
-/** The kustomizations that deploy the deployment, and the files of their patches. */
+/**
+ * The kustomizations that deploy the deployment, and the files of their patches. They come from the inputs that stand
+ * for a chain, such as Flux → prod/kustomization.yaml → base/kustomization.yaml. Values files and the objects of Flux
+ * and Argo CD are in such a chain too, but are no patches.
+ */
 function overlayFilesOf({ sides }: ComparedDeployment): readonly string[] {
   return sides.flatMap(({ subjects: [subject], inputs }) => {
     if (subject === undefined) return [];
     const isProgram = subject.emitted !== undefined;
+    // `nodes` is the YAML that is written about Milvus and its stores.
     const describesMilvus =
       subject.nodes.length > 0 && !isKustomizationFile(subject.tree, subject.main);
     if (!isProgram && !describesMilvus) return [];
@@ -105,9 +113,7 @@ function overlayFilesOf({ sides }: ComparedDeployment): readonly string[] {
     );
     const valuesFiles = new Set(
       overlayChains.flatMap(({ entries }) =>
-        entries
-          .filter(({ isCompared }) => isCompared === "as values")
-          .map(({ at }) => tree.fileOf(at)),
+        entries.filter(({ coverage }) => coverage === "as values").map(({ at }) => tree.fileOf(at)),
       ),
     );
     const fluxAndArgoFiles = new Set(
@@ -158,6 +164,7 @@ async function compareIgnoring(
   files: readonly string[],
 ): Promise<Difference> {
   const { before, after } = difference;
+  // Both sides must be YAML files. `resolved` is set for a compiled program.
   if (files.length === 0 || !before?.baseFolder || !after || after.resolved) return difference;
   const newVersionOf = ({ name }: SourceFile) => {
     const id = old.idOf(old.absolute(name));

@@ -1,6 +1,6 @@
 /**
  * Weighs an edited value (an entry) of a deployment: `silent` is not reported, `harmless` leaves the data where it is,
- * and `unknown` may move it. A variable is judged by the keys that use it, because its own name can mislead: with
+ * and `unknown` may move it. A variable is also judged by the keys that use it, because its name can mislead: with
  * `bucketName: {{ .Values.label }}`, an edit of `label` may move data.
  *
  * An entry arrives with the weight of its own key (changes/harmless.ts). This file corrects that weight by what the
@@ -50,6 +50,7 @@ const usersIn = once((side: DeploymentSide) =>
   ),
 );
 
+/** `side` is the new version of the deployment. */
 export function weighEditsOf(side: DeploymentSide): WeighEdit {
   return ({ before, after }) => {
     const entry = (after ?? before) as InputEntry;
@@ -86,13 +87,13 @@ export function weighEditsOf(side: DeploymentSide): WeighEdit {
  */
 function usersOf(
   side: DeploymentSide,
-  { path, usedByKey = path, weight, isCompared }: InputEntry,
+  { path, usedByKey = path, weight, coverage }: InputEntry,
 ): readonly InputEntry[] {
   const isEnvironment = /^(?:env|environment|extraEnv|ENV|ARG|values)$/.test(
     usedByKey.at(-2) ?? "",
   );
   // A last key can match by chance. Among Helm values, it is tried only for those that may move data anyway.
-  const isRiskyHelmValue = isCompared === "as values" && weight === "unknown";
+  const isRiskyHelmValue = coverage === "as values" && weight === "unknown";
   const hasShortName = isEnvironment || isRiskyHelmValue;
   const users = usersIn(side);
   const found =

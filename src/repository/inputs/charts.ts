@@ -135,7 +135,10 @@ function parentChart(
   const entries = entriesOf(
     dependencies.flatMap((one) => leavesIn(one, ["dependencies"])),
     ([, key]) => (isHarmless(key) ? "harmless" : "unknown"),
-  ).map((entry) => ({ ...entry, isCompared: isVersionRead && entry.path[1] === "version" }));
+  ).map((entry) => ({
+    ...entry,
+    coverage: isVersionRead && entry.path[1] === "version" ? ("always" as const) : undefined,
+  }));
   const switched = valuesFilesOf(tree, tree.paths.dirname(file)).map((path) => ({
     id: `switches ${tree.idOf(path)}`,
     files: [path],

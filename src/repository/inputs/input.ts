@@ -18,8 +18,8 @@ export interface InputEntry extends Leaf {
   readonly weight: Weight;
   /** If the entry defines a variable, this is the key that gets its value. */
   readonly usedByKey?: readonly string[];
-  /** Whether the deployment's own comparison covers the entry. "as values": only if it is read as Helm values. */
-  readonly isCompared?: boolean | "as values";
+  /** When the deployment's own comparison covers the entry: always, or only if it reads the entry as Helm values. */
+  readonly coverage?: "always" | "as values" | undefined;
   /** Set if the entry is applied after Helm or Kustomize has run, as a patch of Flux is. */
   readonly isUnrendered?: boolean;
 }
@@ -87,7 +87,7 @@ export function inGroup(prefix: string, entries: readonly InputEntry[]): readonl
 }
 
 export function asValues(entries: readonly InputEntry[]): readonly InputEntry[] {
-  return entries.map((entry) => ({ ...entry, isCompared: "as values" }));
+  return entries.map((entry) => ({ ...entry, coverage: "as values" }));
 }
 
 export function leavesOfFile(tree: Tree, path: string): readonly Leaf[] {

@@ -224,7 +224,7 @@ function listingPart(deployed: Deployed, listing: Listing, isNearest: boolean): 
     !subject.emitted &&
     tree.beside(main, "kustomization.yaml") === listing.file;
   const own = entries.map((entry) =>
-    isRead && entry.id === "namespace" ? { ...entry, isCompared: true } : entry,
+    isRead && entry.id === "namespace" ? { ...entry, coverage: "always" as const } : entry,
   );
   return { entries: own, files };
 }
