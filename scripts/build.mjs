@@ -55,7 +55,7 @@ const beside = await build({
   ...program,
   entryPoints: { manual: "src/cli/generated/pages.ts", protocol },
 });
-const text = asciiOnly(joinChunks(outputFiles, "program.js"));
+const text = asciiOnly(joinChunks(outputFiles, "program.js", ["manual.js", "protocol.js"]));
 writeFileSync(`${folder}/program.js`, text);
 await build({
   ...program,

@@ -10,12 +10,19 @@
 import { basename } from "node:path";
 import { Script } from "node:vm";
 
-/** `outputFiles` are esbuild's, and `entry` is the name of the one that starts the program. */
-export function joinChunks(outputFiles, entry) {
-  const numbers = new Map(outputFiles.map(({ path }, index) => [basename(path), index]));
+/**
+ * `outputFiles` are esbuild's, and `entry` is the name of the one that starts the program. Each of `filesBeside` gets a
+ * chunk with a plain `require`, so that Bun finds the file when it compiles the wheel.
+ */
+export function joinChunks(outputFiles, entry, filesBeside = []) {
+  const fileNames = [...outputFiles.map(({ path }) => basename(path)), ...filesBeside];
+  const numbers = new Map(fileNames.map((name, index) => [name, index]));
   const withNumbers = (text) =>
     text.replace(/(?<=\()"\.\/([\w-]+\.js)"(?=\))/g, (path, name) => numbers.get(name) ?? path);
-  const chunks = outputFiles.map(({ text }) => `function(require){${withNumbers(bodyOf(text))}}`);
+  const chunks = [
+    ...outputFiles.map(({ text }) => `function(require){${withNumbers(bodyOf(text))}}`),
+    ...filesBeside.map((name) => `() => require("./${name}")`),
+  ];
   const script = `(function () {
 "use strict";
 const chunks = [\n${chunks.join(",\n")}\n];

@@ -15,6 +15,7 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { buildSync } from "esbuild";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { build } from "../src/index.ts";
 import { deadLinks } from "./docs/links.ts";
@@ -92,6 +93,18 @@ test.each([
     stdio: "pipe",
   });
   for (const file of files) expect(readFileSync(join(cwd, file.path), "utf8")).toBe(file.text);
+});
+
+test("a bundler finds the files beside the program, as the wheel needs", () => {
+  const { metafile } = buildSync({
+    absWorkingDir: join(installed, "dist"),
+    entryPoints: ["program.js"],
+    bundle: true,
+    platform: "node",
+    metafile: true,
+    write: false,
+  });
+  expect(Object.keys(metafile.inputs).sort()).toEqual(["manual.js", "program.js", "protocol.js"]);
 });
 
 test("the package has about 2 MB", () => {
