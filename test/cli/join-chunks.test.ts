@@ -1,5 +1,5 @@
 /** scripts/join-chunks.mjs, on what the installed esbuild really writes. */
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -46,4 +46,14 @@ test("a chunk runs once, and only when it is imported", async () => {
 test("an import of an unknown form fails the build", async () => {
   const files = { "main.mjs": `import os from "node:os"; console.log(os);` };
   await expect(joined(files)).rejects.toThrow(/import/);
+});
+
+test("the source exports no variable, because another chunk would keep its first value", () => {
+  const files = ["src", "grammar", "targets"]
+    .flatMap((folder) => readdirSync(folder, { recursive: true }).map((name) => join(folder, name)))
+    .filter((file) => file.endsWith(".ts"));
+  expect(files).toContain(join("src", "index.ts"));
+  expect(files.filter((file) => /^export (?:let|var) /m.test(readFileSync(file, "utf8")))).toEqual(
+    [],
+  );
 });
