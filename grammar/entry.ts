@@ -81,7 +81,7 @@ function readForm(text: string): Form {
   return (text.match(/[^ ]+/g) ?? []).map(readPart);
 }
 
-/** Each start reads all forms, and they share few different words. */
+/** Cached, because each start reads all forms, and most of their words repeat. */
 const partsByWord = new Map<string, Form[number]>();
 
 function readPart(word: string): Form[number] {

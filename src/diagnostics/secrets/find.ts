@@ -151,6 +151,7 @@ const templateMark = /\{[{%]|<%/;
 
 /** The quoted texts in the marks of a line that mentions a secret: `{{ .Values.password | default "x" }}`. */
 function templateTexts(text: string): readonly SecretRange[] {
+  // Most files have no mark, and then need not pay for compiling the long pattern.
   if (!templateMark.test(text)) return [];
   const mentionsSecret = new RegExp(`${secretName}\\b`, "i");
   // In a Kubernetes variable, the name is on the line before the value.
