@@ -2,6 +2,7 @@
  * The starter programs of `milvusc init`, which run on a laptop as they are. Begin explanatory comments with a capital
  * letter: that is how a test tells them from commented-out statements.
  */
+import { stableVersion } from "../catalog/version.ts";
 
 export const starterModes = ["standalone", "distributed"] as const;
 
@@ -51,7 +52,7 @@ export function starter(mode: Mode, target: string, project: string): string {
 ${lines.commands}${production}
 cluster dev ${mode} <
   // The Milvus version. Without it, a newer milvusc may use another default.
-  milvus 2.6.27
+  milvus ${stableVersion}
 
 ${roles}${lines.storage}
 

@@ -51,7 +51,7 @@ test.each([
   [
     "invalid-config-value",
     program("2.6.27", "config { log.level debugs }"),
-    program("2.6.40", "config { log.level debugs }"),
+    program("2.6.99", "config { log.level debugs }"),
   ],
   [
     "unknown-variable",
@@ -64,7 +64,7 @@ test.each([
     compose("2.6.27", "PROXY_NEW_KEY: 1"),
   ],
   ["unknown-chart-key", values("2.6.27", chartKey), values("2.6.27", chartKey, "5.0.40")],
-  ["unknown-field", resource("2.6.27"), resource("2.6.40")],
+  ["unknown-field", resource("2.6.27"), resource("2.6.99")],
   [
     "invalid-command",
     compose("2.6.27", "", "v3.6.5", "--new-flag"),

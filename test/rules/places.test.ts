@@ -135,18 +135,22 @@ function countingLookups() {
 }
 
 test("the texts in the documentation have one warning each", () => {
-  const names = ["standalone-minimal", "distributed-one-line", "development-and-production"];
+  const fixture = (name) => readFileSync(`fixtures/valid/${name}/main.mvs`, "utf8");
+  const texts = [
+    fixture("standalone-minimal"),
+    "cluster prod distributed < querynode x2; proxy x2; storage pulsar, minio(4), etcd(3) >",
+    fixture("development-and-production"),
+  ];
   const expected = [
     "unpinned-version",
     "unpinned-version",
     "known-vulnerability,missing-memory-limit",
   ];
-  const codes = names.map((name) => {
-    const text = readFileSync(`fixtures/valid/${name}/main.mvs`, "utf8");
-    return compileSources([{ name, text }])
+  const codes = texts.map((text) =>
+    compileSources([{ name: "main.mvs", text }])
       .diagnostics.map(({ code }) => code)
-      .join();
-  });
+      .join(),
+  );
   expect(codes).toEqual(expected);
 });
 

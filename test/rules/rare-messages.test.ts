@@ -5,7 +5,7 @@ import { milvusc } from "../support/command-line.ts";
 
 const files = {
   "newer.mvs": `cluster a standalone <
-  milvus 2.6.40
+  milvus 2.6.99
   config { log.level warning }
   standalone { variables { PROXY_MAXNAMELENGHT 5; MINIO_ADRESS "minio:9000" } }
 >

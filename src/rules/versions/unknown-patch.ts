@@ -12,7 +12,7 @@ export const unknownPatch = defineRule({
     newer: message`Milvus ${"version"} is newer than ${"newest"}, the newest ${"line"} release that milvusc knows`,
   },
   examples: {
-    wrong: "milvus 2.6.40",
+    wrong: "milvus 2.6.99",
     right: "milvus 2.6.27",
   },
   check({ deployment, place, report }) {
