@@ -88,6 +88,7 @@ const comparedIrs = [
   "demo-with-console",
   "development-and-production",
   "external-services",
+  "tutorial-standalone",
   "woodpecker-service",
   "workload-rag",
 ];

@@ -24,14 +24,17 @@ describe.each(upgrades)("an upgrade to %s", (name, upgrade) => {
 });
 
 describe("the steps", () => {
+  // A step in between leads to the newest patch of its series.
+  const [newest25, newest26] = ["2.5", "2.6"].map((name) => lineNamed(name).newest);
+
   test.each([
     ["2.2.0", "2.5.27", "2.5.27"],
-    ["2.4.24", "2.6.27", "2.5.27 2.6.27"],
-    ["2.5.15", "2.6.27", "2.5.27 2.6.27"],
+    ["2.4.24", "2.6.27", `${newest25} 2.6.27`],
+    ["2.5.15", "2.6.27", `${newest25} 2.6.27`],
     ["2.5.16", "2.6.0", "2.6.0"],
-    ["2.6.19", "3.0.6", "2.6.27 3.0.6"],
+    ["2.6.19", "3.0.6", `${newest26} 3.0.6`],
     ["2.6.20", "3.0.0", "3.0.0"],
-    ["2.2.16", "3.0.6", "2.5.27 2.6.27 3.0.6"],
+    ["2.2.16", "3.0.6", `${newest25} ${newest26} 3.0.6`],
     ["2.6.3", "2.6.27", "2.6.27"],
   ])("from %s to %s is %s", (from, to, path) => {
     expect(upgradePath(from, to)?.join(" ")).toBe(path);

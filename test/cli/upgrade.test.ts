@@ -5,6 +5,7 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { lineNamed } from "../../src/catalog/version.ts";
 import { milvusc } from "../support/command-line.ts";
 
 const plans: Readonly<Record<string, { program: string; to: string; options?: string[] }>> = {
@@ -76,6 +77,7 @@ test.each(Object.entries(plans))("%s", async (name, { program, to, options = [] 
 });
 
 const one = "cluster a standalone < milvus 2.5.27; storage rocksmq, etcd, minio >\n";
+const newest26 = lineNamed("2.6").newest;
 
 test("without a target, the plan is for Docker Compose", async () => {
   const ran = await milvusc(["upgrade", "a.mvs", "--to", "2.6.27"], { files: { "a.mvs": one } });
@@ -144,7 +146,7 @@ describe("a wrong command line exits with 2", () => {
   const two = `${one}cluster b standalone < milvus 2.5.27; storage rocksmq, etcd, minio >\n`;
   test.each([
     ["no version", one, ["--target", "compose"], "missing --to X.Y.Z"],
-    ["half a version", one, ["--to", "2.6", "--target", "compose"], "Use --to 2.6.27."],
+    ["half a version", one, ["--to", "2.6", "--target", "compose"], `Use --to ${newest26}.`],
     ["a moving version", one, ["--to", "latest"], '"latest" is not a released version'],
     [
       "several targets",
@@ -224,7 +226,7 @@ test("streaming nodes start first only if the cluster has any, and only in the u
   };
   expect(await started(one)).toEqual([]);
   expect(await started("cluster a distributed < milvus 2.5.27; storage kafka >")).toEqual([
-    "Upgrade to Milvus 2.6.27",
+    `Upgrade to Milvus ${newest26}`,
   ]);
 });
 

@@ -1,11 +1,13 @@
 /** The situation before a job, on a machine in memory. */
 import { expect } from "vitest";
+import { stableVersion } from "../../src/catalog/version.ts";
 import { milvuscOn } from "../support/command-line.ts";
 import { createMemoryHost } from "../support/memory-host.ts";
 import { edited } from "./recipes.ts";
 
 export const programOf = (mode, ...lines) => `cluster dev ${mode} <\n${lines.join("\n")}\n>\n`;
-export const [version, stores] = ["milvus 2.6.27", "storage woodpecker, etcd, minio"];
+/** Two lines of the program of `milvusc init`. */
+export const [version, stores] = [`milvus ${stableVersion}`, "storage woodpecker, etcd, minio"];
 export const [compose, k8s] = [
   'target compose { out "."; project shop }',
   'target k8s { out "." }',

@@ -271,7 +271,8 @@ await withClusters(() => {
       const seen = await reader.follow(look);
       expect(seen).toContain(milvusVersion);
       expect(seen.includes("rdb_data"), seen).toBe(queue === "rocksmq");
-      await reader.follow(program, change);
+      const text = program.text.replace(/milvus \d\S*/, `milvus ${milvusVersion}`);
+      await reader.follow({ ...program, text }, change);
       await reader.hasRows();
       await reader.shell(`docker compose down; docker start ${container}; ${healthy}`);
       await reader.hasRows();

@@ -30,7 +30,7 @@ test("each image that a Kubernetes target names has a registry", patience, () =>
 test.each([
   ["an old chart's tool", "milvus 2.3.22", "docker.io/milvusdb/milvus-config-tool:v0.1.2"],
   ["a written image", 'storage minio { image "own/minio:1" }', "docker.io/own/minio:1"],
-  ["a mirror", 'registry "m.example.com"', "m.example.com/milvusdb/milvus:v2.6.27"],
+  ["a mirror", 'milvus 2.6.27; registry "m.example.com"', "m.example.com/milvusdb/milvus:v2.6.27"],
 ])("the Helm values name %s in full", (_, statement, image) => {
   const [one] = compileProgram(`cluster a standalone < ${statement} >`).resolved;
   const helm = kubernetes.find(({ name }) => name === "helm");

@@ -1,5 +1,6 @@
 /** The text after fixes of rules: no empty blocks, correct lines, and comments. */
 import { expect, test } from "vitest";
+import { stableVersion } from "../../src/catalog/version.ts";
 import { applyFixes } from "../../src/diagnostics/fix.ts";
 import { phaseOf } from "../../src/program-codes.ts";
 import { compileSources, compileText } from "../support/compile.ts";
@@ -103,15 +104,21 @@ test.each([
 });
 
 test.each([
-  ["cluster a standalone < >", "cluster a standalone < milvus 2.6.27; storage woodpecker >"],
-  ["cluster a standalone <\n>", "cluster a standalone <\n  milvus 2.6.27\n  storage woodpecker\n>"],
+  [
+    "cluster a standalone < >",
+    `cluster a standalone < milvus ${stableVersion}; storage woodpecker >`,
+  ],
+  [
+    "cluster a standalone <\n>",
+    `cluster a standalone <\n  milvus ${stableVersion}\n  storage woodpecker\n>`,
+  ],
   [
     "cluster a standalone <\r\n\ttls off\r\n>",
-    "cluster a standalone <\r\n\tmilvus 2.6.27\r\n\tstorage woodpecker\r\n\ttls off\r\n>",
+    `cluster a standalone <\r\n\tmilvus ${stableVersion}\r\n\tstorage woodpecker\r\n\ttls off\r\n>`,
   ],
   [
     "cluster a standalone < // mine\n  tls off\n>",
-    "cluster a standalone < // mine\n  milvus 2.6.27\n  storage woodpecker\n  tls off\n>",
+    `cluster a standalone < // mine\n  milvus ${stableVersion}\n  storage woodpecker\n  tls off\n>`,
   ],
 ])("a new statement is added in the style of the others: %s", (text, expected) => {
   expect(corrected(text)).toBe(expected);

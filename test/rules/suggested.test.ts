@@ -1,5 +1,6 @@
 /** Fixes are suggested where they help, and are only safe if nothing is lost. */
 import { expect, test } from "vitest";
+import { lineOf } from "../../src/catalog/version.ts";
 import { applyEdits } from "../../src/diagnostics/fix.ts";
 import { rules } from "../../src/rules/index.ts";
 import { compileSources, compileText } from "../support/compile.ts";
@@ -168,7 +169,9 @@ test("a newer version also replaces the old one in images", () => {
   const text = `cluster a distributed < milvus 2.5.26; proxy { image "here/milvus:v2.5.26" };
     querynode { image "here/milvus:ours" } >`;
   const [fix] = fixesOf("known-vulnerability", text);
-  expect(applyEdits(text, fix?.edits ?? [])).toBe(text.replaceAll("2.5.26", "2.5.27"));
+  expect(applyEdits(text, fix?.edits ?? [])).toBe(
+    text.replaceAll("2.5.26", lineOf("2.5.26").newest),
+  );
 });
 
 test("a fix that removes a comment is not safe", () => {

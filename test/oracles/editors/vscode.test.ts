@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { stableVersion } from "../../../src/catalog/version.ts";
 import { check } from "../../../src/index.ts";
 import { findBrowser, startBrowser } from "../browser.ts";
 import { isThere, lastLines, run, withOracle } from "../support.ts";
@@ -103,7 +104,7 @@ withOracle("vscode", findEditor, (command) => {
       await page.keyboard.press("Control+Space");
       await choose(...labels);
     };
-    await line("milvus", "2.6.27");
+    await line("milvus", stableVersion);
     await line("environment", "production");
     await line("storage", "etcd(3)");
     await page.keyboard.type(", ");

@@ -187,7 +187,7 @@ describe("settings that the chart does not support", () => {
   test("the role with another image is named, also if it is the first", () => {
     const image = "registry.example.com/milvus:v2.6.27";
     const limits = limitsOf(
-      `cluster a distributed < mixcoord { image "${image}" }; storage minio, etcd >`,
+      `cluster a distributed < milvus 2.6.27; mixcoord { image "${image}" }; storage minio, etcd >`,
     );
     expect(limits.filter((one) => one.includes("one image"))).toEqual([
       `error: the chart uses one image for all Milvus roles, so mixcoord cannot use ${image}`,

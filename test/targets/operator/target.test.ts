@@ -5,6 +5,7 @@ import { join } from "node:path";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
+import { stableVersion } from "../../../src/catalog/version.ts";
 import type { Resolved } from "../../../src/model/origins.ts";
 import { operator } from "../../../targets/operator/target.ts";
 import { compileProgram, emitted, errorsOf, isSupported } from "../../generator/compiled.ts";
@@ -100,7 +101,7 @@ test("a standalone cluster in one line", () => {
   expect(metadata).toMatchObject({ name: "prod", namespace: "prod" });
   expect(spec.mode).toBe("cluster");
   expect(spec.components).toMatchObject({
-    image: "docker.io/milvusdb/milvus:v2.6.27",
+    image: `docker.io/milvusdb/milvus:v${stableVersion}`,
     proxy: { replicas: 2, serviceType: "ClusterIP", port: 19530 },
     queryNode: { replicas: 2 },
     mixCoord: { replicas: 1 },
