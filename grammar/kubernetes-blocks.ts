@@ -1,6 +1,7 @@
 /** Settings of the `target` blocks of the formats for Kubernetes. */
 import { helmWords, operatorWords } from "./chart-blocks.ts";
 import { type Entries, entry } from "./entry.ts";
+import { podSettings } from "./pod-fields.ts";
 
 export const clusterName = { default: "the name of the cluster" };
 
@@ -29,6 +30,13 @@ const egressForms = [
   "COMPONENT:member RANGE:cidr PORT:port",
   "RANGE:cidr PORT:port",
 ].join(" | ");
+
+const podEntries: Entries = Object.fromEntries(
+  podSettings.map(({ keyword, argument, summary }) => {
+    const form: string = `${argument}:object-name`;
+    return [keyword, entry(summary, form)];
+  }),
+);
 
 /** Settings that all Kubernetes targets have in common. */
 const kubernetes: Entries = {
@@ -148,8 +156,7 @@ const kubernetes: Entries = {
             },
           },
         ),
-        "priority-class": entry("PriorityClass of the pods", "CLASS:object-name"),
-        "runtime-class": entry("RuntimeClass of the pods, such as nvidia", "CLASS:object-name"),
+        ...podEntries,
       },
     },
   ),

@@ -14,6 +14,7 @@ interface Allowed {
 }
 
 const base = ["src/text", "src/diagnostics", "src/model"];
+const podFields = "grammar/pod-fields.ts";
 const reading = [...base, "src/catalog", "src/read"];
 const finding = [...reading, "src/read/find"];
 
@@ -47,17 +48,25 @@ const modules: Readonly<Record<string, Allowed>> = {
     packages: ["zod/mini"],
   },
   "src/emit": {
-    modules: [...base, "src/catalog/charts", "src/catalog/outbound.ts", "src/read"],
+    modules: [...base, "src/catalog/charts", "src/catalog/outbound.ts", "src/read", podFields],
     packages: ["ejs"],
   },
   "src/changes": {
-    modules: [...finding, "src/syntax", "src/rules", "src/emit"],
+    modules: [...finding, "src/syntax", "src/rules", "src/emit", podFields],
   },
   "src/operations": {
-    modules: [...reading, "src/syntax", "src/rules", "src/emit", "src/changes"],
+    modules: [...reading, "src/syntax", "src/rules", "src/emit", "src/changes", podFields],
   },
   "src/import": {
-    modules: [...finding, "src/syntax", "src/rules", "src/emit", "src/changes", "src/compile.ts"],
+    modules: [
+      ...finding,
+      "src/syntax",
+      "src/rules",
+      "src/emit",
+      "src/changes",
+      "src/compile.ts",
+      podFields,
+    ],
   },
   "src/lint": {
     modules: [...finding, "src/rules", "src/changes", "src/import", "src/compile.ts", "grammar"],
@@ -82,6 +91,7 @@ const modules: Readonly<Record<string, Allowed>> = {
       "src/catalog/charts",
       "src/catalog/outbound.ts",
       "src/operations",
+      podFields,
     ],
   },
   "targets/*/read": { modules: [...finding, "src/catalog/charts"] },
@@ -302,7 +312,7 @@ test("modules import only what the table allows", () => {
       );
       if (own && theirs && own !== theirs)
         return [`${source.path}: imports ${imported}, which belongs to another target`];
-      const isAllowed = allowed.modules.includes("*") || allowed.modules.includes(other);
+      const isAllowed = ["*", other, imported].some((name) => allowed.modules.includes(name));
       return other === module || isAllowed
         ? []
         : [`${source.path}: imports ${imported}; ${module} may not import ${other}`];

@@ -5,6 +5,7 @@
  * workloads: Compose services, Kubernetes objects or sections of Helm values. An "installer" is the Helm chart or the
  * Milvus operator, which creates containers from the settings in the files.
  */
+import { podSettings } from "../../grammar/pod-fields.ts";
 import { withoutGroup } from "../catalog/milvus/groups.ts";
 import { productOf } from "../catalog/products.ts";
 import { changedPaths, isSame } from "../read/fields.ts";
@@ -149,8 +150,9 @@ const labelsByKey: Readonly<Record<string, string>> = {
   topologySpreadConstraints: "placement",
   nodeSelector: "placement",
   tolerations: "placement",
-  priorityClassName: "priority class",
-  runtimeClassName: "runtime class",
+  ...Object.fromEntries(
+    podSettings.map(({ field, keyword }) => [field, keyword.replaceAll("-", " ")]),
+  ),
   securityContext: "privileges",
   healthcheck: "health check",
   probes: "health check",

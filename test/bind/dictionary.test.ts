@@ -1,6 +1,7 @@
 /** The words of Kubernetes, the chart and the operator get an answer that compiles. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { podSettings } from "../../grammar/pod-fields.ts";
 import { bind } from "../../src/bind/bind.ts";
 import { terms } from "../../src/bind/dictionary/index.ts";
 import { chartKeys, operatorKeys } from "../../src/bind/dictionary/unmodelled.ts";
@@ -294,6 +295,13 @@ test("the chart and the operator have the keys that the answers name", () => {
     ...Object.keys(operator.MilvusSpecComponentsProxy).map((one) => `ROLE.${one}`),
   ];
   expect(fields).toEqual(expect.arrayContaining(Object.values(operatorKeys)));
+});
+
+test("a setting in grammar/pod-fields.ts has an `operatorKey` exactly if the operator's roles have that field", () => {
+  const keyOf = (field) => (field in operator.MilvusSpecComponentsProxy ? field : undefined);
+  expect(podSettings.map(({ field, operatorKey }) => [field, operatorKey])).toEqual(
+    podSettings.map(({ field }) => [field, keyOf(field)]),
+  );
 });
 
 test("explain reads the dictionary", () => {

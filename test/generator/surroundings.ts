@@ -1,5 +1,6 @@
 /** Statements that name components: `expose`, `network`, `spread` and the blocks of targets. */
 import fc from "fast-check";
+import { podSettings } from "../../grammar/pod-fields.ts";
 import { exposableEndpoints, roleNames } from "../../src/catalog/products.ts";
 import { type Choice, type Draw, die, type Head, maybe, pick, variableOf } from "./facts.ts";
 import { type Entry, entry, listed, quoted, withBlock } from "./tree.ts";
@@ -227,8 +228,7 @@ const place: Choice<Company> = die.map((thrown) => ({ groups }) => [
       entry("node-label", '"example.com/disk"', '"ssd"'),
       entry("tolerate", '"dedicated"', '"milvus"'),
       withBlock("tolerate", ['"spot"'], [entry("effect", "no-schedule")]),
-      entry("priority-class", "databases"),
-      entry("runtime-class", "sandbox"),
+      ...podSettings.map(({ keyword }) => entry(keyword, `own-${keyword}`)),
     ],
   ),
 ]);

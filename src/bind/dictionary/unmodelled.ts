@@ -1,4 +1,5 @@
 /** Fields that the language has no setting for, and where each target takes them. */
+import { podFields } from "../../../grammar/pod-fields.ts";
 import { roleNames } from "../../catalog/products.ts";
 import { componentOf, plainWord, type Question, readersOf, valuesOf } from "./question.ts";
 import { asValue } from "./term.ts";
@@ -10,16 +11,15 @@ interface FieldGroup {
   readonly fields: string;
 }
 
+const unmodelledPodFields = podFields.filter((row) => !row.setting && !row.hasStatement);
+
 const workload = "Deployment or StatefulSet";
 
 const groups: readonly FieldGroup[] = [
   {
     object: workload,
     path: "spec.template.spec",
-    fields:
-      "affinity automountServiceAccountToken containers dnsConfig dnsPolicy enableServiceLinks hostAliases hostIPC " +
-      "hostname hostNetwork hostPID hostUsers initContainers nodeName preemptionPolicy readinessGates resourceClaims " +
-      "schedulerName schedulingGates securityContext shareProcessNamespace subdomain volumes",
+    fields: unmodelledPodFields.map(({ field }) => field).join(" "),
   },
   {
     object: workload,
@@ -45,11 +45,8 @@ const groups: readonly FieldGroup[] = [
 ];
 
 /** Other words that lead to a field, such as its own fields. */
-const otherWords: Readonly<Record<string, string>> = {
-  affinity: "nodeAffinity podAffinity",
-  containers: "sidecars extraContainers",
-  securityContext:
-    "podSecurityContext runAsUser runAsGroup runAsNonRoot fsGroup seccompProfile sysctls",
+const otherWords: Readonly<Record<string, string | undefined>> = {
+  ...Object.fromEntries(unmodelledPodFields.map((row) => [row.field, row.otherWords])),
   containerSecurityContext:
     "readOnlyRootFilesystem capabilities allowPrivilegeEscalation privileged",
   imagePullPolicy: "pullPolicy",
@@ -73,16 +70,14 @@ export const chartKeys: Readonly<Record<string, string>> = {
 
 /** The operator's field below `spec.components`. */
 export const operatorKeys: Readonly<Record<string, string>> = {
-  affinity: "ROLE.affinity",
+  ...Object.fromEntries(
+    unmodelledPodFields.flatMap(({ field, operatorKey }) =>
+      operatorKey ? [[field, `ROLE.${operatorKey}`]] : [],
+    ),
+  ),
   command: "ROLE.commands",
-  containers: "ROLE.sidecars",
-  dnsPolicy: "ROLE.dnsPolicy",
-  hostNetwork: "ROLE.hostNetwork",
   imagePullPolicy: "ROLE.imagePullPolicy",
-  initContainers: "ROLE.initContainers",
   paused: "ROLE.paused",
-  schedulerName: "ROLE.schedulerName",
-  securityContext: "ROLE.securityContext",
   containerSecurityContext: "ROLE.securityContext",
   enableRollingUpdate: "enableRollingUpdate",
   imageUpdateMode: "imageUpdateMode",

@@ -1,4 +1,6 @@
 /** The dictionary's words for pods and their workloads. */
+import { podSettings } from "../../../grammar/pod-fields.ts";
+import { listed } from "../../text/lists.ts";
 import {
   cloudIdentity,
   everyEffect,
@@ -15,6 +17,7 @@ import {
 import type { Term } from "./term.ts";
 
 const place = "target TARGET > place COMPONENT";
+const placeKeywords = ["node-label", "tolerate", ...podSettings.map(({ keyword }) => keyword)];
 const components = "role storage attu backup";
 
 export const workloadTerms: readonly Term[] = [
@@ -27,7 +30,7 @@ export const workloadTerms: readonly Term[] = [
     write: `${place} { … }`,
     convert: placeHead,
     keepsBlock: true,
-    note: "`place` takes `node-label`, `tolerate`, `priority-class` and `runtime-class`.",
+    note: `\`place\` takes ${listed(placeKeywords.map((keyword) => `\`${keyword}\``))}.`,
   },
   { words: "| label selector", in: "place", write: `${place} > node-label $KEY $VALUE` },
   {
@@ -36,11 +39,10 @@ export const workloadTerms: readonly Term[] = [
     convert: toleration,
     note: everyEffect,
   },
-  {
-    words: "priorityClassName | priorityClass priority",
-    write: `${place} > priority-class $CLASS`,
-  },
-  { words: "runtimeClassName | runtimeClass", write: `${place} > runtime-class $CLASS` },
+  ...podSettings.map(({ field, otherWords, keyword, argument }) => ({
+    words: otherWords ? `${field} | ${otherWords}` : field,
+    write: `${place} > ${keyword} $${argument}`,
+  })),
   {
     words:
       "topologySpreadConstraints podAntiAffinity | topologySpread topologyKey antiAffinity zones",

@@ -5,7 +5,7 @@ import { loginIn, publishedEndpoint } from "../../model/queries.ts";
 import type { Component, Template, Variable } from "../../model/schema.ts";
 import { nonEmpty, type Yaml } from "../artifact.ts";
 import type { Layout } from "../kubernetes/layout.ts";
-import { placement, podClasses } from "../kubernetes/settings.ts";
+import { placement, podValues } from "../kubernetes/settings.ts";
 import { knownText, literal, onlySecret } from "../kubernetes/text.ts";
 import { allAsText } from "./entries.ts";
 import { imageValues } from "./images.ts";
@@ -37,7 +37,7 @@ export function storeValues({ component, slot }: Store, layout: Installation): V
     ...spreadValues(component, [slot.section], podLabels(slot, layout), layout),
     nodeSelector,
     tolerations,
-    ...podClasses(component, layout.options),
+    ...podValues(component, layout.options),
   };
 }
 
@@ -168,7 +168,7 @@ function kafka(store: Store, layout: Installation): Values {
       ...spreadValues(component, [slot.section, kafkaCalls.keeper], labels, layout),
       nodeSelector,
       tolerations,
-      ...podClasses(component, layout.options),
+      ...podValues(component, layout.options),
       ...bitnamiUser(layout),
     },
   };

@@ -1,9 +1,10 @@
 /** Reports what is written and does not reach the subcharts, or the objects of an installer. */
 
+import { podSettings } from "../../../grammar/pod-fields.ts";
 import type { IrPath } from "../../model/origins.ts";
 import type { Component } from "../../model/schema.ts";
 import { groupBy, uniqueBy } from "../../text/lists.ts";
-import { podClasses } from "../kubernetes/settings.ts";
+import { podValues } from "../kubernetes/settings.ts";
 import type { Entry } from "./entries.ts";
 import { hasBitnamiScripts } from "./images.ts";
 import { type Installation, type Placed, settingPath, slotsOf } from "./installation.ts";
@@ -21,7 +22,7 @@ export function checkSubcharts(layout: Installation, output: Output, limits: Rep
   for (const placed of layout.slots) checkStore(placed, limits);
   for (const placed of layout.slots) checkStop(placed, layout, limits);
   checkPlacement(layout, output, limits);
-  checkClasses(layout, output, limits);
+  checkPodSettings(layout, output, limits);
   checkClaims(layout, limits);
   if (layout.deployment.dataCheck === "on") {
     const help = "Remove `data-check on`, or use `--target k8s`.";
@@ -103,33 +104,28 @@ function checkPlacement(layout: Installation, { entries }: Output, { dropped }: 
   }
 }
 
-const classSettings = [
-  ["priorityClassName", "priority-class"],
-  ["runtimeClassName", "runtime-class"],
-] as const;
-
-function checkClasses(
+function checkPodSettings(
   layout: Installation,
   output: Output,
   { dropped, isWritten }: Reporter,
 ): void {
   const { chart, slots, options, target } = layout;
-  for (const [field, setting] of classSettings) {
+  for (const { field, keyword: setting } of podSettings) {
     const missed = slots.filter(({ component, slot }) => {
-      if (podClasses(component, options)[field] === undefined) return false;
+      if (podValues(component, options)[field] === undefined) return false;
       if (slot.kind === "role") return !output.hasRoleField(field, slot.section);
       return slot.kind === "messages" || !chart.reads(slot.section, field);
     });
-    const classSettingPath = ({ component: { name, group } }: Placed): IrPath =>
+    const pathOfSetting = ({ component: { name, group } }: Placed): IrPath =>
       [name, group, "roles", "all"]
         .flatMap((word) =>
           [target, "k8s"].map((block) => ["targets", block, `place:${word}`, setting] as const),
         )
         .find(isWritten) ?? ["targets"];
-    for (const same of groupBy(missed, (one) => classSettingPath(one).join()).values()) {
+    for (const same of groupBy(missed, (one) => pathOfSetting(one).join()).values()) {
       const components = [...new Set(same.map(({ component }) => component.group))].join(", ");
       const help = "Let an admission policy add it to the pods, or use `--target k8s`.";
-      dropped("class", classSettingPath(same[0] as Placed), { target, setting, components }, help);
+      dropped("class", pathOfSetting(same[0] as Placed), { target, setting, components }, help);
     }
   }
 }

@@ -6,7 +6,7 @@ import type { Labels, Layout } from "./layout.ts";
 import { anyKind, type Field } from "./metadata.ts";
 import { type KubernetesObject, object } from "./objects.ts";
 import { container, exemptionAnnotations, exemptions, podSecurity } from "./pod.ts";
-import { imagePullSecrets, metadataOf, placement, podClasses } from "./settings.ts";
+import { imagePullSecrets, metadataOf, placement, podValues } from "./settings.ts";
 import { type PartRenderer, renderTexts } from "./text.ts";
 import { podVolumes, resources } from "./volumes.ts";
 
@@ -52,7 +52,7 @@ export function cronJob(
     securityContext: podSecurity(component, layout.options),
     nodeSelector,
     tolerations,
-    ...podClasses(component, layout.options),
+    ...podValues(component, layout.options),
     containers: [
       container(component, resources(component), {
         name,

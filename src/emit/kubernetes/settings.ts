@@ -1,4 +1,5 @@
 /** Reads the settings that all Kubernetes targets have in common from the IR. */
+import { podSettings } from "../../../grammar/pod-fields.ts";
 import type { IrPath } from "../../model/origins.ts";
 import type { Component, Deployment, TargetSetting } from "../../model/schema.ts";
 import { hasNetworkPolicies } from "../../model/target-settings.ts";
@@ -67,13 +68,15 @@ export const taintEffects: ReadonlyMap<string, string> = new Map([
   ["no-execute", "NoExecute"],
 ]);
 
+type PodValues = Readonly<Record<string, string | undefined>>;
+
 /** A `place` setting. */
 interface Placement {
   readonly components: readonly string[];
   readonly nodeLabels: Pairs;
   readonly tolerations: readonly Toleration[];
-  readonly priorityClass: string | undefined;
-  readonly runtimeClass: string | undefined;
+  /** The values of `podSettings`, by the field of the pod. */
+  readonly fields: PodValues;
   /** IR paths to try when a diagnostic needs the setting's source location. */
   readonly at: readonly (readonly ["targets", block: string, setting: string])[];
 }
@@ -281,8 +284,9 @@ function readPlacement(
       ]),
       nodeLabels: inner("node-label").map(pairOf),
       tolerations: inner("tolerate").map(tolerationOf),
-      priorityClass: lastArgumentOf(inner("priority-class")[0]),
-      runtimeClass: lastArgumentOf(inner("runtime-class")[0]),
+      fields: Object.fromEntries(
+        podSettings.map(({ field, keyword }) => [field, lastArgumentOf(inner(keyword)[0])]),
+      ),
     },
   ];
 }
@@ -319,15 +323,18 @@ export function placement(component: Component, settings: KubernetesSettings) {
   };
 }
 
-/** The classes of a component's pods. The narrower `place` wins in any order: `querynode` over `all`. */
-export function podClasses(component: Component, settings: KubernetesSettings) {
-  const own = placementsOf(component, settings).sort(
+/** The values of `podSettings` for a component. The narrower `place` wins in any order: `querynode` over `all`. */
+export function podValues(component: Component, settings: KubernetesSettings): PodValues {
+  const widestFirst = placementsOf(component, settings).sort(
     (a, b) => b.components.length - a.components.length,
   );
-  return {
-    priorityClassName: own.findLast((one) => one.priorityClass)?.priorityClass,
-    runtimeClassName: own.findLast((one) => one.runtimeClass)?.runtimeClass,
-  };
+
+  return Object.fromEntries(
+    podSettings.map(({ field }) => [
+      field,
+      widestFirst.findLast(({ fields }) => fields[field])?.fields[field],
+    ]),
+  );
 }
 
 /** Each `label` and `annotate` asks for the result of all of them, which would take quadratic time. */

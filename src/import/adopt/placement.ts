@@ -1,4 +1,5 @@
 /** `place`, `spread`, and the labels and annotations of pods. */
+import { podSettings } from "../../../grammar/pod-fields.ts";
 import { topologyKeys } from "../../emit/kubernetes/pod.ts";
 import { taintEffects } from "../../emit/kubernetes/settings.ts";
 import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../read/node.ts";
@@ -26,8 +27,7 @@ export function placements(view: View, shared: YamlNode | undefined): Maybe[] {
     return [
       ...pairs("node-label", field("nodeSelector")),
       ...tolerations(field("tolerations")),
-      settingAt("priority-class", get(own, "priorityClassName")),
-      settingAt("runtime-class", get(own, "runtimeClassName")),
+      ...podSettings.map((setting) => settingAt(setting.keyword, get(own, setting.field))),
     ];
   };
   return byMember(view, settingsOf).map(([member, settings]) =>

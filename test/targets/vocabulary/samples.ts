@@ -1,4 +1,5 @@
 /** Programs that use each word of the vocabulary. `«new»` marks what is added, `«old|new»` what is changed. */
+import { podSettings } from "../../../grammar/pod-fields.ts";
 
 export interface Sample {
   /** The entry of the vocabulary, such as `storage healthcheck interval`. */
@@ -89,8 +90,7 @@ export const namingSettings: readonly (readonly [path: string, text: string])[] 
   ["egress", 'egress $ "192.0.2.0/24" 4317'],
   ["place node-label", 'place $ { node-label "pool" "m" }'],
   ["place tolerate", 'place $ { tolerate "spot" }'],
-  ["place priority-class", "place $ { priority-class high }"],
-  ["place runtime-class", "place $ { runtime-class nvidia }"],
+  ...podSettings.map(({ keyword }) => [`place ${keyword}`, `place $ { ${keyword} own }`] as const),
   ...["object", "pod", "service", "serviceaccount", "deployment", "statefulset"].flatMap((kind) =>
     ["annotate", "label"].map((word) => [word, `${word} ${kind} $ "a/b" "c"`] as const),
   ),

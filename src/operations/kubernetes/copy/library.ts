@@ -6,6 +6,7 @@
  *   function that asks Kubernetes is a condition or a part of a pipeline, where `set -e` does not hold.
  * - Each change of an existing object goes through `change_object`, which a run that has lost its lock cannot use.
  */
+import { podFields } from "../../../../grammar/pod-fields.ts";
 import type { Commands } from "../../../changes/shell.ts";
 import { textAt } from "../../../read/node.ts";
 import type { View } from "../../../read/view.ts";
@@ -39,7 +40,15 @@ export function copyLibraries(): readonly Commands[] {
     changes,
     lock,
   ];
-  return [...sources.map(linesOf), supervisionLibrary(), fileTasksLibrary()];
+  return [inheritedPodFields(), ...sources.map(linesOf), supervisionLibrary(), fileTasksLibrary()];
+}
+
+function inheritedPodFields(): Commands {
+  const names = podFields.filter(({ isInherited }) => isInherited).map(({ field }) => field);
+  return [
+    "# The pod that copies takes these fields from the pods of a workload.",
+    `inherited_pod_fields='${names.join(" ")}'`,
+  ];
 }
 
 /**
