@@ -1,6 +1,7 @@
 /** `milvusc upgrade --rolling`: when there is a plan, what it says, and its commands in a shell. */
 import { describe, expect, test } from "vitest";
 import { roles, upgradeOrder } from "../../src/catalog/milvus/roles.ts";
+import { lineOf } from "../../src/catalog/version.ts";
 import { milvusc } from "../support/command-line.ts";
 import { build, interruptions, run } from "./machine.ts";
 
@@ -24,7 +25,7 @@ test.each([
   ["k8s", cluster("2.6.22", "", "standalone"), "2.6.27", "a standalone is one process"],
   ["k8s", cluster("2.2.2"), "2.2.16", "from 2.2.3 on"],
   ["k8s", cluster("2.5.27"), "2.6.27", "cannot add streamingnode"],
-  ["k8s", cluster("2.6.22"), "3.0.6", "such as --to 2.6.27"],
+  ["k8s", cluster("2.6.22"), "3.0.6", `such as --to ${lineOf("2.6.22").newest}`],
   ["k8s", cluster("2.4.24"), "2.5.27", "adds or removes roles"],
   ["k8s", cluster("2.6.7"), "2.6.8", "to mixcoord:53100"],
   ["helm", cluster("2.4.24", "mixcoord x2"), "2.5.27", "the chart would change"],
