@@ -51,6 +51,62 @@ export function seaweedLossOf(image: string): string | undefined {
   return release && seaweedLosses.find(({ fixedIn }) => !isReleaseAtLeast(release, fixedIn))?.loss;
 }
 
+/**
+ * Before this release, the S3 gateway deletes an object's data if the filer has stored the object and its answer is
+ * lost. That was seen when a filer restarted beside a running gateway, which one `weed server` cannot do.
+ */
+export const seaweedForSeparateServers = "4.48";
+
+/** A bug of etcd that needs several members. */
+export interface EtcdBug {
+  /** The first release with the fix, in each series that had the bug. */
+  readonly fixedIn: readonly string[];
+  /** The rest of a sentence. */
+  readonly effect: string;
+  /** False if the other members still have the data. */
+  readonly losesData: boolean;
+}
+
+/** The worst comes first, and the latest fix last. From etcd-io/etcd CHANGELOG/, up to 3.5.36. */
+const etcdBugs: readonly EtcdBug[] = [
+  {
+    fixedIn: ["3.5.23", "3.6.5"],
+    effect: "can corrupt a member that is defragmented while it catches up with the others",
+    losesData: true,
+  },
+  {
+    fixedIn: ["3.5.28", "3.6.9"],
+    effect: "can answer with outdated values after a member has paused, or the leader has changed",
+    losesData: false,
+  },
+  {
+    fixedIn: ["3.5.35", "3.6.15", "3.7.2"],
+    effect: "can lose a member if the power fails while that member catches up with the others",
+    losesData: false,
+  },
+];
+
+/** etcd's own images. Those for Bitnami's chart have other start scripts, and no known tag with the fixes. */
+const officialEtcd = /(?:^|\/)(?:coreos|etcd-development)\/etcd:v\d+\.\d+\.\d/;
+
+/** The worst bug of an etcd image, and the first release of its series that has none of the bugs. */
+export function etcdBugOf(
+  image: string,
+  members: number,
+): (EtcdBug & { readonly firstGood: string }) | undefined {
+  if (members < 2 || !officialEtcd.test(image)) return undefined;
+
+  const release = releaseOf(image);
+  const series = `${seriesOf(release).join(".")}.`;
+  const openBugs = etcdBugs.flatMap((bug) => {
+    const fix = bug.fixedIn.find((fixed) => fixed.startsWith(series));
+    return fix === undefined || isReleaseAtLeast(release, fix) ? [] : [{ bug, fix }];
+  });
+
+  const [worst, latest] = [openBugs[0], openBugs.at(-1)];
+  return worst && latest && { ...worst.bug, firstGood: latest.fix };
+}
+
 export const storeReleaseSources =
   "etcd.io/docs/v3.6/upgrades/upgrading-etcd and /downgrades; min.io/docs, Migrate from Gateway or Filesystem Mode; " +
   "kafka.apache.org/40/documentation, Upgrading";

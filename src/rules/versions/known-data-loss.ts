@@ -1,27 +1,72 @@
-import { imageOf, releaseOf } from "../../catalog/images.ts";
-import { seaweedLossOf, seaweedReleaseOf } from "../../catalog/stores/store-releases.ts";
+import { imageOf, isDefaultImage, isReleaseAtLeast, releaseOf } from "../../catalog/images.ts";
+import {
+  etcdBugOf,
+  seaweedForSeparateServers,
+  seaweedLossOf,
+  seaweedReleaseOf,
+} from "../../catalog/stores/store-releases.ts";
 import { currentText } from "../../read/value.ts";
+import type { View, Workload } from "../../read/view.ts";
 import { uniqueBy } from "../../text/lists.ts";
 import { write } from "../fixes.ts";
 import { defineRule, message } from "../rule.ts";
 import type { YamlExample } from "../yaml-examples.ts";
 
-/** Keeps the registry and the variant, because `large_disk` has another index format. Drops a digest. */
-function updated(image: string): string {
-  const release = releaseOf(imageOf("seaweedfs", ""));
-  return image.replace(/@.*/, "").replace(/(?<=:v?)\d\.\d+(?=[^:/]*$)/, release);
+/** Keeps the registry and the variant, because SeaweedFS' `large_disk` has another index format. Drops a digest. */
+function withRelease(image: string, release: string): string {
+  return image.replace(/@.*/, "").replace(/(?<=:v?)\d(?:\.\d+)+(?=[^:/]*$)/, release);
 }
 
-interface Finding {
-  readonly params: { readonly release: string; readonly loss: string };
-  readonly help: string;
+interface Advisory {
+  readonly finding: {
+    readonly params: { readonly release: string; readonly loss: string };
+    readonly help: string;
+    readonly why?: string;
+    readonly severity?: "note";
+  };
+  readonly fixedImage: string;
 }
 
-function findingFor(image: string): Finding | undefined {
-  const [release, loss] = [seaweedReleaseOf(image), seaweedLossOf(image)];
-  if (release === undefined || loss === undefined) return undefined;
-  return { params: { release, loss }, help: `Make a backup, and change to ${updated(image)}.` };
+function advisory(image: string, release: string, loss: string, fixedRelease: string): Advisory {
+  const fixedImage = withRelease(image, fixedRelease);
+  const help = `Make a backup, and change to ${fixedImage}.`;
+  return { finding: { params: { release, loss }, help }, fixedImage };
 }
+
+function seaweedAdvisory(image: string, runsApart: boolean): Advisory | undefined {
+  const release = seaweedReleaseOf(image);
+  if (release === undefined) return undefined;
+
+  const fixedRelease = runsApart ? seaweedForSeparateServers : releaseOf(imageOf("seaweedfs", ""));
+  const hasGatewayBug = runsApart && !isReleaseAtLeast(release, seaweedForSeparateServers);
+  const gatewayLoss = hasGatewayBug
+    ? "can lose an object that is written while a filer restarts"
+    : undefined;
+
+  const loss = seaweedLossOf(image) ?? gatewayLoss;
+  return loss === undefined ? undefined : advisory(image, release, loss, fixedRelease);
+}
+
+function etcdAdvisory(image: string, members: number): Advisory | undefined {
+  const bug = etcdBugOf(image, members);
+  if (bug === undefined) return undefined;
+
+  const { finding, fixedImage } = advisory(image, releaseOf(image), bug.effect, bug.firstGood);
+  // Milvus is released with the default images, so they must not fail `--strict`.
+  if (bug.losesData && !isDefaultImage(image)) return { finding, fixedImage };
+
+  const why = "The bug is rare, and the other members keep the data.";
+  return { finding: { ...finding, why, severity: "note" }, fixedImage };
+}
+
+function serversOf(view: View, product: string): readonly Workload[] {
+  const holders = view.stores.flatMap(({ disks }) => disks.map(({ workload }) => workload));
+  const neighbours = view.neighbours.filter(({ name }) => holders.includes(name));
+  return [...view.workloads, ...neighbours].filter((workload) => workload.product === product);
+}
+
+const membersIn = (servers: readonly Workload[]): number =>
+  servers.reduce((sum, { count }) => sum + count, 0);
 
 const exampleWith = (release: string): YamlExample => ({
   minio: [
@@ -36,19 +81,28 @@ export const knownDataLoss = defineRule({
   severity: "warning",
   summary: "the release of a store has a bug that loses data",
   why: "The store stays healthy, so the loss shows only when Milvus cannot load a collection.",
-  help: "Make a backup, and change to the release that milvusc selects.",
-  source: "seaweedfs/seaweedfs#9382, #9944, #10783, #10799",
-  messages: { seaweedfs: message`SeaweedFS ${"release"} ${"loss"}` },
+  help: "Make a backup, and change to a release with the fix.",
+  source:
+    "seaweedfs/seaweedfs#9382, #9944, #10783, #10799, #11376, #11389; etcd-io/etcd#20653, #20418, #22340",
+  messages: {
+    seaweedfs: message`SeaweedFS ${"release"} ${"loss"}`,
+    etcd: message`etcd ${"release"} ${"loss"}`,
+  },
   examples: {
     wrong: 'storage seaweedfs { image "chrislusf/seaweedfs:4.18" }',
     right: 'storage seaweedfs { image "chrislusf/seaweedfs:4.44" }',
   },
-  check({ deployment, report }) {
-    for (const { name, product, image } of deployment.components) {
-      const finding = product === "seaweedfs" && findingFor(image);
-      if (!finding) continue;
-      const fixes = [write(`image "${updated(image)}"`)];
-      report("seaweedfs", { ...finding, at: ["components", name, "image"], fixes });
+  check({ deployment, written, report }) {
+    for (const { name, product, image, count } of deployment.components) {
+      if (product !== "seaweedfs" && product !== "etcd") continue;
+
+      // Helm and the operator replace the default etcd by their own, so there is no advice that suits each target.
+      const at = ["components", name, "image"] as const;
+      if (product === "etcd" && written(at) === undefined) continue;
+
+      const known = product === "etcd" ? etcdAdvisory(image, count) : seaweedAdvisory(image, false);
+      if (known)
+        report(product, { ...known.finding, at, fixes: [write(`image "${known.fixedImage}"`)] });
     }
   },
   yaml: {
@@ -57,14 +111,19 @@ export const knownDataLoss = defineRule({
     harm: "data",
     examples: { wrong: exampleWith("4.18"), right: exampleWith("4.44") },
     check({ view, report }) {
-      const holders = view.stores.flatMap(({ disks }) => disks.map(({ workload }) => workload));
-      const servers = [
-        ...view.workloads,
-        ...view.neighbours.filter(({ name }) => holders.includes(name)),
-      ].filter(({ product }) => product === "seaweedfs");
-      for (const { image, at, component } of uniqueBy(servers, (one) => one.image?.text)) {
-        const finding = findingFor(currentText(image));
-        if (finding) report("seaweedfs", { ...finding, at: image?.at ?? at, component });
+      for (const product of ["seaweedfs", "etcd"] as const) {
+        const servers = serversOf(view, product);
+        const members = membersIn(servers);
+
+        for (const { image, at, component } of uniqueBy(servers, (server) => server.image?.text)) {
+          const text = currentText(image);
+          // milvusc emits these itself.
+          if (product === "etcd" && isDefaultImage(text)) continue;
+
+          const known =
+            product === "etcd" ? etcdAdvisory(text, members) : seaweedAdvisory(text, members > 1);
+          if (known) report(product, { ...known.finding, at: image?.at ?? at, component });
+        }
       }
     },
   },
