@@ -4,11 +4,30 @@ import { commands as registry } from "../../src/cli/commands/index.ts";
 import { allChanges } from "../../src/cli/explain/topic.ts";
 import { allCodes, type Code } from "../../src/codes.ts";
 import { removedCodes, renamedCodes } from "../../src/diagnostics/former-codes.ts";
-import { groupBy } from "../../src/text/lists.ts";
+import { groupBy, uniqueBy } from "../../src/text/lists.ts";
 
 const commands: readonly Command[] = await Promise.all(
   Object.values(registry).map((load) => load()),
 );
+
+type Option = Command["options"][number];
+
+function optionRow({ name, value, many, summary }: Option): [usage: string, summary: string] {
+  return [`\`--${name}${value ? ` ${value}` : ""}${many ? " …" : ""}\``, summary];
+}
+
+const optionKey = (option: Option): string => optionRow(option).join();
+
+/** The options that mean the same in several commands. No two have the same name, so a name is enough to find one. */
+const sharedOptions: readonly Option[] = uniqueBy(
+  commands
+    .flatMap(({ options }) => options)
+    .filter((option, index, all) => all.map(optionKey).indexOf(optionKey(option)) < index),
+  ({ name }) => name,
+);
+
+const isShared = (option: Option): boolean =>
+  sharedOptions.map(optionKey).includes(optionKey(option));
 
 export function commandsPage(): string {
   return page([
@@ -28,15 +47,17 @@ export function commandsPage(): string {
         ["70", "a bug in milvusc"],
       ],
     ),
+    "## Shared options",
+    "Each command lists those that it takes.",
+    table(["option", "meaning"], sharedOptions.map(optionRow)),
     ...commands.flatMap(commandSection),
   ]);
 }
 
 function commandSection({ name, usage, about, options, examples }: Command): string[] {
-  const rows = options.map(({ name, value, many, summary }) => [
-    `\`--${name}${value ? ` ${value}` : ""}${many ? " …" : ""}\``,
-    summary,
-  ]);
+  const rows = options.filter((option) => !isShared(option)).map(optionRow);
+  const shared = options.filter(isShared).map((option) => `\`--${option.name}\``);
+
   return [
     `## ${name}`,
     fenced(
@@ -45,6 +66,7 @@ function commandSection({ name, usage, about, options, examples }: Command): str
     ),
     ...about.map(escaped),
     ...(rows.length === 0 ? [] : [table(["option", "meaning"], rows)]),
+    ...(shared.length === 0 ? [] : [`[Shared options](#shared-options): ${shared.join(", ")}.`]),
     fenced(
       "sh",
       Object.entries(examples).flatMap(([does, line]) => [`# ${does}`, line]),
@@ -105,15 +127,25 @@ export function rulesPage(): string {
       allChanges.map(({ code, rank, summary }) => [`\`${code}\``, rank, summary]),
     ),
     "## Former codes",
-    "`allow` and `explain` accept these too. `check --fix` writes the current name.",
-    table(
-      ["former code", "current code"],
-      [
-        ...[...renamedCodes].map(([former, current]) => [`\`${former}\``, `\`${current}\``]),
-        ...[...removedCodes].map(([former, reason]) => [`\`${former}\``, `none: ${reason}`]),
-      ],
-    ),
+    "`allow` and `explain` accept these too. `check --fix` writes the current name, which follows the colon.",
+    formerCodeList(),
   ]);
+}
+
+function formerCodeList(): string {
+  const successors = [
+    ...[...renamedCodes].map(([former, current]) => ({ former, successor: `\`${current}\`` })),
+    ...[...removedCodes].map(([former, reason]) => ({
+      former,
+      successor: `removed, because ${escaped(reason)}`,
+    })),
+  ];
+
+  const items = [...groupBy(successors, ({ successor }) => successor)].map(
+    ([successor, codes]) =>
+      `* ${codes.map(({ former }) => `\`${former}\``).join(", ")}: ${successor}`,
+  );
+  return items.join("\n");
 }
 
 function codeRow({ code, severity, severities: by, summary }: Code): string[] {

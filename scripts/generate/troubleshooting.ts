@@ -2,6 +2,7 @@
 import { type Signature, signatures } from "../../src/catalog/signatures.ts";
 import type { SystemRule } from "../../src/doctor/rule.ts";
 import { systemRules } from "../../src/doctor/rules/index.ts";
+import { groupBy } from "../../src/text/lists.ts";
 import { escaped, page, table } from "./pages.ts";
 
 const introduction = `# Troubleshooting
@@ -16,11 +17,11 @@ A message marked **seen** appeared when the tests caused that fault in a real cl
 Every other message comes only from the public thread or the source file beside it, and has not been reproduced.`;
 
 const printers: Readonly<Record<Signature["from"], string>> = {
-  milvus: "Milvus' log",
-  etcd: "etcd's log",
-  server: "the log of Milvus or a store",
-  client: "the application",
-  engine: "Docker or Podman",
+  milvus: "In Milvus' log",
+  etcd: "In etcd's log",
+  server: "In the log of Milvus or a store",
+  client: "In the application",
+  engine: "From Docker or Podman",
 };
 
 export function troubleshootingPage(): string {
@@ -45,25 +46,37 @@ function exitCodeIn(symptom: string): number {
 }
 
 function section({ code, summary, symptoms, why, help, source }: SystemRule): readonly string[] {
-  const rows = signatures
-    .filter((one) => one.code === code)
-    .map(({ text, from, lines, source: origin, wasSeen }) => [
-      `\`${text.replace(/^: /, "").trim()}\``,
-      printers[from],
-      lines ?? "",
-      wasSeen ? "**seen**" : origin,
-    ]);
+  const messages = signatures.filter((signature) => signature.code === code);
+  const cited = messages.flatMap((message) => (message.wasSeen ? [] : message.source.split(", ")));
+  const isCitedAbove = source.split(/[,;] /).every((part) => cited.includes(part));
+
   const sentence = summary.startsWith("etcd")
     ? summary
     : summary.replace(/^./, (first) => first.toUpperCase());
+
   return [
     `### ${code}`,
     `${escaped(sentence)}.${symptoms.length > 0 ? ` You may see: ${escaped(symptoms.join("; "))}.` : ""}`,
-    ...(rows.length > 0
-      ? [table(["message", "in", "found with Milvus", "known from"], rows).replaceAll("\\*", "*")]
-      : []),
+    ...[...groupBy(messages, ({ from }) => printers[from])].flatMap(([printer, printed]) => [
+      `${printer}:`,
+      messageList(printed),
+    ]),
     `**Cause.** ${escaped(why)}`,
     `**Remedy.** ${escaped(help)}`,
-    `Source: ${escaped(source)}`,
+    ...(isCitedAbove ? [] : [`Source: ${escaped(source)}`]),
   ];
+}
+
+/** Messages with the same evidence share an item. */
+function messageList(messages: readonly Signature[]): string {
+  const items = [...groupBy(messages, evidenceOf)].map(([evidence, alike]) => {
+    const texts = alike.map(({ text }) => `\`${text.replace(/^: /, "").trim()}\``);
+    return `* ${texts.join(", ")} (${evidence})`;
+  });
+  return items.join("\n");
+}
+
+function evidenceOf({ lines, source, wasSeen }: Signature): string {
+  const origin = wasSeen ? "**seen**" : escaped(source);
+  return lines ? `${origin}, with Milvus ${lines}` : origin;
 }
