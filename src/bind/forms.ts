@@ -100,7 +100,11 @@ function isWord(value: ast.Value, word: string): boolean {
 
 /** Describes the allowed arguments for an error message, such as "on or off". */
 export function describeForms(entry: Entry): string {
-  return [...new Set(entry.forms.map(describeForm))].filter((text) => text !== "").join(" or ");
+  const texts = [...new Set(entry.forms.map(describeForm))];
+  const withArguments = texts.filter((text) => text !== "");
+
+  const hasBlockForm = texts.includes("") && entry.settings !== undefined;
+  return [...withArguments, ...(hasBlockForm ? ["a block { … }"] : [])].join(" or ");
 }
 
 /** Describes the allowed statements for an error message, such as "`network NAME internal` or `network NAME`". */

@@ -86,10 +86,16 @@ function readMilvusVersion(report: DeployContext["report"], bound: Bound | undef
   const { kind, releases } = readVersion(found);
   const known = releases.filter((release) => lineNamed(lineName(release)) !== undefined);
   const [version = stableVersion] = known;
+  const isNewSeries =
+    /^v?\d+\.\d+$/.test(found) && isNewerThanCatalog(`${found.replace("v", "")}.0`);
+
   if (kind !== "version")
     report("invalid-version", kind, {
       at,
       params: { found },
+      ...(isNewSeries && {
+        help: "Update milvusc, which does not know this series. Then name an exact release.",
+      }),
       fixes: known.map((text) => writeFix(at, text, kind === "prefix")),
     });
   else if (known.length === 0)

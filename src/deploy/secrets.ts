@@ -14,6 +14,7 @@ import type {
   DependencyKind,
   SelectedDependency,
 } from "../catalog/catalog.ts";
+import { loginHints } from "../model/login-hints.ts";
 import { accessRole } from "../model/queries.ts";
 import type { Component, Secret, Template } from "../model/schema.ts";
 import { type DeployContext, requireSetting } from "./context.ts";
@@ -84,12 +85,13 @@ export function credentialsIn(
   const ofLength = (least: number) =>
     external === undefined ? `, at least ${least} characters` : "";
   const { userLength, passwordLength } = shortestCredentials;
+  const hints = loginHints(product.name);
   addSecret(context, name, `user and password of ${product.name}`, [
-    { key: user, file: false, hint: `the user of ${product.name}${ofLength(userLength)}` },
+    { key: user, file: false, hint: hints.user + ofLength(userLength) },
     {
       key: password,
       file: false,
-      hint: `the password of ${product.name}${ofLength(passwordLength)}`,
+      hint: hints.password + ofLength(passwordLength),
     },
   ]);
   if (isGiven) context.secrets.set(name, { ...(context.secrets.get(name) as Secret), isGiven });

@@ -200,6 +200,7 @@ function otherChartNote(at: Span, { name }: SourceFile = at.source): Diagnostic 
   const why = "the chart is not Milvus' own, so milvusc does not know its values";
   const help =
     "Check what the chart makes: `helm template … | milvusc check -`. " +
-    "If it is a copy of Milvus' own, check the values with --chart VERSION.";
+    "If it is a copy of Milvus' own, check the values with --chart VERSION. " +
+    "If it is a new major version of that, update milvusc.";
   return uncheckedNote({ why, at, help }, name === at.source.name ? undefined : `${name} was`);
 }

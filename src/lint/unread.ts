@@ -1,5 +1,5 @@
 /** The note `partly-checked`: what the files do not show, so that no rule could look at it. */
-import { isNewerThanCatalog } from "../catalog/version.ts";
+import { isNewerChart, isNewerThanCatalog } from "../catalog/version.ts";
 import { diagnosticOf } from "../diagnostics/define.ts";
 import type { Diagnostic } from "../diagnostics/diagnostic.ts";
 import { type Unread, unreadClausesOf } from "../read/view.ts";
@@ -24,7 +24,19 @@ export function unreadOf(context: LintContext): readonly UnreadPart[] {
           at,
           ...(isNewerThanCatalog(milvus.text) && { help: "Update milvusc." }),
         };
+  const newChart =
+    chart && isNewerChart(chart.text)
+      ? [
+          {
+            why: `milvusc does not know chart ${chart.text}`,
+            at: chart.at ?? at,
+            help: "Update milvusc.",
+          },
+        ]
+      : [];
+
   return [
+    ...newChart,
     ...(version === undefined ? [release] : []),
     ...unread.filter(({ hides }) => hides !== "clusters" || clusters === 1),
     ...view.stores.flatMap((store) =>

@@ -15,6 +15,19 @@ export function dataLine(deployment: Deployment): string {
     .join(" ");
 }
 
+const contents = { metadata: "metadata", objects: "objects", queue: "messages" };
+
+/** The data line in words, for a header: `metadata in etcd(1) under by-dev; objects in …`. */
+export function dataSentence(deployment: Deployment): string {
+  const clauses = deployment.dependencies.map((dependency) => {
+    const store = `${contents[dependency.kind]} in ${visible(storeOf(deployment, dependency))}`;
+    const names = namesOf(deployment, dependency).map(templateText);
+    return names.length === 0 ? store : `${store} under ${visible(names.join("/"))}`;
+  });
+
+  return clauses.join("; ");
+}
+
 /** Percent-encodes whitespace (the separator between stores) and control characters (invalid in comments). */
 function visible(text: string): string {
   return text.replace(/[\s\p{C}]/gu, (character) => {

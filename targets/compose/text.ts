@@ -1,7 +1,9 @@
 /** Renders IR templates for Compose: inserts host names, escapes `$`, and refers to secrets in `.env` or files. */
+
 import { invariant } from "../../src/diagnostics/diagnostic.ts";
 import { nonEmpty, type Yaml } from "../../src/emit/artifact.ts";
 import { repeatedText, takeName } from "../../src/emit/target.ts";
+import { loginHints } from "../../src/model/login-hints.ts";
 import { clientLogin, partsOf, templateParts } from "../../src/model/queries.ts";
 import type { Component, Deployment, Template, TemplatePart } from "../../src/model/schema.ts";
 import {
@@ -197,8 +199,8 @@ function purposeOf(
   const logins = deployment.dependencies.flatMap(({ kind, product }) => {
     const login = clientLogin(deployment, kind);
     return [
-      [isIn(login?.user.value), `the user of ${product}`],
-      [isIn(login?.password.value), `the password of ${product}`],
+      [isIn(login?.user.value), loginHints(product).user],
+      [isIn(login?.password.value), loginHints(product).password],
     ] as const;
   });
   const uses: readonly (readonly [boolean, string])[] = [

@@ -254,8 +254,8 @@ describe("the emitted files", () => {
       target compose { data all env DIR } >`);
     for (const lines of [
       "# the password of the Milvus user root, at most 72 characters\nROOT=\n",
-      "# the user of minio\nWHO=\n",
-      "# the password of minio\nKEY=\n",
+      "# the user name for minio\nWHO=\n",
+      "# the password for minio\nKEY=\n",
       "# where the data of all components is\nDIR=\n",
       "# optional: the value of TZ in standalone\n# ZONE=UTC\n",
     ])

@@ -103,7 +103,9 @@ const expectations = {
   },
   "Reset a forgotten password of root": {
     program: withLogin,
-    has: { "compose.yaml": ["DEFAULTROOTPASSWORD: $", "# Data:   etcd(1)/by-dev "] },
+    has: {
+      "compose.yaml": ["DEFAULTROOTPASSWORD: $", "# Data:   metadata in etcd(1) under by-dev; "],
+    },
   },
   "Replace `minioadmin`": { has: { "compose.yaml": ["MINIO_ROOT_PASSWORD: $"] } },
   "Remove a cluster": {

@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { commentLine } from "../../src/emit/yaml.ts";
-import { dataLine } from "../../src/model/data-line.ts";
+import { dataLine, dataSentence } from "../../src/model/data-line.ts";
 import { patience, runs } from "../generator/runs.ts";
 import { compileText } from "../support/compile.ts";
 
@@ -39,6 +39,15 @@ test.each([
   ],
 ])("%s, %s", (mode, statements, line) => {
   expect(lineOf(mode, statements)).toBe(line);
+});
+
+test("the header says what each store holds", () => {
+  const { resolved } = compileText(
+    "cluster a distributed < milvus 2.5.27; storage kafka, minio(4), etcd(3) >",
+  );
+  expect(dataSentence(resolved[0].deployment)).toBe(
+    "metadata in etcd(3) under by-dev; objects in minio(4) under a-bucket/files; messages in kafka(1)",
+  );
 });
 
 describe("does not change with", () => {

@@ -58,6 +58,9 @@ export function rightHead(name: string, entry: Entry, question: Question): strin
 export function helpForArguments(written: ast.Entry): string | undefined {
   const word = written.name.text;
   const values = ownValues(written).join(" ");
+  if (word === "credentials" && /^env\b/.test(values))
+    return "Write `credentials { access-key env USER_VARIABLE; secret-key env PASSWORD_VARIABLE }`.";
+
   const question = { ...surroundingsIn(undefined), word, written };
   const isTaint = word === "tolerate" && /=|NoSchedule|NoExecute|Equal/.test(values);
   const isLabel = word === "node-label" && /^\S+=\S+$/.test(values);

@@ -4,7 +4,7 @@ import { defineCodes, message } from "../../../diagnostics/define.ts";
 export const partialEffectCodes = defineCodes({
   "partial-effect": {
     severity: "warning",
-    summary: "a statement does less than it reads as",
+    summary: "a statement applies to fewer objects than its words suggest",
     background:
       "The output is valid, but lacks a label, a placement or a limit that the program seems to set.",
     messages: {

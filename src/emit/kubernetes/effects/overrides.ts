@@ -70,7 +70,8 @@ function helpFor(loser: Assignment, winner: Assignment): string {
   const order = `\`${loser.statement}\` below \`${winner.statement}\``;
   const move = `The later statement wins. Move ${order}, into the same block.`;
   return loser.field === "nodeSelector" && loser.at[1] === winner.at[1]
-    ? `${move} If it must stay in a parent, write \`${winner.statement} { }\` above it there.`
+    ? `${move} If \`${loser.statement}\` is in a parent cluster, you can instead write an empty ` +
+        `\`${winner.statement} { }\` above it in that parent, which sets the order for all children.`
     : move;
 }
 
