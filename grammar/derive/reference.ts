@@ -14,8 +14,8 @@ one means that it can be a list, and \`{ … }\` means that settings may follow.
 \`PRODUCT\` and \`KIND\` are [stores](../configure/language.md#stores).
 [Common arguments](#common-arguments) are described once, at the end.
 
-Unless an entry says otherwise, writing it twice is an error. In a child cluster, an entry with settings adds to the parent's,
-and any other entry replaces the parent's.`;
+Unless an entry says otherwise, writing it twice is an error. In a child cluster, an entry with settings adds to
+the parent's, and any other entry replaces the parent's.`;
 
 /** The block in whose table each setting is described. Later blocks that share the setting link to it. */
 type Described = Map<string, string>;

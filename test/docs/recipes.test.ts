@@ -76,7 +76,7 @@ const expectations = {
   },
   "Move from MinIO to S3": {
     has: {
-      "compose.yaml": ["s3@s3.example.com:443/my-bucket/files"],
+      "compose.yaml": ["s3@s3.example.com:443 under my-bucket/files"],
       said: ["minio(1)/a-bucket/files", "docker compose run --rm data-check 'rm -f /data/is'"],
     },
   },
