@@ -51,7 +51,20 @@ export async function planOf(built: Built, installed: Installed): Promise<Plan> 
     ...dataRefusals({ ...difference, changes: open }),
     ...unappliableRefusals(open, forget),
   ];
-  return { difference, fields, notes, refusals, steps };
+  return { difference, fields, notes: [...notes, ...allowNotes(built, changes)], refusals, steps };
+}
+
+/** In a clone without earlier output, nothing tells an `allow` that is used up from a new one. */
+function allowNotes({ resolved }: Built, changes: readonly Change[]): readonly string[] {
+  const hasAllow = resolved.deployment.allowances.some(({ code }) => code === "data-left-behind");
+  if (!hasAllow) return [];
+
+  const when = changes.some(({ allowed }) => allowed !== undefined)
+    ? "After this run, remove"
+    : "Remove";
+  return [
+    `${when} \`allow data-left-behind\` from the program, or it may accept a later change too.`,
+  ];
 }
 
 export async function compareFiles(

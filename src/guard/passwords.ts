@@ -5,7 +5,7 @@ import { passwordFileCodes } from "../emit/own-values/codes.ts";
 import { askGitIfPresent } from "../host/git-command.ts";
 import { GitError, type Host } from "../host/host.ts";
 import type { Resolved } from "../model/origins.ts";
-import { passwordsOf } from "../model/own-values.ts";
+import { hasParentChart, passwordsOf } from "../model/own-values.ts";
 import type { VerifiedPasswords } from "../read/passwords.ts";
 import { uniqueBy } from "../text/lists.ts";
 import { pathWord } from "../text/shell.ts";
@@ -58,8 +58,16 @@ async function checkPasswordFile(host: Host, output: OutputFolder): Promise<read
   const verified = await verifiedFile(host, path, output);
   if (verified === undefined) return [];
 
-  const { problems, placeholders, isConfidential } = verified;
-  if (problems.length > 0)
+  const { problems, placeholders, isConfidential, isOnlyForParent } = verified;
+  if (isOnlyForParent)
+    report("invalid-passwords", "parent", {
+      at,
+      severity: "warning",
+      params: { file },
+      why: "Milvus' chart gets none of these passwords. Unless the parent's other values have them, it uses well-known ones.",
+      help: "Move the keys below `milvus:`. In a release that runs, this changes the passwords if it had others.",
+    });
+  else if (problems.length > 0)
     report("invalid-passwords", "keys", {
       at,
       params: { file, problems: problems.join(", and ") },
@@ -106,7 +114,7 @@ async function verifiedFile(
     { name: path, text: reading.text },
     {
       ...keys,
-      hasParent: deployment.targets[target]?.some(({ name }) => name === "parent") === true,
+      hasParent: hasParentChart(deployment, target),
       config: deployment.ownValues?.[target]?.config ?? {},
     },
   );

@@ -147,3 +147,8 @@ export function passwordKeysIn(files: Files): PasswordKeys | undefined {
   const keys = headerValue(files, passwordKeysTitle)?.match(/(?:[^\s[]|\[[^\]]*\])+/g);
   return keys ? passwordKeys(keys) : undefined;
 }
+
+/** Whether Milvus is a dependency of the user's chart, which has its values below the key `milvus`. */
+export function hasParentChart({ targets }: Deployment, target: string): boolean {
+  return targets[target]?.some(({ name }) => name === "parent") === true;
+}

@@ -33,6 +33,8 @@ export interface VerifiedPasswords {
   readonly placeholders: readonly string[];
   /** False if the file is encrypted, or has only placeholders and blanks. */
   readonly isConfidential: boolean;
+  /** The file has no key `milvus`, so it overrides nothing. The parent chart may get the passwords from another one. */
+  readonly isOnlyForParent?: boolean;
 }
 
 /** Undefined for the output of milvusc 0.8, whose header does not name the keys. */
@@ -70,6 +72,7 @@ export function verifyPasswords(
   if (get(document, "sops", "mac"))
     return { problems: [], placeholders: [], isConfidential: false };
 
+  const isOnlyForParent = expected.hasParent && get(document, "milvus") === undefined;
   const top = expected.hasParent ? ["milvus"] : [];
   const root = get(document, ...top) ?? mapNode([], document.at);
   const nameOf = (path: KeyPath): string => keyText([...top, ...path]);
@@ -98,7 +101,11 @@ export function verifyPasswords(
       ...otherConfig,
     ],
     placeholders: placeholders.map(({ name }) => name),
-    isConfidential: further.length > 0 || missing.length + placeholders.length < passwords.length,
+    isConfidential:
+      isOnlyForParent ||
+      further.length > 0 ||
+      missing.length + placeholders.length < passwords.length,
+    isOnlyForParent,
   };
 }
 

@@ -311,6 +311,9 @@ test("an `allow` accepts data at risk", async () => {
   );
   const { exit, output } = await world.apply();
   expect([exit, output]).toEqual([0, expect.stringContaining("Allowed: copied")]);
+  expect(output).toContain("After this run, remove `allow data-left-behind`");
+
+  expect((await world.apply()).output).toContain("Remove `allow data-left-behind`");
 });
 
 test("manifests: after an `allow`, the record of the data check must be deleted, as the help says", async () => {

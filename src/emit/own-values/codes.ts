@@ -114,6 +114,7 @@ export const passwordFileCodes = defineCodes({
     help: "Give the file the keys that `passwords` names, nested as in values, and no other.",
     messages: {
       keys: message`the file of passwords ${"file"} ${"problems"}`,
+      parent: message`the file of passwords ${"file"} has nothing below the key milvus`,
       placeholder: message`${"file"} has a placeholder for ${"keys"}`,
     },
     examples: {

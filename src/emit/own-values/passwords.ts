@@ -1,6 +1,7 @@
 /** `credentials given`: logins that reach the installer through the file of `passwords`, or the own values. */
 import {
   hasOwnSettings,
+  hasParentChart,
   passwordKeysTitle,
   passwordKeyTexts,
   passwordsOf,
@@ -32,10 +33,11 @@ export function passwordLines({ deployment, target }: Layout): readonly string[]
   if (passwords === undefined) return [];
   const { file, settings } = passwords;
   const keys = passwordKeyTexts(passwords);
+  const where = hasParentChart(deployment, target) ? ", below the key milvus" : "";
   return [
     passwordsTitle + file,
     passwordKeysTitle + keys.join(" "),
-    `Before: write ${file} with the values of ${keys.join(", ")}. Keep it out of Git.`,
+    `Before: write ${file} with the values of ${keys.join(", ")}${where}. Keep it out of Git.`,
     ...(settings.length > 0
       ? ["        Its user.yaml is that of the values, with the passwords added."]
       : []),

@@ -53,7 +53,10 @@ function hasOnlyKeys(paths: readonly KeyPath[], hasParent: boolean): string {
   // The parent chart may have passwords of its own in the file.
   const closed = uniqueBy(parents, keyText).filter(({ length }) => length > 0 || !hasParent);
   const sizes = closed.map((parent) => `(eq (len ${valueAt(parent)}) ${sizeAt(parent)})`);
-  return `{{and ${[...sizes, ...paths.map(valueAt)].join(" ")} true}}`;
+  const check = `{{and ${[...sizes, ...paths.map(valueAt)].join(" ")} true}}`;
+
+  // A file without that key overrides nothing, and `build` warns of it.
+  return hasParent ? `{{if ${valueAt(["milvus"])}}}${check}{{else}}true{{end}}` : check;
 }
 
 /** Keys whose value is never a password. */

@@ -196,6 +196,14 @@ withOracle("helm", find, ({ helm, server }) => {
       await shell(write("pear-passwords.yaml", wrong));
       expect(await expectStop(verify)).toContain("and no other: minio.secretKey.");
     }
+
+    const verifyWithParent = needPasswords({ ...view, hasParent: true }).join("\n");
+    for (const right of [{ milvus: passwords, postgres: {} }, { postgres: {} }]) {
+      await shell(write("pear-passwords.yaml", right));
+      await shell(verifyWithParent);
+    }
+    await shell(write("pear-passwords.yaml", { milvus: { ...passwords, etcd: {} } }));
+    expect(await expectStop(verifyWithParent)).toContain("no other: milvus.minio.secretKey.");
   });
 
   test("a queue that the chart looks up in the cluster is a difference", slow, async () => {

@@ -52,6 +52,17 @@ test.each([
   expect(exit, errors).toBe(0);
 });
 
+test("with a parent, the keys stand below milvus", async () => {
+  const withParent = program('; parent "shop"');
+
+  const beside = await run("build", login, withParent);
+  expect(beside.errors).toContain("warning[invalid-passwords]");
+  expect(beside.files["out/values.yaml"]).toContain("minio.secretKey, below the key milvus.");
+
+  const incomplete = await run("build", "milvus: {minio: {accessKey: shop}}", withParent);
+  expect(incomplete.errors).toMatch(/error\[invalid-passwords.* lacks milvus.minio.secretKey/);
+});
+
 const rootKey = '"extraConfigFiles[user.yaml][common.security.defaultRootPassword]"';
 const userFile = (security) =>
   `extraConfigFiles: {user.yaml: "common: {security: {${security}}}"}\n`;
