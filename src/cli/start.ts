@@ -35,7 +35,8 @@ const program = `${programHash}-${statSync(filename).mtimeMs}`;
 const executable = `${process.version}-${process.arch}-${statSync(process.execPath).size}`;
 const folder = findFolder();
 const file = folder && join(folder, `milvusc-${cacheName()}-${executable}.cache`);
-const text = readFileSync(filename, "utf8");
+// Given an encoding, Node 20 reads in small pieces, which takes twice as long.
+const text = readFileSync(filename).toString();
 const cache = file === undefined ? undefined : read(file);
 
 const script = new Script(text, { filename, ...(cache && { cachedData: cache.code }) });
