@@ -118,7 +118,7 @@ function meaningOf(entry: Entry): string[] {
   ];
 }
 
-/** Lists the steps for changing each password, key or certificate. `firstPaths` has the section that spells a step out. */
+/** Lists the steps for changing each password, key or certificate. `firstPaths` says where a step is spelt out. */
 function changes(entries: Entries, path: string, firstPaths: Map<string, string>): string[] {
   return Object.entries(entries).flatMap(([name, entry]) => {
     const own = `${path} ${name}`.trim();
