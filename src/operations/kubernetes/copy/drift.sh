@@ -1,4 +1,4 @@
-# shellcheck shell=sh disable=SC2030,SC2031,SC2154 # The script sets the variables, and check_drift sets $release.
+# shellcheck shell=sh disable=SC2154 # The script sets the variables.
 # ---- Hotfixes: what the cluster has, and the files do not
 
 # check_drift OLD NEW: both are folders of files. Fails if applying NEW would change a field that is not as in OLD.
@@ -6,7 +6,7 @@ check_drift() (
   [ "${OVERWRITE:-}" != 1 ] && [ "$installer" != parent ] || return 0
   release=none
   [ "$installer" != helm ] || release=$(find_release)
-  drift=$([ "$release" = none ] || changed_values "$1" "$2"; changed_objects "$1" "$2")
+  drift=$([ "$release" = none ] || changed_values "$1" "$2"; changed_objects "$1" "$2" "$release")
   [ -z "$drift" ] || fail "the cluster differs from the files, and applying them would undo this:" "$drift" \
     "If that is a hotfix, write it into the program, build, and write the script or the plan again." \
     "If the files are newer than the cluster, apply them first. To go on all the same, run: export OVERWRITE=1"
@@ -31,9 +31,9 @@ values_in() (
   printf '%s\n' "$values" | fields_of_json
 )
 
-# changed_objects OLD NEW: finds `kubectl edit`, `scale` and `set`, or a colleague's `kubectl apply`.
+# changed_objects OLD NEW RELEASE: finds `kubectl edit`, `scale` and `set`, or a colleague's `kubectl apply`.
 changed_objects() (
-  objects_in "$1" "$release" >"$work/old.yaml"
+  objects_in "$1" "$3" >"$work/old.yaml"
   objects_in "$2" none >"$work/new.yaml"
   fields_in "$work/old.yaml" >"$work/old.fields"
   fields_in "$work/new.yaml" >"$work/new.fields"

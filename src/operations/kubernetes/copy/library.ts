@@ -55,7 +55,7 @@ function inheritedPodFields(): Commands {
  * Sets the variables that the shell functions read. The spare PVC that holds a copy is named `PVC-suffix`. The script
  * may stop and delete the workloads of `view`, and those of `otherVersions` of its files.
  */
-export function clusterVariables(
+export function workloadVariables(
   view: View,
   suffix: string,
   otherVersions: readonly View[] = [],
@@ -73,10 +73,21 @@ export function clusterVariables(
     image: milvus?.image?.text ?? "",
     suffix,
     installer: installerOf(view),
-    chart_version: view.chart?.text ?? "",
-    passwords: view.passwords ?? "",
     own_milvus: own.milvus.join(" "),
     own_stores: own.stores.join(" "),
+  };
+}
+
+/** The same, with the variables for the checks of a cluster that is installed already. */
+export function clusterVariables(
+  view: View,
+  suffix: string,
+  otherVersions: readonly View[],
+): Readonly<Record<string, string>> {
+  return {
+    ...workloadVariables(view, suffix, otherVersions),
+    chart_version: view.chart?.text ?? "",
+    passwords: view.passwords ?? "",
     own_backups: cronJobsOf(view).join(" "),
   };
 }

@@ -4,14 +4,14 @@
 # fetch_chart VERSION: prints the path of its archive, so that nothing is downloaded while Milvus is down.
 # A machine without internet has the archive beside the values.
 fetch_chart() (
-  archive=milvus-$1.tgz
+  archive=milvus-$1.tgz downloads=${chart_folder:-$work}
   [ ! -e "$archive" ] || { echo "./$archive" && return; }
-  if [ ! -e "$chart_folder/$archive" ]; then
-    mkdir -p "$chart_folder"
-    { helm repo update && helm pull milvus/milvus --version "$1" --destination "$chart_folder"; } >/dev/null ||
+  if [ ! -e "$downloads/$archive" ]; then
+    mkdir -p "$downloads"
+    { helm repo update && helm pull milvus/milvus --version "$1" --destination "$downloads"; } >/dev/null ||
       fail "helm cannot get the chart $1. Add its repository as values.yaml says, or put $archive beside that file."
   fi
-  echo "$chart_folder/$archive"
+  echo "$downloads/$archive"
 )
 
 # Prints `helm`, or `none` if the chart was only rendered and applied, as Argo CD does.

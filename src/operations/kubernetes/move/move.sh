@@ -3,8 +3,7 @@
 
 # begin_move CHANGE [PROGRAM...]: takes the lock. Sets $unfinished if an earlier run has begun the move.
 begin_move() {
-  # shellcheck disable=SC2034 # Only a move with Helm needs the chart.
-  change=$1 chart_folder=$work
+  change=$1
   shift
   check_access "$@"
   [ -z "${before_lock:-}" ] || "$before_lock"

@@ -8,7 +8,7 @@ import { wrap } from "../../../diagnostics/render/style.ts";
 import type { View } from "../../../read/view.ts";
 import { pathWord, shellWord } from "../../../text/shell.ts";
 import { linesOf } from "../../shell/library.ts";
-import { clusterVariables, copyLibraries } from "../copy/library.ts";
+import { clusterVariables, copyLibraries, workloadVariables } from "../copy/library.ts";
 import expected from "./expected.sh?raw";
 import move from "./move.sh?raw";
 
@@ -22,23 +22,17 @@ export function shellCall(name: string, ...words: readonly (string | number)[]):
   return [name, ...words.map((word) => shellWord(String(word)))].join(" ");
 }
 
-/** A move from Compose has no installed release and no backups to look at. */
-const unusedFromCompose = ["chart_version", "passwords", "own_backups"];
-const allowUnused = "# shellcheck disable=SC2034 # Not each move needs this.";
-
 /** Returns commands that set the cluster's variables, and change to the folder of the deployment files. */
 export function enterFolder({ before, after }: Comparison, rebuild: Rebuild): Commands {
   const folder = folderIn(rebuild, after.folder);
-  const variables = clusterVariables(
-    after,
-    "spare",
-    before.target === after.target ? [before] : [],
-  );
+  // A move from Compose has no installed release and no backups to look at.
+  const variables =
+    before.target === after.target
+      ? clusterVariables(after, "spare", [before])
+      : workloadVariables(after, "spare");
+
   return [
-    ...Object.entries(variables).flatMap(([name, value]) => [
-      ...(before.target !== after.target && unusedFromCompose.includes(name) ? [allowUnused] : []),
-      `${name}=${shellWord(value)}`,
-    ]),
+    ...Object.entries(variables).map(([name, value]) => `${name}=${shellWord(value)}`),
     ...(folder === "." ? [] : [`cd ${pathWord(folder)}`]),
   ];
 }
