@@ -49,12 +49,6 @@ request_deletion() {
   delete_version "$api" "$plural/${object#*/}" "$uid" "$version" "$1"
 }
 
-# delete_all ARGUMENT...: deletes what `kubectl get` finds with them.
-delete_all() (
-  objects=$(kube get "$@" --ignore-not-found -o name)
-  for object in $objects; do delete_object "$object"; done
-)
-
 # Notes the PVCs that this run is about to check. delete_checked_pvc deletes no other.
 note_pvcs() { kube get pvc -o jsonpath='{range .items[*]}{.metadata.name} {.metadata.uid}{"\n"}{end}' >"$work/pvcs"; }
 

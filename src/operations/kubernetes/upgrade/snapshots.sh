@@ -71,10 +71,17 @@ spec:
   ${3:+volumeSnapshotClassName: $3}" -o jsonpath='{.metadata.name}'
 }
 
-delete_trial_snapshots() {
-  ! has_snapshots ||
-    delete_all volumesnapshot -l "milvusc/spare=$suffix,milvusc/instance=$instance,milvusc/purpose=trial"
-}
+# A clone of a trial has its labels, so the name must be that of a trial too.
+delete_trial_snapshots() (
+  has_snapshots || return 0
+  labelled=$(kube get volumesnapshot -l "milvusc/spare=$suffix,milvusc/instance=$instance,milvusc/purpose=trial" \
+    -o jsonpath='{range .items[*]}{.metadata.name} {.metadata.generateName}{"\n"}{end}')
+  for claim in $claims; do
+    for trial in $(echo "$labelled" | grep -E " $claim(-[0-9]+)?-trial-\$" | cut -d ' ' -f 1); do
+      delete_object "volumesnapshot/$trial"
+    done
+  done
+)
 
 # until_ready SNAPSHOT: waits until it can be restored.
 until_ready() {
