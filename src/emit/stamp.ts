@@ -75,9 +75,23 @@ function canonical(value: unknown): string {
   return `${text}}`;
 }
 
+function hashedText(text: string): string {
+  return withPlainLines(text).replace(/^\S+ milvusc:hash .*\n/m, "");
+}
+
+/** Like `isEdited`, for a YAML file that has been read already. */
+export function hasOtherContent(
+  text: string,
+  documents: readonly unknown[],
+  stamp: Stamp,
+): boolean {
+  const content = hashedText(text);
+  return ![contentHash(content), yamlHash(content, documents)].includes(stamp.hash);
+}
+
 /** Whether a value or a comment has changed since milvusc wrote the file. */
 export async function isEdited({ path, text }: OutputFile, { hash }: Stamp): Promise<boolean> {
-  const content = withPlainLines(text).replace(/^\S+ milvusc:hash .*\n/m, "");
+  const content = hashedText(text);
   // Files that are not YAML have a hash of their text, and so have all files of the first two releases.
   if (contentHash(content) === hash) return false;
   const { loadYaml } = await import("../read/yaml.ts");

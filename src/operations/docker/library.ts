@@ -11,6 +11,7 @@ import { currentText } from "../../read/value.ts";
 import type { View } from "../../read/view.ts";
 import { shellWord } from "../../text/shell.ts";
 import { fileTasksLibrary, linesOf, supervisionLibrary } from "../shell/library.ts";
+import hotfixes from "./hotfixes.sh?raw";
 import lock from "./lock.sh?raw";
 import move from "./move.sh?raw";
 import project from "./project.sh?raw";
@@ -20,7 +21,11 @@ import volumes from "./volumes.sh?raw";
 
 /** Returns the functions that lock a project, clean up when a script ends, and copy the files of volumes. */
 export function projectLibrary(): readonly Commands[] {
-  return [...[volumes, project, lock].map(linesOf), supervisionLibrary(), fileTasksLibrary()];
+  return [
+    ...[volumes, hotfixes, project, lock].map(linesOf),
+    supervisionLibrary(),
+    fileTasksLibrary(),
+  ];
 }
 
 export function composeMoveLibrary(): readonly Commands[] {
@@ -32,7 +37,7 @@ export function composeMoveLibrary(): readonly Commands[] {
  * `fileTasksLibrary`, which that platform adds to the script.
  */
 export function sourceLibrary(): Commands {
-  return [source, volumes, project, lock].flatMap((file) => [...linesOf(file), ""]);
+  return [source, volumes, hotfixes, project, lock].flatMap((file) => [...linesOf(file), ""]);
 }
 
 /** Returns the script that an upgrade plan calls. It is the same for all clusters: the plan sets its variables. */

@@ -71,8 +71,7 @@ prepare_new_file() {
   note_created file compose.next.yaml
   cp "$staged/compose.yaml" compose.next.yaml
   new_project=$(project_of new)
-  images=$(new config --images)
-  pull_missing "$images"
+  pull_own_images new
   project_objects >"$work/objects"
 }
 
@@ -88,11 +87,16 @@ project_objects() {
   done
 }
 
+# Compose creates the volumes and networks of the new file when it first runs a container from it.
+note_new_objects() (
+  objects=$(project_objects)
+  echo "$objects" | grep -vFxf "$work/objects" >>"$work/created" || true
+)
+
 # new_location SERVICE PATH
 new_location() (
   location=$(find_location new "$@")
-  objects=$(project_objects)
-  echo "$objects" | grep -vFxf "$work/objects" >>"$work/created" || true
+  note_new_objects
   if [ -n "$is_copied" ] && [ -n "$job_note" ]; then
     cut -f 3 "$work/copies" | grep -qFx -- "$location" ||
       abort "These files name $location, but the data was not copied there. Use the folder and the .env in which the move began."
@@ -126,7 +130,7 @@ check_not_mounted() (
 
 # Notes the command that would empty TO, if it has files that are not from an earlier run of this job.
 check_destination() {
-  check_no_writers "$2" "$project"
+  check_no_writers "$2" "$own_services"
   check_not_mounted "$3"
   case $3/ in "$2"/*) abort "$3 is inside $2, from which the data comes." ;; esac
   case $2/ in "$3"/*) abort "$2, from which the data comes, is inside $3." ;; esac
@@ -147,6 +151,9 @@ check_compose_move() {
   done 4<"$work/copies"
   # Under a wrong project name, Docker has just created them.
   [ -n "$answer" ] || abort "The old locations are empty. Check .env and the name of the project."
+  hotfixes=$(find_hotfixes old new)
+  note_new_objects
+  refuse_hotfixes "$hotfixes"
   each_copy check_destination
   [ -z "$data_check" ] || old run --rm -T --label "milvusc.helper=$project" "$data_check" </dev/null
   [ ! -e "$work/filled" ] ||
@@ -155,6 +162,7 @@ check_compose_move() {
       "To start with these files instead, write allow data-left-behind and build again."
   : >"$work/amounts"
   each_copy check_disk
+  list_own_services
   end_checks
 }
 
@@ -208,7 +216,7 @@ start_on_copy() {
   [ -z "$job_note" ] || enter_step "4 of 4: start Milvus on the copy"
   replace_compose_files
   milvus_project=$new_project
-  start_project docker compose
+  start_project current
   finish_job
   rm -f compose.next.places "$work/created"
   echo "The data has moved. Count your rows before you delete the old volumes or folders."

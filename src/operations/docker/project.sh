@@ -1,7 +1,11 @@
 # shellcheck shell=sh disable=SC2034,SC2154 # The script shares its variables with this part, and defines `old`.
 # ---- The Compose project
+#
+# It may also have an application, from the override file or from one that includes ours. So each call of Compose that
+# stops or replaces containers names its services, which are those in $own_services.
 
 engine() { docker "$@"; }
+current() { docker compose "$@"; }
 
 # quietly COMMAND...: shows its output only if it fails.
 quietly() { "$@" >"$work/output" 2>&1 || abort "$(cat "$work/output")"; }
@@ -20,7 +24,22 @@ project_of() (
   printf '%s\n' "$config" | sed -n 's/^name: //p' | tr -d '"' | grep .
 )
 
-# containers_of SERVICE [PROJECT]
+# services_in COMPOSE: prints those of $own_services that this file starts.
+services_in() (
+  defined=$("$1" config --services) || exit
+  echo "$own_services" | tr ' ' '\n' | grep -Fx "$defined" || abort "Compose finds none of these services: $own_services"
+)
+
+# on_own_services COMPOSE ARGUMENT...
+on_own_services() (
+  names=$(services_in "$1") || exit
+  # shellcheck disable=SC2086 # One word for each service.
+  "$@" $names
+)
+
+list_own_services() { echo "The script stops or deletes no services but these: $own_services"; }
+
+# containers_of SERVICE [PROJECT]: an image that Compose has built has the other labels too, but not `oneoff`.
 containers_of() {
   docker ps --all --quiet --filter "label=com.docker.compose.project=${2:-$project}" \
     --filter label=com.docker.compose.oneoff=False --filter "label=com.docker.compose.service=$1"
@@ -38,12 +57,31 @@ remove_services() (
   done
 )
 
+# Removes the containers of the old file, but no volume. Its networks stay if the project has other containers.
+remove_project() (
+  names=$(services_in old)
+  for name in $names; do remove_services "$name"; done
+
+  others=$(docker ps --all --filter "label=com.docker.compose.project=$project" --format '{{.Names}}')
+  if [ -z "$others" ]; then
+    old --project-name "$project" --file compose.yaml down
+  else
+    printf '%s\n' "These containers stay in the project $project, which has no Milvus any more:" "$others"
+  fi
+)
+
 # pull_missing IMAGES
 pull_missing() (
   for wanted in $1; do
     docker image inspect "$wanted" >/dev/null 2>&1 || docker pull "$wanted" ||
       abort "Docker cannot get the image $wanted. Correct its name, or load it."
   done
+)
+
+# pull_own_images COMPOSE
+pull_own_images() (
+  names=$(on_own_services "$1" config --images)
+  pull_missing "$names"
 )
 
 # inspect_milvus FORMAT: for each container of the services in $milvus, to which clients connect.
@@ -74,20 +112,26 @@ check_milvus_image() (
 
 stop_project() {
   is_stopping=yes
-  old stop
+  on_own_services old stop
   is_stopping=
   last_start=$(inspect_milvus '{{.State.StartedAt}}')
 }
 
-# start_project COMPOSE...: a Milvus that was killed at its stop leaves its sessions in etcd. The next one can exit while
-# it waits for them to expire, and Docker then starts it again.
+# start_project COMPOSE [FIRST_SERVICE...]: another service on which Milvus depends is started too, but never replaced.
 start_project() {
+  starter=$1
+  shift
   require_lock
-  "$@" up -d --wait && return
+  on_own_services "$starter" up --no-start --no-deps
+  for first_service; do "$starter" up -d --no-recreate "$first_service"; done
+
+  # A Milvus that was killed at its stop leaves its sessions in etcd. The next one can exit while it waits for them to
+  # expire, and Docker then starts it again.
+  on_own_services "$starter" up -d --wait --no-recreate && return
   echo "Milvus has not started. Trying once more."
   sleep 3
   require_lock
-  "$@" up -d --wait
+  on_own_services "$starter" up -d --wait --no-recreate
 }
 
 check_not_started() (
@@ -132,7 +176,7 @@ end_project_run() {
   way_on=
   if [ -n "$project_lock" ] && (remove_helpers); then
     # Docker goes on with a stop that was interrupted, and ignores a start until that is over.
-    [ -z "$is_stopping" ] || old stop
+    [ -z "$is_stopping" ] || on_own_services old stop
     remove_created
     # The engine may have carried out a request whose answer was lost, so the state is read again.
     [ "$1" = 0 ] || way_on=$(read_job 2>/dev/null && "$advise")

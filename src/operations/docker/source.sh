@@ -11,6 +11,11 @@ source_lock() {
   lock_project
   [ -z "$is_unfinished" ] || echo "An earlier run has stopped the Compose project $project."
   check_milvus_image
+  [ "$verb" != back ] || return 0
+
+  hotfixes=$(find_hotfixes old)
+  refuse_hotfixes "$hotfixes"
+  list_own_services
 }
 
 source_unlock() {
@@ -21,6 +26,7 @@ source_unlock() {
 # source_run SERVICE PATH SCRIPT: runs it in bash, with the volume or folder that the service has at PATH in /from.
 source_run() (
   location=$(old_location "$1" "$2")
+  check_no_writers "$location" "$own_services"
   in_helper "$3" -v "$location:/from:ro"
 )
 
@@ -37,7 +43,7 @@ source_snapshot() (
 source_stop() {
   find_job
   record_step "copy the data"
-  old stop
+  on_own_services old stop
 }
 
 source_start() {
@@ -52,14 +58,14 @@ source_state() (
 )
 
 source_check_stopped() (
-  running=$(old ps -q)
+  running=$(on_own_services old ps -q)
   [ -z "$running" ] || fail "the Compose project has been started again. Run the script again."
 )
 
 # Removes the containers, but not the volumes. Without compose.yaml, nothing starts a second Milvus on the old data.
 source_retire() {
   require_lock
-  old down
+  remove_project
   find_job
   finish_job
   [ ! -e compose.old.yaml ] || mv compose.old.yaml "compose.old.$(date +%s).yaml"

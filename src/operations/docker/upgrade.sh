@@ -12,7 +12,8 @@
 #   delete           DELETES the copy, if Milvus is running
 #
 # Each of them can be interrupted and run again. The file `variables` beside the script has what the plan knows of the
-# cluster. If the new images have other names than there, export them as IMAGES. The volume of the copy has:
+# cluster. If the new images have other names than there, export them as IMAGES. With OVERWRITE=1, the script goes
+# on although that undoes a hotfix. The volume of the copy has:
 #
 #   complete/    a folder for each store
 #   listings     a checksum of the names and sizes in each of these folders
@@ -28,7 +29,7 @@ upgrade() {
   run_script=$finish again="$finish $*" finish="$finish $*"
   saved=$(CDPATH='' cd -- "$(dirname -- "$0")" && pwd)
   cd "$saved/.." || exit
-  version='' helper_image='' milvus='' stores='' changing_services='' images='' external=''
+  version='' helper_image='' milvus='' stores='' own_services='' changing_services='' edited='' images='' external=''
   # shellcheck source=/dev/null
   . "$saved/variables"
   job="upgrade from $version"
@@ -36,10 +37,11 @@ upgrade() {
   copy_volume=$project-$version job_volumes=$project-$version
   lock_project
   open_copy
+  [ -n "$own_services" ] || find_own_services
   case $1 in
     check | copy) make_copy ;;
     start) cancel_upgrade ;;
-    verify) check_next_step "$2" "$3" ;;
+    verify) verify_step "$2" "$3" ;;
     apply) shift && apply_version "$@" ;;
     restore) roll_back ;;
     delete) delete_copy ;;
@@ -47,6 +49,13 @@ upgrade() {
 }
 
 old() { compose_with "$saved/compose.yaml" "$@"; }
+
+# A plan of milvusc 0.8 or earlier does not name them. They are those of the old file, without the override file.
+find_own_services() {
+  if [ -e "$saved/compose.yaml" ]; then main_file=$saved/compose.yaml; else main_file=compose.yaml; fi
+  defined_services=$(docker compose --project-directory . --file "$main_file" config --services)
+  own_services=$(echo "$defined_services" | tr '\n' ' ')$changing_services
+}
 
 make_copy() {
   show_step "1 of 3: checks"
@@ -57,12 +66,16 @@ make_copy() {
   copy_own_files . "$saved"
   check_milvus_image
   find_stores
+  [ ! -e "$saved/edited" ] || edited=$(cat "$saved/edited")
+  hotfixes=$(find_hotfixes old)
+  refuse_hotfixes "$hotfixes"
   pull_missing "${IMAGES-$images}"
   : >"$work/amounts"
   has_files=''
   each_store check_store
   # Under a wrong project name, Docker has just created them.
   [ -z "$stores" ] || [ -n "$has_files" ] || abort "The volumes are empty. Check .env and the name of the project."
+  list_own_services
   end_checks
 
   enter_step "2 of 3: stop Milvus"
@@ -97,8 +110,16 @@ cancel_upgrade() {
 start_old_version() {
   require_lock
   if ! is_file_of "$version" || grep -q '^The .* is unfinished' compose.yaml; then copy_own_files "$saved" .; fi
-  start_project docker compose
+  start_project current
   finish_job
+}
+
+# verify_step FROM TO: between two steps of a plan, Milvus runs, and may get a hotfix.
+verify_step() {
+  check_next_step "$1" "$2"
+  [ "$1" != "$2" ] && [ "$copy_state" = "changed $1" ] && is_file_of "$1" || return 0
+  hotfixes=$(find_hotfixes current)
+  refuse_hotfixes "$hotfixes"
 }
 
 # check_next_step FROM TO
@@ -124,24 +145,21 @@ check_next_step() {
 apply_version() {
   check_next_step "$1" "$2"
   is_file_of "$2" || abort "compose.yaml is not that of Milvus $2. Edit the program as the plan shows, and build."
-  new_images=$(docker compose config --images)
-  pull_missing "$new_images"
+  pull_own_images current
   enter_step "2 of 3: stop Milvus"
   set_state "changed $2"
-  docker compose stop
-  remove_other_services docker compose
+  on_own_services current stop
+  remove_other_services current
   enter_step "3 of 3: start Milvus $2"
   shift 2
-  for service; do docker compose up -d "$service"; done
-  start_project docker compose
+  start_project current "$@"
   finish_job
 }
 
 roll_back() {
   show_step "1 of 4: checks"
   [ -n "$copy_state" ] || abort "There is no complete copy. Nothing was changed."
-  old_images=$(old config --images)
-  pull_missing "$old_images"
+  pull_own_images old
   find_stores
   if [ "$copy_state" != restored ]; then
     each_store check_listing
@@ -240,7 +258,7 @@ find_stores() {
   for store in $stores; do
     mount=${store#*:}
     location=$(old_location "${mount%%:*}" "${mount#*:}")
-    check_no_writers "$location" "$project"
+    check_no_writers "$location" "$own_services"
     printf '%s\n' "${store%%:*} $location"
   done >"$work/stores"
 }

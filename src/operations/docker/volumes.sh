@@ -43,14 +43,17 @@ old_location() (
   printf '%s\n' "$location"
 )
 
-# check_no_writers LOCATION [PROJECT]: fails if a container outside that project runs, and can write there. One that only
-# reads, such as a collector of log files, does no harm.
+# check_no_writers LOCATION [SERVICES]: fails if a container runs and can write there, unless it is of these services of
+# the project. One that only reads, such as a collector of log files, does no harm.
 check_no_writers() (
-  users=$(docker ps --filter "volume=$1" --format '{{.Names}} {{.Label "com.docker.compose.project"}}')
-  for user in $(echo "$users" | awk -v own="${2:-/}" '$2 != own { print $1 }'); do
+  label='.Label "com.docker.compose'
+  users=$(docker ps --filter "volume=$1" --format "{{.Names}} {{$label.project\"}}/{{$label.oneoff\"}} {{$label.service\"}}")
+  others=$(echo "$users" | awk -v own="$project/False" -v services=" ${2:-} " '$2 != own || !index(services, " " $3 " ") { print $1 }')
+  for user in $others; do
     writable=$(docker container inspect --format '{{range .Mounts}}{{if .RW}}{{println (or .Name .Source)}}{{end}}{{end}}' "$user")
     ! printf '%s\n' "$writable" | grep -qFx -- "$1" ||
-      abort "The container $user runs${2:+ outside the project $2}, and can write to $1. Stop it."
+      abort "The container $user can write to $1, and the script does not touch it." \
+        "Stop it yourself, and start it again afterwards: docker stop $user"
   done
 )
 

@@ -1,14 +1,28 @@
 /** What the procedures for Compose share: services, their mounts, and variables for the shell. */
 import type { Commands } from "../../../src/changes/shell.ts";
+import { get } from "../../../src/read/node.ts";
 import type { View, Workload } from "../../../src/read/view.ts";
 import { shellWord } from "../../../src/text/shell.ts";
 
 /** Without `--remove-orphans`: an application from another file may run in the same project. */
 export const up = "docker compose up -d --wait";
 
+/** The services that a script may stop and delete: those of the cluster in any of these versions of its file. */
+export function ownServices(...views: readonly View[]): readonly string[] {
+  return [...new Set(views.flatMap(servicesOf))];
+}
+
+/** A view also has a store or an Attu that the user's override file adds. */
+function servicesOf({ files: [main], workloads }: View): readonly string[] {
+  const inMainFile = workloads.filter(({ name }) => get(main?.documents[0], "services", name));
+  const isMilvusFile = inMainFile.some(({ product }) => product === "milvus");
+
+  return (isMilvusFile ? inMainFile : workloads).map(({ name }) => name);
+}
+
 /** The services that only `before` has, as words for the shell. */
 export function goneServices(before: readonly View[], { workloads }: View): string {
-  const names = new Set(before.flatMap((view) => view.workloads.map(({ name }) => name)));
+  const names = new Set(ownServices(...before));
   for (const { name } of workloads) names.delete(name);
   return [...names].map(shellWord).join(" ");
 }
@@ -23,13 +37,17 @@ export function removeServices(compose: string, names: string): Commands {
   return names === "" ? [] : removeFrom(projectOf(compose), names);
 }
 
-/** `project` and `names` are words for the shell. */
+/**
+ * `project` and `names` are words for the shell. An image that Compose has built has the labels of its project and
+ * service too, but no `container-number`.
+ */
 export function removeFrom(project: string, names: string): Commands {
   const label = "--filter label=com.docker.compose";
   return [
     `project=${project}`,
     `for name in ${names}; do`,
-    `  for id in $(docker ps -aq ${label}.project="$project" ${label}.service=$name); do`,
+    `  for id in $(docker ps -aq ${label}.container-number \\`,
+    `    ${label}.project="$project" ${label}.service=$name); do`,
     '    docker stop "$id" && docker rm -v "$id"',
     "  done",
     "done",

@@ -44,7 +44,7 @@ function copyMetadata(from: Members, to: Members): Commands {
     "# etcd gets other members: take a snapshot, and restore it in each of them.",
     `old up -d --wait --no-deps ${servicesOf(from)}`,
     `old exec -T ${servicesOf([first])} etcdctl snapshot save ${shellWord(`${first.path}/copy.db`)}`,
-    "old stop",
+    "on_own_services old stop",
     ...(to.length === 1 ? ["# shellcheck disable=SC2043 # There is only one member."] : []),
     `for name in ${servicesOf(to)}; do`,
     `  new run --rm -T --no-deps --label ${helperLabel} -v ${mountSourceVariable("old", first)}:/old:ro $name \\`,
@@ -97,7 +97,7 @@ function copyObjects(from: Members, to: Members): Commands {
     "require_lock",
     'for member in $members; do docker stop "$member" >/dev/null; done',
     "remove_helpers",
-    "old stop",
+    "on_own_services old stop",
     "# The copy must be on the disk before the cluster depends on it.",
     ...to.map((one) => `in_helper 'sync -f /new' -v ${mountSourceVariable("new", one)}:/new`),
   ];

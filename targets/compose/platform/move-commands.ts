@@ -23,7 +23,9 @@ import {
   type Mounted,
   mountSourceVariable,
   mountsOf,
+  ownServices,
 } from "./docker.ts";
+import { findEdit, knownEdit } from "./edits.ts";
 import { clientImage, type MemberCopy, type Members, sizePercent } from "./members.ts";
 
 export interface Moves {
@@ -43,6 +45,7 @@ export function moveScript(comparison: Comparison, moves: Moves, rebuild: Rebuil
   const oldMounts = mountsOf(before).map(({ workload, path }) =>
     shellWord(`${workload.name}:${path}`),
   );
+  const build = buildCommand(files, { ...options, out: [out] });
   const begin = 'begin_run "$OLDPWD" advise_on_compose_move';
   return {
     out,
@@ -52,12 +55,15 @@ export function moveScript(comparison: Comparison, moves: Moves, rebuild: Rebuil
       begin,
       "",
       "# Build the new files into a temporary folder.",
-      `quietly ${buildCommand(files, { ...options, out: [out] })} --stage "$work/stage"`,
+      `quietly ${build} --stage "$work/stage"`,
       `staged="$work"/${shellWord(`stage/${after.folder}`.slice(0, -1))}`,
       ...assignments({ new_hash: hash, data_check: dataCheckOf(before) ?? "" }),
       // `--stage` has no guard, so an old script would apply whatever the program says by now.
       'has_hash "$staged/compose.yaml" "$new_hash" ||',
       '  abort "The program or milvusc has changed since this script was written. Write it again."',
+      before.folder === after.folder
+        ? `edited=$(${findEdit(`${build} --check`, before.folder)}) || true`
+        : `edited=${shellWord(knownEdit(before))}`,
       "",
       ...enterProject(comparison, rebuild),
       'new() { compose_with compose.next.yaml "$@"; }',
@@ -83,6 +89,7 @@ function enterProject({ before, after }: Comparison, rebuild: Rebuild): Commands
     ...(folder === "." ? [] : [`cd ${folder}`]),
     ...assignments({
       ...projectVariables(before),
+      own_services: ownServices(before, after).join(" "),
       old_folder: isSameFolder ? "." : pathToOld,
       old_hash: mainFileHash(before),
     }),
@@ -141,7 +148,7 @@ function copyCommands(
       ...(isOtherInstallation || gone !== ""
         ? [
             "# Remove the old containers, but not their volumes.",
-            isOtherInstallation ? "old down" : `remove_services ${gone}`,
+            isOtherInstallation ? "remove_project" : `remove_services ${gone}`,
           ]
         : []),
     ]),

@@ -12,8 +12,9 @@ import {
 import type { Step } from "../../../src/changes/step.ts";
 import { contentCopyFor } from "../../../src/operations/contents.ts";
 import type { Store } from "../../../src/read/view.ts";
+import { listed } from "../../../src/text/lists.ts";
 import { shellWord } from "../../../src/text/shell.ts";
-import { type Mounted, mountsOf } from "./docker.ts";
+import { type Mounted, mountsOf, ownServices } from "./docker.ts";
 import { type Members, memberCopies } from "./members.ts";
 import { type Moves, moveScript } from "./move-commands.ts";
 
@@ -60,7 +61,8 @@ function summaryOf({ before, after }: Comparison, { files, members }: Moves): re
     ...copies.map((line) => `  ${line}`),
     "It compares the copy with the original. Then it replaces compose.yaml, and starts Milvus again.",
     "The old data stays where it is, and the old file is kept as compose.old.yaml.",
-    "It deletes only an unfinished copy that it has made itself.",
+    `It stops and replaces no services but ${listed(ownServices(before, after))}.`,
+    "It deletes no data but an unfinished copy that it has made itself.",
   ];
 }
 

@@ -10,7 +10,15 @@ import type { View, Workload } from "../../../src/read/view.ts";
 import { quoted } from "../../../src/syntax/tokens.ts";
 import { composeCommand } from "../../../src/text/compose.ts";
 import { shellWord } from "../../../src/text/shell.ts";
-import { dataCheckOf, goneServices, isDataCheck, removeServices, up } from "./docker.ts";
+import {
+  dataCheckOf,
+  goneServices,
+  isDataCheck,
+  ownServices,
+  removeServices,
+  up,
+} from "./docker.ts";
+import { knownEdit } from "./edits.ts";
 import { move } from "./move.ts";
 import { addTo, remove } from "./project.ts";
 import { reclaim } from "./reclaim.ts";
@@ -44,7 +52,11 @@ export const platform: Platform = {
     programs: ["docker"],
     library: sourceLibrary(),
     setup: [
-      ...assignments(projectVariables(view)),
+      ...assignments({
+        ...projectVariables(view),
+        own_services: ownServices(view).join(" "),
+        edited: knownEdit(view),
+      }),
       'old() { COMPOSE_IGNORE_ORPHANS=1 docker compose "$@"; }',
     ],
   }),

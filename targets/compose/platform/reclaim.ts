@@ -23,7 +23,7 @@ export function reclaim(view: View, stores: readonly ForeignStore[], docker = "d
   const label = "--filter label=com.docker.compose";
 
   return untilFailure([
-    `running() { ${docker} ps -q ${label}.project="$1" ${label}.service="$2"; }`,
+    `running() { ${docker} ps -q ${label}.container-number ${label}.project="$1" ${label}.service="$2"; }`,
     ...copied.flatMap((foreign) => findServers(foreign, project, docker)),
     `for role in ${roles.map(({ name }) => shellWord(name)).join(" ")}; do`,
     `  for id in $(running ${project} "$role"); do ${docker} stop "$id"; done`,

@@ -7,7 +7,8 @@ import { externalStores } from "../../../src/operations/upgrade/notes.ts";
 import type { View } from "../../../src/read/view.ts";
 import { listed } from "../../../src/text/lists.ts";
 import { shellWord } from "../../../src/text/shell.ts";
-import { mountsOf } from "./docker.ts";
+import { mountsOf, ownServices } from "./docker.ts";
+import { findEdit } from "./edits.ts";
 
 export const upgrade: Upgrading = {
   needs:
@@ -16,10 +17,15 @@ export const upgrade: Upgrading = {
     "For an estimate that stops nothing, paste the commands after `export REHEARSE=1`, and then unset it.",
   starting: "one or two minutes",
   changesOwner: "A container that runs once",
+  affected: ({ running, later }) => ({
+    byCopy: `It stops no services but ${listed(ownServices(running))}.`,
+    byRollback: `The commands replace no services but ${listed(ownServices(running, ...later))}.`,
+  }),
   isDocumented: ({ coversComposeClusters }, { mode }) =>
     mode === "standalone" || coversComposeClusters === true,
   commands: {
-    copy: (context) => inFolder(context, [...writeScript(context), call(context, "copy")]),
+    copy: (context) =>
+      inFolder(context, [...writeScript(context), noteEdit(context), call(context, "copy")]),
     cancel: (context) => inFolder(context, [call(context, "start")]),
     upgrade(context, before, after, first) {
       const versions = [before.milvus.text, after.milvus.text];
@@ -45,7 +51,15 @@ function call(context: UpgradeContext, ...words: readonly string[]): string {
   return `sh ${scriptOf(context)} ${words.map(shellWord).join(" ")}`;
 }
 
-/** A script that is there already stays, so that a newer milvusc does not change an upgrade that has begun. */
+function noteEdit(context: UpgradeContext): string {
+  const checkCommand = buildInFolder(context).replace(/\)?$/, " --check$&");
+  return `${findEdit(checkCommand, context.folder)} >${context.copy.folder}/edited || true`;
+}
+
+/**
+ * A script that is there already stays, so that a newer milvusc does not change an upgrade that has begun. Only a script
+ * of milvusc 0.8 or earlier is replaced, because it stops all services of the project.
+ */
 function writeScript(context: UpgradeContext): Commands {
   const { running, later, copy, hasData } = context;
   const script = scriptOf(context);
@@ -53,13 +67,14 @@ function writeScript(context: UpgradeContext): Commands {
   const lines = [
     { version: copy.name, ...projectVariables(running) },
     { stores: hasData ? storeWords(running) : "", external: listed(externalStores(running)) },
+    { own_services: ownServices(running, ...later).join(" ") },
     {
       images: [...new Set(newImages)].join(" "),
       changing_services: changingServices([running, ...later]),
     },
   ].map((variables) => shellWord(Object.entries(variables).flatMap(assignment).join(" ")));
   return [
-    `[ -e ${script} ] || milvusc upgrade --target compose --script ${script}`,
+    `grep -qs own_services ${script} || milvusc upgrade --target compose --script ${script}`,
     ...`echo ${lines.join(" \\\n  ")} >${copy.folder}/variables`.split("\n"),
   ];
 }

@@ -26,6 +26,23 @@ describe("a backup", () => {
     expect(statSync(join(one.backups, one.list()[0])).mode & 0o077).toBe(0);
   });
 
+  test("stops nothing while the application can write to a store, and neither does a restore", async () => {
+    const one = await machine();
+    one.run();
+    write(join(one.state, "shop-app-1/writes"), `${one.volumes.get("minio:/data")}\n`);
+    const stops = one.calls("stop");
+
+    for (const words of ["", `restore --replace ${one.list()[0]}`])
+      expect(one.run(words)).toMatchObject({
+        exit: 1,
+        errors: expect.stringContaining("docker stop shop-app-1\n"),
+      });
+    expect(one.calls("stop")).toEqual(stops);
+
+    rmSync(join(one.state, "shop-app-1/running"));
+    expect(one.run()).toMatchObject({ exit: 0 });
+  });
+
   test("keeps the newest complete ones, and deletes nothing else", async () => {
     const one = await machine();
     const [short, bare] = ["shop_20200103_020000", "shop_20200104_020000"];

@@ -1,46 +1,74 @@
 #!/bin/sh
 # Stands in for Docker with a cluster in it. Each volume is a folder in $VOLUMES with a file `rows`, and $VOLUMES/rows
 # has all rows that clients wrote. The container of a service is the file $SERVICES/PROJECT.SERVICE, with its volume,
-# state, image and last start. The stand-in reads the lines `#= …` to which machine.ts reduces Compose files. The tasks of
+# state, image, last start and memory. The stand-in reads the lines `#= …` to which machine.ts reduces Compose files. The tasks of
 # helpers really run, after the commands in $IN_HELPER. What would lose rows is written to $VOLUMES/lost.
+# The override file is a list of further services. PROJECT.SERVICE+NAME is a container with only these two labels.
 . "$STAND_INS/markers.sh"
 
 lost() { echo "LOST: $*" >>"$VOLUMES/lost"; }
-load() { read -r volume status image start <"$SERVICES/$1"; }
+load() { read -r volume status image start memory <"$SERVICES/$1"; }
 
 compose() {
-  yaml=compose.yaml
-  [ "$1" != --project-directory ] || { yaml=$4; shift 4; }
+  yaml= override=
+  while :; do
+    case $1:$2 in
+      --file:*override*) override=$2 ;;
+      --file:*) yaml=$2 ;;
+      --project-*) ;;
+      *) break ;;
+    esac
+    shift 2
+  done
+  [ -n "$yaml" ] || yaml=compose.yaml override=compose.override.yaml
   [ -e "$yaml" ] || exit 1
-  services= mounted=
+  services= mounted= names= added=
+  [ ! -e "$override" ] || read -r added <"$override"
   while read -r mark key value; do
     case $mark$key in
       Therollback) exit 1 ;;
       '#=project') project=$value ;;
       '#=image') wanted=$value ;;
+      '#=memory') limit=$value ;;
       '#=data') data=$value ;;
-      '#='*) services="$services $key:$value"; case " $* " in *" $key "*) mounted=$value ;; esac ;;
+      '#='*) services="$services $key:$value" names="$names $key"; case " $* " in *" $key "*) mounted=$value ;; esac ;;
     esac
   done <"$yaml"
+  chosen=
+  for name in $names $added; do case " $* " in *" $name "*) chosen="$chosen $name" ;; esac; done
+  chosen=${chosen:-$names $added}
+  case $* in *--remove-orphans*) for id in "$SERVICES/$project".*; do case " $names $added " in *" ${id##*.} "*) ;; *) rm "$id" ;; esac; done ;; esac
+  case $1 in up) for name in $added; do case " $chosen " in *" $name "*) echo "none running app $$" >"$SERVICES/$project.$name" ;; esac; done ;; esac
   case $* in
     config) echo "name: $project" ;;
-    'config --images') echo "$wanted" ;;
-    'config --services') for one in $services; do echo "${one%:*}"; done ;;
-    stop) for one in $services; do stop "$project.${one%:*}"; done ;;
-    down) rm -f "$SERVICES/$project".* ;;
+    'config --images'*) echo "$wanted" ;;
+    'config --services') printf '%s\n' $names $added ;;
+    stop*) for name in $chosen; do stop "$project.$name"; done ;;
+    'ps -q'*) for name in $chosen; do list "compose.project=$project" "compose.service=$name" oneoff=False; done ;;
+    down*) for name in $chosen; do rm -f "$SERVICES/$project.$name"; done ;;
     *'rm -f /data/is') echo >"$VOLUMES/record" ;;
     run*data-check) check_record ;;
-    run*--entrypoint*) mkdir -p "$VOLUMES/$mounted"; echo "probe:$mounted" ;;
+    run*--entrypoint*) mkdir -p "$VOLUMES/$mounted"; settings "$wanted" "$limit" >"$TMPDIR/probe"; echo "probe:$mounted" ;;
     exec*) cp "$VOLUMES/$mounted/rows" "$VOLUMES/snapshot" ;;
     run*etcdutl*) [ ! -e "$VOLUMES/$mounted/rows" ] && cp "$VOLUMES/snapshot" "$VOLUMES/$mounted/rows" ;;
     'run -d'*) : >"$VOLUMES/$mounted.started" ;;
-    'up -d --wait') check_record && echo "$data" >"$VOLUMES/record" && start ;;
+    'up --no-start'*) create ;;
+    'up -d --wait' | 'up -d --wait --no-recreate '*) check_record && echo "$data" >"$VOLUMES/record" && start ;;
     'up -d '*) ;;
     *) refuse "the stand-in lacks: compose $*" ;;
   esac
 }
 
-stop() { [ ! -e "$SERVICES/$1" ] || { load "$1"; echo "$volume exited $image $start" >"$SERVICES/$1"; }; }
+stop() { [ ! -e "$SERVICES/$1" ] || { load "$1"; echo "$volume exited $image $start $memory" >"$SERVICES/$1"; }; }
+settings() { printf '%s\n' "image=$1" "memory limit=$2"; }
+
+create() {
+  for one in $services; do
+    id=$project.${one%:*} volume=
+    [ ! -e "$SERVICES/$id" ] || load "$id"
+    [ "$volume $image $memory" = "${one#*:} $wanted $limit" ] || echo "${one#*:} created $wanted never $limit" >"$SERVICES/$id"
+  done
+}
 
 check_record() {
   read -r record <"$VOLUMES/record"
@@ -59,25 +87,27 @@ start() {
     [ "$has" = "$rows" ] || lost "$at has '$has', not '$rows'"
     [ -d "$VOLUMES/$at" ] || mkdir "$VOLUMES/$at"
     echo "$rows$row" >"$VOLUMES/$at/rows"
-    echo "$at running $wanted $$" >"$SERVICES/$project.${one%:*}"
+    echo "$at running $wanted $$ $limit" >"$SERVICES/$project.${one%:*}"
   done
   echo "$rows$row" >"$VOLUMES/rows"
 }
 
 list() {
-  project='*' service='*' mounting='*' states=running
+  project='*' service='*' mounting='*' states=running lookalikes='+*'
   for word; do
     case $word in
       --all | -a*) states='*' ;;
       *compose.project=*) project=${word##*=} ;;
       *compose.service=*) service=${word##*=} ;;
+      *oneoff=False | *container-number) lookalikes= ;;
       volume=*) mounting=${word#*=} ;;
     esac
   done
   cd "$SERVICES" || exit
-  for id in $project.$service; do
+  for id in $project.$service ${lookalikes:+$project.$service$lookalikes}; do
+    case $id in *+*) [ -n "$lookalikes" ] || continue; labels=${id%.*}/ ;; *) labels="${id%.*}/False ${id#*.}" ;; esac
     [ -e "$id" ] && load "$id" || continue
-    case $volume:$status in $mounting:$states) case $last in *Label*) echo "$id ${id%.*}" ;; *) echo "$id" ;; esac ;; esac
+    case $volume:$status in $mounting:$states) case $last in *Label*) echo "$id $labels" ;; *) echo "$id" ;; esac ;; esac
   done
 }
 
@@ -99,10 +129,11 @@ helper() {
 case $* in
   compose*) shift; compose "$@" ;;
   ps*) list "$@" ;;
+  container*image=*probe:*) cat "$TMPDIR/probe" ;;
   container*probe:*) echo "${last#probe:}" ;;
   container*)
     load "$last" || exit
-    case $4 in *Mounts*) echo "$volume" ;; *Image*) echo "$image" ;; *StartedAt*) echo "$start" ;; *) echo "$status:healthy" ;; esac ;;
+    case $4 in image=*) settings "$image" "$memory" ;; *Mounts*) echo "$volume" ;; *Image*) echo "$image" ;; *StartedAt*) echo "$start" ;; *) echo "$status:healthy" ;; esac ;;
   run*'mc mirror'*) for one in "$VOLUMES"/*.started; do cp "$VOLUMES/snapshot" "${one%.started}/rows"; done ;;
   run*copy.db | rm*probe:* | 'network ls'*) ;;
   run*) helper "$@" ;;

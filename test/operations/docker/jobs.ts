@@ -43,4 +43,4 @@ export async function upgradeOf(text = plain) {
 
 /** Patterns for `ON`. */
 export const whileCopying = "run*copied and compared*";
-export const atStart = "compose up -d --wait";
+export const atStart = "compose up -d --wait*";

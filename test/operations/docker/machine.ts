@@ -31,6 +31,7 @@ function reduced(text) {
   const facts = [
     `project ${name}`,
     `image ${check.image}`,
+    `memory ${Number.parseInt(stores.standalone.deploy?.resources.limits.memory ?? 0, 10) * 2 ** 30}`,
     `data ${check.environment.DATA_CHECK_STORES}`,
     ...mounts,
   ];

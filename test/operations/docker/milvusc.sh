@@ -3,6 +3,7 @@
 for last; do :; done
 case $* in
   *--stage*) mkdir -p "$last" && cp -R "$BUILT/." "$last" ;;
+  *--check*) ! grep -qs 'by hand' compose.yaml || echo 'milvusc: compose.yaml: it was edited after milvusc wrote it' >&2; exit 1 ;;
   *--script*) mkdir -p "$(dirname "$last")" && cp "$SCRIPTS/${last##*/}" "$last" && [ "$1" = upgrade ] ;;
   *) cp -R "$BUILT/." . ;;
 esac

@@ -1,8 +1,10 @@
 /** move.sh on Compose. interruptions.test.ts has faults at any request. */
 import { describe, expect, test } from "vitest";
+import { parse } from "yaml";
 import { patience } from "../../generator/runs.ts";
-import { program, up } from "../machine.ts";
-import { moves } from "../scripts.ts";
+import { milvusc } from "../../support/command-line.ts";
+import { build, program, up } from "../machine.ts";
+import { buildWords, moves } from "../scripts.ts";
 import { atStart, inFolder, moveOf, plain, whileCopying } from "./jobs.ts";
 import { damagingCopy, faults, machine } from "./machine.ts";
 
@@ -77,7 +79,22 @@ test.each([
   [
     "another project uses the data",
     'cp "$SERVICES/a.etcd" "$SERVICES/z.etcd"',
-    /outside the project a/,
+    /z.etcd can write to a_etcd.*\n.*docker stop z.etcd\n/,
+  ],
+  [
+    "an application in the project uses the data",
+    'cp "$SERVICES/a.etcd" "$SERVICES/a.app"',
+    /docker stop a.app\n/,
+  ],
+  [
+    "a store has another image",
+    `sed -i s/milvus:v2.5.27/hotfix/ "$SERVICES/a.etcd"`,
+    /undo this:\n {2}etcd: image is \S+hotfix, but in the files \S+2.5.27\nIf/,
+  ],
+  [
+    "compose.yaml was edited",
+    "echo '# by hand' >>compose.yaml",
+    /undo this:\n {2}compose.yaml: it was edited/,
   ],
   [
     "a container mounts the new location",
@@ -94,6 +111,72 @@ test.each([
   });
   expect([one.isRunning(), one.list("markers")]).toEqual([true, []]);
   expect(one.read("work/compose.yaml")).toContain("a_etcd");
+});
+
+describe("a hotfix with `docker update`", () => {
+  const update = `sed -i 's/ 0$/ ${3 * 2 ** 30}/' "$SERVICES/a.standalone"`;
+
+  test("is given up on request, and the second run needs no request", () => {
+    const one = machine(simple);
+    expect(one.run(`${update}; ${move}`).output).toContain(
+      "  standalone: memory limit is 3072 MiB, but in the files not set\n",
+    );
+
+    one.run(`OVERWRITE=1 ${move}`, { ON: whileCopying, FAULT: faults.kill });
+    one.succeed(`${move} && ${isNew}`);
+  });
+
+  test("is no obstacle once the program has it", async () => {
+    const fixed = program('standalone { memory 3Gi }; target compose { data etcd "./new" }');
+    machine(await moveOf(plain, fixed)).succeed(`${update}; ${move} && ${isNew}`);
+  });
+});
+
+test("a script knows of an edit in a file that moves to another folder", async () => {
+  const [before, after] = moves["files in another folder"];
+  const scriptAfter = async (edit) => {
+    const { files } = await build(before);
+    const edited = { ...files, "a.mvs": after, "a/compose.yaml": edit(files["a/compose.yaml"]) };
+    return (await milvusc([...buildWords, "--script", "move.sh"], { files: edited })).files[
+      "move.sh"
+    ];
+  };
+
+  expect(await scriptAfter((text) => text.replaceAll("\n", "\r\n"))).toContain("edited=''");
+  expect(await scriptAfter((text) => text.replace("retries: 9", "retries: 8"))).toContain(
+    "edited='compose.yaml: it was edited",
+  );
+});
+
+test("the script looks for the words with which `build --check` refuses an edited file", async () => {
+  const { old } = simple;
+  const edited = {
+    ...old,
+    "compose.yaml": old["compose.yaml"].replace("retries: 9", "retries: 8"),
+  };
+  const [, words, refusal] = /edited=\$\(milvusc (.*) 2>&1 \| grep -F '(.*)'/.exec(old["move.sh"]);
+
+  expect((await milvusc(words.split(" "), { files: old })).errors).not.toContain(refusal);
+  expect((await milvusc(words.split(" "), { files: edited })).errors).toContain(refusal);
+});
+
+test.each([
+  'standalone < milvus 3.0.6; attu; monitor { prometheus; grafana }; backup { to s3 "s3.example.com:443" { bucket dumps; credentials secret d } }',
+  "distributed < milvus 3.0.6; storage pulsar(3), etcd(3), minio(4); proxy x2; group hot { querynode x2 }",
+  "distributed < milvus 2.6.27; storage kafka(3), seaweedfs; cdc",
+])("the script names each service of %s", async (text) => {
+  const withEtcdIn = (folder) => `cluster a ${text}; target compose { data etcd "${folder}" } >`;
+  const { old, errors } = await moveOf(withEtcdIn("./old"), withEtcdIn("./new"));
+  expect(old["move.sh"], errors).toBeDefined();
+  const [, names] = /own_services='(.*)'/.exec(old["move.sh"]);
+  expect(names.split(" ").sort()).toEqual(Object.keys(parse(old["compose.yaml"]).services).sort());
+});
+
+test("the script names no service of the override file", async () => {
+  const files = { "compose.override.yaml": "services: {attu: {image: zilliz/attu:v2.6}}\n" };
+  const { old } = await moveOf(plain, inFolder, { files });
+  expect(old["move.sh"]).toContain("own_services='etcd minio standalone data-check'");
+  expect(old["move.sh"]).not.toContain("attu");
 });
 
 test("copies on one disk must fit together", async () => {

@@ -35,6 +35,33 @@ test.each([
 });
 
 test.each([
+  [
+    "`docker update`",
+    `sed -i 's/ 0$/ 1048576/' "$SERVICES/a.minio"`,
+    "minio: memory limit is 1 MiB",
+  ],
+  ["an edit of compose.yaml", "echo '# by hand' >>compose.yaml", "compose.yaml: it was edited"],
+])("%s keeps the upgrade from beginning, until it is given up", (_, hotfix, said) => {
+  const one = after(hotfix);
+  expect(one.run(copy)).toEqual({ status: 1, output: expect.stringContaining(said) });
+  expect([one.isRunning(), one.list("markers")]).toEqual([true, []]);
+
+  one.run(`export OVERWRITE=1; ${copy}`, { ON: whileCopying, FAULT: faults.kill });
+  for (const block of [copy, upgrade]) one.succeed(block);
+});
+
+test("a plan of 0.8, which does not name the services, leaves those of the override file alone", () => {
+  const one = after("echo web >compose.override.yaml", up);
+  const web = one.read("services/a.web");
+  const older = copy.replace(/'own_services=.*'/, "");
+  expect(older).not.toBe(copy);
+
+  for (const block of [older, upgrade, back]) one.succeed(block);
+  expect([one.isRunning(), one.read("services/a.web")]).toEqual([true, web]);
+  expect(web).toContain("running");
+});
+
+test.each([
   ["after the upgrade", [upgrade], "The upgrade has begun"],
   [
     "from the old files after the upgrade",
