@@ -32,6 +32,8 @@ export class Cluster {
   podFault = () => undefined;
   /** Before 1.34, kubectl leaves the path of the server's address out of a call with --raw. */
   isKubectlOld = false;
+  /** Runs after each change, as an operator does. */
+  reconcile = () => undefined;
   #version = 0;
 
   all = (kind) => [...this.objects.values()].filter((one) => one.kind.toLowerCase() === kind);
@@ -105,6 +107,7 @@ export class Cluster {
 
   /** What the controllers do after a request. */
   settle() {
+    this.reconcile();
     for (const pod of this.all("pod")) if (pod.isOwned) this.objects.delete(keyOf(pod));
     for (const workload of [...this.all("statefulset"), ...this.all("deployment")])
       for (let number = 0; number < workload.spec.replicas; number++)

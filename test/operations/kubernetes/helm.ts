@@ -1,4 +1,4 @@
-/** Answers the scripts' calls of helm, with a chart of three workloads. Like Helm, it adopts no objects. */
+/** Answers the scripts' calls of helm, with a chart of the roles, etcd and MinIO. Like Helm, it adopts no objects. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";
@@ -23,28 +23,72 @@ const claim = (name, { size, storageClass }) => ({
   },
 });
 
-function render({ image, standalone, etcd, minio }) {
+function role(component, image, claimName) {
   const labels = {
     "app.kubernetes.io/instance": "a",
     "app.kubernetes.io/name": "milvus",
-    component: "standalone",
+    component,
   };
-  const milvus = workload("Deployment", "a-milvus-standalone", labels, {
-    image: `${image.all.repository}:${image.all.tag}`,
-    claimName: "a-milvus",
-  });
-  milvus.spec.template.spec.containers[0].resources = standalone.resources;
+  return workload("Deployment", `a-milvus-${component}`, labels, { image, claimName });
+}
 
+const distributedRoles = ["mixcoord", "streamingnode", "querynode", "datanode", "proxy"];
+
+function milvusObjects({ image: { all }, cluster, standalone }) {
+  const image = `${all.repository}:${all.tag}`;
+  if (cluster.enabled) return distributedRoles.map((component) => role(component, image));
+
+  const milvus = role("standalone", image, "a-milvus");
+  milvus.spec.template.spec.containers[0].resources = standalone.resources;
+  return [claim("a-milvus", standalone.persistence.persistentVolumeClaim), milvus];
+}
+
+function storeObjects({ etcd, minio }) {
   const members = workload("StatefulSet", "a-etcd", { "app.kubernetes.io/instance": "a" });
   members.spec.volumeClaimTemplates = [claim("data", etcd.persistence)];
 
   return [
     claim("a-minio", minio.persistence),
-    claim("a-milvus", standalone.persistence.persistentVolumeClaim),
     workload("Deployment", "a-minio", { release: "a" }, { claimName: "a-minio" }),
     members,
-    milvus,
   ];
+}
+
+/** A parent chart has the values below `milvus`. */
+function render(values) {
+  const own = values.milvus ?? values;
+  return [...storeObjects(own), ...milvusObjects(own)];
+}
+
+/** Makes the workloads of the resource `a` whenever it has changed and is not paused, and deletes them with it. */
+export function installOperator(cluster) {
+  let seen = "";
+  let keys = [];
+
+  cluster.reconcile = () => {
+    const { metadata, spec } = cluster.objects.get("milvus/a") ?? {};
+    if (spec === undefined) for (const key of keys) cluster.objects.delete(key);
+
+    const isPaused = metadata?.annotations?.["milvus.io/pause-reconcile"] === "true";
+    const state = spec === undefined || isPaused ? "" : `${metadata.uid}:${metadata.generation}`;
+    const hasChanged = state !== "" && state !== seen;
+    seen = state;
+    if (!hasChanged) return;
+
+    const { image } = spec.components;
+    const roles =
+      spec.mode === "cluster"
+        ? distributedRoles.map((component) => role(component, image))
+        : [role("standalone", image, "a-data")];
+    for (const { metadata } of roles) metadata.ownerReferences = [{ kind: "Milvus", name: "a" }];
+    const { etcd, storage, woodpecker, rocksmq } = spec.dependencies;
+    const stores = storeObjects({ etcd: etcd.inCluster.values, minio: storage.inCluster.values });
+    const disk = (woodpecker ?? rocksmq)?.persistence?.persistentVolumeClaim;
+    if (disk) stores.push({ ...claim("a-data", {}), spec: disk.spec });
+
+    for (const object of [...stores, ...roles]) cluster.apply(object);
+    keys = [...stores, ...roles].filter(({ spec }) => spec.template).map(keyOf);
+  };
 }
 
 const manifestOf = (values) =>
@@ -90,4 +134,4 @@ export function helm(cluster, args, folder) {
   return "";
 }
 
-const isMilvus = ({ metadata }) => metadata.name.startsWith("a-milvus-standalone");
+const isMilvus = ({ metadata }) => /^a-milvus-(?:standalone|proxy)-\d+$/.test(metadata.name);

@@ -6,9 +6,8 @@ import { parse, parseAllDocuments, stringify } from "yaml";
 import { keyOf, merged, Refusal, refuse } from "./cluster.ts";
 import { expand, sortedKeys } from "./jsonpath.ts";
 
-const withValue = "context namespace type raw field-selector patch-file types o l f k p c".split(
-  " ",
-);
+const withValue =
+  "context namespace type raw field-selector patch-file types from replicas o l f k p c".split(" ");
 const options = Object.fromEntries(withValue.map((name) => [name, { type: "string" }]));
 const parsed = new Map();
 
@@ -37,14 +36,17 @@ function kindOf(word) {
   const kind = word
     .toLowerCase()
     .replace(/\..*/, "")
-    .replace(/(?<=ss)es$|(?<!milvu)s$/, "");
+    .replace(/(?<=ss|milvus)es$|(?<!milvu)s$/, "");
   return kind === "pvc" ? "persistentvolumeclaim" : kind;
 }
 
 const keyFor = (word) => word.replace(/^[^/]*/, kindOf);
 
 function isSelected({ metadata: { labels } }, selector) {
-  return (selector?.split(",") ?? []).every((term) => {
+  return (selector?.split(/,(?![^(]*\))/) ?? []).every((term) => {
+    const [, name, operator, values] = /^(\S+) (in|notin) \((.*)\)$/.exec(term) ?? [];
+    if (operator) return values.split(",").includes(labels?.[name]) === (operator === "in");
+
     const [key, value] = term.replace("!", "").split("=");
     return labels?.[key] === value;
   });
@@ -67,23 +69,29 @@ function printed(objects, format = "name", isList = false) {
     .join("");
 }
 
-function get({ cluster, words, flags }) {
+/** The keys of the objects that a request names, as `KIND/NAME…` or `KIND NAME…`, or selects by their labels. */
+function keysOf({ cluster, words: [first, ...others], flags }) {
+  if (first === undefined) return [];
+  const names = others.filter((word) => !/=|-$/.test(word));
+  if (first.includes("/")) return [first, ...names].map(keyFor);
+  if (names.length > 0) return names.map((name) => keyFor(`${first}/${name}`));
+
+  const ofKinds = first.split(",").map(kindOf).flatMap(cluster.all);
+  return ofKinds.filter((object) => isSelected(object, flags.l)).map(keyOf);
+}
+
+function get(request) {
+  const { cluster, words, flags } = request;
   if (flags.raw) return JSON.stringify(cluster.get(rawKey(cluster, flags.raw)));
   if (words[0] === "resourcequotas") return cluster.quota?.() ?? "";
-  const isNamed = words[0].includes("/");
+  const isNamed = words[0].includes("/") || words.length > 1;
   const find = (key) =>
     flags["ignore-not-found"] ? (cluster.objects.get(key) ?? []) : cluster.get(key);
-  const found = isNamed
-    ? words.map(keyFor).flatMap(find)
-    : words[0]
-        .split(",")
-        .map(kindOf)
-        .flatMap(cluster.all)
-        .filter((one) => isSelected(one, flags.l));
+  const found = keysOf(request).flatMap(find);
   if (flags.o?.startsWith("go-template"))
     return `  labels: ${JSON.stringify(found[0].metadata.labels ?? {})}`;
   found.sort((one, other) => keyOf(one).localeCompare(keyOf(other)));
-  return printed(found, flags.o, !isNamed || words.length > 1);
+  return printed(found, flags.o, !isNamed || (words[0].includes("/") && words.length > 1));
 }
 
 function patchedLocally(object, patch) {
@@ -108,7 +116,41 @@ function exec({ cluster, words, flags, input }) {
   return { pack: volume.rows, digest: volume.rows, fits: "10000 100" }[task];
 }
 
+/** A Job of the CronJob, which has succeeded at once. */
+function jobFrom({ cluster, words, flags }) {
+  const { spec } = cluster.get(keyFor(flags.from)).spec.jobTemplate;
+  return {
+    apiVersion: "batch/v1",
+    kind: "Job",
+    metadata: { name: words[1] },
+    spec,
+    status: { succeeded: 1 },
+  };
+}
+
+function set({ cluster, words: [subject, ...words], flags, objects }) {
+  const pairs = words.filter((word) => word.includes("=")).map((word) => word.split("="));
+  if (subject === "env") {
+    objects[0].spec.template.spec.containers[0].env = pairs.map(([name, value]) => ({
+      name,
+      value,
+    }));
+    return printed(objects, flags.o);
+  }
+
+  for (const key of keysOf({ cluster, words, flags })) {
+    const [container] = cluster.get(key).spec.template.spec.containers;
+    const containers = [{ ...container, image: pairs[0][1] }];
+    cluster.patch(key, { spec: { template: { spec: { containers } } } });
+  }
+}
+
 const verbs = {
+  set,
+  scale(request) {
+    const replicas = Number(request.flags.replicas);
+    for (const key of keysOf(request)) request.cluster.patch(key, { spec: { replicas } });
+  },
   get,
   exec,
   version() {},
@@ -118,13 +160,16 @@ const verbs = {
   wait() {},
   rollout: ({ cluster, words }) => `${keyOf(cluster.get(keyFor(words[1])))} is rolled out\n`,
   config: ({ words }) => (words[0] === "view" ? "https://127.0.0.1/proxy/" : "test\n"),
-  logs: ({ cluster, words }) => cluster.get(`pod/${words[0]}`).log,
+  logs: ({ cluster, words }) =>
+    words[0].startsWith("job/") ? "" : cluster.get(`pod/${words[0]}`).log,
   kustomize: ({ folder, words }) => kustomize(resolve(folder, words[0])),
-  create: ({ cluster, flags, objects }) =>
-    printed(
-      objects.map((one) => cluster.create(one, "dry-run" in flags)),
-      flags.o,
-    ),
+  create({ cluster, words, flags, objects }) {
+    const wanted = flags.from ? [jobFrom({ cluster, words, flags })] : objects;
+    if (flags.from && "dry-run" in flags) return printed(wanted, flags.o);
+
+    const created = wanted.map((object) => cluster.create(object, "dry-run" in flags));
+    return printed(created, flags.o);
+  },
   apply: ({ cluster, flags, objects }) =>
     objects
       .filter((one) => isSelected(one, flags.l))
@@ -132,20 +177,22 @@ const verbs = {
       .join(""),
   patch({ cluster, words, flags, folder, objects }) {
     const patch = parse(flags.p ?? readFileSync(resolve(folder, flags["patch-file"]), "utf8"));
-    if (!flags.local) return cluster.patch(keyFor(words[0]), patch);
+    if (!flags.local) return cluster.patch(keysOf({ cluster, words, flags })[0], patch);
     return printed(
       objects.map((one) => patchedLocally(one, patch)),
       flags.o,
     );
   },
-  annotate({ cluster, words: [object, ...pairs] }) {
-    const annotations = Object.fromEntries(pairs.map((pair) => pair.split(/=(.*)/s)));
-    cluster.patch(keyFor(object), { metadata: { annotations } });
+  annotate(request) {
+    const pairs = request.words.filter((word) => /=|-$/.test(word));
+    const annotations = Object.fromEntries(
+      pairs.map((pair) => (pair.includes("=") ? pair.split(/=(.*)/s) : [pair.slice(0, -1), null])),
+    );
+    for (const key of keysOf(request)) request.cluster.patch(key, { metadata: { annotations } });
   },
   delete({ cluster, words, flags, objects }) {
     if (flags.raw) return cluster.delete(rawKey(cluster, flags.raw), objects[0].preconditions);
-    const named = words[0] === "pvc" ? words.slice(1).map((name) => `pvc/${name}`) : words;
-    for (const key of [...named.map(keyFor), ...objects.map(keyOf)])
+    for (const key of [...keysOf({ cluster, words, flags }), ...objects.map(keyOf)])
       if (cluster.objects.has(key)) cluster.delete(key);
   },
 };

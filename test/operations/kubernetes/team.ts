@@ -1,7 +1,7 @@
 /** People with checkouts of one program, who run the real scripts against one `Cluster` with rows. */
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
@@ -9,7 +9,7 @@ import { expect, onTestFinished } from "vitest";
 import { milvusc } from "../../support/command-line.ts";
 import { on, scriptedPlainly } from "../kubernetes-scripts.ts";
 import { Cluster, Refusal } from "./cluster.ts";
-import { helm } from "./helm.ts";
+import { helm, installOperator } from "./helm.ts";
 import { kubectl } from "./kubectl.ts";
 import { Neighbours } from "./neighbours.ts";
 
@@ -29,6 +29,7 @@ const stores = ["etcd", "minio"];
 
 const standIns = {
   helm: '#!/bin/sh\nexec kubectl helm "$@"',
+  "upgrade-parent": "#!/bin/sh\nexec helm upgrade a values.yaml -f values.yaml",
   milvusc: `#!/bin/sh
     for last; do :; done
     case $* in
@@ -38,10 +39,13 @@ const standIns = {
     esac`,
 };
 
+/** The owner of a parent chart upgrades it when a script asks for that. */
+const withOwner = (text) => text.replaceAll("read -r _ </dev/tty", "upgrade-parent");
+
 function writeFiles(folder, files) {
   for (const [name, text] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
-    writeFileSync(join(folder, name), text, { mode: 0o755 });
+    writeFileSync(join(folder, name), withOwner(text), { mode: 0o755 });
   }
 }
 
@@ -76,9 +80,25 @@ export class Team {
     const team = Team.#create();
     const folder = team.checkout({ ...(await built(text)), chart: "" });
     helm(team.cluster, ["upgrade", "a", "chart", "-f", "deploy/values.yaml"], folder);
-    team.cluster.pvc("data-a-etcd-0").rows = "etcd rows";
-    team.cluster.pvc("a-minio").rows = "minio rows";
+    team.#fillChart(folder, "network-policies.yaml");
     return team;
+  }
+
+  /** With the operator in helm.ts. */
+  static async withOperator(text) {
+    const team = Team.#create();
+    const folder = team.checkout(await built(text));
+    installOperator(team.cluster);
+    kubectl(team.cluster, ["apply", "-f", "deploy/milvus.yaml"], folder);
+    team.#fillChart(folder, "services.yaml");
+    return team;
+  }
+
+  #fillChart(folder, otherFile) {
+    const path = join(folder, "deploy", otherFile);
+    if (existsSync(path)) kubectl(this.cluster, ["apply", "-f", path]);
+    this.cluster.pvc("data-a-etcd-0").rows = "etcd rows";
+    this.cluster.pvc("a-minio").rows = "minio rows";
   }
 
   checkout(files, staged = {}) {
@@ -93,19 +113,22 @@ export class Team {
     return this.checkout((await scriptedPlainly(before, after)).files, await built(after));
   }
 
-  /** A new checkout with the blocks of a plan as copy.sh, cancel.sh, next.sh, rollback.sh and clean.sh. */
-  async upgrade(text = program()) {
+  /** A new checkout with each block of a plan as a script, such as copy.sh. */
+  async upgrade(text = program(), isRolling = false) {
     const { files } = await milvusc(["upgrade", "--script", "upgrade.sh"], {
       files: await built(text),
     });
-    const { output } = await milvusc(["upgrade", "--to", "2.6.27"], { files });
+    const { output } = await milvusc(
+      ["upgrade", "--to", "2.6.27", ...(isRolling ? ["--rolling"] : [])],
+      { files },
+    );
     const blocks = output
-      .match(/^ {2}\(set -e$.*?^ {2}\)$/gms)
+      .match(/^ {2}\(set -e$.*?^ {2}\)$(?!\n {2}\S)/gms)
       .filter((block) => block.includes("upgrade.sh"));
-    const scripts = ["copy", "cancel", "next", "rollback", "clean"].map((name, at) => [
-      `${name}.sh`,
-      blocks[at],
-    ]);
+    const names = isRolling
+      ? ["save", "next", "cancel", "clean"]
+      : ["copy", "cancel", "next", "rollback", "clean"];
+    const scripts = names.map((name, at) => [`${name}.sh`, blocks[at]]);
     const folder = this.checkout({ ...files, ...Object.fromEntries(scripts) }, files);
     writeFiles(join(folder, "upgraded"), await built(text.replace("2.6.26", "2.6.27")));
     return folder;

@@ -1,0 +1,14 @@
+/** The options of the properties about foreign objects. One run has many of them, and takes some seconds. */
+const numRuns = Number(process.env.NEIGHBOURS ?? 1);
+
+export const patience = { timeout: numRuns * 900_000 };
+
+/** `NEIGHBOURS=20 SEED=7` makes more runs, with other objects. Shrinking would repeat the scripts for hours. */
+export const runsOf = (scenario) => ({
+  seed:
+    Number(process.env.SEED ?? 0) +
+    [...scenario].reduce((sum, letter) => sum + letter.charCodeAt(0), 0),
+  numRuns,
+  endOnFailure: true,
+  unbiased: true,
+});
