@@ -111,11 +111,14 @@ check_milvus_image() (
 )
 
 stop_project() {
-  is_stopping=yes
-  on_own_services old stop
-  is_stopping=
+  stopping_services=$(services_in old)
+  finish_stop
+  stopping_services=
   last_start=$(inspect_milvus '{{.State.StartedAt}}')
 }
+
+# shellcheck disable=SC2086 # One word for each service.
+finish_stop() { old stop $stopping_services; }
 
 # start_project COMPOSE [FIRST_SERVICE...]: another service on which Milvus depends is started too, but never replaced.
 start_project() {
@@ -145,7 +148,7 @@ check_not_started() (
 # begin_run FOLDER ADVICE: FOLDER is where the user has started the script. ADVICE prints how to go on after a failure.
 begin_run() {
   export COMPOSE_IGNORE_ORPHANS=1
-  project='' project_lock='' is_stopping='' advise=$2
+  project='' project_lock='' stopping_services='' advise=$2
   run_script="sh $(shell_word "$0")"
   again=$run_script${verb:+ $verb}
   case $0 in /*) finish=$run_script ;; *) finish="sh $(shell_word "$1/${0#./}")" ;; esac
@@ -176,7 +179,7 @@ end_project_run() {
   way_on=
   if [ -n "$project_lock" ] && (remove_helpers); then
     # Docker goes on with a stop that was interrupted, and ignores a start until that is over.
-    [ -z "$is_stopping" ] || on_own_services old stop
+    [ -z "$stopping_services" ] || finish_stop
     remove_created
     # The engine may have carried out a request whose answer was lost, so the state is read again.
     [ "$1" = 0 ] || way_on=$(read_job 2>/dev/null && "$advise")

@@ -47,7 +47,7 @@ function inheritedPodFields(): Commands {
   const names = podFields.filter(({ isInherited }) => isInherited).map(({ field }) => field);
   return [
     "# The pod that copies takes these fields from the pods of a workload.",
-    `inherited_pod_fields='${names.join(" ")}'`,
+    `inherited_pod_fields() { echo ${names.join(" ")}; }`,
   ];
 }
 

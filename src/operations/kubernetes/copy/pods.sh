@@ -3,7 +3,7 @@
 
 # pod_settings WORKLOAD: the start of a pod's spec, with the user and the nodes of that workload, and Milvus' image.
 pod_settings() {
-  field "$1" "$(for name in $inherited_pod_fields; do echo "$name: {.spec.template.spec.$name}"; done)
+  field "$1" "$(for name in $(inherited_pod_fields); do echo "$name: {.spec.template.spec.$name}"; done)
 affinity:
   nodeAffinity: {.spec.template.spec.affinity.nodeAffinity}
 containers:
