@@ -8,6 +8,7 @@ import {
   type Rebuild,
 } from "../../../src/changes/shell.ts";
 import type { MoveScript } from "../../../src/changes/step.ts";
+import { findEdit, knownEdit } from "../../../src/operations/docker/edits.ts";
 import {
   assignments,
   composeMoveLibrary,
@@ -25,7 +26,6 @@ import {
   mountsOf,
   ownServices,
 } from "./docker.ts";
-import { findEdit, knownEdit } from "./edits.ts";
 import { clientImage, type MemberCopy, type Members, sizePercent } from "./members.ts";
 
 export interface Moves {

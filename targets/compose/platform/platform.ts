@@ -1,5 +1,6 @@
 /** The commands that operate a Compose project. */
 import type { Leftover, Platform } from "../../../src/changes/platform.ts";
+import { knownEdit } from "../../../src/operations/docker/edits.ts";
 import {
   assignments,
   projectVariables,
@@ -18,7 +19,6 @@ import {
   removeServices,
   up,
 } from "./docker.ts";
-import { knownEdit } from "./edits.ts";
 import { move } from "./move.ts";
 import { addTo, remove } from "./project.ts";
 import { reclaim } from "./reclaim.ts";

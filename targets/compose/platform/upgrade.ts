@@ -1,6 +1,7 @@
 /** The commands of an upgrade. They call src/operations/docker/upgrade.sh, which `milvusc upgrade --script` writes. */
 import type { UpgradeContext, Upgrading } from "../../../src/changes/platform.ts";
 import { type Commands, refuse } from "../../../src/changes/shell.ts";
+import { findEdit } from "../../../src/operations/docker/edits.ts";
 import { projectVariables } from "../../../src/operations/docker/library.ts";
 import { buildInFolder, inFolder } from "../../../src/operations/upgrade/commands.ts";
 import { externalStores } from "../../../src/operations/upgrade/notes.ts";
@@ -8,7 +9,6 @@ import type { View } from "../../../src/read/view.ts";
 import { listed } from "../../../src/text/lists.ts";
 import { shellWord } from "../../../src/text/shell.ts";
 import { mountsOf, ownServices } from "./docker.ts";
-import { findEdit } from "./edits.ts";
 
 export const upgrade: Upgrading = {
   needs:
@@ -57,8 +57,8 @@ function noteEdit(context: UpgradeContext): string {
 }
 
 /**
- * A script that is there already stays, so that a newer milvusc does not change an upgrade that has begun. Only a script
- * of milvusc 0.8 or earlier is replaced, because it stops all services of the project.
+ * A script that is there already stays, so that a newer milvusc does not change an upgrade that has begun. Only a
+ * script of milvusc 0.8 or earlier is replaced, because it stops all services of the project.
  */
 function writeScript(context: UpgradeContext): Commands {
   const { running, later, copy, hasData } = context;

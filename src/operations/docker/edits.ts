@@ -1,7 +1,7 @@
 /** Tells the scripts whether compose.yaml was edited by hand. They refuse to replace such a file. */
-import { hasOtherContent, readStamp } from "../../../src/emit/stamp.ts";
-import type { View } from "../../../src/read/view.ts";
-import { shellWord } from "../../../src/text/shell.ts";
+import { hasOtherContent, readStamp } from "../../emit/stamp.ts";
+import type { View } from "../../read/view.ts";
+import { shellWord } from "../../text/shell.ts";
 
 /** The words with which `milvusc build` refuses the file. */
 const refusal = "compose.yaml: it was edited after milvusc wrote it";
