@@ -64,7 +64,7 @@ async function checkPasswordFile(host: Host, output: OutputFolder): Promise<read
       at,
       severity: "warning",
       params: { file },
-      why: "Milvus' chart gets none of these passwords. Unless the parent's other values have them, it uses well-known ones.",
+      why: "Milvus' chart gets none of these passwords. Unless other values have them, it uses well-known ones.",
       help: "Move the keys below `milvus:`. In a release that runs, this changes the passwords if it had others.",
     });
   else if (problems.length > 0)
