@@ -40,6 +40,10 @@ jobs:
       - run: pip install 'pymilvus==2.6.*' 'setuptools<81'
       - run: npm ci
       - run: kind create cluster --kubeconfig "$MILVUSC_NODE_KUBECONFIG" --wait 5m
+      - name: Let the client reach the addresses of Services
+        run: |
+          node=$(docker inspect --format '{{.NetworkSettings.Networks.kind.IPAddress}}' kind-control-plane)
+          sudo ip route add 10.96.0.0/16 via "$node"
       - run: helm pull milvus --repo https://zilliztech.github.io/milvus-helm/ --version 5.0.19 --untar --untardir chart
       - run: npm run test:live -- apply.test.ts -t "$TARGET"
   seeds:
