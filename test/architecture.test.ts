@@ -56,6 +56,7 @@ const modules: Readonly<Record<string, Allowed>> = {
   },
   "src/operations": {
     modules: [...reading, "src/syntax", "src/rules", "src/emit", "src/changes", podFields],
+    packages: ["@noble/hashes/sha2.js", "@noble/hashes/utils.js"],
   },
   "src/import": {
     modules: [

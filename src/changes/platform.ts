@@ -16,7 +16,7 @@ import type { Span } from "../text/source.ts";
 import type { Comparison } from "./pair.ts";
 import type { ReportedRemoval } from "./reported.ts";
 import type { Commands, Rebuild, ScriptCall } from "./shell.ts";
-import type { Step } from "./step.ts";
+import type { ScriptPlatform, Step } from "./step.ts";
 
 /** An entry in the list of targets. It loads each part of its target only when that part is needed. */
 export interface TargetEntry extends TargetSummary, Format {
@@ -94,8 +94,8 @@ export interface ForeignStore {
 export interface MoveSource {
   /** The programs that the commands need on the PATH. */
   readonly programs: readonly string[];
-  /** Defines the shell functions `source_…`, as src/operations/docker/source.sh does. */
-  readonly library: Commands;
+  /** Its library has the shell functions `source_…`, as in src/operations/docker/source.sh. */
+  readonly platform: ScriptPlatform;
   /** Defines what these functions need for one cluster. */
   readonly setup: Commands;
 }

@@ -29,18 +29,21 @@ export interface Step {
   readonly back?: Step;
 }
 
+export type ScriptPlatform = "compose" | "kubernetes";
+
 export interface MoveScript {
   /** The output folder of the build that the commands run. */
   readonly out: string;
+  /** Describes the cluster to the library, before `commands` and before `back`. */
+  readonly variables?: Commands;
   /**
    * The body of the script. It may run much later, so it stops if the program no longer builds the same files. `hash`
-   * is the hash of the new main file, and `all` has those of all new files.
+   * is the hash of the new main file, and `all` has those of all new files. If `$verb` is `check`, the commands end
+   * after their checks.
    */
   commands(hash: string, all: readonly string[]): Commands;
-  /** Whether the script takes the argument `check`. The commands find it in `$verb`, and end after their checks. */
-  readonly hasCheckOnlyMode?: boolean;
   /** The commands that give up an unfinished move. */
-  readonly back?: Commands;
-  /** The groups of functions that the commands call. */
-  readonly library?: readonly Commands[];
+  readonly back: Commands;
+  /** Those whose library of shell functions the commands call. */
+  readonly platforms: readonly ScriptPlatform[];
 }

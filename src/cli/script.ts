@@ -1,21 +1,15 @@
 /** `--script FILE`: writes commands into a file, and tells a terminal about that in place of printing them. */
 import type { Difference } from "../changes/difference.ts";
-import {
-  reasonToKeep,
-  renderScript,
-  type Script,
-  type ScriptPart,
-} from "../changes/procedures/script.ts";
-import { indented } from "../changes/shell.ts";
-import type { MoveScript } from "../changes/step.ts";
+import { type ClusterMove, joinMoves } from "../changes/procedures/joined.ts";
+import { reasonToKeep, type Script } from "../changes/procedures/script.ts";
 import { produce } from "../emit/produce.ts";
 import { readStamp } from "../emit/stamp.ts";
 import { realFolder } from "../guard/destinations.ts";
 import { type Host, HostError, type Terminal } from "../host/host.ts";
 import { version } from "../index.ts";
+import { renderScript } from "../operations/scripts.ts";
 import { sourceFrom } from "../repository/files/folders.ts";
 import { contentOf } from "../repository/files/sources.ts";
-import { uniqueBy } from "../text/lists.ts";
 import { pathWord } from "../text/shell.ts";
 import { type Call, UsageError } from "./command.ts";
 import { type FileWrite, writeAll } from "./write.ts";
@@ -71,7 +65,7 @@ export async function writeMoves(call: Call, compared: readonly Difference[]): P
     ...difference,
     procedure: difference.procedure ?? difference.onRequest,
   }));
-  const parts = await Promise.all(differences.map((one) => partFor(call.host, one)));
+  const parts = await Promise.all(differences.map((one) => moveFor(call.host, one)));
   const moves = parts.flatMap((part) => part ?? []);
   if (moves.length === 0) {
     const hasSteps = differences.some(({ procedure }) => procedure !== undefined);
@@ -82,40 +76,12 @@ export async function writeMoves(call: Call, compared: readonly Difference[]): P
   }
   if (call.operands.at(-1) === "-")
     throw new UsageError("a script cannot build standard input again", "Save the program first.");
-  const change = scriptFile(call, file, {
-    parts: moves.map(withOwnName),
-    ...sharedParts(differences.flatMap(({ procedure }) => procedure?.script ?? [])),
-  });
+  const change = scriptFile(call, file, joinMoves(moves));
   writeAll(call.host, [change]);
   return writtenLine(change);
 }
 
-function sharedParts(
-  scripts: readonly MoveScript[],
-): Pick<Script, "back" | "library" | "hasCheckOnlyMode"> {
-  const groups = scripts.flatMap(({ library = [] }) => library);
-  const library = uniqueBy(groups, (lines) => lines.join("\n")).flatMap((lines) => ["", ...lines]);
-  const backs = scripts.flatMap(({ back }) => (back ? [back] : []));
-  const hasCheckOnlyMode = scripts.every((script) => script.hasCheckOnlyMode);
-  if (backs.length === 0) return { library, hasCheckOnlyMode };
-  const commands = backs.flatMap((back) =>
-    backs.length > 1 ? ["(", ...indented(back), ")"] : back,
-  );
-  const summary = ["That gives up an unfinished move, and starts Milvus as it was."];
-  return {
-    library: library.slice(1),
-    hasCheckOnlyMode,
-    back: { name: "go_back", summary, commands },
-  };
-}
-
-/** Two programs can each have a cluster of one name. */
-function withOwnName(part: ScriptPart, index: number, all: readonly ScriptPart[]): ScriptPart {
-  const isTaken = all.slice(0, index).some(({ name }) => name === part.name);
-  return isTaken ? { ...part, name: `${part.name}__${index + 1}` } : part;
-}
-
-async function partFor(host: Host, difference: Difference): Promise<ScriptPart | undefined> {
+async function moveFor(host: Host, difference: Difference): Promise<ClusterMove | undefined> {
   const { cluster, after, procedure } = difference;
   const { script, summary = [] } = procedure ?? {};
   if (script === undefined || after?.resolved === undefined) return undefined;
@@ -124,11 +90,7 @@ async function partFor(host: Host, difference: Difference): Promise<ScriptPart |
     sourceOf: (one) => sourceFrom(host, script.out, one),
   });
   const hashes = files.flatMap(({ text }) => readStamp(text)?.hash ?? []);
-  return {
-    name: `move_${cluster.replaceAll("-", "_")}`,
-    summary: [`This script makes a change of cluster ${cluster}, and keeps its data.`, ...summary],
-    commands: script.commands(hashes[0] ?? "", hashes),
-  };
+  return { cluster, summary, script, hashes };
 }
 
 /** Throws unless the file of `--script` may be written. Returns the script that it holds already, if any. */

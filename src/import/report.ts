@@ -59,12 +59,11 @@ export function switchScript(handover: Step, folder: string): Script {
     commands: inFolder(folder, commands),
   });
   const { script, back } = handover;
-  if (script?.back && back)
+  if (script && back)
     return {
       parts: [{ ...part("switch", handover), commands: script.commands("", []) }],
       back: { ...part("go_back", back), commands: script.back },
-      hasCheckOnlyMode: script.hasCheckOnlyMode === true,
-      library: script.library?.flatMap((lines) => [...lines, ""]) ?? [],
+      platforms: script.platforms,
     };
   return {
     parts: [part("switch", handover)],

@@ -72,7 +72,7 @@ const expectations = {
     has: { "move.sh": ["etcd-2"], "compose.yaml": ["etcd(1)"] },
   },
   "Move from MinIO to SeaweedFS": {
-    has: { "move.sh": ["http://localhost:8333", "sha256sum"], "compose.yaml": ["minio(1)"] },
+    has: { "move.sh": ["copy_buckets seaweedfs 8333"], "compose.yaml": ["minio(1)"] },
   },
   "Move from MinIO to S3": {
     has: {
@@ -86,15 +86,24 @@ const expectations = {
   "Move to another host": { has: { "backup.sh": ["./backups"] } },
   "Move from Compose to Kubernetes": {
     program: programOf("standalone", version, stores, "expose client 127.0.0.1:19530", compose),
-    has: { "move.sh": ["namespace=shop", "send minio-0"], "compose.yaml": ["\n  standalone:"] },
+    has: {
+      "move.sh": ["namespace=shop", "send_volumes minio"],
+      "compose.yaml": ["\n  standalone:"],
+    },
   },
   "Change the storage class, or shrink a disk": {
     program: programOf("standalone", version, stores, "target k8s {", 'out "."', "}"),
-    has: { "move.sh": ["move_pvcs data-minio 20Gi fast"], "statefulset-minio.yaml": ["100Gi"] },
+    has: {
+      "move.sh": ["check_pvcs data-minio 20Gi fast", "each_checked move_pvcs"],
+      "statefulset-minio.yaml": ["100Gi"],
+    },
   },
   "Add replicas on Kubernetes": {
     program: programOf("standalone", version, stores, k8s),
-    has: { "move.sh": ["move_etcd etcd 3", "move_buckets"], "kustomization.yaml": ["etcd(1)"] },
+    has: {
+      "move.sh": ["move_etcd etcd 3", "move_buckets statefulset/minio"],
+      "kustomization.yaml": ["etcd(1)"],
+    },
   },
   "Turn on authentication": { has: { "compose.yaml": ['AUTHORIZATIONENABLED: "true"'] } },
   "Change the password of root": {

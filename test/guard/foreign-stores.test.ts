@@ -97,7 +97,7 @@ test("a move of the objects does not ask the shared network for the old store", 
 
   host.writeFile("cluster.mvs", program(joined, "storage minio(4);"));
   const { files } = await milvuscOn(host, ["build", "--script", "move.sh"]);
-  expect(files["move.sh"]).toContain("OLD_URL=http://$(old ps -q minio | cut -c-12):9000");
+  expect(files["move.sh"]).toMatch(/^ +start_old_store minio 9000 .* shared$/m);
 });
 
 test("a cluster that joins the network only now has nothing in the other store", async () => {

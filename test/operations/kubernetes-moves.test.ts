@@ -6,9 +6,10 @@ import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { milvusc } from "../support/command-line.ts";
 import { edited, kubernetesMoves, on, scriptedPlainly } from "./kubernetes-scripts.ts";
+import { jobOf } from "./shell-text.ts";
 
 const callsOf = ({ files }, name) =>
-  [...(files["move.sh"] ?? "").matchAll(new RegExp(`^ +${name} (.*)`, "gm"))].map(
+  [...jobOf(files["move.sh"] ?? "").matchAll(new RegExp(`^ +${name} (.*)`, "gm"))].map(
     ([, rest]) => rest,
   );
 
@@ -20,7 +21,7 @@ test.each([
   const stores = "storage rocksmq, etcd, minio";
   const [before, after] = [on(target, "", stores), on(target, "storage-class fast", stores)];
   const first = await scriptedPlainly(before, after);
-  expect([first.exit, callsOf(first, "move_pvcs").sort()]).toEqual([1, calls]);
+  expect([first.exit, callsOf(first, "check_pvcs").sort()]).toEqual([1, calls]);
   expect(first.files).toEqual({ ...first.old, "move.sh": expect.any(String) });
 
   // A build without --script still writes the files. Its advice must work afterwards.
@@ -28,7 +29,7 @@ test.each([
   expect(built.exit).toBe(0);
   const [, advice] = /`milvusc (build .*--script move.sh)`/.exec(built.errors);
   const second = await milvusc(advice.split(" "), { files: built.files });
-  expect([second.exit, callsOf(second, "move_pvcs").sort()]).toEqual([0, calls]);
+  expect([second.exit, callsOf(second, "check_pvcs").sort()]).toEqual([0, calls]);
 });
 
 test.each([
@@ -45,7 +46,7 @@ test.each([
 
 test("only the PVC that shrinks is moved, and keeps its class", async () => {
   const moved = await scriptedPlainly(on("k8s"), on("k8s", "", "storage minio { disk 20Gi }"));
-  expect(callsOf(moved, "move_pvcs")).toEqual(["data-minio 20Gi ''"]);
+  expect(callsOf(moved, "check_pvcs")).toEqual(["data-minio 20Gi ''"]);
 });
 
 test.each([
@@ -56,7 +57,7 @@ test.each([
     on(target),
     on(target, "", `storage ${store} { disk 200Gi }`),
   );
-  expect([moved.exit, callsOf(moved, "move_pvcs")]).toEqual([1, [call]]);
+  expect([moved.exit, callsOf(moved, "check_pvcs")]).toEqual([1, [call]]);
   expect(moved.files).toEqual({ ...moved.old, "move.sh": expect.any(String) });
 
   const built = await milvusc(["build"], { files: moved.old });
@@ -82,14 +83,19 @@ test("the chart's MinIO changes between a Deployment and a StatefulSet", async (
     "statefulset/a-minio deployment/a-minio 1 100Gi ''",
   ]);
   // The policies of a single MinIO would keep the copying pod out.
-  const policies = (moved) => moved.files["move.sh"].includes("try_policies");
+  const policies = (moved) => jobOf(moved.files["move.sh"]).includes("try_policies");
   expect([policies(more), policies(fewer)]).toEqual([true, false]);
 });
 
 test("from Compose, each drive of MinIO goes to the pod with its number", async () => {
   const moved = await scriptedPlainly(...kubernetesMoves["from Compose"]);
-  const pods = [0, 1, 2, 3].map((n) => `minio-${n} '*' from_source minio-${n} /data`);
-  expect(callsOf(moved, "send").filter((call) => call.startsWith("minio"))).toEqual(pods);
+  const pods = [0, 1, 2, 3].map((n) => `minio-${n} * from_source minio-${n} /data`);
+  const words = callsOf(moved, "send_volumes").find((call) => call.startsWith("minio"));
+  const input = moved.files["move.sh"].replace(
+    /main "\$@"\n$/,
+    `send() { echo "$@"; }; send_volumes ${words}`,
+  );
+  expect(spawnSync("sh", { input, encoding: "utf8" }).stdout.trim().split("\n")).toEqual(pods);
   expect(callsOf(moved, "restore_etcd")).toEqual(["etcd 3 from_source etcd-0 /etcd"]);
 });
 
@@ -140,7 +146,7 @@ test.each([
   expect([files["move.sh"], errors]).toEqual([undefined, expect.stringContaining(advice)]);
 });
 
-test("the opening plan names what is copied and deleted, and uncalled functions are left out", async () => {
+test("the opening plan names what is copied and deleted", async () => {
   const { files } = await scriptedPlainly(
     on("k8s"),
     on("k8s", "storage-class minio fast", "storage minio(4)"),
@@ -148,10 +154,6 @@ test("the opening plan names what is copied and deleted, and uncalled functions 
   const [plan] = files["move.sh"].split("set -e");
   expect(plan).toMatch(/DELETES.*\n# {3}statefulset\/minio with its PVCs/);
   expect(plan).not.toContain("PVC data-minio");
-  const isDefined = (name) => files["move.sh"].includes(`\n${name}() `);
-  expect(
-    ["move_buckets", "to_spare", "move_etcd", "restore_pvc", "unpack"].filter(isDefined),
-  ).toEqual(["move_buckets", "to_spare"]);
 });
 
 test("MinIO's parity is counted for each erasure set", () => {

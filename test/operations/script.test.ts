@@ -19,7 +19,7 @@ test("a refused build writes only the script", async () => {
 
 test("one script moves all clusters of a build", async () => {
   const { files } = await scripted(...moves["two clusters"]);
-  expect(files["move.sh"]).toMatch(/^ {4}supervise move_a\n {4}supervise move_x$/m);
+  expect(files["move.sh"]).toMatch(/^ {2}run_job .* move_cluster_a move_cluster_x$/m);
 });
 
 test("a plain build has one script for all its folders, which builds what it was written for", async () => {
@@ -42,7 +42,7 @@ test("a plain build has one script for all its folders, which builds what it was
 
 test("a line break in a name does not end a comment", async () => {
   const { files } = await scripted(before, after, { file: "a\necho run.sh" });
-  const [header] = files["a\necho run.sh"].split("\nset -e\n");
+  const [header] = files["a\necho run.sh"].split("\nset -eu\n");
   expect(
     header
       .trim()

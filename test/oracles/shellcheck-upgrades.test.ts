@@ -1,4 +1,4 @@
-/** ShellCheck reads each block of the plans of `milvusc upgrade`, and the script that those for Kubernetes run. */
+/** ShellCheck reads each block of the plans of `milvusc upgrade`, and the scripts that they run. */
 import { expect, test } from "vitest";
 import { milvusc } from "../support/command-line.ts";
 import { isThere, run, withOracle } from "./support.ts";
@@ -46,9 +46,9 @@ withOracle(
       expect(blocks.map(findingsInBlock).join("")).toBe("");
     });
 
-    test("the script", async () => {
-      const { files } = await milvusc(["upgrade", "--script", "upgrade.sh"]);
-      expect(files["upgrade.sh"]).toContain("step_restore");
+    test.each(["compose", "k8s"])("the script for %s", async (target) => {
+      const { files } = await milvusc(["upgrade", "--target", target, "--script", "upgrade.sh"]);
+      expect(files["upgrade.sh"]).toContain(target === "k8s" ? "step_restore" : "roll_back");
       expect(findings(files["upgrade.sh"])).toBe("");
     });
   },

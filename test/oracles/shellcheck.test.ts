@@ -27,6 +27,8 @@ const programs = [
 ];
 
 const shellFiles = [
+  "src/operations/kubernetes",
+  "src/operations/kubernetes/upgrade",
   "src/operations/kubernetes/copy",
   "src/operations/kubernetes/move",
   "src/operations/docker",

@@ -1,12 +1,12 @@
 /**
- * Writes the shell script of `--script`, which a person reads and then runs with `sh`. Such a script moves a cluster's
+ * Writes the job of a `--script`, which a person reads and then runs with `sh`. Such a script moves a cluster's
  * data, or switches a cluster from hand-written to emitted files.
  */
 import { wrap } from "../../diagnostics/render/style.ts";
 import { contentHash } from "../../text/hash.ts";
 import { pathWord, shellWord } from "../../text/shell.ts";
 import { type Commands, indented, refuse } from "../shell.ts";
-import { withoutUncalled } from "./uncalled.ts";
+import type { ScriptPlatform } from "../step.ts";
 
 /** One function of the script. It runs in a subshell, so its folder and its variables are its own. */
 export interface ScriptPart {
@@ -22,10 +22,10 @@ export interface Script {
   readonly parts: readonly ScriptPart[];
   /** The function that runs instead of `parts` if the script gets the argument `back`. */
   readonly back?: ScriptPart;
-  /** Whether the script takes the argument `check`. The parts find it in `$verb`, and end after their checks. */
-  readonly hasCheckOnlyMode?: boolean;
-  /** Functions that the parts may call. They are not indented. If one is `supervise`, it runs each part. */
-  readonly library?: Commands;
+  /** Functions that `parts` and `back` call. */
+  readonly helpers?: readonly Omit<ScriptPart, "summary">[];
+  /** Those whose library the parts call. Such a script has `back`, and also takes the argument `check`. */
+  readonly platforms?: readonly ScriptPlatform[];
 }
 
 export interface ScriptPlace {
@@ -40,62 +40,73 @@ export interface ScriptPlace {
  */
 const stampLine = /^# milvusc:script (\S+)\n/m;
 
+/** The first commands of a script. A directive before them holds for the whole file. */
 export const strictMode: Commands = [
-  "set -e",
+  "# shellcheck disable=SC2030,SC2031 # A function in parentheses has its own variables.",
+  "set -eu",
   "# shellcheck disable=SC3040 # Without this, bash ignores `set -e` inside $(...).",
-  '[ -z "$BASH_VERSION" ] || set -o posix',
+  `[ -z "\${BASH_VERSION:-}" ] || set -o posix`,
 ];
 
-export function renderScript(script: Script, { fileName, folder }: ScriptPlace): string {
-  const { parts, back, hasCheckOnlyMode = false, library = [] } = script;
-  const isSupervised = library.includes("supervise() {");
-  const callOf = ({ name }: ScriptPart) => (isSupervised ? `supervise ${name}` : name);
-  const allParts = [...parts, ...(back ? [back] : [])];
-  const callers = allParts.flatMap((part) => [callOf(part), ...part.commands]);
-  const verbs = [...(hasCheckOnlyMode ? ["check"] : []), ...(back ? ["back"] : [])];
+const allowRepeatedFunctions =
+  "# shellcheck disable=SC2329 # Both libraries end with the same functions.";
+
+/** The header, a function for each part, and `main`. */
+export function renderJob(script: Script, { fileName, folder }: ScriptPlace): string {
+  const { helpers = [], parts, back } = script;
+  // A supervised part gets braces, because `supervise` starts the subshell itself to know its process ID.
+  const [opening, closing] = isSupervised(script) ? ["{", "}"] : ["(", ")"];
+  const functions = [...helpers, ...parts, ...(back ? [back] : [])].map(({ name, commands }) => [
+    `${name}() ${opening}`,
+    ...indented(commands),
+    closing,
+  ]);
+
+  const paragraphs = [
+    headerOf(script, fileName).flatMap(commentLines),
+    [...(new Set(script.platforms).size > 1 ? [allowRepeatedFunctions] : []), ...strictMode],
+    ...functions,
+    ["main() {", ...indented(mainCommands(script, folder)), "}"],
+  ];
+  return paragraphs.map((lines) => lines.join("\n")).join("\n\n");
+}
+
+function isSupervised({ platforms = [] }: Script): boolean {
+  return platforms.length > 0;
+}
+
+function headerOf(script: Script, fileName: string): readonly string[] {
+  const { parts, back } = script;
   const run = `sh ${pathWord(fileName)}`;
-  const header = [
+  return [
     ...parts.flatMap(({ summary }) => [...summary, ""]),
-    ...(hasCheckOnlyMode
+    ...(isSupervised(script)
       ? [`To run only its checks, and estimate the downtime: ${run} check`]
       : []),
     `Run it with: ${run}`,
     "It stops at the first command that fails. Correct the fault, and run it again.",
     ...(back ? ["", `To go back: ${run} back`, ...back.summary] : []),
   ];
-  const home = `"$(dirname -- "$0")"${folder === "" ? "" : `/${shellWord(folder)}`}`;
-  const body = [
-    ...header.flatMap(commentLines),
-    ...(parts.length > 1 || library.length > 0
-      ? ["", "# shellcheck disable=SC2030,SC2031 # Each function sets its own variables."]
-      : []),
-    "",
-    ...strictMode,
-    ...allParts.flatMap(({ name, commands }) => [
-      "",
-      // A supervised part gets braces, because `supervise` starts the subshell itself to know its process ID.
-      `${name}() ${isSupervised ? "{" : "("}`,
-      ...indented(commands),
-      isSupervised ? "}" : ")",
-    ]),
-    ...(library.length === 0 ? [] : ["", ...withoutUncalled(library, callers)]),
-    "",
-    "# The commands run in one folder, from wherever you start the script.",
-    `CDPATH='' cd -P -- ${home}`,
-    isSupervised
-      ? "verb=$*"
-      : `trap '[ $? = 0 ] || echo "The script has stopped before its end." >&2' EXIT`,
+}
+
+function mainCommands(script: Script, folder: string): Commands {
+  const { parts, back } = script;
+  const names = parts.map(({ name }) => name);
+  const enter = `CDPATH='' cd -P -- "$(dirname -- "$0")"${folder === "" ? "" : `/${shellWord(folder)}`}`;
+  if (back && isSupervised(script)) return [enter, `run_job "$*" ${back.name} ${names.join(" ")}`];
+
+  return [
+    enter,
+    `trap '[ $? = 0 ] || echo "The script has stopped before its end." >&2' EXIT`,
     'case "$*" in',
-    hasCheckOnlyMode ? '  "" | check)' : '  "")',
+    '  "")',
     `    command -v milvusc >/dev/null || ${refuse("This script needs milvusc on the PATH.")}`,
-    ...parts.map((part) => `    ${callOf(part)}`),
+    ...names.map((name) => `    ${name}`),
     "    ;;",
-    ...(back ? [`  back) ${callOf(back)} ;;`] : []),
-    `  *) echo "Usage: sh $0${verbs.length > 0 ? ` [${verbs.join(" | ")}]` : ""}" >&2; exit 2 ;;`,
+    ...(back ? [`  back) ${back.name} ;;`] : []),
+    `  *) echo "Usage: sh $0${back ? " [back]" : ""}" >&2; exit 2 ;;`,
     "esac",
-    "",
-  ].join("\n");
-  return stampedScript(body);
+  ];
 }
 
 /** Adds the first lines of a script. They have a hash, by which `reasonToKeep` notices an edit. */

@@ -83,13 +83,11 @@ async function writeScript(call: Call): Promise<number> {
       "Leave out --script to get the plan. Its commands write the script where they need it.",
     );
   const { checkScriptFile, writtenLine } = await import("../script.ts");
-  const { stampedScript } = await import("../../changes/procedures/script.ts");
-  const { upgradeScript } = await import("../../operations/kubernetes/upgrade/script.ts");
-  const { composeUpgradeScript } = await import("../../operations/docker/library.ts");
+  const { upgradeScript } = await import("../../operations/scripts.ts");
   const isCompose = namedTargets(call).some(({ name }) => name === "compose");
-  const script = isCompose ? composeUpgradeScript() : upgradeScript();
+  const script = upgradeScript(isCompose ? "compose" : "kubernetes");
   const path = call.value("script") ?? "";
-  const change = { path, before: checkScriptFile(call), after: stampedScript(script) };
+  const change = { path, before: checkScriptFile(call), after: script };
   writeAll(call.host, [change]);
   call.host.writeError(writtenLine(change));
   return exitCodes.success;

@@ -1,3 +1,4 @@
+# shellcheck shell=sh disable=SC2030,SC2031,SC2034,SC2154 # The parts of the script share variables.
 # ---- The collections of a backup
 
 # Prints the IDs of the collections that Milvus has now. Fails unless Milvus runs.
@@ -70,13 +71,6 @@ may_name_dropped() { [ ! -f "$folder/$1/collections" ]; }
 
 newest_first() { list "$project" | sort -r; }
 
-delete_backup() {
-  # The new name comes first, so that a half-deleted backup does not stay for ever.
-  mv "$folder/$1" "$partial"
-  rm -rf "$partial"
-  echo "Deleted $1."
-}
-
 advise_on_earlier() {
   set --
   for old in $earlier; do set -- "$@" "$folder/$old"; done
@@ -84,22 +78,6 @@ advise_on_earlier() {
   printf 'If not, this frees %s: rm -r' "$(du -shc "$@" | awk 'END { print $1 }')"
   for path; do printf ' %s' "$(shell_word "$path")"; done
   echo
-}
-
-delete_old() {
-  [ "$keep" != all ] || return 0
-  if [ -f "$folder/$name/collections" ]; then rotate "$name"; else delete_copies; fi
-}
-
-# The new backup may be of an emptied cluster, so it only replaces backups with the same contents.
-delete_copies() {
-  copies='' others=''
-  for other in $(newest_first | grep -Fxv "$name"); do
-    if cmp -s "$folder/$other/checksums" "$folder/$name/checksums"; then copies="$copies $other"; else others=yes; fi
-  done
-  delete_surplus "$copies"
-  [ -z "$others" ] || echo "Milvus did not run, or its etcd did not tell which collections it has." \
-    "So backups with other contents are kept until the next backup of the running cluster." >&2
 }
 
 # Scripts restore the last line of `list`, which may not be the backup that has the data.

@@ -1,11 +1,17 @@
 /** Generates backup.sh, which copies the stores of a Compose project into a folder, and restores them. */
 import retention from "../../catalog/backup/retention.sh?raw";
 import { renderTemplate } from "../../emit/template.ts";
-import lockSource from "../docker/lock.sh?raw";
+import lock from "../docker/lock.sh?raw";
+import lockGlobals from "../docker/lock-globals.sh?raw";
+import unlock from "../docker/unlock.sh?raw";
+import { type Library, linesOf, scriptText } from "../shell/library.ts";
 import template from "./folder.sh.ejs?raw";
-import engineTemplate from "./folder-engine.sh.ejs?raw";
+import backUp from "./folder-backup.sh?raw";
+import deletions from "./folder-deletions.sh?raw";
+import engine from "./folder-engine.sh?raw";
+import globals from "./folder-globals.sh?raw";
 import history from "./folder-history.sh?raw";
-import restoreTemplate from "./folder-restore.sh.ejs?raw";
+import restore from "./folder-restore.sh?raw";
 
 /** A path in the container of a service, and the name of its archive in a backup. */
 export interface Archive {
@@ -34,11 +40,20 @@ export interface FolderBackup {
 }
 
 export function folderBackupScript(backup: FolderBackup): string {
-  // The first line of lock.sh is a directive for ShellCheck, and is left out.
-  const lock = lockSource.slice(lockSource.indexOf("\n") + 1);
-  const render = (text: string, parts = {}): string =>
-    renderTemplate(text, { ...backup, ...parts }, (value) => value);
-  const [engine, restore] = [render(engineTemplate), render(restoreTemplate)];
-  const text = render(template, { engine, lock, retention, history, restore });
-  return text.replaceAll("\r\n", "\n");
+  const job = renderTemplate(template, { ...backup }, (value) => value);
+  return scriptText(job, [folderLibrary()]);
+}
+
+/** Not that of moves and upgrades: this script is committed with the output, and also runs from cron and on Podman. */
+function folderLibrary(): Library {
+  return {
+    name: "backup",
+    scope: "the backup.sh of each cluster",
+    globals: [globals, lockGlobals].map(linesOf),
+    deletions: [deletions, unlock].map(linesOf),
+    functions: [
+      retention.trimEnd().split(/\r?\n/),
+      ...[backUp, restore, history, engine, lock].map(linesOf),
+    ],
+  };
 }

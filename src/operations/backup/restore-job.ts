@@ -5,7 +5,12 @@ import type { Layout } from "../../emit/kubernetes/layout.ts";
 import { restoreFileName } from "../../model/schedule.ts";
 import { shellWord } from "../../text/shell.ts";
 import lock from "../kubernetes/lock.sh?raw";
+import unlock from "../kubernetes/unlock.sh?raw";
+import { type Library, linesOf, scriptText } from "../shell/library.ts";
+import deletions from "./restore-deletions.sh?raw";
+import globals from "./restore-globals.sh?raw";
 import source from "./restore-job.sh?raw";
+import steps from "./restore-steps.sh?raw";
 
 /**
  * Returns the script, or nothing if the cluster has no scheduled backup. `name` identifies the lock that the script
@@ -23,11 +28,21 @@ export function restoreScript({
     `Restore one of them:      sh ${restoreFileName} CLUSTER/BACKUP COLLECTION   as COLLECTION_restored`,
     "Manual:                   milvusc explain backups",
   ];
-  const text = source
-    .replace("@lock@", () => lock.slice(lock.indexOf("\n") + 1))
+  const start = source
     .replace("@instance@", () => shellWord(name))
-    .replaceAll("\r\n", "\n")
     .replace("@namespace@", () => shellWord(namespace))
     .replace("@cronjob@", () => shellWord(job.name));
+
+  const text = scriptText(start, [restoreLibrary()]);
   return [{ kind: "text", path: restoreFileName, header, comment: "#", text }];
+}
+
+function restoreLibrary(): Library {
+  return {
+    name: "restore",
+    scope: `the ${restoreFileName} of each cluster`,
+    globals: [linesOf(globals)],
+    deletions: [deletions, unlock].map(linesOf),
+    functions: [steps, lock].map(linesOf),
+  };
 }

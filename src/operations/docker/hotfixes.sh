@@ -39,7 +39,7 @@ service_settings() (
     probe=$(labelled helper)
   [ -n "$probe" ] || abort "$(cat "$work/errors")" "Docker cannot create a container of $2."
   container_settings "$probe"
-  docker rm --force --volumes "$probe" >/dev/null
+  remove_helper "$probe"
 )
 
 # container_settings ID: prints `NAME=VALUE`. It leaves out the variables that depend on who runs Docker, and Podman's own.

@@ -29,7 +29,7 @@ lock_project() {
       abort "$(describe_run "$other_lock")" "Wait for it. If it was killed, or its computer is lost, try again with:" \
         "  TAKE_OVER=$other_run $again"
     read_job
-    engine rm --volumes "$other_lock" >/dev/null
+    remove_marker "$other_lock"
   fi
   project_lock=$(create_marker lock --label "milvusc.lock=$project" --label milvusc.step=checks \
     --label "milvusc.process=$$ $(process_start $$)") || {
@@ -113,26 +113,14 @@ record_step() {
   for volume in ${job_volumes:-}; do set -- "$@" --volume "$volume:/kept/$volume:ro"; done
   job_number=$((job_number + 1))
   job_marker=$(create_marker "job-$job_number" --label "milvusc.unfinished=$project" --label "milvusc.number=$job_number" "$@")
-  for marker in $job_markers; do engine rm --volumes "$marker" >/dev/null; done
+  for marker in $job_markers; do remove_marker "$marker"; done
   is_unfinished=yes job_markers=$job_marker
 }
 
 finish_job() {
   require_lock
-  for marker in $job_markers; do engine rm --volumes "$marker" >/dev/null; done
+  for marker in $job_markers; do remove_marker "$marker"; done
   is_unfinished='' job_markers=''
 }
 
-# Removes the containers that this run, or an interrupted one, has started for itself.
-remove_helpers() {
-  for _ in 1 2 3 4 5; do
-    helpers=$(labelled helper) || exit
-    require_lock
-    [ -n "$helpers" ] || return 0
-    # The engine refuses this while it removes that container by itself.
-    for helper in $helpers; do engine rm --force --volumes "$helper" >/dev/null 2>&1 || sleep 1; done
-  done
-  abort "These containers of an earlier run cannot be removed:" "$helpers"
-}
-
-unlock_project() { [ -z "${project_lock:-}" ] || engine rm --volumes "$project_lock" >/dev/null 2>&1 || true; }
+unlock_project() { [ -z "${project_lock:-}" ] || remove_marker "$project_lock" 2>/dev/null || true; }

@@ -21,7 +21,7 @@ lock_for_move() {
   lock_project
   # A script of milvusc 0.7 has marked its helpers in this way.
   ids=$(docker ps --all --quiet --filter "label=milvusc.copy=$PWD")
-  for id in $ids; do docker rm --force --volumes "$id" >/dev/null; done
+  for id in $ids; do remove_helper "$id"; done
   printf '%s\n' "$job_note" | sed '/^copied /d; /^$/d' >"$work/copies"
 }
 
@@ -104,10 +104,17 @@ new_location() (
   printf '%s\n' "$location"
 )
 
-# plan_copy NAME FROM TO [PERCENT]: PERCENT says that the store's own tools copy it, and how large TO gets.
-plan_copy() { printf '%s\t%s\t%s\t%s\n' "$1" "$2" "$3" "${4:-}" >>"$work/copies"; }
+# plan_copy OLD_SERVICE OLD_PATH NEW_SERVICE NEW_PATH [PERCENT]: adds the line NEW_SERVICE FROM TO PERCENT to
+# $work/copies. PERCENT says that the store's own tools copy it, and how large the copy gets.
+plan_copy() (
+  to=$(new_location "$3" "$4")
+  [ -z "$is_copied" ] || return 0
 
-# each_copy FUNCTION: calls it with the arguments of plan_copy, for each location that changes.
+  from=$(old_location "$1" "$2")
+  printf '%s\t%s\t%s\t%s\n' "$3" "$from" "$to" "${5:-}" >>"$work/copies"
+)
+
+# each_copy FUNCTION: calls it with the fields of each of these lines, if the location changes.
 each_copy() {
   while IFS=$tab read -r store from to percent <&4; do
     [ "$from" = "$to" ] || "$1" "$store" "$from" "$to" "$percent"
@@ -166,18 +173,6 @@ check_compose_move() {
   end_checks
 }
 
-# check_snapshot_room LOCATION: etcd writes its snapshot beside its data.
-# shellcheck disable=SC2016 # The container expands it.
-check_snapshot_room() {
-  ask_helper '(($(du -sk --exclude=wal /from | cut -f 1) < $(df -k --output=avail /from | tail -n 1))) ||
-    fail "the disk of etcd has no room for a snapshot."' -v "$1:/from:ro"
-}
-
-erase_copy() {
-  check_not_mounted "$3"
-  erase_location "$3"
-}
-
 stop_for_copy() {
   job_note=$(cat "$work/copies")
   enter_step "2 of 4: stop Milvus"
@@ -193,22 +188,6 @@ note_complete_copy() {
   now=$(fingerprints)
   check_not_started
   job_note=$(cat "$work/copies" && echo "copied $new_hash $now")
-}
-
-replace_compose_files() {
-  if is_old_file "$old_folder/compose.yaml" && [ "$old_folder $old_hash" != ". $new_hash" ]; then
-    kept=$old_folder/compose.old
-    [ ! -e "$kept.yaml" ] || cmp -s "$old_folder/compose.yaml" "$kept.yaml" || mv "$kept.yaml" "$kept.$(date +%s).yaml"
-    cp "$old_folder/compose.yaml" "$kept.yaml"
-  fi
-  if has_hash compose.yaml "$new_hash"; then rm compose.next.yaml; else mv compose.next.yaml compose.yaml; fi
-  if [ "$old_folder" != . ] && is_old_file "$old_folder/compose.yaml"; then
-    rm -f "$old_folder/compose.yaml" "$old_folder/.env.example"
-  fi
-  for file in data-check.sh .env.example backup.sh; do
-    # A file without a hash is your own.
-    if [ -e "$staged/$file" ] && { [ ! -e $file ] || has_hash $file ''; }; then cp -p "$staged/$file" .; fi
-  done
 }
 
 start_on_copy() {

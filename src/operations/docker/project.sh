@@ -45,31 +45,6 @@ containers_of() {
     --filter label=com.docker.compose.oneoff=False --filter "label=com.docker.compose.service=$1"
 }
 
-# remove_services SERVICE...: removes their containers, but no named volume or folder.
-remove_services() (
-  for service; do
-    ids=$(containers_of "$service")
-    require_lock
-    for id in $ids; do
-      docker stop "$id"
-      docker rm --volumes "$id"
-    done >/dev/null
-  done
-)
-
-# Removes the containers of the old file, but no volume. Its networks stay if the project has other containers.
-remove_project() (
-  names=$(services_in old)
-  for name in $names; do remove_services "$name"; done
-
-  others=$(docker ps --all --filter "label=com.docker.compose.project=$project" --format '{{.Names}}')
-  if [ -z "$others" ]; then
-    old --project-name "$project" --file compose.yaml down
-  else
-    printf '%s\n' "These containers stay in the project $project, which has no Milvus any more:" "$others"
-  fi
-)
-
 # pull_missing IMAGES
 pull_missing() (
   for wanted in $1; do
@@ -164,12 +139,6 @@ enter_step() {
 
 # note_created volume|network|file NAME: it is removed again if the run ends before it has changed the cluster.
 note_created() { printf '%s\n' "$*" >>"$work/created"; }
-
-remove_created() {
-  [ ! -e "$work/created" ] || while read -r kind name; do
-    if [ "$kind" = file ]; then rm -rf "$name"; else docker "$kind" rm "$name"; fi
-  done <"$work/created" >/dev/null 2>&1
-}
 
 # end_project_run STATUS
 end_project_run() {

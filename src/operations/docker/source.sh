@@ -3,11 +3,11 @@
 
 source_has_data() { [ -e compose.yaml ]; }
 
-# Keeps backups and other moves away from the project. Call it outside a subshell, and source_unlock at each end.
+# source_lock FINISH: keeps other jobs away from the project. Call it outside a subshell, and source_unlock at each end.
 source_lock() {
   source_has_data || return 0
   project=$(project_of old)
-  job="move to Kubernetes"
+  job="move to Kubernetes" finish=$1
   lock_project
   [ -z "$is_unfinished" ] || echo "An earlier run has stopped the Compose project $project."
   check_milvus_image
@@ -59,7 +59,7 @@ source_state() (
 
 source_check_stopped() (
   running=$(on_own_services old ps -q)
-  [ -z "$running" ] || fail "the Compose project has been started again. Run the script again."
+  [ -z "$running" ] || abort "error: the Compose project has been started again. Run the script again."
 )
 
 # Removes the containers, but not the volumes. Without compose.yaml, nothing starts a second Milvus on the old data.

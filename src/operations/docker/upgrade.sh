@@ -1,54 +1,5 @@
-# shellcheck shell=sh disable=SC2034,SC2154 # The script shares its variables with this part.
-# This script looks after the data during an upgrade of Milvus on Compose. The plan of `milvusc upgrade` runs it:
-#
-#   check            tries everything that `copy` needs, estimates the downtime, and stops nothing. So does `copy`
-#                    with REHEARSE=1
-#   copy             stops Milvus, and copies its data into the volume PROJECT-VERSION. It DELETES an earlier copy there,
-#                    unless the upgrade has begun
-#   start            starts the old Milvus again, if you cancel the upgrade
-#   verify FROM TO   fails unless the copy is complete and current, and the step between these versions is the next one
-#   apply FROM TO    starts Milvus from the new files. Further arguments are services that start first
-#   restore          DELETES the data of the stores, puts the copy and the old files in their place, and starts Milvus
-#   delete           DELETES the copy, if Milvus is running
-#
-# Each of them can be interrupted and run again. The file `variables` beside the script has what the plan knows of the
-# cluster. If the new images have other names than there, export them as IMAGES. With OVERWRITE=1, the script goes
-# on although that undoes a hotfix. The volume of the copy has:
-#
-#   complete/    a folder for each store
-#   listings     a checksum of the names and sizes in each of these folders
-#   fingerprint  shows whether the stores have run since the copy
-#   files.tar    the old files, for a rollback from another checkout
-#   state        `copied`, `changed VERSION`, `restoring` or `restored`
-
-upgrade() {
-  [ "$1 ${REHEARSE:-}" != "copy 1" ] || set -- check
-  verb=$*
-  begin_run "$PWD" advise_on_upgrade
-  # The plan runs the script in a subshell, so the user may be in another folder.
-  run_script=$finish again="$finish $*" finish="$finish $*"
-  saved=$(CDPATH='' cd -- "$(dirname -- "$0")" && pwd)
-  cd "$saved/.." || exit
-  version='' helper_image='' milvus='' stores='' own_services='' changing_services='' edited='' images='' external=''
-  # shellcheck source=/dev/null
-  . "$saved/variables"
-  job="upgrade from $version"
-  if grep -qs '^The .* is unfinished' compose.yaml; then project=$(project_of old); else project=$(project_of docker compose); fi
-  copy_volume=$project-$version job_volumes=$project-$version
-  lock_project
-  open_copy
-  [ -n "$own_services" ] || find_own_services
-  case $1 in
-    check | copy) make_copy ;;
-    start) cancel_upgrade ;;
-    verify) verify_step "$2" "$3" ;;
-    apply) shift && apply_version "$@" ;;
-    restore) roll_back ;;
-    delete) delete_copy ;;
-  esac
-}
-
-old() { compose_with "$saved/compose.yaml" "$@"; }
+# shellcheck shell=sh disable=SC2030,SC2031,SC2034,SC2154 # The parts of the script share variables.
+# ---- An upgrade on Compose
 
 # A plan of milvusc 0.8 or earlier does not name them. They are those of the old file, without the override file.
 find_own_services() {
@@ -81,7 +32,7 @@ make_copy() {
   enter_step "2 of 3: stop Milvus"
   stop_project
   enter_step "3 of 3: copy and compare the data"
-  ask_helper 'cd /to; [ ! -e complete ] || mv complete outdated; rm -rf ./*; mkdir partial' -v "$copy_volume:/to"
+  empty_copy_volume
   : >"$work/listings"
   each_store save_store
   each_store fingerprint_store >"$work/fingerprint"
@@ -91,7 +42,7 @@ make_copy() {
   copy_own_files "$saved" "$work/files"
   tar -cf "$work/files.tar" -C "$work/files" .
   for name in listings fingerprint files.tar; do ask_helper "cat >/to/$name" -i -v "$copy_volume:/to" <"$work/$name"; done
-  ask_helper 'cd /to; echo copied >state; sync -f .; mv partial complete; sync -f .' -v "$copy_volume:/to"
+  ask_helper 'cd /to; mkdir -p partial; echo copied >state; sync -f .; mv partial complete; sync -f .' -v "$copy_volume:/to"
   finish="go on with the plan, or cancel it with: $run_script start"
   record_step "the copy is complete"
   echo "The copy is complete. Go on with the next step of the plan."
@@ -138,7 +89,7 @@ check_next_step() {
   ask_helper '[ ! -e /from/fingerprint ] || cat /from/fingerprint' -v "$copy_volume:/from:ro"
   [ "$now" = "$answer" ] ||
     abort "Milvus has been started since the copy, so the copy may lack rows. Copy the data again: $run_script copy"
-  each_store check_listing
+  each_store check_saved_listing
 }
 
 # apply_version FROM TO [SERVICE...]
@@ -162,7 +113,7 @@ roll_back() {
   pull_own_images old
   find_stores
   if [ "$copy_state" != restored ]; then
-    each_store check_listing
+    each_store check_saved_listing
     enter_step "2 of 4: stop Milvus"
     set_state restoring
     # This line makes the file invalid, so that nothing starts from it while the data is half restored.
@@ -180,17 +131,6 @@ roll_back() {
   check_milvus_image
   enter_step "4 of 4: start Milvus $version"
   start_old_version
-}
-
-delete_copy() {
-  [ "$copy_state" != restoring ] || abort "The rollback is unfinished. Nothing was deleted."
-  state=$(project_state)
-  [ "$state" = running ] || [ -z "$copy_state$is_unfinished" ] ||
-    abort "Milvus is not running, so the copy may be all that has your data. Nothing was deleted."
-  finish_job
-  ask_helper 'cd /to; [ ! -e complete ] || mv complete outdated; rm -rf ./*' -v "$copy_volume:/to"
-  docker volume rm "$copy_volume" >/dev/null
-  echo "The copy is deleted."
 }
 
 advise_on_upgrade() {
@@ -239,12 +179,6 @@ copy_own_files() {
   done
 }
 
-# remove_other_services COMPOSE...: removes the roles of other versions, which that file does not have.
-remove_other_services() (
-  wanted=$("$@" config --services)
-  for service in $changing_services; do echo "$wanted" | grep -qFx "$service" || remove_services "$service"; done
-)
-
 wait_for_user() {
   [ -n "$external" ] || return 0
   echo "$1 $external, then press Enter."
@@ -279,7 +213,7 @@ save_store() {
 
 # A copy of milvusc 0.7 has no listings.
 # shellcheck disable=SC2016 # The container expands it.
-check_listing() {
+check_saved_listing() {
   ask_helper '
     [ -d "/from/complete/$NAME" ] || fail "the copy lacks $NAME."
     [ ! -e /from/listings ] || grep -qFx "$NAME $(listing "/from/complete/$NAME")" /from/listings ||
@@ -287,5 +221,4 @@ check_listing() {
 }
 
 fingerprint_store() { fingerprint "$2"; }
-erase_store() { erase_location "$2"; }
 restore_store() { copy_location "$1" "$copy_volume" "$2" "/complete/$1"; }

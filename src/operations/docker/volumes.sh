@@ -25,7 +25,7 @@ find_location() (
   id=$("$1" run -d --no-deps --label "milvusc.helper=$project" --entrypoint "$program" "$2" </dev/null 2>"$work/errors") ||
     abort "$(cat "$work/errors")" "Docker cannot start a container of $2."
   location=$(mounted_at "$id" "$3")
-  docker rm --force --volumes "$id" >/dev/null
+  remove_helper "$id"
   [ -n "$location" ] || abort "$2 has no volume or folder at $3."
   printf '%s\n' "$location"
 )
@@ -105,9 +105,3 @@ copy_location() {
     echo "$NAME: copied and compared $(du -sm "/to$TO" | cut -f 1) MiB." >&2' \
     -e "NAME=$1" -e "FROM=${4:-}" -e "TO=${5:-}" -v "$2:/from:ro" -v "$3:/to"
 }
-
-# erase_location LOCATION: DELETES all files in it.
-erase_location() (
-  check_no_writers "$1"
-  ask_helper 'files /to -prune -exec rm -rf {} +' -v "$1:/to"
-)

@@ -8,6 +8,8 @@
 #   unfinished      set from the first change of the cluster to the last. The lock then outlasts the run
 #   finish          how to finish the job
 #   changing        the object that the run has changed last, or is about to change
+#
+# So the lock is free (no ConfigMap), held (`run` is set), or kept for the next run of its job (only `unfinished` is set).
 
 # lock_field KEY
 lock_field() { read_lock "{.data.$1}"; }
@@ -79,30 +81,6 @@ check_lock() { own_lock_version >/dev/null; }
 update_lock() (
   version=$(own_lock_version) || exit
   write_lock "$version" "$@"
-)
-
-# Deletes the lock if this run holds it. The lock of an unfinished job stays, for the next run of that job.
-release_lock() (
-  [ -n "${run:-}" ] || return 0
-  lock=$(read_lock '{.data.run}|{.metadata.uid}|{.metadata.resourceVersion}|{.data.unfinished}') || exit
-  IFS='|' read -r holding uid version unfinished <<END
-$lock
-END
-  [ "$holding" = "$run" ] || return 0
-  if [ -n "$unfinished" ]; then
-    write_lock "$version" run ''
-  else
-    delete_version v1 "configmaps/milvusc-lock-$instance" "$uid" "$version"
-  fi
-)
-
-# delete_version API RESOURCES/NAME UID VERSION [PROPAGATION]: the server refuses this if the object has been replaced
-# or changed. `kubectl delete` can say so only with --raw.
-delete_version() (
-  case $1 in */*) api=apis/$1 ;; *) api=api/$1 ;; esac
-  path=$(raw_path "/$api/namespaces/$namespace/$2" "$3") || exit
-  printf '{"preconditions": {"uid": "%s", "resourceVersion": "%s"}, "propagationPolicy": "%s"}' \
-    "$3" "$4" "${5:-Background}" | kube delete --raw "$path" -f - >/dev/null
 )
 
 # raw_path PATH UID: the address of a server behind a proxy such as Rancher has a path. Only since 1.34 does kubectl

@@ -1,24 +1,64 @@
-/** Puts the `.sh` files of this project into the scripts that milvusc writes. */
+/**
+ * Lays out a script for its reviewer: a short job, then libraries of functions. A library has nothing of one cluster or
+ * job, so its checksum tells whether it has been reviewed before.
+ */
+import { sha256 } from "@noble/hashes/sha2.js";
+import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
 import type { Commands } from "../../changes/shell.ts";
-import fileTasks from "./file-tasks.sh?raw";
-import supervise from "./supervise.sh?raw";
+
+/** Each list has the parts of one section. A part is mostly the lines of a `.sh` file. */
+export interface Library {
+  readonly name: string;
+  /** The scripts that have it, as the end of a sentence. */
+  readonly scope: string;
+  readonly globals: readonly Commands[];
+  readonly deletions: readonly Commands[];
+  readonly functions: readonly Commands[];
+}
 
 /** The lines of a `.sh` file without its first one, which is for ShellCheck. */
 export function linesOf(source: string): Commands {
   return source.trimEnd().split(/\r?\n/).slice(1);
 }
 
-/** Defines the shell function `name`, which prints `source` for a container to run. Do not indent the result. */
-export function printedBy(name: string, source: string): Commands {
-  return [`${name}() {`, "  cat <<'TASKS'", ...linesOf(source), "TASKS", "}"];
+/** `job` defines `main`. Only the last line calls it, so a file that is cut off does nothing. */
+export function scriptText(job: string, libraries: readonly Library[]): string {
+  const ending =
+    libraries.length === 0 ? [] : ["# ==== The job ends here. The last line of this file runs it."];
+  const paragraphs = [
+    job.replaceAll("\r\n", "\n").trimEnd(),
+    ...ending,
+    ...libraries.map(withChecksum),
+    'main "$@"',
+  ];
+
+  return `${paragraphs.join("\n\n")}\n`;
 }
 
-/** Defines `file_tasks`, which prints the functions that measure, copy and compare files. */
-export function fileTasksLibrary(): Commands {
-  return printedBy("file_tasks", fileTasks);
+function withChecksum(library: Library): string {
+  const text = markedText(library);
+  return [
+    `# In one release of milvusc, this library is the same for ${library.scope}.`,
+    `# Checksum: ${bytesToHex(sha256(utf8ToBytes(`${text}\n`)))}`,
+    `# To compute it: sed -n '/^# milvusc:library ${library.name}/,/^# milvusc:end/p' FILE | sha256sum`,
+    text,
+  ].join("\n");
 }
 
-/** Defines `supervise`, `on_end` and `show_step`. */
-export function supervisionLibrary(): Commands {
-  return linesOf(supervise);
+const globalsHeading: Commands = [
+  "# ---- The global variables",
+  "#",
+  "# Functions share only these. Other variables are temporary or, if in capitals, come from the environment.",
+];
+
+function markedText({ name, globals, deletions, functions }: Library): string {
+  const parts = [
+    [`# milvusc:library ${name}`],
+    globalsHeading,
+    ...globals,
+    ...deletions,
+    ...functions,
+    ["# milvusc:end"],
+  ];
+  return parts.map((lines) => lines.join("\n")).join("\n\n");
 }

@@ -1,6 +1,20 @@
 # shellcheck shell=sh
 # ---- Progress and interruptions
 
+# run_job VERB BACK FUNCTION...: runs each function, or only BACK if that is the verb.
+run_job() {
+  verb=$1
+  case $verb in
+    "" | check)
+      command -v milvusc >/dev/null || { echo "This script needs milvusc on the PATH." >&2; exit 1; }
+      shift 2
+      for part; do supervise "$part"; done
+      ;;
+    back) supervise "$2" ;;
+    *) echo "Usage: sh $0 [check | back]" >&2; exit 2 ;;
+  esac
+}
+
 # supervise COMMAND...: runs it with the temporary folder $work, and shows its progress. It runs in the background,
 # because a shell handles no signal while it waits for a command in the foreground.
 supervise() {

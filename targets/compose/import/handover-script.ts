@@ -4,9 +4,8 @@ import type { MoveScript } from "../../../src/changes/step.ts";
 import {
   assignments,
   pastedLock,
-  projectLibrary,
   projectVariables,
-} from "../../../src/operations/docker/library.ts";
+} from "../../../src/operations/docker/variables.ts";
 import { currentText } from "../../../src/read/value.ts";
 import type { View } from "../../../src/read/view.ts";
 import { shellWord } from "../../../src/text/shell.ts";
@@ -31,14 +30,6 @@ export function lockCommands(view: View, job: string): Commands {
     : pastedLock(project, image, job);
 }
 
-const advice: Commands = [
-  "advise_on_switch() {",
-  '  [ -n "$is_unfinished" ] || return 0',
-  '  echo "The switch is unfinished. To finish it: $run_script"',
-  '  echo "To start Milvus from your old file: $run_script back"',
-  "}",
-];
-
 export function handoverScript(before: View, after: View, commands: SwitchCommands): MoveScript {
   const [old, now] = [projectVariables(before), projectVariables(after)];
   const opening = [
@@ -54,8 +45,7 @@ export function handoverScript(before: View, after: View, commands: SwitchComman
   ];
   return {
     out: ".",
-    hasCheckOnlyMode: true,
-    library: [advice, ...projectLibrary()],
+    platforms: ["compose"],
     commands: () => [
       ...opening,
       'show_step "1 of 3: checks"',

@@ -60,7 +60,7 @@ export interface Mounted {
   readonly path: string;
   /** The source as the file has it, to compare two files. Commands ask Docker for the real one. */
   readonly source: string;
-  /** Unique in its file, and valid in the name of a shell variable. */
+  /** Unique in its file. It names the store's folder in the copy of an upgrade. */
   readonly key: string;
 }
 
@@ -92,15 +92,4 @@ export function isDataCheck({ name }: Workload): boolean {
 
 export function dataCheckOf({ workloads }: View): string | undefined {
   return workloads.find((one) => isDataCheck(one) && !one.name.includes("watch"))?.name;
-}
-
-/** Marks helper containers, so that the next run can remove those of an interrupted one. */
-export const helperLabel = '"milvusc.helper=$project"';
-
-export function findLocation(side: "old" | "new", { workload, path, key }: Mounted): string {
-  return `${side}_${key}=$(${side}_location ${shellWord(workload.name)} ${shellWord(path)})`;
-}
-
-export function mountSourceVariable(side: "old" | "new", { key }: Mounted): string {
-  return `"$${side}_${key}"`;
 }

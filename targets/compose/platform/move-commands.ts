@@ -11,21 +11,11 @@ import type { MoveScript } from "../../../src/changes/step.ts";
 import { findEdit, knownEdit } from "../../../src/operations/docker/edits.ts";
 import {
   assignments,
-  composeMoveLibrary,
   mainFileHash,
   projectVariables,
-} from "../../../src/operations/docker/library.ts";
+} from "../../../src/operations/docker/variables.ts";
 import { pathWord, shellWord } from "../../../src/text/shell.ts";
-import {
-  dataCheckOf,
-  findLocation,
-  goneServices,
-  helperLabel,
-  type Mounted,
-  mountSourceVariable,
-  mountsOf,
-  ownServices,
-} from "./docker.ts";
+import { dataCheckOf, goneServices, type Mounted, mountsOf, ownServices } from "./docker.ts";
 import { clientImage, type MemberCopy, type Members, sizePercent } from "./members.ts";
 
 export interface Moves {
@@ -49,8 +39,7 @@ export function moveScript(comparison: Comparison, moves: Moves, rebuild: Rebuil
   const begin = 'begin_run "$OLDPWD" advise_on_compose_move';
   return {
     out,
-    hasCheckOnlyMode: true,
-    library: composeMoveLibrary(),
+    platforms: ["compose"],
     commands: (hash) => [
       begin,
       "",
@@ -113,20 +102,18 @@ function copyCommands(
   ];
   const gone = goneServices([before], after);
   const newCheck = dataCheckOf(after);
-  const run = `run --rm -T --label ${helperLabel}`;
+  const words = ({ workload, path }: Mounted): string =>
+    `${shellWord(workload.name)} ${shellWord(path)}`;
+
   return [
-    ...copies.map(({ to }) => findLocation("new", to)),
+    "# The service and the path of each volume: in the old file, and in the new one.",
+    ...copies.map(({ from, to, percent }) => `plan_copy ${words(from)} ${words(to)}${percent}`),
+    "",
     'if [ -z "$is_copied" ]; then',
     ...indented([
-      ...new Set(copies.map(({ from }) => findLocation("old", from))),
-      ...copies.map(
-        ({ from, to, percent }) =>
-          `plan_copy ${shellWord(to.workload.name)} ${mountSourceVariable("old", from)} ` +
-          `${mountSourceVariable("new", to)}${percent}`,
-      ),
       ...members
         .filter(({ product }) => product === "etcd")
-        .map(({ from }) => `check_snapshot_room ${mountSourceVariable("old", from[0])}`),
+        .map(({ to }) => `check_snapshot_room ${shellWord(to[0].workload.name)}`),
       ...members
         .filter(({ product }) => product !== "etcd")
         .map(
@@ -138,12 +125,7 @@ function copyCommands(
       "stop_for_copy",
       ...members.flatMap(({ copy, from, to }) => copy(from, to)),
       "each_copy copy_plain_files",
-      ...(newCheck
-        ? [
-            "# The data check forgets the old locations. It still compares the markers, which moved with the data.",
-            `new ${run} ${newCheck} 'rm -f /data/is' </dev/null`,
-          ]
-        : []),
+      ...(newCheck ? [`forget_locations ${shellWord(newCheck)}`] : []),
       "note_complete_copy",
       ...(isOtherInstallation || gone !== ""
         ? [

@@ -1,11 +1,7 @@
 /** The commands that operate a Compose project. */
 import type { Leftover, Platform } from "../../../src/changes/platform.ts";
 import { knownEdit } from "../../../src/operations/docker/edits.ts";
-import {
-  assignments,
-  projectVariables,
-  sourceLibrary,
-} from "../../../src/operations/docker/library.ts";
+import { assignments, projectVariables } from "../../../src/operations/docker/variables.ts";
 import { currentText, type Value } from "../../../src/read/value.ts";
 import type { View, Workload } from "../../../src/read/view.ts";
 import { quoted } from "../../../src/syntax/tokens.ts";
@@ -50,7 +46,7 @@ export const platform: Platform = {
   move,
   source: (view) => ({
     programs: ["docker"],
-    library: sourceLibrary(),
+    platform: "compose",
     setup: [
       ...assignments({
         ...projectVariables(view),

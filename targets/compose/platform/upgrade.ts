@@ -2,7 +2,7 @@
 import type { UpgradeContext, Upgrading } from "../../../src/changes/platform.ts";
 import { type Commands, refuse } from "../../../src/changes/shell.ts";
 import { findEdit } from "../../../src/operations/docker/edits.ts";
-import { projectVariables } from "../../../src/operations/docker/library.ts";
+import { projectVariables } from "../../../src/operations/docker/variables.ts";
 import { buildInFolder, inFolder } from "../../../src/operations/upgrade/commands.ts";
 import { externalStores } from "../../../src/operations/upgrade/notes.ts";
 import type { View } from "../../../src/read/view.ts";

@@ -301,6 +301,7 @@ test("data-check.sh is replaced with compose.yaml, and not before", async () => 
 test("each MinIO is asked with its own login", async () => {
   const login = 'credentials { access-key "operator"; secret-key "test-password-1" }';
   const script = (await moveOf(plain, program(`storage minio(4) { ${login} }`))).old["move.sh"];
+  expect(script.match(/ 9000 MINIO_ROOT_USER MINIO_ROOT_PASSWORD/g)).toHaveLength(2);
   expect(script).toContain('reach old "$OLD_URL" "$OLD_USER" "$OLD_PASSWORD"');
   expect(script).not.toMatch(/test-password-1|minioadmin/);
 });

@@ -27,12 +27,9 @@ const foreignContainers = fc.record({
 /** The script of a move to Kubernetes, which calls only its functions for the Compose side. */
 async function composeSideOfAdoption() {
   const { old, files } = await scriptedPlainly(on("compose"), on("k8s"));
-  const [functions] = files["move.sh"].split("# The commands run");
-  const setup = new Set(
-    functions.match(/^ {2}(?:helper_image=|milvus=|own_services=|edited=|old\(\)).*/gm),
-  );
-  const calls = ["lock", "stop", "start", "stop", "check_stopped", "retire", "unlock"];
-  const main = ["work=$TMPDIR", ...setup, ...calls.map((call) => `source_${call}`)];
+  const [functions] = files["move.sh"].split('main "$@"');
+  const calls = ["lock 'sh move.sh'", "stop", "start", "stop", "check_stopped", "retire", "unlock"];
+  const main = ["work=$TMPDIR", "variables_of_a", ...calls.map((call) => `source_${call}`)];
   return { old: { ...old, "move.sh": functions + main.join("\n") }, now: {} };
 }
 

@@ -30,7 +30,7 @@ test("check, a broken stream, back, and a kill after the copy", long, async () =
     const script = join(folder, "move.sh");
     writeFileSync(
       script,
-      readFileSync(script, "utf8").replace("\n# The commands run", (line) => compose + line),
+      readFileSync(script, "utf8").replace('\nmain "$@"', (line) => compose + line),
     );
     return folder;
   }

@@ -4,7 +4,7 @@
  * `INTERLEAVINGS=N` tries N seeds.
  */
 import fc from "fast-check";
-import { test } from "vitest";
+import { expect, test } from "vitest";
 import { fastEtcd, long, program, Team } from "./team.ts";
 
 const largeMinio = program("", "etcd, minio { disk 200Gi }");
@@ -67,6 +67,8 @@ async function interleave(team, runs, { turns, mishaps, takesOver }) {
         }
         return ++count === mishaps[index].request ? mishaps[index].fate : undefined;
       });
+      // A script that fails before its first request would leave Milvus running too.
+      expect(count).toBeGreaterThan(0);
     } finally {
       hasEnded[index] = true;
       wakeOther();

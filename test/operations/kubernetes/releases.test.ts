@@ -72,12 +72,8 @@ test("a release that cannot be read is not a missing one", long, async () => {
 
 test("of the operator's cluster, only what its resource owns is stopped", long, async () => {
   const text = program().replace("target helm", "target operator");
-  const team = await Team.withChart(program());
+  const team = await Team.withOperator(text);
   const folder = await team.upgrade(text);
-  await team.succeed(folder, "kubectl apply -f deploy/milvus.yaml");
-  team.cluster.get("deployment/a-milvus-standalone").metadata.ownerReferences = [
-    { kind: "Milvus", name: "a" },
-  ];
 
   await team.succeed(folder, "sh copy.sh");
   expect([...team.cluster.stopped].sort()).toEqual(["a-etcd", "a-milvus-standalone", "a-minio"]);

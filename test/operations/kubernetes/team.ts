@@ -34,7 +34,7 @@ const standIns = {
     for last; do :; done
     case $* in
       upgrade*) mkdir -p "\${last%/*}"; cp ../upgrade.sh "$last" ;;
-      *--stage*) cp staged/deploy/* "$last" ;;
+      *--stage*) mkdir -p "$last" && cp staged/deploy/* "$last" ;;
       *) cp upgraded/deploy/* deploy ;;
     esac`,
 };

@@ -30,33 +30,8 @@ request_patch() {
 $2"
 }
 
-# delete_object OBJECT [UID [Foreground|Orphan]]: waits until it is gone.
-delete_object() (
-  present=$(field "$1" '{.metadata.uid}')
-  [ -n "$present" ] || return 0
-  change_object "$1" "${2:-$present}" request_deletion "${3:-}"
-  deadline=$(($(date +%s) + ${WAIT:-300}))
-  while :; do
-    left=$(field "$1" '{.metadata.uid}')
-    [ "$left" = "$present" ] || return 0
-    [ "$(date +%s)" -lt "$deadline" ] ||
-      fail "$1 is not gone after ${WAIT:-300} seconds. A pod or a finalizer holds it."
-    sleep 1
-  done
-)
-request_deletion() {
-  plural=$(echo "${kind}s" | tr '[:upper:]' '[:lower:]' | sed 's/ss$/ses/; s/ys$/ies/')
-  delete_version "$api" "$plural/${object#*/}" "$uid" "$version" "$1"
-}
-
 # Notes the PVCs that this run is about to check. delete_checked_pvc deletes no other.
 note_pvcs() { kube get pvc -o jsonpath='{range .items[*]}{.metadata.name} {.metadata.uid}{"\n"}{end}' >"$work/pvcs"; }
-
-delete_checked_pvc() (
-  checked=$(awk -v name="$1" '$1 == name { print $2 }' "$work/pvcs")
-  echo "Deleting PVC $1."
-  delete_object "pvc/$1" "${checked:-none}"
-)
 
 # create_object MANIFEST [OPTION...]
 create_object() (

@@ -75,11 +75,6 @@ quoted_tasks() {
   { "$1" && printf '%s\n' "$2"; } | awk '{ gsub(/[\\"]/, "\\\\&"); text = text $0 "\\n" } END { print "\"" text "\"" }'
 }
 
-delete_pod() (
-  pod=$(field "pod/$instance-copy" '{.metadata.uid} {.metadata.labels.milvusc/copy}')
-  [ "${pod#* }" != "$instance" ] || delete_object "pod/$instance-copy" "${pod% *}"
-)
-
 # until_pod running|terminated [PVC...]: waits for the pod. Fails if it does not start, or if Milvus or a store does.
 until_pod() (
   wanted=$1 rounds=0

@@ -1,10 +1,13 @@
 # shellcheck shell=sh disable=SC2154 # The script sets the variables.
 # ---- Spare PVCs
 #
-# The spare of a PVC is named PVC-$suffix. Its annotation milvusc/state says how far the script has come:
-#   (none)    the copy is not complete
-#   verified  the copy is complete. While the original exists, a new run copies it again
-#   kept      no script replaces the copy. You delete it
+# The spare of a PVC is named PVC-$suffix. spare_state tells from its annotations how far the script has come:
+#   none        there is no spare
+#   foreign     another PVC has its name
+#   unfinished  the copy is not complete
+#   verified    the copy is complete, and the original exists. A new run copies it again
+#   only        the copy is complete, and the original is gone
+#   kept        no script replaces the copy. You delete it
 
 # noted PVC NAME: an annotation of its spare.
 noted() { field "pvc/$1-$suffix" "{.metadata.annotations.milvusc/$2}"; }
@@ -62,24 +65,6 @@ create_spare() (
     "$2" "$3" "$4" >/dev/null
 )
 
-delete_spare() (
-  checked=$(field "pvc/$1-$suffix" '{.metadata.uid}')
-  [ -n "$checked" ] || return 0
-  check_replaceable "$1"
-  delete_pod
-  delete_object "pvc/$1-$suffix" "$checked"
-)
-
-# delete_spares STATE...: deletes the pod that copies, and the spares in these states.
-delete_spares() (
-  delete_pod
-  all=$(kube get pvc -l "milvusc/spare=$suffix,milvusc/instance=$instance" -o jsonpath='{.items[*].metadata.name}')
-  for spare in $all; do
-    state=$(spare_state "${spare%-"$suffix"}")
-    case " $* " in *" $state "*) delete_spare "${spare%-"$suffix"}" ;; esac
-  done
-)
-
 check_replaceable() (
   state=$(spare_state "$1")
   case $state in
@@ -90,7 +75,7 @@ check_replaceable() (
   esac
 )
 
-# spare_state PVC: prints none, foreign, unfinished, verified, kept, or `only` if it is verified and its source is gone.
+# spare_state PVC
 spare_state() (
   found=$(field "pvc/$1-$suffix" \
     '{.metadata.name}:{.metadata.labels.milvusc/spare}:{.metadata.annotations.milvusc/state}')
@@ -160,20 +145,4 @@ check_spare() (
   start_pod "$settings" "$1-$suffix" "" "listing /from"
   listing=$(finish_pod)
   check_listing "$1" "$listing"
-)
-
-# restore_pvc PVC [SIZE CLASS]: deletes the PVC, creates it anew, and fills it from its spare.
-restore_pvc() (
-  spare=pvc/$1-$suffix
-  size=${2:-$(field "$spare" '{.spec.resources.requests.storage}')}
-  class=${3-$(field "$spare" '{.spec.storageClassName}')}
-  modes=$(field "$spare" '{.spec.accessModes}')
-  metadata=$(noted "$1" metadata)
-  delete_pod
-  check_stopped "$1"
-  check_complete "$1"
-  delete_checked_pvc "$1"
-  create_pvc "$1" "$metadata" "$modes" "$size" "$class" >/dev/null
-  hand_back "pvc/$1"
-  copy_pvc "$1" "$1-$suffix" "$1"
 )

@@ -13,7 +13,7 @@ begin_adoption() {
   final=$(lock_field final)
   copying=
   if [ -z "$final" ] && source_has_data; then
-    source_lock
+    source_lock "$script"
     copying=yes
     [ -z "$copied" ] || update_lock copied ''
   elif [ -n "$copied$final" ] || { [ -e .move/context ] && [ ! -e .move/locked ]; }; then
@@ -46,22 +46,35 @@ check_receiver() (
     "Choose another namespace, or another cluster with CONTEXT=NAME."
 )
 
-# Deletes the receivers of an unfinished run, and their PVCs.
-delete_receivers() (
-  names=$(receivers)
-  note_pvcs
-  for name in $names; do delete_members "statefulset/$name"; done
-)
-
 release_receivers() (
   names=$(receivers)
-  for name in $names; do delete_workload "statefulset/$name"; done
+  for name in $names; do release_receiver "$name"; done
 )
 
 receivers() {
   kube get statefulsets -l "app.kubernetes.io/instance=$instance" \
     -o jsonpath='{.items[?(@.metadata.annotations.milvusc/receiving)].metadata.name}'
 }
+
+# try_volumes NAME SIZE PATH SERVICE...: the first service becomes the first pod of the StatefulSet, and so on.
+try_volumes() (
+  name=$1 size=$2 path=$3
+  shift 3
+  for pod in $(pods_of "$name" $#); do
+    try_volume "$pod" "$size" "$1" "$path"
+    shift
+  done
+)
+
+# send_volumes NAME PATH SERVICE...
+send_volumes() (
+  name=$1 path=$2
+  shift 2
+  for pod in $(pods_of "$name" $#); do
+    send "$pod" '*' from_source "$1" "$path"
+    shift
+  done
+)
 
 # try_volume POD SIZE SERVICE PATH: checks that the data fits into the PVC of that pod.
 try_volume() (
@@ -106,12 +119,4 @@ end_adoption() {
   if [ -n "${run:-}" ] && source_has_data; then state_of_milvus=source_state; fi
   leave_move delete_partial_copy "$1"
   [ -z "${run:-}" ] || source_unlock
-}
-
-delete_partial_copy() {
-  [ -n "${copying:-}" ] || return 0
-  delete_receivers
-  [ -e "$work/applied" ] || return 0
-  created=$(sed -n 's/ created$//p' "$work/applied")
-  for object in $created; do delete_object "$object"; done
 }

@@ -10,22 +10,15 @@ import type { Step } from "../../../changes/step.ts";
 import { isSameResolved } from "../../../changes/stores.ts";
 import type { Disk } from "../../../read/view.ts";
 import { listed, uniqueBy } from "../../../text/lists.ts";
-import { linesOf } from "../../shell/library.ts";
-import adoption from "./adopt.sh?raw";
-import {
-  receiveLibrary,
-  type StoreStatefulSet,
-  storeStatefulSetOf,
-  withEtcdRestoreFlags,
-} from "./members.ts";
+import { type StoreStatefulSet, storeStatefulSetOf, withEtcdRestoreFlags } from "./members.ts";
 import {
   allowUnquotedWords,
   checkSecrets,
   enterFolder,
-  moveLibrary,
   scriptCommands,
   shellCall,
   stageAndEnterFolder,
+  variablesOf,
 } from "./script.ts";
 
 /** The volumes of a store, in the order of its replicas, and the StatefulSet that gets them. */
@@ -90,20 +83,14 @@ export function adoptWith(
     ],
     script: {
       out: rebuild.out,
-      hasCheckOnlyMode: true,
+      variables: [...variablesOf(comparison), ...source.setup],
       commands: (_mainFileHash, newFileHashes) => [
         "on_end end_adoption",
         ...stageAndEnterFolder(comparison, rebuild, newFileHashes),
-        ...source.setup,
         ...adoptionCommands(startCommands, comparison, source, transfers),
       ],
-      back: [
-        "on_end end_adoption",
-        ...enterFolder(comparison, rebuild),
-        ...source.setup,
-        "give_up_adoption",
-      ],
-      library: [source.library, linesOf(adoption), receiveLibrary(), ...moveLibrary()],
+      back: ["on_end end_adoption", ...enterFolder(comparison, rebuild), "give_up_adoption"],
+      platforms: [source.platform, "kubernetes"],
     },
   };
 }
@@ -148,29 +135,27 @@ function adoptionCommands(
   transfers: readonly VolumeTransfer[],
 ): Commands {
   const { after } = comparison;
-  const forEachVolume = (
-    { from, to }: VolumeTransfer,
-    line: (pod: string, at: string[]) => string,
-  ) => from.map(({ service, path }, index) => line(`${to.name}-${index}`, [service, path]));
+  const volumes = ({ from, to }: VolumeTransfer): readonly string[] => [
+    to.mount.path,
+    ...from.map(({ service }) => service),
+  ];
   const receivers = transfers.flatMap((transfer) => {
     const { to, from, needsSnapshot } = transfer;
     const create = shellCall("create_receivers", to.name, from.length);
     return [
       ...(needsSnapshot ? withEtcdRestoreFlags(create, to) : [create]),
-      ...forEachVolume(transfer, (pod, at) => shellCall("try_volume", pod, to.size, ...at)),
+      shellCall("try_volumes", to.name, to.size, ...volumes(transfer)),
     ];
   });
   const snapshots = transfers
     .filter(({ needsSnapshot }) => needsSnapshot)
-    .map(({ from, to }) =>
-      shellCall("source_snapshot", to.mount.path, ...from.map(({ service }) => service)),
-    );
+    .map((transfer) => shellCall("source_snapshot", ...volumes(transfer)));
   const copies = transfers.flatMap((transfer) => {
     const { to, from, needsSnapshot } = transfer;
     const first = [from[0]?.service ?? "", to.mount.path];
     return needsSnapshot
       ? shellCall("restore_etcd", to.name, from.length, "from_source", ...first)
-      : forEachVolume(transfer, (pod, at) => shellCall("send", pod, "*", "from_source", ...at));
+      : shellCall("send_volumes", to.name, ...volumes(transfer));
   });
   return [
     "",

@@ -6,8 +6,6 @@ import type { Comparison, StoreChange } from "../../../changes/pair.ts";
 import type { ProcedureObstacle } from "../../../changes/platform.ts";
 import type { Store } from "../../../read/view.ts";
 import { contentCopyFor } from "../../contents.ts";
-import { linesOf } from "../../shell/library.ts";
-import chart from "./chart.sh?raw";
 import { type MemberMove, mirrorMove } from "./members.ts";
 import { shellCall } from "./script.ts";
 
@@ -42,7 +40,6 @@ export function chartMemberMove(
   return {
     ...rest,
     check: [shellCall("use_chart", to), ...(old.members === 1 ? ["try_policies"] : []), ...check],
-    library: linesOf(chart),
   };
 }
 

@@ -9,6 +9,14 @@ check_files() {
   done
 }
 
+# An interrupted move may have left a StatefulSet deleted, so that comes back first.
+check_cluster() {
+  finish_templates
+  check_milvus
+  check_version
+  check_history
+}
+
 # fail_unsuited MESSAGE [LINE...]: running this script again would not help.
 fail_unsuited() {
   : >"$work/unsuited"

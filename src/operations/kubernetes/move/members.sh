@@ -79,7 +79,7 @@ move_etcd() (
   until_pod running
   restore_etcd "$name" "$replicas" in_spare
   delete_pod
-  delete_workload "$store"
+  release_receiver "$name"
   start_members "$store"
   finish_members "$store"
 )
@@ -162,18 +162,6 @@ note_members() (
   note_verified "$(pvc_name "$1")" "$sources" "$identity"
 )
 
-# remove_members OLD NEW: makes room for the new store. If its PVCs have other names, the old ones stay.
-remove_members() {
-  note "$(pvc_name "$1")" milvusc/milvus "$stopped"
-  delete_pod
-  check_stopped
-  check_complete "$(pvc_name "$1")"
-  update_lock final yes
-  if [ "$1" != "$2" ]; then delete_workload "$1"; fi
-  delete_members "$2"
-  apply_files 'serviceaccount-*' 'service-*' 'networkpolicy-*'
-}
-
 start_members() {
   check_lock
   "${create_store:-apply_store}" "$1"
@@ -181,10 +169,3 @@ start_members() {
 }
 
 apply_store() { kubectl apply -k "$new" -l "app.kubernetes.io/component=${1#*/}"; }
-
-# The data check forgets the number of replicas. It still compares the markers, which were copied with the store.
-finish_members() {
-  check_stopped
-  delete_object configmap/data-check
-  keep_spare "$(pvc_name "$1")"
-}

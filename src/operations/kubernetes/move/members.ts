@@ -4,7 +4,6 @@
  */
 
 import { productOf } from "../../../catalog/products.ts";
-import { objectCopy } from "../../../catalog/stores/object-copy.ts";
 import type { Comparison, StoreChange } from "../../../changes/pair.ts";
 import type { ProcedureObstacle } from "../../../changes/platform.ts";
 import type { Commands } from "../../../changes/shell.ts";
@@ -13,11 +12,7 @@ import { get, itemsAt } from "../../../read/node.ts";
 import type { Mount, Store, View, Workload } from "../../../read/view.ts";
 import { shellWord } from "../../../text/shell.ts";
 import { contentCopyFor } from "../../contents.ts";
-import { linesOf, printedBy } from "../../shell/library.ts";
 import { isMilvus } from "../workloads.ts";
-import bucketTasks from "./bucket-tasks.sh?raw";
-import members from "./members.sh?raw";
-import receive from "./receive.sh?raw";
 import { shellCall } from "./script.ts";
 
 /** A StatefulSet of the manifests, which has one PVC named `data-NAME-N` for each pod. */
@@ -36,16 +31,6 @@ export interface MemberMove {
   readonly deletes: string;
   readonly check: Commands;
   readonly move: Commands;
-  /** Functions that only this move needs. */
-  readonly library?: Commands;
-}
-
-export const receiveLibrary = (): Commands => linesOf(receive);
-
-export function memberLibrary(): readonly Commands[] {
-  const copying = ["copy_objects() {", "  cat <<'COPY'", ...objectCopy, "COPY", "}"];
-  const tasks = printedBy("bucket_tasks", [bucketTasks, ...copying].join("\n"));
-  return [linesOf(members), receiveLibrary(), tasks];
 }
 
 export function storeStatefulSetOf(workload: Workload | undefined): StoreStatefulSet | undefined {

@@ -3,7 +3,7 @@
 
 # begin_move CHANGE [PROGRAM...]: takes the lock. Sets $unfinished if an earlier run has begun the move.
 begin_move() {
-  change=$1
+  job=move change=$1
   shift
   check_access "$@"
   [ -z "${before_lock:-}" ] || "$before_lock"
@@ -12,7 +12,7 @@ begin_move() {
   case $0 in *[!A-Za-z0-9_./-]*) script="'$0'" ;; *) script=$0 ;; esac
   script="${CONTEXT:+CONTEXT=$CONTEXT }${SUSPENDED:+SUSPENDED=1 }sh $script"
   again=$script${verb:+ $verb}
-  take_lock move "run \`sh ${0##*/}\` in a checkout with this edit: $change"
+  take_lock "$job" "run \`sh ${0##*/}\` in a checkout with this edit: $change"
   unfinished=$(lock_field unfinished)
   [ -n "$unfinished" ] || adopt_unlocked_move
   note_pvcs
@@ -37,14 +37,17 @@ leave_move() {
   fi
   (set -e && check_lock && "$1") >"$work/cleanup" 2>&1
   cleaned=$?
+
+  # This is `$run:yes` if the move is unfinished, and `$run:` if it is over or has not begun.
   lock=$(read_lock '{.data.run}:{.data.unfinished}' 2>/dev/null) || lock=unknown
   release_lock 2>/dev/null || release_lock 2>/dev/null || lock=unknown
   case $cleaned:$lock in
     [1-9]*:"$run":*) echo "The next run cleans up what this one could not: $(cat "$work/cleanup")" >&2 ;;
   esac
+
   [ "$2" = 0 ] || exec >&2
   state=$("${state_of_milvus:-milvus_state}" 2>/dev/null) || state="may be stopped: the cluster does not answer"
-  case $state:$lock:${unfinished:-} in "runs:$run::") state="runs, and was not stopped" ;; esac
+  if [ "$state" = runs ] && [ "$lock" = "$run:" ] && [ -z "$unfinished" ]; then state="runs, and was not stopped"; fi
   echo "Milvus $state."
   case $lock in
     unknown) echo "This run may still hold the lock. To go on, run: TAKE_OVER=$run $again" ;;
@@ -55,15 +58,14 @@ leave_move() {
 advise_unfinished() {
   if [ -e "$work/unsuited" ]; then finish=$(lock_field finish); else finish="run: $script"; fi
   echo "To finish the move, $finish"
+
+  # With `||` after it, `set -e` would not hold in this subshell.
   obstacle=$(set -e && obstacle_to_back 2>/dev/null)
-  [ "$?$obstacle" != 0 ] || echo "To give up, run: $script back"
+  status=$?
+  if [ "$status" = 0 ] && [ -z "$obstacle" ]; then echo "To give up, run: $script back"; fi
 }
 
 end_move() { leave_move delete_trials "$1"; }
-delete_trials() {
-  delete_spares unfinished
-  [ -n "$unfinished" ] || [ -z "${tried_policies:-}" ] || kubectl apply -f network-policies.yaml
-}
 
 # Ends the script if it only had to check.
 finish_checks() {
@@ -81,44 +83,6 @@ begin_downtime() {
   : >.move/locked
   echo '*' >.move/.gitignore
   echo "$context" >.move/context
-}
-
-# Creates the StatefulSet that set_template has put into the lock, also after an interruption. Its pods and PVCs stay.
-finish_templates() (
-  manifest=$(lock_field statefulset)
-  [ -n "$manifest" ] || return 0
-  name=$(printf '%s\n' "$manifest" | kubectl patch --local -f - -p '{}' -o jsonpath='{.metadata.name}')
-  delete_object "statefulset/$name" "" Orphan
-  create_object "$manifest" >/dev/null
-  hand_back "statefulset/$name"
-  update_lock statefulset ''
-)
-
-# replace_files [FILE...]: puts the new files into this folder, and removes those that are named.
-# shellcheck disable=SC2120
-replace_files() {
-  [ -d .move/old ] || {
-    rm -rf .move/saving
-    mkdir -p .move/saving
-    echo '*' >.move/.gitignore
-    find . -maxdepth 1 -name '*.yaml' -exec cp {} .move/saving ';'
-    mv .move/saving .move/old
-  }
-  cp "$new"/*.yaml .
-  for file in "$new"/*.sh; do
-    # A script of that name may be your own.
-    [ ! -e "$file" ] || grep -sL milvusc:hash "${file##*/}" | grep -q . || cp "$file" .
-  done
-  rm -f -- "$@"
-}
-
-close_move() {
-  if [ -d .move/old ]; then
-    rm -rf .move/replaced
-    mv .move/old .move/replaced
-  fi
-  update_lock unfinished '' final '' copied ''
-  rm -f .move/context .move/locked
 }
 
 # end_if_moved [FILE...]: if the cluster needs no move, only this folder changes, as with replace_files.

@@ -12,22 +12,19 @@ import { changedPvcs, keptPvcs, type Pvc } from "../../../changes/procedures/pvc
 import { type Commands, indented, type Rebuild, type ScriptCall } from "../../../changes/shell.ts";
 import type { Step } from "../../../changes/step.ts";
 import type { Mount } from "../../../read/view.ts";
-import { shellWord } from "../../../text/shell.ts";
-import { linesOf } from "../../shell/library.ts";
 import type { Installer } from "../installer.ts";
 import { ownNames, shownWorkloads } from "../own-workloads.ts";
 import { needPasswords } from "../passwords.ts";
-import { type MemberMove, memberLibrary, memberMove } from "./members.ts";
-import resize from "./resize.sh?raw";
+import { type MemberMove, memberMove } from "./members.ts";
 import {
   allowUnquotedWords,
   checkSecrets,
   enterFolder,
   goneFiles,
-  moveLibrary,
   scriptCommands,
   shellCall,
   stageAndEnterFolder,
+  variablesOf,
 } from "./script.ts";
 
 export interface MoveInstaller extends Installer {
@@ -115,7 +112,6 @@ function scriptedMove(
     before.disks.map(({ source }) => source.text),
   );
   const copies = { ...planned, pvcs: planned.pvcs.filter(({ name }) => !resized.includes(name)) };
-  const variables = resized.length === 0 ? [] : [`resized=${shellWord(resized.join(" "))}`];
   return {
     title:
       "A script can make this change, and keep the data. Milvus is down while it runs. Write it, read it, and run it:",
@@ -123,21 +119,15 @@ function scriptedMove(
     summary: openingPlan(comparison, copies),
     script: {
       out: rebuild.out,
-      hasCheckOnlyMode: true,
+      variables: variablesOf(comparison, { resized: resized.join(" ") }),
       commands: (_, hashes) => [
         "on_end end_move",
         ...stageAndEnterFolder(comparison, rebuild, hashes),
-        ...variables,
         ...checkCommands(installer, comparison, copies, resized),
         ...moveCommands(installer, comparison, copies),
       ],
-      back: ["on_end end_move", ...enterFolder(comparison, rebuild), ...variables, "give_up"],
-      library: [
-        linesOf(resize),
-        ...copies.members.flatMap(({ library }) => (library ? [library] : [])),
-        ...(copies.members.length > 0 ? memberLibrary() : []),
-        ...moveLibrary(),
-      ],
+      back: ["on_end end_move", ...enterFolder(comparison, rebuild), "give_up"],
+      platforms: ["kubernetes"],
     },
   };
 }
@@ -174,10 +164,6 @@ function describedCopies({ members, pvcs }: PlannedCopies): readonly string[] {
 
 function sizeAndClass({ size, storageClass }: Mount): readonly string[] {
   return [size?.text ?? "", storageClass?.text ?? ""];
-}
-
-function callForEach(pvcs: readonly Pvc[], shellFunction: string): Commands {
-  return pvcs.map(({ name, after }) => shellCall(shellFunction, name, ...sizeAndClass(after)));
 }
 
 /** Returns checks that each running store matches the old files or, after an interrupted move, the new ones. */
@@ -227,18 +213,14 @@ function checkCommands(
     `${isDifferenceExpected} || check_drift . "$new"`,
   ];
   return [
-    "handled='' replaced='' renewed=''",
     "",
     shellCall("begin_move", change.join("; "), ...programs),
     shellCall("show_step", "1 of 5: check that the move can finish"),
-    "finish_templates",
-    "check_milvus",
-    "check_version",
-    "check_history",
+    "check_cluster",
     ...expectedStateChecks(comparison, copies, resized),
     ...checkSecrets(after.required.filter((name) => !before.required.includes(name))),
     ...members.flatMap(({ check }) => check),
-    ...callForEach(pvcs, "check_pvcs"),
+    ...pvcs.map(({ name, after }) => shellCall("check_pvcs", name, ...sizeAndClass(after))),
     "check_covered",
     shellCall("end_if_moved", ...goneFiles(comparison)),
     "check_quota",
@@ -261,11 +243,11 @@ function moveCommands(
     "# A new run skips what has moved already.",
     shellCall("begin_step", "3 of 5: copy the data"),
     ...members.flatMap(({ move }) => move),
-    ...callForEach(pvcs, "move_pvcs"),
+    ...(pvcs.length > 0 ? ["each_checked move_pvcs"] : []),
     "check_stopped",
     "",
     shellCall("begin_step", "4 of 5: replace the StatefulSets and the files", "final", "yes"),
-    ...callForEach(pvcs, "set_template"),
+    ...(pvcs.length > 0 ? ["each_checked set_template"] : []),
     shellCall("replace_files", ...goneFiles(comparison)),
     "start_stores",
     "",

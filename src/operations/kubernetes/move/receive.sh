@@ -116,14 +116,3 @@ member_pvcs() (
   pattern=$(first_pvc "$1" | sed 's/-0$/-[0-9]+/')
   echo "$all" | sed 's,.*/,,' | grep -Ex "$pattern" || true
 )
-
-# delete_members WORKLOAD: deletes the PVCs, and then the workload.
-delete_members() (
-  stop_workload "$1"
-  pvcs=$(member_pvcs "$1")
-  for pvc in $pvcs; do until_empty users_of "$pvc"; done
-  for pvc in $pvcs; do delete_checked_pvc "$pvc"; done
-  delete_workload "$1"
-)
-
-delete_workload() { delete_object "$1" "" Foreground; }

@@ -3,6 +3,7 @@
 
 # check_pvcs NAME SIZE CLASS: prepares the spare of each PVC that has another size or class.
 check_pvcs() {
+  wanted_pvcs="$wanted_pvcs $1:$2:$3"
   case " ${renewed:-} " in *" $1 "*) return 0 ;; esac
   outdated=$(outdated_template "$@")
   [ -z "$outdated" ] || replaced="${replaced:-} ${outdated%% *}" retemplated="${retemplated:-} ${outdated%% *}"
@@ -29,6 +30,14 @@ check_pvcs() {
     handled="${handled:-} $pvc" replaced="${replaced:-} persistentvolumeclaim/$pvc"
   done
 }
+
+# each_checked FUNCTION: calls it with the arguments of each check_pvcs.
+each_checked() (
+  for entry in $wanted_pvcs; do
+    size_and_class=${entry#*:}
+    "$1" "${entry%%:*}" "${size_and_class%:*}" "${size_and_class#*:}"
+  done
+)
 
 # class_for PVC SIZE CLASS: without a class, the PVC keeps its own. If the old files named one, it gets the default.
 class_for() (

@@ -7,34 +7,29 @@ import { buildCommand, type Commands, folderIn, type Rebuild } from "../../../ch
 import { wrap } from "../../../diagnostics/render/style.ts";
 import type { View } from "../../../read/view.ts";
 import { pathWord, shellWord } from "../../../text/shell.ts";
-import { linesOf } from "../../shell/library.ts";
-import { clusterVariables, copyLibraries, workloadVariables } from "../copy/library.ts";
-import expected from "./expected.sh?raw";
-import move from "./move.sh?raw";
-
-export const moveLibrary = (): readonly Commands[] => [
-  linesOf(move),
-  linesOf(expected),
-  ...copyLibraries(),
-];
+import { clusterVariables } from "../copy/variables.ts";
 
 export function shellCall(name: string, ...words: readonly (string | number)[]): string {
   return [name, ...words.map((word) => shellWord(String(word)))].join(" ");
 }
 
-/** Returns commands that set the cluster's variables, and change to the folder of the deployment files. */
-export function enterFolder({ before, after }: Comparison, rebuild: Rebuild): Commands {
-  const folder = folderIn(rebuild, after.folder);
-  // A move from Compose has no installed release and no backups to look at.
-  const variables =
-    before.target === after.target
-      ? clusterVariables(after, "spare", [before])
-      : workloadVariables(after, "spare");
+/** Sets the cluster's variables. All globals begin empty, so those without a value are left out. */
+export function variablesOf(
+  { before, after }: Comparison,
+  more: Readonly<Record<string, string>> = {},
+): Commands {
+  const otherVersions = before.target === after.target ? [before] : [];
+  const variables = { ...clusterVariables(after, "spare", otherVersions), ...more };
 
-  return [
-    ...Object.entries(variables).map(([name, value]) => `${name}=${shellWord(value)}`),
-    ...(folder === "." ? [] : [`cd ${pathWord(folder)}`]),
-  ];
+  return Object.entries(variables)
+    .filter(([, value]) => value !== "")
+    .map(([name, value]) => `${name}=${shellWord(value)}`);
+}
+
+/** Changes to the folder of the deployment files. */
+export function enterFolder({ after }: Comparison, rebuild: Rebuild): Commands {
+  const folder = folderIn(rebuild, after.folder);
+  return folder === "." ? [] : [`cd ${pathWord(folder)}`];
 }
 
 /** Like `enterFolder`, but first builds the new files into the temporary folder `$new` and checks their hashes. */
@@ -46,11 +41,9 @@ export function stageAndEnterFolder(
   const { after } = comparison;
   return [
     "# Build the new files into a temporary folder.",
-    'stage=$work/stage; mkdir "$stage"',
-    `${buildCommand(rebuild.files, { ...rebuild.options, out: [rebuild.out] })} --stage "$stage"`,
-    `new="$stage"${after.folder === "" ? "" : `/${shellWord(after.folder)}`}`,
+    `${buildCommand(rebuild.files, { ...rebuild.options, out: [rebuild.out] })} --stage "$work/stage"`,
+    `new=$work/stage${after.folder === "" ? "" : `/${shellWord(after.folder)}`}`,
     ...wrappedCommand(shellCall("check_files", ...hashes)),
-    "",
     ...enterFolder(comparison, rebuild),
   ];
 }

@@ -119,21 +119,13 @@ uids_of_copies() {
   for copy in $(copies); do field "$copy" '{.metadata.name} {.metadata.uid} {.metadata.deletionTimestamp}{"\n"}'; done
 }
 
-# delete_copies pvc|volumesnapshot: a clone of a copy has its labels, so the name must be that of a copy too.
-delete_copies() (
-  labelled=$(kube get "$1" -l "milvusc/spare=$suffix,milvusc/instance=$instance" -o name)
-  for claim in $claims; do
-    for copy in $(echo "$labelled" | grep -Ex ".*/$claim(-[0-9]+)?-$suffix"); do delete_object "$copy"; done
-  done
-)
-
 keep_copies() {
   for copy in $(copies); do patch_object "$copy" "{milvusc/state: kept}"; done
 }
 
 # prepare_copy PVC: chooses the kind of its copy, and tries it.
 prepare_copy() (
-  ! has_snapshots || delete_object "volumesnapshot/$1-$suffix"
+  delete_snapshot "$1"
   obstacle='' started=$(date +%s)
   grep -qsFx "$1 volumesnapshot" "$folder/checked" || obstacle=$(snapshot_obstacle "$1")
   if [ -z "$obstacle" ]; then

@@ -5,7 +5,7 @@
 import type { Commands } from "../../../changes/shell.ts";
 import type { View } from "../../../read/view.ts";
 import { shellWord } from "../../../text/shell.ts";
-import { clusterVariables } from "../copy/library.ts";
+import { clusterVariables } from "../copy/variables.ts";
 
 /** Further variables for upgrade.sh. Each list becomes one value, separated by spaces. */
 export type ScriptVariables = Readonly<Record<string, readonly string[]>>;

@@ -14,37 +14,37 @@ has_snapshots() {
 
 # snapshot_obstacle PVC: prints why it cannot get a snapshot, or nothing if a trial snapshot has worked.
 snapshot_obstacle() (
-  give_up() { echo "$1" && exit; }
-  [ "${SNAPSHOTS:-}" != 0 ] || give_up "SNAPSHOTS is 0"
-  has_snapshots || give_up "the cluster offers you no volume snapshots"
+  decline() { echo "$1" && exit; }
+  [ "${SNAPSHOTS:-}" != 0 ] || decline "SNAPSHOTS is 0"
+  has_snapshots || decline "the cluster offers you no volume snapshots"
   # It sets the whole spec of this PVC at each round, and Kubernetes refuses that once the PVC has a data source.
-  [ "$1" != "$operator-data" ] || give_up "the operator cannot keep a PVC that comes from a snapshot"
+  [ "$1" != "$operator-data" ] || decline "the operator cannot keep a PVC that comes from a snapshot"
   for verb in create patch delete; do
     kube auth can-i --quiet "$verb" volumesnapshots.snapshot.storage.k8s.io ||
-      give_up "you may not $verb volume snapshots"
+      decline "you may not $verb volume snapshots"
   done
   class=$(snapshot_class "$1")
-  [ "$class" != "<none>" ] || give_up "its driver has no VolumeSnapshotClass, or several and no default"
+  [ "$class" != "<none>" ] || decline "its driver has no VolumeSnapshotClass, or several and no default"
 
   # The trial stays until the real snapshot is ready, because most drivers then copy only what has changed.
   trial=$(create_snapshot "generateName: $1-trial-" "$1" "$class" trial) ||
-    give_up "Kubernetes has refused a trial snapshot"
+    decline "Kubernetes has refused a trial snapshot"
   deadline=$(($(date +%s) + ${WAIT:-300}))
   while :; do
     status=$(field "volumesnapshot/$trial" '{.status.creationTime}|{.status.error.message}')
     case $status in
       [0-9]*) break ;;
       *"the object has been modified"*) ;; # The controller tries that again.
-      "|"?*) give_up "a trial snapshot has failed: ${status#|}" ;;
+      "|"?*) decline "a trial snapshot has failed: ${status#|}" ;;
     esac
-    [ "$(date +%s)" -lt "$deadline" ] || give_up "a trial snapshot has not begun within ${WAIT:-300} seconds"
+    [ "$(date +%s)" -lt "$deadline" ] || decline "a trial snapshot has not begun within ${WAIT:-300} seconds"
     sleep 1
   done
   until_ready "$trial" >&2
   needed=$(field "volumesnapshot/$trial" '{.status.restoreSize}')
   size=$(field "pvc/$1" '{.spec.resources.requests.storage}')
   [ "$(kibibytes "${needed:-0}")" -le "$(kibibytes "$size")" ] ||
-    give_up "its snapshot needs $needed, and the PVC asks for $size"
+    decline "its snapshot needs $needed, and the PVC asks for $size"
 )
 
 # snapshot_class PVC: prints the default or only class of its driver, or <none>. Without the right to list the classes,
@@ -70,18 +70,6 @@ spec:
   source: {persistentVolumeClaimName: $2}
   ${3:+volumeSnapshotClassName: $3}" -o jsonpath='{.metadata.name}'
 }
-
-# A clone of a trial has its labels, so the name must be that of a trial too.
-delete_trial_snapshots() (
-  has_snapshots || return 0
-  labelled=$(kube get volumesnapshot -l "milvusc/spare=$suffix,milvusc/instance=$instance,milvusc/purpose=trial" \
-    -o jsonpath='{range .items[*]}{.metadata.name} {.metadata.generateName}{"\n"}{end}')
-  for claim in $claims; do
-    for trial in $(echo "$labelled" | grep -E " $claim(-[0-9]+)?-trial-\$" | cut -d ' ' -f 1); do
-      delete_object "volumesnapshot/$trial"
-    done
-  done
-)
 
 # until_ready SNAPSHOT: waits until it can be restored.
 until_ready() {
@@ -117,13 +105,4 @@ pvc_from_snapshot() (
 check_snapshot() (
   manifest=$(pvc_from_snapshot "$1")
   try_creation "PVC $1 from its snapshot" create_object "$manifest"
-)
-
-# restore_snapshot PVC: deletes the PVC, and creates it anew from its snapshot.
-restore_snapshot() (
-  manifest=$(pvc_from_snapshot "$1")
-  check_stopped "$1"
-  delete_checked_pvc "$1"
-  create_object "$manifest"
-  hand_back "pvc/$1"
 )

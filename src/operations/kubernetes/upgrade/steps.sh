@@ -1,94 +1,5 @@
-# shellcheck shell=sh
-# This script looks after the data during an upgrade of Milvus. The plan of `milvusc upgrade` runs it:
-#
-#   check    tries everything that the upgrade needs, estimates the downtime, stops nothing, and cleans up
-#   copy     makes the same checks, stops Milvus, and copies each PVC of the stores, by a snapshot or into a spare PVC.
-#            It DELETES an earlier copy, unless the upgrade has begun with that one
-#   stop     stops Milvus
-#   start    starts Milvus again, if you cancel the upgrade
-#   keep     fails unless the copy is complete and current, and protects it from `copy`
-#   verify   fails unless a rollback can use the copy
-#   remove   DELETES the workloads that its arguments name as KIND/NAME, but not their PVCs
-#   restore  DELETES each PVC of the stores, and creates it anew from its copy
-#   delete   DELETES the copy
-#
-# Each takes the lock of the cluster. With these, the plan holds it over its own commands too:
-#
-#   id       prints a value for MILVUSC_RUN. All calls with that environment variable are one run
-#   lock     takes the lock
-#   try      asks Kubernetes whether it would accept the objects on standard input
-#   mark     notes how far the upgrade has come
-#   roll     notes that a rolling upgrade is replacing the roles
-#   finish   notes that Milvus runs again, so that other jobs may follow
-#   unlock   ends the run, and says whether Milvus runs
-#
-# The plan also calls these functions, which are described where they are defined:
-#
-#   check_drift, check_over, fetch_chart, find_release, render_chart, apply_chart, await_milvus
-#
-# Each of them can be interrupted and run again. Export these environment variables before you paste the
-# plan's commands:
-#
-#   SNAPSHOTS=0  copies into spare PVCs, although the cluster could make snapshots
-#   SUSPENDED=1  confirms that you have suspended Flux, Argo CD or KEDA
-#   OVERWRITE=1  goes on, although applying the files undoes changes that were made in the cluster
-#   IMAGES=...   the new images of Milvus, if they have other names than in the plan
-#   CONTEXT=...  confirms the current context of kubectl, so that the script does not ask
-#   WAIT=300     the seconds in which a pod or a snapshot must start
-#   TAKE_OVER=ID takes the lock from a run that was killed
-#
-# The file `variables` beside the script has what the plan knows of the cluster. The state of the upgrade is in the
-# ConfigMap $record, so any checkout can go on.
-
-# shellcheck disable=SC2030,SC2031,SC2034,SC2154 # The parts of the script share variables.
-set -e
-# shellcheck disable=SC3040 # Without this, bash ignores `set -e` inside $(...).
-[ -z "$BASH_VERSION" ] || set -o posix
-folder=$(dirname -- "$0")
-namespace='' instance='' app='' operator='' image='' suffix='' claims='' images='' charts='' kinds='' job=upgrade
-own_milvus='' own_stores='' own_backups='' installer='' chart_version='' passwords='' chart_folder=$folder
-# shellcheck source=/dev/null
-. "$folder/variables"
-record=milvusc-upgrade-$instance-$suffix
-
-main() {
-  [ -n "$own_milvus" ] ||
-    fail "this plan is from an earlier milvusc, and does not name the workloads. Nothing was changed." \
-      "Undo the plan's edits in the program, write the plan again, redo the edits, and go on with the same step."
-  case ${1:-} in
-    id) random_id ;;
-    unlock) step_unlock "${2:-0}" ;;
-    check | copy | stop | start | keep | verify | remove | restore | delete | lock | try | mark | roll | finish | \
-      check_drift | check_over | fetch_chart | find_release | render_chart | apply_chart | await_milvus)
-      supervise run_step "$@"
-      ;;
-    *) fail "unknown command. The top of $0 lists the commands." ;;
-  esac
-}
-
-run_step() {
-  verb=$1 run=${MILVUSC_RUN:-}
-  shift
-  on_end end_step
-  if [ -z "$run" ] || [ "$verb" = lock ]; then
-    choose_context
-    take_lock "$job" "follow the plan of \`milvusc upgrade\` for the program with ${image##*/}" "$run"
-  else
-    check_current_context
-    check_lock
-  fi
-  unfinished=$(lock_field unfinished)
-  [ "${unfinished:-$suffix}" = "$suffix" ] || fail "another upgrade is unfinished. To finish it, $(lock_field finish)."
-  moving=$(has_stopped_move)
-  read_record
-  [ -z "$moving" ] || [ -n "$unfinished" ] || [ -e "$folder/context" ] ||
-    fail "a move has stopped Milvus, and is unfinished. Run its script first."
-  case $verb in
-    lock) ;;
-    *_*) "$verb" "$@" ;;
-    *) "step_$verb" "$@" ;;
-  esac
-}
+# shellcheck shell=sh disable=SC2030,SC2031,SC2034,SC2154 # The parts of the script share variables.
+# ---- The steps of an upgrade
 
 end_step() {
   set +e
@@ -100,8 +11,6 @@ end_step() {
   )
   [ -n "${MILVUSC_RUN:-}" ] || step_unlock "$1"
 }
-
-# ---- The steps
 
 # step_unlock STATUS
 step_unlock() {
@@ -144,12 +53,6 @@ prepare_copies() {
   for pvc in $pvcs; do prepare_copy "$pvc"; done
   methods=$(cat "$work/methods")
   show_estimate
-}
-
-# From here on, no step takes the copy for complete.
-forget_copies() {
-  rm -f "$folder/state" "$folder/copies"
-  delete_object "configmap/$record"
 }
 
 refuse_begun() {
@@ -259,14 +162,6 @@ step_verify() {
   keep_copies
 }
 
-step_remove() {
-  objects=$(kube get "$@" --ignore-not-found -o name)
-  for object in $objects; do
-    echo "Deleting $object."
-    delete_object "$object"
-  done
-}
-
 step_restore() {
   note_pvcs
   check_copies
@@ -279,18 +174,4 @@ step_restore() {
   for pvc in $(pvcs_with pvc); do restore_pvc "$pvc"; done
   check_stopped
   echo "The PVCs have the data of the copy again."
-}
-
-step_delete() {
-  ! grep -qs restoring "$folder/state" || fail "the rollback is unfinished. Nothing was deleted."
-  state=$(milvus_state)
-  [ "$state" = runs ] || fail "Milvus is not running, so the copy may be all that has your data. Nothing was deleted."
-  step_finish
-  forget_copies
-  delete_pod
-  delete_copies pvc
-  ! has_snapshots || delete_copies volumesnapshot
-  delete_trial_snapshots
-  names=$(milvus_workloads)
-  for name in $names; do patch_object "$name" "{milvusc/replicas: null, milvusc/stopped-for: null}"; done
 }

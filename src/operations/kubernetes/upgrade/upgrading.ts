@@ -2,7 +2,7 @@
  * Writes the blocks of shell commands that a user pastes to upgrade Milvus on Kubernetes: copy the data, upgrade,
  * cancel or roll back, and delete the copy.
  *
- * The blocks call subcommands of upgrade.sh, which the top of steps.sh lists. `keep` checks that the copy is complete
+ * The blocks call subcommands of upgrade.sh, which the top of job.sh lists. `keep` checks that the copy is complete
  * and current, and protects it from being replaced. `finish` records that Milvus runs again, so that other jobs may
  * take the cluster's lock. `mark` writes `copied`, `changed`, `restoring` or `restored` to the file `state`. The blocks
  * test that file, so a block that runs twice or out of order cannot prevent a rollback.

@@ -1,3 +1,4 @@
+# shellcheck shell=sh disable=SC2030,SC2031,SC2034,SC2154 # The parts of the script share variables.
 # ---- Docker or Podman
 
 # Descriptor 9 locks the folder of this script. Podman would pass it on to the containers that it starts.
@@ -130,7 +131,7 @@ check_stopped() {
 
 # podman-compose does not pass stop_grace_period on to the container, so the time is given here.
 stop() (
-  for container in $(containers "$@"); do engine stop -t <%= it.stopSeconds %> "$container" >/dev/null & done
+  for container in $(containers "$@"); do engine stop -t "$stop_seconds" "$container" >/dev/null & done
   wait
 )
 

@@ -1,3 +1,4 @@
+# shellcheck shell=sh disable=SC2030,SC2031,SC2034,SC2154 # The parts of the script share variables.
 # ---- Restore
 
 need_archive() {
@@ -19,20 +20,8 @@ check_backup() {
   esac
 }
 
-<% if (it.pair !== undefined) { -%>
-# The stores of a cluster hold its ID, in the names of its channels. Milvus panics on those of the other site.
-check_site() {
-  channels=$(etcd_files "$backup" 2>/dev/null | grep -aoF -e <%= it.pair.ownKey %> -e <%= it.pair.otherKey %> | sort -u)
-  [ "$channels" != <%= it.pair.otherKey %> ] ||
-    abort "This is a backup of <%= it.pair.other %>. Milvus cannot run on it as <%= it.pair.own %>. No data was changed." \
-      "To copy the data of <%= it.pair.other %> into an emptied <%= it.pair.own %>, as its standby: python3 standby.py seed <%= it.pair.other %>"
-  printf '%s\n' "Warning: a restored <%= it.pair.own %> no longer fits <%= it.pair.other %>, and copying between them never resumes." \
-    "If <%= it.pair.other %> has the data, switch to it instead. Otherwise it needs a new start afterwards: milvusc explain standby" >&2
-}
-
-<% } -%>
 read_archive() {
-  with_data_of "$2" rw find "$3" -mindepth 1 -delete || return
+  erase_store "$@" || return
   # A backup from a time without the data check has no record.
   [ -f "$backup/$1.tar" ] || return 0
   with_data_of "$2" rw tar --extract --numeric-owner --directory "$3" <"$backup/$1.tar" && compare_archive "$backup" "$@"
@@ -93,9 +82,7 @@ restore() {
   ending=finish_restore read_start=$(date +%s)
   check_backup
   read_seconds=$(($(date +%s) - read_start + 1)) total=$(du -sk "$backup/" | cut -f 1)
-<% if (it.pair !== undefined) { -%>
-  check_site
-<% } -%>
+  [ -z "$other_site" ] || check_site
   if ids=$(collections_at "$backup") && [ -z "$ids" ]; then
     echo "This backup has no collections. For others: sh $(shell_word "$0") list" >&2
   fi
@@ -116,7 +103,8 @@ restore() {
   require_lock
   is_stopping=yes
   stop_cluster
-  compose up --no-start ${no_deps:+"$no_deps"} <%= it.stages.flat().join(" ") %> ||
+  # shellcheck disable=SC2086 # One word for each service.
+  compose up --no-start ${no_deps:+"$no_deps"} $services ||
     abort "Compose cannot create the containers. No data was changed."
   starts=$(last_starts)
   check_stopped

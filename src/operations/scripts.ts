@@ -1,0 +1,35 @@
+/** The whole text of each script that `--script` writes: a job, and the libraries of its platforms. */
+import {
+  renderJob,
+  type Script,
+  type ScriptPlace,
+  stampedScript,
+  strictMode,
+} from "../changes/procedures/script.ts";
+import type { ScriptPlatform } from "../changes/step.ts";
+import { composeLibrary } from "./docker/library.ts";
+import composeUpgrade from "./docker/upgrade-job.sh?raw";
+import { kubernetesLibrary } from "./kubernetes/library.ts";
+import kubernetesUpgrade from "./kubernetes/upgrade/job.sh?raw";
+import { linesOf, scriptText } from "./shell/library.ts";
+
+const libraries = { compose: composeLibrary, kubernetes: kubernetesLibrary };
+const upgradeJobs = { compose: composeUpgrade, kubernetes: kubernetesUpgrade };
+
+export function renderScript(script: Script, place: ScriptPlace): string {
+  return withLibraries(renderJob(script, place), script.platforms ?? []);
+}
+
+/** The script that an upgrade plan calls. It is the same for all clusters: the plan sets its variables. */
+export function upgradeScript(platform: ScriptPlatform): string {
+  const lines = linesOf(upgradeJobs[platform]);
+  const headerEnd = lines.indexOf("");
+  const job = [...lines.slice(0, headerEnd), "", ...strictMode, ...lines.slice(headerEnd)];
+
+  return withLibraries(job.join("\n"), [platform]);
+}
+
+function withLibraries(job: string, platforms: readonly ScriptPlatform[]): string {
+  const needed = [...new Set(platforms)].map((platform) => libraries[platform]());
+  return stampedScript(scriptText(job, needed));
+}
