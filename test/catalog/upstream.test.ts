@@ -139,7 +139,7 @@ describe("Woodpecker", () => {
     async (target) => {
       const output = (queue) =>
         built(`milvus 3.0.6; storage ${queue}, minio { ${keys} }`, target, "distributed");
-      expect(await output("woodpecker(3)")).toMatch(/password of minio.*for Woodpecker it must/);
+      expect(await output("woodpecker(3)")).toMatch(/password for minio.*for Woodpecker it must/);
       expect(await output("woodpecker")).not.toContain("for Woodpecker");
     },
   );
