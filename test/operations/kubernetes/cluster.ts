@@ -50,6 +50,7 @@ export class Cluster {
     const { kind, metadata, spec } = object;
     metadata.name ??= `${metadata.generateName}${this.#version}`;
     if (this.objects.has(keyOf(object))) refuse("AlreadyExists", `${keyOf(object)} already exists`);
+    if (kind === "StatefulSet") spec.podManagementPolicy ??= "OrderedReady";
     if (kind === "PersistentVolumeClaim") {
       spec.storageClassName ??= "standard";
       const rows = spec.dataSource ? this.get(`volumesnapshot/${spec.dataSource.name}`).rows : "";

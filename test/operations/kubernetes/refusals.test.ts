@@ -111,3 +111,18 @@ test("a hotfix with kubectl, in other units than the files have", long, async ()
   await expectRefusal(team, folder, message);
   await team.succeed(folder, "OVERWRITE=1 sh move.sh check");
 });
+
+test(
+  "where only the new files set a field, a default is no hotfix, but a limit is",
+  long,
+  async () => {
+    const team = await Team.with();
+    const folder = await team.move(program("", "etcd(3), minio; standalone { memory 4Gi }"));
+    expect(team.cluster.get("statefulset/etcd").spec.podManagementPolicy).toBe("OrderedReady");
+    await team.succeed(folder, "sh move.sh check");
+
+    const [container] = team.cluster.get("statefulset/standalone").spec.template.spec.containers;
+    container.resources = { ...container.resources, limits: { memory: "9Gi" } };
+    await expectRefusal(team, folder, /limits.memory is 9Gi, but in the files 4Gi/);
+  },
+);

@@ -124,11 +124,16 @@ compare_fields() {
       # Kubernetes leaves these out of its objects.
       return field !~ /^values / && (value == "false" || value == "0") ? "" : value ""
     }
+    # If only the new files set such a field, its present value may be that of Kubernetes or of the operator.
+    function mayHaveDefault(field) {
+      return field ~ / spec\.dependencies\./ || field !~ /\.resources\.|\.env\[| data\./
+    }
     function shown(value) { return value == "" ? "not set" : value }
     { object = $1; sub(/ .*/, "", object); owner[$1] = object }
     side == "installed" { installed[$1] = $2; exists[object] = 1; next }
     side == "old" { old[$1] = $2 }
     side == "new" { new[$1] = $2 }
+    side == "new" && mayHaveDefault($1) { next }
     { fields[$1] = 1 }
     END {
       for (field in fields) {
