@@ -31,6 +31,7 @@ const exceptions: Readonly<Record<string, string>> = {
   "former-code renamed": "asserted in test/compat/former-codes.test.ts",
   "former-code removed": "the same",
   "invalid-passwords keys": "needs a disk: test/targets/own-values/passwords.test.ts",
+  "invalid-passwords parent": "the same",
   "invalid-passwords placeholder": "the same",
   "committed-passwords tracked": "the same",
   "committed-passwords unignored": "the same",

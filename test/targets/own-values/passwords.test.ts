@@ -56,7 +56,7 @@ test("with a parent, the keys stand below milvus", async () => {
   const withParent = program('; parent "shop"');
 
   const beside = await run("build", login, withParent);
-  expect(beside.errors).toContain("warning[invalid-passwords]");
+  expect(beside.errors).toMatch(/warning\[invalid-passwords.* nothing below the key milvus/);
   expect(beside.files["out/values.yaml"]).toContain("minio.secretKey, below the key milvus.");
 
   const incomplete = await run("build", "milvus: {minio: {accessKey: shop}}", withParent);
