@@ -94,7 +94,7 @@ const expectations = {
   "Change the storage class, or shrink a disk": {
     program: programOf("standalone", version, stores, "target k8s {", 'out "."', "}"),
     has: {
-      "move.sh": ["check_pvcs data-minio 20Gi fast", "each_checked move_pvcs"],
+      "move.sh": ["plan_pvcs data-minio 20Gi fast", "each_planned move_pvcs"],
       "statefulset-minio.yaml": ["100Gi"],
     },
   },

@@ -13,6 +13,10 @@ const callsOf = ({ files }, name) =>
     ([, rest]) => rest,
   );
 
+/** The name, and the new size and class. */
+const plannedIn = (built) =>
+  callsOf(built, "plan_pvcs").map((call) => call.split(" ", 3).join(" "));
+
 test.each([
   ["k8s", ["data-etcd 10Gi fast", "data-minio 100Gi fast", "data-standalone 50Gi fast"]],
   ["helm", ["a-milvus 50Gi fast", "a-minio 100Gi fast", "data-a-etcd 10Gi fast"]],
@@ -21,7 +25,7 @@ test.each([
   const stores = "storage rocksmq, etcd, minio";
   const [before, after] = [on(target, "", stores), on(target, "storage-class fast", stores)];
   const first = await scriptedPlainly(before, after);
-  expect([first.exit, callsOf(first, "check_pvcs").sort()]).toEqual([1, calls]);
+  expect([first.exit, plannedIn(first).sort()]).toEqual([1, calls]);
   expect(first.files).toEqual({ ...first.old, "move.sh": expect.any(String) });
 
   // A build without --script still writes the files. Its advice must work afterwards.
@@ -29,7 +33,7 @@ test.each([
   expect(built.exit).toBe(0);
   const [, advice] = /`milvusc (build .*--script move.sh)`/.exec(built.errors);
   const second = await milvusc(advice.split(" "), { files: built.files });
-  expect([second.exit, callsOf(second, "check_pvcs").sort()]).toEqual([0, calls]);
+  expect([second.exit, plannedIn(second).sort()]).toEqual([0, calls]);
 });
 
 test.each([
@@ -46,7 +50,7 @@ test.each([
 
 test("only the PVC that shrinks is moved, and keeps its class", async () => {
   const moved = await scriptedPlainly(on("k8s"), on("k8s", "", "storage minio { disk 20Gi }"));
-  expect(callsOf(moved, "check_pvcs")).toEqual(["data-minio 20Gi ''"]);
+  expect(plannedIn(moved)).toEqual(["data-minio 20Gi ''"]);
 });
 
 test.each([
@@ -57,7 +61,7 @@ test.each([
     on(target),
     on(target, "", `storage ${store} { disk 200Gi }`),
   );
-  expect([moved.exit, callsOf(moved, "check_pvcs")]).toEqual([1, [call]]);
+  expect([moved.exit, plannedIn(moved)]).toEqual([1, [call]]);
   expect(moved.files).toEqual({ ...moved.old, "move.sh": expect.any(String) });
 
   const built = await milvusc(["build"], { files: moved.old });

@@ -23,6 +23,14 @@ const largeMoves = {
   "a cluster with the name of a store": kubernetesMoves["more replicas"].map((text) =>
     text.replace("cluster a", "cluster etcd"),
   ),
+  "a release with passwords and an autoscaler": ["", "storage-class fast"].map((setting) =>
+    on(
+      "helm",
+      `passwords "p.yaml" minio.accessKey minio.secretKey; ${setting}`,
+      "querynode x2..8 { cpu 1 }; attu; storage pulsar(3), minio(4) { credentials given }, etcd(3)",
+      "distributed",
+    ),
+  ),
   "a large resource": [large("operator"), large("operator", "storage-class fast")],
   "a large cluster from Compose": [
     large("compose", "", withoutQueue),

@@ -21,7 +21,7 @@ managers='' scalers='' # the commands that suspend Flux or Argo CD, and KEDA
 # A move
 new=''                     # the folder of the new files
 target='' finished=''      # files_id of these, and of the files of earlier moves
-wanted_pvcs=''             # NAME:SIZE:CLASS for each call of check_pvcs
+planned_pvcs=''            # NAME:SIZE:CLASS for each call of plan_pvcs
 handled=''                 # the PVCs that this run moves
 resized='' renewed=''      # those of stores that get other replicas: by the files, and in this run
 replaced='' retemplated='' # the objects that are created anew, and the StatefulSets that get other PVCs

@@ -11,7 +11,9 @@ import { inSteps } from "../../../changes/procedures/procedure.ts";
 import { changedPvcs, keptPvcs, type Pvc } from "../../../changes/procedures/pvcs.ts";
 import { type Commands, indented, type Rebuild, type ScriptCall } from "../../../changes/shell.ts";
 import type { Step } from "../../../changes/step.ts";
+import { wrap } from "../../../diagnostics/render/style.ts";
 import type { Mount } from "../../../read/view.ts";
+import { listed } from "../../../text/lists.ts";
 import type { Installer } from "../installer.ts";
 import { ownNames, shownWorkloads } from "../own-workloads.ts";
 import { needPasswords } from "../passwords.ts";
@@ -137,9 +139,7 @@ function openingPlan({ before, after }: Comparison, copies: PlannedCopies): read
   const deleted = [
     ...members.map(({ deletes }) => deletes),
     ...(members.length > 0 ? ["the ConfigMap data-check, which has the numbers of replicas"] : []),
-    ...pvcs.map(({ name, isInstalled }) =>
-      isInstalled ? `PVC ${name}` : `the PVCs ${name}-N, and their StatefulSet`,
-    ),
+    ...deletedPvcs(pvcs),
   ];
   return [
     ...(comparesWithCluster
@@ -153,6 +153,15 @@ function openingPlan({ before, after }: Comparison, copies: PlannedCopies): read
   ];
 }
 
+function deletedPvcs(pvcs: readonly Pvc[]): readonly string[] {
+  const single = pvcs.filter(({ isInstalled }) => isInstalled).map(({ name }) => `PVC ${name}`);
+  const numbered = pvcs.filter(({ isInstalled }) => !isInstalled).map(({ name }) => `${name}-N`);
+  if (numbered.length === 0) return single;
+
+  const owners = numbered.length === 1 ? "StatefulSet" : "StatefulSets";
+  return [...single, ...wrap(`the PVCs ${listed(numbered)}, and their ${owners}`, 108)];
+}
+
 function describedCopies({ members, pvcs }: PlannedCopies): readonly string[] {
   const disk = ({ size, storageClass }: Mount) =>
     `${size?.text} of ${storageClass?.text ?? "the default class"}`;
@@ -164,6 +173,17 @@ function describedCopies({ members, pvcs }: PlannedCopies): readonly string[] {
 
 function sizeAndClass({ size, storageClass }: Mount): readonly string[] {
   return [size?.text ?? "", storageClass?.text ?? ""];
+}
+
+function plannedPvcs({ pvcs, comparesWithCluster }: PlannedCopies): Commands {
+  return pvcs.map(({ name, before, after }) => {
+    const mounts = comparesWithCluster ? [after] : [after, before];
+    return shellCall("plan_pvcs", name, ...mounts.flatMap(sizeAndClass));
+  });
+}
+
+function forEachPlanned(pvcs: readonly Pvc[], shellFunction: string): Commands {
+  return pvcs.length > 0 ? [`each_planned ${shellFunction}`] : [];
 }
 
 /** Returns checks that each running store matches the old files or, after an interrupted move, the new ones. */
@@ -180,12 +200,11 @@ function expectedStateChecks(
     },
   );
   if (comparesWithCluster) return members.length > 0 ? [] : replicas;
+
+  const changing = [...resized, ...pvcs.map(({ name }) => name)];
   const disks = keptPvcs(comparison)
-    .filter(({ name }) => !resized.includes(name))
-    .map(({ name, before, after }) => {
-      const allowed = pvcs.some((moved) => moved.name === name) ? [before, after] : [before];
-      return shellCall("expect_pvcs", name, ...allowed.flatMap(sizeAndClass));
-    });
+    .filter(({ name }) => !changing.includes(name))
+    .map(({ name, before }) => shellCall("expect_pvcs", name, ...sizeAndClass(before)));
   return [...replicas, ...disks];
 }
 
@@ -218,9 +237,10 @@ function checkCommands(
     shellCall("show_step", "1 of 5: check that the move can finish"),
     "check_cluster",
     ...expectedStateChecks(comparison, copies, resized),
+    ...plannedPvcs(copies),
     ...checkSecrets(after.required.filter((name) => !before.required.includes(name))),
     ...members.flatMap(({ check }) => check),
-    ...pvcs.map(({ name, after }) => shellCall("check_pvcs", name, ...sizeAndClass(after))),
+    ...forEachPlanned(pvcs, "check_pvcs"),
     "check_covered",
     shellCall("end_if_moved", ...goneFiles(comparison)),
     "check_quota",
@@ -243,11 +263,11 @@ function moveCommands(
     "# A new run skips what has moved already.",
     shellCall("begin_step", "3 of 5: copy the data"),
     ...members.flatMap(({ move }) => move),
-    ...(pvcs.length > 0 ? ["each_checked move_pvcs"] : []),
+    ...forEachPlanned(pvcs, "move_pvcs"),
     "check_stopped",
     "",
     shellCall("begin_step", "4 of 5: replace the StatefulSets and the files", "final", "yes"),
-    ...(pvcs.length > 0 ? ["each_checked set_template"] : []),
+    ...forEachPlanned(pvcs, "set_template"),
     shellCall("replace_files", ...goneFiles(comparison)),
     "start_stores",
     "",

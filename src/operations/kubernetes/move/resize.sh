@@ -1,9 +1,22 @@
 # shellcheck shell=sh disable=SC2034,SC2154 # The parts of the script share variables.
 # ---- Another storage class or size. A PVC keeps its name, so it is copied to its spare and back.
 
+# plan_pvcs NAME SIZE CLASS [OLD_SIZE OLD_CLASS]: notes what they shall get. Fails if they have neither of the two.
+plan_pvcs() {
+  [ $# = 3 ] || expect_pvcs "$1" "$4" "$5" "$2" "$3"
+  planned_pvcs="$planned_pvcs $1:$2:$3"
+}
+
+# each_planned FUNCTION: calls it with NAME SIZE CLASS of each plan_pvcs.
+each_planned() {
+  for entry in $planned_pvcs; do
+    size_and_class=${entry#*:}
+    "$1" "${entry%%:*}" "${size_and_class%:*}" "${size_and_class#*:}"
+  done
+}
+
 # check_pvcs NAME SIZE CLASS: prepares the spare of each PVC that has another size or class.
 check_pvcs() {
-  wanted_pvcs="$wanted_pvcs $1:$2:$3"
   case " ${renewed:-} " in *" $1 "*) return 0 ;; esac
   outdated=$(outdated_template "$@")
   [ -z "$outdated" ] || replaced="${replaced:-} ${outdated%% *}" retemplated="${retemplated:-} ${outdated%% *}"
@@ -30,14 +43,6 @@ check_pvcs() {
     handled="${handled:-} $pvc" replaced="${replaced:-} persistentvolumeclaim/$pvc"
   done
 }
-
-# each_checked FUNCTION: calls it with the arguments of each check_pvcs.
-each_checked() (
-  for entry in $wanted_pvcs; do
-    size_and_class=${entry#*:}
-    "$1" "${entry%%:*}" "${size_and_class%:*}" "${size_and_class#*:}"
-  done
-)
 
 # class_for PVC SIZE CLASS: without a class, the PVC keeps its own. If the old files named one, it gets the default.
 class_for() (
