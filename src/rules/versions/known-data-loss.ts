@@ -48,12 +48,14 @@ function seaweedAdvisory(image: string, runsApart: boolean): Advisory | undefine
 }
 
 function etcdAdvisory(image: string, members: number): Advisory | undefined {
+  // Milvus is released with the default images. The manual lists their bugs.
+  if (isDefaultImage(image)) return undefined;
+
   const bug = etcdBugOf(image, members);
   if (bug === undefined) return undefined;
 
   const { finding, fixedImage } = advisory(image, releaseOf(image), bug.effect, bug.firstGood);
-  // Milvus is released with the default images, so they must not fail `--strict`.
-  if (bug.losesData && !isDefaultImage(image)) return { finding, fixedImage };
+  if (bug.losesData) return { finding, fixedImage };
 
   const why = "The bug is rare, and the other members keep the data.";
   return { finding: { ...finding, why, severity: "note" }, fixedImage };
@@ -117,9 +119,6 @@ export const knownDataLoss = defineRule({
 
         for (const { image, at, component } of uniqueBy(servers, (server) => server.image?.text)) {
           const text = currentText(image);
-          // milvusc emits these itself.
-          if (product === "etcd" && isDefaultImage(text)) continue;
-
           const known =
             product === "etcd" ? etcdAdvisory(text, members) : seaweedAdvisory(text, members > 1);
           if (known) report(product, { ...known.finding, at: image?.at ?? at, component });
