@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { sources } from "../../src/emit/data-check/script.ts";
 import { kubernetesMoves, scriptedPlainly } from "../operations/kubernetes-scripts.ts";
 import { importWith, moves, scripted, switches } from "../operations/scripts.ts";
+import { jobOf } from "../operations/shell-text.ts";
 import { containerOf } from "../support/data-check.ts";
 import { isThere, run, withOracle } from "./support.ts";
 
@@ -79,7 +80,10 @@ withOracle(
         const lacking = defined(
           shellFiles.map((file) => readFileSync(file, "utf8")).join("\n"),
         ).filter((name) => !defined(script).includes(name));
-        const code = script.replace(/^ *#.*$/gm, "");
+        // This section calls the library for Compose, and only a move from there runs it.
+        const adoption = /^# ---- Data from another platform.*?(?=^# ---- )/ms;
+        const reached = jobOf(script).includes("adoption") ? script : script.replace(adoption, "");
+        const code = reached.replace(/^ *#.*$/gm, "");
         expect(lacking.filter((name) => new RegExp(`\\b${name}\\b`).test(code))).toEqual([]);
       },
     );

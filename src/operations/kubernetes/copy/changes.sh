@@ -1,4 +1,4 @@
-# shellcheck shell=sh disable=SC2030,SC2031,SC2154 # The parts of the script share variables.
+# shellcheck shell=sh disable=SC2030,SC2031,SC2034,SC2154 # The parts of the script share variables.
 # ---- Changes under the lock
 
 # change_object OBJECT UID REQUEST...: makes the request for the present $version of the object, if it
