@@ -67,7 +67,9 @@ describe.each(programs)("$name of $release", ({ release, files }) => {
     const volumes = volumesIn(files, target);
     expect(volumes).not.toEqual([]);
     expect(volumesIn(ran.files, target)).toEqual(expect.arrayContaining(volumes));
-    if (["1e4f7375", "fc084d80", "9e1165eb", "1f385eb2", "325127f1"].includes(release)) {
+    if (
+      ["1e4f7375", "fc084d80", "9e1165eb", "1f385eb2", "325127f1", "c4feb8fb"].includes(release)
+    ) {
       const stores = storesIn(files, target);
       for (const name of [/etcd/, /minio|storage/, /pulsar/])
         if (name.test(files["main.mvs"])) expect(Object.keys(stores).join()).toMatch(name);
