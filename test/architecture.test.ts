@@ -154,9 +154,14 @@ const modules: Readonly<Record<string, Allowed>> = {
     modules: ["src/cli", "src/host", "src/host/host.ts", "playground"],
     packages: ["vscode", "vscode-languageclient/node"],
   },
+  "src/running": {
+    modules: [...reading, "src/host", "src/host/host.ts"],
+    packages: ["zod/mini"],
+  },
   "src/doctor": {
     modules: [
       ...reading,
+      "src/running",
       "src/rules",
       "src/emit",
       "src/changes",
@@ -209,14 +214,19 @@ const modules: Readonly<Record<string, Allowed>> = {
       "src/emit",
       "src/changes",
       "src/repository",
+      "src/operations",
+      "src/running",
       "src/doctor",
       "src/doctor/collect",
       "src/host",
       "src/host/host.ts",
       "targets",
     ],
+    packages: ["zod/mini"],
   },
-  "src/doctor/collect": { modules: [...reading, "src/doctor", "src/host", "src/host/host.ts"] },
+  "src/doctor/collect": {
+    modules: [...reading, "src/running", "src/doctor", "src/host", "src/host/host.ts"],
+  },
   "src/host/host.ts": { modules: [] },
   "src/host": { modules: ["src/text", "src/host/host.ts"], packages: ["node:"] },
   "src/compile.ts": {
@@ -252,7 +262,7 @@ const modules: Readonly<Record<string, Allowed>> = {
 const bans: readonly { pattern: RegExp; instead: string; except?: RegExp }[] = [
   { pattern: /(?<!-)\bconsole\./, instead: "write through src/host" },
   { pattern: /\bprocess\.\w/, instead: "ask src/host", except: /^src\/(?:host|cli)\// },
-  { pattern: /\bDate\.now\b|\bnew Date\b/, instead: "nothing: output has no time" },
+  { pattern: /\bDate\.now\b|\bnew Date\b/, instead: "ask src/host", except: /^src\/host\// },
   { pattern: /\bMath\.random\b/, instead: "nothing: output is deterministic" },
   { pattern: /^export default\b/m, instead: "a named export" },
   { pattern: /^(?:export )?(?:const )?enum\b/m, instead: "a union of literals" },

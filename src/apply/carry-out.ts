@@ -1,6 +1,6 @@
 /** Runs the steps of a plan, and waits until the workloads are ready. */
 import type { Installer, Progress, Step } from "./installer.ts";
-import { Failure, Interruption, type Surroundings } from "./tools.ts";
+import { type Environment, Failure, Interruption } from "./tools.ts";
 
 export interface Listener {
   onStep(text: string): void;
@@ -16,12 +16,12 @@ const mostFailures = 3;
 
 export class Run {
   readonly #installer: Installer;
-  readonly #around: Surroundings;
+  readonly #environment: Environment;
   readonly #listener: Listener;
 
-  constructor(installer: Installer, around: Surroundings, listener: Listener) {
+  constructor(installer: Installer, environment: Environment, listener: Listener) {
     this.#installer = installer;
-    this.#around = around;
+    this.#environment = environment;
     this.#listener = listener;
   }
 
@@ -36,7 +36,7 @@ export class Run {
 
   /** Throws a `Failure` at the time limit. */
   async wait(holdsLock: boolean): Promise<void> {
-    const { machine, seconds } = this.#around;
+    const { machine, seconds } = this.#environment;
     const deadline = machine.now() + seconds;
     let [stalledAt, mostReady] = [machine.now() + stallSeconds, 0];
 
@@ -59,8 +59,8 @@ export class Run {
   }
 
   async pause(): Promise<void> {
-    await this.#around.machine.wait(pollSeconds);
-    if (this.#around.user.interruption.aborted) throw new Interruption();
+    await this.#environment.machine.wait(pollSeconds);
+    if (this.#environment.user.interruption.aborted) throw new Interruption();
   }
 
   async #run(step: Step): Promise<void> {

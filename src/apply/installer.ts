@@ -31,7 +31,35 @@ export interface Installer {
   readonly doctorOptions: Readonly<Record<string, string>>;
   readonly lock: Lock;
   read(): Promise<Installed>;
+  /** Looks for what would stop the steps of the last `read`, such as a taken port. It pulls and creates nothing. */
+  check?(): Promise<Findings>;
+  /**
+   * Makes the checks that pull or create something, such as a trial of each new image. It runs under the lock, before
+   * the files are written and before the first step.
+   */
+  tryOut?(): Promise<Findings>;
   progress(): Promise<Progress>;
+  /** Reads what `destroy` would remove. */
+  readDestruction?(): Promise<Destruction>;
+}
+
+export interface Findings {
+  readonly refusals: readonly Refusal[];
+  /** Sentences about what may go wrong. They stop nothing. */
+  readonly warnings: readonly string[];
+  /** What was not looked at, and why, such as `quotas: you may not list resourcequotas`. */
+  readonly unchecked: readonly string[];
+}
+
+export interface Destruction extends Findings {
+  /** What the steps remove, such as `Deployment proxy`. */
+  readonly removed: readonly string[];
+  /** What stays, and why, such as `PersistentVolumeClaim data-etcd-0: holds data`. */
+  readonly kept: readonly string[];
+  /** After the last step, the containers are gone. */
+  readonly steps: readonly Step[];
+  /** The commands with which the user can delete the data. */
+  readonly dataDeletions: readonly string[];
 }
 
 export interface Lock {
@@ -56,6 +84,11 @@ export interface Installed {
   readonly fields: readonly string[];
   readonly notes: readonly string[];
   readonly refusals: readonly Refusal[];
+  /** What has left the program, and is removed by the steps, such as `Ingress milvus`. */
+  readonly removed?: readonly string[];
+  /** What has left the program and stays, and why, such as `Ingress milvus: --no-prune`. */
+  readonly kept?: readonly string[];
+  readonly unchecked?: Findings["unchecked"];
   /** Empty if the cluster is what the files say. */
   readonly steps: readonly Step[];
   /** Further texts with secrets that a tool or a message may quote. */
@@ -74,9 +107,10 @@ export const nothingInstalled: Installed = {
 };
 
 export interface Refusal {
+  readonly code?: string;
   readonly reason: string;
   /** Sentences, and indented commands. */
-  readonly wayOn: readonly string[];
+  readonly remedy: readonly string[];
 }
 
 export interface Step {
@@ -94,8 +128,21 @@ export function stepOf(tools: Tools, command: Command, cwd?: string): Step {
 export interface Progress {
   readonly ready: readonly string[];
   readonly waiting: readonly string[];
+  /** Why components wait, as far as the platform knows. */
+  readonly causes?: readonly Cause[];
   /** What the rollout needs to go on. */
   readonly steps: readonly Step[];
+}
+
+export interface Cause {
+  /** One of `Progress.waiting`. */
+  readonly component: string;
+  /** One line. It has no counter and no time, because each new text is printed. */
+  readonly reason: string;
+  /** Set after a crash. Returns the last lines of the log. The caller hides the secrets that it knows. */
+  readLog?(): Promise<readonly string[]>;
+  /** Waiting cannot heal it, so the run ends. */
+  readonly isPermanent?: boolean;
 }
 
 /** A change that only the installed state shows. It has the code of the kind that `diff` would give it. */

@@ -1,17 +1,17 @@
 /** What the locks on Docker and on Kubernetes share. They are those of the scripts: see src/operations. */
 import type { Procedure } from "../doctor/observations.ts";
 import type { Refusal } from "./installer.ts";
-import type { Surroundings } from "./tools.ts";
+import type { Environment } from "./tools.ts";
 
 export const job = "apply";
 export const finish = "milvusc apply";
 
-export function holderOf({ user, machine }: Surroundings): string {
+export function holderOf({ user, machine }: Environment): string {
   return `${user.name}@${machine.name}`;
 }
 
 /** Such as `2026-12-24T09:30:00Z`. Swedish dates are written as in ISO 8601. */
-export function utcTime({ machine }: Surroundings): string {
+export function utcTime({ machine }: Environment): string {
   const options = { dateStyle: "short", timeStyle: "medium", timeZone: "UTC" } as const;
   const text = new Intl.DateTimeFormat("sv", options).format(machine.now() * 1000);
   return `${text.replace(" ", "T")}Z`;
@@ -21,10 +21,10 @@ export function utcTime({ machine }: Surroundings): string {
 export function isAbandoned(
   lock: Pick<Procedure, "job" | "holder">,
   processId: number,
-  around: Surroundings,
+  environment: Environment,
 ): boolean {
-  const isOwn = lock.job === job && lock.holder === holderOf(around);
-  return isOwn && processId > 0 && !around.user.isRunning(processId);
+  const isOwn = lock.job === job && lock.holder === holderOf(environment);
+  return isOwn && processId > 0 && !environment.user.isRunning(processId);
 }
 
 /** `run` is what TAKE_OVER must name. */
@@ -36,11 +36,11 @@ export function lockRefusal(place: string, procedure: Procedure, run: string): R
   if (isUnfinished)
     return {
       reason: `${place} is locked by an unfinished ${name}`,
-      wayOn: [...details, `Wait for it, or finish it: ${command ?? "run its script again"}`],
+      remedy: [...details, `Wait for it, or finish it: ${command ?? "run its script again"}`],
     };
   return {
     reason: `${place} is locked by a running ${name}`,
-    wayOn: [
+    remedy: [
       ...details,
       `Wait for it. If it was killed, or its computer is lost, run this command again with TAKE_OVER=${run}`,
     ],

@@ -24,8 +24,10 @@ export function withPasswords({ view, read }: Built): WithPasswords {
   const passwords = source && loadYaml(source).value?.documents[0];
   if (source === undefined || passwords === undefined || problems.length > 0) {
     const reason = `the file of passwords ${view.passwords} ${problems.join(", and ")}`;
-    const wayOn = ["Write the keys that `passwords` names in the program into it, as nested YAML."];
-    return { main, sources: [], refusals: [{ reason, wayOn }] };
+    const remedy = [
+      "Write the keys that `passwords` names in the program into it, as nested YAML.",
+    ];
+    return { main, sources: [], refusals: [{ reason, remedy }] };
   }
 
   return {

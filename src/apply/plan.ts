@@ -100,7 +100,7 @@ const olderReason = "the files have an older Milvus than the cluster";
 export function downgradeRefusal(what: string): Refusal {
   return {
     reason: `${olderReason} (${what})`,
-    wayOn: [
+    remedy: [
       "Write the installed version into the program, or pull the commit that has it.",
       "To go back on purpose, follow the rollback of the upgrade: see `milvusc explain upgrades`.",
     ],
@@ -118,13 +118,13 @@ function dataRefusals(difference: Difference): readonly Refusal[] {
   );
   if (changes.length === 0) return [];
 
-  const wayOn = [
+  const remedy = [
     "Make the program match what is installed.",
     "To move the data, first build that program. Then make the change, and run `milvusc build --script move.sh`.",
     "If the data is already in its new location, or you want to give it up, write into the cluster:",
     ...allowancesFor({ ...difference, changes }).map((statement) => `  ${statement}`),
   ];
-  return [{ reason: `data is at risk (${summarize(changes)})`, wayOn }];
+  return [{ reason: `data is at risk (${summarize(changes)})`, remedy }];
 }
 
 /** `forget` is the command that deletes the record of the data check. */
@@ -138,7 +138,7 @@ function unappliableRefusals(
     .filter(({ code }) => unappliableCodes.includes(code))
     .map(({ object, message, help = "Undo the change." }) => ({
       reason: `${object}: ${message}`,
-      wayOn:
+      remedy:
         object === "ConfigMap data-check" && forget !== undefined
           ? [
               "If you have copied the data, let the data check compare the new stores:",

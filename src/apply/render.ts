@@ -30,7 +30,7 @@ function stepLines({ text, needsReadyCluster }: Step): readonly string[] {
   return needsReadyCluster ? ["# When all is ready:", text] : [text];
 }
 
-export function renderRefusal({ reason, wayOn }: Refusal, style: PrettyStyle): string {
-  const lines = wayOn.map((line) => `  ${line}\n`);
+export function renderRefusal({ reason, remedy }: Refusal, style: PrettyStyle): string {
+  const lines = remedy.map((line) => `  ${line}\n`);
   return `${paint(style, "error", "refused")}: ${reason}\n${lines.join("")}`;
 }

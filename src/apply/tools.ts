@@ -18,13 +18,15 @@ export class Failure extends Error {
 
 export class Interruption extends Error {}
 
-export interface Surroundings {
+export interface Environment {
   readonly machine: Machine;
   readonly user: User;
   /** The lock that the variable TAKE_OVER names. */
   readonly takeOver: string | undefined;
-  /** The context of `--context`. */
+  /** The context of `--context`, or else that of the program. */
   readonly context: string | undefined;
+  /** False with `--no-prune`: what has left the program then stays. */
+  readonly prunes: boolean;
   /** The limit for a command that changes something, and for the wait. */
   readonly seconds: number;
   /** Gets what a changing command prints. */
@@ -46,12 +48,12 @@ export function commandText(command: Command): string {
 }
 
 export class Tools {
-  readonly around: Surroundings;
+  readonly environment: Environment;
   readonly #optionsByProgram: Readonly<Record<string, readonly string[]>>;
 
   /** Each call of a program gets its options, which name the context. */
-  constructor(around: Surroundings, optionsByProgram: Record<string, readonly string[]> = {}) {
-    this.around = around;
+  constructor(environment: Environment, optionsByProgram: Record<string, readonly string[]> = {}) {
+    this.environment = environment;
     this.#optionsByProgram = optionsByProgram;
   }
 
@@ -72,7 +74,7 @@ export class Tools {
 
   /** Runs a command that may take long. Ctrl-C reaches it. */
   async change(command: Command, options: Options = {}): Promise<void> {
-    const { seconds, user, onOutput } = this.around;
+    const { seconds, user, onOutput } = this.environment;
     this.stopIfInterrupted();
 
     const lines: string[] = [];
@@ -97,7 +99,7 @@ export class Tools {
   }
 
   stopIfInterrupted(): void {
-    if (this.around.user.interruption.aborted) throw new Interruption();
+    if (this.environment.user.interruption.aborted) throw new Interruption();
   }
 
   #run(
@@ -105,7 +107,7 @@ export class Tools {
     limits: Omit<Parameters<Machine["run"]>[2], "bytes">,
   ): Promise<Ended> {
     const options = this.#optionsByProgram[program] ?? [];
-    return this.around.machine.run(program, [...options, ...words], {
+    return this.environment.machine.run(program, [...options, ...words], {
       ...limits,
       bytes: mostBytes,
     });

@@ -1,7 +1,7 @@
 /** Docker or Podman, whichever has the project. */
 import { subjectOf } from "../../doctor/analyse.ts";
 import type { Inspected } from "../../doctor/collect/inspect.ts";
-import { failureOf, jsonOf, type Surroundings, Tools } from "../tools.ts";
+import { type Environment, failureOf, jsonOf, Tools } from "../tools.ts";
 
 const programs = ["docker", "podman"] as const;
 
@@ -11,11 +11,11 @@ export class Engine {
   readonly program: (typeof programs)[number];
   readonly tools: Tools;
 
-  constructor(program: Engine["program"], around: Surroundings) {
+  constructor(program: Engine["program"], environment: Environment) {
     const option = program === "docker" ? "--context" : "--connection";
-    const { context } = around;
+    const { context } = environment;
     this.program = program;
-    this.tools = new Tools(around, context ? { [program]: [`${option}=${context}`] } : {});
+    this.tools = new Tools(environment, context ? { [program]: [`${option}=${context}`] } : {});
   }
 
   /** The containers with this label, whether they run or not. */
@@ -36,7 +36,7 @@ export class Engine {
   async subject(project: string): Promise<string> {
     type Info = { ServerVersion?: string; Name?: string; ClientInfo?: { Context?: string } };
     const info = await this.tools.readJson<Info>([this.program, "info", "--format", "{{json .}}"]);
-    const context = this.tools.around.context ?? (info.ClientInfo?.Context || undefined);
+    const context = this.tools.environment.context ?? (info.ClientInfo?.Context || undefined);
     const platform = { tool: this.program, context };
     return subjectOf({ platform, place: project, files: undefined });
   }
@@ -46,11 +46,11 @@ export class Engine {
 export async function chooseEngine(
   named: string | undefined,
   project: string,
-  around: Surroundings,
+  environment: Environment,
 ): Promise<Engine> {
   const engines = programs
     .filter((program) => program === (named ?? program))
-    .map((program) => new Engine(program, around));
+    .map((program) => new Engine(program, environment));
 
   const installed: Engine[] = [];
   for (const engine of engines) {

@@ -21,7 +21,7 @@ import {
   type Step,
   stepOf,
 } from "../installer.ts";
-import type { Surroundings } from "../tools.ts";
+import type { Environment } from "../tools.ts";
 import { runningDocument, servicesOf } from "./containers.ts";
 import { chooseEngine, type Engine, projectLabel } from "./engine.ts";
 import { ProjectLock } from "./lock.ts";
@@ -35,11 +35,11 @@ export interface ComposeRequest {
 
 export async function openCompose(
   built: Built,
-  around: Surroundings,
+  environment: Environment,
   request: ComposeRequest,
 ): Promise<Installer> {
   const project = currentText(built.view.place.project);
-  const engine = await chooseEngine(request.engine, project, around);
+  const engine = await chooseEngine(request.engine, project, environment);
   return new Compose(built, engine, await engine.subject(project), request);
 }
 
@@ -57,7 +57,7 @@ class Compose implements Installer {
 
   constructor(built: Built, engine: Engine, subject: string, request: ComposeRequest) {
     const { place, workloads, includer } = built.view;
-    const { context } = engine.tools.around;
+    const { context } = engine.tools.environment;
     const project = currentText(place.project);
     const image = currentText(workloads.find(({ product }) => product === "milvus")?.image);
     const emitted = servicesOf(built.view.files[0]?.documents[0]?.value);
@@ -149,7 +149,7 @@ class Compose implements Installer {
     const name = labelOf(other, "project");
     const refusal = {
       reason: `these files run as the project ${name}, and ${this.#project} would start without its data`,
-      wayOn: [`Write \`target compose { project "${name}" }\`.`],
+      remedy: [`Write \`target compose { project "${name}" }\`.`],
     };
     return { ...nothingInstalled, refusals: [refusal] };
   }
@@ -227,12 +227,12 @@ class Compose implements Installer {
     if (steps.length === 0) return [];
 
     const first = exists(".env.example") ? [] : ["Run `milvusc build`, which writes the files."];
-    return [{ reason: "a secret or a file is missing", wayOn: [...first, ...steps] }];
+    return [{ reason: "a secret or a file is missing", remedy: [...first, ...steps] }];
   }
 
   #isFromHere(raw: Inspected): boolean {
     const { view, folder, files } = this.#built;
-    const { machine } = this.#engine.tools.around;
+    const { machine } = this.#engine.tools.environment;
     const { paths } = this.#request;
     const own = machine.realPath(
       paths.resolve(view.includer ?? paths.join(folder, files[0]?.path ?? "")),
@@ -245,7 +245,7 @@ class Compose implements Installer {
 
   /** Compose knows containers only by their project, so it would replace those of a namesake. */
   #foreignRefusals(all: readonly Inspected[]): readonly Refusal[] {
-    const { machine } = this.#engine.tools.around;
+    const { machine } = this.#engine.tools.environment;
     const isAffected = (raw: Inspected): boolean =>
       isMilvus(raw) || this.#services.some(({ name }) => name === labelOf(raw, "service"));
     const affected = all.filter(isAffected);
@@ -255,7 +255,7 @@ class Compose implements Installer {
     return [
       {
         reason: `the project ${this.#project} was started from ${labelOf(foreign, "project.config_files")}`,
-        wayOn: [
+        remedy: [
           "If that is another cluster, give this one another `project` in `target compose`.",
           "If it is this one, apply it there. After `milvusc import`, follow the steps that it has printed.",
         ],

@@ -26,9 +26,9 @@ export class ProjectLock implements Lock {
 
   async take(): Promise<void> {
     const { tools, program } = this.#engine;
-    const { around } = tools;
+    const { environment } = tools;
     const { lock, refusal } = await this.#read();
-    if (refusal) throw new Failure(refusal.reason, refusal.wayOn);
+    if (refusal) throw new Failure(refusal.reason, refusal.remedy);
     if (lock) await tools.read([program, "rm", "--volumes", lock.Id]);
 
     this.#labels = {
@@ -36,9 +36,9 @@ export class ProjectLock implements Lock {
       "milvusc.job": job,
       "milvusc.finish": finish,
       "milvusc.step": "apply the files",
-      "milvusc.holder": holderOf(around),
-      "milvusc.since": utcTime(around),
-      "milvusc.apply": String(around.user.processId),
+      "milvusc.holder": holderOf(environment),
+      "milvusc.since": utcTime(environment),
+      "milvusc.apply": String(environment.user.processId),
     };
     const labels = Object.entries(this.#labels).map(([key, value]) => `--label=${key}=${value}`);
     try {
@@ -49,7 +49,7 @@ export class ProjectLock implements Lock {
       ]);
     } catch (error) {
       const rival = error instanceof Failure ? await this.refusal() : undefined;
-      throw rival ? new Failure(rival.reason, rival.wayOn) : error;
+      throw rival ? new Failure(rival.reason, rival.remedy) : error;
     }
   }
 
@@ -72,7 +72,7 @@ export class ProjectLock implements Lock {
   }
 
   async #read(): Promise<{ lock: Inspected | undefined; refusal: Refusal | undefined }> {
-    const { around } = this.#engine.tools;
+    const { environment } = this.#engine.tools;
     const project = this.#project;
     const [locks, jobs] = await Promise.all([
       this.#engine.containers(`milvusc.lock=${project}`),
@@ -88,7 +88,9 @@ export class ProjectLock implements Lock {
     const run = lock?.Id.slice(0, 8) ?? "";
     const processId = Number(lock?.Config?.Labels?.["milvusc.apply"]);
     const isOver =
-      this.#isOwn(lock) || run === around.takeOver || isAbandoned(procedure, processId, around);
+      this.#isOwn(lock) ||
+      run === environment.takeOver ||
+      isAbandoned(procedure, processId, environment);
     const isFree = isOver && !procedure.isUnfinished;
     return { lock, refusal: isFree ? undefined : lockRefusal(project, procedure, run) };
   }

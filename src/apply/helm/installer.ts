@@ -33,14 +33,14 @@ import {
 import { progressOf, runningKinds } from "../kubernetes/rollout.ts";
 import { withPasswords } from "../passwords.ts";
 import { downgradeCodes } from "../plan.ts";
-import type { Surroundings } from "../tools.ts";
+import type { Environment } from "../tools.ts";
 import { driftOf } from "./drift.ts";
 import { hasNeverServed, hasUnfinishedJob } from "./first-start.ts";
 import { helmCommand, type Release, readRelease, renderedObjects } from "./release.ts";
 import { patchSteps, repositorySteps, setUpOptions, upgradeWords } from "./steps.ts";
 
-export async function openHelm(built: Built, around: Surroundings): Promise<Installer> {
-  return new Helm(built, await openNamespace(built.view, around));
+export async function openHelm(built: Built, environment: Environment): Promise<Installer> {
+  return new Helm(built, await openNamespace(built.view, environment));
 }
 
 /** The release, and what the namespace has. */
@@ -151,7 +151,7 @@ class Helm implements Installer {
       return [
         {
           reason: `Milvus is a part of the chart ${parent}, which only you can upgrade`,
-          wayOn: ["Run `milvusc build`, and upgrade that release as the top of values.yaml says."],
+          remedy: ["Run `milvusc build`, and upgrade that release as the top of values.yaml says."],
         },
       ];
 
@@ -160,7 +160,7 @@ class Helm implements Installer {
     return [
       {
         reason: `the chart ${file} is missing`,
-        wayOn: [`Copy it into ${this.#built.folder}. Where to get it: \`milvusc explain helm\`.`],
+        remedy: [`Copy it into ${this.#built.folder}. Where to get it: \`milvusc explain helm\`.`],
       },
     ];
   }
@@ -175,7 +175,7 @@ class Helm implements Installer {
       return [
         {
           reason: `the release ${namespace.instance} has the chart ${latest.chart}, which an upgrade would remove`,
-          wayOn: [
+          remedy: [
             "Name another `release` in `target helm`. If that chart includes Milvus, write `parent`.",
           ],
         },
@@ -189,7 +189,7 @@ class Helm implements Installer {
     return [
       {
         reason: `another helm is changing the release ${namespace.instance} (${latest.status})`,
-        wayOn: ["Wait for it. If it was killed, run:", `  ${namespace.advice(undo)}`],
+        remedy: ["Wait for it. If it was killed, run:", `  ${namespace.advice(undo)}`],
       },
     ];
   }

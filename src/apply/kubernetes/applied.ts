@@ -116,7 +116,7 @@ function foreignRefusals(
   return [
     {
       reason: `the files would overwrite what is not of this cluster: ${listed(foreign.map(titleOf))}`,
-      wayOn: [
+      remedy: [
         "Give the cluster a namespace of its own, or delete these objects if nobody needs them.",
       ],
     },

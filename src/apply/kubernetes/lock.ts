@@ -16,8 +16,12 @@ export class NamespaceLock implements Lock {
   #isTried = false;
 
   constructor(namespace: Namespace, mayCreateNamespace: boolean) {
-    const { around } = namespace.tools;
-    const seed = [holderOf(around), around.user.processId, around.machine.now()].join(" ");
+    const { environment } = namespace.tools;
+    const seed = [
+      holderOf(environment),
+      environment.user.processId,
+      environment.machine.now(),
+    ].join(" ");
     this.#namespace = namespace;
     this.#mayCreateNamespace = mayCreateNamespace;
     this.#run = contentHash(seed).slice(0, 8);
@@ -34,7 +38,7 @@ export class NamespaceLock implements Lock {
     const { tools, name } = this.#namespace;
     const lock = await this.#read();
     const refusal = this.#refusalFor(lock);
-    if (refusal) throw new Failure(refusal.reason, refusal.wayOn);
+    if (refusal) throw new Failure(refusal.reason, refusal.remedy);
 
     // The server refuses to create the lock twice, or to replace another version than the one that was read.
     const command = this.#namespace.kubectl(lock ? "replace" : "create", "-f", "-");
@@ -48,7 +52,7 @@ export class NamespaceLock implements Lock {
     if (ended.status === 0) return;
 
     const rival = this.#refusalFor(await this.#read());
-    throw rival ? new Failure(rival.reason, rival.wayOn) : failureOf(command, ended);
+    throw rival ? new Failure(rival.reason, rival.remedy) : failureOf(command, ended);
   }
 
   async check(): Promise<void> {
@@ -85,8 +89,8 @@ export class NamespaceLock implements Lock {
     const run = lock?.data?.run ?? "";
     const [holder, processId] = (procedure.holder ?? "").split(", process ");
     const isOver =
-      ["", this.#run, tools.around.takeOver].includes(run) ||
-      isAbandoned({ job: procedure.job, holder }, Number(processId), tools.around);
+      ["", this.#run, tools.environment.takeOver].includes(run) ||
+      isAbandoned({ job: procedure.job, holder }, Number(processId), tools.environment);
     return isOver && !procedure.isUnfinished ? undefined : lockRefusal(instance, procedure, run);
   }
 
@@ -97,9 +101,9 @@ export class NamespaceLock implements Lock {
   /** It is never `unfinished`: any later `apply` or script can start from wherever this run stops. */
   #newLock(resourceVersion: string | undefined): KubeObject {
     const { instance, tools } = this.#namespace;
-    const { user } = tools.around;
-    const holder = `${holderOf(tools.around)}, process ${user.processId}`;
-    const since = utcTime(tools.around);
+    const { user } = tools.environment;
+    const holder = `${holderOf(tools.environment)}, process ${user.processId}`;
+    const since = utcTime(tools.environment);
     return {
       apiVersion: "v1",
       kind: "ConfigMap",

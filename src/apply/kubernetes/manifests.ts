@@ -1,7 +1,7 @@
 /** Installs plain manifests with `kubectl apply -k`. */
 import { type Built, type Installed, type Installer, stepOf } from "../installer.ts";
 import { downgradeCodes } from "../plan.ts";
-import type { Surroundings } from "../tools.ts";
+import type { Environment } from "../tools.ts";
 import { installedFile, objectsOf, readApplied } from "./applied.ts";
 import { NamespaceLock } from "./lock.ts";
 import { milvusIn, type Namespace, openNamespace } from "./namespace.ts";
@@ -9,8 +9,8 @@ import { isWorkload, type KubeObject } from "./objects.ts";
 import { downgradeOf, otherInstallerRefusals, secretRefusals } from "./refusals.ts";
 import { progressOf, runningKinds } from "./rollout.ts";
 
-export async function openManifests(built: Built, around: Surroundings): Promise<Installer> {
-  const namespace = await openNamespace(built.view, around);
+export async function openManifests(built: Built, environment: Environment): Promise<Installer> {
+  const namespace = await openNamespace(built.view, environment);
   const wanted = objectsOf(built.view.files).filter(({ kind }) => kind !== "Kustomization");
   const hasNamespace = wanted.some(({ kind }) => kind === "Namespace");
   return {

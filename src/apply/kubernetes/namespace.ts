@@ -5,7 +5,7 @@ import { identityOf } from "../../doctor/system.ts";
 import { fieldsOf } from "../../read/fields.ts";
 import { textAt } from "../../read/node.ts";
 import type { View } from "../../read/view.ts";
-import { type Command, commandText, jsonOf, type Surroundings, Tools } from "../tools.ts";
+import { type Command, commandText, type Environment, jsonOf, Tools } from "../tools.ts";
 import type { KubeObject } from "./objects.ts";
 
 export const instanceLabel = "app.kubernetes.io/instance";
@@ -19,14 +19,14 @@ export class Namespace {
   readonly context: string | undefined;
 
   /** Each call names the context, so that `kubectl config use-context` in another terminal cannot redirect one. */
-  constructor(view: View, around: Surroundings, context: string | undefined) {
+  constructor(view: View, environment: Environment, context: string | undefined) {
     const milvus = view.workloads.find(({ product }) => product === "milvus");
     const label = textAt(milvus?.node, "metadata", "labels", instanceLabel);
     this.name = view.place.namespace?.text ?? "default";
     this.instance = view.place.release?.text ?? label ?? "";
     this.context = context;
     this.tools = new Tools(
-      around,
+      environment,
       context ? { kubectl: [`--context=${context}`], helm: [`--kube-context=${context}`] } : {},
     );
   }
@@ -47,7 +47,7 @@ export class Namespace {
 
   /** The command for the user to paste, with the context if `--context` has named one. */
   advice([program = "", ...words]: Command): string {
-    const { context } = this.tools.around;
+    const { context } = this.tools.environment;
     const option = program === "helm" ? "--kube-context" : "--context";
     return commandText([program, ...(context ? [option, context] : []), ...words]);
   }
@@ -78,12 +78,13 @@ export class Namespace {
   }
 }
 
-export async function openNamespace(view: View, around: Surroundings): Promise<Namespace> {
-  if (around.context !== undefined) return new Namespace(view, around, around.context);
+export async function openNamespace(view: View, environment: Environment): Promise<Namespace> {
+  if (environment.context !== undefined)
+    return new Namespace(view, environment, environment.context);
 
   const command = ["kubectl", "config", "view", "--output=json"];
-  const config = await new Tools(around).readJson<{ "current-context"?: string }>(command);
-  return new Namespace(view, around, config["current-context"] || undefined);
+  const config = await new Tools(environment).readJson<{ "current-context"?: string }>(command);
+  return new Namespace(view, environment, config["current-context"] || undefined);
 }
 
 interface MilvusContainer {

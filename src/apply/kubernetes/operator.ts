@@ -12,7 +12,7 @@ import {
 } from "../installer.ts";
 import { withPasswords } from "../passwords.ts";
 import { downgradeCodes } from "../plan.ts";
-import { commandText, Failure, type Surroundings } from "../tools.ts";
+import { commandText, type Environment, Failure } from "../tools.ts";
 import { installedFile, objectsOf, readApplied } from "./applied.ts";
 import { NamespaceLock } from "./lock.ts";
 import { type Namespace, openNamespace } from "./namespace.ts";
@@ -26,8 +26,8 @@ import {
 } from "./refusals.ts";
 import { isObserved, progressOf, runningKinds } from "./rollout.ts";
 
-export async function openOperator(built: Built, around: Surroundings): Promise<Installer> {
-  const namespace = await openNamespace(built.view, around);
+export async function openOperator(built: Built, environment: Environment): Promise<Installer> {
+  const namespace = await openNamespace(built.view, environment);
   const resource = objectsOf(built.view.files)[0] as KubeObject;
   return {
     subject: namespace.subject,

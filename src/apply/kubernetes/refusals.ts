@@ -41,7 +41,7 @@ export function managedRefusals(objects: readonly KubeObject[]): readonly Refusa
   return [
     {
       reason: `${managerOf(first)} owns ${titleOf(first)}${more}, and would undo the change`,
-      wayOn: ["Run `milvusc build`, and commit the files: see `milvusc explain gitops`."],
+      remedy: ["Run `milvusc build`, and commit the files: see `milvusc explain gitops`."],
     },
   ];
 }
@@ -72,7 +72,7 @@ export function otherInstallerRefusals(
   return [
     {
       reason: `a Milvus named ${namespace.instance} runs here, but was installed in another way (${names})`,
-      wayOn: [
+      remedy: [
         "Use the target that installed it, or give this cluster another name or namespace.",
         "To change the target and keep the data, see `milvusc explain moving-data`.",
       ],
@@ -185,12 +185,12 @@ export async function secretRefusals(
     if (object === undefined)
       refusals.set(title, {
         reason: `${title} is missing in the namespace ${namespace.name}`,
-        wayOn: creationLines(built, namespace, title),
+        remedy: creationLines(built, namespace, title),
       });
     else if (lacking.length > 0)
       refusals.set(title, {
         reason: `${title} lacks the key ${listed(lacking)}`,
-        wayOn: ["Add it, or name another one in the program."],
+        remedy: ["Add it, or name another one in the program."],
       });
   }
   return [...refusals.values()];

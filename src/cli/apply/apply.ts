@@ -3,7 +3,7 @@ import { Run } from "../../apply/carry-out.ts";
 import type { Built, Installer } from "../../apply/installer.ts";
 import { type Plan, planOf } from "../../apply/plan.ts";
 import { renderPlan } from "../../apply/render.ts";
-import { Failure, Interruption, type Surroundings } from "../../apply/tools.ts";
+import { type Environment, Failure, Interruption } from "../../apply/tools.ts";
 import { changeCodes } from "../../changes/diagnostics.ts";
 import type { Diagnosis } from "../../doctor/diagnosis.ts";
 import { renderReport } from "../../doctor/report.ts";
@@ -36,20 +36,28 @@ export async function applyProgram(given: Call, machine: Machine, user: User): P
 
   const { built, sources, open } = await subjectOf(call, onlyOutput(planned));
   const output = new Output(call.host, sources);
-  const around: Surroundings = {
+  const environment: Environment = {
     machine,
     user,
     seconds,
     context: call.value("context"),
+    prunes: !call.has("no-prune"),
     takeOver: call.host.variable("TAKE_OVER"),
     onOutput: (line) => output.activity(line),
   };
 
   try {
-    const installer = await open(around);
+    const installer = await open(environment);
     output.print(`Looking at ${installer.subject}\n\n`);
     await reportBuild(call, planned);
-    return await new Session({ call, around, output, built, installer, build: planned.plan }).run();
+    return await new Session({
+      call,
+      environment,
+      output,
+      built,
+      installer,
+      build: planned.plan,
+    }).run();
   } catch (error) {
     // Ctrl-C also reaches the tools, which then fail.
     if (error instanceof Interruption || user.interruption.aborted) {
@@ -99,7 +107,7 @@ async function reportBuild({ host }: Call, { plan, diagnostics }: PlannedBuild):
 
 interface Parts {
   readonly call: Call;
-  readonly around: Surroundings;
+  readonly environment: Environment;
   readonly output: Output;
   readonly built: Built;
   readonly installer: Installer;
@@ -112,9 +120,9 @@ class Session {
   #hint = "";
 
   constructor(parts: Parts) {
-    const { installer, around, output } = parts;
+    const { installer, environment, output } = parts;
     this.#parts = parts;
-    this.#run = new Run(installer, around, {
+    this.#run = new Run(installer, environment, {
       onStep: (text) => output.print(`+ ${text}\n`),
       onProgress: (progress) => output.progress(progress),
       onStall: () => this.#showHint(),
@@ -158,15 +166,15 @@ class Session {
   }
 
   async #isAgreed(): Promise<boolean> {
-    const { call, around, output, installer } = this.#parts;
+    const { call, environment, output, installer } = this.#parts;
     if (call.has("yes")) return true;
-    if (!around.user.canAnswer) {
+    if (!environment.user.canAnswer) {
       output.error("\nThere is no terminal to ask in. To apply this, add --yes.\n");
       return false;
     }
 
     output.error(`\nApply this to ${installer.subject}? Type yes: `);
-    const answer = await around.user.answer();
+    const answer = await environment.user.answer();
     return /^y(?:es)?$/i.test(answer.trim());
   }
 
@@ -198,13 +206,13 @@ class Session {
   }
 
   async #conclude(plan: Plan, failure: Failure | undefined): Promise<number> {
-    const { output, around } = this.#parts;
-    if (around.user.interruption.aborted) throw new Interruption();
+    const { output, environment } = this.#parts;
+    if (environment.user.interruption.aborted) throw new Interruption();
     if (failure) output.failure(failure);
 
-    const deadline = around.machine.now() + Math.min(settlingSeconds, around.seconds);
+    const deadline = environment.machine.now() + Math.min(settlingSeconds, environment.seconds);
     let diagnosis = await this.#diagnose();
-    while (!failure && !isServing(diagnosis) && around.machine.now() < deadline) {
+    while (!failure && !isServing(diagnosis) && environment.machine.now() < deadline) {
       if (plan.steps.length === 0 && diagnosis.status === "failing") break;
       await this.#run.pause();
       diagnosis = await this.#diagnose();
@@ -219,9 +227,9 @@ class Session {
   }
 
   #diagnose(): Promise<Diagnosis> {
-    const { call, around, built, installer, output } = this.#parts;
+    const { call, environment, built, installer, output } = this.#parts;
     output.activity("asking the doctor");
-    return diagnose(call, around.machine, built, installer);
+    return diagnose(call, environment.machine, built, installer);
   }
 
   /** Many faults of a start pass by themselves, such as a pod that waits for a new node. So the wait goes on. */

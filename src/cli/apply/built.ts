@@ -1,7 +1,7 @@
 /** Makes the one cluster that `apply` works on out of a build, and opens the installer of its target. */
 import { targetEntries } from "../../../targets/index.ts";
 import type { Built, Installer } from "../../apply/installer.ts";
-import type { Surroundings } from "../../apply/tools.ts";
+import type { Environment } from "../../apply/tools.ts";
 import { generated, sideOf, type YamlFolder } from "../../changes/files/snapshot.ts";
 import type { TargetEntry } from "../../changes/platform.ts";
 import type { Files } from "../../doctor/observations.ts";
@@ -20,7 +20,7 @@ export interface Subject {
   readonly built: Built;
   /** The texts whose secrets must not be printed. */
   readonly sources: readonly SourceFile[];
-  open(around: Surroundings): Promise<Installer>;
+  open(environment: Environment): Promise<Installer>;
 }
 
 export function onlyOutput({ plan }: PlannedBuild): NewFiles {
@@ -63,7 +63,7 @@ export async function subjectOf(call: Call, output: NewFiles): Promise<Subject> 
   return {
     built,
     sources: [resolved.origins.placeOf([]).source, ...texts.slice(0, 1), ...loaded],
-    open: (around) => openInstaller(call, built, around, compose?.files),
+    open: (environment) => openInstaller(call, built, environment, compose?.files),
   };
 }
 
@@ -109,22 +109,25 @@ function withEnvFile(folder: YamlFolder, files: Files | undefined): YamlFolder {
 async function openInstaller(
   { host, value }: Call,
   built: Built,
-  around: Surroundings,
+  environment: Environment,
   files: Files | undefined,
 ): Promise<Installer> {
   if (files !== undefined) {
     const { openCompose } = await import("../../apply/compose/installer.ts");
     const paths = { ...host.paths, resolve: host.paths.resolve.bind(null, host.cwd) };
-    return await openCompose(built, around, { files, engine: value("engine"), paths });
+    return await openCompose(built, environment, { files, engine: value("engine"), paths });
   }
   if (value("engine") !== undefined) throw new UsageError("--engine is for the target compose");
 
   switch (built.view.target) {
     case "helm":
-      return (await import("../../apply/helm/installer.ts")).openHelm(built, around);
+      return (await import("../../apply/helm/installer.ts")).openHelm(built, environment);
     case "operator":
-      return (await import("../../apply/kubernetes/operator.ts")).openOperator(built, around);
+      return (await import("../../apply/kubernetes/operator.ts")).openOperator(built, environment);
     default:
-      return (await import("../../apply/kubernetes/manifests.ts")).openManifests(built, around);
+      return (await import("../../apply/kubernetes/manifests.ts")).openManifests(
+        built,
+        environment,
+      );
   }
 }

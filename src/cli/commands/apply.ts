@@ -18,6 +18,7 @@ export const apply: Command = {
   options: [
     { name: "dry-run", summary: "only show the changes and the steps" },
     { name: "yes", summary: "do not ask; without a terminal, nothing changes otherwise" },
+    { name: "no-prune", summary: "keep what has left the program, and name it" },
     { name: "cluster", value: "NAME", summary: "apply this cluster of the program" },
     targetOption("apply this target of the cluster"),
     { name: "out", value: "DIR", choices: "folders", summary: "write the files into this folder" },
