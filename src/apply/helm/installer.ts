@@ -21,15 +21,11 @@ import {
   stepOf,
 } from "../installer.ts";
 import { installedFile, objectsOf, readApplied } from "../kubernetes/applied.ts";
+import { downgradeOf } from "../kubernetes/downgrade.ts";
 import { NamespaceLock } from "../kubernetes/lock.ts";
 import { milvusIn, type Namespace, openNamespace } from "../kubernetes/namespace.ts";
 import { findSame, isWorkload, type KubeObject } from "../kubernetes/objects.ts";
-import {
-  downgradeOf,
-  managedRefusals,
-  otherInstallerRefusals,
-  secretRefusals,
-} from "../kubernetes/refusals.ts";
+import { managedRefusals, otherInstallerRefusals, secretRefusals } from "../kubernetes/refusals.ts";
 import { progressOf, runningKinds } from "../kubernetes/rollout.ts";
 import { withPasswords } from "../passwords.ts";
 import { downgradeCodes } from "../plan.ts";

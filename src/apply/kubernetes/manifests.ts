@@ -3,10 +3,11 @@ import { type Built, type Installed, type Installer, stepOf } from "../installer
 import { downgradeCodes } from "../plan.ts";
 import type { Environment } from "../tools.ts";
 import { installedFile, objectsOf, readApplied } from "./applied.ts";
+import { downgradeOf } from "./downgrade.ts";
 import { NamespaceLock } from "./lock.ts";
 import { milvusIn, type Namespace, openNamespace } from "./namespace.ts";
 import { isWorkload, type KubeObject } from "./objects.ts";
-import { downgradeOf, otherInstallerRefusals, secretRefusals } from "./refusals.ts";
+import { otherInstallerRefusals, secretRefusals } from "./refusals.ts";
 import { progressOf, runningKinds } from "./rollout.ts";
 
 export async function openManifests(built: Built, environment: Environment): Promise<Installer> {

@@ -6,25 +6,25 @@ import {
   type Installed,
   type Installer,
   nothingInstalled,
-  type Progress,
   type Step,
   stepOf,
 } from "../installer.ts";
 import { withPasswords } from "../passwords.ts";
 import { downgradeCodes } from "../plan.ts";
-import { commandText, type Environment, Failure } from "../tools.ts";
+import { commandText, type Environment } from "../tools.ts";
 import { installedFile, objectsOf, readApplied } from "./applied.ts";
+import { downgradeOf } from "./downgrade.ts";
 import { NamespaceLock } from "./lock.ts";
 import { type Namespace, openNamespace } from "./namespace.ts";
-import { asWritten, conditionOf, isWorkload, type KubeObject } from "./objects.ts";
+import { asWritten, type KubeObject } from "./objects.ts";
+import { findResource, progressOfResource } from "./operator-rollout.ts";
 import {
-  downgradeOf,
   managedRefusals,
   milvusWorkloads,
   otherInstallerRefusals,
   secretRefusals,
 } from "./refusals.ts";
-import { isObserved, progressOf, runningKinds } from "./rollout.ts";
+import { runningKinds } from "./rollout.ts";
 
 export async function openOperator(built: Built, environment: Environment): Promise<Installer> {
   const namespace = await openNamespace(built.view, environment);
@@ -36,22 +36,6 @@ export async function openOperator(built: Built, environment: Environment): Prom
     read: () => readOperator(built, namespace),
     progress: () => progressOfResource(namespace, resource),
   };
-}
-
-async function findResource(
-  namespace: Namespace,
-  resource: KubeObject,
-): Promise<KubeObject | undefined> {
-  try {
-    return (await namespace.find([resource]))[0];
-  } catch (error) {
-    const isKindUnknown =
-      error instanceof Failure && error.details.some((line) => /no matches for kind/.test(line));
-    if (!isKindUnknown) throw error;
-    throw new Failure("the Milvus operator is not installed in this context", [
-      "Install it first: see `milvusc explain operator`.",
-    ]);
-  }
 }
 
 async function readOperator(built: Built, namespace: Namespace): Promise<Installed> {
@@ -105,30 +89,4 @@ function resourceStep({ view, files, folder: cwd }: Built, { tools }: Namespace)
     text: `${commandText(patch)} | ${commandText(apply)}`,
     run: async () => await tools.change(apply, { input: await tools.read(patch, { cwd }) }),
   };
-}
-
-/** The operator installs the stores as the releases NAME-etcd and so on. */
-async function progressOfResource(namespace: Namespace, resource: KubeObject): Promise<Progress> {
-  const [live, running] = await Promise.all([
-    findResource(namespace, resource),
-    namespace.list(runningKinds),
-  ]);
-  const releases = ["etcd", "minio", "pulsar", "kafka"].map(
-    (store) => `${namespace.instance}-${store}`,
-  );
-  const stores = running.filter(
-    (object) =>
-      isWorkload(object) &&
-      releases.includes(object.metadata.annotations?.["meta.helm.sh/release-name"] ?? ""),
-  );
-  const { ready, waiting } = progressOf(namespace, stores, running);
-
-  const isReady =
-    live !== undefined &&
-    isObserved(live) &&
-    ["MilvusReady", "MilvusUpdated"].every((type) => conditionOf(live, type)?.status === "True");
-  const name = `milvus/${namespace.instance}`;
-  return isReady
-    ? { ready: [...ready, name], waiting, steps: [] }
-    : { ready, waiting: [...waiting, name], steps: [] };
 }
