@@ -1,6 +1,7 @@
 /** Runs the steps of a plan, and waits until the workloads are ready. */
+
+import { type Environment, Failure, Interruption } from "../running/tools.ts";
 import type { Installer, Progress, Step } from "./installer.ts";
-import { type Environment, Failure, Interruption } from "./tools.ts";
 
 export interface Listener {
   onStep(text: string): void;

@@ -5,8 +5,8 @@ import type { ClusterView } from "../changes/pair.ts";
 import type { OutputFile } from "../emit/artifact.ts";
 import type { Resolved } from "../model/origins.ts";
 import type { YamlFile } from "../read/node.ts";
+import { type Command, commandText, type Tools } from "../running/tools.ts";
 import type { SourceFile } from "../text/source.ts";
-import { type Command, commandText, type Tools } from "./tools.ts";
 
 /** One cluster for one target, as this build makes it. The files need not be on the disk yet. */
 export interface Built {

@@ -1,7 +1,7 @@
 /** What the locks on Docker and on Kubernetes share. They are those of the scripts: see src/operations. */
 import type { Procedure } from "../doctor/observations.ts";
+import type { Environment } from "../running/tools.ts";
 import type { Refusal } from "./installer.ts";
-import type { Environment } from "./tools.ts";
 
 export const job = "apply";
 export const finish = "milvusc apply";

@@ -6,8 +6,8 @@ import { type Change, isUnaccepted, summarize } from "../changes/kind.ts";
 import { allowancesFor } from "../changes/report.ts";
 import { unreadOnBothSides } from "../changes/unread-parts.ts";
 import type { YamlFile } from "../read/node.ts";
+import { Failure } from "../running/tools.ts";
 import type { Built, Installed, Refusal } from "./installer.ts";
-import { Failure } from "./tools.ts";
 
 export interface Plan extends Pick<Installed, "fields" | "notes" | "refusals" | "steps"> {
   readonly difference: Difference;

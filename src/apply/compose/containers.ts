@@ -5,7 +5,7 @@ import type { Container, Files } from "../../doctor/observations.ts";
 import { runningView } from "../../doctor/running.ts";
 import { type Fields, fieldsOf, listOf } from "../../read/fields.ts";
 import type { View } from "../../read/view.ts";
-import { Failure } from "../tools.ts";
+import { Failure } from "../../running/tools.ts";
 
 export function servicesOf(document: unknown): Readonly<Record<string, Fields>> {
   return fieldsOf(fieldsOf(document).services) as Record<string, Fields>;

@@ -1,7 +1,7 @@
 /** Docker or Podman, whichever has the project. */
 import { subjectOf } from "../../doctor/analyse.ts";
 import type { Inspected } from "../../doctor/collect/inspect.ts";
-import { type Environment, failureOf, jsonOf, Tools } from "../tools.ts";
+import { type Environment, failureOf, jsonOf, Tools } from "../../running/tools.ts";
 
 const programs = ["docker", "podman"] as const;
 

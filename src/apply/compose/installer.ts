@@ -9,6 +9,7 @@ import { isSame, without } from "../../read/fields.ts";
 import { fileOf } from "../../read/node.ts";
 import { currentText } from "../../read/value.ts";
 import type { Workload } from "../../read/view.ts";
+import type { Environment } from "../../running/tools.ts";
 import { changedFields } from "../fields.ts";
 import {
   type Built,
@@ -21,7 +22,6 @@ import {
   type Step,
   stepOf,
 } from "../installer.ts";
-import type { Environment } from "../tools.ts";
 import { runningDocument, servicesOf } from "./containers.ts";
 import { chooseEngine, type Engine, projectLabel } from "./engine.ts";
 import { ProjectLock } from "./lock.ts";

@@ -1,9 +1,9 @@
 /** Takes the container that src/operations/docker/lock.sh describes. */
 import type { Inspected } from "../../doctor/collect/inspect.ts";
 import { procedureInMarkers } from "../../doctor/collect/procedures.ts";
+import { Failure } from "../../running/tools.ts";
 import type { Lock, Refusal } from "../installer.ts";
 import { finish, holderOf, isAbandoned, job, lockRefusal, utcTime } from "../locks.ts";
-import { Failure } from "../tools.ts";
 import type { Engine } from "./engine.ts";
 
 export class ProjectLock implements Lock {

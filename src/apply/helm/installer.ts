@@ -9,6 +9,7 @@ import { layOutRelease } from "../../../targets/helm/layout.ts";
 import type { Change } from "../../changes/kind.ts";
 import type { Installation } from "../../emit/charts/installation.ts";
 import { type Fields, fieldsOf } from "../../read/fields.ts";
+import type { Environment } from "../../running/tools.ts";
 import { changedFields } from "../fields.ts";
 import {
   type Built,
@@ -29,7 +30,6 @@ import { managedRefusals, otherInstallerRefusals, secretRefusals } from "../kube
 import { progressOf, runningKinds } from "../kubernetes/rollout.ts";
 import { withPasswords } from "../passwords.ts";
 import { downgradeCodes } from "../plan.ts";
-import type { Environment } from "../tools.ts";
 import { driftOf } from "./drift.ts";
 import { hasNeverServed, hasUnfinishedJob } from "./first-start.ts";
 import { helmCommand, type Release, readRelease, renderedObjects } from "./release.ts";

@@ -1,11 +1,12 @@
 /** Reads a Helm release: its history, its values and the objects that it has rendered. */
-import { parsed } from "../../doctor/collect/session.ts";
+
 import type { Fields } from "../../read/fields.ts";
 import { loadYaml } from "../../read/yaml.ts";
+import { parsed } from "../../running/output.ts";
+import { type Command, Failure, failureOf, jsonOf } from "../../running/tools.ts";
 import { objectsOf } from "../kubernetes/applied.ts";
 import type { Namespace } from "../kubernetes/namespace.ts";
 import type { KubeObject } from "../kubernetes/objects.ts";
-import { type Command, Failure, failureOf, jsonOf } from "../tools.ts";
 
 export interface Revision {
   readonly revision: number;

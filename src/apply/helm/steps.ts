@@ -9,11 +9,11 @@ import {
 } from "../../../targets/helm/header.ts";
 import { withRepeatedLogin } from "../../../targets/helm/stores.ts";
 import { chartName } from "../../catalog/charts/index.ts";
-import { parsed } from "../../doctor/collect/session.ts";
 import type { Installation } from "../../emit/charts/installation.ts";
+import { parsed } from "../../running/output.ts";
+import type { Command, Tools } from "../../running/tools.ts";
 import { type Step, stepOf } from "../installer.ts";
 import { contains, type KubeObject } from "../kubernetes/objects.ts";
-import type { Command, Tools } from "../tools.ts";
 import type { Release } from "./release.ts";
 
 /** Adds the chart's repository, or updates its index, unless Helm knows this version of the chart already. */

@@ -1,9 +1,9 @@
 /** Takes the ConfigMap that src/operations/kubernetes/lock.sh describes. */
 import { procedureInNamespace } from "../../doctor/collect/procedures.ts";
+import { Failure, failureOf } from "../../running/tools.ts";
 import { contentHash } from "../../text/hash.ts";
 import type { Lock, Refusal } from "../installer.ts";
 import { finish, holderOf, isAbandoned, job, lockRefusal, utcTime } from "../locks.ts";
-import { Failure, failureOf } from "../tools.ts";
 import type { Namespace } from "./namespace.ts";
 import type { KubeObject } from "./objects.ts";
 

@@ -1,7 +1,8 @@
 /** Installs plain manifests with `kubectl apply -k`. */
+
+import type { Environment } from "../../running/tools.ts";
 import { type Built, type Installed, type Installer, stepOf } from "../installer.ts";
 import { downgradeCodes } from "../plan.ts";
-import type { Environment } from "../tools.ts";
 import { installedFile, objectsOf, readApplied } from "./applied.ts";
 import { downgradeOf } from "./downgrade.ts";
 import { NamespaceLock } from "./lock.ts";

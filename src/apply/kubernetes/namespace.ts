@@ -5,7 +5,7 @@ import { identityOf } from "../../doctor/system.ts";
 import { fieldsOf } from "../../read/fields.ts";
 import { textAt } from "../../read/node.ts";
 import type { View } from "../../read/view.ts";
-import { type Command, commandText, type Environment, jsonOf, Tools } from "../tools.ts";
+import { type Command, commandText, type Environment, jsonOf, Tools } from "../../running/tools.ts";
 import type { KubeObject } from "./objects.ts";
 
 export const instanceLabel = "app.kubernetes.io/instance";

@@ -1,8 +1,8 @@
 /** Objects as the API server has them, and their comparison with those of the files. */
 
-import { parsed } from "../../doctor/collect/session.ts";
 import { parseBytes, parseCpu } from "../../model/quantity.ts";
 import { type Fields, fieldsOf, isSame, listOf } from "../../read/fields.ts";
+import { parsed } from "../../running/output.ts";
 
 type Texts = Readonly<Record<string, string>>;
 

@@ -1,6 +1,7 @@
 /** Says how far the Milvus operator has got with a resource. */
+
+import { Failure } from "../../running/tools.ts";
 import type { Progress } from "../installer.ts";
-import { Failure } from "../tools.ts";
 import type { Namespace } from "./namespace.ts";
 import { conditionOf, isWorkload, type KubeObject } from "./objects.ts";
 import { isObserved, progressOf, runningKinds } from "./rollout.ts";

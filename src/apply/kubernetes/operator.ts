@@ -1,5 +1,6 @@
 /** Installs the resource of the Milvus operator, and the objects beside it. */
 import { isSame } from "../../read/fields.ts";
+import { commandText, type Environment } from "../../running/tools.ts";
 import { changedFields } from "../fields.ts";
 import {
   type Built,
@@ -11,7 +12,6 @@ import {
 } from "../installer.ts";
 import { withPasswords } from "../passwords.ts";
 import { downgradeCodes } from "../plan.ts";
-import { commandText, type Environment } from "../tools.ts";
 import { installedFile, objectsOf, readApplied } from "./applied.ts";
 import { downgradeOf } from "./downgrade.ts";
 import { NamespaceLock } from "./lock.ts";

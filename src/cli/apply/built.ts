@@ -1,7 +1,6 @@
 /** Makes the one cluster that `apply` works on out of a build, and opens the installer of its target. */
 import { targetEntries } from "../../../targets/index.ts";
 import type { Built, Installer } from "../../apply/installer.ts";
-import type { Environment } from "../../apply/tools.ts";
 import { generated, sideOf, type YamlFolder } from "../../changes/files/snapshot.ts";
 import type { TargetEntry } from "../../changes/platform.ts";
 import type { Files } from "../../doctor/observations.ts";
@@ -10,6 +9,7 @@ import type { NewFiles } from "../../guard/file-states.ts";
 import { HostError } from "../../host/host.ts";
 import { readFolder } from "../../repository/files/folders.ts";
 import { contentOf } from "../../repository/files/sources.ts";
+import type { Environment } from "../../running/tools.ts";
 import { listed } from "../../text/lists.ts";
 import type { Load, SourceFile } from "../../text/source.ts";
 import type { PlannedBuild } from "../build/folders.ts";

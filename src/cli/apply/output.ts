@@ -1,11 +1,11 @@
 /** All that `apply` prints. It passes through the finder of secrets, because tools quote the values that they get. */
 import type { Progress, Refusal } from "../../apply/installer.ts";
 import { renderRefusal } from "../../apply/render.ts";
-import type { Failure } from "../../apply/tools.ts";
 import { printable } from "../../diagnostics/render/cells.ts";
 import type { PrettyStyle } from "../../diagnostics/render/style.ts";
 import { hideSecrets } from "../../diagnostics/secrets/hide.ts";
 import type { Host } from "../../host/host.ts";
+import type { Failure } from "../../running/tools.ts";
 import type { SourceFile } from "../../text/source.ts";
 import { styleOf } from "../compiler.ts";
 

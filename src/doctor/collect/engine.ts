@@ -3,6 +3,7 @@
 import { textAt } from "../../read/node.ts";
 import { currentText } from "../../read/value.ts";
 import type { View } from "../../read/view.ts";
+import { parsed } from "../../running/output.ts";
 import { compareText } from "../../text/lists.ts";
 import { milvusAddressesOf, milvusAddressIn, namesOf } from "../evidence/clients.ts";
 import { givenOf } from "../files.ts";
@@ -15,7 +16,7 @@ import { type Collected, lookInside } from "./inside/inside.ts";
 import { containerOf, type Inspected } from "./inspect.ts";
 import { factsOf, knockAtPorts, publishedBy, readLocal } from "./local.ts";
 import { procedureOnEngine } from "./procedures.ts";
-import { parsed, type Session } from "./session.ts";
+import type { Session } from "./session.ts";
 import type { Picked, Survey } from "./survey.ts";
 
 /** The logs of so many of the application's containers are searched for failed connections. */

@@ -1,6 +1,7 @@
 /** Collects observations of one namespace. It goes by pods, so the installer makes no difference. */
 
 import type { View } from "../../read/view.ts";
+import { parsed } from "../../running/output.ts";
 import { createDigest, linesFor } from "../logs.ts";
 import type { Container, Files, Objects, Observations } from "../observations.ts";
 import { identityOf, nameOf } from "../system.ts";
@@ -9,7 +10,7 @@ import { type Collected, lookInside } from "./inside/inside.ts";
 import { containersOf, instanceOf, type Metadata, type Pod, type PodSpec } from "./pods.ts";
 import { type MarkedObject, procedureInNamespace } from "./procedures.ts";
 import { routesOf, type Service, serviceAt } from "./services.ts";
-import { parsed, type Session, timeOf } from "./session.ts";
+import { type Session, timeOf } from "./session.ts";
 
 /** The context and namespace that kubectl uses by itself. This reads only its configuration. */
 export async function currentContext(

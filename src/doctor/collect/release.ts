@@ -2,9 +2,10 @@
 import type { YamlNode } from "../../read/node.ts";
 import type { View } from "../../read/view.ts";
 import { loadYaml } from "../../read/yaml.ts";
+import { parsed } from "../../running/output.ts";
 import { type Release, valueDifferences } from "../release.ts";
 import { helmCommands } from "./commands.ts";
-import { parsed, type Session, timeOf } from "./session.ts";
+import { type Session, timeOf } from "./session.ts";
 
 interface Revision {
   readonly revision: number;

@@ -1,6 +1,7 @@
 /** Runs the commands of one `doctor`, a few at a time and within one deadline, and notes what could not be seen. */
 
 import type { Ended, Limits, Machine } from "../../host/machine.ts";
+import { parsed, usualBytes, whyOf } from "../../running/output.ts";
 import type { Gap } from "../observations.ts";
 import { filled, type Values } from "./commands.ts";
 
@@ -8,7 +9,7 @@ import { filled, type Values } from "./commands.ts";
 export const limits = {
   commandSeconds: 10,
   allSeconds: 24,
-  bytes: 64 * 2 ** 20,
+  bytes: usualBytes,
   atOnce: 6,
 } as const;
 
@@ -84,26 +85,6 @@ export function createSessions(
     };
     return { machine, gaps, isMissing: () => isMissing, run, extend, json, note };
   };
-}
-
-export function parsed<T>(text: string): T | undefined {
-  try {
-    const value: unknown = JSON.parse(text);
-    return typeof value === "object" && value !== null ? (value as T) : undefined;
-  } catch {
-    return undefined;
-  }
-}
-
-/** Why a command has failed, as a clause. */
-export function whyOf(program: string, { status, errors, output }: Ended): string {
-  if (status === "missing") return `${program} is not installed`;
-  if (status === "late") return `${program} did not answer in time`;
-  if (status === "long") return `${program} printed more than ${limits.bytes / 2 ** 20} MiB`;
-  const [, verb, resource] = /cannot (\w+) resource "([^"]+)"/.exec(errors) ?? [];
-  if (verb !== undefined) return `no permission to ${verb} ${resource}`;
-  const line = (errors.trim() || output.trim()).split("\n").at(-1) ?? "";
-  return line.slice(0, 300) || `${program} exited with code ${status}`;
 }
 
 /** Seconds since 1970. Engines give the year 1 for what has not happened. */

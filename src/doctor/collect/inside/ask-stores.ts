@@ -4,10 +4,10 @@ import { productOf } from "../../../catalog/products.ts";
 import { s3PortOf } from "../../../read/cluster/object-servers.ts";
 import { currentText, known } from "../../../read/value.ts";
 import { settingOf, type View } from "../../../read/view.ts";
+import { parsed } from "../../../running/output.ts";
 import type { Container } from "../../observations.ts";
 import { identityOf, nameOf } from "../../system.ts";
 import { filled, insideCommands } from "../commands.ts";
-import { parsed } from "../session.ts";
 import { fetchFrom, type Inside, noteReply, type Reply } from "./fetch.ts";
 import { etcdOf } from "./metrics.ts";
 

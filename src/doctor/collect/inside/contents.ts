@@ -2,12 +2,12 @@
 
 import { currentText } from "../../../read/value.ts";
 import { type Store, settingOf, unreadReasonsOf, type View } from "../../../read/view.ts";
+import { parsed } from "../../../running/output.ts";
 import { compareText, groupBy, uniqueBy } from "../../../text/lists.ts";
 import type { Container, Etcd } from "../../observations.ts";
 import { divergenceOf } from "../../settings.ts";
 import { identityOf, isCoordinator, storeOf } from "../../system.ts";
 import { filled, insideCommands } from "../commands.ts";
-import { parsed } from "../session.ts";
 import type { Exec, Inside } from "./fetch.ts";
 
 /** A second Milvus in the files does not change where the first has its data. */

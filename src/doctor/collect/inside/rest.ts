@@ -4,9 +4,9 @@
  */
 
 import type { Ended } from "../../../host/machine.ts";
+import { parsed, whyOf } from "../../../running/output.ts";
 import type { Container } from "../../observations.ts";
 import { insideCommands } from "../commands.ts";
-import { parsed, whyOf } from "../session.ts";
 import { httpReplyIn, type Inside } from "./fetch.ts";
 
 export interface Request {

@@ -1,8 +1,9 @@
 /** Runs the user's docker, podman, kubectl and helm. A call that fails throws, so it is never taken for an answer. */
-import { parsed, whyOf } from "../doctor/collect/session.ts";
+import type * as z from "zod/mini";
 import type { Ended, Machine } from "../host/machine.ts";
 import type { User } from "../host/user.ts";
 import { shellWord } from "../text/shell.ts";
+import { parsed, whyOf } from "./output.ts";
 
 /** A program and its arguments. No shell sees them. */
 export type Command = readonly string[];
@@ -36,6 +37,10 @@ export interface Environment {
 interface Options {
   readonly input?: string | undefined;
   readonly cwd?: string | undefined;
+}
+
+interface ChangeOptions extends Options {
+  readonly signal?: AbortSignal | undefined;
 }
 
 const readSeconds = 120;
@@ -72,8 +77,13 @@ export class Tools {
     return jsonOf<T>(command, await this.read(command, options));
   }
 
-  /** Runs a command that may take long. Ctrl-C reaches it. */
-  async change(command: Command, options: Options = {}): Promise<void> {
+  /** Returns the JSON that the command prints. Throws if it does not fit the schema. */
+  async readAs<T>(schema: z.ZodMiniType<T>, command: Command, options?: Options): Promise<T> {
+    return parseOutput(schema, command, await this.read(command, options));
+  }
+
+  /** Runs a command that may take long. Ctrl-C reaches it, and so does `signal`. */
+  async change(command: Command, options: ChangeOptions = {}): Promise<void> {
     const { seconds, user, onOutput } = this.environment;
     this.stopIfInterrupted();
 
@@ -84,7 +94,11 @@ export class Tools {
     };
     // A helm that is killed leaves its release locked, so the time limit interrupts it first.
     const limit = AbortSignal.timeout(seconds * 1000);
-    const signal = AbortSignal.any([user.interruption, limit]);
+    const signal = AbortSignal.any([
+      user.interruption,
+      limit,
+      ...(options.signal ? [options.signal] : []),
+    ]);
     const ended = await this.#run(command, {
       ...options,
       seconds: seconds + cleanUpSeconds,
@@ -118,6 +132,18 @@ export function jsonOf<T>(command: Command, text: string): T {
   const value = parsed<T>(text);
   if (value === undefined) throw new Failure(`\`${commandText(command)}\` printed no JSON`);
   return value;
+}
+
+/** Returns the JSON that `command` has printed as `text`. Throws if it does not fit the schema. */
+export function parseOutput<T>(schema: z.ZodMiniType<T>, command: Command, text: string): T {
+  const result = schema.safeParse(jsonOf<unknown>(command, text));
+  if (result.success) return result.data;
+
+  const paths = result.error.issues.map(({ path }) => `at .${path.join(".")}`);
+  throw new Failure(
+    `\`${commandText(command)}\` printed JSON of an unknown form`,
+    paths.slice(0, shownLines),
+  );
 }
 
 export function failureOf(command: Command, ended: Ended): Failure {
