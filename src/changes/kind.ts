@@ -41,6 +41,8 @@ export interface FoundChange {
   readonly message: string;
   /** Overrides `ChangeKind.rank`, if that depends on how the component's containers are replaced. */
   readonly rank?: Rank;
+  /** Running containers are replaced. Without such a change, the rank `restart` is not called "rolling restart". */
+  readonly replacesContainers?: boolean;
   /** Overrides `ChangeKind.why` with a more specific reason. */
   readonly why?: string;
   /** What the user can do about the change, in words that also fit hand-written YAML. */

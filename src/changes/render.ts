@@ -29,6 +29,15 @@ const tones: Readonly<Record<Rank, Tone>> = {
   data: "error",
 };
 
+/** The title of the rank `restart` if no container is replaced, as for a new Service or a further replica. */
+export const titleWithoutRestart = "no interruption";
+
+/** Returns the heading for those of the changes that have this rank. */
+export function nameRank(rank: Rank, changes: readonly Change[]): string {
+  const restarts = changes.some((change) => change.rank === rank && change.replacesContainers);
+  return rank === "restart" && !restarts ? titleWithoutRestart : titles[rank];
+}
+
 function stepsOf({ procedure, removal }: Difference): readonly Step[] {
   return [...(procedure ? [procedure] : []), ...(removal ? removalSteps(removal) : [])];
 }
@@ -121,14 +130,14 @@ export function renderPretty(all: readonly Difference[], style: PrettyStyle): st
 
 function prettyDifference(one: Difference, style: PrettyStyle): string {
   const { cluster, target, rank } = one;
-  const title = paint(style, tones[rank], one.note ?? titles[rank]);
+  const title = paint(style, tones[rank], one.note ?? nameRank(rank, one.changes));
   const remarks = (text: string) =>
     (style.columns === undefined ? [text] : wrap(text, Math.max(30, style.columns - 4))).map(
       (line) => `    ${line}`,
     );
   const sections = byRank(one).flatMap(([level, lines]) => [
     "",
-    paint(style, tones[level], titles[level]),
+    paint(style, tones[level], nameRank(level, one.changes)),
     ...lines.flatMap(({ text, place, remarks: all }) => [
       `  ${text}${place === undefined ? "" : paint(style, "quiet", `  (${place})`)}`,
       ...all.flatMap(remarks),
@@ -146,7 +155,7 @@ export function renderMarkdown(all: readonly Difference[]): string {
     .map((one) => {
       const { cluster, target, rank } = one;
       const sections = byRank(one).flatMap(([level, lines]) => [
-        `\n**${titles[level]}**\n`,
+        `\n**${nameRank(level, one.changes)}**\n`,
         ...lines.map(({ text, place, remarks }) =>
           [
             `* ${escaped(place === undefined ? text : `${text} (${place})`)}`,
@@ -159,7 +168,7 @@ export function renderMarkdown(all: readonly Difference[]): string {
         ...fenced("sh", commands),
       ]);
       const warnings = one.warnings.map((text) => `\n**warning:** ${withCode(text)}`);
-      const heading = `### ${escaped(cluster)}, ${target}: ${withCode(one.note ?? titles[rank])}`;
+      const heading = `### ${escaped(cluster)}, ${target}: ${withCode(one.note ?? nameRank(rank, one.changes))}`;
       return `${[heading, ...warnings, ...sections, ...steps].join("\n")}\n`;
     })
     .join("\n");

@@ -168,6 +168,7 @@ export const changedChart = defineChange({
         ...chartChange(from, to),
         object: namesOf(workloads),
         rank,
+        replacesContainers: true,
         at: after.chart?.at,
       }));
   },

@@ -39,7 +39,9 @@ const rollingRestart = defineChange({
     // Tasks change along with the component whose image or settings they use. List them only if nothing else changed.
     const isTask = ({ after }: (typeof components)[number]) => after.every((one) => one.isTask);
     const onlyTasksChange = components.every(isTask);
-    return restarted.filter((one) => onlyTasksChange || !isTask(one)).map(describeReplacement);
+    return restarted
+      .filter((change) => onlyTasksChange || !isTask(change))
+      .map((change) => ({ ...describeReplacement(change), replacesContainers: !isTask(change) }));
   },
 });
 

@@ -11,6 +11,7 @@ import {
   renderPretty,
   titleOfUnchanged,
   titles,
+  titleWithoutRestart,
   withCode,
   withoutUnchanged,
 } from "../../changes/render.ts";
@@ -35,7 +36,9 @@ const failures = ranks.filter((rank) => rank !== "nothing");
 /** The same as `diff` prints them: "data at risk", and "data-at-risk" for those who avoid quotes. */
 const printedRanks = new Map(
   failures.flatMap((rank) =>
-    [titles[rank], titles[rank].replaceAll(" ", "-")].map((title) => [title, rank] as const),
+    [titles[rank], ...(rank === "restart" ? [titleWithoutRestart] : [])]
+      .flatMap((title) => [title, title.replaceAll(" ", "-")])
+      .map((title) => [title, rank] as const),
   ),
 );
 
@@ -44,8 +47,8 @@ export const diff: Command = {
   summary: "show what a change does to a running cluster",
   usage: ["[FILE]", "OLD NEW", "FILE --against REF", "[DIR] --against REF"],
   about: [
-    "Compares the deployment files of two versions and ranks each change: rolling restart, outage, refused (a " +
-      "part is not applied) or data at risk (Milvus would not find its data). Where data can be moved, it prints " +
+    "Compares the deployment files of two versions and ranks each change: no interruption, rolling restart, " +
+      "outage, refused (a part is not applied) or data at risk (Milvus would not find its data). Where data can be moved, it prints " +
       "the commands.",
     "With only a program, or nothing, it shows what `milvusc build` would change: it compares the program with the " +
       "files in its `out` folders.",
