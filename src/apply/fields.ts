@@ -1,76 +1,123 @@
-/** Lists the values that change, so that the plan shows what a hotfix has set before it is undone. */
+/** Words the values that change, so that the plan shows what a hotfix has set before it is undone. */
 
 import { holdsSecret } from "../diagnostics/secrets/find.ts";
 import { placeholder } from "../diagnostics/secrets/hide.ts";
 import { surelyNamesSecret } from "../diagnostics/secrets/names.ts";
 import { formatBytes } from "../model/quantity.ts";
-import { fieldsOf, without } from "../read/fields.ts";
+import { isWithin, type KeyPath } from "../model/value-keys.ts";
+import { compareValues, isEmptyValue, type ValueChange } from "../read/fields.ts";
 import { loadYaml } from "../read/yaml.ts";
-
-interface Leaf {
-  readonly path: readonly string[];
-  readonly text: string;
-}
 
 const longestValue = 80;
 
-/** Returns lines such as `limits.memory: 8Gi becomes 4Gi`. No value that `hidden` has a key for is shown. */
+/** An upgrade changes these labels on each object and each pod. */
+const versionLabels = ["app.kubernetes.io/version", "helm.sh/chart"];
+
+/**
+ * Returns lines such as `limits.memory: 8Gi becomes 4Gi`. No value that `hidden` has a key for is shown. The lines are
+ * for display: `isSame` decides whether something changes.
+ */
 export function changedFields(before: unknown, after: unknown, hidden?: unknown): string[] {
-  const [old, now, secret] = [leavesByPath(before), leavesByPath(after), leavesByPath(hidden)];
+  const all = compareValues(before, after).flatMap(openSettingsFile);
+  const hiddenValues = compareValues(undefined, hidden).flatMap(openSettingsFile);
+  const isHidden = (change: ValueChange): boolean =>
+    hiddenValues.some(
+      ({ path, after: value }) =>
+        !isEmptyValue(value) && (isWithin(path, change.path) || value === change.after),
+    );
 
-  return [...new Set([...old.keys(), ...now.keys()])].flatMap((path) => {
-    const sides = [old.get(path), now.get(path)];
-    if (sides[0]?.text === sides[1]?.text) return [];
+  const telling = all.filter((change) => !isVersionLabel(change) && !repeatsKey(change, all));
+  return (telling.length > 0 ? telling : all.slice(0, 1)).map((change) =>
+    describeChange(change, isHidden(change)),
+  );
+}
 
-    if (secret.has(path) || sides.some(isSecret)) return `${path}: changes ${placeholder}`;
-    if (sides.some(isLong)) return `${path}: changes`;
-    const [from, to] = sides.map((leaf) => (leaf === undefined ? "unset" : leaf.text || '""'));
-    return `${path}: ${from} becomes ${to}`;
+/** Returns the lines of a plan, with one last line for all objects of which only a version label changes. */
+export function foldVersionLabels(lines: readonly string[]): readonly string[] {
+  const isAboutLabel = (line: string): boolean =>
+    versionLabels.some((label) => line.includes(`, metadata.labels.${label}: `));
+  const objects = lines.filter(isAboutLabel).map((line) => line.slice(0, line.indexOf(", ")));
+  if (objects.length < 2) return lines;
+
+  const others = lines.filter((line) => !isAboutLabel(line));
+  return [...others, `only the version label changes: ${objects.join(", ")}`];
+}
+
+function isVersionLabel({ path }: ValueChange): boolean {
+  return path.at(-2) === "labels" && versionLabels.some((label) => label === path.at(-1));
+}
+
+/** The path of a new item has its key already, as in `env.TZ.name: unset becomes TZ`. */
+function repeatsKey(change: ValueChange, all: readonly ValueChange[]): boolean {
+  const { path, before, after } = change;
+  const item = path.slice(0, -1);
+  const isKey = [before, after].includes(undefined) && String(before ?? after) === item.at(-1);
+  const isOtherField = (other: ValueChange): boolean =>
+    isWithin(other.path, item) && String(other.before ?? other.after) !== item.at(-1);
+  return isKey && all.some(isOtherField);
+}
+
+/** Returns the changed keys of a YAML file inside a string, or else the change itself. */
+function openSettingsFile(change: ValueChange): readonly ValueChange[] {
+  const { path, before, after } = change;
+  if (!/[._]ya?ml$/i.test(path.join("."))) return [change];
+
+  const [old, now] = [before, after].map((text) => {
+    if (typeof text !== "string") return text;
+    const settings = loadYaml({ name: "", text }).value?.documents[0];
+    return settings?.fields ? settings.value : text;
   });
+  const changes = compareValues(old, now, path);
+  return changes.length > 0 ? changes : [change];
 }
 
-function isLong(leaf: Leaf | undefined): boolean {
-  return leaf !== undefined && (leaf.text.length > longestValue || leaf.text.includes("\n"));
+function describeChange(change: ValueChange, isHidden: boolean): string {
+  const { before, after, isReordered } = change;
+  // `env.TZ.value` reads better as `env.TZ`, and the name of the variable tells whether it is a secret.
+  const path = change.path.at(-1) === "value" ? change.path.slice(0, -1) : change.path;
+  const key = path.join(".");
+  if (isReordered) return `${key}: the order changes`;
+  if (before === undefined && isEmptyValue(after) && !Array.isArray(after)) return `${key}: added`;
+  if (after === undefined && isEmptyValue(before)) return `${key}: removed`;
+
+  const texts = [before, after].map((value) => formatValue(value, path));
+  if (isHidden || texts.some((text) => isSecret(path, text)))
+    return `${key}: changes ${placeholder}`;
+  if ([before, after].some(isSection) || texts.some(isLong)) return `${key}: changes`;
+
+  // The number 1 and the string "1" differ for Helm.
+  const [from = "unset", to = "unset"] =
+    texts[0] === texts[1] ? [before, after].map((value) => JSON.stringify(value)) : texts;
+  return `${key}: ${from} becomes ${to}`;
 }
 
-function isSecret(leaf: Leaf | undefined): boolean {
-  if (leaf === undefined) return false;
-  const { path, text } = leaf;
+function formatValue(value: unknown, path: KeyPath): string | undefined {
+  if (value === undefined) return undefined;
+  if (value === "" || isEmptyValue(value)) return JSON.stringify(value);
+  // The word after an option such as `--password` is a secret, so the words of a command stay together.
+  if (Array.isArray(value)) return value.join(" ");
+
+  // Docker has limits in bytes, and 0 for none.
+  const isBytes = path.at(-1) === "memory" && /^\d+$/.test(String(value));
+  if (isBytes) return Number(value) === 0 ? undefined : formatBytes(Number(value));
+  return String(value);
+}
+
+/** A section that replaces a scalar is not shown, because any of its keys may hold a secret. */
+function isSection(value: unknown): boolean {
+  if (Array.isArray(value)) return value.some(isSection);
+  return typeof value === "object" && !isEmptyValue(value);
+}
+
+function isLong(text: string | undefined): boolean {
+  return text !== undefined && (text.length > longestValue || text.includes("\n"));
+}
+
+function isSecret(path: KeyPath, text: string | undefined): boolean {
+  if (text === undefined) return false;
   // Compose fills such a value in from `.env`.
   const isFromEnvFile = text.includes("${");
   return (
     isFromEnvFile || path.slice(0, -1).some(surelyNamesSecret) || holdsSecret(path.join("."), text)
   );
-}
-
-function leavesByPath(value: unknown): ReadonlyMap<string, Leaf> {
-  return new Map(leavesOf(value, []).map((leaf) => [leaf.path.join("."), leaf]));
-}
-
-function leavesOf(value: unknown, path: readonly string[]): readonly Leaf[] {
-  if (value === undefined) return [];
-  if (Array.isArray(value)) return leavesOfList(value, path);
-  if (typeof value === "object" && value !== null)
-    return Object.entries(value).flatMap(([key, inner]) => leavesOf(inner, [...path, key]));
-
-  // Docker has limits in bytes.
-  const bytes = path.at(-1) === "memory" && /^\d+$/.test(String(value)) ? Number(value) : 0;
-  const text = bytes > 0 ? formatBytes(bytes) : String(value);
-  const isSettingsFile = /(?:\.|_)ya?ml$/i.test(path.at(-1) ?? "");
-  const settings = isSettingsFile ? loadYaml({ name: "", text }).value?.documents[0] : undefined;
-  return settings?.fields ? leavesOf(settings.value, path) : [{ path, text }];
-}
-
-function leavesOfList(items: readonly unknown[], path: readonly string[]): readonly Leaf[] {
-  if (items.length === 0) return [];
-  // The word after an option such as `--password` is a secret, so the words of a command stay together.
-  if (items.every((item) => typeof item !== "object")) return [{ path, text: items.join(" ") }];
-
-  return items.flatMap((item, index) => {
-    const { name, value } = fieldsOf(item);
-    if (typeof name !== "string") return leavesOf(item, [...path, String(index)]);
-    const rest = without(fieldsOf(item), "name");
-    const inner = Object.keys(rest).length === 0 ? name : (value ?? rest);
-    return leavesOf(inner, [...path, name]);
-  });
 }

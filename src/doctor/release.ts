@@ -6,7 +6,7 @@ import { placeholder } from "../diagnostics/secrets/hide.ts";
 import { passwordKeysIn, userFilePath } from "../model/own-values.ts";
 import { parseBytes } from "../model/quantity.ts";
 import { flowText, isSamePath, isWithin, type KeyPath, keyText } from "../model/value-keys.ts";
-import { changedPaths, fieldsOf } from "../read/fields.ts";
+import { compareValues, fieldsOf, isEmptyValue } from "../read/fields.ts";
 import { get, type YamlNode } from "../read/node.ts";
 import { ownValuesOf } from "../read/own-values.ts";
 import type { View } from "../read/view.ts";
@@ -56,9 +56,13 @@ export function valueDifferences(installed: InstalledValues, view: View): ValueD
   const passed = treeOf(get(installed.passed, ...top));
   const computed = treeOf(get(installed.computed, ...top));
 
-  return changedPaths(passed, files).flatMap((path) => {
-    const written = leafAt(files, path);
-    const running = leafAt(passed, path) ?? leafAt(computed, path);
+  return compareValues(passed, files).flatMap(({ path, before, after }) => {
+    const written = after ?? undefined;
+    const running = before ?? leafAt(computed, path);
+    // Helm merges an empty map into the chart's default, while an empty list replaces it.
+    const replaced = Array.isArray(written) ? running : before;
+    if (isEmptyValue(written) && isEmptyValue(replaced)) return [];
+
     const isSecret = [running, written].some((value) => isSecretAt(path, value));
     if (isEqual(running, written) || isPassedApart(path, view)) return [];
 
@@ -93,7 +97,7 @@ function treeOf(root: YamlNode | undefined): unknown {
   return { ...values, [section]: { ...fieldsOf(fieldsOf(values)[section]), [file]: config } };
 }
 
-/** As in `changedPaths`, an item of a list goes by its name, or else by its index. */
+/** An item of a list goes by its name, or else by its index. */
 function leafAt(tree: unknown, path: KeyPath): unknown {
   const childOf = (parent: unknown, key: string): unknown =>
     Array.isArray(parent)
