@@ -1,8 +1,11 @@
-/** Runs all benchmarks with few repetitions: `node bench/all.mjs [OTHER/dist/milvusc.js]`. */
+/**
+ * Runs the benchmarks with few repetitions, against a build of the last release:
+ * `node bench/all.mjs LAST/dist/milvusc.js`.
+ */
 import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 
-const [other] = process.argv.slice(2);
+const [other = process.env.MILVUSC_LAST_RELEASE] = process.argv.slice(2);
 const benchmarks = [
   // With few rounds, its ratios vary by more than their distance from the limit.
   ["release.mjs", other],
@@ -17,9 +20,9 @@ const benchmarks = [
 ];
 const hasStores = ["etcd", "minio"].every((name) => !spawnSync(name, ["--version"]).error);
 const lacking = {
-  "release.mjs": other === undefined && "another release",
-  "own-values.mjs": other === undefined && "another release",
-  "diff.mjs": other === undefined && "another release",
+  "release.mjs": other === undefined && "the last release",
+  "own-values.mjs": other === undefined && "the last release",
+  "diff.mjs": other === undefined && "the last release",
   "data-check.mjs": !hasStores && "etcd and minio",
 };
 

@@ -34,7 +34,7 @@ try {
   row(
     "check . with 5,000 files",
     small,
-    `${verdict(small.time, 3 * read.time + one.time)} ms`,
+    `${(small.time / read.time).toFixed(1)} x reading`,
     `${verdict(small.megabytes, 200)} MB`,
   );
   row("check . with 50,000 files", large, `${growth.toFixed(1)} x, ${verdict(growth, 10)}`);

@@ -69,7 +69,7 @@ function rangeOfMedian(ratios) {
 }
 
 /** How many times as long as the other release a command may take. */
-const limit = 1.25;
+const limit = 1.1;
 
 function judged(ratios) {
   const [low, high] = rangeOfMedian(ratios);

@@ -1,12 +1,13 @@
 /**
- * Compares milvusc with the tools that its users already wait for, on the same cluster:
+ * Compares milvusc with the tools that its users already wait for, on the same cluster. The ratios have no limit,
+ * because they also change with those tools:
  * MILVUSC_COMPOSE=docker-compose MILVUSC_HELM=helm MILVUSC_HELM_CHART=…/milvus node bench/tools.mjs
  */
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { composeOf, count, describeMachine, median, program, verdict } from "./lib.mjs";
+import { composeOf, count, describeMachine, median, program } from "./lib.mjs";
 
 const {
   MILVUSC_COMPOSE: compose,
@@ -34,14 +35,12 @@ const comparisons = [
     name: "helm template",
     theirs: chart && [helm, "template", "prod", chart, "--set", values],
     needs: "MILVUSC_HELM_CHART",
-    limit: 1,
   },
   {
     ours: "check compose.yaml",
     name: "docker compose config",
     theirs: compose && [compose, "-f", "compose.yaml", "config"],
     needs: "MILVUSC_COMPOSE",
-    limit: 3,
   },
 ];
 
@@ -63,7 +62,7 @@ try {
   writeFileSync(join(folder, "prod.mvs"), text);
   writeFileSync(join(folder, "compose.yaml"), composeOf(100));
   process.stdout.write(`${describeMachine()}, median of ${runs} runs each\n`);
-  for (const { ours, name, theirs, needs, limit } of comparisons) {
+  for (const { ours, name, theirs, needs } of comparisons) {
     if (!theirs) {
       process.stdout.write(`${name}: skipped, needs ${needs}\n`);
       continue;
@@ -74,7 +73,7 @@ try {
     const [own, other] = [0, 1].map((at) => median(rounds.map((round) => round[at])));
     process.stdout.write(
       `${ours}: ${own.toFixed(0)} ms, ${name}: ${other.toFixed(0)} ms; ` +
-        `${(own / other).toFixed(2)} times, ${verdict(own / other, limit)}\n`,
+        `${(own / other).toFixed(2)} times\n`,
     );
   }
 } finally {

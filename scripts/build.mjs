@@ -2,9 +2,7 @@
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { chmodSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { createRequire } from "node:module";
-import { dirname, join, relative, resolve } from "node:path";
-import { brotliCompressSync, constants } from "node:zlib";
+import { dirname, join, relative } from "node:path";
 import { build } from "esbuild";
 import { compiledTemplates, notices, onlyVersion, shared } from "./bundle.mjs";
 
@@ -70,8 +68,6 @@ await build({
 });
 chmodSync(`${folder}/milvusc.js`, 0o755);
 writeFileSync(`${folder}/package.json`, '{ "type": "commonjs" }\n');
-compressData(`${folder}/manual.js`);
-compressMap(`${folder}/program.js.map`);
 writeFileSync(
   `${folder}/THIRD-PARTY-NOTICES.txt`,
   notices(Object.keys({ ...metafile.inputs, ...beside.metafile.inputs })),
@@ -92,21 +88,6 @@ const types = `${folder}/types`;
 execFileSync(process.execPath, ["node_modules/typescript/bin/tsc", "-p", "scripts/types.json"]);
 writeTypes(`${types}/src/index.d.ts`);
 rmSync(types, { recursive: true });
-
-/** Compresses a module that exports only data. The package has the manual as readable text in docs/ already. */
-function compressData(file) {
-  const data = createRequire(import.meta.url)(resolve(file));
-  const packed = brotliCompressSync(JSON.stringify(data)).toString("base64");
-  const json = `require("node:zlib").brotliDecompressSync(Buffer.from("${packed}", "base64"))`;
-  writeFileSync(file, `module.exports = JSON.parse(${json});\n`);
-}
-
-/** As plain text, the map would put the package above its limit. A higher quality takes five times as long. */
-function compressMap(file) {
-  const params = { [constants.BROTLI_PARAM_QUALITY]: 9 };
-  writeFileSync(`${file}.br`, brotliCompressSync(readFileSync(file), { params }));
-  rmSync(file);
-}
 
 /** Copies a .d.ts file and its imports. The remaining .d.ts files need library types that users do not have. */
 function writeTypes(file, written = new Set()) {

@@ -61,7 +61,7 @@ export interface Machine {
 export function createMachine(searched: string): Machine {
   return {
     name: hostname(),
-    now: () => Math.round(performance.timeOrigin + performance.now()) / 1000,
+    now: () => Date.now() / 1000,
     wait: (seconds) => sleep(seconds * 1000),
     answers,
     run: (program, words, limits) => run(program, words, searched, limits),

@@ -1,7 +1,6 @@
 /** Translates a stack of the minified bundle with its source map, which scripts/build.mjs puts beside it. */
 import { readFileSync } from "node:fs";
 import { SourceMap } from "node:module";
-import { brotliDecompressSync } from "node:zlib";
 
 /** `at NAME (PATH:LINE:COLUMN)`. An anonymous function has neither the name nor the parentheses. */
 const framePattern =
@@ -34,7 +33,7 @@ export function sourceStack(stack: string): string {
 }
 
 function readBundle(path: string): Bundle {
-  const json = brotliDecompressSync(readFileSync(`${path}.map.br`)).toString();
+  const json = readFileSync(`${path}.map`, "utf8");
   return { lines: readFileSync(path, "utf8").split("\n"), map: new SourceMap(JSON.parse(json)) };
 }
 

@@ -87,7 +87,7 @@ describe("the stack of a crash", () => {
   });
 
   test("has those of the bundle if the map is missing", () => {
-    rmSync(join(dist, "program.js.map.br"));
+    rmSync(join(dist, "program.js.map"));
     expect(crash(inCompiler)).toMatch(/TypeError.*\n +at .*program\.js:\d+/);
   });
 

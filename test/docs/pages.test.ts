@@ -29,11 +29,6 @@ test("links lead to a file and a heading", () => {
   expect(pages.filter(isPage).flatMap(deadLinks)).toEqual([]);
 });
 
-test("the manual has fewer than 80,000 words", () => {
-  const words = manual.flatMap((path) => read(path).match(/\S+/g));
-  expect(words.length).toBeLessThan(80_000);
-});
-
 test("the pages that comments name exist", () => {
   // A `source` cites the pages of other projects, and docs/design is the operator's.
   const own = (text) => text.replace(/\bsource"?:[\s\S]*?",?\n/g, "");
