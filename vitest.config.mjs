@@ -7,7 +7,7 @@ import { fileURLToPath } from "node:url";
 /** Sweeps over all words, edits or releases, and tests that start shells or Git. `npm test` leaves them out. */
 const slow = [
   "api",
-  "apply/*",
+  "apply/{apply,properties}",
   "catalog/upstream",
   "changes/{agreement,alarms,edits,files,hand-written,manual-steps,migration,one-way-in,ranks,sharing}",
   "cli/{action,explain-examples,folder-backup*,interrupted,start}",

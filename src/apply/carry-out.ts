@@ -5,7 +5,7 @@ import type { Installer, Progress, Step } from "./installer.ts";
 
 export interface Listener {
   onStep(text: string): void;
-  onProgress(progress: Progress): void;
+  onProgress(progress: Progress): Promise<void>;
   /** Nothing has become ready for a while. */
   onStall(): Promise<void>;
 }
@@ -30,7 +30,7 @@ export class Run {
   async carryOut(steps: readonly Step[]): Promise<void> {
     for (const step of steps) {
       if (step.needsReadyCluster) await this.wait(true);
-      await this.#run(step);
+      await this.runStep(step);
     }
     await this.wait(true);
   }
@@ -43,9 +43,12 @@ export class Run {
 
     for (;;) {
       const progress = await this.#progress();
-      this.#listener.onProgress(progress);
+      await this.#listener.onProgress(progress);
       if (progress.waiting.length === 0) return;
-      if (holdsLock) for (const step of progress.steps) await this.#run(step);
+
+      const repairs = holdsLock ? progress.steps : [];
+      for (const step of repairs) await this.runStep(step);
+      if (repairs.length === 0) stopIfHopeless(progress);
 
       if (machine.now() >= deadline)
         throw new Failure(`not ready after ${seconds} seconds: ${progress.waiting.join(", ")}`);
@@ -64,10 +67,45 @@ export class Run {
     if (this.#environment.user.interruption.aborted) throw new Interruption();
   }
 
-  async #run(step: Step): Promise<void> {
+  /** The caller holds the lock. */
+  async runStep(step: Step): Promise<void> {
     await this.#installer.lock.check();
     this.#listener.onStep(step.text);
-    await step.run();
+    await (step.isWatched ? this.#watch(step) : step.run());
+  }
+
+  /** Runs a step, and reports the progress until it ends. */
+  async #watch(step: Step): Promise<void> {
+    const stop = new AbortController();
+    let isOver = false;
+    const running = step.run(stop.signal);
+    const end = Promise.allSettled([running]).then(() => {
+      isOver = true;
+    });
+
+    try {
+      while (!isOver) {
+        await Promise.race([end, this.#environment.machine.wait(pollSeconds)]);
+        const progress = isOver ? undefined : await this.#glance();
+        if (progress === undefined) continue;
+        await this.#listener.onProgress(progress);
+        stopIfHopeless(progress);
+      }
+    } finally {
+      stop.abort();
+      await end;
+    }
+    await running;
+  }
+
+  /** A request can fail because the step replaces a container at that moment. That must not end the step. */
+  async #glance(): Promise<Progress | undefined> {
+    try {
+      return await this.#installer.progress();
+    } catch (error) {
+      if (error instanceof Failure) return undefined;
+      throw error;
+    }
   }
 
   async #progress(): Promise<Progress> {
@@ -80,4 +118,9 @@ export class Run {
       }
     }
   }
+}
+
+function stopIfHopeless({ causes = [] }: Progress): void {
+  const cause = causes.find(({ isPermanent }) => isPermanent);
+  if (cause !== undefined) throw new Failure(`${cause.component} cannot start: ${cause.reason}`);
 }

@@ -76,6 +76,8 @@ export interface Lock {
 export interface Installed {
   /** What is installed, as the files that it would have come from. Undefined if nothing is. */
   readonly before: readonly YamlFile[] | undefined;
+  /** Milvus or a store is missing, so `before` takes from the new files where its data is. */
+  readonly isPartial?: boolean;
   /** What is applied, if that is more than the emitted files. */
   readonly after?: readonly YamlFile[];
   /** The changes that a comparison of these files does not find. */
@@ -118,11 +120,14 @@ export interface Step {
   readonly text: string;
   /** It runs only when the steps before it have brought the cluster up. */
   readonly needsReadyCluster?: true;
-  run(): Promise<void>;
+  /** It waits for containers itself, so their progress is shown while it runs. */
+  readonly isWatched?: true;
+  /** `signal` ends a watched step that waits for something which cannot heal. */
+  run(signal?: AbortSignal): Promise<void>;
 }
 
 export function stepOf(tools: Tools, command: Command, cwd?: string): Step {
-  return { text: commandText(command), run: () => tools.change(command, { cwd }) };
+  return { text: commandText(command), run: (signal) => tools.change(command, { cwd, signal }) };
 }
 
 export interface Progress {

@@ -1,5 +1,6 @@
 /** What the locks on Docker and on Kubernetes share. They are those of the scripts: see src/operations. */
 import type { Procedure } from "../doctor/observations.ts";
+import { formatTime } from "../host/machine.ts";
 import type { Environment } from "../running/tools.ts";
 import type { Refusal } from "./installer.ts";
 
@@ -10,11 +11,9 @@ export function holderOf({ user, machine }: Environment): string {
   return `${user.name}@${machine.name}`;
 }
 
-/** Such as `2026-12-24T09:30:00Z`. Swedish dates are written as in ISO 8601. */
+/** Returns the time as a lock records it, such as `2026-12-24T09:30:00Z`. */
 export function utcTime({ machine }: Environment): string {
-  const options = { dateStyle: "short", timeStyle: "medium", timeZone: "UTC" } as const;
-  const text = new Intl.DateTimeFormat("sv", options).format(machine.now() * 1000);
-  return `${text.replace(" ", "T")}Z`;
+  return formatTime(machine.now());
 }
 
 /** Whether an `apply` has left its lock behind. Only the same user on the same computer can see that it is over. */
@@ -35,10 +34,12 @@ export function lockRefusal(place: string, procedure: Procedure, run: string): R
 
   if (isUnfinished)
     return {
+      code: "unfinished-procedure",
       reason: `${place} is locked by an unfinished ${name}`,
       remedy: [...details, `Wait for it, or finish it: ${command ?? "run its script again"}`],
     };
   return {
+    code: "locked-cluster",
     reason: `${place} is locked by a running ${name}`,
     remedy: [
       ...details,

@@ -27,7 +27,7 @@ export function withPasswords({ view, read }: Built): WithPasswords {
     const remedy = [
       "Write the keys that `passwords` names in the program into it, as nested YAML.",
     ];
-    return { main, sources: [], refusals: [{ reason, remedy }] };
+    return { main, sources: [], refusals: [{ code: "invalid-passwords", reason, remedy }] };
   }
 
   return {

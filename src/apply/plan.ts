@@ -1,70 +1,122 @@
-/** Compares what is installed with the new files, as `diff` compares two sets of files, and decides on refusals. */
+/** Compares what is installed with the new files, as `diff` compares two sets of files, and makes one plan of it. */
 import { compareViews, worstRank } from "../changes/compare.ts";
 import { type Difference, withCauseAndAcceptance } from "../changes/difference.ts";
 import { type Snapshot, sideOf, withoutFiles } from "../changes/files/snapshot.ts";
-import { type Change, isUnaccepted, summarize } from "../changes/kind.ts";
-import { allowancesFor } from "../changes/report.ts";
+import { type Change, isAtLeastRank, type Rank } from "../changes/kind.ts";
+import { noteOf, titles } from "../changes/render.ts";
 import { unreadOnBothSides } from "../changes/unread-parts.ts";
 import type { YamlFile } from "../read/node.ts";
 import { Failure } from "../running/tools.ts";
-import type { Built, Installed, Refusal } from "./installer.ts";
+import type { Built, Findings, Installed } from "./installer.ts";
+import { confirmableCodes, downgradeCodes, joinRefusals, refuseChanges } from "./refusals.ts";
 
-export interface Plan extends Pick<Installed, "fields" | "notes" | "refusals" | "steps"> {
+export { downgradeCodes, downgradeRefusal } from "./refusals.ts";
+
+type Lists = "fields" | "notes" | "removed" | "kept" | "unchecked" | "refusals" | "steps";
+
+export interface Plan extends Required<Pick<Installed, Lists>> {
   readonly difference: Difference;
+  /** How much of the cluster is installed. */
+  readonly presence: "none" | "part" | "whole";
 }
 
-/** `apply` looks for the Secrets itself, and runs the patches. */
-const takenCareOf = ["missing-secret", "changed-patch"];
+/** The installers look for the Secrets themselves, and rank each patch by what it changes. */
+const replacedCodes = ["missing-secret", "changed-patch"];
 
-export const downgradeCodes = ["older-milvus", "older-patch"];
-
-/** The server would take only a part of such a change, or the operator would lose its stored defaults. */
-const unappliableCodes = ["immutable-field", "refused-claim", "dropped-section"];
-
+/** Returns the ranked changes, the steps and all refusals that need no further look at the cluster. */
 export async function planOf(built: Built, installed: Installed): Promise<Plan> {
   const { snapshot } = built;
-  const { before, after = snapshot.files, fields, notes, steps } = installed;
+  const { before, after = snapshot.files, fields, steps } = installed;
+  const { removed = [], kept = [], unchecked = [] } = installed;
 
   const compared = before === undefined ? [] : await compareFiles(snapshot, before, after);
-  const changes = [...compared, ...installed.changes].filter(
-    ({ code }) => !takenCareOf.includes(code),
-  );
+  const changes = [...compared, ...installed.changes]
+    .filter(({ code }) => !replacedCodes.includes(code))
+    .flatMap((change) => (installed.isSettled?.(change) ? settle(change) : confirm(change, built)));
   const difference: Difference = {
     cluster: snapshot.cluster,
     target: snapshot.target,
     before: undefined,
     after: snapshot,
     rank: worstRank(changes),
-    note: noteOf(installed, changes),
     changes,
     warnings: [],
     diagnostics: [],
   };
 
-  const open = changes.filter((change) => !installed.isSettled?.(change));
   const forget = (await snapshot.entry.platform()).forget?.(built.view);
-  const refusals = [
-    ...installed.refusals,
-    ...(installed.refusals.some(({ reason }) => reason.startsWith(olderReason))
-      ? []
-      : downgradeRefusals(open)),
-    ...dataRefusals({ ...difference, changes: open }),
-    ...unappliableRefusals(open, forget),
-  ];
-  return { difference, fields, notes: [...notes, ...allowNotes(built, changes)], refusals, steps };
+  const refusals = joinRefusals(installed.refusals, refuseChanges(difference, forget));
+
+  return {
+    difference: { ...difference, note: chooseHeading(installed, difference) },
+    presence: before === undefined ? "none" : installed.isPartial ? "part" : "whole",
+    notes: [...installed.notes, ...remindOfAllows(built, changes)],
+    fields,
+    removed,
+    kept,
+    unchecked,
+    refusals,
+    steps,
+  };
+}
+
+/** Returns the plan with the results of further checks. */
+export function withFindings(plan: Plan, findings: Partial<Findings>): Plan {
+  const { refusals = [], warnings = [], unchecked = [] } = findings;
+  return {
+    ...plan,
+    difference: { ...plan.difference, warnings: [...plan.difference.warnings, ...warnings] },
+    refusals: [...plan.refusals, ...refusals],
+    unchecked: [...new Set([...plan.unchecked, ...unchecked])],
+  };
+}
+
+/**
+ * Returns whether `--fail-on LIMIT` stops this plan. A step without a ranked change counts as the mildest change, so
+ * that a deleted cluster is drift. That does not hold for a step that runs only because a tool could not compare.
+ */
+export function reachesRank(plan: Plan, limit: Rank): boolean {
+  const { difference, steps, fields, removed, unchecked, presence } = plan;
+  const isSeenToDiffer = presence === "none" || fields.length + removed.length > 0;
+  const hasDrift = steps.length > 0 && (isSeenToDiffer || unchecked.length === 0);
+  if (hasDrift && limit === "restart") return true;
+
+  return difference.changes.some(
+    ({ rank, allowed }) => allowed === undefined && isAtLeastRank(rank, limit),
+  );
+}
+
+/** What remains of a change whose step the installer runs, or the user has taken. Its help would now mislead. */
+function settle(change: Change): readonly Change[] {
+  const { help: _, needsManualStep, ...rest } = change;
+  if (downgradeCodes.includes(change.code)) {
+    const why = "The newer Milvus has never started, so the data is as the older one left it.";
+    return [{ ...rest, code: "replaced-together", object: "milvus", rank: "outage", why }];
+  }
+  if (needsManualStep) return [];
+  if (change.rank !== "refused") return [rest];
+
+  const why = "The object is created again with the new fields.";
+  return [{ ...rest, code: "updated-in-place", rank: "restart", message: "created again", why }];
+}
+
+function confirm(change: Change, { resolved }: Built): Change {
+  const allowance = resolved.deployment.allowances.find(({ code }) => code === "manual-step");
+  const isConfirmed = allowance !== undefined && confirmableCodes.includes(change.code);
+  return isConfirmed ? { ...change, rank: "outage", allowed: allowance.reason } : change;
 }
 
 /** In a clone without earlier output, nothing tells an `allow` that is used up from a new one. */
-function allowNotes({ resolved }: Built, changes: readonly Change[]): readonly string[] {
-  const hasAllow = resolved.deployment.allowances.some(({ code }) => code === "data-left-behind");
-  if (!hasAllow) return [];
+function remindOfAllows({ resolved }: Built, changes: readonly Change[]): readonly string[] {
+  const written = resolved.deployment.allowances.map(({ code }) => code);
+  const isUsed = changes.some(({ allowed }) => allowed !== undefined);
+  const verb = isUsed ? "After this run, remove" : "Remove";
 
-  const when = changes.some(({ allowed }) => allowed !== undefined)
-    ? "After this run, remove"
-    : "Remove";
-  return [
-    `${when} \`allow data-left-behind\` from the program, or it may accept a later change too.`,
-  ];
+  return ["data-left-behind", "manual-step"]
+    .filter((code) => written.includes(code))
+    .map(
+      (code) => `${verb} \`allow ${code}\` from the program, or it may accept a later change too.`,
+    );
 }
 
 export async function compareFiles(
@@ -89,61 +141,14 @@ export async function compareFiles(
   );
 }
 
-function noteOf({ before, steps, refusals }: Installed, changes: readonly Change[]) {
-  if (changes.length > 0) return undefined;
-  if (before === undefined) return refusals.length > 0 ? "not applied" : "new";
+/** What the heading says in place of the rank. */
+function chooseHeading(installed: Installed, difference: Difference): string | undefined {
+  const { before, steps, refusals, fields, removed = [], unchecked = [] } = installed;
+  if (difference.changes.length > 0) return noteOf(difference, titles.nothing);
+  if (refusals.length > 0) return "not applied";
+  if (before === undefined) return "new";
+
+  const isUnknown = unchecked.length > 0 && fields.length + removed.length === 0;
+  if (isUnknown) return "no change found in what was checked";
   return steps.length > 0 ? "not yet what the files say" : undefined;
-}
-
-const olderReason = "the files have an older Milvus than the cluster";
-
-export function downgradeRefusal(what: string): Refusal {
-  return {
-    reason: `${olderReason} (${what})`,
-    remedy: [
-      "Write the installed version into the program, or pull the commit that has it.",
-      "To go back on purpose, follow the rollback of the upgrade: see `milvusc explain upgrades`.",
-    ],
-  };
-}
-
-function downgradeRefusals(changes: readonly Change[]): readonly Refusal[] {
-  const downgrade = changes.find(({ code }) => downgradeCodes.includes(code));
-  return downgrade === undefined ? [] : [downgradeRefusal(downgrade.message)];
-}
-
-function dataRefusals(difference: Difference): readonly Refusal[] {
-  const changes = difference.changes.filter(
-    (change) => isUnaccepted(change) && !downgradeCodes.includes(change.code),
-  );
-  if (changes.length === 0) return [];
-
-  const remedy = [
-    "Make the program match what is installed.",
-    "To move the data, first build that program. Then make the change, and run `milvusc build --script move.sh`.",
-    "If the data is already in its new location, or you want to give it up, write into the cluster:",
-    ...allowancesFor({ ...difference, changes }).map((statement) => `  ${statement}`),
-  ];
-  return [{ reason: `data is at risk (${summarize(changes)})`, remedy }];
-}
-
-/** `forget` is the command that deletes the record of the data check. */
-function unappliableRefusals(
-  changes: readonly Change[],
-  forget: string | undefined,
-): readonly Refusal[] {
-  // The help for a store that moves is that of its data.
-  if (changes.some(isUnaccepted)) return [];
-  return changes
-    .filter(({ code }) => unappliableCodes.includes(code))
-    .map(({ object, message, help = "Undo the change." }) => ({
-      reason: `${object}: ${message}`,
-      remedy:
-        object === "ConfigMap data-check" && forget !== undefined
-          ? [
-              "If you have copied the data, let the data check compare the new stores:",
-              `  ${forget}`,
-            ]
-          : [help],
-    }));
 }

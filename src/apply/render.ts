@@ -1,36 +1,73 @@
-/** Prints the plan of `apply`: the ranked changes as `diff` prints them, the values, and the steps. */
+/** Prints the plans of `apply` and `destroy` for a terminal. The ranked changes look as they do in `diff`. */
 import { renderPretty } from "../changes/render.ts";
 import { type PrettyStyle, paint } from "../diagnostics/render/style.ts";
 import { folderText } from "../repository/files/folders.ts";
-import type { Refusal, Step } from "./installer.ts";
+import { foldVersionLabels } from "./fields.ts";
+import type { Destruction, Refusal, Step } from "./installer.ts";
 import type { Plan } from "./plan.ts";
+
+export type Section = readonly [title: string, lines: readonly string[]];
 
 const mostFields = 40;
 
+/** Returns the plan as text. `folder` is where the steps run. */
 export function renderPlan(plan: Plan, folder: string, style: PrettyStyle): string {
-  const { difference, fields, notes, refusals, steps } = plan;
-  const section = (title: string, lines: readonly string[]): readonly string[] =>
-    lines.length === 0
-      ? []
-      : ["", paint(style, "strong", title), ...lines.map((line) => `  ${line}`)];
-  const more = fields.length > mostFields ? [`and ${fields.length - mostFields} more`] : [];
+  const folded = foldVersionLabels(plan.fields);
+  const hidden = folded.length - mostFields;
+  const more = hidden > 0 ? [`and ${hidden} more, which --format json lists`] : [];
+  const fields = [...folded.slice(0, mostFields), ...more];
 
-  const lines = [
-    ...section("From what is installed to the files:", [...fields.slice(0, mostFields), ...more]),
-    ...notes.flatMap((note) => ["", note]),
-    ...section(
-      `Steps, in ${folderText(folder)}:`,
-      refusals.length > 0 ? [] : steps.flatMap(stepLines),
-    ),
+  return [
+    renderPretty([plan.difference], style),
+    ...plan.notes.map((note) => `\n${note}\n`),
+    renderSections(listSections({ ...plan, fields }, folder), style),
+  ].join("");
+}
+
+/** Returns the lists of a plan with their titles. A refused plan has no steps. */
+export function listSections(plan: Plan, folder: string): readonly Section[] {
+  return [
+    ["From what is installed to the files:", plan.fields],
+    ["No longer in the program, and removed:", plan.removed],
+    ["Not in the program, and kept:", plan.kept],
+    ["Not checked:", plan.unchecked],
+    [`Steps, in ${folderText(folder)}:`, listSteps(plan)],
   ];
-  return renderPretty([difference], style) + lines.map((line) => `${line}\n`).join("");
 }
 
-function stepLines({ text, needsReadyCluster }: Step): readonly string[] {
-  return needsReadyCluster ? ["# When all is ready:", text] : [text];
+/** Returns the plan of `destroy` as text. */
+export function renderDestruction(destruction: Destruction, style: PrettyStyle): string {
+  const { warnings, removed, kept, unchecked } = destruction;
+  const sections: readonly Section[] = [
+    ["Removed:", removed],
+    ["Kept:", kept],
+    ["Not checked:", unchecked],
+    ["Steps:", listSteps(destruction)],
+  ];
+  const lines = warnings.map((warning) => `${paint(style, "warning", "warning")}: ${warning}\n`);
+  return lines.join("") + renderSections(sections, style);
 }
 
-export function renderRefusal({ reason, remedy }: Refusal, style: PrettyStyle): string {
-  const lines = remedy.map((line) => `  ${line}\n`);
-  return `${paint(style, "error", "refused")}: ${reason}\n${lines.join("")}`;
+/** Returns the sections that have lines, each after an empty line. */
+export function renderSections(sections: readonly Section[], style: PrettyStyle): string {
+  return sections
+    .filter(([, lines]) => lines.length > 0)
+    .map(([title, lines]) => `\n${paint(style, "strong", title)}\n${indent(lines)}`)
+    .join("");
+}
+
+/** Returns the reason with its code, and the remedy below it. */
+export function renderRefusal({ code, reason, remedy }: Refusal, style: PrettyStyle): string {
+  const label = paint(style, "error", "refused");
+  return `${label}: ${reason}\n${indent([...remedy, paint(style, "quiet", `code: ${code}`)])}`;
+}
+
+function listSteps({ steps, refusals }: Pick<Plan, "steps" | "refusals">): readonly string[] {
+  const toLines = ({ text, needsReadyCluster }: Step): readonly string[] =>
+    needsReadyCluster ? ["# When all is ready:", text] : [text];
+  return refusals.length > 0 ? [] : steps.flatMap(toLines);
+}
+
+function indent(lines: readonly string[]): string {
+  return lines.map((line) => `  ${line}\n`).join("");
 }

@@ -40,6 +40,8 @@ export interface BuildRequest extends BuildArguments {
   readonly isForced?: boolean;
   /** Set by `--new-cluster`: earlier files are not searched for in Git or in other folders. */
   readonly isNewCluster?: boolean;
+  /** Set by `apply` if it compares with the cluster itself. Earlier output may never have been applied. */
+  readonly asksCluster?: boolean;
   /** Set by `--script`, which writes the commands that move data into a file. */
   readonly hasScript?: boolean;
 }

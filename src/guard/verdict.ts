@@ -32,16 +32,18 @@ export interface FolderVerdict {
 }
 
 export async function verdictOn(
-  { host, hasScript }: BuildRequest,
+  { host, hasScript, asksCluster }: BuildRequest,
   comparison: FolderComparison,
   folder: string,
   states: readonly FileState[],
 ): Promise<FolderVerdict> {
   const { inFolder, recovered, errors } = comparison;
-  const differences = [...inFolder, ...recovered].map((difference) =>
-    hasScript && difference.onRequest
-      ? { ...difference, procedure: difference.onRequest }
-      : difference,
+  const compared = [...inFolder, ...recovered];
+  const differences = (asksCluster ? compared.map(withoutEarlierOutput) : compared).map(
+    (difference) =>
+      hasScript && difference.onRequest
+        ? { ...difference, procedure: difference.onRequest }
+        : difference,
   );
   const diagnostics = [...errors, ...diagnose(differences)];
   const outputs = hasErrors(diagnostics) ? [] : differences.flatMap(({ after }) => after ?? []);
@@ -69,6 +71,16 @@ export async function verdictOn(
         ...inFolder.flatMap((one) => undoUpgrade(host, folder, states, one)),
       ];
   return { differences, diagnostics, isUnsafe, moves, advice, includers, projects };
+}
+
+/** These come from the files of other clusters and applications, so the installed cluster does not show them. */
+const neighbourCodes = ["shared-data", "moved-neighbour", "foreign-store"];
+
+/** Returns the difference without the changes that rest on the output of an earlier build. */
+function withoutEarlierOutput(difference: Difference): Difference {
+  if (difference.before?.stamp === undefined) return difference;
+  const changes = difference.changes.filter(({ code }) => neighbourCodes.includes(code));
+  return { ...difference, changes };
 }
 
 /**

@@ -89,6 +89,11 @@ export function createMachine(searched: string): Machine {
   };
 }
 
+/** Returns seconds since 1970 as a time in UTC, such as `2026-12-24T09:30:00Z`. */
+export function formatTime(seconds: number): string {
+  return new Date(seconds * 1000).toISOString().replace(/\.\d+Z$/, "Z");
+}
+
 function attempt<T>(action: () => T): T | undefined {
   try {
     return action();

@@ -26,12 +26,16 @@ export interface Subject {
 export function onlyOutput({ plan }: PlannedBuild): NewFiles {
   const outputs = plan.folders.flatMap((folder) => folder.outputs);
   const [output, another] = outputs;
-  if (output === undefined) throw new UsageError("there is no cluster to apply");
+  if (output === undefined)
+    throw new UsageError(
+      "the program has no cluster",
+      "To remove a cluster, put it back into the program, and run `milvusc destroy`.",
+    );
   if (another === undefined) return output;
 
   const names = outputs.map(({ resolved, target }) => `${resolved.deployment.name} for ${target}`);
   throw new UsageError(
-    `apply works on one cluster and target, and found ${listed(names)}`,
+    `this command works on one cluster and target, and found ${listed(names)}`,
     "Choose with --cluster NAME and --target NAME.",
   );
 }

@@ -1,26 +1,105 @@
-/** Asks the doctor about the cluster that `apply` has worked on. */
-import type { Built, Installer } from "../../apply/installer.ts";
+/** Asks the doctor about the cluster, while `apply` waits and when it ends. */
+import { Run } from "../../apply/carry-out.ts";
+import type { Outcome } from "../../apply/report.ts";
 import { analyse } from "../../doctor/analyse.ts";
 import type { Diagnosis } from "../../doctor/diagnosis.ts";
-import type { Machine } from "../../host/machine.ts";
-import { type Call, retyped } from "../command.ts";
+import { renderReport } from "../../doctor/report.ts";
+import { type Failure, Interruption } from "../../running/tools.ts";
+import { retyped } from "../command.ts";
 import { observe } from "../doctor/observe.ts";
+import type { Session } from "./session.ts";
 
-export async function diagnose(
-  call: Call,
-  machine: Machine,
-  { files, folder }: Built,
-  { doctorOptions }: Installer,
-): Promise<Diagnosis> {
-  const main = call.host.paths.join(folder, files[0]?.path ?? "");
+/** For so long after the last pod is ready, Milvus may still be finding its roles and stores. */
+const settlingSeconds = 60;
+
+/** The first is this run's own lock. For the second, the progress has shown the log already. */
+const needlessHints = ["unfinished-procedure", "unknown-failure"];
+
+/** Returns a `Run` that prints its steps and its progress, and the doctor's finding if it stalls. */
+export function createRun(session: Session): Run {
+  const { installer, environment, output } = session;
+  const shownHints = new Set(needlessHints);
+
+  // Many faults of a start pass by themselves, such as a pod that waits for a new node. So the wait goes on.
+  const onStall = async (): Promise<void> => {
+    const diagnosis = await diagnose(session);
+    const finding = diagnosis.diagnostics.find(
+      ({ severity, code }) => severity === "error" && !shownHints.has(code),
+    );
+    if (finding === undefined) return;
+
+    shownHints.add(finding.code);
+    output.error(
+      `So far, the doctor finds ${finding.code}: ${finding.message}\n` +
+        `  ${describeService(diagnosis)} To correct the program, press Ctrl-C.\n`,
+    );
+  };
+
+  return new Run(installer, environment, {
+    onStep: (text) => output.print(`+ ${text}\n`),
+    onProgress: (progress) => output.progress(progress),
+    onStall,
+  });
+}
+
+/** Returns `success` if nothing has failed and the doctor finds no fault, and prints the doctor's report. */
+export async function conclude(
+  session: Session,
+  success: "applied" | "unchanged",
+  failure: Failure | undefined,
+): Promise<Outcome> {
+  const { output, environment, report } = session;
+  if (environment.user.interruption.aborted) throw new Interruption();
+  if (failure) output.failure(failure);
+
+  const deadline = environment.machine.now() + Math.min(settlingSeconds, environment.seconds);
+  let diagnosis = await diagnose(session);
+  while (!failure && !isHealthy(diagnosis) && environment.machine.now() < deadline) {
+    if (success === "unchanged" && diagnosis.status === "failing") break;
+    await createRun(session).pause();
+    diagnosis = await diagnose(session);
+  }
+
+  const isDone = failure === undefined && isHealthy(diagnosis);
+  // The list of containers says nothing new when all are ready.
+  output.print(renderReport(isDone ? { ...diagnosis, containers: [] } : diagnosis, output.style));
+  if (isDone) return success;
+
+  const service = describeService(diagnosis);
+  report.failure = `${failure?.message ?? "the doctor finds a fault"}. ${service}`;
+  output.error(
+    `\nThe cluster is not finished. ${service}\n` +
+      "Remove the cause or undo the edit, and run `milvusc apply` again.\n",
+  );
+  return "failed";
+}
+
+/** Returns what `milvusc doctor` finds now. */
+export async function diagnose(session: Session): Promise<Diagnosis> {
+  const { call, environment, built, installer, output } = session;
+  output.activity("asking the doctor");
+
+  const options = installer.doctorOptions;
+  const main = built.files.slice(0, 1).map(({ path }) => call.host.paths.join(built.folder, path));
   // Compose's folder may also have the files of an application.
-  const operands = [doctorOptions.project === undefined ? folder : main];
+  const operands = options.project === undefined ? [built.folder] : main;
   const quiet = { onSubject: () => undefined, onProgress: () => undefined };
-  const doctor = retyped(call, { operands, options: doctorOptions });
-  return await analyse(await observe(doctor, machine, quiet));
+  const doctor = retyped(call, { operands, options });
+  return await analyse(await observe(doctor, environment.machine, quiet));
 }
 
 /** `running`: all is up and no check has failed, but the doctor could not make each of them, and says so. */
-export function isServing({ status }: Diagnosis): boolean {
+function isHealthy({ status }: Diagnosis): boolean {
   return status === "ready" || status === "running";
+}
+
+/** Returns a sentence on whether clients can use Milvus. "Serving" rests on a request that Milvus has answered. */
+export function describeService({ status, checks }: Pick<Diagnosis, "status" | "checks">): string {
+  const answers = checks.some(({ name, outcome }) => name === "request" && outcome === "passed");
+  const hasFailed = checks.some(({ outcome }) => outcome === "failed");
+  if (answers)
+    return hasFailed ? "Milvus answers, but is not fully serving." : "Milvus is serving.";
+
+  const isDown = hasFailed || (checks.length === 0 && status !== "unseen");
+  return isDown ? "Milvus is not serving." : "The doctor could not see whether Milvus is serving.";
 }

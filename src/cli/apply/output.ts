@@ -1,25 +1,30 @@
 /** All that `apply` prints. It passes through the finder of secrets, because tools quote the values that they get. */
-import type { Progress, Refusal } from "../../apply/installer.ts";
+import type { Cause, Progress, Refusal } from "../../apply/installer.ts";
 import { renderRefusal } from "../../apply/render.ts";
 import { printable } from "../../diagnostics/render/cells.ts";
 import type { PrettyStyle } from "../../diagnostics/render/style.ts";
 import { hideSecrets } from "../../diagnostics/secrets/hide.ts";
 import type { Host } from "../../host/host.ts";
-import type { Failure } from "../../running/tools.ts";
+import { Failure } from "../../running/tools.ts";
 import type { SourceFile } from "../../text/source.ts";
 import { styleOf } from "../compiler.ts";
 
 const mostNames = 4;
+const longestLogLine = 300;
 
 export class Output {
   readonly style: PrettyStyle;
   readonly #host: Host;
   readonly #sources: SourceFile[];
+  /** Whether standard output is kept for JSON or Markdown. */
+  readonly #hasDocument: boolean;
+  readonly #shownCauses = new Set<string>();
   #status = "";
   #isProgressShown = false;
 
-  constructor(host: Host, sources: readonly SourceFile[]) {
-    this.style = styleOf(host, host.output);
+  constructor(host: Host, sources: readonly SourceFile[], hasDocument = false) {
+    this.style = styleOf(host, hasDocument ? host.errors : host.output);
+    this.#hasDocument = hasDocument;
     this.#host = host;
     this.#sources = [...sources];
   }
@@ -28,14 +33,20 @@ export class Output {
     this.#sources.push(...sources);
   }
 
+  /** Returns the text without the secrets of the files and of the cluster. */
+  hide(text: string): string {
+    return hideSecrets(text, this.#sources);
+  }
+
   print(text: string): void {
     this.clearProgress();
-    this.#host.writeOutput(hideSecrets(text, this.#sources));
+    if (this.#hasDocument) this.#host.writeError(this.hide(text));
+    else this.#host.writeOutput(this.hide(text));
   }
 
   error(text: string): void {
     this.clearProgress();
-    this.#host.writeError(hideSecrets(text, this.#sources));
+    this.#host.writeError(this.hide(text));
   }
 
   refusals(refusals: readonly Refusal[]): void {
@@ -48,8 +59,9 @@ export class Output {
   }
 
   /** A terminal has one line that changes. A log gets a line for each change. */
-  progress({ ready, waiting }: Progress): void {
+  async progress({ ready, waiting, causes = [] }: Progress): Promise<void> {
     if (waiting.length === 0) return;
+
     const more = waiting.length > mostNames ? ", ..." : "";
     const names = waiting.slice(0, mostNames).join(", ") + more;
     const status = `${ready.length} of ${ready.length + waiting.length} ready, waiting for ${names}`;
@@ -57,13 +69,31 @@ export class Output {
     if (this.#host.errors.isTerminal) this.activity(status);
     else if (status !== this.#status) this.error(`${status}\n`);
     this.#status = status;
+
+    for (const cause of causes) await this.#showCause(cause);
+  }
+
+  /** A container that restarts goes through the same reasons again and again, so each is shown once. */
+  async #showCause(cause: Cause): Promise<void> {
+    const line = `${cause.component}: ${cause.reason}`;
+    if (this.#shownCauses.has(line)) return;
+    this.#shownCauses.add(line);
+    this.error(`  ${printable(this.hide(line), this.style.ascii)}\n`);
+
+    const log = await readLog(cause);
+    // A log can also hold secrets that no file has, such as a value of a Secret.
+    const source = { name: "log", text: log.join("\n") };
+    for (const text of log) {
+      const shown = printable(hideSecrets(this.hide(text), [source]), this.style.ascii);
+      this.error(`    | ${shown.slice(0, longestLogLine)}\n`);
+    }
   }
 
   /** Shows a line until the next one comes, on a terminal only. */
   activity(line: string): void {
     const { isTerminal, columns = 80 } = this.#host.errors;
     if (!isTerminal || line.trim() === "") return;
-    const shown = printable(hideSecrets(line.trim(), this.#sources), this.style.ascii);
+    const shown = printable(this.hide(line.trim()), this.style.ascii);
     this.#host.showProgress(shown.slice(0, columns - 1));
     this.#isProgressShown = true;
   }
@@ -71,5 +101,14 @@ export class Output {
   clearProgress(): void {
     if (this.#isProgressShown) this.#host.showProgress("");
     this.#isProgressShown = false;
+  }
+}
+
+async function readLog(cause: Cause): Promise<readonly string[]> {
+  try {
+    return (await cause.readLog?.()) ?? [];
+  } catch (error) {
+    if (error instanceof Failure) return [`The log cannot be read: ${error.message}`];
+    throw error;
   }
 }

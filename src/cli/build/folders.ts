@@ -35,6 +35,7 @@ export async function buildFolders(call: Call): Promise<number> {
 }
 
 export interface PlannedBuild {
+  readonly request: BuildRequest;
   readonly plan: BuildPlan;
   /** The warnings and notes of the program. */
   readonly diagnostics: readonly Diagnostic[];
@@ -90,7 +91,7 @@ export async function planFolders(call: Call): Promise<PlannedBuild | undefined>
     printErrors(host, []);
     return undefined;
   }
-  return { plan, diagnostics: [...diagnostics, ...ofPasswords] };
+  return { request, plan, diagnostics: [...diagnostics, ...ofPasswords] };
 }
 
 /** Staged files are not yet beside their passwords. The script that stages them verifies those. */

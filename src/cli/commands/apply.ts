@@ -1,43 +1,29 @@
 /** `milvusc apply`: builds, compares with what is installed, asks, installs, and waits until Milvus serves. */
 import { createMachine } from "../../host/machine.ts";
-import { type Command, environmentOption, rootOption, targetOption } from "../command.ts";
+import { clusterOptions } from "../apply/options.ts";
+import { type Command, environmentOption, formatOption, rootOption } from "../command.ts";
+import { failOnOption } from "../diff/fail-on.ts";
 
 export const apply: Command = {
   name: "apply",
   summary: "install a cluster, or change it to what the program says",
   usage: ["[FILE…]", "[FILE…] --dry-run", "[FILE…] --target NAME --out DIR"],
   about: [
-    "Builds one cluster, reads what is installed, and shows the changes. If you agree, it runs the commands that " +
-      "`build` prints, with your own docker, podman, kubectl and helm. It waits until Milvus and its stores are " +
-      "ready, and ends with what the doctor finds.",
-    "Even with --yes, it refuses data at risk, an older Milvus, a locked cluster, a missing Secret, and objects " +
-      "that Argo CD or Flux own. The exit code is 0 if the cluster runs as the program says, or if --dry-run " +
-      "finds nothing to refuse, 130 after Ctrl-C, and otherwise 1.",
+    "Builds one cluster, reads what is installed, and shows the changes. If you agree, it makes them with your " +
+      "own docker, podman, kubectl and helm, and removes what has left the program, except for data. It waits " +
+      "until Milvus and its stores are ready, and ends with what the doctor finds.",
+    "Even with --yes, it refuses data at risk, an older Milvus, a change that needs a step which it cannot run, " +
+      "a locked cluster, a missing Secret, and objects that Argo CD or Flux own. The exit code is 0 if the " +
+      "cluster runs as the program says, or if --dry-run finds nothing to refuse, 130 after Ctrl-C, and otherwise 1.",
   ],
   operands: { least: 0, most: Number.POSITIVE_INFINITY, choices: "files", what: "FILE" },
   options: [
     { name: "dry-run", summary: "only show the changes and the steps" },
     { name: "yes", summary: "do not ask; without a terminal, nothing changes otherwise" },
     { name: "no-prune", summary: "keep what has left the program, and name it" },
-    { name: "cluster", value: "NAME", summary: "apply this cluster of the program" },
-    targetOption("apply this target of the cluster"),
-    { name: "out", value: "DIR", choices: "folders", summary: "write the files into this folder" },
-    {
-      name: "context",
-      value: "NAME",
-      summary: "the context of kubectl or Docker, or the connection of Podman",
-    },
-    {
-      name: "engine",
-      value: "NAME",
-      choices: ["docker", "podman"],
-      summary: "docker or podman (default: the one that has the containers)",
-    },
-    {
-      name: "timeout",
-      value: "TIME",
-      summary: "how long to wait for each step, and for the cluster (default: 20m)",
-    },
+    failOnOption,
+    formatOption(["pretty", "json", "markdown"]),
+    ...clusterOptions,
     {
       name: "token-env",
       value: "NAME",
@@ -50,6 +36,8 @@ export const apply: Command = {
     "install or change the cluster of this folder": "milvusc apply",
     "see what would change, and whether somebody has changed the cluster":
       "milvusc apply --dry-run",
+    "fail a nightly job if the cluster has drifted": "milvusc apply --dry-run --fail-on restart",
+    "apply only what does not interrupt clients": "milvusc apply --yes --fail-on outage",
     "in CI": "milvusc apply --cluster prod --context prod --yes",
   },
   run: async (call) => {

@@ -1,6 +1,6 @@
 /** `milvusc diff`: shows what a change would do to a running cluster. */
 
-import { isAtLeastRank, type Rank, ranks } from "../../changes/kind.ts";
+import { isAtLeastRank, type Rank } from "../../changes/kind.ts";
 import {
   acceptanceLine,
   noteOf,
@@ -10,8 +10,6 @@ import {
   renderMarkdown,
   renderPretty,
   titleOfUnchanged,
-  titles,
-  titleWithoutRestart,
   withCode,
   withoutUnchanged,
 } from "../../changes/render.ts";
@@ -28,19 +26,9 @@ import {
 } from "../command.ts";
 import { report, styleOf } from "../compiler.ts";
 import { outcomeOf } from "../diff/engine.ts";
+import { failOnOption } from "../diff/fail-on.ts";
 import { givenOptions } from "../given.ts";
 import { withShownMove, writeMoves } from "../script.ts";
-
-/** The ranks that `--fail-on` accepts. */
-const failures = ranks.filter((rank) => rank !== "nothing");
-/** The same as `diff` prints them: "data at risk", and "data-at-risk" for those who avoid quotes. */
-const printedRanks = new Map(
-  failures.flatMap((rank) =>
-    [titles[rank], ...(rank === "restart" ? [titleWithoutRestart] : [])]
-      .flatMap((title) => [title, title.replaceAll(" ", "-")])
-      .map((title) => [title, rank] as const),
-  ),
-);
 
 export const diff: Command = {
   name: "diff",
@@ -71,13 +59,7 @@ export const diff: Command = {
       "compare for this output format (default: those with `out`, or each block, or compose)",
     ),
     { name: "cluster", value: "NAME", summary: "compare only this cluster" },
-    {
-      name: "fail-on",
-      value: "RANK",
-      choices: failures,
-      aliases: printedRanks,
-      summary: `exit code 1 if a change is at least this bad: ${failures.join(", ")}`,
-    },
+    failOnOption,
     {
       name: "no-render",
       summary: "never start kustomize or helm to find out what an edit does",

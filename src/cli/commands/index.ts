@@ -4,6 +4,7 @@ import type { Command } from "../command.ts";
 export const commands = {
   build: async () => (await import("./build.ts")).build,
   apply: async () => (await import("./apply.ts")).apply,
+  destroy: async () => (await import("./destroy.ts")).destroy,
   check: async () => (await import("./check.ts")).check,
 
   fmt: async () => (await import("./fmt.ts")).fmt,

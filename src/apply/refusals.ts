@@ -1,0 +1,117 @@
+/** Decides which changes `apply` must not make. A change that needs a further step is refused, unless it is listed. */
+import type { Difference } from "../changes/difference.ts";
+import { type Change, isUnaccepted, summarize } from "../changes/kind.ts";
+import { allowancesFor } from "../changes/report.ts";
+import { uniqueBy } from "../text/lists.ts";
+import type { Refusal } from "./installer.ts";
+
+export const downgradeCodes = ["older-milvus", "older-patch"];
+
+/** The most specific comes first. No `allow` accepts these. */
+export const seriesCodes = ["skipped-version", "skipped-merge", "other-milvus-line"];
+
+/** These ask for care at another time or on another host, and for no step of this run. */
+const adviceCodes = ["unprotected-claims", "variable-place", "changed-profiles"];
+
+/** Only the user can take the step of these changes, and says so with `allow manual-step`. */
+export const confirmableCodes = [
+  "first-start-setting",
+  "ambiguous-store",
+  "added-members",
+  "pinned-version",
+];
+
+/** Returns the refusals for these changes. `forget` is the command that deletes the record of the data check. */
+export function refuseChanges(
+  difference: Difference,
+  forget: string | undefined,
+): readonly Refusal[] {
+  const ofVersion = refuseVersion(difference.changes);
+  const versionCodes = [...downgradeCodes, ...seriesCodes];
+  const changes = difference.changes.filter(({ code }) => !versionCodes.includes(code));
+
+  // A store that moves also changes immutable fields. The remedy for its data covers those.
+  const risks = changes.filter(isUnaccepted);
+  if (risks.length > 0) return [...ofVersion, refuseRisks({ ...difference, changes: risks })];
+
+  return [...ofVersion, ...changes.filter(lacksStep).map((change) => refuseStep(change, forget))];
+}
+
+/** Returns both lists without the refusals that say the same twice. */
+export function joinRefusals(
+  ofInstaller: readonly Refusal[],
+  ofChanges: readonly Refusal[],
+): readonly Refusal[] {
+  // The server rejects an immutable field too, but knows no remedy.
+  const rest = ofInstaller.filter(
+    ({ code }) => code !== "rejected-object" || ofChanges.length === 0,
+  );
+  // The pods and the files can both show a downgrade.
+  return uniqueBy([...rest, ...ofChanges], ({ code, reason }) =>
+    code === "older-milvus" ? code : reason,
+  );
+}
+
+/** Returns the refusal of a downgrade. `versions` is a phrase such as `2.6.27 becomes 2.6.26`. */
+export function downgradeRefusal(versions: string): Refusal {
+  return {
+    code: "older-milvus",
+    reason: `the files have an older Milvus than the cluster (${versions})`,
+    remedy: [
+      "Write the installed version into the program, or pull the commit that has it.",
+      "To go back on purpose, follow the rollback of the upgrade: see `milvusc explain upgrades`.",
+    ],
+  };
+}
+
+function refuseVersion(changes: readonly Change[]): readonly Refusal[] {
+  const downgrade = changes.find(({ code }) => downgradeCodes.includes(code));
+  if (downgrade !== undefined) return [downgradeRefusal(downgrade.message)];
+
+  const [upgrade] = seriesCodes.flatMap((code) => changes.filter((change) => change.code === code));
+  return upgrade === undefined ? [] : [refuseSeries(upgrade)];
+}
+
+function refuseSeries({ code, object, message, help }: Change): Refusal {
+  return {
+    code,
+    reason: `the program has another release series than the cluster (${object}: ${message})`,
+    remedy: [help ?? "See `milvusc explain upgrades`."],
+  };
+}
+
+function refuseRisks(difference: Difference): Refusal {
+  return {
+    code: "data-left-behind",
+    reason: `data is at risk (${summarize(difference.changes)})`,
+    remedy: [
+      "Make the program match what is installed.",
+      "To move the data, first build that program. Then make the change, and run `milvusc build --script move.sh`.",
+      "If the data is already in its new location, or you want to give it up, write into the cluster:",
+      ...allowancesFor(difference).map((statement) => `  ${statement}`),
+    ],
+  };
+}
+
+function lacksStep({ code, rank, needsManualStep, allowed }: Change): boolean {
+  if (rank === "refused") return true;
+  return needsManualStep === true && allowed === undefined && !adviceCodes.includes(code);
+}
+
+function refuseStep(change: Change, forget: string | undefined): Refusal {
+  const { code, object, message, help = "Undo the change." } = change;
+  const reason = `${object}: ${message}`;
+
+  if (object === "ConfigMap data-check" && forget !== undefined) {
+    const advice = "If you have copied the data, let the data check compare the new stores:";
+    return { code, reason, remedy: [advice, `  ${forget}`] };
+  }
+
+  const confirmation = confirmableCodes.includes(code)
+    ? [
+        "To confirm that you take this step, write into the cluster:",
+        '  allow manual-step "REASON"',
+      ]
+    : [];
+  return { code, reason, remedy: [help, ...confirmation] };
+}

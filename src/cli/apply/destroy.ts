@@ -1,0 +1,76 @@
+/** The procedure of `milvusc destroy`: read, show, ask, lock, remove, and look again. */
+import type { Destruction } from "../../apply/installer.ts";
+import { renderDestruction, renderSections } from "../../apply/render.ts";
+import type { Outcome } from "../../apply/report.ts";
+import type { Machine } from "../../host/machine.ts";
+import type { User } from "../../host/user.ts";
+import { Failure } from "../../running/tools.ts";
+import type { Call } from "../command.ts";
+import { createRun } from "./finding.ts";
+import {
+  isAgreed,
+  refuse,
+  requireSamePlan,
+  runSession,
+  type Session,
+  withLock,
+} from "./session.ts";
+
+/** Returns the exit code of `milvusc destroy`. */
+export function destroyProgram(call: Call, machine: Machine, user: User): Promise<number> {
+  return runSession(call, { machine, user }, destroyCluster);
+}
+
+async function destroyCluster(session: Session): Promise<Outcome> {
+  const { call, output, installer, built } = session;
+  const { cluster, target } = built.snapshot;
+  const locked = await installer.lock.refusal();
+  if (locked) return refuse(session, [locked]);
+
+  const plan = await readDestruction(session);
+  output.print(`${cluster}, ${target}: ${chooseHeading(plan)}\n`);
+  output.print(renderDestruction(plan, output.style));
+  if (plan.refusals.length > 0) return refuse(session, plan.refusals);
+  if (call.has("dry-run") || plan.steps.length === 0) {
+    printDataDeletions(session, plan);
+    return call.has("dry-run") ? "planned" : "unchanged";
+  }
+
+  if (!(await isAgreed(session, `Remove ${cluster} from ${installer.subject}?`))) return "declined";
+  output.print("\n");
+  await withLock(session, () => remove(session, plan));
+
+  output.print(`\n${cluster} is removed. \`milvusc apply\` starts it again, with its data.\n`);
+  printDataDeletions(session, plan);
+  return "applied";
+}
+
+function readDestruction({ installer }: Session): Promise<Destruction> {
+  if (installer.readDestruction === undefined) throw new Failure("this target cannot be destroyed");
+  return installer.readDestruction();
+}
+
+function chooseHeading({ refusals, steps }: Destruction): string {
+  if (refusals.length > 0) return "refused";
+  return steps.length > 0 ? "Milvus stops, and its data stays" : "nothing to remove";
+}
+
+async function remove(session: Session, shown: Destruction): Promise<void> {
+  const plan = await readDestruction(session);
+  requireSamePlan([shown.removed, shown.refusals], [plan.removed, plan.refusals]);
+
+  const run = createRun(session);
+  for (const step of plan.steps) await run.runStep(step);
+
+  const { removed: remaining } = await readDestruction(session);
+  if (remaining.length > 0)
+    throw new Failure("a part of the cluster is still there", [
+      ...remaining,
+      "Run `milvusc destroy` again.",
+    ]);
+}
+
+function printDataDeletions({ output }: Session, { dataDeletions }: Destruction): void {
+  const title = "To delete the data for good, once the cluster is removed:";
+  output.print(renderSections([[title, dataDeletions]], output.style));
+}

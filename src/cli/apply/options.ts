@@ -1,0 +1,41 @@
+/** The options that `apply` and `destroy` share. */
+import { parseDuration } from "../../model/quantity.ts";
+import { type Call, type Option, targetOption, UsageError } from "../command.ts";
+
+export const clusterOptions: readonly Option[] = [
+  { name: "cluster", value: "NAME", summary: "choose this cluster of the program" },
+  targetOption("choose this target of the cluster"),
+  { name: "out", value: "DIR", choices: "folders", summary: "the folder of the emitted files" },
+  {
+    name: "context",
+    value: "NAME",
+    summary: "the context of kubectl or Docker, or the connection of Podman",
+  },
+  {
+    name: "engine",
+    value: "NAME",
+    choices: ["docker", "podman"],
+    summary: "docker or podman (default: the one that has the containers)",
+  },
+  {
+    name: "timeout",
+    value: "TIME",
+    summary: "how long to wait for each step, and for the cluster (default: 20m)",
+  },
+];
+
+const weekSeconds = 7 * 24 * 3600;
+
+/** Returns the seconds of `--timeout`. Throws a `UsageError` for options that do not fit together. */
+export function checkOptions(call: Call): number {
+  if (call.has("out") && !call.has("target")) throw new UsageError("--out needs --target NAME");
+  if (call.operands.includes("-")) throw new UsageError("this command cannot read standard input");
+
+  const text = call.value("timeout") ?? "20m";
+  const seconds = parseDuration(text);
+  if (!seconds || seconds > weekSeconds)
+    throw new UsageError(
+      `--timeout takes a time of up to a week, such as 90s or 20m, not "${text}"`,
+    );
+  return seconds;
+}

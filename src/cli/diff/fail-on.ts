@@ -1,0 +1,23 @@
+/** The option `--fail-on` of `diff` and `apply`. */
+import { ranks } from "../../changes/kind.ts";
+import { titles, titleWithoutRestart } from "../../changes/render.ts";
+import type { Option } from "../command.ts";
+
+/** The ranks that `--fail-on` accepts. */
+const failures = ranks.filter((rank) => rank !== "nothing");
+/** The same as `diff` prints them: "data at risk", and "data-at-risk" for those who avoid quotes. */
+const printedRanks = new Map(
+  failures.flatMap((rank) =>
+    [titles[rank], ...(rank === "restart" ? [titleWithoutRestart] : [])]
+      .flatMap((title) => [title, title.replaceAll(" ", "-")])
+      .map((title) => [title, rank] as const),
+  ),
+);
+
+export const failOnOption: Option = {
+  name: "fail-on",
+  value: "RANK",
+  choices: failures,
+  aliases: printedRanks,
+  summary: `exit code 1 if a change is at least this bad: ${failures.join(", ")}`,
+};
