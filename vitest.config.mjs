@@ -10,6 +10,7 @@ const slow = [
   "apply/{apply,properties}",
   "catalog/upstream",
   "changes/{agreement,alarms,edits,files,hand-written,manual-steps,migration,one-way-in,ranks,sharing}",
+  "checkout",
   "cli/{action,explain-examples,folder-backup*,interrupted,start}",
   "compat/rebuild",
   "diagnostics/{planted-secrets,secret-names,shown}",

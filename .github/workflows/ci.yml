@@ -41,3 +41,43 @@ jobs:
           # install-tools replaces only the tools whose versions have changed.
           restore-keys: tools-ubuntu-24.04-
       - run: .ci/run oracles
+  # Colleagues build into one folder, so each system must emit the same bytes.
+  examples:
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 15
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [ubuntu-24.04, windows-2025, macos-15]
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - if: runner.os == 'Windows'
+        run: git config --global core.autocrlf true
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: "24"
+          cache: npm
+      - run: npm ci && npm install --global --install-links .
+      - name: Build the examples
+        run: |
+          for program in examples/*.mvs examples/*/cluster.mvs; do
+            grep -oE 'target (compose|k8s|helm|operator)' "$program" | sort -u | while read -r _ target; do
+              milvusc build "$program" --target "$target" --out "output/${program%.mvs}/$target" --new-cluster
+            done
+          done
+      - uses: actions/upload-artifact@v4
+        with:
+          name: ${{ runner.os }}
+          path: output
+          include-hidden-files: true
+          if-no-files-found: error
+  same-output:
+    needs: examples
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    steps:
+      - uses: actions/download-artifact@v4
+      - run: diff --recursive --unified --from-file Linux Windows macOS
