@@ -12,18 +12,19 @@ export async function encodeLink({ text, target }: Shared): Promise<string> {
   return `#${new URLSearchParams({ target, program })}`;
 }
 
-/** Undefined if the address contains no program, or only a part of one. */
-export async function decodeLink(hash: string): Promise<Shared | undefined> {
+/** Returns what the address shares: undefined if it is no link to a program, and "damaged" if a part of it is lost. */
+export async function decodeLink(hash: string): Promise<Shared | "damaged" | undefined> {
   const found = new URLSearchParams(hash.slice(1));
   const program = found.get("program");
-  if (program === null) return undefined;
+  if (!program) return found.has("target") || program === "" ? "damaged" : undefined;
+
   try {
     const base64 = atob(program.replace(/-/g, "+").replace(/_/g, "/"));
     const bytes = Uint8Array.from(base64, (character) => character.charCodeAt(0));
     const text = await converted(bytes, new DecompressionStream("deflate-raw"));
     return { text: new TextDecoder().decode(text), target: found.get("target") ?? "" };
   } catch {
-    return undefined;
+    return "damaged";
   }
 }
 

@@ -17,11 +17,17 @@ const clusters = find<HTMLSelectElement>("#clusters");
 const output = find("#output");
 const hint = find("#hint");
 const choice = find<HTMLSelectElement>("#examples");
+const damage = find("#damage");
 
-const shared = await decodeLink(location.hash);
+const decoded = await decodeLink(location.hash);
+const shared = decoded === "damaged" ? undefined : decoded;
+damage.hidden = decoded !== "damaged";
 const view = createEditor(find("#editor"), {
   text: shared?.text ?? (examples[0]?.text as string),
-  onChange: () => void update(),
+  onChange: () => {
+    damage.hidden = true;
+    void update();
+  },
 });
 /** Waits for a pause in typing, because screen readers read each new status aloud. */
 const say = afterPause();
@@ -99,7 +105,8 @@ async function keepLink(content: Shared): Promise<void> {
   const isShared = isLinkable(content.text);
   find<HTMLButtonElement>("#link").disabled = !isShared;
   link = new URL(isShared ? await encodeLink(content) : "", location.href).href;
-  save(() => history.replaceState(null, "", link));
+  // A damaged address stays until the first edit, so that the user can compare it with the link that was sent.
+  if (damage.hidden) save(() => history.replaceState(null, "", link));
 }
 
 function showTargets(found: readonly { name: string; summary: string }[]): void {

@@ -59,7 +59,7 @@ const answers = {
 
   preview: (text: string, cluster: string, target: string) =>
     ask(text, async (analysis) => ({
-      picture: pictureFor(analysis, cluster),
+      picture: await pictureFor(analysis, cluster, target),
       files: (await filesFor(analysis, cluster, target)).files,
     })),
 

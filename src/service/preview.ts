@@ -1,11 +1,12 @@
 /** What is shown beside a program: a summary and a picture of each cluster, and its files for one target. */
+import { targetEntries } from "../../targets/index.ts";
 import type { Diagnostic } from "../diagnostics/diagnostic.ts";
 import type { Theme } from "../graph/picture/colours.ts";
 import { pictureOf } from "../graph/picture/picture.ts";
 import { pictureSvg } from "../graph/picture/svg.ts";
 import { build, type OutputFile } from "../index.ts";
 import type { Resolved } from "../model/origins.ts";
-import { isLoopback } from "../model/queries.ts";
+import { deployedBy, isLoopback } from "../model/queries.ts";
 import { counted } from "../text/lists.ts";
 import { type Span, spanInFile } from "../text/source.ts";
 import type { Analysis } from "./program.ts";
@@ -34,16 +35,25 @@ export function clusterSummaries({ resolved }: Analysis): ClusterSummary[] {
 }
 
 /**
- * Draws a cluster as SVG, with badges for its problems. Returns undefined if the cluster is unknown or has too many
- * errors. The values of the `data-component` attributes can be passed to `statementOf`.
+ * Returns a cluster as SVG, as the target deploys it, with badges for its problems. Returns undefined if the cluster is
+ * unknown or has too many errors. The values of the `data-component` attributes can be passed to `statementOf`.
  */
-export function pictureFor(
+export async function pictureFor(
   { resolved, diagnostics }: Analysis,
   cluster: string,
+  targetName: string,
   theme?: Theme,
-): string | undefined {
+): Promise<string | undefined> {
   const shown = clusterNamed(resolved, cluster);
-  return shown && pictureSvg([pictureOf(shown, { diagnostics })], theme);
+  const target = await targetEntries.find(({ name }) => name === targetName)?.load();
+  if (shown === undefined || target === undefined) return undefined;
+
+  const deployment = deployedBy(target.name, shown.deployment);
+  const deployed = { table: target.reach(shown), startsInstead: target.startsInstead };
+  return pictureSvg(
+    [pictureOf({ ...shown, deployment }, { diagnostics, target: deployed })],
+    theme,
+  );
 }
 
 /** Finds the statement that defines a component. For a component added by default, returns the cluster name's span. */

@@ -137,6 +137,22 @@ cluster west distributed < milvus 2.6.27; host "west.example.com"; standby-of ea
     expect(await other.locator("#text").textContent()).toBe(files[0]?.text);
   }, 120_000);
 
+  test("a link that is cut off says so, until the first edit", async () => {
+    const link = await encodeLink({ text: distributed, target: "helm" });
+    const page = await open(address + link.slice(0, -20));
+    expect(await page.getByRole("alert").textContent()).toContain("This link is damaged");
+    await page.locator(".cm-content").press("Enter");
+    await page.getByRole("alert").waitFor({ state: "hidden" });
+  }, 120_000);
+
+  test("the picture follows the target", async () => {
+    const page = await open();
+    const picture = () => page.locator("#picture").textContent();
+    expect(await picture()).toContain("balancer");
+    await page.locator("#targets label", { hasText: "Helm" }).click();
+    await expect.poll(picture, { timeout: 60_000 }).not.toContain("balancer");
+  }, 120_000);
+
   test("a component in the picture leads to its statement", async () => {
     const page = await open();
     await page.locator("#picture [data-component=etcd]").press("Enter");

@@ -16,10 +16,12 @@ test("a link holds the program and the target", async () => {
   expect(await decodeLink(link)).toEqual(shared);
 });
 
-test("a link without a whole program is ignored", async () => {
+test("a link without a whole program is damaged", async () => {
   const link = await encodeLink({ text: "cluster a standalone < >", target: "helm" });
-  for (const damaged of ["", "#top", link.slice(0, -9), "#program=%"])
-    expect(await decodeLink(damaged), damaged).toBeUndefined();
+  for (let length = "#target".length; length < link.length; length++)
+    expect(await decodeLink(link.slice(0, length)), link.slice(0, length)).toBe("damaged");
+  expect(await decodeLink("#program=%")).toBe("damaged");
+  for (const hash of ["", "#top"]) expect(await decodeLink(hash)).toBeUndefined();
 });
 
 test.each([

@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { clusterSummaries, filesFor, pictureFor, statementOf } from "../../src/service/preview.ts";
 import { type Analysis, Program } from "../../src/service/program.ts";
 import { textOfSpan } from "../../src/text/source.ts";
+import { milvusc } from "../support/command-line.ts";
 
 const text = `cluster small standalone < milvus 2.6.27; expose client 127.0.0.1:19530 >
 
@@ -28,8 +29,8 @@ test("each cluster has a summary at its name", async () => {
 
 test("each component in the picture leads to its statement, or to its cluster", async () => {
   const program = text.replace("storage", 'external s3 "s3:443" { bucket "b" }\n  storage');
-  const found = await ask(program.replace(" minio(4),", ""), (analysis) => {
-    const svg = pictureFor(analysis, "large") as string;
+  const found = await ask(program.replace(" minio(4),", ""), async (analysis) => {
+    const svg = await pictureFor(analysis, "large", "k8s");
     const names = [...svg.matchAll(/data-component="([^"]+)"/g)].map(([, name]) => name as string);
     return names.map((name) => [name, textOfSpan(statementOf(analysis, "large", name) as never)]);
   });
@@ -49,9 +50,30 @@ test("each component in the picture leads to its statement, or to its cluster", 
 });
 
 test("a problem is a mark in the picture", async () => {
-  const svg = await ask(text.replace("minio(4)", "minio(3)"), (one) => pictureFor(one, "large"));
+  const svg = await ask(text.replace("minio(4)", "minio(3)"), (one) =>
+    pictureFor(one, "large", "compose"),
+  );
   expect(svg?.includes("<title>warning: with 3 replicas, minio")).toBe(true);
-  expect(await ask(text, (one) => pictureFor(one, "other"))).toBeUndefined();
+  expect(await ask(text, (one) => pictureFor(one, "other", "compose"))).toBeUndefined();
+});
+
+test("the picture is that of `graph` for the selected target", async () => {
+  const program = "cluster a distributed < milvus 2.6.27; proxy x2; expose client 19530 >";
+  const pictures = new Map<string, string>();
+  for (const target of ["compose", "k8s", "helm", "operator"]) {
+    const words = ["graph", "--format", "svg", "--target", target];
+    const { output } = await milvusc(words, { files: { "main.mvs": program } });
+    expect(await ask(program, (analysis) => pictureFor(analysis, "a", target))).toBe(output);
+    pictures.set(target, output);
+  }
+  expect(pictures.get("compose")).toContain("balancer");
+  expect(pictures.get("helm")).not.toContain("balancer");
+});
+
+test("a cluster that the target cannot deploy still has a picture", async () => {
+  const program = "cluster a standalone < milvus 2.6.27; attu; storage embedded-etcd, rustfs >";
+  for (const target of ["helm", "operator"])
+    expect(await ask(program, (analysis) => pictureFor(analysis, "a", target))).toContain("<svg");
 });
 
 test("files are those of one cluster and target", async () => {

@@ -33,7 +33,7 @@ export async function previewOf(
   const errors = diagnostics.filter(isError);
   return {
     ...{ clusters, targets, cluster, target, files },
-    picture: pictureFor(analysis, cluster ?? "", theme),
+    picture: cluster && (await pictureFor(analysis, cluster, target, theme)),
     errors: [...new Set(errors.map(({ message }) => message))],
   };
 }
