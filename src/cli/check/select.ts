@@ -72,5 +72,5 @@ export function isHandWritten(source: SourceFile): boolean {
 export function isUnevaluated(source: SourceFile): boolean {
   const name = source.name.replace(/.*[\\/]/, "");
   const isProgram = /^\s*cluster\s+[\w-]+[\w\s-]*</m.test(source.text);
-  return isTemplateName(name) && !isProgram && (name.endsWith(".tf") || !isYaml(source));
+  return !isProgram && isTemplateName(name) && (name.endsWith(".tf") || !isYaml(source));
 }
