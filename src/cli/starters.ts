@@ -10,7 +10,8 @@ type Mode = (typeof starterModes)[number];
 
 /** The lines of a starter that depend on its target. */
 interface TargetLines {
-  readonly commands: string;
+  /** What `build` writes. */
+  readonly files: string;
   readonly storage: string;
   readonly expose: string;
   readonly target: string;
@@ -49,7 +50,9 @@ export function starter(mode: Mode, target: string, project: string): string {
     mode === "distributed" ? "\n// milvusc check --as production   checks it for production" : "";
   return `${title}
 // milvusc check                   finds problems
-${lines.commands}${production}
+// milvusc apply                   starts the cluster, and changes it after each edit of this file
+// milvusc doctor                  says whether it works
+// milvusc build                   only writes ${lines.files}${production}
 cluster dev ${mode} <
   // The Milvus version. Without it, a newer milvusc may use another default.
   milvus ${stableVersion}
@@ -73,9 +76,7 @@ ${sizes}
 
 function composeLines(project: string): TargetLines {
   return {
-    commands: `// milvusc build                   writes compose.yaml and data-check.sh
-// docker compose up -d --wait     starts the cluster
-// milvusc doctor                  says whether it works`,
+    files: "compose.yaml and data-check.sh",
     storage: `  // Woodpecker is the message queue inside Milvus, etcd stores metadata, MinIO stores data.
   storage woodpecker, etcd, minio`,
     expose:
@@ -110,8 +111,7 @@ function kubernetesLines(target: string, project: string): TargetLines {
     namespace ${namespace} dedicated`
       : `    namespace ${namespace}`;
   return {
-    commands: `// milvusc build                   writes deploy/, and prints the commands that start the cluster
-// milvusc doctor                  says whether it works`,
+    files: "deploy/, for Argo CD, Flux or your own commands",
     storage: `  // MinIO stores data and etcd metadata, each in a PVC. The message queue runs inside Milvus.
   // The top of the emitted files has the size of all disks. To change one, write \`minio { disk 10Gi }\`.
   storage etcd, minio`,

@@ -322,6 +322,8 @@ const Files = z.object({
   folder: text,
   /** The program, if the files were built from it only for this run. */
   builtFrom: maybe(text),
+  /** The arguments with which `milvusc apply` builds and installs these files, if their program is at hand. */
+  applyArguments: maybe(texts),
   /** What Compose was given with `--env-file`. Their content is in `loaded`, as `.env`. */
   envFiles: maybe(texts),
 });

@@ -1,6 +1,7 @@
 /** The commands and edits that findings suggest, for the platform that was looked at. The doctor never runs them. */
 import { reader } from "../../targets/compose/read/reader.ts";
 import { readStamp } from "../emit/stamp.ts";
+import { resolvedOf } from "../read/value.ts";
 import { composeCommand } from "../text/compose.ts";
 import { uniqueBy } from "../text/lists.ts";
 import { shellWord } from "../text/shell.ts";
@@ -54,8 +55,29 @@ export function helmStep(system: System, ...words: readonly string[]): RemedySte
   return plainStep(["helm", ...options, ...words].map(shellWord).join(" "));
 }
 
-/** Makes the containers what the files say, with `up -d` and further words. There is no such step without a file. */
+/** Returns the step `milvusc apply`, or undefined if that command would not work on the containers that were seen. */
+export function applyProgram(system: System): RemedyStep | undefined {
+  const { file, files, place, platform } = system;
+  const ownPlace = resolvedOf(isKubernetes(system) ? file?.place.namespace : file?.place.project);
+  const isStartedOtherwise = place !== ownPlace || files?.envFiles !== undefined;
+  // `apply` would take the mount of a rescued copy for a move of the data.
+  if (files?.applyArguments === undefined || isStartedOtherwise || system.copied.length > 0)
+    return undefined;
+
+  const context =
+    platform.isContextNamed && platform.context ? ["--context", platform.context] : [];
+  const words = ["milvusc", "apply", ...files.applyArguments, ...context];
+  return { command: words.map(shellWord).join(" "), effect: "replaces" };
+}
+
+/**
+ * Returns the step that makes the containers what the files say: `milvusc apply` beside a program, and otherwise
+ * `up -d`. Only the latter takes further words. There is no such step without a file.
+ */
 export function apply(system: System, ...words: readonly string[]): readonly RemedyStep[] {
+  const programStep = words.length === 0 ? applyProgram(system) : undefined;
+  if (programStep) return [programStep];
+
   const { file, files, place = "" } = system;
   if (isKubernetes(system) || file === undefined || files?.builtFrom !== undefined) return [];
   const isDefault =
@@ -104,8 +126,19 @@ export function restart(system: System, all: readonly Container[]): readonly Rem
   return onEach(system, isKubernetes(system) ? "delete pod" : "restart", owned);
 }
 
-/** An emitted file is not edited by hand, so its user gets the statement for the program. */
-export function edit({ files }: System, inProgram: string, inFile: string): string {
-  const program = files?.builtFrom ?? readStamp(files?.main[0]?.text ?? "")?.source;
+/** Returns the edit to make. An emitted file is not edited by hand, so its user gets the statement for the program. */
+export function edit(system: System, inProgram: string, inFile: string): string {
+  const step = applyProgram(system);
+  if (step === undefined) return editAndBuild(system, inProgram, inFile);
+  return `${inProgram} in ${findProgram(system)}, and run \`${step.command}\``;
+}
+
+/** Returns the edit for a remedy whose own commands must follow it, so that `milvusc apply` would come too early. */
+export function editAndBuild(system: System, inProgram: string, inFile: string): string {
+  const program = findProgram(system);
   return program === undefined ? inFile : `${inProgram} in ${program}, and build again`;
+}
+
+function findProgram({ files }: System): string | undefined {
+  return files?.builtFrom ?? (files?.main[0] && readStamp(files.main[0].text)?.source);
 }

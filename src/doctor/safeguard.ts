@@ -9,7 +9,7 @@ import { pathWord, shellWord } from "../text/shell.ts";
 import { changesOf } from "./changes.ts";
 import { copyFolderOf } from "./evidence/copies.ts";
 import { isDataMissing, isStartUnguarded, uncomparedStoresOf } from "./evidence/missing.ts";
-import { type Effect, edit, onEach, plainStep, type RemedyStep, tool } from "./remedies.ts";
+import { type Effect, editAndBuild, onEach, plainStep, type RemedyStep, tool } from "./remedies.ts";
 import { isStore, type Member, nameOf, type System } from "./system.ts";
 
 interface Remedy {
@@ -99,8 +99,8 @@ export function rescueOf(system: System): Remedy | undefined {
   const verb = running.some(({ isRemovedAtStop }) => isRemovedAtStop) ? "pause" : "stop";
   return {
     help:
-      `First copy the data out with the commands below, and ${edit(system, mount, mount)}. No volume holds it, ` +
-      "so replacing a container deletes it.",
+      `First copy the data out with the commands below, and ${editAndBuild(system, mount, mount)}. ` +
+      "No volume holds it, so replacing a container deletes it.",
     commands: [
       ...onEach(system, verb, running),
       ...all.map((one) => {

@@ -401,8 +401,8 @@ ${script}
       ]);
       await cluster.shell("rm compose.override.yaml");
       const report = await examine(cluster);
-      expect(report.diagnostics[0]?.commands).toEqual(["docker compose up -d"]);
-      await cluster.shell("docker compose up -d");
+      expect(report.diagnostics[0]?.commands).toEqual([expect.stringMatching(/^milvusc apply/)]);
+      await cluster.shell(`${report.diagnostics[0]?.commands[0]} --yes`);
       await until(cluster, "ready");
       await smoke(cluster.place, "--check");
     });

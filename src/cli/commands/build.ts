@@ -30,7 +30,8 @@ export const build: Command = {
   ],
   about: [
     'Writes each cluster for each of its `target` blocks that has `out "DIR"`, into that folder. Without FILE, ' +
-      "it takes cluster.mvs, or the only program of this folder.",
+      "it takes cluster.mvs, or the only program of this folder. It starts nothing: " +
+      "`milvusc apply` builds and installs.",
     "With --target, `out` does not count. One cluster for one target is then written to standard output. " +
       "With --out, files are written to DIR. If there are several clusters or targets, each gets a subfolder: " +
       "DIR/CLUSTER/TARGET/.",
@@ -85,8 +86,7 @@ export const build: Command = {
     "check in CI that the committed files are up to date": "milvusc build --check",
     "write compose.yaml for a program that has no `out`":
       "milvusc build cluster.mvs --target compose --out .",
-    "try it on Kubernetes; without --out, nothing stops a change that loses data":
-      "milvusc build cluster.mvs --target k8s | kubectl apply -f -",
+    "write manifests for Argo CD or Flux": "milvusc build cluster.mvs --target k8s --out deploy",
     "compile standard input":
       "echo 'cluster dev standalone < >' | milvusc build - --target compose",
   },

@@ -15,9 +15,9 @@ export const init: Command = {
     `Creates ${fileName} in the current folder, unless it exists. \`standalone\` runs Milvus in ` +
       "one process, `distributed` runs one process for each role.",
     "The Compose project is named after the folder: `shop` in shop/, and `shop-milvus` in shop/milvus/. " +
-      "Milvus is published on 127.0.0.1 only.",
+      "Milvus is published on 127.0.0.1 only. `milvusc apply` starts it.",
     "With --target k8s, helm or operator, the starter is for Kubernetes. Its namespace is named after the folder " +
-      "too, such as `shop-milvus`, and `milvusc build` writes its files to deploy/.",
+      "too, such as `shop-milvus`, and its files go into deploy/.",
   ],
   operands: { least: 0, most: 1, choices: starterModes, what: "kind" },
   options: [targetOption("the format that the starter builds (default: compose)")],
@@ -40,6 +40,6 @@ function writeProgram(call: Call): number {
   const mode = starterModes.find((one) => one === operands[0]) ?? "standalone";
   const text = starter(mode, namedTargets(call).at(-1)?.name ?? "compose", projectName(host));
   writeAll(host, [{ path, before: undefined, after: text }]);
-  host.writeError(`created ${fileName}. Next, run \`milvusc build\`\n`);
+  host.writeError(`created ${fileName}. Next, run \`milvusc apply\`\n`);
   return exitCodes.success;
 }

@@ -26,6 +26,7 @@ import type { SourceFile } from "../../text/source.ts";
 import { type Call, UsageError } from "../command.ts";
 import { tokenOf, writeIfSafe } from "./client.ts";
 import { ambiguity, type Deployment, findDeployments, readDeployment } from "./deployment.ts";
+import { findApplyArguments } from "./program.ts";
 
 export interface Listener {
   /** Called once, before anything of the cluster is asked. */
@@ -68,6 +69,9 @@ export async function observe(
         token,
       )
     : await onContainers(call, onEngine, open, listener, token);
+  const { files } = found.seen;
+  if (files) files.applyArguments = await findApplyArguments(call, files);
+
   // A token is `USER:PASSWORD`, or an API key.
   const login = token === undefined ? [] : [token, token.slice(token.indexOf(":") + 1)];
   const hide = (seen: Observations): Observations =>

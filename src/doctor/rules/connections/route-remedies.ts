@@ -2,7 +2,7 @@
 import { hostOf } from "../../../read/cluster/stores.ts";
 import { pathWord, shellWord } from "../../../text/shell.ts";
 import { type BrokenRoute, portOf, serversOf } from "../../evidence/store-routes.ts";
-import { apply, isKubernetes, type RemedyStep, toolStep } from "../../remedies.ts";
+import { apply, applyProgram, isKubernetes, type RemedyStep, toolStep } from "../../remedies.ts";
 import type { System } from "../../system.ts";
 
 interface Remedy {
@@ -53,9 +53,10 @@ function onKubernetes(route: BrokenRoute, system: System): Remedy {
       "Check that Milvus has the name and the port of the store's Service, and that no NetworkPolicy or firewall " +
       "blocks the connection. Then apply your manifests or the release again.",
     commands: [
-      canApply
-        ? toolStep(system, `apply -k ${pathWord(folder)}`, "replaces")
-        : toolStep(system, "get services,endpointslices,networkpolicies"),
+      (cause === undefined ? undefined : applyProgram(system)) ??
+        (canApply
+          ? toolStep(system, `apply -k ${pathWord(folder)}`, "replaces")
+          : toolStep(system, "get services,endpointslices,networkpolicies")),
     ],
   };
 }

@@ -5,7 +5,7 @@ import { listed, uniqueBy } from "../../../text/lists.ts";
 import { verdictsOf } from "../../evidence/data-check.ts";
 import { contentsOf } from "../../evidence/missing.ts";
 import type { Container } from "../../observations.ts";
-import { edit, plainStep, tool } from "../../remedies.ts";
+import { editAndBuild, plainStep, tool } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { type Member, milvusOf, type System } from "../../system.ts";
 
@@ -45,7 +45,7 @@ export const shadowedStore = defineSystemRule({
       commands.length > 0
         ? "The commands below stop Milvus, and copy its data into its own stores."
         : "Messages cannot be copied, so flush all collections.";
-    const rename = edit(
+    const rename = editAndBuild(
       system,
       `make sure that \`join\` or \`network\` names ${first.network}`,
       "give each store a unique alias on the cluster's own network, and connect to that",

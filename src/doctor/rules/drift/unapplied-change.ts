@@ -1,6 +1,6 @@
 import { groupBy } from "../../../text/lists.ts";
 import { changesOf } from "../../changes.ts";
-import { apply } from "../../remedies.ts";
+import { apply, applyProgram } from "../../remedies.ts";
 import { defineSystemRule, message } from "../../rule.ts";
 import { describeChange, lineFor } from "./queries.ts";
 
@@ -31,14 +31,15 @@ export const unappliedChange = defineSystemRule({
     );
     const changed = (services ?? []).map(({ name }) => name);
     const byRank = [...groupBy(all, ({ rank }) => rank)];
+    // Compose does not notice what `docker update` or `docker network` has changed, but `milvusc apply` does.
+    const needsForce = changed.length > 0 && applyProgram(system) === undefined;
     report("differs", {
       at: lineFor(first, system),
       seen: [
         "applying the files would change:",
         ...byRank.flatMap(([rank, own]) => own.map((one) => `${describeChange(one)} (${rank})`)),
       ],
-      // Compose does not notice what `docker update` or `docker network` has changed.
-      commands: apply(system, ...(changed.length > 0 ? ["--force-recreate", ...changed] : [])),
+      commands: apply(system, ...(needsForce ? ["--force-recreate", ...changed] : [])),
       params: { effect: effects[first.rank] ?? "" },
     });
   },

@@ -3,7 +3,7 @@ import { etcdOption } from "../../../read/cluster/commands.ts";
 import { shellWord } from "../../../text/shell.ts";
 import { describe, logged } from "../../evidence/evidence.ts";
 import type { Etcd } from "../../observations.ts";
-import { apply, edit, exec, type RemedyStep, restart } from "../../remedies.ts";
+import { apply, editAndBuild, exec, type RemedyStep, restart } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { type Member, milvusOf, type System } from "../../system.ts";
 import { serversOf } from "./queries.ts";
@@ -80,7 +80,7 @@ export const etcdQuotaExceeded = defineSystemRule({
       role === "milvus"
         ? `write \`quota-backend-bytes: ${bytes}\` into the file that ETCD_CONFIG_PATH names, because ` +
           "embedded etcd ignores other ETCD_ variables"
-        : edit(
+        : editAndBuild(
             system,
             `write \`storage etcd { variables { ETCD_QUOTA_BACKEND_BYTES "${bytes}" } }\``,
             `set ETCD_QUOTA_BACKEND_BYTES to ${bytes}`,

@@ -10,7 +10,7 @@ export const movedProject = defineSystemRule({
     "the project's folder was renamed or moved, and the containers still mount the former path",
   symptoms: ["a container does not start again after its folder was renamed"],
   why: "A container keeps the paths with which it was created. At its next start, the engine finds nothing there.",
-  help: "Keep the project's name, and run `up` in the new folder. The new containers keep the volumes.",
+  help: "Keep the project's name, and apply the files from the new folder. The new containers keep the volumes.",
   source: "docs.docker.com/engine/storage/bind-mounts",
   messages: { moved: message`${"who"} still ${"uses"} the project's former folder` },
   check(system, report) {

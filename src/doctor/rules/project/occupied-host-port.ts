@@ -3,7 +3,7 @@ import type { Port } from "../../../read/view.ts";
 import { uniqueBy } from "../../../text/lists.ts";
 import { hasSignature } from "../../evidence/evidence.ts";
 import type { Container } from "../../observations.ts";
-import { apply, edit, onEach, plainStep, tool } from "../../remedies.ts";
+import { apply, editAndBuild, onEach, plainStep, tool } from "../../remedies.ts";
 import { defineSystemRule, message } from "../../rule.ts";
 import type { System } from "../../system.ts";
 
@@ -86,7 +86,7 @@ export const occupiedHostPort = defineSystemRule({
       const by = holder
         ? `the container ${holder.name} publishes it`
         : "a program on this host listens on it";
-      const change = edit(
+      const change = editAndBuild(
         system,
         "change the port of `expose`",
         "change the first number of the port",

@@ -1,7 +1,7 @@
 import { formatAmount } from "../../../model/quantity.ts";
 import { groupBy } from "../../../text/lists.ts";
 import { ago, hasRestarted, namesOf, stateOf } from "../../evidence/evidence.ts";
-import { apply, edit, isKubernetes } from "../../remedies.ts";
+import { apply, applyProgram, edit, isKubernetes } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { isStore, isUnwell, type Member, nameOf } from "../../system.ts";
 import { mebibyte } from "./queries.ts";
@@ -62,7 +62,7 @@ export const outOfMemory = defineSystemRule({
         ],
         severity: isPast ? "warning" : "error",
         help: memoryLimit
-          ? `Raise the memory limit: ${raise}. Then apply the change.`
+          ? `Raise the memory limit: ${raise}.${applyProgram(system) ? "" : " Then apply the change."}`
           : "The container has no limit, so the host ran out of memory. Add memory, stop other programs, or " +
             "release collections.",
         commands: isPast && !memoryLimit ? [] : apply(system),

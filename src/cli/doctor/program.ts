@@ -1,0 +1,52 @@
+/** Leads from emitted files back to their program, so that a remedy can be `milvusc apply`. */
+import type { Files } from "../../doctor/observations.ts";
+import { readStamp } from "../../emit/stamp.ts";
+import { destinationsOf, fromHere, isSameFolder } from "../../guard/destinations.ts";
+import { build } from "../../index.ts";
+import type { Resolved } from "../../model/origins.ts";
+import { Sources } from "../../repository/files/sources.ts";
+import { type Call, UsageError } from "../command.ts";
+import { defaultPrograms } from "../default-program.ts";
+
+/**
+ * Returns the arguments with which `milvusc apply` builds and installs these files. Returns undefined for hand-written
+ * files, and if the program is missing or no longer has the cluster: only the plain commands work there.
+ */
+export async function findApplyArguments(call: Call, files: Files): Promise<string[] | undefined> {
+  const { host } = call;
+  const stamp = files.main[0] && readStamp(files.main[0].text);
+  if (stamp === undefined || files.builtFrom !== undefined) return undefined;
+
+  const program = fromHere(host, host.paths.resolve(files.folder, stamp.source));
+  const clusters = await readClusters(call, program);
+  const cluster = clusters.find(({ deployment }) => deployment.name === stamp.cluster);
+  if (cluster === undefined) return undefined;
+
+  const [defaultProgram, secondProgram] = defaultPrograms(host);
+  const [destination, secondDestination] = destinationsOf(host, [cluster]);
+  const isOnlyDestination =
+    destination?.target.name === stamp.target &&
+    secondDestination === undefined &&
+    isSameFolder(host, destination.folder, files.folder);
+  const root = call.value("root");
+
+  return [
+    ...(program === defaultProgram && secondProgram === undefined ? [] : [program]),
+    ...(clusters.length > 1 ? ["--cluster", stamp.cluster] : []),
+    ...(isOnlyDestination ? [] : ["--target", stamp.target, "--out", fromHere(host, files.folder)]),
+    ...(root === undefined ? [] : ["--root", root]),
+  ];
+}
+
+/** A cluster needs the doctor also if its program cannot be read. */
+async function readClusters(call: Call, program: string): Promise<readonly Resolved[]> {
+  if (!program.endsWith(".mvs") || call.host.kindFollowingLinks(program) !== "file") return [];
+
+  const sources = new Sources(call.host, call.value("root"));
+  try {
+    return (await build(sources.open([program]), { files: sources.load, targets: [] })).resolved;
+  } catch (error) {
+    if (error instanceof UsageError) return [];
+    throw error;
+  }
+}
