@@ -26,6 +26,11 @@ export const targetBlocks = {
     example: 'target compose { project demo; data all "./volumes" }',
     settings: {
       out,
+      context: entry(
+        "context of Docker that `apply`, `doctor` and the printed commands use. `--context` overrides it",
+        "CONTEXT:context",
+        { default: "the current context" },
+      ),
       project: entry("name of the Compose project", orEnv("NAME:project"), clusterName),
       data: entry(
         "folder for the data of all components, or folder or volume of one component",

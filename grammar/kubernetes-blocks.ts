@@ -41,6 +41,11 @@ const podEntries: Entries = Object.fromEntries(
 /** Settings that all Kubernetes targets have in common. */
 const kubernetes: Entries = {
   out,
+  context: entry(
+    "context of kubectl that `apply`, `doctor` and the printed commands use. `--context` overrides it",
+    "CONTEXT:context",
+    { default: "the current context" },
+  ),
   namespace: entry("namespace of all objects", "NAMESPACE:label-name", clusterName),
   "storage-class": entry(
     "StorageClass of all PersistentVolumeClaims, or of those of one component",

@@ -74,6 +74,7 @@ export const types: Readonly<Record<ArgumentType, Reader>> = {
     ...matching(/^(?:\/(?!\.\.?(?:\/|$))[^/:\p{Cc}]+)+$/u),
     meant: (text) => text.replace(/\/+$/, ""),
   },
+  context: matching(/^[\p{L}\w](?: ?[\p{L}\w.:/@#+=,()|~-])*$/u),
   "cpu-range": {
     read: (text) => readRange(text, parseCpu),
     meant: (text) => dashedRange(text) ?? /^(\d+(?:\.\d+)?)(?:c|cpus?|cores?)$/i.exec(text)?.[1],

@@ -15,6 +15,7 @@ import { accessRole, kubernetesTargets } from "../model/queries.ts";
 import { peerName, replicatorOf, replicatorRole } from "../model/replication.ts";
 import type { Deployment, Replication, Site } from "../model/schema.ts";
 import {
+  contextOf,
   namespaceOf,
   projectOf,
   releaseOf,
@@ -151,6 +152,7 @@ function siteOf(deployment: Deployment, statement: Bound): Site {
     namespaces: Object.fromEntries(
       kubernetesTargets.map((one) => [one, namespaceOf(deployment, one)]),
     ),
+    contexts: listContexts(deployment),
     release: releaseOf(deployment),
     nameOverride: writtenText(deployment, "helm", "name-override"),
     fullnameOverride: writtenText(deployment, "helm", "fullname-override"),
@@ -186,4 +188,12 @@ function withReplication(deployment: Deployment, replication: Replication): Depl
     connections: [...connections, connection].sort(compareConnections),
     configuration: added.length === 0 ? configuration : { file: settingsFile, settings },
   };
+}
+
+function listContexts(deployment: Deployment): Record<string, string> | undefined {
+  const named = ["compose", ...kubernetesTargets].flatMap((target) => {
+    const context = contextOf(deployment, target);
+    return context === undefined ? [] : [[target, context] as const];
+  });
+  return named.length === 0 ? undefined : Object.fromEntries(named);
 }

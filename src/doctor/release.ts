@@ -79,7 +79,7 @@ export function valueDifferences(installed: InstalledValues, view: View): ValueD
       if (value === undefined) return undefined;
       return isSecret ? placeholder : shortText(value);
     };
-    return { path, installed: shown(running), written: shown(written) };
+    return { path: [...path], installed: shown(running), written: shown(written) };
   });
 }
 

@@ -14,3 +14,8 @@ export function allowedLines({ allowances }: Deployment): readonly string[] {
 export function noticeLines({ components }: Deployment): readonly string[] {
   return components.flatMap((one) => noticeOf(one) ?? []).map((text) => `Note:   ${text}`);
 }
+
+/** Returns the line from which `readContext` takes the context. No format has a field for it. */
+export function contextLines(context: string | undefined): readonly string[] {
+  return context === undefined ? [] : [`milvusc:context ${context}`];
+}

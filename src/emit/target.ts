@@ -27,6 +27,8 @@ export interface TargetSummary {
 export interface Written {
   /** The folder of the main file, as the user would type it. */
   readonly folder: string;
+  /** Such as `milvusc apply --cluster prod`. Missing if there is nothing to apply, or if that command would refuse. */
+  readonly applyCommand?: string | undefined;
   /** Whether the main file did not exist before. */
   readonly isFirst: boolean;
   /** Whether the steps that all clusters of this target share were printed for another cluster. */

@@ -19,6 +19,7 @@ export const Site = z.strictObject({
   /** The names by which commands find the cluster, on each target. */
   project: Name,
   namespaces: z.record(Name, Name),
+  contexts: z.optional(z.record(Name, Name)),
   release: Name,
   nameOverride: z.optional(Name),
   fullnameOverride: z.optional(Name),

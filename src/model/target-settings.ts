@@ -1,7 +1,9 @@
 /** The settings of `target` blocks as typed values, with their defaults and precedence. */
+
 import { once } from "../text/once.ts";
 import type { IrPath } from "./origins.ts";
 import { hasChartDefaults } from "./own-values.ts";
+import { isKubernetes } from "./queries.ts";
 import type { Component, Deployment, TargetSetting, TemplatePart, Volume } from "./schema.ts";
 
 /** A name or path, given literally or as an environment variable. */
@@ -43,6 +45,12 @@ export function namespaceOf(deployment: Deployment, target: string): string {
     writtenText(deployment, "k8s", "namespace") ??
     deployment.name
   );
+}
+
+/** Returns the context that the program names for a target. Helm and the operator inherit that of `target k8s`. */
+export function contextOf(deployment: Deployment, target: string): string | undefined {
+  const inherited = isKubernetes(target) ? writtenText(deployment, "k8s", "context") : undefined;
+  return writtenText(deployment, target, "context") ?? inherited;
 }
 
 /** The settings that a Kubernetes target uses, each with the block that has it: its own, or else `target k8s`. */

@@ -59,7 +59,7 @@ export function compareValues(
   return [{ path, before, after }];
 }
 
-/** Returns the paths of `compareValues`, such as `environment.LOG_LEVEL`, without those that are empty on both sides. */
+/** Returns the paths of `compareValues`, such as `environment.LOG_LEVEL`, but none that is empty on both sides. */
 export function changedPaths(one: unknown, other: unknown): string[][] {
   return compareValues(one, other)
     .filter(({ before, after }) => ![before, after].every(isEmptyValue))

@@ -108,3 +108,9 @@ export function leavesOf(
     one.fields === undefined ? [[[...path, key], one] as const] : leavesOf(one, [...path, key]),
   );
 }
+
+/** Returns the context that the header of an emitted main file records. */
+export function readContext(files: readonly YamlFile[]): string | undefined {
+  const line = /^\ufeff?(?:#.*\r?\n)*?# ?milvusc:context (\S.*)/;
+  return files.flatMap(({ source }) => line.exec(source.text)?.[1]?.trimEnd() ?? [])[0];
+}

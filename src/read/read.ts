@@ -4,7 +4,7 @@ import { diagnosticOf } from "../diagnostics/define.ts";
 import { createCollector, type Result } from "../diagnostics/diagnostic.ts";
 import { type SourceFile, textOfSpan } from "../text/source.ts";
 import { readCodes } from "./diagnostics.ts";
-import type { YamlFile } from "./node.ts";
+import { readContext, type YamlFile } from "./node.ts";
 import type { Format, Given, Reader, View } from "./view.ts";
 import { loadYaml } from "./yaml.ts";
 
@@ -59,5 +59,7 @@ export function readFiles(
     });
     return { value: undefined, diagnostics: [found] };
   }
-  return result;
+
+  const context = readContext(files);
+  return context && result.value ? { ...result, value: { ...result.value, context } } : result;
 }

@@ -82,6 +82,8 @@ export interface View {
   /** The merged Compose file, the values, the Milvus resource, or the list of all objects. */
   readonly root: YamlNode;
   readonly place: Place;
+  /** The context of kubectl or Docker, if the program that the files come from names one. */
+  readonly context?: string | undefined;
   /** Missing if the files deploy no Milvus. Then there are no stores. */
   readonly mode?: "standalone" | "distributed" | undefined;
   /** The manifests are applied as they are, so none of them is a patch. */

@@ -1,28 +1,32 @@
-/** Backups on one machine: the script for `backup { to FOLDER }`, and what the header says about both kinds. */
-
 import type { Artifact } from "../../src/emit/artifact.ts";
 import { restoreLines } from "../../src/emit/drill.ts";
 import { isMilvus, storeComponents } from "../../src/model/queries.ts";
 import { deletionVariable, manual } from "../../src/model/schedule.ts";
 import type { Component, Deployment, Site, Variable } from "../../src/model/schema.ts";
-import { dataPlacesOf } from "../../src/model/target-settings.ts";
+import { contextOf, dataPlacesOf } from "../../src/model/target-settings.ts";
 import { type Archive, folderBackupScript } from "../../src/operations/backup/folder.ts";
 import { startOrder } from "../../src/rules/order/stages.ts";
-import { shellWord } from "../../src/text/shell.ts";
+import { shellWord, toolText } from "../../src/text/shell.ts";
 import type { Layout } from "./layout.ts";
 import { serviceName, serviceNames } from "./names.ts";
 import { longestStop, stopSecondsOf } from "./shared.ts";
 import { recordPlaces } from "./volume.ts";
 
 const script = "backup.sh";
-const run = "docker compose run --rm";
+
+/** Returns the start of the command that runs a job of the project. */
+export function printRun(deployment: Deployment): string {
+  return `${toolText("docker", contextOf(deployment, "compose"))} compose run --rm`;
+}
 
 export function backupScript(layout: Layout): Artifact[] {
   const { deployment } = layout;
   const { folderBackup: backup, milvusVersion } = deployment;
   if (backup === undefined) return [];
   const milvus = deployment.components.find(isMilvus) as Component;
+  const context = contextOf(deployment, "compose");
   const text = folderBackupScript({
+    context: context && shellWord(context),
     folder: folderWord(backup.folder),
     keep: backup.keep ?? "all",
     deadlineSeconds: backup.deadlineSeconds,
@@ -89,9 +93,12 @@ function stagesOf(deployment: Deployment): readonly (readonly string[])[] {
 }
 
 /** What the job for an object store has to know of Compose. */
-export function backupVariables({ name, schedule }: Component): readonly Variable[] {
+export function backupVariables(
+  { name, schedule }: Component,
+  deployment: Deployment,
+): readonly Variable[] {
   if (schedule === undefined) return [];
-  return [{ name: deletionVariable, value: `${run} -e DELETE=BACKUPS ${name}` }];
+  return [{ name: deletionVariable, value: `${printRun(deployment)} -e DELETE=BACKUPS ${name}` }];
 }
 
 /** Compose cannot run anything on a schedule, so the header says how cron starts the backup. */
@@ -102,6 +109,8 @@ export function backupLines(deployment: Deployment): readonly string[] {
       ...startLines(folderBackup.schedule, `sh ${script}`, `sh FOLDER/${script} >/dev/null`),
       `Restore: sh ${script} restore BACKUP`,
     ];
+
+  const run = printRun(deployment);
   return components.flatMap(({ name, schedule }) => {
     if (schedule === undefined) return [];
     return [

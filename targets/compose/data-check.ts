@@ -3,6 +3,7 @@
  * together. So it becomes the command of each Milvus service, with Milvus' own command as its arguments. The script is
  * in compose.yaml once, under a YAML anchor, or in a mounted file. A further service lets the user run the check alone.
  */
+
 import { type Artifact, Noted, noted, type Yaml } from "../../src/emit/artifact.ts";
 import { checkScript } from "../../src/emit/data-check/script.ts";
 import {
@@ -16,6 +17,7 @@ import type { Component, Variable } from "../../src/model/schema.ts";
 import { selinuxOf } from "../../src/model/target-settings.ts";
 import { contentHash } from "../../src/text/hash.ts";
 import { once } from "../../src/text/once.ts";
+import { printRun } from "./backup.ts";
 import { list, privileges } from "./container.ts";
 import type { Layout } from "./layout.ts";
 import { checkFileName, dataCheckName } from "./names.ts";
@@ -161,7 +163,7 @@ function manualCheckService(
     : noted(inlineScriptOf(layout), { alias: scriptAnchor });
   return {
     name,
-    before: `Never starts by itself. To check the running stores: docker compose run --rm ${name}`,
+    before: `Never starts by itself. To check the running stores: ${printRun(layout.deployment)} ${name}`,
     fields: fieldsOf({
       image: fields.get("image"),
       profiles: noted([name], { flow: true }),

@@ -1,10 +1,13 @@
 /** What a user does after a build: set variables, start, connect. */
+
 import { clientsText, loginText, outboundText } from "../../src/emit/reach/lines.ts";
+import { composeUp, printAction } from "../../src/emit/steps.ts";
 import type { Written } from "../../src/emit/target.ts";
 import type { Resolved } from "../../src/model/origins.ts";
 import { accessRole, isMilvus, publishedEndpoint } from "../../src/model/queries.ts";
 import { entrancesTo, type ReachTable } from "../../src/model/reach.ts";
 import type { Component, Deployment, Publication } from "../../src/model/schema.ts";
+import { contextOf } from "../../src/model/target-settings.ts";
 import { pathWord } from "../../src/text/shell.ts";
 import { sharedName } from "./hosts.ts";
 import { type Layout, layOut } from "./layout.ts";
@@ -16,13 +19,15 @@ import { secretFileSource } from "./text.ts";
 export function nextSteps({ deployment }: Resolved, written: Written): readonly string[] {
   const layout = layOut(deployment);
   const missing = [...variableSteps(layout, written), ...fileSteps(deployment, written)];
-  const { includedBy } = written;
+  const { includedBy, applyCommand } = written;
   const folder =
     includedBy === undefined ? written.folder : includedBy.replace(/\/?[^/]*$/, "") || ".";
   const enter = folder === "." ? "" : `cd ${pathWord(folder)} && `;
-  const up = `${enter}docker compose up -d --wait`;
-  if (!written.isFirst) return [...missing, ...(written.isRoutineChange ? [`Apply:  ${up}`] : [])];
-  const start = `Start:    ${up}`;
+  const up = enter + printAction(composeUp, contextOf(deployment, "compose"));
+  const apply = applyCommand === undefined ? [] : [`Run:      ${applyCommand}`];
+  const start = [...apply, apply.length > 0 ? `By hand:  ${up}` : `Start:    ${up}`];
+  if (!written.isFirst) return [...missing, ...(written.isRoutineChange ? start : apply)];
+
   const beside =
     "          To start it with the Compose file one folder up: milvusc explain application";
   const hasNeighbour =
@@ -32,7 +37,7 @@ export function nextSteps({ deployment }: Resolved, written: Written): readonly 
   const outbound = outboundText(table, deployment);
   return [
     ...missing,
-    start,
+    ...start,
     ...(hasNeighbour ? [beside] : []),
     ...addresses(layout, table),
     ...(outbound === undefined ? [] : [`Note:     ${outbound}`]),

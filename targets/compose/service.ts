@@ -95,7 +95,7 @@ function memberService(
       [
         ...component.variables,
         ...dataCheckVariables(component, layout),
-        ...backupVariables(component),
+        ...backupVariables(component, layout.deployment),
       ],
       reader,
       layout,

@@ -1,15 +1,18 @@
 /** Docker Compose: writes compose.yaml, and the scripts and .env.example that go with it. */
 
 import { type Artifact, yamlFile } from "../../src/emit/artifact.ts";
-import { allowedLines, noticeLines } from "../../src/emit/header.ts";
+import { allowedLines, contextLines, noticeLines } from "../../src/emit/header.ts";
 import { checkReach } from "../../src/emit/reach/check.ts";
 import { standbyScript } from "../../src/emit/standby/script.ts";
+import { composeUp, printAction } from "../../src/emit/steps.ts";
 import type { Target } from "../../src/emit/target.ts";
 import { renderTemplate } from "../../src/emit/template.ts";
 import type { Resolved } from "../../src/model/origins.ts";
 import { formatAmount } from "../../src/model/quantity.ts";
 import type { Deployment } from "../../src/model/schema.ts";
 import { sizeOf } from "../../src/model/size.ts";
+import { contextOf } from "../../src/model/target-settings.ts";
+import { toolText } from "../../src/text/shell.ts";
 import { attach } from "./attachment.ts";
 import { backupLines, backupScript } from "./backup.ts";
 import { composeFile } from "./compose-file.ts";
@@ -76,15 +79,17 @@ function oneLine(text: string): string {
 function composeHeader(layout: Layout, hasConfigs: boolean): readonly string[] {
   const { deployment } = layout;
   const values = requiredVariables(layout).join(", ");
+  const context = contextOf(deployment, summary.name);
   return [
+    ...contextLines(context),
     // Older versions reject inline `content` in `configs` (docs.docker.com/reference/compose-file/configs).
     ...(hasConfigs ? ["Needs Docker Compose 2.23.1 or later."] : []),
     ...(values === "" ? [] : [`Before the first start: set ${values} in .env (see .env.example).`]),
     ...(needsLogin(deployment) ? ["Before the first start: docker login, for your registry."] : []),
     ...secretFileLines(deployment),
     ...(layout.hasCheckFile ? [`Needs ${checkFileName} in the same folder.`] : []),
-    "Start:  docker compose up -d --wait",
-    "Stop:   docker compose down      (keeps the data)",
+    `Start:  ${printAction(composeUp, context)}`,
+    `Stop:   ${toolText("docker", context)} compose down      (keeps the data)`,
     "Manual: milvusc explain compose",
     ...backupLines(deployment),
     ...noticeLines(deployment),

@@ -2,10 +2,12 @@
 
 import { chartName, chartRepository } from "../../src/catalog/charts/index.ts";
 import { deploymentOf } from "../../src/emit/charts/groups.ts";
-import { claimLines, nameLines } from "../../src/emit/charts/header.ts";
+import { claimSteps, nameLines } from "../../src/emit/charts/header.ts";
 import { type Installation, slotsOf } from "../../src/emit/charts/installation.ts";
+import { contextLines } from "../../src/emit/header.ts";
 import { changeLine, instructions } from "../../src/emit/kubernetes/header.ts";
-import { passwordLines } from "../../src/emit/own-values/passwords.ts";
+import { passwordLines, passwordSteps } from "../../src/emit/own-values/passwords.ts";
+import { applyFile, type InstallStep, printAction, printSteps } from "../../src/emit/steps.ts";
 import type { Form } from "../../src/emit/target.ts";
 import { passwordsOf } from "../../src/model/own-values.ts";
 import { groupBy } from "../../src/text/lists.ts";
@@ -26,20 +28,15 @@ export function valuesHeader(
   contents: string,
   form: Form,
 ): readonly string[] {
-  const { name, chart, namespace } = layout;
-  const also =
-    leftOut(contents, form) ?? `Also:   kubectl apply -f ${objectsFile}  # holds ${contents}`;
+  const { name, chart, namespace, context } = layout;
+  const omission = leftOut(contents, form);
   return [
     // The values contain none of these three, and readers of the file need them.
     `milvusc:place release=${name} namespace=${namespace} chart=${chart.version}`,
+    ...contextLines(context),
     ...passwordLines(layout),
-    ...claimLines(layout),
-    ...startLines(layout),
-    ...(withRepeatedLogin(layout) ? ["        With Helm 4, add --server-side=false."] : []),
-    ...(contents === "" ? [] : [also]),
-    ...patchesOf(layout).map(
-      (patch) => `Then:   ${commandLine(patchCommand(layout, patch))}  # ${patch.why}`,
-    ),
+    ...printSteps(listSteps(layout, omission ? "" : contents), context),
+    ...(omission ? [omission] : []),
     ...retryLines(layout),
     changeLine,
     ...nameLines(layout),
@@ -48,27 +45,49 @@ export function valuesHeader(
   ];
 }
 
-function commandLine(words: readonly string[]): string {
-  return words.map(shellWord).join(" ");
+/** Returns the steps of an installation. `contents` says what the second file holds, and is empty without one. */
+export function listSteps(layout: Installation, contents: string): readonly InstallStep[] {
+  const beside: InstallStep = {
+    label: "Also",
+    action: applyFile(objectsFile),
+    why: `holds ${contents}`,
+    file: objectsFile,
+  };
+  return [
+    ...passwordSteps(layout),
+    ...claimSteps(layout),
+    ...startSteps(layout),
+    ...(contents === "" ? [] : [beside]),
+    ...patchesOf(layout).map(
+      (patch): InstallStep => ({
+        label: "Then",
+        action: patchCommand(layout, patch),
+        why: patch.why,
+      }),
+    ),
+  ];
 }
 
-function startLines(layout: Installation): readonly string[] {
+function startSteps(layout: Installation): readonly InstallStep[] {
+  const notes = withRepeatedLogin(layout) ? ["With Helm 4, add --server-side=false."] : [];
   const parent = layout.options.lastArgumentOf("parent");
   // An upgrade with Milvus' chart would delete everything else that the parent deploys.
   if (parent !== undefined) {
-    const passwords = commandLine(passwordsOption(layout));
-    return [
-      `Start:  upgrade the release ${layout.name} with its chart ${parent} as you always do, ` +
-        `with${passwords && ` ${passwords} and`} this file as the last -f.`,
-    ];
+    const passwords = passwordsOption(layout).map(shellWord).join(" ");
+    const action =
+      `upgrade the release ${layout.name} with its chart ${parent} as you always do, ` +
+      `with${passwords && ` ${passwords} and`} this file as the last -f.`;
+    return [{ label: "Start", action, notes, isManual: true }];
   }
 
   const file = chartFile(layout);
-  const once =
+  const copy = `copy the chart ${file} beside ${valuesFile}. Where to get it: milvusc explain helm`;
+  return [
     file === undefined
-      ? commandLine(addRepository)
-      : `copy the chart ${file} here. Where to get it: milvusc explain helm`;
-  return [`Once:   ${once}`, `Start:  ${commandLine(upgradeCommand(layout))}`];
+      ? { label: "Once", action: addRepository, isShared: true }
+      : { label: "Once", action: copy, isManual: true },
+    { label: "Start", action: upgradeCommand(layout), notes },
+  ];
 }
 
 const [repositoryName = "", plainChartName] = chartName.split("/");
@@ -87,12 +106,17 @@ function passwordsOption({ deployment, target }: Installation): readonly string[
   return passwords ? ["-f", passwords.file.replace(/^-/, "./-")] : [];
 }
 
-export function upgradeCommand(layout: Installation): readonly string[] {
+/** Returns the words of `helm upgrade`. `--create-namespace` needs a cluster-wide right, even for one that exists. */
+export function upgradeCommand(
+  layout: Installation,
+  hasNamespace = layout.options.choiceOf("namespace") === "existing",
+): readonly string[] {
   const { name, chart, namespace } = layout;
   const file = chartFile(layout);
   return [
     ...["helm", "upgrade", "--install", name, file === undefined ? chartName : `./${file}`],
-    ...["--version", chart.version, "--namespace", namespace, "--create-namespace"],
+    ...["--version", chart.version, "--namespace", namespace],
+    ...(hasNamespace ? [] : ["--create-namespace"]),
     // The Milvus docs use `--reset-then-reuse-values`, but that would keep settings that were removed from the file.
     ...["--reset-values", "-f", valuesFile, ...passwordsOption(layout)],
   ];
@@ -124,11 +148,13 @@ export function setUpValues(layout: Installation): readonly SetUpValue[] {
 }
 
 function retryLines(layout: Installation): readonly string[] {
-  const { name, namespace, options } = layout;
+  const { name, namespace, options, context } = layout;
   if (setUpValues(layout).length === 0 || options.lastArgumentOf("parent") !== undefined) return [];
+
+  const uninstall = printAction(["helm", "uninstall", name, "--namespace", namespace], context);
   return [
     "Retry:  if the first installation has never started, an upgrade does not set its stores up. Use `milvusc apply`,",
-    `        or run \`helm uninstall ${name} --namespace ${namespace}\` before you start again.`,
+    `        or run \`${uninstall}\` before you start again.`,
   ];
 }
 

@@ -15,13 +15,14 @@ import { releaseWaits } from "../../src/emit/kubernetes/waiting.ts";
 import { checkOwnValues } from "../../src/emit/own-values/check.ts";
 import { ownValuesIn, splitValues } from "../../src/emit/own-values/merge.ts";
 import { standbyScript } from "../../src/emit/standby/script.ts";
+import { applyFile, printAction } from "../../src/emit/steps.ts";
 import type { Form, Target } from "../../src/emit/target.ts";
 import type { Resolved } from "../../src/model/origins.ts";
 import { hasOwnSettings } from "../../src/model/own-values.ts";
 import { restoreScript } from "../../src/operations/backup/restore-job.ts";
 import { once } from "../../src/text/once.ts";
 import { ownSwitches, redirection } from "./access.ts";
-import { leftOut, objectsFile, valuesFile, valuesHeader } from "./header.ts";
+import { leftOut, listSteps, objectsFile, valuesFile, valuesHeader } from "./header.ts";
 import { layOutRelease } from "./layout.ts";
 import { logSettings } from "./own-values.ts";
 import { summary } from "./summary.ts";
@@ -76,7 +77,11 @@ export const helm: Target = {
   },
   nextSteps: (input, written) => {
     const layout = layoutOf(input);
-    return kubernetesSteps(() => helm.emit(input), written, layout, {
+    // Only its owner can upgrade a parent chart.
+    const applyCommand = layout.options.lastArgumentOf("parent") ? undefined : written.applyCommand;
+    return kubernetesSteps({ ...written, applyCommand }, layout, {
+      mainFile: valuesFile,
+      steps: listSteps(layout, contentsOf(objectsOf(layout))),
       service: clientServiceName(layout),
       table: networkOf(layout).table,
       waits: releaseWaits(layout),
@@ -97,7 +102,7 @@ export const helm: Target = {
     if (objects.length === 0) return [main, ...scripts];
     const header = [
       `Holds what the chart lacks: ${contents}.`,
-      `Apply in addition to the release ${layout.name}: kubectl apply -f ${objectsFile}`,
+      `Apply in addition to the release ${layout.name}: ${printAction(applyFile(objectsFile), layout.context)}`,
     ];
     return [main, yamlFile(objectsFile, header, withMetadata(objects, layout)), ...scripts];
   },

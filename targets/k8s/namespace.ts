@@ -1,6 +1,9 @@
 /** The namespace: who else may run in it, and what we may therefore do to it. */
+
 import type { Layout } from "../../src/emit/kubernetes/layout.ts";
 import { type KubernetesObject, neverPruned } from "../../src/emit/kubernetes/objects.ts";
+import { applyFolder, type InstallStep, printAction } from "../../src/emit/steps.ts";
+import { toolText } from "../../src/text/shell.ts";
 
 /** The program says that nothing else runs in the namespace. */
 export function isDedicated({ options }: Layout): boolean {
@@ -43,19 +46,23 @@ export function namespaceObjects(layout: Layout): readonly KubernetesObject[] {
 export function creationLines(layout: Layout): readonly string[] {
   const { namespace, options } = layout;
   const exists = options.choiceOf("namespace") === "existing" || isBuiltIn(namespace);
-  const label = `kubectl label namespace ${namespace} pod-security.kubernetes.io/enforce=${securityLevel}`;
+  const kubectl = toolText("kubectl", layout.context);
+  const label = `${kubectl} label namespace ${namespace} pod-security.kubernetes.io/enforce=${securityLevel}`;
   return [
-    ...(exists ? [] : [`Before: kubectl create namespace ${namespace}`]),
+    ...(exists ? [] : [`Before: ${kubectl} create namespace ${namespace}`]),
     ...(isShared(layout) ? [] : [`Before: ${label}`]),
   ];
 }
 
-/** Header lines for a folder. Objects have plain names such as `minio`, which a neighbour may have taken. */
-export function sharingLines(layout: Layout): readonly string[] {
-  if (!isShared(layout)) return [];
-  const check =
-    "Before: kubectl get -k . --ignore-not-found      (lists what exists, and would be changed)";
+/** Returns the steps for a folder. Objects have plain names such as `minio`, which a neighbour may have taken. */
+export function listSteps(layout: Layout): readonly InstallStep[] {
+  const start: InstallStep = { label: "Start", action: applyFolder };
+  if (!isShared(layout)) return [start];
+
+  const list = printAction(["kubectl", "get", "-k", ".", "--ignore-not-found"], layout.context);
+  const action = `${list}      (lists what exists, and would be changed)`;
   const warning =
-    "        `kubectl delete -k .` would delete the whole namespace, also for other applications.";
-  return namespaceObjects(layout).length === 0 ? [check] : [check, warning];
+    "`kubectl delete -k .` would delete the whole namespace, also for other applications.";
+  const notes = namespaceObjects(layout).length === 0 ? [] : [warning];
+  return [{ label: "Before", action, notes }, start];
 }

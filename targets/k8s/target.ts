@@ -2,6 +2,7 @@
 
 import type { Diagnostic } from "../../src/diagnostics/diagnostic.ts";
 import { type Artifact, type Yaml, yamlFile } from "../../src/emit/artifact.ts";
+import { contextLines } from "../../src/emit/header.ts";
 import { certificateLines, instructions } from "../../src/emit/kubernetes/header.ts";
 import { type Layout, layOut } from "../../src/emit/kubernetes/layout.ts";
 import { kubernetesSteps } from "../../src/emit/kubernetes/next-steps.ts";
@@ -10,6 +11,7 @@ import { checkShared } from "../../src/emit/kubernetes/support.ts";
 import { isStateful } from "../../src/emit/kubernetes/volumes.ts";
 import { manifestPods, quotaLines } from "../../src/emit/quota.ts";
 import { standbyScript } from "../../src/emit/standby/script.ts";
+import { applyFile, printAction, printSteps } from "../../src/emit/steps.ts";
 import { createLimits } from "../../src/emit/support.ts";
 import type { Form, Target } from "../../src/emit/target.ts";
 import type { Resolved } from "../../src/model/origins.ts";
@@ -17,11 +19,13 @@ import type { Deployment } from "../../src/model/schema.ts";
 import { restoreScript } from "../../src/operations/backup/restore-job.ts";
 import { once } from "../../src/text/once.ts";
 import { pathWord } from "../../src/text/shell.ts";
-import { creationLines, namespaceObjects, sharingLines } from "./namespace.ts";
+import { creationLines, listSteps, namespaceObjects } from "./namespace.ts";
 import { policyPrefix, reachOf } from "./network.ts";
 import { objects } from "./objects.ts";
 import { clientServices } from "./service.ts";
 import { summary } from "./summary.ts";
+
+const mainFile = "kustomization.yaml";
 
 const layoutOf = once((deployment: Deployment) => layOut(deployment, summary.name));
 
@@ -36,7 +40,9 @@ export const k8s: Target = {
   nextSteps: (input, written) => {
     const layout = layoutOf(input.deployment);
     const { component } = layout.client;
-    return kubernetesSteps(() => k8s.emit(input), written, layout, {
+    return kubernetesSteps(written, layout, {
+      mainFile,
+      steps: listSteps(layout),
       service: clientServices(layout)[0] ?? "",
       table: reachOf(layout),
       waits: [
@@ -72,9 +78,11 @@ function checkSupport(input: Resolved): readonly Diagnostic[] {
 const manualLine = "Manual: milvusc explain kubernetes";
 
 function streamHeader(layout: Layout): readonly string[] {
+  const apply = printAction(applyFile("-"), layout.context);
   return [
+    ...contextLines(layout.context),
     ...creationLines(layout),
-    `Start:  milvusc build ${pathWord(layout.deployment.file)} --target k8s | kubectl apply -f -`,
+    `Start:  milvusc build ${pathWord(layout.deployment.file)} --target k8s | ${apply}`,
     ...certificateLines(layout, clientServices(layout)),
     ...instructions(layout),
     manualLine,
@@ -94,10 +102,10 @@ function files(layout: Layout): readonly Artifact[] {
   };
   return [
     yamlFile(
-      "kustomization.yaml",
+      mainFile,
       [
-        ...sharingLines(layout),
-        "Start:  kubectl apply -k .",
+        ...contextLines(layout.context),
+        ...printSteps(listSteps(layout), layout.context),
         ...certificateLines(layout, clientServices(layout)),
         ...instructions(layout),
         manualLine,

@@ -1,6 +1,7 @@
 /** Names in the operator's resource: fields, types of dependencies and labels. */
 
 import { roleFields } from "../../src/emit/charts/slots.ts";
+import { applyFile, printAction } from "../../src/emit/steps.ts";
 import { isMilvus } from "../../src/model/queries.ts";
 import type { End } from "../../src/model/reach.ts";
 import type { Component, Dependency, Deployment } from "../../src/model/schema.ts";
@@ -97,8 +98,12 @@ export function usualQueue({ mode, milvusVersion }: Deployment): string {
 }
 
 /** The command that applies the resource. kubectl merges the file of `passwords` into it, and writes no copy. */
-export function applyResource(file: string, passwords: string | undefined): string {
-  if (passwords === undefined) return `kubectl apply -f ${file}`;
+export function applyResource(
+  file: string,
+  passwords: string | undefined,
+  context?: string,
+): string {
+  if (passwords === undefined) return printAction(applyFile(file), context);
   const patch = `kubectl patch --local -f ${file} --type merge --patch-file ${pathWord(passwords)} -o yaml`;
-  return `${patch} | kubectl apply -f -`;
+  return `${patch} | ${printAction(applyFile("-"), context)}`;
 }

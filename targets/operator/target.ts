@@ -2,11 +2,12 @@
 
 import { type Artifact, type Yaml, yamlFile } from "../../src/emit/artifact.ts";
 import { accessObjects, clientServiceName } from "../../src/emit/charts/access.ts";
-import { claimLines, contentsOf, nameLines } from "../../src/emit/charts/header.ts";
+import { claimSteps, contentsOf, nameLines } from "../../src/emit/charts/header.ts";
 import type { Installation } from "../../src/emit/charts/installation.ts";
 import { installedNetwork, monitoring, networkPolicies } from "../../src/emit/charts/network.ts";
 import { autoscalers, budgets } from "../../src/emit/charts/scaling.ts";
 import { installationQuota, installationSize } from "../../src/emit/charts/size.ts";
+import { contextLines } from "../../src/emit/header.ts";
 import { changeLine, instructions } from "../../src/emit/kubernetes/header.ts";
 import { logClaimObjects } from "../../src/emit/kubernetes/log-files.ts";
 import { kubernetesSteps } from "../../src/emit/kubernetes/next-steps.ts";
@@ -14,8 +15,9 @@ import { type KubernetesObject, withMetadata } from "../../src/emit/kubernetes/o
 import { checkShared } from "../../src/emit/kubernetes/support.ts";
 import { checkOwnValues } from "../../src/emit/own-values/check.ts";
 import { mergedValues, ownValuesIn, splitValues } from "../../src/emit/own-values/merge.ts";
-import { passwordLines } from "../../src/emit/own-values/passwords.ts";
+import { passwordLines, passwordSteps } from "../../src/emit/own-values/passwords.ts";
 import { standbyScript } from "../../src/emit/standby/script.ts";
+import { applyFile, type InstallStep, printAction, printSteps } from "../../src/emit/steps.ts";
 import type { Form, Target } from "../../src/emit/target.ts";
 import { hasGroups } from "../../src/model/groups.ts";
 import type { Resolved } from "../../src/model/origins.ts";
@@ -85,7 +87,10 @@ export const operator: Target = {
   ownSettings: (input) => programValues(layoutOf(input)).settingsIn(ownValuesIn(layoutOf(input))),
   nextSteps: (input, written) => {
     const layout = layoutOf(input);
-    return kubernetesSteps(() => operator.emit(input), written, layout, {
+    return kubernetesSteps(written, layout, {
+      mainFile: resourceFile,
+      steps: listSteps(layout, objectsOf(layout)),
+      status: `milvus ${layout.name}`,
       service: clientServiceName(layout),
       table: networkOf(layout).table,
       waits: [`wait milvus/${layout.name} --for=condition=MilvusReady`],
@@ -102,13 +107,13 @@ export const operator: Target = {
     if (form === "stream") return [alone(...objects)];
     const scripts = [...restoreScript(layout), ...standbyScript(input.deployment, summary.name)];
     if (objects.length === 0) return [alone(), ...scripts];
-    const [apply, contents] = [`kubectl apply -f ${servicesFile}`, contentsOf(objects)];
+    const apply = printAction(applyFile(servicesFile), layout.context);
     const header = [
-      `Holds what the operator lacks: ${contents}.`,
+      `Holds what the operator lacks: ${contentsOf(objects)}.`,
       `Apply in addition to the resource ${layout.name}: ${apply}`,
     ];
     return [
-      yamlFile(resourceFile, resourceHeader(layout, [`Also:   ${apply}  # ${contents}`]), [main]),
+      yamlFile(resourceFile, resourceHeader(layout, objects), [main]),
       yamlFile(servicesFile, header, objects),
       ...scripts,
     ];
@@ -116,21 +121,51 @@ export const operator: Target = {
   chartImages: (input) => chartImages(layoutOf(input)),
 };
 
-function resourceHeader(layout: Installation, also: readonly string[]): readonly string[] {
+/** `beside` are the objects of the second file. */
+function listSteps(
+  layout: Installation,
+  beside: readonly KubernetesObject[],
+): readonly InstallStep[] {
+  const { deployment, target, namespace, context } = layout;
   const needed =
     secretOf(layout, "queue") || hasGroups(layout.deployment.components)
       ? newerOperator
       : oldestOperator;
+  const controller = `the Milvus operator (zilliztech/milvus-operator ${needed} or later) in the cluster.`;
+  const bucket: InstallStep = {
+    label: "Before",
+    action: "create the bucket. The operator does not start Milvus without it.",
+    isManual: true,
+  };
+  const others: InstallStep = {
+    label: "Also",
+    action: applyFile(servicesFile),
+    why: contentsOf(beside),
+    file: servicesFile,
+  };
+
   return [
-    `Needs the Milvus operator (zilliztech/milvus-operator ${needed} or later) in the cluster.`,
-    `Before: kubectl create namespace ${layout.namespace}`,
-    ...(externalOf(layout.deployment, "objects") === undefined
-      ? []
-      : ["Before: create the bucket. The operator does not start Milvus without it."]),
+    { label: "Needs", action: controller, isManual: true, isShared: true },
+    { label: "Before", action: ["kubectl", "create", "namespace", namespace] },
+    ...(externalOf(deployment, "objects") === undefined ? [] : [bucket]),
+    ...passwordSteps(layout),
+    ...claimSteps(layout),
+    {
+      label: "Start",
+      action: applyResource(resourceFile, passwordsOf(deployment, target)?.file, context),
+    },
+    ...(beside.length === 0 ? [] : [others]),
+  ];
+}
+
+function resourceHeader(
+  layout: Installation,
+  beside: readonly KubernetesObject[],
+): readonly string[] {
+  return [
+    ...contextLines(layout.context),
     ...passwordLines(layout),
-    ...claimLines(layout),
-    `Start:  ${applyResource(resourceFile, passwordsOf(layout.deployment, layout.target)?.file)}`,
-    ...also,
+    ...printSteps(listSteps(layout, beside), layout.context),
     changeLine,
     ...nameLines(layout),
     ...instructions(layout, `milvus ${layout.name}`),

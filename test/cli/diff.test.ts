@@ -222,7 +222,7 @@ describe("build --out", () => {
       "warning[interrupted-service]: applying this change interrupts Milvus (minio",
     );
     expect(errors).toContain(
-      "changes that do not interrupt Milvus: attu: new\ncompared with the earlier files in this folder\nwrote compose.yaml\nNext: docker compose up -d --wait\n",
+      "changes that do not interrupt Milvus: attu: new\ncompared with the earlier files in this folder\nwrote compose.yaml\n\nNext:\n  Run:      milvusc apply --target compose --out .\n  By hand:  docker compose up -d --wait\n",
     );
   });
 });

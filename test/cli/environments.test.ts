@@ -186,6 +186,6 @@ describe("advice", () => {
       files,
     });
     expect(errors).toContain("includes this cluster");
-    expect(errors).toMatch(/Start: +docker compose up/);
+    expect(errors).toMatch(/By hand: +docker compose up/);
   });
 });

@@ -87,7 +87,8 @@ describe("the next steps", () => {
   test("say what to set, how to start and where to connect", async () => {
     expect(await steps(`${login}; attu; expose attu 127.0.0.1:3000`, "my db")).toBe(
       `  Copy my db/.env.example to my db/.env and set ROOT
-  Start:    cd 'my db' && docker compose up -d --wait
+  Run:      milvusc apply --target compose --out 'my db'
+  By hand:  cd 'my db' && docker compose up -d --wait
   Connect:  http://127.0.0.1:19531 from this machine, with a login as root
   Open:     http://127.0.0.1:3000 (attu.web)
 `,
@@ -112,7 +113,10 @@ describe("the next steps", () => {
     const files = { "cluster.mvs": program('authorization on { root secret "root" }') };
     const first = await milvusc(words, { files });
     const text = first.errors.split("\nNext:\n")[1];
-    expect(text).toMatch(/^ {2}First: {2}cd 'my db'\n.* {2}Look: {3}kubectl [^\n]+\n$/s);
+    expect(text).toContain(
+      `  Run:    milvusc apply --target ${target} --out 'my db'\n  Or by hand:\n`,
+    );
+    expect(text).toMatch(/ {4}First: {2}cd 'my db'\n.* {2}Look: {3}kubectl [^\n]+\n$/s);
     expect(text).toContain(`  Start:  ${start}`);
     expect(text).toContain(`  Create: Secret root. The commands are at the top of ${main}.`);
     expect((await milvusc(words, { files: first.files })).errors).not.toContain("Next");
@@ -161,7 +165,9 @@ describe("the next steps", () => {
       const [first, second] = await builds("config { log.level debug }");
       for (const step of [/helm repo add/g, /port-forward/g, /preStop/g])
         expect(first.match(step)).toHaveLength(1);
-      expect(second).toMatch(/\nNext, for cluster b: cd b && helm upgrade .*\n$/);
+      expect(second).toMatch(
+        /\nNext, for cluster b:\n {2}Run: +milvusc apply --cluster b\n.*\n.*cd b\n.*helm upgrade .*\n$/,
+      );
       expect(second).not.toContain("patch");
       expect(second.match(/^\d+ warning/gm)).toHaveLength(1);
     });
@@ -175,7 +181,7 @@ describe("the next steps", () => {
     test("do not offer the usual command for a change that leaves data behind", async () => {
       const [, second] = await builds('storage etcd(5); allow data-left-behind "empty"');
       expect(second).toContain("accepted data at risk");
-      expect(second).not.toMatch(/(?:Apply|Next.*):.*helm upgrade/);
+      expect(second).not.toMatch(/Run:|Start:.*helm upgrade/);
     });
   });
 
@@ -211,7 +217,8 @@ describe("the next steps", () => {
       target compose { join "apps" { members standalone }; alias standalone milvus }`;
     expect(await steps(body, ".", { "secrets/c/tls.crt": "" })).toBe(
       `  Create secrets/c/tls.key
-  Start:    docker compose up -d --wait
+  Run:      milvusc apply --target compose --out .
+  By hand:  docker compose up -d --wait
   Connect:  https://milvus:19530 from containers on the network apps, without authentication
 `,
     );

@@ -13,7 +13,7 @@ import type { Target } from "../../emit/target.ts";
 import type { Resolved } from "../../model/origins.ts";
 import type { FileFacts, FoundDeployment, Reading } from "../../read/find/found.ts";
 import { hasNameOfMilvus } from "../../read/find/signs.ts";
-import { fileOf, type YamlFile } from "../../read/node.ts";
+import { fileOf, readContext, type YamlFile } from "../../read/node.ts";
 import { resolvedOf } from "../../read/value.ts";
 import type { Given, Store, Unread, View, Workload } from "../../read/view.ts";
 import { once } from "../../text/once.ts";
@@ -189,6 +189,7 @@ export const sideOf = once(async (snapshot: Snapshot): Promise<SnapshotView> => 
       ? undefined
       : {
           ...view,
+          context: readContext(files),
           stores: view.stores
             .map((one) => (found ? withoutOtherClusters(one) : one))
             .map((one) => withRelativeFolders(one, baseFolder?.path)),

@@ -92,7 +92,7 @@ async function openCluster(
   const environment: Environment = {
     ...computer,
     seconds,
-    context: call.value("context"),
+    context: call.value("context") ?? built.view.context,
     prunes: !call.has("no-prune"),
     takeOver: call.host.variable("TAKE_OVER"),
     onOutput: (line) => output.activity(line),

@@ -161,11 +161,12 @@ export function writeFolders(host: Host, { folders }: BuildPlan): void {
   }
 }
 
-async function carryOut({ host }: Call, plan: BuildPlan): Promise<void> {
+async function carryOut(call: Call, plan: BuildPlan): Promise<void> {
+  const { host } = call;
   const { folders, removed } = plan;
   writeFolders(host, plan);
   printLines(host, [
-    ...(await nextSteps(host, folders)),
+    ...(await nextSteps(call, folders)),
     ...folders.flatMap(({ verdict }) => verdict?.advice ?? []),
     ...removed.flatMap(removalLines),
   ]);

@@ -2,18 +2,21 @@
 
 import { targetEntries } from "../../../targets/index.ts";
 import type { Difference } from "../../changes/difference.ts";
+import type { NewFiles } from "../../guard/file-states.ts";
 import type { FolderPlan } from "../../guard/folder-plan.ts";
-import type { Host } from "../../host/host.ts";
 import { contentOf } from "../../repository/files/sources.ts";
 import { pathWord } from "../../text/shell.ts";
+import type { Call } from "../command.ts";
+import { defaultPrograms } from "../default-program.ts";
 
 /** With more new clusters, only what is missing is named. The header of each file says how to start it. */
 const mostClusters = 3;
 
 export async function nextSteps(
-  host: Host,
+  call: Call,
   folders: readonly FolderPlan[],
 ): Promise<readonly string[]> {
+  const { host } = call;
   const { join, dirname, basename } = host.paths;
   const all = folders.flatMap(({ outputs, verdict }) =>
     outputs.map((output) => ({ ...output, verdict })),
@@ -31,9 +34,12 @@ export async function nextSteps(
       verdict?.differences.filter((one) => one.cluster === cluster && one.target === target) ?? [];
     const peers = all.filter((one) => one.target === target);
     const emitter = await targetEntries.find(({ name }) => name === target)?.load();
+    const isFirst = added.includes(output) && !areMany;
+    const canApply = isFirst || (differences.length > 0 && differences.every(isApplicable));
     const steps = emitter?.nextSteps?.(resolved, {
       folder,
-      isFirst: added.includes(output) && !areMany,
+      isFirst,
+      applyCommand: canApply ? printApply(call, output, all) : undefined,
       isSetUpKnown: peers[0] !== output || peers.some((one) => !added.includes(one)),
       isRoutineChange: differences.length > 0 && differences.every(isRoutine),
       earlierText: states[0]?.before,
@@ -51,9 +57,7 @@ export async function nextSteps(
       ? `, with ${target}`
       : "";
     const title = `Next${ofCluster}${withTarget}:`;
-    const [, command] = /^Apply: +(.*)$/.exec(steps.join("\n")) ?? [];
-    if (command !== undefined) lines.push(`${title} ${command}`);
-    else lines.push("", title, ...steps.map((step) => `  ${step}`));
+    lines.push("", title, ...steps.map((step) => `  ${step}`));
   }
   const standby = all.find(({ states }) =>
     states.some(({ path, state }) => state === "new" && path.endsWith("standby.py")),
@@ -65,9 +69,39 @@ export async function nextSteps(
   if (areMany)
     lines.push(
       "",
-      `Next: the top of each cluster's main file says how to start it. See ${added[0]?.main}`,
+      `Next: run \`milvusc apply --cluster NAME\`, or the commands at the top of each main file. See ${added[0]?.main}`,
     );
   return lines;
+}
+
+/** Returns the `milvusc apply` for one output of this build. Undefined for a program on standard input. */
+function printApply(
+  { host, operands, has, value }: Call,
+  { resolved, target, main }: NewFiles,
+  all: readonly NewFiles[],
+): string | undefined {
+  if (operands.includes("-")) return undefined;
+
+  const isDefaultProgram = operands.length === 1 && defaultPrograms(host).join() === operands[0];
+  const hasOtherCluster = all.some((other) => other.resolved !== resolved);
+  const hasOtherTarget = all.some(
+    (other) => other.resolved === resolved && other.target !== target,
+  );
+  const root = value("root");
+  return [
+    "milvusc apply",
+    ...(isDefaultProgram ? [] : operands.map(pathWord)),
+    ...(has("cluster") || hasOtherCluster ? [`--cluster ${resolved.deployment.name}`] : []),
+    ...(has("target") || has("out") || hasOtherTarget ? [`--target ${target}`] : []),
+    ...(has("out") ? [`--out ${pathWord(host.paths.dirname(main))}`] : []),
+    ...(root === undefined ? [] : [`--root ${pathWord(root)}`]),
+  ].join(" ");
+}
+
+/** `apply` also removes what has left the program. The warning about a change of a worse rank has its own steps. */
+function isApplicable({ before, rank, changes }: Difference): boolean {
+  const isOtherSeries = changes.some(({ code }) => code === "other-milvus-line");
+  return before?.stamp !== undefined && ["restart", "outage"].includes(rank) && !isOtherSeries;
 }
 
 /** The kinds of change that the usual command applies completely. The warning about any other kind has its steps. */

@@ -1,4 +1,5 @@
 /** Finds the files of the deployment that `doctor` is to look at, and reads all that they refer to. */
+
 import { targetEntries } from "../../../targets/index.ts";
 import { snapshotsIn } from "../../changes/files/folder.ts";
 import { sourcesOf } from "../../changes/files/snapshot.ts";
@@ -7,6 +8,8 @@ import type { Files } from "../../doctor/observations.ts";
 import { readStamp } from "../../emit/stamp.ts";
 import { destinationsOf, isSameFolder } from "../../guard/destinations.ts";
 import { build } from "../../index.ts";
+import { contextOf } from "../../model/target-settings.ts";
+import { readContext } from "../../read/node.ts";
 import { formatOf } from "../../read/read.ts";
 import type { View } from "../../read/view.ts";
 import { loadYaml } from "../../read/yaml.ts";
@@ -22,6 +25,8 @@ export interface Deployment {
   readonly files: Files;
   /** Undefined if the files have errors. */
   readonly view: View | undefined;
+  /** That of the program, which may be newer than the files, or else that of the files. */
+  readonly context: string | undefined;
 }
 
 /** All deployments that the operands stand for. A folder may have one for each cluster and target. */
@@ -71,9 +76,13 @@ async function inDestinations(
   const sources = new Sources(call.host, call.value("root"));
   // A cluster needs the doctor also while its program has errors.
   const { resolved } = await build(sources.open(names), { files: sources.load, targets: [] });
-  const found = destinationsOf(call.host, resolved).map(async ({ folder }) => {
+  const found = destinationsOf(call.host, resolved).map(async (destination) => {
+    const { folder, target } = destination;
+    const context = contextOf(destination.resolved.deployment, target.name);
     const isHere = ({ files }: Deployment) => isSameFolder(call.host, files.folder, folder);
-    return (await inFolder(call, folder)).filter(isHere);
+    return (await inFolder(call, folder))
+      .filter(isHere)
+      .map((deployment) => ({ ...deployment, context: context ?? deployment.context }));
   });
   return uniqueBy((await Promise.all(found)).flat(), ({ files }) => files.main[0]?.name);
 }
@@ -194,6 +203,7 @@ export async function readDeployment(
   if (lines.length > 0) files.loaded[".env"] = { name, text: `${text}\n${lines.join("\n")}\n` };
   return {
     files,
+    context: readContext(trees.flatMap((tree) => tree ?? [])),
     view: (await readFileView(files, { ...givenOf(files, undefined), load })).value,
   };
 }

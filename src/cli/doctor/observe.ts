@@ -97,7 +97,7 @@ async function onKubernetes(
   );
   if (fitting.length > 1 && !call.has("namespace")) throw ambiguity(fitting);
   const deployment = fitting.length === 1 ? fitting[0] : undefined;
-  const named = call.value("context");
+  const named = chooseContext(call, fitting);
   const options = named === undefined ? [] : [`--context=${named}`];
   const current = await currentContext(open("kubectl", options));
   const namespace =
@@ -143,6 +143,12 @@ async function onKubernetes(
   return { ...collected, seen, view };
 }
 
+function chooseContext(call: Call, deployments: readonly Deployment[]): string | undefined {
+  if (call.has("context")) return call.value("context");
+  if (new Set(deployments.map(({ context }) => context)).size > 1) throw ambiguity(deployments);
+  return deployments[0]?.context;
+}
+
 interface Candidate extends Picked {
   readonly survey: Survey;
   readonly deployment: Deployment | undefined;
@@ -156,11 +162,12 @@ async function onContainers(
   token: string | undefined,
 ): Promise<Found> {
   const { host } = call;
-  const [named, context] = [call.value("project"), call.value("context")];
+  const named = call.value("project");
   const projectOf = (one: Deployment | undefined): string | undefined =>
     resolvedOf(one?.view?.place.project);
   const namesakes = all.filter((one) => projectOf(one) === named);
   const deployments = all.length === 0 ? [undefined] : namesakes.length > 0 ? namesakes : all;
+  const context = chooseContext(call, namesakes.length > 0 ? namesakes : all);
   const candidates: Candidate[] = [];
   for (const tool of (["docker", "podman"] as const).filter(
     (one) => one === (call.value("engine") ?? one),

@@ -3,6 +3,7 @@
 import { valueAt } from "../../model/value-keys.ts";
 import { certificateLines } from "../kubernetes/header.ts";
 import type { KubernetesObject } from "../kubernetes/objects.ts";
+import type { InstallStep } from "../steps.ts";
 import { clientServiceName, insideName } from "./access.ts";
 import type { Installation } from "./installation.ts";
 import { accountMetadata } from "./metadata.ts";
@@ -28,11 +29,13 @@ export function contentsOf(objects: readonly KubernetesObject[]): string {
     .join(", ");
 }
 
-/** A child inherits the name of an existing claim, and its own namespace lacks that claim. */
-export function claimLines({ claims, namespace }: Installation): readonly string[] {
-  return [...claims.existing.values()].map(
-    (claim) => `Before: make sure that the PVC ${claim} is in the namespace ${namespace}.`,
-  );
+/** Returns a step for each existing claim: a child inherits its name, and its own namespace lacks that claim. */
+export function claimSteps({ claims, namespace }: Installation): readonly InstallStep[] {
+  return [...claims.existing.values()].map((claim) => ({
+    label: "Before",
+    action: `make sure that the PVC ${claim} is in the namespace ${namespace}.`,
+    isManual: true,
+  }));
 }
 
 /** The names that the user must give to applications and to the cloud. */

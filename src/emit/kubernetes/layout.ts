@@ -1,4 +1,5 @@
 /** The `Layout`: precomputed facts about a deployment that all Kubernetes targets use. */
+
 import { invariant } from "../../diagnostics/diagnostic.ts";
 import {
   allowedConnections,
@@ -14,8 +15,9 @@ import type {
   Endpoint,
   Publication,
 } from "../../model/schema.ts";
-import { namespaceOf } from "../../model/target-settings.ts";
+import { contextOf, namespaceOf } from "../../model/target-settings.ts";
 import { once } from "../../text/once.ts";
+import { toolText } from "../../text/shell.ts";
 import { type KubernetesSettings, readSettings } from "./settings.ts";
 
 export interface Layout {
@@ -23,6 +25,7 @@ export interface Layout {
   readonly target: string;
   readonly options: KubernetesSettings;
   readonly namespace: string;
+  readonly context: string | undefined;
   /** Labels for objects that belong to no particular component. */
   readonly labels: Labels;
   readonly componentByName: ReadonlyMap<string, Component>;
@@ -50,11 +53,17 @@ export function layOut(whole: Deployment, target: string): Layout {
     target,
     options,
     namespace: namespaceOf(deployment, target),
+    context: contextOf(deployment, target),
     labels: clusterLabels(deployment.name),
     componentByName: componentsByName(deployment),
     connections: allowedConnections(deployment),
     client: findClient(deployment),
   };
+}
+
+/** Returns the start of a printed command, such as `kubectl --context prod --namespace shop`. */
+export function printKubectl({ context, namespace }: Layout): string {
+  return `${toolText("kubectl", context)} --namespace ${namespace}`;
 }
 
 /** Name of the REST endpoint, which exists only if REST has its own port. */

@@ -1,8 +1,6 @@
 /** `mount` on Kubernetes: a volume for each ConfigMap or Secret, which the user creates. */
-import type { Component, Deployment, Mount } from "../../model/schema.ts";
+import type { Deployment, Mount } from "../../model/schema.ts";
 import { contentHash } from "../../text/hash.ts";
-import { uniqueBy } from "../../text/lists.ts";
-import { shellWord } from "../../text/shell.ts";
 import type { Yaml } from "../artifact.ts";
 import type { SharedLimits } from "./codes.ts";
 
@@ -52,28 +50,4 @@ export function checkMounts(
           'Mount it at a path of its own, such as "/milvus/dicts".',
         );
     }
-}
-
-/** Header lines with the command that creates each ConfigMap and Secret. */
-export function mountLines(components: readonly Component[], namespace: string): readonly string[] {
-  const all = uniqueBy(
-    components.flatMap(({ mounts = [] }) => mounts),
-    ({ path, object }) => JSON.stringify([path, object]),
-  );
-  const objects = uniqueBy(
-    all.flatMap(({ object }) => object ?? []),
-    ({ kind, name }) => `${kind} ${name}`,
-  );
-  return objects.flatMap(({ kind, name }) => {
-    const own = all.filter(({ object }) => object?.kind === kind && object.name === name);
-    const files = own.map(({ from, object }) => {
-      const key = object?.key;
-      return `--from-file=${key === undefined ? "" : `${key}=`}${shellWord(from ?? key ?? "FOLDER")}`;
-    });
-    const [title, words] = kind === "secret" ? ["Secret", "secret generic"] : ["ConfigMap", kind];
-    return [
-      `Required: ${title} ${name} (mounted at ${own.map(({ path }) => path).join(", ")}):`,
-      `        kubectl --namespace ${namespace} create ${words} ${name} ${[...new Set(files)].join(" ")}`,
-    ];
-  });
 }

@@ -1,86 +1,101 @@
-/** What a user does after a build for Kubernetes. The commands are those in the header of the main file. */
+/** What a user does after a build for Kubernetes. The steps are those in the header of the main file. */
 import { entrancesTo, type ReachTable } from "../../model/reach.ts";
 import { pathWord } from "../../text/shell.ts";
-import type { Artifact } from "../artifact.ts";
 import { clientsText, loginText, outboundText } from "../reach/lines.ts";
+import { type InstallStep, printAction, printSteps } from "../steps.ts";
 import type { Written } from "../target.ts";
-import type { Layout } from "./layout.ts";
+import { lookLine } from "./header.ts";
+import { type Layout, printKubectl } from "./layout.ts";
+import { listRequiredObjects } from "./requirements.ts";
 import { waitLines } from "./waiting.ts";
 
-/** A line with one of these labels, and the indented lines below it. */
-const stepLines = /^(?:Needs |(?:Once|Before|Start|Also|Then):).*(?:\n {2}.*)*/gm;
-
-interface ClientObjects {
+interface Installation {
+  readonly mainFile: string;
+  readonly steps: readonly InstallStep[];
   /** The Service that applications connect to. */
   readonly service: string;
   /** The words of kubectl commands that return when Milvus is ready. A port forward fails before that. */
   readonly waits: readonly string[];
+  /** What `kubectl get` shows the state with, if not the pods. */
+  readonly status?: string;
   readonly table: ReachTable;
 }
 
+/** Returns the lines below `Next:`: what only the user can do, `milvusc apply`, and its steps as plain commands. */
 export function kubernetesSteps(
-  emit: () => readonly Artifact[],
   written: Written,
   layout: Layout,
-  client: ClientObjects,
+  installation: Installation,
 ): readonly string[] {
-  const { folder, isFirst, isSetUpKnown, earlierText } = written;
-  const [main] = isFirst || earlierText !== undefined ? emit() : [];
-  if (main === undefined) return [];
-  const header = main.header.join("\n");
-  const all: readonly string[] = header.match(stepLines) ?? [];
-  if (!isFirst) return stepsOfChange(all, written).flatMap((step) => step.split("\n"));
-  const required = header.match(/(?<=^Required: )(?:Secret|ConfigMap) \S+/gm) ?? [];
-  const start = [
-    ...(folder === "." ? [] : [`First:  cd ${pathWord(folder)}`]),
-    ...(isSetUpKnown ? withoutSetUp(all, main.path) : all).flatMap((step) => step.split("\n")),
-    ...(required.length === 0
-      ? []
-      : [`Create: ${required.join(", ")}. The commands are at the top of ${main.path}.`]),
-  ];
-  const connect = connectLines(layout, client);
-  if (isSetUpKnown) return [...start, ...connect.slice(0, 1)];
+  const { isFirst, isSetUpKnown } = written;
+  const { mainFile, steps, waits, status, table } = installation;
+  if (!isFirst) return printChoices(selectChangeSteps(steps, written, layout), written, layout);
 
-  const outbound = outboundText(client.table, layout.deployment);
+  const required = listRequiredObjects(layout).map(({ title }) => title);
+  const creation =
+    required.length === 0
+      ? []
+      : [`Create: ${required.join(", ")}. The commands are at the top of ${mainFile}.`];
+  const connect = connectLines(layout, installation);
+  if (isSetUpKnown)
+    return [
+      ...creation,
+      ...printChoices(withoutSetUp(installation), written, layout),
+      ...connect.slice(0, 1),
+    ];
+
+  const outbound = outboundText(table, layout.deployment);
   return [
-    ...start,
-    ...waitLines(layout.namespace, client.waits),
+    ...creation,
+    ...printChoices(steps, written, layout, waitLines(layout, waits)),
     ...connect,
     ...(outbound === undefined ? [] : [`Note:   ${outbound}`]),
-    ...main.header.filter((line) => line.startsWith("Look:")),
+    lookLine(layout, status),
   ];
 }
 
-function withoutSetUp(steps: readonly string[], mainFile: string): readonly string[] {
-  const short = steps
-    .filter((step) => !/^Needs |^Once: +helm repo add/.test(step))
-    .map((step) =>
-      step.startsWith("Then:")
-        ? `Then:   run each \`kubectl patch\` at the top of ${mainFile}.`
-        : step,
-    );
-  return [...new Set(short)];
+function printChoices(
+  steps: readonly InstallStep[],
+  { folder, applyCommand }: Written,
+  { context }: Layout,
+  waits: readonly string[] = [],
+): readonly string[] {
+  const enter = folder === "." || steps.length === 0 ? [] : [`First:  cd ${pathWord(folder)}`];
+  if (applyCommand === undefined) return [...enter, ...printSteps(steps, context), ...waits];
+
+  const manual = steps.filter(({ isManual }) => isManual);
+  const commands = steps.filter(({ isManual }) => !isManual);
+  const lines = [...printSteps(manual, context), `Run:    ${applyCommand}`];
+  if (!commands.some(({ label }) => label === "Start")) return lines;
+
+  const plain = [...enter, ...printSteps(commands, context), ...waits];
+  return [...lines, "Or by hand:", ...plain.map((line) => `  ${line}`)];
+}
+
+function withoutSetUp({ steps, mainFile }: Installation): readonly InstallStep[] {
+  const own = steps.filter(({ label, isShared }) => !isShared && label !== "Then");
+  if (!steps.some(({ label }) => label === "Then")) return own;
+  return [
+    ...own,
+    { label: "Then", action: `run each \`kubectl patch\` at the top of ${mainFile}.` },
+  ];
 }
 
 /** The commands that apply the changed files, and each one-time step that the earlier header did not have. */
-function stepsOfChange(steps: readonly string[], written: Written): readonly string[] {
-  const { folder, isRoutineChange, changedFiles, earlierText = "" } = written;
-  const needed = steps.filter((step) => {
-    if (step.startsWith("Start:")) return isRoutineChange;
-    if (step.startsWith("Also:"))
-      return isRoutineChange && changedFiles.some((name) => step.includes(name));
-    const [command = ""] = step.split(/\n| {2}#/);
-    return !earlierText.includes(command);
+function selectChangeSteps(
+  steps: readonly InstallStep[],
+  { isRoutineChange, changedFiles, earlierText }: Written,
+  { context }: Layout,
+): readonly InstallStep[] {
+  if (earlierText === undefined) return [];
+  return steps.filter(({ label, action, file }) => {
+    if (label === "Start") return isRoutineChange;
+    if (file !== undefined) return isRoutineChange && changedFiles.includes(file);
+    return !earlierText.includes(printAction(action, context));
   });
-  const renamed = needed.map((step) => step.replace(/^Start:/, "Apply:"));
-  if (folder === "." || needed.length === 0) return renamed;
-  const [only = "", another] = renamed;
-  return another === undefined && /^Apply: +(?:helm|kubectl) /.test(only)
-    ? [only.replace(/^Apply: +/, (label) => `${label}cd ${pathWord(folder)} && `)]
-    : [`First:  cd ${pathWord(folder)}`, ...renamed];
 }
 
-function connectLines(layout: Layout, { service, table }: ClientObjects): readonly string[] {
+function connectLines(layout: Layout, { service, table }: Installation): readonly string[] {
   const { deployment, namespace, client } = layout;
   const clients = clientsText(table);
   const expose = `write \`expose client ${client.port}\``;
@@ -98,6 +113,6 @@ function connectLines(layout: Layout, { service, table }: ClientObjects): readon
     ...(isOnlyNamespace
       ? [`         To let other namespaces in, ${expose}, without an address.`]
       : []),
-    `         From your computer: kubectl --namespace ${namespace} port-forward service/${service} ${client.port}`,
+    `         From your computer: ${printKubectl(layout)} port-forward service/${service} ${client.port}`,
   ];
 }

@@ -1,8 +1,10 @@
 /** CronJobs for scheduled components. All Kubernetes targets emit them, since the chart and the operator do not. */
+
 import { deletionVariable, manual } from "../../model/schedule.ts";
 import type { Component, Variable } from "../../model/schema.ts";
 import { nonEmpty, noted, type Yaml } from "../artifact.ts";
 import type { Labels, Layout } from "./layout.ts";
+import { printKubectl } from "./layout.ts";
 import { anyKind, type Field } from "./metadata.ts";
 import { type KubernetesObject, object } from "./objects.ts";
 import { container, exemptionAnnotations, exemptions, podSecurity } from "./pod.ts";
@@ -88,8 +90,8 @@ export function cronJob(
   });
 }
 
-function deletion({ name }: Component, { namespace }: Layout): Variable {
-  const kubectl = `kubectl --namespace ${namespace}`;
+function deletion({ name }: Component, layout: Layout): Variable {
+  const kubectl = printKubectl(layout);
   const commands = [
     // A finished Job stays, so each needs a new name.
     `${kubectl} create job ${name}-delete-$(date +%s) --from=cronjob/${name} --dry-run=client -o yaml`,

@@ -1,4 +1,5 @@
 /** `credentials given`: logins that reach the installer through the file of `passwords`, or the own values. */
+
 import {
   hasOwnSettings,
   hasParentChart,
@@ -10,6 +11,7 @@ import {
 import { partsOf, templateParts } from "../../model/queries.ts";
 import type { Deployment, TemplatePart } from "../../model/schema.ts";
 import type { Layout } from "../kubernetes/layout.ts";
+import type { InstallStep } from "../steps.ts";
 
 /** The IR has a Secret for such a login. Beside own values, only a backup still needs it. */
 export function withoutGivenLogins(deployment: Deployment, target: string): Deployment {
@@ -31,15 +33,22 @@ export function withoutGivenLogins(deployment: Deployment, target: string): Depl
 export function passwordLines({ deployment, target }: Layout): readonly string[] {
   const passwords = passwordsOf(deployment, target);
   if (passwords === undefined) return [];
-  const { file, settings } = passwords;
-  const keys = passwordKeyTexts(passwords);
-  const where = hasParentChart(deployment, target) ? ", below the key milvus" : "";
   return [
-    passwordsTitle + file,
-    passwordKeysTitle + keys.join(" "),
-    `Before: write ${file} with the values of ${keys.join(", ")}${where}. Keep it out of Git.`,
-    ...(settings.length > 0
-      ? ["        Its user.yaml is that of the values, with the passwords added."]
-      : []),
+    passwordsTitle + passwords.file,
+    passwordKeysTitle + passwordKeyTexts(passwords).join(" "),
   ];
+}
+
+/** Returns the step in which the user writes the file of passwords, if the program has one. */
+export function passwordSteps({ deployment, target }: Layout): readonly InstallStep[] {
+  const passwords = passwordsOf(deployment, target);
+  if (passwords === undefined) return [];
+
+  const { file, settings } = passwords;
+  const keys = passwordKeyTexts(passwords).join(", ");
+  const where = hasParentChart(deployment, target) ? ", below the key milvus" : "";
+  const action = `write ${file} with the values of ${keys}${where}. Keep it out of Git.`;
+  const notes =
+    settings.length > 0 ? ["Its user.yaml is that of the values, with the passwords added."] : [];
+  return [{ label: "Before", action, notes, isManual: true }];
 }

@@ -1,8 +1,10 @@
 /** standby.py, which pairs a cluster with its standby, and switches between them. */
+
 import { isKubernetes } from "../../model/queries.ts";
 import { replicatorRole as cdc } from "../../model/replication.ts";
 import type { Deployment, Site } from "../../model/schema.ts";
 import { composeCommand } from "../../text/compose.ts";
+import { toolText } from "../../text/shell.ts";
 import type { Artifact } from "../artifact.ts";
 import { partName } from "../charts/slots.ts";
 import { renderTemplate } from "../template.ts";
@@ -53,8 +55,9 @@ interface StandbyCommands {
 }
 
 function commandsOf(site: Site, target: string): StandbyCommands {
+  const context = site.contexts?.[target];
   if (!isKubernetes(target)) {
-    const compose = composeCommand({ project: site.project });
+    const compose = composeCommand({ tool: toolText("docker", context), project: site.project });
     return {
       run: `${compose} exec -T ${cdc}`,
       stop: `${compose} down`,
@@ -62,7 +65,7 @@ function commandsOf(site: Site, target: string): StandbyCommands {
       startCdc: `${compose} start ${cdc}`,
     };
   }
-  const kubectl = `kubectl -n ${site.namespaces[target]}`;
+  const kubectl = `${toolText("kubectl", context)} -n ${site.namespaces[target]}`;
   const run = (prefix: string) => `${kubectl} exec deploy/${prefix}${cdc} -c ${cdc} --`;
   const scaled = (prefix: string, access = `deploy/${prefix}${site.access}`): StandbyCommands => ({
     run: run(prefix),

@@ -22,6 +22,7 @@ export interface Archive {
 
 /** The values for the script's template. Nothing is escaped, so each text must be safe to use in a shell command. */
 export interface FolderBackup {
+  readonly context?: string | undefined;
   readonly folder: string;
   readonly keep: number | "all";
   readonly deadlineSeconds: number;

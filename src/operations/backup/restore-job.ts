@@ -19,6 +19,7 @@ import steps from "./restore-steps.sh?raw";
 export function restoreScript({
   deployment,
   namespace,
+  context,
   name = deployment.name,
 }: Layout & { readonly name?: string }): readonly Artifact[] {
   const job = deployment.components.find(({ schedule }) => schedule !== undefined);
@@ -28,13 +29,26 @@ export function restoreScript({
     `Restore one of them:      sh ${restoreFileName} CLUSTER/BACKUP COLLECTION   as COLLECTION_restored`,
     "Manual:                   milvusc explain backups",
   ];
-  const start = source
+  const start = withContext(source, context)
     .replace("@instance@", () => shellWord(name))
     .replace("@namespace@", () => shellWord(namespace))
     .replace("@cronjob@", () => shellWord(job.name));
 
   const text = scriptText(start, [restoreLibrary()]);
   return [{ kind: "text", path: restoreFileName, header, comment: "#", text }];
+}
+
+function withContext(job: string, context: string | undefined): string {
+  if (context === undefined) return job;
+
+  const lines = [
+    "# The program names the context. CONTEXT=NAME overrides it.",
+    `context=\${CONTEXT:-${shellWord(context)}}`,
+    'kubectl() { command kubectl --context "$context" "$@"; }',
+  ];
+  return job
+    .replace("@cronjob@", (mark) => [mark, ...lines].join("\n"))
+    .replace("$(kubectl config current-context 2>/dev/null)", () => "$context");
 }
 
 function restoreLibrary(): Library {

@@ -138,7 +138,7 @@ withOracle(
         if (given.buildsFirst) {
           const { status, said } = built(cwd);
           if (status === 0)
-            expect(startedBy(cwd, /Start: +(.*)/.exec(said)[1]), said).toEqual(data);
+            expect(startedBy(cwd, /By hand: +(.*)/.exec(said)[1]), said).toEqual(data);
           else expect([given.fileName, status], said).toEqual(["compose.yaml", 1]);
           expect(readFileSync(file, "utf8")).toBe(text);
         }

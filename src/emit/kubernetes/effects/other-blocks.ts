@@ -56,7 +56,7 @@ function checkBesideSharedBlock(targets: Deployment["targets"], dropped: Report[
   }
 }
 
-const aboutCluster = ["namespace", "label", "annotate", "place", "clients", "service"];
+const aboutCluster = ["context", "namespace", "label", "annotate", "place", "clients", "service"];
 
 /** What a setting decides for the cluster, whatever its value. */
 function subjectsOf({ name, arguments: given, settings }: TargetSetting): readonly string[] {
