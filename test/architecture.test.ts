@@ -221,6 +221,7 @@ const modules: Readonly<Record<string, Allowed>> = {
       "src/host",
       "src/host/host.ts",
       "targets",
+      "targets/*/read",
     ],
     packages: ["zod/mini"],
   },

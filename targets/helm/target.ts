@@ -9,7 +9,11 @@ import { installedNetwork, monitoring, networkPolicies } from "../../src/emit/ch
 import { autoscalers, budgets } from "../../src/emit/charts/scaling.ts";
 import { installationQuota, installationSize } from "../../src/emit/charts/size.ts";
 import { kubernetesSteps } from "../../src/emit/kubernetes/next-steps.ts";
-import { type KubernetesObject, withMetadata } from "../../src/emit/kubernetes/objects.ts";
+import {
+  type KubernetesObject,
+  withMetadata,
+  withOwnerMarks,
+} from "../../src/emit/kubernetes/objects.ts";
 import { checkShared } from "../../src/emit/kubernetes/support.ts";
 import { releaseWaits } from "../../src/emit/kubernetes/waiting.ts";
 import { checkOwnValues } from "../../src/emit/own-values/check.ts";
@@ -104,6 +108,7 @@ export const helm: Target = {
       `Holds what the chart lacks: ${contents}.`,
       `Apply in addition to the release ${layout.name}: ${printAction(applyFile(objectsFile), layout.context)}`,
     ];
-    return [main, yamlFile(objectsFile, header, withMetadata(objects, layout)), ...scripts];
+    const marked = withOwnerMarks(withMetadata(objects, layout), layout, layout.name);
+    return [main, yamlFile(objectsFile, header, marked), ...scripts];
   },
 };

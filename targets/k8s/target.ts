@@ -6,7 +6,11 @@ import { contextLines } from "../../src/emit/header.ts";
 import { certificateLines, instructions } from "../../src/emit/kubernetes/header.ts";
 import { type Layout, layOut } from "../../src/emit/kubernetes/layout.ts";
 import { kubernetesSteps } from "../../src/emit/kubernetes/next-steps.ts";
-import { type KubernetesObject, withMetadata } from "../../src/emit/kubernetes/objects.ts";
+import {
+  type KubernetesObject,
+  withMetadata,
+  withOwnerMarks,
+} from "../../src/emit/kubernetes/objects.ts";
 import { checkShared } from "../../src/emit/kubernetes/support.ts";
 import { isStateful } from "../../src/emit/kubernetes/volumes.ts";
 import { manifestPods, quotaLines } from "../../src/emit/quota.ts";
@@ -89,12 +93,16 @@ function streamHeader(layout: Layout): readonly string[] {
   ];
 }
 
+function annotate(all: readonly KubernetesObject[], layout: Layout): readonly KubernetesObject[] {
+  return withOwnerMarks(withMetadata(all, layout), layout, layout.deployment.name);
+}
+
 function stream(layout: Layout): Artifact {
-  return yamlFile("manifests.yaml", streamHeader(layout), withMetadata(objects(layout), layout));
+  return yamlFile("manifests.yaml", streamHeader(layout), annotate(objects(layout), layout));
 }
 
 function files(layout: Layout): readonly Artifact[] {
-  const all = withMetadata([...namespaceObjects(layout), ...objects(layout)], layout);
+  const all = annotate([...namespaceObjects(layout), ...objects(layout)], layout);
   const kustomization: Yaml = {
     apiVersion: "kustomize.config.k8s.io/v1beta1",
     kind: "Kustomization",

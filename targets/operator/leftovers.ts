@@ -8,8 +8,16 @@ import { contentHash } from "../../src/text/hash.ts";
 import { pathWord } from "../../src/text/shell.ts";
 import { dependencyFields, deploymentSuffixes, loginVariables, unsetSource } from "./names.ts";
 
-export interface OperatorLeftover {
+/** What stays, and the words of `kubectl VERB KIND NAMES OPTIONS` that remove it. */
+interface Removal {
   readonly what: string;
+  readonly verb: string;
+  readonly kind: string;
+  readonly names: readonly string[];
+  readonly options: readonly string[];
+}
+
+export interface OperatorLeftover extends Removal {
   /** Removes it. It must run after the new resource was applied, or the operator adds it again. */
   readonly command: string;
 }
@@ -34,7 +42,6 @@ function missing(before: readonly string[], after: readonly string[]): readonly 
 
 interface Update {
   readonly name: string;
-  readonly kubectl: string;
   /** `spec` of the two resources. */
   readonly before: Fields;
   readonly after: Fields;
@@ -49,12 +56,10 @@ export function leftovers(
   const { name, namespace } = at(after, "metadata");
   const update: Update = {
     name: String(name),
-    kubectl:
-      namespace === undefined ? "kubectl" : `kubectl --namespace ${pathWord(String(namespace))}`,
     before: at(before, "spec"),
     after: at(after, "spec"),
   };
-  return [
+  const removals = [
     ...Object.entries(roleFields)
       .filter(([role, field]) => running.includes(role) || field in at(update.after, "components"))
       .flatMap(([role, field]) => [...inPods(role, field, update), ...inAccess(field, update)]),
@@ -62,16 +67,25 @@ export function leftovers(
     ...oldConfiguration(update),
     ...oldEndpoints(update),
   ];
+
+  const kubectl =
+    namespace === undefined ? "kubectl" : `kubectl --namespace ${pathWord(String(namespace))}`;
+  return removals.map((removal) => {
+    const { verb, kind, names, options } = removal;
+    const quoted = options.map((word) =>
+      word === "-p" || word === "--type" ? word : pathWord(word),
+    );
+    return {
+      ...removal,
+      command: [kubectl, verb, kind.toLowerCase(), ...names.map(pathWord), ...quoted].join(" "),
+    };
+  });
 }
 
 /** Variables that mean nothing once the variable that turns TLS on is unset. */
 const certificatePath = /^TLS_\w+PATH$|^ETCD_SSL_TLS/;
 
-function inPods(
-  role: string,
-  field: string,
-  { name, kubectl, before, after }: Update,
-): readonly OperatorLeftover[] {
+function inPods(role: string, field: string, { name, before, after }: Update): readonly Removal[] {
   const itemsOf = (spec: Fields, part: string): readonly unknown[] => [
     at(spec, "components")[part],
     at(spec, "components", field)[part],
@@ -104,12 +118,10 @@ function inPods(
       initContainers: deleted(initContainers),
     },
   };
-  const deployments = deploymentSuffixes(role).map((suffix) =>
-    pathWord(`${name}-milvus-${role}${suffix}`),
-  );
-  const patch = pathWord(JSON.stringify({ spec: { template } }));
-  const command = `${kubectl} patch deployment ${deployments.join(" ")} -p ${patch}`;
-  return [{ what: `${all.join(", ")} in the pods of ${role}`, command }];
+  const names = deploymentSuffixes(role).map((suffix) => `${name}-milvus-${role}${suffix}`);
+  const options = ["-p", JSON.stringify({ spec: { template } })];
+  const what = `${all.join(", ")} in the pods of ${role}`;
+  return [{ what, verb: "patch", kind: "Deployment", names, options }];
 }
 
 /** Without the entries of unset.ts, which only overwrite earlier ones. */
@@ -129,29 +141,29 @@ function nulls(keys: readonly string[]): Fields | undefined {
   return keys.length === 0 ? undefined : Object.fromEntries(keys.map((key) => [key, null]));
 }
 
-function inAccess(
-  field: string,
-  { name, kubectl, before, after }: Update,
-): readonly OperatorLeftover[] {
+function inAccess(field: string, { name, before, after }: Update): readonly Removal[] {
   const [old, now] = [at(before, "components", field), at(after, "components", field)];
-  const object = pathWord(`${name}-milvus`);
-  const remove = (
-    verb: string,
-    kind: string,
-    ...path: readonly string[]
-  ): readonly OperatorLeftover[] => {
+  const names = [`${name}-milvus`];
+  const remove = (verb: string, kind: string, ...path: readonly string[]): readonly Removal[] => {
     const keys = missing(keysOf(at(old, ...path)), keysOf(at(now, ...path)));
-    const words = keys.map((key) => pathWord(`${key}-`)).join(" ");
-    const command = `${kubectl} ${verb} ${kind.toLowerCase()} ${object} ${words}`;
+    const options = keys.map((key) => `${key}-`);
     return keys.length === 0
       ? []
-      : [{ what: `${keys.join(", ")} on the ${kind} ${name}-milvus`, command }];
+      : [{ what: `${keys.join(", ")} on the ${kind} ${name}-milvus`, verb, kind, names, options }];
   };
   return [
     ...remove("annotate", "Service", "serviceAnnotations"),
     ...remove("label", "Service", "serviceLabels"),
     ...(old.ingress && !now.ingress
-      ? [{ what: `the Ingress ${name}-milvus`, command: `${kubectl} delete ingress ${object}` }]
+      ? [
+          {
+            what: `the Ingress ${name}-milvus`,
+            verb: "delete",
+            kind: "Ingress",
+            names,
+            options: [],
+          },
+        ]
       : [
           ...remove("annotate", "Ingress", "ingress", "annotations"),
           ...remove("label", "Ingress", "ingress", "labels"),
@@ -163,7 +175,7 @@ function inAccess(
 const defaulted = /^(?:image|persistence|extraEnvVars|\w+Probe|logRetention\w+)$/;
 
 /** The operator copies its defaults into the resource only once. Removing a value removes them too. */
-function lostDefaults({ name, kubectl, before, after }: Update): readonly OperatorLeftover[] {
+function lostDefaults({ name, before, after }: Update): readonly Removal[] {
   const keysIn = (spec: Fields, field: string) =>
     keysOf(at(spec, "dependencies", field, "inCluster", "values"));
   const fields = keysOf(after.dependencies).filter((field) => {
@@ -172,18 +184,20 @@ function lostDefaults({ name, kubectl, before, after }: Update): readonly Operat
       now.length > 0 && (old.length === 0 || missing(old, now).some((key) => defaulted.test(key)))
     );
   });
-  const command = `${kubectl} annotate milvus ${pathWord(name)} milvus.io/dependency-values-merged-`;
+  const what = `the mark that ${fields.join(", ")} got the operator's defaults`;
+  const options = ["milvus.io/dependency-values-merged-"];
   return fields.length === 0
     ? []
-    : [{ what: `the mark that ${fields.join(", ")} got the operator's defaults`, command }];
+    : [{ what, verb: "annotate", kind: "Milvus", names: [name], options }];
 }
 
-function patchCommand({ name, kubectl }: Update, spec: Fields): string {
-  return `${kubectl} patch milvus ${pathWord(name)} --type merge -p ${pathWord(JSON.stringify({ spec }))}`;
+function patchResource({ name }: Update, what: string, spec: Fields): Removal {
+  const options = ["--type", "merge", "-p", JSON.stringify({ spec })];
+  return { what, verb: "patch", kind: "Milvus", names: [name], options };
 }
 
 /** Without the annotation that milvusc usually writes, a new configuration or new probes replace no pod. */
-function oldConfiguration(update: Update): readonly OperatorLeftover[] {
+function oldConfiguration(update: Update): readonly Removal[] {
   const [old, now] = [update.before, update.after].map((spec) => {
     const components = at(spec, "components");
     const probes = [components, ...Object.values(components)].flatMap(
@@ -202,17 +216,17 @@ function oldConfiguration(update: Update): readonly OperatorLeftover[] {
     Object.values(components).some((role) => "milvusc/config" in at(role, "podAnnotations"));
   if (old === now || isReplaced) return [];
   const podAnnotations = { "milvusc/config": contentHash(now ?? "") };
-  const command = patchCommand(update, { components: { podAnnotations } });
-  return [{ what: "the old configuration in the pods of Milvus", command }];
+  const spec = { components: { podAnnotations } };
+  return [patchResource(update, "the old configuration in the pods of Milvus", spec)];
 }
 
 /** The operator lists the members of its etcd only while the resource has no such list. */
-function oldEndpoints(update: Update): readonly OperatorLeftover[] {
+function oldEndpoints(update: Update): readonly Removal[] {
   const [old, now] = [update.before, update.after].map((spec) => at(at(spec, "dependencies").etcd));
   const countIn = (etcd: unknown) => at(etcd, "inCluster", "values").replicaCount;
   if (old?.endpoints || now?.endpoints || countIn(old) === countIn(now)) return [];
-  const command = patchCommand(update, { dependencies: { etcd: { endpoints: null } } });
-  return [{ what: "the old list of etcd's members", command }];
+  const spec = { dependencies: { etcd: { endpoints: null } } };
+  return [patchResource(update, "the old list of etcd's members", spec)];
 }
 
 /** The sections that the second resource lacks, and in which the operator has stored its defaults for these stores. */

@@ -11,7 +11,11 @@ import { contextLines } from "../../src/emit/header.ts";
 import { changeLine, instructions } from "../../src/emit/kubernetes/header.ts";
 import { logClaimObjects } from "../../src/emit/kubernetes/log-files.ts";
 import { kubernetesSteps } from "../../src/emit/kubernetes/next-steps.ts";
-import { type KubernetesObject, withMetadata } from "../../src/emit/kubernetes/objects.ts";
+import {
+  type KubernetesObject,
+  withMetadata,
+  withOwnerMarks,
+} from "../../src/emit/kubernetes/objects.ts";
 import { checkShared } from "../../src/emit/kubernetes/support.ts";
 import { checkOwnValues } from "../../src/emit/own-values/check.ts";
 import { mergedValues, ownValuesIn, splitValues } from "../../src/emit/own-values/merge.ts";
@@ -98,7 +102,7 @@ export const operator: Target = {
   },
   emit: (input, form: Form = "files"): readonly Artifact[] => {
     const layout = layoutOf(input);
-    const objects = withMetadata(objectsOf(layout), layout);
+    const objects = withOwnerMarks(withMetadata(objectsOf(layout), layout), layout, layout.name);
     const main = hasOwnSettings(input.deployment, summary.name)
       ? (mergedValues(programValues(layout)) as Yaml)
       : resource(layout);

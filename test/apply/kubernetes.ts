@@ -1,5 +1,7 @@
 /** kubectl and one namespace in memory. A failure is thrown as the text that kubectl prints. */
+
 import { parse, parseAllDocuments, stringify } from "yaml";
+import { emittedResources } from "../../src/apply/kubernetes/pruning/leftovers.ts";
 
 export const titleOf = ({ kind, metadata }) => `${kind} ${metadata.name}`;
 export const documentsOf = (text) => parseAllDocuments(text).map((document) => document.toJS());
@@ -45,7 +47,7 @@ export class Kubernetes {
   put(object) {
     const title = titleOf(object);
     const old = this.objects.get(title);
-    const next = JSON.parse(JSON.stringify(object).replaceAll('"4096Mi"', '"4Gi"'));
+    const next = JSON.parse(JSON.stringify({ apiVersion: "v1", ...object }));
     if (/^(?:Deployment|StatefulSet)$/.test(next.kind)) {
       next.spec = merge(
         { replicas: 1, template: { spec: { dnsPolicy: "ClusterFirst" } } },
@@ -110,6 +112,7 @@ export class Kubernetes {
     ];
     const changed = [...this.world.changed];
     this.put({
+      apiVersion: "apps/v1",
       kind: "Deployment",
       metadata: { ...metadata, name: `${name}-milvus-standalone` },
       spec: { template: { metadata, spec: { containers } } },
@@ -152,9 +155,11 @@ export class Kubernetes {
       message: "0/1 nodes are available: 1 node(s) didn't match Pod's node affinity/selector.",
     };
     this.objects.set(title, {
+      apiVersion: "v1",
       kind: "Pod",
       metadata: {
         name: `${metadata.name}-0`,
+        uid: `pod-${metadata.uid}`,
         creationTimestamp: old?.metadata.creationTimestamp ?? this.world.now(),
         labels: {
           ...template.metadata?.labels,
@@ -200,6 +205,10 @@ export class Kubernetes {
     const read = (path) => (path === "-" ? input : this.world.read(cwd, path));
 
     if (verb === "config") return JSON.stringify({ "current-context": "lab" });
+    if (verb === "api-resources") return emittedResources.join("\n");
+    if (verb === "apply" && words.includes("--dry-run=server"))
+      return JSON.stringify({ items: JSON.parse(input).items.map((item) => this.#merged(item)) });
+    if (verb === "delete" && first === "--raw") return this.#removeByUid(JSON.parse(input));
     if (verb === "logs") return "";
     if (verb === "exec") throw 'cannot create resource "pods/exec"';
     if (verb === "get")
@@ -230,9 +239,22 @@ export class Kubernetes {
   }
 
   apply(object) {
+    this.put(this.#merged(object));
+  }
+
+  #removeByUid({ preconditions }) {
+    for (const [title, { metadata }] of this.objects)
+      if (
+        [metadata, ...(metadata.ownerReferences ?? [])].some(({ uid }) => uid === preconditions.uid)
+      )
+        this.remove(title);
+  }
+
+  #merged(object) {
+    if (object.kind === "Namespace") delete object.metadata.namespace;
     const live = this.objects.get(titleOf(object));
     const next = merge(live, object, JSON.parse(live?.metadata.annotations?.[lastApplied] ?? "{}"));
-    this.put(merge(next, { metadata: { annotations: { [lastApplied]: JSON.stringify(object) } } }));
+    return merge(next, { metadata: { annotations: { [lastApplied]: JSON.stringify(object) } } });
   }
 
   #write(object, verb) {
@@ -252,9 +274,12 @@ export class Kubernetes {
   }
 
   #ofResource(resources) {
-    const names = resources
-      .split(",")
-      .map((name) => name.replace(/ies$/, "y").replace(/(?<=ss)es$|(?<!s)s$/, ""));
+    const names = resources.split(",").map((name) =>
+      name
+        .split(".")[0]
+        .replace(/ies$/, "y")
+        .replace(/(?<=ss)es$|(?<!s)s$/, ""),
+    );
     return [...this.objects.values()].filter(({ kind }) => names.includes(kind.toLowerCase()));
   }
 

@@ -26,7 +26,7 @@ import { downgradeOf } from "../kubernetes/downgrade.ts";
 import { NamespaceLock } from "../kubernetes/lock.ts";
 import { milvusIn, type Namespace, openNamespace } from "../kubernetes/namespace.ts";
 import { findSame, isWorkload, type KubeObject } from "../kubernetes/objects.ts";
-import { managedRefusals, otherInstallerRefusals, secretRefusals } from "../kubernetes/refusals.ts";
+import { checkSecrets, managedRefusals, otherInstallerRefusals } from "../kubernetes/refusals.ts";
 import { progressOf, runningKinds } from "../kubernetes/rollout.ts";
 import { withPasswords } from "../passwords.ts";
 import { downgradeCodes } from "../plan.ts";
@@ -84,7 +84,7 @@ class Helm implements Installer {
     const [seen, applied, secrets] = await Promise.all([
       this.#look(),
       readApplied(namespace, objectsOf(beside)),
-      secretRefusals(built, namespace),
+      checkSecrets(built, namespace),
     ]);
     const { release, live, running } = seen;
     const ownerRefusals = this.#releaseRefusals(seen);
@@ -119,7 +119,7 @@ class Helm implements Installer {
       changes: release ? [...drift.changes, ...applied.changes] : [],
       fields: [...fields, ...applied.fields],
       notes: notesOn(release, setUp),
-      refusals: [...applied.refusals, ...downgrade.refusals, ...secrets],
+      refusals: [...applied.refusals, ...downgrade.refusals, ...secrets.refusals],
       steps,
       sources: [
         ...sources,

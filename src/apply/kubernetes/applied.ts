@@ -1,39 +1,52 @@
-/** Reads the objects that `kubectl apply` installs: all manifests, or those beside a release or a resource. */
+/** Plans the objects that `kubectl apply` installs: all manifests, the operator's resource, or those beside a release. */
 import type { Change } from "../../changes/kind.ts";
-import { isSame } from "../../read/fields.ts";
-import { fileOf, type YamlFile } from "../../read/node.ts";
-import { listed } from "../../text/lists.ts";
+import { fieldsOf, listOf } from "../../read/fields.ts";
+import type { YamlFile } from "../../read/node.ts";
+import { type DryRun, dryRunApply } from "../../running/kubernetes/dry-run.ts";
+import { findSame, type KubeObject, pluralize, titleOf } from "../../running/kubernetes/objects.ts";
+import { printObjects } from "../../running/kubernetes/reader.ts";
+import { commandText } from "../../running/tools.ts";
 import { changedFields } from "../fields.ts";
-import { objectChange, type Refusal } from "../installer.ts";
-import { instanceLabel, milvusIn, type Namespace } from "./namespace.ts";
+import { objectChange, type Refusal, type Step, stepOf } from "../installer.ts";
+import { assembleInstalled } from "./installed-side.ts";
+import type { Namespace } from "./namespace.ts";
 import {
-  asWritten,
-  findSame,
-  isWorkload,
-  type KubeObject,
-  lastAppliedOf,
-  titleOf,
-} from "./objects.ts";
-import { managedRefusals } from "./refusals.ts";
+  explainProtection,
+  isStore,
+  type Leftovers,
+  listCandidates,
+  readRole,
+  sortLeftovers,
+} from "./pruning/leftovers.ts";
+import { foreignRefusals, managedRefusals } from "./refusals.ts";
+import { deletionSteps, referTo, replacementStep, stopSteps } from "./removal.ts";
+import { forgetCount, planUpdate, type Update } from "./updates.ts";
+
+export { installedFile } from "./installed-side.ts";
 
 export interface Applied {
   /** The live objects that the files name. */
   readonly live: readonly KubeObject[];
-  /** The same as files would have them, and the objects that only earlier files had. */
+  readonly leftovers: Leftovers;
+  /** What is installed, as files would have it. */
   readonly before: readonly KubeObject[];
-  /** Whether applying the files would change something. */
+  /** The objects of the files that must be applied. */
+  readonly outdated: readonly KubeObject[];
   readonly differs: boolean;
-  /** A change for each missing object. */
+  /** Whether `before` takes Milvus or a store from the files, because it is missing. */
+  readonly isPartial: boolean;
+  /** A change for each missing object that `before` has all the same. */
   readonly changes: readonly Change[];
   readonly fields: readonly string[];
+  readonly removed: readonly string[];
+  readonly kept: readonly string[];
+  readonly unchecked: readonly string[];
   readonly refusals: readonly Refusal[];
+  /** The caller applies the files between `first` and `afterApply`. */
+  readonly steps: Readonly<Record<"first" | "afterApply" | "last", readonly Step[]>>;
+  /** Whether the steps do what the change asks the user to do. */
+  isSettled(change: Change): boolean;
 }
-
-const managerLabel = "app.kubernetes.io/managed-by";
-
-/** The kinds that go on acting after they have left the files. */
-const actingKinds =
-  "deployments,statefulsets,cronjobs,services,ingresses,networkpolicies,horizontalpodautoscalers,poddisruptionbudgets";
 
 export function objectsOf(files: readonly YamlFile[]): readonly KubeObject[] {
   return files
@@ -41,84 +54,214 @@ export function objectsOf(files: readonly YamlFile[]): readonly KubeObject[] {
     .filter(({ kind, metadata }) => kind !== undefined && metadata?.name !== undefined);
 }
 
-export function installedFile(documents: readonly unknown[], header = ""): YamlFile {
-  return fileOf({ name: "the installed cluster", text: header }, documents);
-}
-
+/** Returns what makes the namespace match `wanted`. No value is shown for which `passwords` has a key. */
 export async function readApplied(
   namespace: Namespace,
   wanted: readonly KubeObject[],
+  passwords?: unknown,
 ): Promise<Applied> {
-  const selector = `--selector=${managerLabel}=milvusc,${instanceLabel}=${namespace.instance}`;
-  const [live, labelled] = await Promise.all([
-    namespace.find(wanted),
-    namespace.list(actingKinds, selector),
+  const { tools, name, owner } = namespace;
+  const [live, candidates] = await Promise.all([
+    findLive(namespace, wanted),
+    listCandidates(namespace),
   ]);
+  const dryRun = await dryRunApply(tools, name, wanted, live.objects);
 
-  const pairs = wanted.flatMap((object) => {
-    const current = findSame(live, object);
-    return current ? [{ object, written: asWritten(current, object) }] : [];
+  const updates = wanted.flatMap((object) => {
+    const current = findSame(live.objects, object);
+    return current ? planUpdate(object, current, dryRun) : [];
   });
-  const changed = pairs.filter(({ object, written }) => !isSame(written, object));
-  const left = labelled
-    .filter((object) => !findSame(wanted, object) && wasEmitted(object))
-    .map((object) => asWritten(object, undefined));
-  const present = [...pairs.map(({ written }) => written), ...left];
+  const missing = wanted.filter(
+    (object) => !findSame(live.objects, object) && !live.unread.includes(object),
+  );
+  const outdated = [
+    ...updates.filter(({ outcome }) => outcome !== "same").map((update) => update.wanted),
+    // Kubernetes deletes a finished Job, and `kubectl apply` creates it again with the next change.
+    ...missing.filter(({ kind }) => kind !== "Job"),
+    ...live.unread,
+  ];
+  const created = outdated.length > 0 ? missing : [];
 
-  // A finished Job may be deleted. `kubectl apply` creates it again with the next change.
-  const missing = wanted.filter((object) => !findSame(live, object));
-  const lacking = missing.filter(({ kind }) => kind !== "Job");
+  const leftovers = sortLeftovers(candidates.objects, wanted, owner, tools.environment.prunes);
+  const present = [...updates.map((update) => update.before), ...live.unread];
+  const before = assembleInstalled(present, missing, leftovers);
+  const owners = [...managedRefusals(live.objects), ...foreignRefusals(wanted, live.objects)];
+  const leftTitles = leftovers.own.map(titleOf);
 
   return {
-    live,
-    before: [...present, ...standIns(missing, present)],
-    differs: changed.length + lacking.length > 0,
-    changes: lacking.map((object) => objectChange(titleOf(object), "new")),
-    fields: changed.flatMap(({ object, written }) =>
-      changedFields(written, object).map((line) => `${titleOf(object)}, ${line}`),
+    live: live.objects,
+    leftovers,
+    before,
+    outdated,
+    differs: outdated.length > 0,
+    isPartial: missing.some(
+      (object) => before.includes(object) && (isStore(object) || readRole(object)),
     ),
-    refusals: [...managedRefusals(live), ...foreignRefusals(wanted, live)],
+    changes: created.filter((object) => before.includes(object)).map(describeCreation),
+    fields: [
+      ...created
+        .filter((object) => updates.length > 0 && !before.includes(object))
+        .map((object) => `${titleOf(object)}: new`),
+      ...describeUpdates(updates, passwords),
+    ],
+    removed: [...leftovers.closed, ...leftovers.lifted, ...leftovers.last].map(titleOf),
+    kept: leftovers.kept,
+    unchecked: [...describeUnanswered(dryRun), ...candidates.unchecked],
+    refusals: [
+      ...(owners.length > 0 ? owners : refuseRejected(dryRun, updates, leftovers)),
+      ...leftovers.stopped.flatMap(refuseProtectedRole),
+    ],
+    steps: planSteps(namespace, wanted, updates, leftovers, outdated.length > 0),
+    isSettled: ({ code, object }) =>
+      code === "left-in-place" && object.split(", ").every((title) => leftTitles.includes(title)),
   };
 }
 
-/** Such an object is compared and reported, but never changed: labels can be copied. */
-function wasEmitted(object: KubeObject): boolean {
-  const labels = lastAppliedOf(object)?.metadata?.labels ?? {};
-  return labels[managerLabel] === "milvusc" && "app.kubernetes.io/part-of" in labels;
-}
-
-/**
- * After an interrupted run, a store or its Service may be missing, and would be read as an external store. So missing
- * objects are taken to be as the files say. Where the data is, the installed Milvus says.
- */
-function standIns(
-  missing: readonly KubeObject[],
-  present: readonly KubeObject[],
-): readonly KubeObject[] {
-  const isMilvus = (object: KubeObject) => isWorkload(object) && milvusIn(object) !== undefined;
-  return present.some(isMilvus) ? missing.filter((object) => !isMilvus(object)) : missing;
-}
-
-/** The objects have plain names such as `minio`, which a neighbour in the namespace may have taken. */
-function foreignRefusals(
+/** `unread` are the objects that the user may not get. Without those that say where the data is, there is no plan. */
+async function findLive(
+  namespace: Namespace,
   wanted: readonly KubeObject[],
-  live: readonly KubeObject[],
-): readonly Refusal[] {
-  const foreign = live.filter((object) => {
-    if (["Namespace", "Milvus", "PersistentVolumeClaim"].includes(object.kind)) return false;
-    const ours = findSame(wanted, object)?.metadata.labels;
-    return [managerLabel, instanceLabel].some(
-      (label) => ours?.[label] !== undefined && object.metadata.labels?.[label] !== ours[label],
-    );
-  });
-  if (foreign.length === 0) return [];
+): Promise<Record<"objects" | "unread", readonly KubeObject[]>> {
+  const { objects, forbidden } = await namespace.tryFind(wanted);
+  const needed = forbidden.filter((resource) =>
+    /^(?:deployments|statefulsets|configmaps|milvuses)$/.test(resource),
+  );
+  if (needed.length > 0) throw namespace.lackOfRights("get", needed);
 
+  const unread = wanted.filter(
+    (object) => forbidden.includes(pluralize(object.kind)) && !findSame(objects, object),
+  );
+  return { objects, unread };
+}
+
+function describeCreation(object: KubeObject): Change {
+  return objectChange(titleOf(object), object.kind === "Job" ? "runs" : "new");
+}
+
+function describeUpdates(updates: readonly Update[], passwords: unknown): readonly string[] {
+  const lines = updates
+    .filter(({ outcome }) => outcome === "changed")
+    .flatMap(({ wanted, sides, step }) => {
+      const hidden =
+        wanted.kind === "Secret" ? { data: { ...sides[0].data, ...sides[1].data } } : passwords;
+      const fields = changedFields(...sides, hidden).map((line) => `${titleOf(wanted)}, ${line}`);
+      if (step === "keep-replicas")
+        return [`${titleOf(wanted)}: keeps its replicas until the autoscaler acts`, ...fields];
+      return fields.length > 0 ? fields : [`${titleOf(wanted)}: changes`];
+    });
+
+  const marked = updates
+    .filter(({ outcome }) => outcome === "mark")
+    .map(({ live }) => titleOf(live));
+  const marking = `only the annotations of milvusc and kubectl change on ${marked.join(", ")}`;
+  return marked.length === 0 ? lines : [...lines, marking];
+}
+
+function describeUnanswered({ errors }: DryRun): readonly string[] {
+  const reasons = errors.filter(({ cause }) => cause !== "rejected").map(({ message }) => message);
+  if (reasons.length === 0) return [];
+
+  const isForbidden = errors.some(({ cause }) => cause === "forbidden");
+  const subject = `whether the server accepts the files${isForbidden ? ", and changes made by hand" : ""}`;
+  return [`${subject}: ${[...new Set(reasons)].join("; ")}`];
+}
+
+function refuseRejected(
+  { errors }: DryRun,
+  updates: readonly Update[],
+  { closed }: Leftovers,
+): readonly Refusal[] {
+  const recreated = updates
+    .filter(({ step }) => step === "recreate")
+    .map(({ live }) => titleOf(live));
+  // The first step frees the node ports and the host names of the old ways in.
+  const isFreed = (message: string): boolean =>
+    closed.some(({ kind, metadata, spec }) =>
+      kind === "Service"
+        ? listOf(spec?.ports).some((port) =>
+            message.includes(`: ${fieldsOf(port).nodePort}: provided port is already allocated`),
+          )
+        : message.endsWith(`already defined in ingress ${metadata.namespace}/${metadata.name}`),
+    );
+
+  return errors
+    .filter(({ cause, message }) => cause === "rejected" && !isFreed(message))
+    .filter(({ title }) => title === undefined || !recreated.includes(title))
+    .map(({ title = "a new object", message }) => ({
+      code: "rejected-object",
+      reason: `the server rejects ${title}: ${message}`,
+      remedy: ["Change the program, or ask the cluster's administrator about this rule."],
+    }));
+}
+
+function refuseProtectedRole(role: KubeObject): readonly Refusal[] {
+  const protection = explainProtection(role);
+  if (protection === undefined || role.spec?.replicas === 0) return [];
+
+  const reason = `${titleOf(role)} must stop before its successors start, but ${protection}`;
   return [
     {
-      reason: `the files would overwrite what is not of this cluster: ${listed(foreign.map(titleOf))}`,
-      remedy: [
-        "Give the cluster a namespace of its own, or delete these objects if nobody needs them.",
-      ],
+      code: "protected-role",
+      reason,
+      remedy: ["Remove it in a way that keeps its PVCs, and apply again."],
     },
   ];
+}
+
+function planSteps(
+  namespace: Namespace,
+  wanted: readonly KubeObject[],
+  updates: readonly Update[],
+  { closed, stopped, lifted, last }: Leftovers,
+  differs: boolean,
+): Applied["steps"] {
+  const select = (step: Update["step"]) => updates.filter((update) => update.step === step);
+  // After an interrupted run, a role may have no replicas while its pods are still ending.
+  const running = stopped.filter(({ spec }) => differs || spec?.replicas !== 0);
+
+  return {
+    first: [
+      ...deletionSteps(namespace, closed),
+      ...select("restore-rules").map((update) =>
+        replacementStep(namespace, update.live, "/spec", update.wanted.spec),
+      ),
+      ...stopSteps(namespace, running),
+      ...deletionSteps(
+        namespace,
+        select("recreate").map(({ live }) => live),
+      ),
+      ...keepReplicas(namespace, select("keep-replicas")),
+    ],
+    afterApply: [
+      ...deletionSteps(namespace, lifted),
+      ...updates.flatMap(({ live }) => wakeAutoscaled(namespace, live, wanted)),
+    ],
+    last: deletionSteps(namespace, last).map((step) => ({ ...step, needsReadyCluster: true })),
+  };
+}
+
+function keepReplicas({ tools, name }: Namespace, updates: readonly Update[]): readonly Step[] {
+  if (updates.length === 0) return [];
+
+  const records = updates.map(({ live }) => forgetCount(live));
+  const command = ["kubectl", "apply", "set-last-applied", "-f", "-"];
+  const text = `${commandText(command)}  # ${records.map(referTo).join(", ")} without \`replicas\``;
+  return [{ text, run: () => tools.change(command, { input: printObjects(records, name) }) }];
+}
+
+/** An autoscaler leaves a workload without replicas alone, and the files have no count for it. */
+function wakeAutoscaled(
+  namespace: Namespace,
+  live: KubeObject,
+  wanted: readonly KubeObject[],
+): readonly Step[] {
+  if (live.spec?.replicas !== 0) return [];
+
+  return wanted
+    .filter(({ kind }) => kind === "HorizontalPodAutoscaler")
+    .filter(({ spec }) => fieldsOf(spec?.scaleTargetRef).name === live.metadata.name)
+    .map(({ spec }) =>
+      namespace.kubectl("scale", referTo(live), `--replicas=${spec?.minReplicas ?? 1}`),
+    )
+    .map((command) => stepOf(namespace.tools, command));
 }

@@ -4,12 +4,14 @@ import type { Environment } from "../../running/tools.ts";
 import { type Built, type Installed, type Installer, stepOf } from "../installer.ts";
 import { downgradeCodes } from "../plan.ts";
 import { installedFile, objectsOf, readApplied } from "./applied.ts";
+import { readManifestDestruction } from "./destruction.ts";
 import { downgradeOf } from "./downgrade.ts";
 import { NamespaceLock } from "./lock.ts";
 import { milvusIn, type Namespace, openNamespace } from "./namespace.ts";
 import { isWorkload, type KubeObject } from "./objects.ts";
-import { otherInstallerRefusals, secretRefusals } from "./refusals.ts";
+import { checkSecrets, otherInstallerRefusals } from "./refusals.ts";
 import { progressOf, runningKinds } from "./rollout.ts";
+import { checkSharedData } from "./shared-data.ts";
 
 export async function openManifests(built: Built, environment: Environment): Promise<Installer> {
   const namespace = await openNamespace(built.view, environment);
@@ -20,6 +22,7 @@ export async function openManifests(built: Built, environment: Environment): Pro
     doctorOptions: namespace.doctorOptions,
     lock: new NamespaceLock(namespace, hasNamespace),
     read: () => readManifests(built, namespace, wanted),
+    readDestruction: () => readManifestDestruction(built.view, namespace),
     progress: async () => progressOf(namespace, wanted, await namespace.list(runningKinds)),
   };
 }
@@ -29,14 +32,16 @@ async function readManifests(
   namespace: Namespace,
   wanted: readonly KubeObject[],
 ): Promise<Installed> {
-  const [applied, running, secrets] = await Promise.all([
+  const [applied, running, secrets, sharing] = await Promise.all([
     readApplied(namespace, wanted),
     namespace.list(runningKinds),
-    secretRefusals(built, namespace),
+    checkSecrets(built, namespace),
+    checkSharedData(built, namespace),
   ]);
 
-  const isInstalled = applied.live.some(({ kind }) => kind !== "Namespace");
-  const roles = applied.live.filter((object) => isWorkload(object) && milvusIn(object));
+  const installed = [...applied.live, ...applied.leftovers.own];
+  const isInstalled = installed.some(({ kind }) => kind !== "Namespace");
+  const roles = installed.filter((object) => isWorkload(object) && milvusIn(object));
   const downgrade = downgradeOf(built, roles, running);
   const strangers = running.filter(
     ({ metadata }) => metadata.labels?.["app.kubernetes.io/managed-by"] !== "milvusc",
@@ -44,13 +49,26 @@ async function readManifests(
   const others = roles.length > 0 ? [] : otherInstallerRefusals(namespace, strangers);
 
   const apply = stepOf(namespace.tools, ["kubectl", "apply", "-k", "."], built.folder);
+  const { first, afterApply, last } = applied.steps;
+  const update = applied.differs ? [apply] : progressOf(namespace, wanted, running).steps;
   return {
     before: isInstalled ? [installedFile(applied.before)] : undefined,
     changes: isInstalled ? applied.changes : [],
     fields: isInstalled ? applied.fields : [],
+    isPartial: applied.isPartial,
+    removed: applied.removed,
+    kept: applied.kept,
+    unchecked: [...applied.unchecked, ...secrets.unchecked, ...sharing.unchecked],
     notes: [],
-    refusals: [...applied.refusals, ...others, ...downgrade.refusals, ...secrets],
-    steps: applied.differs ? [apply] : progressOf(namespace, wanted, running).steps,
-    isSettled: ({ code }) => downgrade.isHarmless && downgradeCodes.includes(code),
+    refusals: [
+      ...applied.refusals,
+      ...others,
+      ...downgrade.refusals,
+      ...sharing.refusals,
+      ...secrets.refusals,
+    ],
+    steps: [...first, ...update, ...afterApply, ...last],
+    isSettled: (change) =>
+      downgradeCodes.includes(change.code) ? downgrade.isHarmless : applied.isSettled(change),
   };
 }

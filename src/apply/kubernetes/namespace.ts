@@ -1,14 +1,33 @@
 /** The namespace of the cluster, in the context that `apply` has named. */
+import * as z from "zod/mini";
+import { fullName } from "../../../targets/helm/names.ts";
 import { subjectOf } from "../../doctor/analyse.ts";
 import { containersOf, type Pod } from "../../doctor/collect/pods.ts";
 import { identityOf } from "../../doctor/system.ts";
 import { fieldsOf } from "../../read/fields.ts";
 import { textAt } from "../../read/node.ts";
 import type { View } from "../../read/view.ts";
-import { type Command, commandText, type Environment, jsonOf, Tools } from "../../running/tools.ts";
+import {
+  parseObjects,
+  parseReading,
+  printObjects,
+  type Reading,
+} from "../../running/kubernetes/reader.ts";
+import {
+  type Command,
+  commandText,
+  type Environment,
+  Failure,
+  Tools,
+} from "../../running/tools.ts";
 import type { KubeObject } from "./objects.ts";
+import { instanceLabel, type Owner } from "./pruning/ownership.ts";
 
-export const instanceLabel = "app.kubernetes.io/instance";
+export { instanceLabel };
+
+const asJson = ["--show-managed-fields", "--output=json"];
+const findCommand = ["kubectl", "get", "-f", "-", "--ignore-not-found", ...asJson];
+const kubeconfig = z.object({ "current-context": z.optional(z.string()) });
 
 export class Namespace {
   readonly tools: Tools;
@@ -17,6 +36,7 @@ export class Namespace {
   readonly instance: string;
   /** Undefined in a pod, where kubectl needs none. */
   readonly context: string | undefined;
+  readonly owner: Owner;
 
   /** Each call names the context, so that `kubectl config use-context` in another terminal cannot redirect one. */
   constructor(view: View, environment: Environment, context: string | undefined) {
@@ -25,6 +45,12 @@ export class Namespace {
     this.name = view.place.namespace?.text ?? "default";
     this.instance = view.place.release?.text ?? label ?? "";
     this.context = context;
+    this.owner = {
+      target: view.target,
+      namespace: this.name,
+      instance: this.instance,
+      fullName: readFullName(view, this.instance),
+    };
     this.tools = new Tools(
       environment,
       context ? { kubectl: [`--context=${context}`], helm: [`--kube-context=${context}`] } : {},
@@ -52,30 +78,60 @@ export class Namespace {
     return commandText([program, ...(context ? [option, context] : []), ...words]);
   }
 
-  list(kinds: string, ...options: readonly string[]): Promise<readonly KubeObject[]> {
-    return this.#objects(this.kubectl("get", kinds, ...options));
+  async list(kinds: string, ...options: readonly string[]): Promise<readonly KubeObject[]> {
+    const command = this.kubectl("get", kinds, ...options, ...asJson);
+    return parseObjects(command, await this.tools.read(command));
   }
 
-  /** The live objects with the kinds and names of these. */
+  /** Returns the live objects with the kinds and names of these. */
   async find(objects: readonly KubeObject[]): Promise<readonly KubeObject[]> {
     if (objects.length === 0) return [];
-    const items = objects.map(({ apiVersion, kind, metadata }) => ({
-      apiVersion,
-      kind,
-      metadata: { name: metadata.name, namespace: metadata.namespace ?? this.name },
-    }));
-    const input = JSON.stringify({ apiVersion: "v1", kind: "List", items });
-    return await this.#objects(["kubectl", "get", "-f", "-", "--ignore-not-found"], input);
+    return parseObjects(
+      findCommand,
+      await this.tools.read(findCommand, { input: this.#printNames(objects) }),
+    );
   }
 
-  async #objects(start: Command, input?: string): Promise<readonly KubeObject[]> {
-    const command = [...start, "--show-managed-fields", "--output=json"];
-    const output = await this.tools.read(command, { input });
-    if (output.trim() === "" && input !== undefined) return [];
-
-    const answer = jsonOf<KubeObject & { items?: KubeObject[] }>(command, output);
-    return answer.items ?? [answer];
+  /** Returns what `list` does, but names what the user may not read instead of failing. */
+  async tryList(kinds: string, ...options: readonly string[]): Promise<Reading> {
+    const command = this.kubectl("get", kinds, ...options, ...asJson);
+    return parseReading(command, await this.tools.attempt(command));
   }
+
+  /** Returns what `find` does, but names missing rights and CRDs instead of failing. */
+  async tryFind(objects: readonly KubeObject[]): Promise<Reading> {
+    if (objects.length === 0) return { objects: [], forbidden: [], unknownKinds: [] };
+    return parseReading(
+      findCommand,
+      await this.tools.attempt(findCommand, { input: this.#printNames(objects) }),
+    );
+  }
+
+  lackOfRights(verb: string, resources: readonly string[]): Failure {
+    return new Failure(
+      `you may not ${verb} ${resources.join(", ")} in the namespace ${this.name}`,
+      ["A plan needs that right. Ask the cluster's administrator for it."],
+    );
+  }
+
+  #printNames(objects: readonly KubeObject[]): string {
+    const names = objects.map(
+      ({ apiVersion, kind, metadata: { name, namespace = this.name } }) => ({
+        apiVersion,
+        kind,
+        metadata: { name, namespace },
+      }),
+    );
+    return printObjects(names, this.name);
+  }
+}
+
+function readFullName({ target, root }: View, instance: string): string {
+  if (target !== "helm") return `${instance}-milvus`;
+  return (
+    textAt(root, "fullnameOverride") ||
+    fullName(instance, textAt(root, "nameOverride") || undefined)
+  );
 }
 
 export async function openNamespace(view: View, environment: Environment): Promise<Namespace> {
@@ -83,7 +139,7 @@ export async function openNamespace(view: View, environment: Environment): Promi
     return new Namespace(view, environment, environment.context);
 
   const command = ["kubectl", "config", "view", "--output=json"];
-  const config = await new Tools(environment).readJson<{ "current-context"?: string }>(command);
+  const config = await new Tools(environment).readAs(kubeconfig, command);
   return new Namespace(view, environment, config["current-context"] || undefined);
 }
 

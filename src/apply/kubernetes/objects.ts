@@ -1,63 +1,10 @@
 /** Objects as the API server has them, and their comparison with those of the files. */
 
 import { parseBytes, parseCpu } from "../../model/quantity.ts";
-import { type Fields, fieldsOf, isSame, listOf } from "../../read/fields.ts";
-import { parsed } from "../../running/output.ts";
+import { fieldsOf, isSame, listOf } from "../../read/fields.ts";
+import type { KubeObject } from "../../running/kubernetes/objects.ts";
 
-type Texts = Readonly<Record<string, string>>;
-
-export interface KubeObject {
-  readonly apiVersion: string;
-  readonly kind: string;
-  readonly metadata: {
-    readonly name: string;
-    readonly namespace?: string;
-    readonly uid?: string;
-    readonly resourceVersion?: string;
-    readonly generation?: number;
-    readonly creationTimestamp?: string;
-    readonly deletionTimestamp?: string;
-    readonly labels?: Texts;
-    readonly annotations?: Texts;
-    readonly ownerReferences?: readonly { kind: string; name: string; uid?: string }[];
-    readonly managedFields?: readonly { readonly manager?: string }[];
-  };
-  readonly data?: Texts;
-  readonly spec?: Fields;
-  readonly status?: Fields;
-}
-
-/** Such as `StatefulSet etcd`. */
-export function titleOf({ kind, metadata }: KubeObject): string {
-  return `${kind} ${metadata.name}`;
-}
-
-export function findSame(all: readonly KubeObject[], wanted: KubeObject): KubeObject | undefined {
-  return all.find((object) => titleOf(object) === titleOf(wanted));
-}
-
-export function isWorkload({ kind }: KubeObject): boolean {
-  return kind === "Deployment" || kind === "StatefulSet";
-}
-
-export function conditionOf({ status }: KubeObject, type: string): Fields | undefined {
-  return listOf(status?.conditions)
-    .map(fieldsOf)
-    .find((condition) => condition.type === type);
-}
-
-export function lastAppliedOf({ metadata }: KubeObject): KubeObject | undefined {
-  const text = metadata.annotations?.["kubectl.kubernetes.io/last-applied-configuration"];
-  return parsed<KubeObject>(text ?? "");
-}
-
-/**
- * The live object as a file would have it: with the fields that `wanted` has, and those that `kubectl apply` would
- * remove. Applying leaves all other fields alone, such as the server's defaults.
- */
-export function asWritten(live: KubeObject, wanted: KubeObject | undefined): KubeObject {
-  return within(live, wanted, lastAppliedOf(live)) as KubeObject;
-}
+export * from "../../running/kubernetes/objects.ts";
 
 /** Whether `live` has all of `fields`. */
 export function contains(live: KubeObject, fields: unknown): boolean {

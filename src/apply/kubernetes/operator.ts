@@ -1,7 +1,6 @@
 /** Installs the resource of the Milvus operator, and the objects beside it. */
-import { isSame } from "../../read/fields.ts";
+
 import { commandText, type Environment } from "../../running/tools.ts";
-import { changedFields } from "../fields.ts";
 import {
   type Built,
   type Installed,
@@ -16,15 +15,13 @@ import { installedFile, objectsOf, readApplied } from "./applied.ts";
 import { downgradeOf } from "./downgrade.ts";
 import { NamespaceLock } from "./lock.ts";
 import { type Namespace, openNamespace } from "./namespace.ts";
-import { asWritten, type KubeObject } from "./objects.ts";
+import { findSame, type KubeObject } from "./objects.ts";
+import { readOperatorDestruction } from "./operator/destruction.ts";
+import { planRemnants } from "./operator/remnants.ts";
 import { findResource, progressOfResource } from "./operator-rollout.ts";
-import {
-  managedRefusals,
-  milvusWorkloads,
-  otherInstallerRefusals,
-  secretRefusals,
-} from "./refusals.ts";
+import { checkSecrets, milvusWorkloads, otherInstallerRefusals } from "./refusals.ts";
 import { runningKinds } from "./rollout.ts";
+import { checkSharedData } from "./shared-data.ts";
 
 export async function openOperator(built: Built, environment: Environment): Promise<Installer> {
   const namespace = await openNamespace(built.view, environment);
@@ -34,6 +31,7 @@ export async function openOperator(built: Built, environment: Environment): Prom
     doctorOptions: namespace.doctorOptions,
     lock: new NamespaceLock(namespace, true),
     read: () => readOperator(built, namespace),
+    readDestruction: () => readOperatorDestruction(built, namespace, resource),
     progress: () => progressOfResource(namespace, resource),
   };
 }
@@ -44,35 +42,51 @@ async function readOperator(built: Built, namespace: Namespace): Promise<Install
 
   const resource = objectsOf([main])[0] as KubeObject;
   const beside = built.view.files.slice(1);
-  const [live, applied, running, secrets] = await Promise.all([
+  const [live, applied, running, secrets, sharing] = await Promise.all([
     findResource(namespace, resource),
-    readApplied(namespace, objectsOf(beside)),
+    readApplied(namespace, [resource, ...objectsOf(beside)], passwords),
     namespace.list(runningKinds),
-    secretRefusals(built, namespace),
+    checkSecrets(built, namespace),
+    checkSharedData(built, namespace),
   ]);
 
-  const written = live && asWritten(live, resource);
+  const isBeside = ({ kind }: KubeObject): boolean => kind !== resource.kind;
+  const written = live && findSame(applied.before, resource);
+  const remnants = await planRemnants(built.view, namespace, { live, written, wanted: resource });
   const downgrade = downgradeOf(built, milvusWorkloads(namespace, running), running);
-  const owners = live ? managedRefusals([live]) : otherInstallerRefusals(namespace, running);
-  const applyBeside = ["kubectl", "apply", "-f", built.files[1]?.path ?? ""];
+  const owners = live ? [] : otherInstallerRefusals(namespace, running);
+  const applyBeside = built.files
+    .slice(1, 2)
+    .map(({ path }) => stepOf(namespace.tools, ["kubectl", "apply", "-f", path], built.folder));
 
   return {
-    before: written && [installedFile([written]), installedFile(applied.before)],
+    before: written && [installedFile([written]), installedFile(applied.before.filter(isBeside))],
     after: [main, ...beside],
     changes: live ? applied.changes : [],
-    fields: [...(written ? changedFields(written, resource, passwords) : []), ...applied.fields],
+    fields: [...applied.fields, ...remnants.fields],
+    removed: [...applied.removed, ...remnants.removed],
+    kept: [...applied.kept, ...remnants.kept],
+    unchecked: [applied, remnants, secrets, sharing].flatMap(({ unchecked }) => unchecked),
     notes: [],
     refusals: [
       ...(owners.length > 0 ? owners : applied.refusals),
       ...downgrade.refusals,
-      ...secrets,
+      ...sharing.refusals,
+      ...secrets.refusals,
     ],
     steps: [
-      ...(isSame(written, resource) ? [] : [resourceStep(built, namespace)]),
-      ...(applied.differs ? [stepOf(namespace.tools, applyBeside, built.folder)] : []),
+      ...applied.steps.first,
+      ...(applied.outdated.includes(resource) ? [resourceStep(built, namespace)] : []),
+      ...(applied.outdated.some(isBeside) ? applyBeside : []),
+      ...remnants.steps,
+      ...applied.steps.afterApply,
+      ...applied.steps.last,
     ],
     sources,
-    isSettled: ({ code }) => downgrade.isHarmless && downgradeCodes.includes(code),
+    isSettled: (change) =>
+      downgradeCodes.includes(change.code)
+        ? downgrade.isHarmless
+        : applied.isSettled(change) || remnants.isSettled(change),
   };
 }
 

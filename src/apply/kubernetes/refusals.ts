@@ -1,15 +1,19 @@
+/** What keeps `apply` from changing a namespace, whichever installer it uses. */
+
 import { layOut } from "../../emit/kubernetes/layout.ts";
 import { withoutGivenLogins } from "../../emit/own-values/passwords.ts";
+import { ownerKey } from "../../model/owner-mark.ts";
 import { fieldsOf } from "../../read/fields.ts";
 import { objectsView } from "../../read/kubernetes/objects.ts";
 import { nodeOf } from "../../read/node.ts";
 import { listed } from "../../text/lists.ts";
-import type { Built, Refusal } from "../installer.ts";
+import type { Built, Findings, Refusal } from "../installer.ts";
 import { instanceLabel, milvusIn, type Namespace } from "./namespace.ts";
-import { findSame, isWorkload, type KubeObject, titleOf } from "./objects.ts";
+import { findSame, isWorkload, type KubeObject, pluralize, titleOf } from "./objects.ts";
+import { managerLabel } from "./pruning/ownership.ts";
 
-/** Argo CD and Flux put their names on what they deploy. */
-function managerOf({ metadata }: KubeObject): string | undefined {
+/** Returns Argo CD or Flux, if one of them has put its name on the object. */
+export function managerOf({ metadata }: KubeObject): string | undefined {
   const { labels = {}, annotations = {}, managedFields = [] } = metadata;
   const kustomization = labels["kustomize.toolkit.fluxcd.io/name"];
   const release = labels["helm.toolkit.fluxcd.io/name"];
@@ -34,8 +38,40 @@ export function managedRefusals(objects: readonly KubeObject[]): readonly Refusa
   const more = managed.length > 1 ? ` and ${managed.length - 1} more` : "";
   return [
     {
+      code: "gitops-owner",
       reason: `${managerOf(first)} owns ${titleOf(first)}${more}, and would undo the change`,
       remedy: ["Run `milvusc build`, and commit the files: see `milvusc explain gitops`."],
+    },
+  ];
+}
+
+/** Returns a refusal if a neighbour in the namespace has taken one of our plain names, such as `minio`. */
+export function foreignRefusals(
+  wanted: readonly KubeObject[],
+  live: readonly KubeObject[],
+): readonly Refusal[] {
+  const foreign = live.filter((object) => {
+    if (["Namespace", "Milvus", "PersistentVolumeClaim"].includes(object.kind)) return false;
+    const ours = findSame(wanted, object)?.metadata;
+    const { labels, annotations } = object.metadata;
+
+    const [ourOwner, theirOwner] = [ours?.annotations, annotations].map(
+      (all) => all?.[ownerKey]?.split(":")[0],
+    );
+    if (ourOwner !== undefined && theirOwner !== undefined) return ourOwner !== theirOwner;
+    return [managerLabel, instanceLabel].some(
+      (label) => ours?.labels?.[label] !== undefined && labels?.[label] !== ours.labels[label],
+    );
+  });
+  if (foreign.length === 0) return [];
+
+  return [
+    {
+      code: "foreign-object",
+      reason: `the files would overwrite what is not of this cluster: ${listed(foreign.map(titleOf))}`,
+      remedy: [
+        "Give the cluster a namespace of its own, or delete these objects if nobody needs them.",
+      ],
     },
   ];
 }
@@ -65,6 +101,7 @@ export function otherInstallerRefusals(
   const names = listed(workloads.map(titleOf));
   return [
     {
+      code: "other-installer",
       reason: `a Milvus named ${namespace.instance} runs here, but was installed in another way (${names})`,
       remedy: [
         "Use the target that installed it, or give this cluster another name or namespace.",
@@ -118,36 +155,41 @@ function withoutOptional(document: unknown): unknown {
   return JSON.parse(JSON.stringify(document, keep));
 }
 
-export async function secretRefusals(
-  built: Built,
-  namespace: Namespace,
-): Promise<readonly Refusal[]> {
+/** Returns a refusal for each Secret or ConfigMap that the user must create first. */
+export async function checkSecrets(built: Built, namespace: Namespace): Promise<Findings> {
   const requirements = requirementsOf(built, namespace.instance);
   const objectOf = ({ kind, name }: Requirement): KubeObject => ({
     apiVersion: "v1",
     kind,
     metadata: { name },
   });
-  const live = await namespace.find(requirements.map(objectOf));
+  const { objects: live, forbidden } = await namespace.tryFind(requirements.map(objectOf));
+  const readable = requirements.filter(({ kind }) => !forbidden.includes(pluralize(kind)));
 
   const refusals = new Map<string, Refusal>();
-  for (const requirement of requirements) {
+  for (const requirement of readable) {
     const title = titleOf(objectOf(requirement));
     const object = findSame(live, objectOf(requirement));
     const present = { ...object?.data, ...fieldsOf(fieldsOf(object).binaryData) };
     const lacking = requirement.keys.filter((key) => !Object.hasOwn(present, key));
     if (object === undefined)
       refusals.set(title, {
+        code: "missing-secret",
         reason: `${title} is missing in the namespace ${namespace.name}`,
         remedy: creationLines(built, namespace, title),
       });
     else if (lacking.length > 0)
       refusals.set(title, {
+        code: "missing-secret-key",
         reason: `${title} lacks the key ${listed(lacking)}`,
         remedy: ["Add it, or name another one in the program."],
       });
   }
-  return [...refusals.values()];
+
+  const unchecked = forbidden.map(
+    (resource) => `whether the required ${resource} exist: you may not get ${resource}`,
+  );
+  return { refusals: [...refusals.values()], warnings: [], unchecked };
 }
 
 /** The header of the main file has the command, but that file is not written yet. */

@@ -1,4 +1,5 @@
 /** Helpers that create Kubernetes objects with valid names and labels. */
+import { markObject, ownerKey } from "../../model/owner-mark.ts";
 import type { Yaml } from "../artifact.ts";
 import type { Layout } from "./layout.ts";
 import { type AddedMetadata, anyKind, type Field } from "./metadata.ts";
@@ -10,7 +11,8 @@ export type KubernetesObject = {
   readonly [field: string]: Yaml;
 };
 
-const apiVersions = {
+/** All kinds that are emitted into a namespace. `apply` looks among them for what has left the program. */
+export const apiVersions = {
   BackendTLSPolicy: "gateway.networking.k8s.io/v1",
   ConfigMap: "v1",
   CronJob: "batch/v1",
@@ -62,6 +64,22 @@ export function labelValue(text: string): string {
     .replace(/[^A-Za-z0-9._-]+/g, "-")
     .slice(0, longest)
     .replace(/^[^A-Za-z0-9]+|[^A-Za-z0-9]+$/g, "");
+}
+
+/** Returns the objects with the mark by which `apply` knows them. A namespace is never removed, and gets none. */
+export function withOwnerMarks(
+  objects: readonly KubernetesObject[],
+  { target, namespace }: Layout,
+  instance: string,
+): readonly KubernetesObject[] {
+  return objects.map((object) => {
+    const { kind, metadata } = object;
+    if (kind === "Namespace") return object;
+
+    const mark = markObject(kind, metadata.name, { target, namespace, instance });
+    const others = metadata.annotations as Readonly<Record<string, Yaml>> | undefined;
+    return { ...object, metadata: { ...metadata, annotations: { ...others, [ownerKey]: mark } } };
+  });
 }
 
 /** Applies the program's `annotate` and `label` settings to the objects. */

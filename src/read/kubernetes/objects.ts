@@ -1,8 +1,10 @@
 /** Kubernetes objects in files: finds them, and reads those that are no workloads. */
+
 import { productOf } from "../../catalog/products.ts";
+import { ownerKey } from "../../model/owner-mark.ts";
 import { groupBy } from "../../text/lists.ts";
 import { once } from "../../text/once.ts";
-import { type Fields, fieldsOf, listOf } from "../fields.ts";
+import { type Fields, fieldsOf, listOf, without } from "../fields.ts";
 import { get, itemsAt, textAt, type YamlFile, type YamlNode } from "../node.ts";
 import { known, symbolic, type Value } from "../value.ts";
 import type { Given, Group, Port, View, Workload } from "../view.ts";
@@ -120,7 +122,7 @@ export function objectsView(
   nodes: readonly YamlNode[],
   installer?: YamlNode,
 ): Pick<View, "addresses" | "required" | "others"> {
-  const objects = nodes.map(({ value }) => withoutCiphertext(fieldsOf(value)));
+  const objects = nodes.map(({ value }) => withoutOwnerMark(withoutCiphertext(fieldsOf(value))));
   return {
     addresses: objects.flatMap(addressesOf),
     required: [...new Set([installer?.value, ...objects].flatMap(secretsIn))].filter(
@@ -184,4 +186,14 @@ function withoutCiphertext(object: Fields): Fields {
   const hide = (_: string, value: unknown) =>
     typeof value === "string" && value.startsWith("ENC[") ? "" : value;
   return JSON.parse(JSON.stringify({ ...object, sops: undefined }, hide));
+}
+
+/** The mark changes nothing that runs, and the files of earlier releases lack it. */
+function withoutOwnerMark(object: Fields): Fields {
+  const { annotations, ...metadata } = fieldsOf(object.metadata);
+  if (!Object.hasOwn(fieldsOf(annotations), ownerKey)) return object;
+
+  const others = without(fieldsOf(annotations), ownerKey);
+  const hasOthers = Object.keys(others).length > 0;
+  return { ...object, metadata: hasOthers ? { ...metadata, annotations: others } : metadata };
 }

@@ -1,0 +1,69 @@
+/** Turns the live objects into the files that they would have come from, so that `changes/` can rank the plan. */
+import { reader } from "../../../targets/k8s/read/reader.ts";
+import { fileOf, type YamlFile } from "../../read/node.ts";
+import type { View } from "../../read/view.ts";
+import { withoutBookkeeping } from "../../running/kubernetes/dry-run.ts";
+import {
+  isWorkload,
+  type KubeObject,
+  lastAppliedOf,
+  titleOf,
+} from "../../running/kubernetes/objects.ts";
+import { isStore, type Leftovers, readRole } from "./pruning/leftovers.ts";
+
+export function installedFile(documents: readonly unknown[], header = ""): YamlFile {
+  return fileOf({ name: "the installed cluster", text: header }, documents);
+}
+
+/** Returns what these objects deploy, whoever has installed them. */
+export function viewObjects(objects: readonly KubeObject[]): View | undefined {
+  return reader.read([installedFile(objects)], {}).value;
+}
+
+/** Returns the installed side of the plan. `present` and `missing` are the objects that the files name. */
+export function assembleInstalled(
+  present: readonly KubeObject[],
+  missing: readonly KubeObject[],
+  leftovers: Leftovers,
+): readonly KubeObject[] {
+  const installed = [...present, ...selectCompared(leftovers, present).map(asFile)];
+
+  // After an interrupted run, a store or its Service may be missing, and would be read as an external store. So such
+  // objects are taken to be as the files say. Where the data is, the installed Milvus says.
+  const hasMilvus = installed.some(readRole);
+  const standIns = missing.filter(
+    (object) => object.kind !== "NetworkPolicy" && !(hasMilvus && readRole(object)),
+  );
+  return [...installed, ...standIns];
+}
+
+/** What stays is no change, unless the installed Milvus needs it to be understood. */
+function selectCompared(
+  { own, closed, stopped, lifted, last }: Leftovers,
+  present: readonly KubeObject[],
+): readonly KubeObject[] {
+  const going = [...closed, ...lifted, ...last];
+  // A standalone beside its successors would be read as a second cluster.
+  const hasSuccessor = present.map(readRole).some((role) => role !== undefined && role !== "cdc");
+  const hasBothModes = hasSuccessor && [...present, ...own].map(readRole).includes("standalone");
+  const candidates = own.filter((object) => !(hasBothModes && stopped.includes(object)));
+
+  const stores = own.some(isStore) ? viewObjects([...present, ...candidates])?.stores : [];
+  const used = stores?.flatMap(({ workloads }) => workloads) ?? [];
+  const usesOldStore = own.some((object) => isStore(object) && used.includes(titleOf(object)));
+  const isNeeded = (object: KubeObject): boolean => {
+    if (isStore(object)) return used.includes(titleOf(object));
+    if (object.kind === "Service") return usesOldStore;
+    return (
+      object.kind === "ConfigMap" ||
+      (stopped.includes(object) && object.spec?.replicas !== 0) ||
+      (!hasSuccessor && isWorkload(object))
+    );
+  };
+  return candidates.filter((object) => going.includes(object) || isNeeded(object));
+}
+
+/** The record of a Service lacks the ports that the server has chosen, as its file did. */
+function asFile(live: KubeObject): KubeObject {
+  return withoutBookkeeping(live.kind === "Service" ? (lastAppliedOf(live) ?? live) : live);
+}

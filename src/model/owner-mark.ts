@@ -1,0 +1,22 @@
+/**
+ * The annotation by which `apply` knows the Kubernetes objects that it may remove. It names the object itself, so a copy
+ * under another name does not match. It must stay out of pod templates, where it would restart the pods.
+ */
+
+export const ownerKey = "milvusc/owner";
+
+interface Cluster {
+  readonly target: string;
+  readonly namespace: string;
+  /** The Helm release, the operator's resource or the cluster. */
+  readonly instance: string;
+}
+
+/** Returns the value of the annotation, such as `k8s/shop:Service/prod/attu`. */
+export function markObject(
+  kind: string,
+  name: string,
+  { target, instance, namespace }: Cluster,
+): string {
+  return `${target}/${instance}:${kind}/${namespace}/${name}`;
+}
