@@ -249,8 +249,8 @@ function keepReplicas({ tools, name }: Namespace, updates: readonly Update[]): r
   return [{ text, run: () => tools.change(command, { input: printObjects(records, name) }) }];
 }
 
-/** An autoscaler leaves a workload without replicas alone, and the files have no count for it. */
-function wakeAutoscaled(
+/** Returns the step that starts an autoscaled workload without replicas, which its autoscaler leaves alone. */
+export function wakeAutoscaled(
   namespace: Namespace,
   live: KubeObject,
   wanted: readonly KubeObject[],

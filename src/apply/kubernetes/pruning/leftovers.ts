@@ -143,8 +143,8 @@ export function readRole(object: KubeObject): string | undefined {
   return isWorkload(object) ? milvusIn(object)?.component : undefined;
 }
 
-/** Two coordinators of one kind compete for their place in etcd, and a standalone has one of each. */
-function mustStopFirst(object: KubeObject, wanted: readonly KubeObject[]): boolean {
+/** Returns whether an old role must not run beside `wanted`: two coordinators compete for one place in etcd. */
+export function mustStopFirst(object: KubeObject, wanted: readonly KubeObject[]): boolean {
   const role = readRole(object);
   if (role === undefined || role === "cdc") return false;
   return (
