@@ -35,6 +35,8 @@ export interface ApiServer {
   /** Call this in `beforeAll` and not on import: if a filter skips all tests, nothing would stop the server. */
   readonly start: () => void;
   readonly kubectl: (args: readonly string[], input?: string) => ReturnType<typeof run>;
+  /** The path of its kubeconfig, once it has started. */
+  readonly kubeconfig: () => string;
   readonly stop: () => void;
 }
 
@@ -82,6 +84,7 @@ function startable(bin: string, port: number): ApiServer {
       server = start(bin, port);
     },
     kubectl: (...question) => (server as ApiServer).kubectl(...question),
+    kubeconfig: () => (server as ApiServer).kubeconfig(),
     stop: () => server?.stop(),
   };
 }
@@ -89,6 +92,7 @@ function startable(bin: string, port: number): ApiServer {
 function connect(kubectl: string, kubeconfig: string, stop: () => void): ApiServer {
   return {
     start: () => undefined,
+    kubeconfig: () => kubeconfig,
     kubectl: (args, input) =>
       run(kubectl, ["--kubeconfig", kubeconfig, ...args], {
         timeoutSeconds: 300,

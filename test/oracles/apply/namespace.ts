@@ -1,0 +1,157 @@
+/** A namespace on an API server without controllers. No pod runs: `reconcile` declares each workload ready. */
+import { readFileSync } from "node:fs";
+import { layOut } from "../../../src/emit/kubernetes/layout.ts";
+
+const mainFiles = { k8s: "kustomization.yaml", helm: "values.yaml", operator: "milvus.yaml" };
+const copyPrefix = "copy-of-";
+
+export class TestNamespace {
+  constructor(server, target, name, chart) {
+    Object.assign(this, { server, target, name, chart });
+  }
+
+  /** Creates what the user must create for this program. */
+  async provide(checkout, resolved) {
+    await this.server.request("POST", "/api/v1/namespaces", { metadata: { name: this.name } });
+    if (this.chart) checkout.write(`deploy/${this.chart.name}`, this.chart.bytes);
+
+    const { secrets } = layOut(resolved.deployment, this.target).deployment;
+    for (const { name, keys = [] } of [...secrets, { name: "own" }, { name: "login" }]) {
+      const stringData = Object.fromEntries(keys.map(({ key }) => [key, "made-up-value"]));
+      await this.server.request("POST", this.#path("Secret"), { metadata: { name } });
+      await this.server.request("PATCH", this.#path("Secret", name), { stringData });
+    }
+    await this.server.request("POST", this.#path("ConfigMap"), { metadata: { name: "own" } });
+  }
+
+  /** The commands at the top of the main file, as a user would paste them. */
+  listPlainCommands() {
+    const header = readFileSync(`deploy/${mainFiles[this.target]}`, "utf8");
+    return header.match(/(?<=^# (?:Start|Also|Then): +)(?:kubectl|helm) .*/gm);
+  }
+
+  /** Copies one object of each kind, with all its labels and annotations. */
+  async addCopies() {
+    const byKind = new Map((await this.#list()).map((object) => [object.kind, object]));
+    for (const kind of ["Secret", "PersistentVolumeClaim", "Milvus", "Job"]) byKind.delete(kind);
+
+    for (const object of byKind.values()) {
+      const copy = JSON.parse(JSON.stringify(withoutAssigned(object)), (key, value) => {
+        if (key === "containers") return [{ name: "main", image: "application:1" }];
+        return key === "scaleTargetRef" ? { ...value, name: "application" } : value;
+      });
+      const { name, labels, annotations } = object.metadata;
+      const metadata = { name: copyPrefix + name, labels, annotations };
+      await this.server.request("POST", this.#path(object.kind), { ...copy, metadata });
+    }
+  }
+
+  async read() {
+    const objects = (await this.#list()).filter(({ type }) => type !== "helm.sh/release.v1");
+    const scaled = objects.flatMap(({ spec }) => spec?.scaleTargetRef?.name ?? []);
+
+    const entries = objects.map((object) => {
+      const { kind, metadata } = object;
+      const content = withoutAssigned(object);
+      // An autoscaler owns this number, and starts from the earlier count.
+      if (scaled.includes(metadata.name)) delete content.spec?.replicas;
+
+      const title = `${kind} ${metadata.name}`;
+      // A chart makes its Secrets of the values, so they hold nothing of the user's.
+      const isUsersSecret =
+        kind === "Secret" && !metadata.annotations?.["meta.helm.sh/release-name"];
+      const holdsData =
+        isUsersSecret || /^(?:PersistentVolumeClaim .*|ConfigMap (?:own|data-check))$/.test(title);
+      const isCopy = metadata.name.startsWith(copyPrefix);
+      return [title, { id: metadata.uid, names: [metadata.name], content, holdsData, isCopy }];
+    });
+    return Object.fromEntries(entries);
+  }
+
+  async reconcile() {
+    for (const object of await this.#list(["Deployment", "StatefulSet", "Job", "Pod", "Milvus"])) {
+      const path = this.#path(object.kind, object.metadata.name);
+      const status = makeStatus(object);
+      if (object.metadata.deletionTimestamp)
+        await this.server.request("PATCH", path, { metadata: { finalizers: null } });
+      else if (status) await this.server.request("PATCH", `${path}/status`, { status });
+    }
+  }
+
+  async empty() {
+    for (const { kind, metadata } of await this.#list()) {
+      const path = this.#path(kind, metadata.name);
+      if (metadata.finalizers)
+        await this.server.request("PATCH", path, { metadata: { finalizers: null } });
+      await this.server.request("DELETE", path, { propagationPolicy: "Background" });
+    }
+  }
+
+  async close() {
+    await this.empty();
+    await this.server.request("DELETE", `/api/v1/namespaces/${this.name}`);
+  }
+
+  async #list(wanted = undefined) {
+    const kinds = this.server.kinds.filter(({ kind }) => wanted?.includes(kind) ?? true);
+    const lists = kinds.map(async ({ apiVersion, kind }) => {
+      const { items = [] } = await this.server.request("GET", this.#path(kind));
+      return items.map((item) => ({ apiVersion, kind, ...item }));
+    });
+    return (await Promise.all(lists)).flat();
+  }
+
+  #path(kind, ...name) {
+    const { apiVersion, plural } = this.server.kinds.find((entry) => entry.kind === kind);
+    const root = apiVersion === "v1" ? "/api" : "/apis";
+    return [root, apiVersion, "namespaces", this.name, plural, ...name].join("/");
+  }
+}
+
+/** Returns the object without what the server, kubectl or a chart assigns anew for each installation. */
+function withoutAssigned({ status: _, metadata: { labels, annotations }, ...rest }) {
+  const assigned = /^clusterIPs?$|odePort$|controller-uid$|last-applied-configuration$/;
+  const object = { ...rest, labels: labels ?? {}, annotations: annotations ?? {} };
+  return JSON.parse(JSON.stringify(object), (key, value) =>
+    assigned.test(key) ? undefined : value,
+  );
+}
+
+/** Returns the status of a ready object, or undefined if the object has it already. */
+function makeStatus({ kind, metadata, spec, status }) {
+  const time = metadata.creationTimestamp;
+  const toConditions = (...types) => types.map((type) => ({ type, status: "True" }));
+
+  if (kind === "Pod") {
+    const state = { terminated: { exitCode: 0 } };
+    const containerStatuses = spec.containers.map(({ name, image }) => ({
+      name,
+      image,
+      imageID: image,
+      state,
+    }));
+    return { phase: "Succeeded", containerStatuses };
+  }
+  if (kind === "Job") {
+    const conditions = toConditions("SuccessCriteriaMet", "Complete");
+    return status.succeeded
+      ? undefined
+      : { succeeded: 1, startTime: time, completionTime: time, conditions };
+  }
+
+  const observedGeneration = metadata.generation;
+  if (status?.observedGeneration === observedGeneration) return undefined;
+  if (kind === "Milvus")
+    return {
+      observedGeneration,
+      status: "Healthy",
+      conditions: toConditions("MilvusReady", "MilvusUpdated"),
+    };
+
+  const counts = ["replicas", "readyReplicas", "updatedReplicas", "availableReplicas"];
+  return {
+    observedGeneration,
+    conditions: toConditions("Available"),
+    ...Object.fromEntries(counts.map((name) => [name, spec.replicas])),
+  };
+}
