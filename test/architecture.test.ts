@@ -198,6 +198,7 @@ const modules: Readonly<Record<string, Allowed>> = {
       "src/emit",
       "src/changes",
       "src/lint",
+      "src/merged",
       "src/repository",
       "src/host",
       "src/host/host.ts",

@@ -139,5 +139,7 @@ export const valuesTypes = {
     "service.type": serviceType,
     tolerations: "[]Toleration|text",
     "zookeeper|bookkeeper|broker|proxy.resources": "ResourceRequirements",
+    "zookeeper|bookkeeper|broker|proxy|autorecovery.tolerations": "[]Toleration|text",
+    "zookeeper.extraEnvVars": "[]EnvVar|text",
   },
 } as const;

@@ -91,6 +91,11 @@ function deployedDependency(
   );
   const { settings } = bound;
   record.written(["components", name, "identity"], settings.get("cluster-name")?.words);
+  for (const disk of ["disk", "journal-disk", "zookeeper-disk"])
+    record.written(
+      ["components", name, "volumes", disk],
+      argumentOf(settings.get(disk), "amount")?.span,
+    );
   return {
     product,
     count: countOf(product, members),

@@ -1,6 +1,8 @@
 /** Applies written settings to a planned component and records their origin. */
+
 import { type Body, type Bound, numberOf, textArgument, wordOf } from "../bind/bound.ts";
 import type { PlannedComponent } from "../catalog/catalog.ts";
+import { withoutTunedFlags } from "../catalog/components/etcd.ts";
 import { keyOfVariable } from "../catalog/configuration.ts";
 import { isDefaultImage } from "../catalog/images.ts";
 import { exposableEndpoints } from "../catalog/products.ts";
@@ -27,6 +29,7 @@ export function overlay(
   const health = [own("healthcheck"), isMilvus(planned) ? body.get("healthcheck") : undefined];
   record("health", health[0] ?? health[1]);
   const seconds = (setting: string) => numberIn(health, setting, "time");
+  const retries = numberIn(health, "retries", "count");
   const logging = [own("logging"), body.get("logging")];
   record("logging", logging[0] ?? logging[1]);
   const spread = record("spread", own("spread"));
@@ -54,7 +57,7 @@ export function overlay(
     written === one.name ||
     (isMilvus(planned) && one.value === "" && keyOf(written) === keyOf(one.name));
   return {
-    ...planned,
+    ...withoutTunedFlags(planned, variables),
     image: textArgument(image, "image") ?? usual,
     variables: [
       ...planned.variables.filter((one) => !variables.some((own) => replaces(own.name, one))),
@@ -67,8 +70,10 @@ export function overlay(
       ...planned.health,
       intervalSeconds: seconds("interval") ?? planned.health.intervalSeconds,
       timeoutSeconds: seconds("timeout") ?? planned.health.timeoutSeconds,
-      retries: numberIn(health, "retries", "count") ?? planned.health.retries,
+      retries: retries ?? planned.health.retries,
       startSeconds: seconds("start") ?? planned.health.startSeconds,
+      ...(seconds("timeout") !== undefined && { isTimeoutSet: true }),
+      ...(retries !== undefined && { areRetriesSet: true }),
     },
     mounts: mountsOf(context, name, settings),
     imageEntrypoint: isUsual ? planned.imageEntrypoint : undefined,

@@ -1,4 +1,6 @@
 /** Verifies the files that `passwords` names, for `check` and `build`. A checkout without such a file is normal. */
+
+import { targetEntries } from "../../targets/index.ts";
 import { createReport } from "../diagnostics/define.ts";
 import { createCollector, type Diagnostic } from "../diagnostics/diagnostic.ts";
 import { passwordFileCodes } from "../emit/own-values/codes.ts";
@@ -6,9 +8,9 @@ import { askGitIfPresent } from "../host/git-command.ts";
 import { GitError, type Host } from "../host/host.ts";
 import type { Resolved } from "../model/origins.ts";
 import { hasParentChart, passwordsOf } from "../model/own-values.ts";
-import type { VerifiedPasswords } from "../read/passwords.ts";
 import { uniqueBy } from "../text/lists.ts";
 import { pathWord } from "../text/shell.ts";
+import type { SourceFile } from "../text/source.ts";
 import { destinationsOf, fromHere, realFolder } from "./destinations.ts";
 
 /** The folder of the files of one cluster and target. */
@@ -55,9 +57,19 @@ async function checkPasswordFile(host: Host, output: OutputFolder): Promise<read
   const report = createReport(passwordFileCodes, log.add);
   const file = fromHere(host, path);
   const at = origins.placeOf(["targets", output.target, "passwords"]);
-  const verified = await verifiedFile(host, path, output);
-  if (verified === undefined) return [];
+  const allowed = deployment.allowances.map(({ code }) => code);
 
+  // The file may belong to another user, or git-crypt may have locked it.
+  const reading = host.read(path);
+  if (reading.kind !== "text") return [];
+
+  const source = { name: path, text: reading.text };
+  const { verifyPasswords } = await import("../read/passwords.ts");
+  const verified = verifyPasswords(source, {
+    ...passwords,
+    hasParent: hasParentChart(deployment, output.target),
+    config: deployment.ownValues?.[output.target]?.config ?? {},
+  });
   const { problems, placeholders, isConfidential, isOnlyForParent } = verified;
   if (isOnlyForParent)
     report("invalid-passwords", "parent", {
@@ -82,6 +94,17 @@ async function checkPasswordFile(host: Host, output: OutputFolder): Promise<read
       help: "Fill it in before the installation, as you did in your values.",
     });
 
+  const isFilledIn = isConfidential && problems.length + placeholders.length === 0;
+  for (const { code, message, why, help } of isFilledIn ? await lintValues(source, output) : [])
+    if (!allowed.includes(code))
+      report("invalid-passwords", "value", {
+        at,
+        severity: "warning",
+        params: { file, problem: message },
+        why,
+        help,
+      });
+
   const exposure = isConfidential ? exposureOf(host, path) : undefined;
   const untrack = `Run \`git rm --cached ${pathWord(file)}\`, add the file to .gitignore, and change the passwords.`;
   if (exposure !== undefined)
@@ -91,7 +114,6 @@ async function checkPasswordFile(host: Host, output: OutputFolder): Promise<read
       help: exposure === "tracked" ? untrack : undefined,
     });
 
-  const allowed = deployment.allowances.map(({ code }) => code);
   return log.diagnostics.filter(({ code }) => !allowed.includes(code));
 }
 
@@ -99,24 +121,15 @@ const userFileHelp =
   "Give the file the keys that `passwords` names, nested as in values, and no other. Its user.yaml must be that of " +
   "the own values, with the passwords. To change another key there, remove it from both, and write it in `config`.";
 
-/** Undefined if the file is not ours to read: it belongs to another user, or git-crypt has locked it. */
-async function verifiedFile(
-  host: Host,
-  path: string,
-  { resolved: { deployment }, target }: OutputFolder,
-): Promise<VerifiedPasswords | undefined> {
-  const reading = host.read(path);
-  const keys = passwordsOf(deployment, target);
-  if (reading.kind !== "text" || keys === undefined) return undefined;
+async function lintValues(source: SourceFile, { resolved, target }: OutputFolder) {
+  const entry = targetEntries.find(({ name }) => name === target);
+  if (entry === undefined) return [];
 
-  const { verifyPasswords } = await import("../read/passwords.ts");
-  return verifyPasswords(
-    { name: path, text: reading.text },
-    {
-      ...keys,
-      hasParent: hasParentChart(deployment, target),
-      config: deployment.ownValues?.[target]?.config ?? {},
-    },
+  const { lintPasswords } = await import("../merged/passwords.ts");
+  return lintPasswords(
+    resolved,
+    { target: await entry.load(), reader: await entry.reader() },
+    source,
   );
 }
 

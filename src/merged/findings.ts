@@ -1,9 +1,11 @@
 /** Runs the rules for YAML files on the merged output of a program, and sets them against the rules for programs. */
+
 import { type Diagnostic, isError } from "../diagnostics/diagnostic.ts";
 import { checkClusters, mergeRepeats } from "../lint/clusters.ts";
 import type { View } from "../read/view.ts";
 import type { Environment } from "../rules/rule.ts";
 import type { MergedFindings } from "../rules/run.ts";
+import { quoteHelp } from "../rules/view-queries.ts";
 import { isGiven, type ReadBack } from "./read-back.ts";
 import { givenSettings } from "./settings.ts";
 
@@ -15,6 +17,9 @@ export interface OwnLintPlan {
 
 /** Rules for YAML files that have another name in programs. */
 const programCodes: Readonly<Record<string, string>> = { "unmounted-data": "ephemeral-data" };
+
+const quoteHelpForSet =
+  "`set` reads its value as YAML. Put single quotes inside the double ones, as in `\"'true'\"`.";
 
 export function lintOwnValues(output: ReadBack, stated: View, plan: OwnLintPlan): MergedFindings {
   const { resolved, target, reader, view, isOwn } = output;
@@ -33,8 +38,11 @@ export function lintOwnValues(output: ReadBack, stated: View, plan: OwnLintPlan)
   /** What the user did not write in the own values is reported at its statement. */
   const placed = (finding: Diagnostic): Diagnostic => {
     const statement = origins.spanOf(["components", finding.component ?? ""]);
+    const { source } = finding.primary;
+    const isInSet = source.name.endsWith(".mvs") || source === origins.placeOf([]).source;
     return {
       ...finding,
+      ...(isInSet && finding.help === quoteHelp && { help: quoteHelpForSet }),
       primary: isOwn(finding.primary)
         ? finding.primary
         : (statement ?? origins.placeOf(["targets", target.name])),

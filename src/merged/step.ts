@@ -74,7 +74,8 @@ function checkTarget(
   };
 }
 
-function canEmit(resolved: Resolved, target: Target): boolean {
+/** Returns whether the own values are readable, and the target supports the program. */
+export function canEmit(resolved: Resolved, target: Target): boolean {
   const { targets, ownValues } = resolved.deployment;
   const hasValues = targets[target.name]?.some(({ name }) => name === "values" || name === "set");
   const isUnreadable = hasValues === true && ownValues?.[target.name] === undefined;

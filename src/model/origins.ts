@@ -17,7 +17,7 @@ import type {
 export type ComponentValue =
   | readonly [value?: keyof Component]
   | readonly [value: "requirements", of: keyof Requirements]
-  | readonly [value: "aliases" | "mounts" | "variables", of: string];
+  | readonly [value: "aliases" | "mounts" | "variables" | "volumes", of: string];
 
 /**
  * The path of a value in a deployment, such as `["components", "querynode", "requirements", "memory"]`. List items are

@@ -50,6 +50,10 @@ export const Health = z.strictObject({
   retries: Count,
   /** Time after the start during which failures are ignored. */
   startSeconds: Seconds,
+  /** The program sets the timeout, so a target uses it for each check, and does not shorten it. */
+  isTimeoutSet: z.optional(z.literal(true)),
+  /** The same for the number of retries. */
+  areRetriesSet: z.optional(z.literal(true)),
 });
 
 export const Volume = z.strictObject({

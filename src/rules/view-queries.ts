@@ -215,3 +215,6 @@ export function isForOpenShift({ files }: View, code: string): boolean {
     /openshift|\b(?:ocp|okd)\b/i.test(text) && !new RegExp(`milvusc: ?allow ${code}`).test(text)
   );
 }
+
+/** The help for a value that must be a string. `set` gets another, because its own quotes do not count. */
+export const quoteHelp = "Put the value in double quotes.";

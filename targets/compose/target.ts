@@ -9,9 +9,11 @@ import type { Target } from "../../src/emit/target.ts";
 import { renderTemplate } from "../../src/emit/template.ts";
 import type { Resolved } from "../../src/model/origins.ts";
 import { formatAmount } from "../../src/model/quantity.ts";
+import { isMilvus } from "../../src/model/queries.ts";
 import type { Deployment } from "../../src/model/schema.ts";
 import { sizeOf } from "../../src/model/size.ts";
 import { contextOf } from "../../src/model/target-settings.ts";
+import { groupBy } from "../../src/text/lists.ts";
 import { toolText } from "../../src/text/shell.ts";
 import { attach } from "./attachment.ts";
 import { backupLines, backupScript } from "./backup.ts";
@@ -108,7 +110,16 @@ function size({ deployment }: Resolved): string {
   const memory = `${formatAmount(memoryBytes.limit)} of memory`;
   if (count === 0) return `${all}, without a memory limit`;
   if (count === containers) return `${all}, limited to ${memory} in all`;
-  return `${all}: ${count} limited to ${memory} in all, ${containers - count} without a limit`;
+
+  const limits = [...groupBy(limited, ({ group }) => group)].map(
+    ([name, same]) =>
+      `${name} ${formatAmount(sizeOf({ ...deployment, components: same }).memoryBytes.limit)}`,
+  );
+  const hasLimitedRole = limited.some(isMilvus);
+  const isRestMilvus = components.every(
+    (component) => limited.includes(component) || isMilvus(component),
+  );
+  return `${all}. Memory: ${limits.join(", ")}, ${isRestMilvus && !hasLimitedRole ? "Milvus" : "others"} unlimited`;
 }
 
 /** Whether `docker login` is needed. Inferred from `pull-secret` in a Kubernetes target, which has the same images. */

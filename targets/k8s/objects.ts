@@ -9,6 +9,7 @@ import {
   exemptionAnnotations,
   exemptions,
   fullPoolStrategy,
+  progressDeadline,
 } from "../../src/emit/kubernetes/pod.ts";
 import { autoscaler, disruptionBudget } from "../../src/emit/kubernetes/scaling.ts";
 import { cronJob, serviceAccount } from "../../src/emit/kubernetes/scheduled.ts";
@@ -82,7 +83,10 @@ export function workload(component: Component, layout: Layout): KubernetesObject
   const stateful = isStateful(component);
   const fields = stateful
     ? statefulFields(component, claims, layout)
-    : { strategy: fullPoolStrategy(component, layout.options) ?? strategy(component) };
+    : {
+        strategy: fullPoolStrategy(component, layout.options) ?? strategy(component),
+        progressDeadlineSeconds: progressDeadline(component.health),
+      };
   return object(stateful ? "StatefulSet" : "Deployment", component.name, layout, {
     labels: labelsOf(component, layout),
     annotations: exemptionAnnotations(allExemptions(component, layout)),

@@ -240,13 +240,10 @@ describe("the emitted files", () => {
     (await milvusc([...build, "."], { files: { "cluster.mvs": text } })).files;
 
   test.each([
-    ["standalone <", "3 containers: 2 limited to 3Gi of memory in all, 1 without a limit"],
+    ["standalone <", "3 containers. Memory: etcd 1Gi, minio 2Gi, Milvus unlimited"],
     ["standalone < standalone { memory 4Gi }", "3 containers, limited to 7Gi of memory in all"],
     ["standalone < storage embedded-etcd, local, rocksmq", "1 container, without a memory limit"],
-    [
-      "distributed < proxy x2",
-      "9 containers: 2 limited to 3Gi of memory in all, 7 without a limit",
-    ],
+    ["distributed < proxy x2", "9 containers. Memory: etcd 1Gi, minio 2Gi, Milvus unlimited"],
   ])("count the containers that run: %s", async (start, size) => {
     const files = await emitted(`cluster a ${start}\n milvus 2.6.27 >`);
     expect(files["compose.yaml"]).toContain(`\n# Size:   ${size}\n`);

@@ -32,6 +32,7 @@ const exceptions: Readonly<Record<string, string>> = {
   "former-code removed": "the same",
   "invalid-passwords keys": "needs a disk: test/targets/own-values/passwords.test.ts",
   "invalid-passwords parent": "the same",
+  "invalid-passwords value": "the same",
   "invalid-passwords placeholder": "the same",
   "committed-passwords tracked": "the same",
   "committed-passwords unignored": "the same",

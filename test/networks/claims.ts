@@ -40,7 +40,7 @@ export async function claimsOf({ target, files }: Sample): Promise<Claims> {
     ),
     connect: said.match(/(?<=Connect: +)\S.*/g) ?? [],
     access: /^# Access: (.*)/m.exec(written.map(([, text]) => text).join("\n"))?.[1] ?? "",
-    isOutboundClosed: said.includes("outbound traffic is closed"),
+    isOutboundClosed: said.includes("Milvus cannot reach the internet"),
     graph: JSON.parse(drawn.output).clusters[0],
   };
 }

@@ -5,6 +5,7 @@ import type {
   ClusterContext,
   DefaultSizes,
   Plan,
+  PlannedComponent,
   Product,
   SelectedDependency,
   Sizes,
@@ -56,6 +57,25 @@ const housekeeping: readonly Variable[] = [
  */
 const separateMetrics = variable("ETCD_LISTEN_METRICS_URLS", `http://0.0.0.0:${metricsPort}`);
 
+/** In milliseconds. From zilliztech/milvus-helm values.yaml: prevents new elections caused by slow disks. */
+export const etcdTiming = { ETCD_HEARTBEAT_INTERVAL: 500, ETCD_ELECTION_TIMEOUT: 2500 } as const;
+
+const timingFlags: Readonly<Record<string, Template>> = {
+  ETCD_HEARTBEAT_INTERVAL: `--heartbeat-interval=${etcdTiming.ETCD_HEARTBEAT_INTERVAL}`,
+  ETCD_ELECTION_TIMEOUT: `--election-timeout=${etcdTiming.ETCD_ELECTION_TIMEOUT}`,
+};
+
+/** Returns the component without the flags that the written variables replace. etcd exits if it gets both. */
+export function withoutTunedFlags(
+  planned: PlannedComponent,
+  written: readonly { readonly name: string }[],
+): PlannedComponent {
+  if (planned.product !== name) return planned;
+
+  const replaced = written.map((setting) => timingFlags[setting.name]);
+  return { ...planned, command: planned.command?.filter((word) => !replaced.includes(word)) };
+}
+
 /**
  * The advertised address must not be 127.0.0.1: from 2.5 on, Milvus connects to it (milvus-io/milvus #39538, PR
  * #40804).
@@ -67,9 +87,7 @@ function command(cluster: string, count: number): Template[] {
     `--data-dir=${dataPath}`,
     `--listen-client-urls=http://0.0.0.0:${clientPort}`,
     text("--advertise-client-urls=http://", ownHost, `:${clientPort}`),
-    // From zilliztech/milvus-helm values.yaml, etcd.extraEnvVars: prevents new elections caused by slow disks.
-    "--heartbeat-interval=500",
-    "--election-timeout=2500",
+    ...Object.values(timingFlags),
   ];
   if (count === 1) return single;
   return [

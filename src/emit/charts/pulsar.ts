@@ -97,30 +97,42 @@ const imageKeys = ["zookeeper", "bookie", "autorecovery", "broker", "proxy"] as 
 
 const gibibyte = 2 ** 30;
 
-/** Volume values for a Pulsar process. A bookie's disk is split into journal and ledgers. */
-function pulsarVolumes(part: PulsarPart, { component, slot }: Pulsar, layout: Installation): Yaml {
-  const { options, claims, target } = layout;
-  if (part === "broker") return undefined;
-  const bytes = totalBytes(component.volumes.filter(({ persistent }) => persistent));
-  const persistence = bytes > 0;
-  const volume = (gibibytes: number, written: number | undefined) => ({
-    size: formatBytes(written ?? Math.max(1, Math.floor(gibibytes)) * gibibyte),
-    storageClassName: storageClassOf(component, options),
-  });
-  if (part === "bookkeeper") {
-    const total = Math.max(2, Math.floor(bytes / gibibyte));
-    // The journal gets only a fifth, because its entries are deleted once they are written to the ledgers.
-    const journal = Math.max(1, Math.floor(total / 5));
-    return {
-      persistence,
-      journal: volume(journal, claims.journal),
-      ledgers: volume(total - journal, claims.ledgers),
-    };
-  }
+export type PulsarClaim = "journal" | "ledgers" | "zookeeper";
+
+/** Returns the bytes of each PVC, for a component that has that process. A bookie's disk is split into two. */
+export function claimSizes(
+  { component, slot }: Pulsar,
+  { claims, target }: Installation,
+): Record<PulsarClaim, number> {
+  const disk = Math.floor(
+    totalBytes(component.volumes.filter(({ persistent }) => persistent)) / gibibyte,
+  );
+  const inBytes = (gibibytes: number): number => Math.max(1, Math.floor(gibibytes)) * gibibyte;
+
   // The smallest sizes differ, and must stay so: Kubernetes refuses to change a claim template.
-  const total = Math.max(target === "operator" ? 2 : 1, Math.floor(bytes / gibibyte));
-  // ZooKeeper stores only metadata, so it gets a quarter of a standalone Pulsar's disk size.
-  return { persistence, data: volume(slot.parts.length > 1 ? total / 4 : total, claims.zookeeper) };
+  const [ofBookie, ofKeeper] = [Math.max(2, disk), Math.max(target === "operator" ? 2 : 1, disk)];
+  // The journal gets only a fifth, because its entries are deleted once they are written to the ledgers.
+  const journal = inBytes(ofBookie / 5);
+  return {
+    journal: claims.journal ?? journal,
+    ledgers: claims.ledgers ?? inBytes(ofBookie) - journal,
+    // ZooKeeper stores only metadata, so it gets a quarter of a standalone Pulsar's disk size.
+    zookeeper: claims.zookeeper ?? inBytes(slot.parts.length > 1 ? ofKeeper / 4 : ofKeeper),
+  };
+}
+
+function pulsarVolumes(part: PulsarPart, placed: Pulsar, layout: Installation): Yaml {
+  if (part === "broker") return undefined;
+
+  const { component } = placed;
+  const persistence = totalBytes(component.volumes.filter(({ persistent }) => persistent)) > 0;
+  const volume = (claim: PulsarClaim): Yaml => ({
+    size: formatBytes(claimSizes(placed, layout)[claim]),
+    storageClassName: storageClassOf(component, layout.options),
+  });
+  return part === "bookkeeper"
+    ? { persistence, journal: volume("journal"), ledgers: volume("ledgers") }
+    : { persistence, data: volume("zookeeper") };
 }
 
 const quorums = [

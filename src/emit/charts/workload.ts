@@ -87,12 +87,13 @@ export function spreadValues(
   component: Component,
   section: Path,
   labels: Labels,
-  { chart }: Installation,
+  layout: Installation,
 ): Readonly<Record<string, Yaml>> {
+  const { chart } = layout;
   if (component.spread === undefined) return {};
   const path = [...section, "topologySpreadConstraints"];
   if (chart.reads(...path) && !chart.isMap(...path))
-    return { topologySpreadConstraints: spread(component, labels) };
+    return { topologySpreadConstraints: spread(component, labels, layout) };
   const before = "Only a preference: this chart has no usable value for a strict spread.";
   const preference = noted(podAntiAffinity(component.spread, labels), { before });
   return { affinity: { podAntiAffinity: preference } };

@@ -1,8 +1,9 @@
 /** Parts of pods: probes, resources, placement, and the settings for the Pod Security level "restricted". */
+import { omissionsOf } from "../../model/own-values.ts";
 import { formatBytes, formatCpu } from "../../model/quantity.ts";
 import type { Check, Component, Health } from "../../model/schema.ts";
 import { noted, type Yaml } from "../artifact.ts";
-import type { Labels } from "./layout.ts";
+import type { Labels, Layout } from "./layout.ts";
 import type { KubernetesSettings } from "./settings.ts";
 
 /** Maximum period of readiness probes, so that traffic to a failed pod stops quickly. */
@@ -15,6 +16,7 @@ const readinessSeconds = 10;
 export function probes(health: Health) {
   const { startSeconds, intervalSeconds, timeoutSeconds, retries } = health;
   const every = wholeSeconds(intervalSeconds);
+  const timeout = wholeSeconds(timeoutSeconds);
   const often = Math.min(every, readinessSeconds);
   const { alive, ready } = differentChecks(health);
   // Commands may time out on a busy node although the component is healthy, so they get more retries.
@@ -22,7 +24,7 @@ export function probes(health: Health) {
   const probe = (check: Check, periodSeconds: number, failureThreshold: number) => ({
     ...probeHandler(check),
     periodSeconds,
-    timeoutSeconds: Math.min(wholeSeconds(timeoutSeconds), periodSeconds),
+    timeoutSeconds: health.isTimeoutSet ? timeout : Math.min(timeout, periodSeconds),
     failureThreshold,
   });
   return {
@@ -32,8 +34,25 @@ export function probes(health: Health) {
       Math.max(1, Math.ceil((startSeconds + retries * intervalSeconds) / often)),
     ),
     livenessProbe: probe(alive, every, retries),
-    readinessProbe: probe(ready, often, isCommand ? retries : Math.min(retries, 3)),
+    readinessProbe: probe(
+      ready,
+      often,
+      isCommand || health.areRetriesSet ? retries : Math.min(retries, 3),
+    ),
   };
+}
+
+/** After this time without progress, Kubernetes marks the rollout of a Deployment as failed. */
+const usualDeadlineSeconds = 600;
+
+/** Returns a deadline that covers the start, the scheduling and the pull. Undefined if the usual one does. */
+export function progressDeadline({
+  startSeconds,
+  retries,
+  intervalSeconds,
+}: Health): number | undefined {
+  const longestStart = Math.ceil(startSeconds + retries * intervalSeconds);
+  return longestStart > usualDeadlineSeconds ? longestStart + usualDeadlineSeconds : undefined;
 }
 
 /** Separate checks for liveness and readiness, even if the component defines only one. */
@@ -105,16 +124,31 @@ export const topologyKeys = {
  * Spreads pods strictly (`DoNotSchedule`). With a soft constraint, two members could get their disks in the same zone.
  * Disks do not move, so those members would always fail together.
  */
-export function spread({ spread: over }: Component, matchLabels: Labels): Yaml {
+export function spread(component: Component, matchLabels: Labels, layout: Layout): Yaml {
+  const over = component.spread;
   if (over === undefined) return undefined;
   return [
     {
       maxSkew: 1,
       topologyKey: topologyKeys[over],
       whenUnsatisfiable: "DoNotSchedule",
+      nodeTaintsPolicy: skipsTaintedNodes(component, layout) ? "Honor" : undefined,
       labelSelector: { matchLabels },
     },
   ];
+}
+
+/**
+ * A tainted node counts as an empty one, so the further pod of a rolling update would fit nowhere
+ * (kubernetes/kubernetes#116118). A store needs no further pod, and its member should wait for a node that is only
+ * tainted while it starts.
+ */
+function skipsTaintedNodes({ volumes }: Component, { deployment, target }: Layout): boolean {
+  // An `omit` quotes the constraint, so one that an earlier import wrote would no longer match.
+  const isOmittedWithout = omissionsOf(deployment, target).some(
+    ({ value }) => value.includes("DoNotSchedule") && !value.includes("nodeTaintsPolicy"),
+  );
+  return !isOmittedWithout && !volumes.some(({ persistent }) => persistent);
 }
 
 /** Runs pods with these labels on different nodes or in different zones if possible. */

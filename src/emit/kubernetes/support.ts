@@ -1,4 +1,5 @@
 /** Reports settings that Kubernetes does not support. Shared by the k8s, Helm and operator targets. */
+
 import type { Diagnostic } from "../../diagnostics/diagnostic.ts";
 import type { IrPath, Resolved } from "../../model/origins.ts";
 import { componentsByName, isLoopback } from "../../model/queries.ts";
@@ -6,6 +7,7 @@ import type { ReachTable } from "../../model/reach.ts";
 import type { Deployment } from "../../model/schema.ts";
 import { dockerNetworksOf } from "../../model/target-settings.ts";
 import { checkReach } from "../reach/check.ts";
+import { checkScraping } from "../reach/scraping.ts";
 import { createLimits, environmentUses } from "../support.ts";
 import { type SharedLimits, sharedCodes } from "./codes.ts";
 import { checkPartialEffects } from "./effects/partial-effects.ts";
@@ -50,6 +52,7 @@ export function checkShared(
   return [
     ...limits.diagnostics,
     ...checkReach(input, table),
+    ...checkScraping(input, layout, table),
     ...checkPartialEffects(input, layout, emitted),
   ];
 }

@@ -109,12 +109,14 @@ const bothKeys = "minio.accessKey minio.secretKey";
 export const passwordFileCodes = defineCodes({
   "invalid-passwords": {
     severity: "error",
-    summary: "the file of passwords has other keys than `passwords` names",
+    summary:
+      "the file of passwords has other keys than `passwords` names, or a value that does not work",
     why: "A missing key becomes an empty or a well-known password. A further key overrides the program.",
     help: "Give the file the keys that `passwords` names, nested as in values, and no other.",
     messages: {
       keys: message`the file of passwords ${"file"} ${"problems"}`,
       parent: message`the file of passwords ${"file"} has nothing below the key milvus`,
+      value: message`in ${"file"}, ${"problem"}`,
       placeholder: message`${"file"} has a placeholder for ${"keys"}`,
     },
     examples: {

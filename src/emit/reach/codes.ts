@@ -10,6 +10,7 @@ export const reachCodes = defineCodes({
       "A blocked request fails, or hangs until its timeout.",
     messages: {
       outbound: message`${"filter"} may keep Milvus from connecting to ${"service"}`,
+      scrape: message`the network policies block the scraping of ${"names"} on port ${"ports"}`,
       inbound: message`the network policies block the connections from ${"door"} to ${"name"}`,
     },
     examples: {

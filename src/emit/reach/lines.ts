@@ -72,6 +72,6 @@ export function outboundText(table: ReachTable, { components }: Deployment): str
     return row.to.kind === "anybody" ? portsText(row) : endText(row.to);
   });
   const exceptions = [...(table.platform === "docker" ? [] : ["DNS"]), ...new Set(destinations)];
-  const closed = exceptions.length === 0 ? "closed" : `closed, except for ${listed(exceptions)}`;
-  return `outbound traffic is ${closed}. To open it: milvusc explain embedding-functions`;
+  const except = exceptions.length === 0 ? "" : `, except for ${listed(exceptions)}`;
+  return `Milvus cannot reach the internet${except}. To allow it, see \`milvusc explain egress\`.`;
 }

@@ -1,19 +1,22 @@
+import { etcdTiming } from "../../catalog/components/etcd.ts";
 import { variableOfFlag } from "../../catalog/options.ts";
 import { plainText } from "../../catalog/variables.ts";
 import { programOf } from "../../read/cluster/commands.ts";
 import { resolvedOf } from "../../read/value.ts";
 import { atVariable } from "../fixes.ts";
+import { literalOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
 export const etcdFlagConflict = defineRule({
   code: "etcd-flag-conflict",
   severity: "error",
-  summary: "an environment variable of etcd repeats one of its flags",
+  summary: "an environment variable of etcd repeats or contradicts one of its flags",
   why: 'etcd exits at startup with "conflicting environment variable … is shadowed".',
-  help: "Remove the variable: milvusc sets the names and addresses of the members.",
+  help: "Remove the variable. milvusc sets the name, the addresses and the data folder of each member.",
   source: "etcd-io/etcd PR #9382, pkg/flags/flag.go (from 3.4)",
   messages: {
     twice: message`${"variable"} repeats the flag ${"flag"}, which milvusc passes to etcd`,
+    timing: message`etcd rejects a heartbeat of "${"heartbeat"}" and an election timeout of "${"election"}"`,
     repeated: message`${"variable"} repeats the flag ${"flag"} of ${"name"}`,
   },
   examples: {
@@ -36,6 +39,19 @@ export const etcdFlagConflict = defineRule({
         if (flag === undefined) continue;
         report("twice", { ...atVariable(component, variable), params: { variable, flag } });
       }
+
+      const tuned = variables.find(({ name }) => Object.hasOwn(etcdTiming, name));
+      const [heartbeat, election] = Object.entries(etcdTiming).map(([key, usual]) =>
+        literalOf(variables.find(({ name }) => name === key)?.value ?? String(usual)),
+      );
+      if (tuned && heartbeat && election && !isValidTiming(heartbeat, election))
+        report("timing", {
+          at: ["components", component, "variables", tuned.name],
+          component,
+          params: { heartbeat, election },
+          why: "etcd checks both values at startup, and exits.",
+          help: "Write milliseconds without a unit. ETCD_ELECTION_TIMEOUT must be at least 5 times ETCD_HEARTBEAT_INTERVAL, and at most 50000.",
+        });
     }
   },
   yaml: {
@@ -61,3 +77,9 @@ export const etcdFlagConflict = defineRule({
     },
   },
 });
+
+/** etcd-io/etcd server/embed/config.go, Validate. */
+function isValidTiming(heartbeat: string, election: string): boolean {
+  const areNumbers = [heartbeat, election].every((text) => /^[1-9]\d*$/.test(text));
+  return areNumbers && Number(election) >= 5 * Number(heartbeat) && Number(election) <= 50_000;
+}

@@ -14,6 +14,7 @@ import { defineFileRule } from "../rule.ts";
 import { isForOpenShift } from "../view-queries.ts";
 import type { ViewContext } from "../yaml.ts";
 import { values } from "../yaml-examples.ts";
+import { serviceTraps } from "./service-traps.ts";
 import {
   type Found,
   isChanged,
@@ -250,23 +251,7 @@ const traps: readonly Trap[] = [
     says: 'is 443, but "useSSL" is off',
     help: "Write `useSSL: true`.",
   },
-  {
-    in: ["chart"],
-    at: /^extraConfigFiles\.user\.yaml$/,
-    when: (found) => !/^(?:19530)?$/.test(setting(found, "proxy.port")),
-    says: 'moves "proxy.port", but the chart\'s Service always leads to port 19530',
-    help: "Remove the key, and write `service.port`.",
-    why: "Clients cannot connect.",
-  },
-  {
-    in: ["chart"],
-    at: /^service\.port$/,
-    when: (found) => isChanged(found) && found.scope.isOn("attu", "enabled"),
-    says: "is not 19530, which the chart's Attu always uses",
-    help: "Keep the port, or type the address into Attu's login form.",
-    why: "Attu cannot connect with the address that it suggests.",
-    isHarmless: true,
-  },
+  ...serviceTraps,
   {
     in: ["pods"],
     at: /^hpa\.enabled$/,

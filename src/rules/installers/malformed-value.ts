@@ -4,6 +4,7 @@ import { isEmpty } from "../../read/kubernetes/unread-keys.ts";
 import { flagAt, get } from "../../read/node.ts";
 import { storeOf } from "../../read/view.ts";
 import { defineFileRule } from "../rule.ts";
+import { quoteHelp } from "../view-queries.ts";
 import type { ViewContext } from "../yaml.ts";
 import { values } from "../yaml-examples.ts";
 import {
@@ -37,6 +38,21 @@ function isStore([section = ""]: readonly string[]): boolean {
 function keyBelow(own: Section): string | undefined {
   return ["enabled", "type", "repository", "pullPolicy"].find(
     (key) => own.defaults(key) !== undefined,
+  );
+}
+
+/** Whether the value is in a map of strings that the chart prints as it is. */
+function isInTextMap({ path, scope, view }: Found): boolean {
+  const [map = "", sections] = [path.at(-2), path.slice(0, -2)];
+  const isOfStore = view.workloads.some(({ values }) => values === scope);
+  // Each role is a scope of its own, but the processes of a store are not.
+  const isProcess =
+    isOfStore && /^(?:zookeeper|bookkeeper|broker|proxy|autorecovery)$/.test(path[0] ?? "");
+  const object = sections.slice(isProcess ? 1 : 0).join(".");
+  return (
+    /^(?:nodeSelector|configData|(?:pod|common)?(?:labels|annotations))$/i.test(map) &&
+    /^(?:|service|ingress|serviceAccount|persistence(?:\.persistentVolumeClaim)?)$/.test(object) &&
+    (sections.length === 0 || scope.take(...sections, "enabled")?.value !== false)
   );
 }
 
@@ -94,13 +110,10 @@ const traps: readonly Trap[] = [
   },
   {
     in: ["pods", ...stores],
-    at: /^(?:(?:service|ingress|serviceAccount)\.)?(?:nodeSelector|labels|annotations|podLabels|podAnnotations)\./,
-    when: ({ node, path, scope }) =>
-      (path.length === 2 ||
-        (path.length === 3 && scope.take(path[0] ?? "", "enabled")?.value !== false)) &&
-      /^(?:number|boolean)$/.test(typeof node.value),
+    at: /(?:nodeSelector|[lL]abels|[aA]nnotations|configData)\./,
+    when: (found) => /^(?:number|boolean)$/.test(typeof found.node.value) && isInTextMap(found),
     says: "must be text",
-    help: "Put the value in double quotes.",
+    help: quoteHelp,
     why: refused,
   },
   {
@@ -189,7 +202,7 @@ const traps: readonly Trap[] = [
     at: /^(?:access|secret)Key$/,
     when: ({ node, view }) => view.chart && typeof node.value === "number" && node.value >= 1e6,
     says: "is a number, which Helm writes as 1.2e+07",
-    help: "Put the value in double quotes.",
+    help: quoteHelp,
     why: "MinIO takes that text, and Milvus the number, so authentication fails.",
   },
   {

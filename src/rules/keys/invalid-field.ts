@@ -2,7 +2,7 @@ import { get, spanOfNode, textAt, type YamlNode } from "../../read/node.ts";
 import { listed } from "../../text/lists.ts";
 import { type Span, textOfSpan } from "../../text/source.ts";
 import { defineFileRule, message } from "../rule.ts";
-import { didYouMean } from "../view-queries.ts";
+import { didYouMean, quoteHelp } from "../view-queries.ts";
 import type { LintContext } from "../yaml.ts";
 import { composeProblems } from "./compose-problems.ts";
 import { isForeign, type Walked, walked } from "./fields.ts";
@@ -71,7 +71,7 @@ const lateWhy = "The file is accepted, but the container cannot be created.";
 const expected: Readonly<Record<string, readonly [name: string, help: string]>> = {
   "[]": ["a list", "Start each entry with `- `."],
   "{}": ["a map", "Write lines of `key: value`, without `- `."],
-  text: ["text", "Put the value in double quotes."],
+  text: ["text", quoteHelp],
   integer: ["a whole number", "Write digits, without quotes or a unit."],
   number: ["a number", "Write digits, without quotes or a unit."],
   boolean: ["true or false", "Write `true` or `false`, without quotes."],

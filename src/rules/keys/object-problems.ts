@@ -1,9 +1,11 @@
 /** What the API server refuses beyond types. test/oracles/check/ asks it. */
+
 import { apiVersions } from "../../catalog/fields.ts";
 import { resourcesOf } from "../../read/kubernetes/resources.ts";
 import { get, textAt, type YamlNode } from "../../read/node.ts";
 import type { View } from "../../read/view.ts";
 import { textOfSpan } from "../../text/source.ts";
+import { quoteHelp } from "../view-queries.ts";
 import { walked } from "./fields.ts";
 import { nodesAt } from "./nodes-at.ts";
 import { handlers, headProblems, isPatched, onWhole } from "./omissions.ts";
@@ -254,7 +256,7 @@ const onResource = (): readonly Demand[] => [
     ({ value }, { part }) =>
       part.tool === "the operator" && typeof value === "number" && !Number.isInteger(value),
     "must be a whole number or text",
-    "Put the value in double quotes.",
+    quoteHelp,
   ),
 ];
 

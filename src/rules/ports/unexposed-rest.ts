@@ -1,4 +1,7 @@
 import { publicationPath } from "../../model/origins.ts";
+import type { Deployment } from "../../model/schema.ts";
+import { kubernetesSettingsOf } from "../../model/target-settings.ts";
+import { valueEntries } from "../../model/value-keys.ts";
 import { addStatements, fixAt } from "../fixes.ts";
 import { isForCompose, milvusComponents } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
@@ -18,7 +21,9 @@ export const unexposedRest = defineRule({
     right: `${tls}; expose standalone.rest 8080`,
   },
   check({ deployment, targets, place, written, report }) {
-    if (!isForCompose(targets) || written(["publications"]) !== undefined) return;
+    const isServed =
+      !isForCompose(targets) && targets.every((target) => servesRest(deployment, target));
+    if (isServed || written(["publications"]) !== undefined) return;
     const { publications, configuration } = deployment;
     const client = publications.find(({ endpoint }) => endpoint === "client");
     const role = milvusComponents(deployment).find(({ name }) => name === client?.component);
@@ -46,3 +51,12 @@ export const unexposedRest = defineRule({
     reason: "A file that sets the port of REST has chosen whether to publish it.",
   },
 });
+
+/** Whether a route or an own value of a target for Kubernetes leads to the port. */
+function servesRest(deployment: Deployment, target: string): boolean {
+  const hasRoute = kubernetesSettingsOf(deployment, target).some(({ setting }) =>
+    setting.settings.some(({ name }) => name === "rest"),
+  );
+  const ownValues = valueEntries(deployment.ownValues?.[target]?.values);
+  return hasRoute || ownValues.some(([path]) => path.at(-1) === "serviceRestfulPort");
+}

@@ -52,6 +52,22 @@ test.each([
   expect(exit, errors).toBe(0);
 });
 
+test.each([
+  ['"@hunter222"', "changes its meaning in YAML"],
+  ['"#hunter222"', "changes its meaning in YAML"],
+  ["12345678", "is a number"],
+  ["hunter2", "needs at least 8"],
+])("check and build warn about the password %s", async (password, problem) => {
+  for (const command of ["check", "build"]) {
+    const { exit, errors } = await run(command, login.replace("hunter222", password));
+    expect(exit).toBe(0);
+    expect(errors).toMatch(
+      new RegExp(`warning.invalid-passwords.: in passwords.yaml, .*${problem}`),
+    );
+    expect(errors).not.toContain(password);
+  }
+});
+
 test("with a parent, the keys stand below milvus", async () => {
   const withParent = program('; parent "shop"');
 
