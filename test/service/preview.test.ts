@@ -66,9 +66,24 @@ test("the picture is that of `graph` for the selected target", async () => {
     expect(await ask(program, (analysis) => pictureFor(analysis, "a", target))).toBe(output);
     pictures.set(target, output);
   }
-  expect(pictures.get("compose")).toContain("balancer");
-  expect(pictures.get("helm")).not.toContain("balancer");
+  const labels = /(?<=>)(?:balancer|1st|open [a-zK ]+)(?=<)/g;
+  expect([...pictures.values()].map((svg) => [...new Set(svg.match(labels))].sort())).toEqual([
+    ["1st", "balancer", "open to other hosts"],
+    ["1st", "open inside Kubernetes"],
+    ["open inside Kubernetes"],
+    ["open inside Kubernetes"],
+  ]);
 });
+
+test.each(["k8s", "helm", "operator"])(
+  "the picture for %s shows a way in from outside",
+  async (target) => {
+    const program = "cluster a standalone < milvus 2.6.27; target k8s { service load-balancer } >";
+    expect(await ask(program, (analysis) => pictureFor(analysis, "a", target))).toContain(
+      ">open outside Kubernetes<",
+    );
+  },
+);
 
 test("a cluster that the target cannot deploy still has a picture", async () => {
   const program = "cluster a standalone < milvus 2.6.27; attu; storage embedded-etcd, rustfs >";

@@ -63,7 +63,7 @@ export function cellOf(
     ...stageOf(subject, name),
     column(1, [title, textShape(captionOf(subject, name, tier))]),
     ...(hasBlocks ? [blocksOf(count, tone)] : []),
-    ...inside.map((one) => entranceOf(one, one.endpoint)),
+    ...inside.map((one) => entranceOf(graph, one, one.endpoint)),
     ...markOf(findings.get(name)),
   ];
   return { ...row(10, shapes), component: name, title: titleOf(subject, name, component) };
@@ -79,8 +79,13 @@ function captionOf({ deployment, graph }: Subject, name: string, tier: CellStyle
   return ports.map((port) => `:${port}`).join(" ");
 }
 
-function stageOf({ stages }: Subject, name: string): Shape[] {
-  const stage = stages.get(name);
+/** Returns false for a target that starts the components in its own way, as Helm and the operator do. */
+export function hasStartOrder({ target }: Graph): boolean {
+  return target?.startsInstead === undefined;
+}
+
+function stageOf({ graph, stages }: Subject, name: string): Shape[] {
+  const stage = hasStartOrder(graph) ? stages.get(name) : undefined;
   return stage === undefined ? [] : [stageBadge(stage, `starts in step ${stage}`)];
 }
 
@@ -108,7 +113,7 @@ function blocksOf(count: number, tone: Tone): Shape {
 }
 
 /** Draws a published port as a pill, which is green if the port is bound to a loopback address. */
-export function entranceOf(entrance: Entrance, endpoint?: string): Shape {
+export function entranceOf(graph: Graph, entrance: Entrance, endpoint?: string): Shape {
   const { address, port } = entrance;
   const place = address === undefined ? `:${port}` : `${address}:${port}`;
   const text = endpoint === undefined ? place : `${endpoint} ${place}`;
@@ -120,7 +125,7 @@ export function entranceOf(entrance: Entrance, endpoint?: string): Shape {
     endpoint === undefined
       ? { x: Math.max(16, (84 - label.width) / 2), y: (entranceHeight - label.height) / 2 }
       : { x: 9, y: 4 };
-  const title = `${text}: ${reachOf(isLocal(entrance))}`;
+  const title = `${text}: ${describeReach(graph, entrance)}`;
   return around(label, margin, { look: "pill", tone, title });
 }
 
@@ -128,8 +133,17 @@ export function isLocal({ address }: Entrance): boolean {
   return address !== undefined && isLoopback(address);
 }
 
-export function reachOf(local: boolean): string {
-  return local ? "open to this host only" : "open to other hosts";
+/** Returns who can use a published port, in the words of the target's platform. */
+export function describeReach({ target }: Graph, entrance: Entrance): string {
+  if (target?.platform !== "kubernetes")
+    return isLocal(entrance) ? "open to this host only" : "open to other hosts";
+
+  const isForwarded = target.reach.some(
+    ({ through, allowed, ports }) =>
+      through !== undefined && allowed && ports.some(({ port }) => port === entrance.targetPort),
+  );
+  if (isForwarded) return "open outside Kubernetes";
+  return isLocal(entrance) ? "meant for its namespace" : "open inside Kubernetes";
 }
 
 /** Draws one badge for all findings. It shows their count, in the colour of the highest severity. */

@@ -155,7 +155,7 @@ function entranceRow({ graph }: Subject, { names }: Card): Shape {
   const outside = graph.outside.filter(({ component }) => names.includes(component));
   return row(
     12,
-    outside.map((one) => entranceOf(one)),
+    outside.map((one) => entranceOf(graph, one)),
   );
 }
 

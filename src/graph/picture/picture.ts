@@ -4,7 +4,15 @@ import type { Resolved } from "../../model/origins.ts";
 import type { Deployment } from "../../model/schema.ts";
 import type { graphOf } from "../graph.ts";
 import { cardsOf } from "./cards.ts";
-import { isLocal, markOf, reachOf, type Subject, stageBadge, subjectOf } from "./cells.ts";
+import {
+  describeReach,
+  hasStartOrder,
+  isLocal,
+  markOf,
+  type Subject,
+  stageBadge,
+  subjectOf,
+} from "./cells.ts";
 import { linesOf } from "./connections.ts";
 import { findingsIn } from "./findings.ts";
 import { type Layout, layoutOf, space } from "./layout.ts";
@@ -24,7 +32,7 @@ import { tiersOf } from "./tiers.ts";
 export interface PictureOptions {
   /** Errors and warnings to show as badges on the components. Diagnostics about other clusters are ignored. */
   readonly diagnostics?: readonly Diagnostic[];
-  /** If set, the picture also shows how many unneeded connections this target allows. */
+  /** If set, the picture shows what this target deploys, and how many unneeded connections it allows. */
   readonly target?: Parameters<typeof graphOf>[1];
 }
 
@@ -49,7 +57,8 @@ export function pictureOf(
     shapes: [
       { ...header, x: space.edge, y: space.edge },
       ...placed.map(({ shape }) => shape),
-      ...balancersOf(layout),
+      // On Kubernetes, a Service spreads the connections.
+      ...(target?.table.platform === "kubernetes" ? [] : balancersOf(layout)),
       footer,
     ],
   };
@@ -97,12 +106,13 @@ function balancersOf({ entrances }: Layout): Shape[] {
 
 /** Draws the legend, with only the symbols that the picture uses. */
 function footerOf({ graph }: Subject, { width }: Layout): Shape {
-  const reaches = new Set(graph.outside.map(isLocal));
+  const openFirst = graph.outside.toSorted((a, b) => Number(isLocal(a)) - Number(isLocal(b)));
+  const reaches = new Map(
+    openFirst.map((entrance) => [describeReach(graph, entrance), isLocal(entrance)]),
+  );
   const signs = [
-    [stageBadge(1, ""), textShape("start order")],
-    ...[false, true]
-      .filter((local) => reaches.has(local))
-      .map((local) => [dotOf(local ? "local" : "open"), textShape(reachOf(local))]),
+    ...(hasStartOrder(graph) ? [[stageBadge(1, ""), textShape("start order")]] : []),
+    ...[...reaches].map(([text, local]) => [dotOf(local ? "local" : "open"), textShape(text)]),
   ];
   const beyond = graph.target?.opensBeyond.length ?? 0;
   const remark = `${graph.target?.name} also allows ${beyond} unneeded connections`;
@@ -126,7 +136,7 @@ function descriptionOf({ graph }: Subject): string {
     .map(({ name, count }) => (count === 1 ? name : `${name} ×${count}`));
   const external = graph.vertices.filter(({ kind }) => kind === "external");
   const entrances = graph.outside.map(
-    (one) => `port ${one.port} leads to ${one.component} and is ${reachOf(isLocal(one))}`,
+    (one) => `port ${one.port} leads to ${one.component} and is ${describeReach(graph, one)}`,
   );
   return [
     `Components: ${components.join(", ")}.`,
