@@ -71,6 +71,15 @@ export const stopTimeout = entry(
   "TIME:duration",
   { default: "10 seconds to 10 minutes, by component and memory" },
 );
+export const after = entry(
+  "components that must be ready before this one starts, in addition to the derived order",
+  "off | COMPONENTS:member…",
+  {
+    default: "only the derived order, in which Milvus starts after its stores",
+    example: "proxy { after mixcoord, querynode }",
+    list: "values",
+  },
+);
 const spread = entry("run replicas on different hosts or in different zones", "zone | host");
 export const newValue =
   "Put the new value into `.env`. On Kubernetes, change the Secret: add `--dry-run=client -o yaml | " +
@@ -108,6 +117,7 @@ export const common = {
   healthcheck,
   logging,
   "stop-timeout": stopTimeout,
+  after,
 };
 
 export const secret = "secret SECRET:object-name";

@@ -1,5 +1,6 @@
 /** The statements for operating a cluster: `monitor`, `backup` and `log-files`. */
 import {
+  after,
   ca,
   cpu,
   credentials,
@@ -15,7 +16,7 @@ import { entry, orEnv } from "./entry.ts";
 const monitorTool = (name: string) =>
   entry(`Compose: the container of ${name}`, "", {
     child: "merges",
-    settings: { image, cpu, memory, "stop-timeout": stopTimeout },
+    settings: { image, cpu, memory, "stop-timeout": stopTimeout, after },
   });
 
 export const monitor = entry(

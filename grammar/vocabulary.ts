@@ -5,6 +5,7 @@
 
 import { targetBlocks } from "./blocks.ts";
 import {
+  after,
   alias,
   ca,
   changeFiles,
@@ -152,6 +153,7 @@ export const statements = {
       alias,
       variables,
       "stop-timeout": stopTimeout,
+      after,
       certificate: entry(
         "with `tls mutual`: Secret with the certificate and key that Attu shows to Milvus (`tls.crt`, `tls.key`)",
         secret,

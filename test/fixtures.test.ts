@@ -42,6 +42,7 @@ const comparedClusters: Readonly<Record<string, readonly string[]>> = {
     "resource-groups/shop",
     "seaweedfs/shop",
     "standby/spare",
+    "start-order/ordered",
     "woodpecker-service/logs",
   ],
   k8s: [
@@ -51,6 +52,7 @@ const comparedClusters: Readonly<Record<string, readonly string[]>> = {
     "distributed-one-line/prod",
     "external-services/shared",
     "kubernetes-settings/search",
+    "start-order/ordered",
     "live-kafka/live",
     "long-running/shop",
     "monitoring/prod",

@@ -51,7 +51,7 @@ const workloadKinds =
 function isAboutClients(statement: Bound): boolean {
   if (statement.keyword === "annotate" || statement.keyword === "label")
     return !workloadKinds.test(textArgument(statement, "kind") ?? "");
-  return statement.keyword === "expose" || statement.keyword === "alias";
+  return ["expose", "alias", "after"].includes(statement.keyword);
 }
 
 /** A statement that names the role of this mode itself wins over one that is renamed to it. */

@@ -10,6 +10,9 @@ export interface Call {
   readonly why: string;
 }
 
+/** For each role, the roles that must be ready before it becomes ready. */
+export type RoleWaits = Readonly<Partial<Record<RoleName, readonly RoleName[]>>>;
+
 /** A feature that only some Milvus releases have. The files in versions/ give its first release and a source. */
 export type Feature =
   | "backup"
@@ -81,6 +84,7 @@ export interface MilvusLine {
   readonly defaultQueue: Readonly<Record<Mode, string>>;
   /** Connections inside a distributed cluster. A standalone only connects to its dependencies. */
   readonly calls: readonly Call[];
+  readonly waits: RoleWaits;
   /** Environment variables that only this line reads. They do not correspond to configuration keys. */
   readonly ownVariables: readonly string[];
   /** The user of the image; undefined for root. */

@@ -26,6 +26,7 @@ import { redirected } from "../model/registry.ts";
 import type { Component, Connection, Deployment } from "../model/schema.ts";
 import { compareText } from "../text/lists.ts";
 import type { FileKey, Span } from "../text/source.ts";
+import { readAfter } from "./after.ts";
 import { allowances, targetSettings } from "./blocks.ts";
 import { type Configured, configure, readKeys, textsByKey } from "./config/configure.ts";
 import { type BoundDependency, createContext, type DeployContext } from "./context.ts";
@@ -115,6 +116,9 @@ export function deploy(written: BoundCluster, plan: DeployPlan): Result<Resolved
   const uploads = proxyToObjects(values, clusterContext);
   connections.push(...uploads);
   const dependencies = chosen.map(toDependency);
+  const writtenWaits = [...statements].flatMap(([group, statement]) =>
+    readAfter(context, group, statement?.settings, { components, dependencies }),
+  );
   for (const name of ["host", "authorization", "tls"] as const)
     record.written([name], body.get(name)?.words);
   const dataCheck = body.get("data-check");
@@ -144,7 +148,7 @@ export function deploy(written: BoundCluster, plan: DeployPlan): Result<Resolved
     networks: planNetworks(context, components, publications, connections),
     startDependencies: plans
       .flatMap(({ startDependencies }) => startDependencies)
-      .concat(waitsFor(uploads))
+      .concat(waitsFor(uploads), writtenWaits)
       .sort((a, b) => compareText(a.component, b.component) || compareText(a.for, b.for)),
     publications,
     balancerImage:

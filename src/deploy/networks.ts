@@ -108,17 +108,21 @@ export function memberNames(
   return components.map(({ name }) => name).filter((name) => taken?.has(name) && !left?.has(name));
 }
 
+/** Returns the components that a word names: one component, a product, a role with its groups, `roles` or `all`. */
+export function findComponents(components: readonly Component[], word: string): Component[] {
+  return components.filter((one) =>
+    word === "roles"
+      ? one.product === "milvus"
+      : [one.group, one.name, withoutGroup(one.name), "all"].includes(word),
+  );
+}
+
 function groupOf(
   context: DeployContext,
   components: readonly Component[],
   value: BoundValue,
 ): string[] {
-  const { text } = value;
-  const group = components.filter((one) =>
-    text === "roles"
-      ? one.product === "milvus"
-      : [one.group, one.name, withoutGroup(one.name), "all"].includes(text),
-  );
+  const group = findComponents(components, value.text);
   if (group.length === 0) reportUnknownComponent(context, components, value, "all");
   return group.map(({ name }) => name);
 }

@@ -93,7 +93,7 @@ function sharedPorts(edges: readonly { to: string; ports: number[] }[]): Map<str
 }
 
 function vertexLabel(
-  { name, count }: Vertex,
+  { name, count, after }: Vertex,
   ports: readonly number[] | undefined,
   own: readonly number[] | undefined,
 ): string[] {
@@ -101,6 +101,7 @@ function vertexLabel(
     count === 1 ? name : `${name} x${count}`,
     ...(ports === undefined ? [] : [ports.join(", ")]),
     ...(own === undefined || count === 1 ? [] : [ownText(own, ports)]),
+    ...(after === undefined ? [] : [`after ${after.join(", ")}`]),
   ];
 }
 

@@ -1,5 +1,5 @@
 /** The graph of a deployment: start order, connections, and published ports. */
-import { isBalanced, portsOf, publishedEndpoint } from "../model/queries.ts";
+import { isBalanced, listAfter, portsOf, publishedEndpoint } from "../model/queries.ts";
 import { type DeployedNetwork, endText, type Reach, type ReachTable } from "../model/reach.ts";
 import type { Deployment, Connection as Needed, Publication } from "../model/schema.ts";
 import { type ClusterSize, sizeOf } from "../model/size.ts";
@@ -29,6 +29,8 @@ export interface Vertex {
   readonly count: number;
   /** The group: `milvus`, or the product name. */
   readonly group: string;
+  /** The components in its `after`, if it has one. */
+  readonly after?: readonly string[];
 }
 
 export interface Connection extends Needed {
@@ -66,7 +68,10 @@ export function graphOf(deployment: Deployment, target?: Deployed): Graph {
     size: sizeOf(deployment),
     ...(deployment.ownValues && { hasOwnValues: true }),
     vertices: [
-      ...components.map(({ name, count, product }) => vertex("component", name, product, count)),
+      ...components.map(({ name, count, product }) => {
+        const after = listAfter(deployment, name);
+        return { ...vertex("component", name, product, count), ...(after.length > 0 && { after }) };
+      }),
       ...deployment.jobs.map(({ name, component }) => vertex("job", name, groups.get(component))),
       ...deployment.externals.map(({ name }) => vertex("external", name)),
     ],

@@ -38,7 +38,8 @@ function stageLine(graph: Graph, stage: readonly string[], index: number): strin
   const names = stage.map((name) => {
     const vertex = graph.vertices.find((one) => one.name === name);
     if (vertex?.kind === "job") return `${name} (once)`;
-    return vertex === undefined || vertex.count === 1 ? name : `${name} x${vertex.count}`;
+    const counted = vertex === undefined || vertex.count === 1 ? name : `${name} x${vertex.count}`;
+    return vertex?.after ? `${counted} (after ${vertex.after.join(", ")})` : counted;
   });
   return `${index + 1}. ${names.join(", ")}`;
 }

@@ -11,6 +11,7 @@ import type {
   Network,
   Publication,
   Requirements,
+  StartDependency,
 } from "./schema.ts";
 
 /** The part of an `IrPath` after the component's name, such as `["requirements", "memory"]`. */
@@ -31,6 +32,7 @@ export type IrPath =
   | readonly ["dependencies", kind: Dependency["kind"], "credentials", setting?: string]
   | readonly [section: "externals", name: string, setting?: string]
   | readonly [section: "allowances", code: string, component: string, value?: "code"]
+  | readonly [section: "startDependencies", component: string, awaited?: string]
   | readonly [section: "authorization", value: "root"]
   | readonly [section: "monitoring", value: keyof Monitoring]
   | readonly [
@@ -51,6 +53,11 @@ type Published = Pick<Publication, "component" | "endpoint">;
 
 export function publicationPath({ component, endpoint }: Published): IrPath {
   return ["publications", `${component}.${endpoint}`];
+}
+
+/** Returns the path of a name in `after`. */
+export function waitPath(wait: StartDependency): IrPath {
+  return ["startDependencies", wait.component, wait.for];
 }
 
 export function allowancePath({ code, component = "" }: Omit<Allowance, "reason">): IrPath {

@@ -41,7 +41,9 @@ export const onKubernetes = once((whole: Deployment): Deployment => {
       ...one,
       members: one.members.filter((name) => !gone.has(name)),
     })),
-    startDependencies: whole.startDependencies.filter(({ component }) => !gone.has(component)),
+    startDependencies: whole.startDependencies.filter(
+      (wait) => !gone.has(wait.component) && !gone.has(wait.for),
+    ),
     publications: whole.publications.filter(({ component }) => !gone.has(component)),
   };
 });
@@ -149,6 +151,13 @@ export const networksOf = once(
     return byComponent;
   },
 );
+
+/** Returns the components that the `after` of a component names. */
+export function listAfter({ startDependencies }: Deployment, name: string): readonly string[] {
+  return startDependencies.flatMap((wait) =>
+    wait.isWritten && wait.component === name ? wait.for : [],
+  );
+}
 
 /** Whether two components are on the same network and can therefore reach each other. */
 export function shareNetwork(deployment: Deployment, one: string, other: string): boolean {

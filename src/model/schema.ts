@@ -74,6 +74,8 @@ export const StartDependency = z.strictObject({
   component: Name,
   for: Name,
   until: z.enum(["ready", "completed"]),
+  /** From `after`. The catalog may derive the same wait, which is then listed too. */
+  isWritten: z.optional(z.literal(true)),
 });
 
 export const Network = z.strictObject({

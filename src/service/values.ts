@@ -5,6 +5,7 @@ import { withoutGroup } from "../catalog/milvus/groups.ts";
 import { lineOf } from "../catalog/version.ts";
 import { type ComponentValue, type IrPath, publicationPath } from "../model/origins.ts";
 import { formatBytes, formatCpu, formatDuration } from "../model/quantity.ts";
+import { listAfter } from "../model/queries.ts";
 import type { Component, Deployment, Template, TemplatePart } from "../model/schema.ts";
 
 export interface NamedValue {
@@ -147,6 +148,7 @@ export function componentValues(component: Component, deployment: Deployment): N
     row("healthcheck", runsAlways ? healthText(health) : undefined, "health"),
     row("logging", loggingText(logging), "logging"),
     row("stop-timeout", formatDuration(component.stopSeconds), "stopSeconds"),
+    [`${name}.after`, ["startDependencies", name], listText(listAfter(deployment, name))],
     row("ports", listText(endpoints.map((one) => `${one.name} ${one.port}`)), "endpoints"),
     row("restart", runsAlways ? component.restart : undefined, "restart"),
     ...component.variables.map((variable) =>

@@ -3,7 +3,7 @@ import { nonEmpty, noted, type Yaml } from "../../src/emit/artifact.ts";
 import { settingsText } from "../../src/emit/settings-file.ts";
 import { isChecked, isCheckedStore } from "../../src/model/data-check.ts";
 import { formatDuration } from "../../src/model/quantity.ts";
-import { isMilvus } from "../../src/model/queries.ts";
+import { isMilvus, storeComponents } from "../../src/model/queries.ts";
 import type {
   Component,
   Job,
@@ -119,7 +119,7 @@ function memberService(
     ports: directPorts(component, layout),
     networks: serviceNetworks(component, name, layout),
     extra_hosts: extraHosts(component, layout),
-    depends_on: runsAlways ? dependsOn(startedWith(component, layout), layout, owner) : undefined,
+    depends_on: runsAlways ? dependsOn(listWaits(component, layout), layout, owner) : undefined,
     healthcheck: runsAlways ? healthcheck(component.health) : undefined,
     stop_grace_period: formatDuration(stopSecondsOf(component)),
     deploy: deploy(component),
@@ -179,27 +179,42 @@ export function jobService(job: Job, layout: Layout): Service {
       command: texts(job.command, reader, layout),
       environment: environment(job.variables, reader, layout, proxyExceptions(component, layout)),
       networks: noted(layout.attachments.networksOf.get(job.component) ?? [], { flow: true }),
-      depends_on: dependsOn([job.name], layout),
+      depends_on: dependsOn(
+        layout.deployment.startDependencies.filter((wait) => wait.component === job.name),
+        layout,
+      ),
       logging: logging(component.logging),
     }),
   };
 }
 
-/** The components that start together with this one, such as all Milvus roles. They share one `depends_on` list. */
-function startedWith(component: Component, { deployment }: Layout): readonly string[] {
-  if (component.identity === "members") return [component.name];
-  return deployment.components
-    .filter(({ identity, product }) => identity === "replicas" && product === component.product)
-    .map(({ name }) => name);
+/**
+ * Returns what a component waits for. All Milvus roles share their derived waits, so that one `depends_on` list serves
+ * them. They do not if a store has an `after`: the wait of another role could then close a cycle.
+ */
+function listWaits(component: Component, layout: Layout): readonly StartDependency[] {
+  const waits = layout.deployment.startDependencies;
+  const findWaiter = (wait: StartDependency) => layout.componentByName.get(wait.component);
+  const stores = storeComponents(layout.deployment);
+  const hasWaitingStore = waits.some(
+    (wait) => wait.isWritten && stores.some(({ name }) => name === wait.component),
+  );
+
+  const isShared = (wait: StartDependency): boolean =>
+    !wait.isWritten &&
+    !hasWaitingStore &&
+    [component, findWaiter(wait)].every(
+      (one) => one?.identity === "replicas" && one.product === component.product,
+    );
+  return waits.filter((wait) => wait.component === component.name || isShared(wait));
 }
 
 /** Builds `depends_on`. A dependency on `etcd(3)` expands to `etcd-0`, `etcd-1` and `etcd-2`. */
-function dependsOn(names: readonly string[], layout: Layout, owner?: string): Yaml {
-  const { deployment, componentByName } = layout;
+function dependsOn(waits: readonly StartDependency[], layout: Layout, owner?: string): Yaml {
+  const { componentByName } = layout;
   const conditions = new Map<string, Yaml>();
   if (owner !== undefined) conditions.set(owner, waitFor("service_completed_successfully"));
-  const own = deployment.startDependencies.filter(({ component }) => names.includes(component));
-  for (const wait of own)
+  for (const wait of waits)
     for (const service of waitedFor(wait, componentByName))
       conditions.set(
         service,

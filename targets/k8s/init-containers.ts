@@ -5,6 +5,7 @@ import { container } from "../../src/emit/kubernetes/pod.ts";
 import { renderTexts } from "../../src/emit/kubernetes/text.ts";
 import type { NamedFolder } from "../../src/emit/kubernetes/volumes.ts";
 import type { Component, Endpoint, Job, StartDependency } from "../../src/model/schema.ts";
+import { listAwaitedNames, waitForNames } from "./after.ts";
 import { ownerOf, partRenderer } from "./names.ts";
 
 /**
@@ -41,28 +42,32 @@ export function waitContainers(
     waitedEndpoints(wait, waiting, layout).map(({ port }) => `${wait.for}:${port}`),
   );
   const image = [ownerOf(waiting, layout), ...components].find(({ shell }) => shell !== undefined);
-  const forPorts =
-    addresses.length === 0 || image?.shell === undefined
+  const polling = (name: string, script: string, args: readonly string[]): readonly Yaml[] =>
+    args.length === 0 || image?.shell === undefined
       ? []
       : [
           container(image, frame.resources, {
-            name: "wait",
-            command: [image.shell, "-c", waitForPorts, "wait"],
-            args: addresses,
+            name,
+            command: [image.shell, "-c", script, name],
+            args,
           }),
         ];
   const forJobs = own.flatMap((wait) => jobs.filter(({ name }) => name === wait.for));
-  return [...forPorts, ...forJobs.flatMap((job) => waitForJob(job, layout, frame))];
+  return [
+    ...polling("wait", waitForPorts, addresses),
+    ...forJobs.flatMap((job) => waitForJob(job, layout, frame)),
+    ...polling("wait-after", waitForNames, listAwaitedNames(waiting.name, layout)),
+  ];
 }
 
-/** The endpoint to poll for a start dependency. Empty if the waiting pod is not allowed to connect to it. */
+/** The endpoint to poll for a derived wait. Empty if the waiting pod is not allowed to connect to it. */
 export function waitedEndpoints(
   wait: StartDependency,
   waiting: Component | Job,
   layout: Layout,
 ): readonly Endpoint[] {
   const target = layout.componentByName.get(wait.for);
-  if (target === undefined || wait.until !== "ready") return [];
+  if (target === undefined || wait.until !== "ready" || wait.isWritten) return [];
   const from = ownerOf(waiting, layout).name;
   return layout.connections
     .filter((one) => one.from === from && one.to === target.name)

@@ -20,6 +20,7 @@ import { templateParts } from "../../src/model/queries.ts";
 import type { Component, Deployment, Template } from "../../src/model/schema.ts";
 import { uniqueBy } from "../../src/text/lists.ts";
 import { once } from "../../src/text/once.ts";
+import { readyServices } from "./after.ts";
 import { waitedEndpoints } from "./init-containers.ts";
 import { headlessName, labelsOf, selector } from "./names.ts";
 
@@ -66,6 +67,7 @@ export function services(component: Component, layout: Layout): readonly Kuberne
   return [
     ...groups.map((group) => serviceObject(group, component, layout)),
     ...(isStateful(component) ? [headless(component, layout)] : []),
+    ...readyServices(component, layout),
   ];
 }
 

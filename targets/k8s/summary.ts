@@ -12,6 +12,7 @@ const codes = defineCodes({
       "kubernetes/enhancements keps 3960 (sleep), 4017 (pod-index)",
     messages: {
       version: message`the manifests need Kubernetes 1.${"oldest"} or newer, not 1.${"found"}`,
+      monitor: message`the manifests have no ${"awaited"}, so nothing waits for it`,
     },
     examples: {
       wrong: `cluster prod distributed <

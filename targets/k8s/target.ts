@@ -18,7 +18,7 @@ import { standbyScript } from "../../src/emit/standby/script.ts";
 import { applyFile, printAction, printSteps } from "../../src/emit/steps.ts";
 import { createLimits } from "../../src/emit/support.ts";
 import type { Form, Target } from "../../src/emit/target.ts";
-import type { Resolved } from "../../src/model/origins.ts";
+import { type Resolved, waitPath } from "../../src/model/origins.ts";
 import type { Deployment } from "../../src/model/schema.ts";
 import { restoreScript } from "../../src/operations/backup/restore-job.ts";
 import { once } from "../../src/text/once.ts";
@@ -75,6 +75,13 @@ function checkSupport(input: Resolved): readonly Diagnostic[] {
   const found = Number(layout.options.lastArgumentOf("version")?.split(".")[1]);
   if (found < oldestMinor)
     limits.unsupported("version", ["targets", "k8s", "version"], { oldest: oldestMinor, found });
+  for (const wait of input.deployment.startDependencies)
+    if (
+      wait.isWritten &&
+      layout.componentByName.has(wait.component) &&
+      !layout.componentByName.has(wait.for)
+    )
+      limits.dropped("monitor", waitPath(wait), { awaited: wait.for }, "Remove it from `after`.");
   const emitted = () => [...namespaceObjects(layout), ...objects(layout)];
   return [...limits.diagnostics, ...checkShared(input, layout, reachOf(layout), emitted)];
 }

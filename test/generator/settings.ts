@@ -146,7 +146,15 @@ export function roleSettings(turn: Turn): Choice<Owner> {
     )
     .map(([draw, drawGpu, drawImage]) => (owner: Owner) => {
       const processors = turn.words.includes("image") ? [] : drawGpu(owner);
-      return [...draw(owner), ...(processors.length > 0 ? processors : drawImage(owner))];
+      const settings = draw(owner);
+      // test/order/ draws all other orders. This one starts in each series.
+      const isOrdered =
+        owner.component === "proxy" && settings.some(({ name }) => name === "stop-timeout");
+      return [
+        ...settings,
+        ...(isOrdered ? [entry("after", "querynode")] : []),
+        ...(processors.length > 0 ? processors : drawImage(owner)),
+      ];
     });
 }
 

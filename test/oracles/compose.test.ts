@@ -10,6 +10,7 @@ import type { Resolved } from "../../src/model/origins.ts";
 import { compose } from "../../targets/compose/target.ts";
 import { program } from "../generator/program.ts";
 import { printProgram } from "../generator/tree.ts";
+import { orderedProgram } from "../order/programs.ts";
 import { compileText } from "../support/compile.ts";
 import { compileFixture } from "../support/fixture.ts";
 import { ComposeChecker } from "./compose-check.ts";
@@ -52,6 +53,13 @@ function checkAll(tool: ComposeTool): void {
   test.each(examplesFor("compose"))("%s", async (_name, one) => {
     expect(await checker.check(one)).toEqual([]);
   });
+
+  test("each start order that the pass accepts", async ({ task }) => {
+    const programs = fc.sample(orderedProgram, { seed: 1, numRuns: 60 });
+    const accepted = programs.map(({ text }) => compileText(text)).filter((one) => !hasErrors(one));
+    task.meta.cases = accepted.length;
+    for (const one of accepted.flatMap(emittable)) expect(await checker.accepts(one)).toEqual([]);
+  }, 300_000);
 
   test("hostile texts are read as they were written", async ({ task }) => {
     const programs = ["2.4.0", "2.6.27"].flatMap((version) =>

@@ -58,7 +58,6 @@ export const wrong = {
     { minio: "container_name: store", etcd: "container_name: store" },
     { minio: ["container_name: store", "scale: 2"] },
     { minio: ["network_mode: host", "networks: [default]"] },
-    { etcd: "depends_on: [standalone]" },
     manifests('"etcd:2379"', "true"),
     manifests("matchLabels: { app: milvus }", "matchLabels: { app: vectors }"),
     manifests("args:", "resources: { limits: { memory: 8GB } }\n          args:"),

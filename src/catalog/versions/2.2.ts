@@ -2,6 +2,7 @@
 
 import type { MilvusLine, RoleName } from "../lines.ts";
 import { indexcoordCalls, separateCalls } from "../milvus/calls.ts";
+import { indexcoordWaits } from "../milvus/waits.ts";
 
 const separate: readonly RoleName[] = [
   "rootcoord",
@@ -33,6 +34,7 @@ export const line22: MilvusLine = {
   successors: {},
   defaultQueue: { standalone: "rocksmq", distributed: "pulsar" },
   calls: [...separateCalls, ...indexcoordCalls],
+  waits: indexcoordWaits,
   ownVariables: [],
   features: {
     // milvus-backup can read this release: zilliztech/milvus-backup README.md.

@@ -2,6 +2,7 @@
 
 import type { MilvusLine } from "../lines.ts";
 import { separateCalls } from "../milvus/calls.ts";
+import { separateWaits } from "../milvus/waits.ts";
 import { line22 } from "./2.2.ts";
 
 const separate = line22.defaultRoles.distributed.filter((role) => role !== "indexcoord");
@@ -36,6 +37,7 @@ export const line23: MilvusLine = {
   // indexcoord has no port and no session, and always reports that it is healthy: cmd/components/index_coord.go @2.4.0.
   successors: { indexcoord: "datacoord" },
   calls: separateCalls,
+  waits: separateWaits,
   features: {
     ...line22.features,
     // Azure needs the storage type `remote`: zilliztech/milvus-helm#39, milvus-io/milvus#26398.

@@ -2,6 +2,7 @@
 
 import type { MilvusLine, RoleName } from "../lines.ts";
 import { streamingCalls } from "../milvus/calls.ts";
+import { streamingWaits } from "../milvus/waits.ts";
 import { line25 } from "./2.5.ts";
 
 const distributed: readonly RoleName[] = [
@@ -64,6 +65,7 @@ export const line26: MilvusLine = {
   },
   defaultQueue: { standalone: "woodpecker", distributed: "woodpecker" },
   calls: streamingCalls,
+  waits: streamingWaits,
   ownVariables: [],
   features: {
     ...line25.features,

@@ -20,6 +20,7 @@ const pathsByLabel: readonly (readonly [
   [/^cpus?$/, (name) => [["components", name, "requirements", "cpu"]]],
   [/^(?:volumes|size|storage|disk)$/i, (name) => [["components", name, "volumes"]]],
   [/^label\b/, (name) => [name, "all"].map((word) => ["targets", "compose", `label:${word}:`])],
+  [/^init ?containers$/i, (name) => [["startDependencies", name]]],
   [/^ports$/, () => [["publications", ""]]],
   [/^networks$/, () => [["networks", ""]]],
   [/^logging$|^max-/, (name) => [["components", name, "logging"]]],

@@ -24,6 +24,7 @@ export function checkSubcharts(layout: Installation, output: Output, limits: Rep
   checkPlacement(layout, output, limits);
   checkPodSettings(layout, output, limits);
   checkClaims(layout, limits);
+  checkAfter(layout, limits);
   if (layout.deployment.dataCheck === "on") {
     const help = "Remove `data-check on`, or use `--target k8s`.";
     limits.dropped("dataCheck", ["dataCheck"], { target: layout.target }, help);
@@ -70,6 +71,13 @@ function checkStop({ component, slot }: Placed, layout: Installation, limits: Re
   const help = slot.kind === "role" ? forRoles : "Remove it, or use `--target k8s`.";
   const name = slot.kind === "role" ? "Milvus" : component.group;
   limits.dropped("stop", at, { target, component: name }, help);
+}
+
+function checkAfter({ deployment, target }: Installation, { dropped, isWritten }: Reporter): void {
+  const help = "Remove `after`, or use `--target k8s`. Milvus' roles find each other in any order.";
+  for (const { name } of deployment.components)
+    if (isWritten(["startDependencies", name]))
+      dropped("after", ["startDependencies", name], { target }, help);
 }
 
 /** Keys that older charts lack, and the setting that needs them. */

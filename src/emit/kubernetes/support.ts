@@ -158,6 +158,7 @@ function checkMonitors(
       ["components", component, "requirements", "cpu"],
       ["components", component, "requirements", "memory"],
       ["components", component, "stopSeconds"],
+      ["startDependencies", component],
     ];
     const written = paths.filter(isWritten);
     if (written.length > 0)

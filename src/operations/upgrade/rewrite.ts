@@ -18,6 +18,7 @@ import { isWithin, locate } from "../../syntax/find.ts";
 import { documentOf } from "../../syntax/parse.ts";
 import { quoted } from "../../syntax/tokens.ts";
 import { type SourceFile, type Span, textOfSpan } from "../../text/source.ts";
+import { followSuccessors } from "./after.ts";
 
 /** Compiles the sources. The first one contains the clusters, the others are imported. */
 export type Compile = (sources: readonly SourceFile[]) => {
@@ -82,6 +83,8 @@ export function rewrite(
     reasons.push(...kept.map(({ why }) => why).filter((why) => !reasons.includes(why)));
   }
   current = changeSources(current, roleEdits(current, about.deployment.name, wanted.successors));
+  const entries = clusterAndParents(current, about.deployment.name).flatMap((one) => one.entries);
+  current = changeSources(current, followSuccessors(entries, wanted.successors));
   // Fix errors before warnings, whose fixes could get in the way. Attempt 1 tries the second-best fix on remaining
   // errors: for example, removing a role whose successor already exists, instead of renaming it.
   for (const [severity, attempt] of [

@@ -178,17 +178,6 @@ const onProject = (all: readonly Workload[], isMain: boolean): readonly Demand[]
       return repeats(found.filter(([, one]) => !unused.has(one)));
     },
   },
-  {
-    paths: "File.services.*.depends_on",
-    // One finding is enough for a cycle.
-    wrong: (found) => {
-      const byName = new Map(all.map((one) => [one.name, one]));
-      const first = all.findLast((one) => one.count > 0 && waitsForItself(one, byName));
-      return found.filter(([, node]) => node === get(first?.node, "depends_on"));
-    },
-    problem: "leads back to this service",
-    help: "Remove one of the waits.",
-  },
 ];
 
 export function composeProblems({ view, isMain }: LintContext): readonly Problem[] {
@@ -262,11 +251,4 @@ function isPort(text: string): boolean {
 
 function differ(one: YamlNode, other: YamlNode | undefined): boolean {
   return Math.abs(amountOf(one) - amountOf(other)) > 0;
-}
-
-function waitsForItself({ name, waitsFor = [] }: Workload, all: Map<string, Workload>): boolean {
-  const awaited = new Set(waitsFor.map(({ workload }) => workload));
-  for (const next of awaited)
-    for (const { workload } of all.get(next)?.waitsFor ?? []) awaited.add(workload);
-  return awaited.has(name);
 }

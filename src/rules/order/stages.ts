@@ -1,4 +1,4 @@
-/** The start order, from the `startDependencies` that the catalog gives each component. */
+/** The start order, from the `startDependencies` that the catalog and `after` give each component. */
 import type { Deployment } from "../../model/schema.ts";
 import { compareText } from "../../text/lists.ts";
 

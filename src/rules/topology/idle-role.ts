@@ -1,6 +1,8 @@
 import { isIdle } from "../../catalog/milvus/roles.ts";
 import { lineOf } from "../../catalog/version.ts";
-import { remove, safeIfPinned } from "../fixes.ts";
+import { waitPath } from "../../model/origins.ts";
+import { type Span, textOfSpan } from "../../text/source.ts";
+import { edit, removed, safeIfPinned } from "../fixes.ts";
 import { isRole, milvusComponents } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 import { resource } from "../yaml-examples.ts";
@@ -23,10 +25,17 @@ export const idleRole = defineRule({
     const line = lineOf(deployment.milvusVersion);
     for (const { name, role } of milvusComponents(deployment)) {
       if (!isRole(role) || !isIdle(role, line)) continue;
+      const mentions = deployment.startDependencies
+        .flatMap((wait) => (wait.for === name ? (written(waitPath(wait)) ?? []) : []))
+        .filter((span) => textOfSpan(span).includes(name));
+      const removal = (words: Span) =>
+        mentions.every(({ source }) => source === words.source)
+          ? [words, ...new Set(mentions)].flatMap(removed)
+          : [];
       report("idle", {
         at: ["components", name],
         params: { role, line: line.name, successor: line.successors[role] as string },
-        fixes: [remove(`\`${role}\``, safeIfPinned(deployment, written))],
+        fixes: [edit(`remove \`${role}\``, removal, safeIfPinned(deployment, written))],
       });
     }
   },

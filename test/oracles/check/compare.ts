@@ -1,7 +1,13 @@
 /** Compares the findings of `check` with what the consumers say. */
 import { check } from "../../../src/index.ts";
 
-const refusing = ["invalid-yaml", "unknown-field", "invalid-field", "undefined-reference"];
+const refusing = [
+  "invalid-yaml",
+  "unknown-field",
+  "invalid-field",
+  "undefined-reference",
+  "start-cycle",
+];
 /** These name the same mistakes in their own words. */
 const naming = [...refusing, "unknown-host", "unfilled-template"];
 
