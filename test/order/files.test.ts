@@ -17,9 +17,9 @@ const app = (...lines: string[]) => ["image: example/app:1", ...lines];
 
 async function findMessages(code: string, services): Promise<string> {
   const files = { "compose.yaml": yamlOf(services) };
-  const { stderr } = await milvusc(["check", "--verbose", "compose.yaml"], { files });
-  expect(stderr).toContain("checked 1 deployment");
-  return [...stderr.matchAll(new RegExp(`\\[${code}\\].*: (.*)`, "g"))]
+  const { err } = await milvusc(["check", "--verbose", "compose.yaml"], { files });
+  expect(err).toContain("checked 1 deployment");
+  return [...err.matchAll(new RegExp(`\\[${code}\\].*: (.*)`, "g"))]
     .map(([, text]) => text)
     .join();
 }
