@@ -1,5 +1,9 @@
 /** Reads what a tool has printed. */
+
+import type * as z from "zod/mini";
 import type { Ended } from "../host/machine.ts";
+
+export type Schema<T> = z.ZodMiniType<T>;
 
 /** The lowest limit that a caller sets for the output of a command. */
 export const usualBytes: number = 64 * 2 ** 20;

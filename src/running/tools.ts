@@ -41,6 +41,8 @@ interface Options {
 
 interface ChangeOptions extends Options {
   readonly signal?: AbortSignal | undefined;
+  /** Replaces the limit of the environment. */
+  readonly seconds?: number;
 }
 
 const readSeconds = 120;
@@ -84,7 +86,8 @@ export class Tools {
 
   /** Runs a command that may take long. Ctrl-C reaches it, and so does `signal`. */
   async change(command: Command, options: ChangeOptions = {}): Promise<void> {
-    const { seconds, user, onOutput } = this.environment;
+    const { user, onOutput } = this.environment;
+    const { seconds = this.environment.seconds } = options;
     this.stopIfInterrupted();
 
     const lines: string[] = [];

@@ -8,6 +8,10 @@ const compose = (labels) =>
     Object.entries(labels).map(([key, value]) => [`com.docker.compose.${key}`, value]),
   );
 
+const isCurrent = ({ Config }, service) =>
+  Config.Labels["com.docker.compose.config-hash"] === hashOf(service) &&
+  Config.Image === service.image;
+
 export class Docker {
   containers = [];
   count = 0;
@@ -53,7 +57,11 @@ export class Docker {
         .map((word) => word.slice(option.length).split(/=(.*)/s));
 
     if (verb === "info")
-      return JSON.stringify({ ServerVersion: "28.0.0", ClientInfo: { Context: "default" } });
+      return JSON.stringify({
+        ServerVersion: "28.0.0",
+        OperatingSystem: "Docker Desktop",
+        ClientInfo: { Context: "default" },
+      });
     if (verb === "ps") {
       const matches = ({ Config }) =>
         valuesOf("--filter=label=").every(
@@ -66,10 +74,15 @@ export class Docker {
     }
     if (verb === "container")
       return JSON.stringify(this.containers.filter(({ Id }) => words.includes(Id)));
-    if (verb === "image") return JSON.stringify([{ Id: "sha256:1", Config: {} }]);
+    if (verb === "image")
+      return JSON.stringify(words.slice(2).map(() => ({ Id: "sha256:1", Config: {} })));
     if (verb === "create")
       return this.add(valuesOf("--name=")[0][0], Object.fromEntries(valuesOf("--label=")));
-    if (verb === "rm") return this.remove(this.containers.find(({ Id }) => words.includes(Id)));
+    const named = this.containers.filter(
+      ({ Id }) => words.includes(Id) || words.includes(Id.slice(0, 12)),
+    );
+    if (verb === "stop") for (const { State } of named) State.Status = "exited";
+    if (verb === "rm") for (const container of named) this.remove(container);
     if (verb === "exec") throw "permission denied";
     if (verb !== "compose") return "";
     if (words.includes("version")) return "2.40.0";
@@ -79,12 +92,25 @@ export class Docker {
     if (words.includes("config"))
       return started.map(([name, service]) => `${name} ${hashOf(service)}\n`).join("");
 
+    if (words.includes("--dry-run"))
+      return started.flatMap((entry) => this.#foretell(...entry)).join("\n");
+
     const names = words.slice(2).filter((word) => !word.startsWith("-"));
     const chosen = started.filter(([name]) => names.length === 0 || names.includes(name));
     for (const [name, service] of fault ? chosen.slice(0, -1) : chosen)
       for (let number = 1; number <= (service.scale ?? service.deploy?.replicas ?? 1); number += 1)
         this.#up(`shop-${name}-${number}`, name, service, words.includes("--force-recreate"));
     return "";
+  }
+
+  #foretell(name, service) {
+    const own = this.containers.filter(
+      ({ Config }) => Config.Labels["com.docker.compose.service"] === name,
+    );
+    return own.map(
+      (container) =>
+        ` Container ${container.Name.slice(1)} ${isCurrent(container, service) ? "Running" : "Recreate"}`,
+    );
   }
 
   #load(text) {
@@ -98,7 +124,7 @@ export class Docker {
 
   #up(container, name, service, isForced) {
     const old = this.named(container);
-    if (old?.Config.Labels["com.docker.compose.config-hash"] === hashOf(service) && !isForced) {
+    if (old && isCurrent(old, service) && !isForced) {
       if (old.State.Status !== "running") this.world.changed.push(container);
       old.State.Status = "running";
       return;

@@ -1,23 +1,25 @@
 /** Takes the container that src/operations/docker/lock.sh describes. */
-import type { Inspected } from "../../doctor/collect/inspect.ts";
+
 import { procedureInMarkers } from "../../doctor/collect/procedures.ts";
+import type { Engine } from "../../running/docker/engine.ts";
+import { type Inspected, listImageIds, projectLabel } from "../../running/docker/objects.ts";
 import { Failure } from "../../running/tools.ts";
 import type { Lock, Refusal } from "../installer.ts";
 import { finish, holderOf, isAbandoned, job, lockRefusal, utcTime } from "../locks.ts";
-import type { Engine } from "./engine.ts";
+import { refuseImage } from "./images.ts";
 
 export class ProjectLock implements Lock {
   readonly #engine: Engine;
   readonly #project: string;
-  readonly #image: string;
+  readonly #images: readonly string[];
   /** The labels by which this run knows its own lock. */
   #labels: Readonly<Record<string, string>> | undefined;
 
-  /** The container never starts, so any `image` will do. */
-  constructor(engine: Engine, project: string, image: string) {
+  /** The container never starts, so any of the `images` will do. */
+  constructor(engine: Engine, project: string, images: readonly string[]) {
     this.#engine = engine;
     this.#project = project;
-    this.#image = image;
+    this.#images = images;
   }
 
   async refusal(): Promise<Refusal | undefined> {
@@ -31,6 +33,7 @@ export class ProjectLock implements Lock {
     if (refusal) throw new Failure(refusal.reason, refusal.remedy);
     if (lock) await tools.read([program, "rm", "--volumes", lock.Id]);
 
+    const image = await this.#chooseImage();
     this.#labels = {
       "milvusc.lock": this.#project,
       "milvusc.job": job,
@@ -45,12 +48,31 @@ export class ProjectLock implements Lock {
       // The engine refuses a second container of this name. It may pull the image first.
       await tools.change([
         ...[program, "create", `--name=${this.#project}-milvusc-lock`, ...labels],
-        ...["--network=none", "--entrypoint=true", this.#image, "marker"],
+        ...["--network=none", "--entrypoint=true", image, "marker"],
       ]);
     } catch (error) {
-      const rival = error instanceof Failure ? await this.refusal() : undefined;
-      throw rival ? new Failure(rival.reason, rival.remedy) : error;
+      if (!(error instanceof Failure)) throw error;
+      const isPull = error.details.some((line) =>
+        /Unable to find image|Trying to pull|short-name/.test(line),
+      );
+      const cause = (await this.refusal()) ?? (isPull ? refuseImage(image, error) : undefined);
+      throw cause ? new Failure(cause.reason, cause.remedy) : error;
     }
+  }
+
+  /** Prefers an image that the engine has, because the program may name one that does not exist. */
+  async #chooseImage(): Promise<string> {
+    const engine = this.#engine;
+    const missing = await engine.findMissingImages(this.#images);
+    const present = this.#images.find((name) => !missing.includes(name));
+    if (present !== undefined) return present;
+
+    const containers = await engine.containers(`${projectLabel}=${this.#project}`);
+    const [used] = await engine.images(listImageIds(containers));
+    const image = used?.Id ?? missing[0];
+    if (image === undefined)
+      throw new Failure("the files name no image for the container of the lock");
+    return image;
   }
 
   async check(): Promise<void> {

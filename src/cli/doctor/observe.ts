@@ -3,7 +3,7 @@
 import { subjectOf } from "../../doctor/analyse.ts";
 import { observeEngine } from "../../doctor/collect/engine.ts";
 import type { Collected } from "../../doctor/collect/inside/inside.ts";
-import { hostPath, labelOf } from "../../doctor/collect/inspect.ts";
+import { hostPath } from "../../doctor/collect/inspect.ts";
 import { currentContext, observeKubernetes } from "../../doctor/collect/kubernetes.ts";
 import { observeRelease } from "../../doctor/collect/release.ts";
 import { createSessions } from "../../doctor/collect/session.ts";
@@ -21,6 +21,7 @@ import type { Machine } from "../../host/machine.ts";
 import { resolvedOf } from "../../read/value.ts";
 import type { View } from "../../read/view.ts";
 import { contentOf } from "../../repository/files/sources.ts";
+import { labelOf } from "../../running/docker/objects.ts";
 import { listed } from "../../text/lists.ts";
 import type { SourceFile } from "../../text/source.ts";
 import { type Call, UsageError } from "../command.ts";

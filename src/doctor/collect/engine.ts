@@ -3,6 +3,13 @@
 import { textAt } from "../../read/node.ts";
 import { currentText } from "../../read/value.ts";
 import type { View } from "../../read/view.ts";
+import {
+  findImage,
+  type Image,
+  ImageList,
+  type Inspected,
+  listImageIds,
+} from "../../running/docker/objects.ts";
 import { parsed } from "../../running/output.ts";
 import { compareText } from "../../text/lists.ts";
 import { milvusAddressesOf, milvusAddressIn, namesOf } from "../evidence/clients.ts";
@@ -13,7 +20,7 @@ import { runningView } from "../running.ts";
 import { identityOf, killedCode } from "../system.ts";
 import { engineCommands } from "./commands.ts";
 import { type Collected, lookInside } from "./inside/inside.ts";
-import { containerOf, type Inspected } from "./inspect.ts";
+import { containerOf } from "./inspect.ts";
 import { factsOf, knockAtPorts, publishedBy, readLocal } from "./local.ts";
 import { procedureOnEngine } from "./procedures.ts";
 import type { Session } from "./session.ts";
@@ -35,7 +42,7 @@ export async function observeEngine(
   const images = await imagesOf(own, session);
   const raws = new Map<Container, Inspected>(
     own.map((raw) => {
-      const image = images.get(plainId(raw.Image));
+      const image = findImage(raw, images);
       const container = containerOf(raw, image && (image.Config ?? {}));
       return [{ ...container, architecture: image?.Architecture }, raw];
     }),
@@ -113,20 +120,10 @@ export async function observeEngine(
   return { seen, secrets: [], client, session };
 }
 
-function plainId(id: string | undefined): string {
-  return (id ?? "").replace("sha256:", "");
-}
-
-type Image = Pick<Inspected, "Id" | "Config"> & { readonly Architecture?: string };
-
-async function imagesOf(
-  own: readonly Inspected[],
-  session: Session,
-): Promise<ReadonlyMap<string, Image>> {
-  const ids = [...new Set(own.map(({ Image }) => plainId(Image)))];
-  const images =
-    ids.length === 0 ? [] : await session.json<Image[]>("the images", engineCommands.images, [ids]);
-  return new Map(images?.map((one) => [plainId(one.Id), one]));
+async function imagesOf(own: readonly Inspected[], session: Session): Promise<readonly Image[]> {
+  const ids = listImageIds(own);
+  if (ids.length === 0) return [];
+  return (await session.read(ImageList, "the images", engineCommands.images, [ids])) ?? [];
 }
 
 async function composeVersionOf(session: Session): Promise<string | undefined> {

@@ -1,76 +1,14 @@
 /** Converts what `docker container inspect` and `podman container inspect` print. */
 
 import { isSame } from "../../read/fields.ts";
+import {
+  type Bindings,
+  type Config,
+  type Inspected,
+  labelOf,
+} from "../../running/docker/objects.ts";
 import type { Container } from "../observations.ts";
 import { timeOf } from "./session.ts";
-
-type Maybe<T> = T | null | undefined;
-
-export interface Config {
-  readonly Image?: string;
-  readonly User?: string;
-  readonly WorkingDir?: string;
-  readonly Hostname?: string;
-  readonly Env?: Maybe<readonly string[]>;
-  readonly Cmd?: Maybe<readonly string[]>;
-  /** Podman 4 prints one text. */
-  readonly Entrypoint?: Maybe<readonly string[] | string>;
-  readonly Labels?: Maybe<Readonly<Record<string, string>>>;
-}
-
-type Bindings = Maybe<
-  Readonly<Record<string, Maybe<readonly { HostIp?: string; HostPort?: string }[]>>>
->;
-
-export interface Inspected {
-  readonly Id: string;
-  readonly Name?: string;
-  readonly Created?: string;
-  readonly Image?: string;
-  readonly LogPath?: string;
-  readonly RestartCount?: number;
-  readonly Config?: Config;
-  readonly State?: {
-    readonly Status?: string;
-    readonly OOMKilled?: boolean;
-    readonly ExitCode?: number;
-    readonly Error?: string;
-    readonly StartedAt?: string;
-    readonly FinishedAt?: string;
-    readonly Health?: Maybe<{
-      Status?: string;
-      Log?: Maybe<readonly { ExitCode?: number; Output?: string }[]>;
-    }>;
-  };
-  readonly HostConfig?: {
-    readonly AutoRemove?: boolean;
-    readonly Memory?: number;
-    readonly NanoCpus?: number;
-    readonly NetworkMode?: string;
-    readonly RestartPolicy?: Maybe<{ Name?: string }>;
-    readonly Tmpfs?: Maybe<Readonly<Record<string, string>>>;
-    readonly LogConfig?: Maybe<{
-      Type?: string;
-      Config?: Maybe<Record<string, string>>;
-      Path?: string;
-      Size?: string;
-    }>;
-    readonly PortBindings?: Bindings;
-  };
-  readonly Mounts?: Maybe<
-    readonly { Type?: string; Name?: string; Source?: string; Destination?: string; RW?: boolean }[]
-  >;
-  readonly NetworkSettings?: {
-    readonly Ports?: Bindings;
-    readonly Networks?: Maybe<
-      Readonly<Record<string, { Aliases?: Maybe<readonly string[]>; IPAddress?: string }>>
-    >;
-  };
-}
-
-export function labelOf({ Config }: Inspected, name: string): string | undefined {
-  return Config?.Labels?.[`com.docker.compose.${name}`];
-}
 
 /** A path as the user's machine has it. Docker Desktop puts a prefix before it. */
 export function hostPath(path: string): string {

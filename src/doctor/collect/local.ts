@@ -4,11 +4,11 @@ import type { Machine } from "../../host/machine.ts";
 import { isWithin } from "../../read/paths.ts";
 import { currentText } from "../../read/value.ts";
 import type { View } from "../../read/view.ts";
+import type { Inspected } from "../../running/docker/objects.ts";
 import type { Container, Files, MachineFacts } from "../observations.ts";
 import { absolutePath } from "../running.ts";
 import { identityOf, isBalancer } from "../system.ts";
 import { holdsData } from "./inside/inside.ts";
-import type { Inspected } from "./inspect.ts";
 import type { Session } from "./session.ts";
 import { hasLostFiles, type Survey } from "./survey.ts";
 
@@ -29,8 +29,8 @@ export async function knockAtPorts(
   );
 }
 
-/** After the project's folder was renamed, a mount names what has moved with it by its former path. */
-function followMove(container: Container, folder: string, machine: Machine): void {
+/** Corrects the mounts. After the project's folder was renamed, they name what has moved with it by its former path. */
+export function followMove(container: Container, folder: string, machine: Machine): void {
   const former = container.folder;
   if (former === undefined || former === folder) return;
   for (const mount of container.mounts) {

@@ -1,7 +1,7 @@
 /** Runs the commands of one `doctor`, a few at a time and within one deadline, and notes what could not be seen. */
 
 import type { Ended, Limits, Machine } from "../../host/machine.ts";
-import { parsed, usualBytes, whyOf } from "../../running/output.ts";
+import { parsed, type Schema, usualBytes, whyOf } from "../../running/output.ts";
 import type { Gap } from "../observations.ts";
 import { filled, type Values } from "./commands.ts";
 
@@ -29,6 +29,13 @@ export interface Session {
   extend(seconds: number): void;
   /** Runs a command that prints JSON. After a failure, it notes `what` as not looked at and returns undefined. */
   json<T>(what: string, command: readonly string[], values?: Values): Promise<T | undefined>;
+  /** As `json`, and JSON that does not fit the schema is a failure. */
+  read<T>(
+    schema: Schema<T>,
+    what: string,
+    command: readonly string[],
+    values?: Values,
+  ): Promise<T | undefined>;
   /** Notes `what` as not looked at, if the command has failed. */
   note(what: string, ended: Ended): void;
 }
@@ -80,10 +87,17 @@ export function createSessions(
       );
       return undefined;
     };
+    const read: Session["read"] = async (schema, what, command, values) => {
+      const value = await json(what, command, values);
+      const result = value === undefined ? undefined : schema.safeParse(value);
+      if (result?.success === false)
+        gaps.push({ what, why: `${program} printed JSON of an unknown form` });
+      return result?.data;
+    };
     const extend = (seconds: number): void => {
       deadline = machine.now() + seconds;
     };
-    return { machine, gaps, isMissing: () => isMissing, run, extend, json, note };
+    return { machine, gaps, isMissing: () => isMissing, run, extend, json, read, note };
   };
 }
 

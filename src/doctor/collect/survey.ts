@@ -2,10 +2,13 @@
 
 import type { Machine } from "../../host/machine.ts";
 import { isWithin } from "../../read/paths.ts";
+import { idsAtOnce } from "../../running/docker/engine.ts";
+import { Info, runsOn } from "../../running/docker/info.ts";
+import { type Inspected, InspectedList, isOneOff, labelOf } from "../../running/docker/objects.ts";
 import type { MachineFacts, Observations } from "../observations.ts";
 import { identityOf } from "../system.ts";
 import { engineCommands } from "./commands.ts";
-import { containerOf, hostPath, type Inspected, labelOf } from "./inspect.ts";
+import { containerOf, hostPath } from "./inspect.ts";
 import { type Session, timeOf } from "./session.ts";
 
 export interface Survey {
@@ -22,26 +25,6 @@ export interface Survey {
   readonly ahead: number;
 }
 
-/** The fields in capitals are Docker's, and the others Podman's. `docker` may be another name for Podman. */
-interface Info {
-  readonly ServerVersion?: string;
-  readonly Name?: string;
-  readonly MemTotal?: number;
-  readonly Architecture?: string;
-  readonly DockerRootDir?: string;
-  readonly SystemTime?: string;
-  readonly SecurityOptions?: readonly string[] | null;
-  readonly ClientInfo?: { readonly Context?: string };
-  readonly version?: { readonly Version?: string };
-  readonly store?: { readonly graphRoot?: string };
-  readonly host?: {
-    readonly hostname?: string;
-    readonly memTotal?: number;
-    readonly arch?: string;
-    readonly security?: { readonly rootless?: boolean };
-  };
-}
-
 export async function surveyEngine(
   session: Session,
   tool: "docker" | "podman",
@@ -50,7 +33,7 @@ export async function surveyEngine(
   const { machine } = session;
   const listeners = machine.listeners();
   const [info = {}, all] = await Promise.all([
-    session.json<Info>("the engine", engineCommands.info),
+    session.read(Info, "the engine", engineCommands.info),
     listAll(session),
   ]);
   const architecture = info.Architecture ?? info.host?.arch;
@@ -74,17 +57,13 @@ export async function surveyEngine(
       architecture:
         architecture?.replace("x86_64", "amd64").replace("aarch64", "arm64") || undefined,
     },
-    localRoot:
-      (info.Name ?? info.host?.hostname) === machine.name
-        ? (info.DockerRootDir ?? info.store?.graphRoot)
-        : undefined,
+    localRoot: runsOn(info, machine.name)
+      ? (info.DockerRootDir ?? info.store?.graphRoot)
+      : undefined,
     // Less than this is the time that the commands took.
     ahead: Math.abs(ahead) > 20 ? ahead : 0,
   };
 }
-
-/** So many IDs fit into one command line, also on Windows. */
-const idsAtOnce = 200;
 
 async function listAll(session: Session): Promise<readonly Inspected[] | undefined> {
   const listed = await session.run(engineCommands.list);
@@ -93,13 +72,13 @@ async function listAll(session: Session): Promise<readonly Inspected[] | undefin
   const ids: readonly string[] = listed.output.match(/^[\da-f]{12,}$/gm) ?? [];
   const all: Inspected[] = [];
   for (let start = 0; start < ids.length; start += idsAtOnce) {
-    const part = await session.json<Inspected[]>("the containers", engineCommands.inspect, [
+    const part = await session.read(InspectedList, "the containers", engineCommands.inspect, [
       ids.slice(start, start + idsAtOnce),
     ]);
     if (part === undefined) return undefined;
     all.push(...part);
   }
-  return all.filter((one) => !/^true$/i.test(labelOf(one, "oneoff") ?? ""));
+  return all.filter((one) => !isOneOff(one));
 }
 
 export interface Wanted {

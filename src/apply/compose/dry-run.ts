@@ -1,0 +1,111 @@
+/** Asks Compose what `up` would do to the containers and networks that exist. */
+import { labelOf } from "../../running/docker/objects.ts";
+import {
+  type EngineContainer,
+  listStartedServices,
+  nameServices,
+  type Project,
+  selectServices,
+} from "./project.ts";
+import type { Invocation } from "./wanted.ts";
+
+export interface Forecast {
+  /** The services that get new containers. Undefined if Compose cannot be asked. */
+  readonly replaced: readonly string[] | undefined;
+  /** The services that start again because one that they depend on is replaced. */
+  readonly restarted: readonly string[];
+  readonly removedNetworks: readonly string[];
+  /** Compose has confirmed that it would create, stop and remove nothing. */
+  readonly isIdle: boolean;
+  readonly unchecked: readonly string[];
+}
+
+const dryRun = [
+  "--ansi=never",
+  "--progress=plain",
+  "--dry-run",
+  "up",
+  "-d",
+  "--no-start",
+  "--no-build",
+  "--pull=never",
+];
+
+/** Returns what Compose would do. Throws a `Failure` if it rejects the files. */
+export async function askCompose(
+  project: Project,
+  invocation: Invocation | undefined,
+  containers: readonly EngineContainer[],
+): Promise<Forecast> {
+  const { tools } = project.engine;
+  const unknown = { restarted: [], removedNetworks: [], isIdle: false };
+  if (invocation === undefined) {
+    const why = project.hasDockerCompose
+      ? `${project.built.view.includer} does not include ${project.main.path} directly`
+      : "podman-compose has no dry run";
+    return {
+      ...unknown,
+      replaced: undefined,
+      unchecked: [`what \`up\` will change: ${why}, so the step runs`],
+    };
+  }
+
+  const { command, ...options } = invocation;
+  const ended = await tools.attempt([...command, ...dryRun, ...selectServices(project)], options);
+  const forecast =
+    ended.status === 0 && parseDryRun(`${ended.output}\n${ended.errors}`, containers);
+  if (forecast) return forecast;
+
+  // The dry run ends early at an image that is not pulled yet, and in Compose 2.26 at a new container with `configs`.
+  // What it has printed by then differs from run to run.
+  const hashes = (await tools.read([...command, "config", "--hash=*"], options)).split(/\r?\n/);
+  const isOutdated = ({ service, raw }: EngineContainer): boolean =>
+    !hashes.includes(`${service} ${labelOf(raw, "config-hash")}`);
+  const replaced = nameServices(containers.filter(isOutdated));
+  const dependents = listStartedServices(project).filter(({ waitsFor }) =>
+    waitsFor?.some(({ workload }) => replaced.includes(workload)),
+  );
+  return {
+    ...unknown,
+    replaced,
+    restarted: dependents.map(({ name }) => name),
+    unchecked: [
+      "whether `up` changes more than is listed: Compose could not finish its dry run, so the step runs",
+    ],
+  };
+}
+
+/**
+ * Returns the meaning of the events that a dry run has printed, or undefined if they leave out a running container.
+ * Compose before 2.29 cannot print them as JSON.
+ */
+export function parseDryRun(
+  output: string,
+  containers: readonly Pick<EngineContainer, "name" | "service" | "state">[],
+): Forecast | undefined {
+  const events = [
+    ...output.matchAll(/\b(Container|Network|Volume) +"?([\w.-]+)"? +([A-Z]\w+) *$/gm),
+  ].map(([, kind, name, action]) => ({ kind, name: String(name), action }));
+  const listNames = (kind: string, action: string): readonly string[] =>
+    events
+      .filter((event) => event.kind === kind && event.action === action)
+      .map(({ name }) => name);
+  const findServices = (names: readonly string[]): readonly string[] => [
+    ...new Set(containers.filter(({ name }) => names.includes(name)).map(({ service }) => service)),
+  ];
+
+  const running = containers.filter(({ state }) => state === "running");
+  if (!running.every(({ name }) => events.some((event) => event.name === name))) return undefined;
+
+  const removed = listNames("Container", "Removing");
+  return {
+    replaced: findServices(listNames("Container", "Recreate")),
+    restarted: findServices(
+      listNames("Container", "Stopping").filter((name) => !removed.includes(name)),
+    ),
+    removedNetworks: listNames("Network", "Removing"),
+    // A new object is "Creating" first. By itself, "Created" stands for a container that has exited.
+    isIdle: events.every(({ action }) => action === "Running" || action === "Created"),
+    unchecked: [],
+  };
+}
