@@ -28,6 +28,14 @@ export function searchSections(file: string): SearchSection[] {
   });
 }
 
+/**
+ * Returns the weight of a result, by its address. A rule's page has one word in its title and little text, so it would
+ * outrank the guide. VitePress copies this function's source into the page, so it can use nothing from outside.
+ */
+export function weighResult(address: string): number {
+  return /\/(?:rules|reference)\/|-reference\.|troubleshooting\./.test(address) ? 0.4 : 1;
+}
+
 /** The results show titles as HTML. */
 function escapeHtml(text: string): string {
   return text.replaceAll("&", "&amp;").replaceAll("<", "&lt;");

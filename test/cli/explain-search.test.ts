@@ -57,6 +57,19 @@ describe("a word that is no name", () => {
     expect(lists.join("")).toContain(`\n  ${name} `);
   });
 
+  test.each([
+    ["restart", "stopping"],
+    ["scale", "scaling"],
+    ["increase memory", "scaling"],
+    ["renew certificate", "security"],
+    ["unlock", "lock"],
+    ["subnet", "compose"],
+    ["backup", "backups"],
+  ])("the last line for %s names the guide %s", async (words, name) => {
+    const { output } = await explain(...words.split(" "));
+    expect(output).toMatch(new RegExp(`milvusc explain ${name}\\W+$`));
+  });
+
   test("a page is printed without its keywords", async () => {
     expect((await explain("other-tools")).output).not.toContain("keywords");
   });

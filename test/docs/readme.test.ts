@@ -1,10 +1,11 @@
-/** The README shows what its commands really print. `UPDATE=1` rewrites the printed output. */
+/** The README's blocks run as written, and it shows what its commands really print. `UPDATE=1` rewrites that. */
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
 import { Terminal } from "./tutorial.ts";
 
 const page = readFileSync("README.md", "utf8");
-const blockOf = (language) => new RegExp(`\`\`\`${language}\\n(.*?)\`\`\``, "s").exec(page)[1];
+const blocksIn = (language: string): string[] =>
+  [...page.matchAll(new RegExp(`\`\`\`${language}\\n(.*?)\`\`\``, "gs"))].map(([, text]) => text);
 const terminal = new Terminal();
 afterAll(() => rmSync(terminal.home, { recursive: true }));
 
@@ -32,16 +33,29 @@ const split = `cluster prod distributed <
 >
 `;
 
-test("each build works", async () => {
-  writeFileSync(`${terminal.home}/cluster.mvs`, blockOf("mvs"));
-  const builds = blockOf("sh")
-    .match(/^milvusc (?:build|apply) [^&#\n]+/gm)
-    .map((command) => command.replace("apply", "build"));
-  expect(builds).toHaveLength(3);
-  const { isGood, output } = await terminal.paste(builds.join("\n"));
-  expect(isGood, output).toBe(true);
-  const compose = readFileSync(`${terminal.home}/compose/compose.yaml`, "utf8");
-  expect(compose).toMatch(/^# Size: +16 containers/m);
+/** What stands in for the programs that would install something, or that need a cluster. */
+const standIns = `npm() { echo "npm $*"; }
+npx() { "$@"; }
+helm() { echo 'image: { all: { tag: v2.6.27 } }'; }
+milvusc() { if [ "$1" = apply ]; then shift; set -- build "$@"; fi; command milvusc "$@"; }`;
+
+test("each block is one command line, and all can be pasted in their order", async () => {
+  const [line, second] = blocksIn("mvs");
+  writeFileSync(`${terminal.home}/cluster.mvs`, line);
+  writeFileSync(`${terminal.home}/dev.mvs`, second);
+
+  for (const block of blocksIn("sh")) {
+    expect(block.trimEnd()).not.toContain("\n");
+    const { isGood, output } = await terminal.paste(`set -o pipefail\n${standIns}\n${block}`);
+    expect(isGood, block + output).toBe(true);
+    if (block.includes("build cluster.mvs")) expect(output).toContain("[unpinned-version]");
+  }
+
+  const read = (path: string) => readFileSync(`${terminal.home}/${path}`, "utf8");
+  expect(read("compose/compose.yaml")).toMatch(/^# Size: +16 containers/m);
+  expect(read("k8s/kustomization.yaml")).toContain("deployment-querynode.yaml");
+  expect(read("dev/compose.yaml")).toContain("127.0.0.1:19531");
+  expect(read("shop.mvs")).toContain("namespace search");
 });
 
 test("the output of check and diff", async () => {

@@ -96,6 +96,12 @@ withOracle("site", findBrowser, (command) => {
       ["resource quota", "configure/sizes"],
       ["PVC", "operate/disks"],
       ["argocd", "deploy/gitops"],
+      ["backup", "operate/backups"],
+      ["restart", "operate/stopping"],
+      ["scale", "operate/scaling"],
+      ["increase memory", "operate/scaling"],
+      ["renew certificate", "configure/security"],
+      ["unlock", "operate/lock"],
     ])(
       "the first result for %s is %s",
       { timeout: 120_000 },

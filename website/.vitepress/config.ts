@@ -4,7 +4,7 @@ import { defineConfig } from "vitepress";
 import mvs from "../../grammar/generated/mvs.tmLanguage.json" with { type: "json" };
 import milvusc from "../../package.json" with { type: "json" };
 import { followGitHub, labelCells } from "../markdown.ts";
-import { searchSections } from "../search.ts";
+import { searchSections, weighResult } from "../search.ts";
 import { sidebar } from "../sidebar.ts";
 
 // GitHub Actions sets both, so the site of a fork links to the fork.
@@ -42,7 +42,7 @@ export default defineConfig({
     outline: [2, 3],
     search: {
       provider: "local",
-      options: { miniSearch: { _splitIntoSections: searchSections } },
+      options: { miniSearch: { _splitIntoSections: searchSections, searchOptions: { boostDocument: weighResult } } },
     },
   },
 });
