@@ -2,22 +2,31 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { builtFolder, compose, k8s, programOf, stores, version } from "./built-folder.ts";
-import { recipe, recipePages, recipesIn, withVariables } from "./recipes.ts";
+import { recipe, recipePages, recipesIn, singleRecipes, withVariables } from "./recipes.ts";
+
+/** Returns the command that writes what this line would install or run. test/live/ runs the lines themselves. */
+function withoutCluster(line: string): string | undefined {
+  if (!line.startsWith("milvusc ") || /destroy|--delete-copy|--rollback/.test(line))
+    return undefined;
+  return line
+    .replace("apply --move", "build --script move.sh")
+    .replace(/ apply(?: --upgrade \S+)?/, " build");
+}
 
 /** Returns the files at the end, and all that milvusc has said. Only a build for a move's script may fail. */
 async function follow(blocks, { program, files = {}, saveAs = "cluster.mvs" }) {
   const { host, read, edit, run } = await builtFolder(program);
   for (const [name, text] of Object.entries(files)) host.writeFile(name, text);
-  let [said, operand] = ["", ""];
+  let said = "";
   for (const { lang, text } of blocks) {
     if (lang === "diff") edit(text);
     if (lang === "dotenv") host.writeFile(".env", withVariables(read(".env") ?? "", text));
     if (lang === "mvs") host.writeFile(saveAs, text);
-    for (const line of lang === "sh" ? text.split("\n") : []) {
-      if (line.startsWith("cd ")) operand = ` ${line.slice("cd ".length)}/cluster.mvs`;
-      if (!line.startsWith("milvusc ")) continue;
+    if (lang === "yaml") host.writeFile("compose.override.yaml", text);
+    for (const line of lang === "sh" ? text.split("\n").map(withoutCluster) : []) {
+      if (line === undefined) continue;
       const [command, file] = line.split(" > ");
-      const { exit, output, errors } = await run(command + operand);
+      const { exit, output, errors } = await run(command);
       expect(exit, line + errors).toBe(line.includes("build --script") ? 1 : 0);
       if (file) host.writeFile(file, output);
       said += output + errors;
@@ -42,6 +51,28 @@ const withLogin = programOf(
 
 /** For each recipe: its situation if that is not the usual one, and texts that files, or what milvusc `said`, must have. */
 const expectations = {
+  "Add query nodes": {
+    program: programOf("distributed", version, "querynode x2", k8s),
+    has: { "deployment-querynode.yaml": ["replicas: 4"] },
+  },
+  "Give Milvus more memory": { has: { said: ["8Gi"] } },
+  "Stop a cluster": { has: { "compose.yaml": ["name: shop"] } },
+  "Restart Milvus": { has: { "compose.yaml": ["RESTARTED"] } },
+  "Set a configuration key": { has: { "compose.yaml": ["maxFieldNum: 128"] } },
+  "Change Pulsar's retention": {
+    program: programOf("standalone", version, "storage pulsar, etcd, minio", compose),
+    has: { "compose.yaml": ['defaultRetentionTimeInMinutes: "4320"'] },
+  },
+  "Renew a certificate": {
+    program: programOf(
+      "standalone",
+      version,
+      "tls server { certificate secret milvus-tls }",
+      compose,
+    ),
+    has: { "compose.yaml": ["./secrets/milvus-tls-2027/tls.crt"] },
+  },
+  "Choose the subnet": { has: { "compose.yaml": ["\n  backend:", "\n  frontend:"] } },
   "Adopt the Milvus of `standalone_embed.sh`": {
     program: "",
     files: { "user.yaml": "log: {level: warn}" },
@@ -130,12 +161,19 @@ const expectations = {
   },
 };
 
-const recipes = recipePages.flatMap((page) =>
-  [...recipesIn(page)].map(([heading, blocks]) => ({ page, heading, blocks })),
-);
+const recipes = [
+  ...recipePages.flatMap((page) =>
+    [...recipesIn(page)].map(([heading, blocks]) => ({ page, heading, blocks })),
+  ),
+  ...Object.entries(singleRecipes).map(([heading, page]) => ({
+    page,
+    heading,
+    blocks: recipe(page, heading),
+  })),
+];
 
 test("the index links to each recipe", () => {
-  const index = readFileSync("docs/operate/how-to.md", "utf8");
+  const index = readFileSync("docs/operate/how-to.md", "utf8").replace(/\.\.\/\w+\//g, "");
   const isLinked = ({ page, heading }) => index.includes(`[${heading}](${page}.md#`);
   expect(recipes.filter((one) => !isLinked(one))).toEqual([]);
 });

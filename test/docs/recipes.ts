@@ -9,8 +9,18 @@ export const recipePages = [
   "moving-data",
   "passwords",
   "removing",
+  "scaling",
+  "stopping",
   "upgrades",
 ];
+
+/** Recipes on pages whose other sections are no recipes. */
+export const singleRecipes = {
+  "Set a configuration key": "configuration",
+  "Change Pulsar's retention": "configuration",
+  "Renew a certificate": "security",
+  "Choose the subnet": "compose",
+};
 
 export interface Block {
   readonly lang: string;

@@ -12,7 +12,9 @@ const page = readFileSync("docs/deploy/application.md", "utf8");
 
 function blocksOf(heading) {
   const [section] = page.slice(page.indexOf(heading)).split("\n## ");
-  return [...section.matchAll(/^```\w+\n(.*?)^```/gms)].map(([, text]) => text);
+  return [...section.matchAll(/^```\w+\n(.*?)^```/gms)].map(([, text]) =>
+    text.replace("milvusc apply", "$& --yes"),
+  );
 }
 
 const program = blocksOf("# Milvus beside")[0]
@@ -78,8 +80,7 @@ await withClusters(() => {
       await startApplication();
       const refused = await attempt(`${buildInto(".")} --force`);
       expect(refused.errors).toContain("include: [milvus/compose.yaml]");
-      const [build, line, start] = blocksOf("## With `include`");
-      await shell(build);
+      const [line, start] = blocksOf("## With `include`");
       await write("compose.yaml", line + application);
       await shell(start);
       await smoke(place, "--keep");
@@ -94,6 +95,7 @@ await withClusters(() => {
     "with an override file",
     async () => {
       await startApplication();
+      await write("cluster.mvs", program.replace('out "milvus"', 'out "."'));
       await shell(blocksOf("## With an override file")[0]);
       await smoke(place, "--keep");
       await nothingIsLost();

@@ -56,7 +56,7 @@ await withClusters(() => {
       const [, program, commands] = /```mvs\n(.*?)```.*?```sh\n(.*?)```/s.exec(page);
       cluster.write(program);
       await cluster.shell(adapt(21501));
-      const prepared = commands.replace("docker compose up", `${prepare} compose.yaml && $&`);
+      const prepared = `milvusc build; ${prepare} deploy/dev/compose.yaml; ${commands.trim()} --yes`;
       expect(await cluster.shell(`set -e\n${prepared}`)).toContain("Milvus is ready");
       await smoke(placeAt(21501));
       await cluster.shell("milvusc build --check && [ -f deploy/prod/values.yaml ]");

@@ -7,7 +7,11 @@ import { milvusVersion, smoke, usualQueue, withClusters } from "./smoke.ts";
 
 const prepare = process.env.MILVUSC_LIVE_PREPARE ?? ":";
 const manual = readFileSync(join(import.meta.dirname, "../../docs/operate/backups.md"), "utf8");
-const blocks = [...manual.matchAll(/```sh\n(.*?)```/gs)].map(([, block]) => block);
+const blocks = [...manual.matchAll(/```sh\n(.*?)```/gs)].map(([, block]) =>
+  block
+    .replace("milvusc apply", "$& --yes")
+    .replace(/milvusc (?:apply|build)/, "$& --target compose --out ."),
+);
 const pasted = (words: string) =>
   blocks.find((block) => block.includes(words)) ?? expect.unreachable(words);
 

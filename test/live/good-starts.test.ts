@@ -172,7 +172,7 @@ function ofDistributed(): void {
       join(import.meta.dirname, "../../docs/deploy/compose-reference.md"),
       "utf8",
     );
-    await cluster.shell(`set -e\n${/## Replace a member.*?```sh\n(.*?)```/s.exec(manual)?.[1]}`);
+    await cluster.shell(`set -e\n${/## Replace a replica.*?```sh\n(.*?)```/s.exec(manual)?.[1]}`);
     await cluster.expectRows();
     await cluster.shell(`${down} && docker volume rm ${name}_etcd-0 ${name}_etcd-1 ${name}_etcd-2`);
     await cluster.tryShell("timeout 120 docker compose up -d");

@@ -6,6 +6,8 @@ import { Cluster } from "./cluster.ts";
 import { milvusVersion, python, smoke, usualQueue } from "./smoke.ts";
 
 const prepare = process.env.MILVUSC_LIVE_PREPARE ?? ":";
+/** `apply` starts the files that it writes, so the images must be known before. */
+const prepareImages = `milvusc images --target compose | sed 's/^/  image: /' >../images.yaml; ${prepare} ../images.yaml`;
 const [counting] = recipe("how-to", "Count the rows");
 
 const inserting = `from pymilvus import DataType, MilvusClient
@@ -54,7 +56,9 @@ export class Reader {
   }
 
   #script(commands: string): string {
-    const prepared = commands.replace(/^ *docker compose up/gm, `${prepare} compose.yaml\n$&`);
+    const prepared = commands
+      .replace(/^ *docker compose up/gm, `${prepare} compose.yaml\n$&`)
+      .replace(/^ *milvusc (?:apply|destroy)\b(?!.*--yes)/gm, `${prepareImages}\n$& --yes`);
     return `set -e; mkdir -p ${this.folder}; cd ${this.folder}\n${prepared}`;
   }
 
@@ -80,6 +84,7 @@ export class Reader {
       else if (block.lang === "dotenv")
         await this.write(".env", withVariables(await this.shell("touch .env; cat .env"), text));
       else if (block.lang === "mvs") await this.write("cluster.mvs", text);
+      else if (block.lang === "yaml") await this.write("compose.override.yaml", text);
       else if (block.lang === "python") output = await this.shell(this.#python(block.text));
       else if (text.includes("build --script"))
         expect((await this.attempt(text)).errors).toContain("No deployment files were written");
@@ -108,7 +113,7 @@ export class Reader {
   /** The situation at the beginning of a recipe. */
   async start(): Promise<void> {
     await this.init();
-    await this.shell("milvusc build\ndocker compose up -d --wait");
+    await this.shell("milvusc apply");
     await this.fill();
   }
 

@@ -54,7 +54,10 @@ withOracle(
         );
         const etcdPod = () => reader.shell(`${kubectl} get pod etcd-0 -o jsonpath={.metadata.uid}`);
         const before = await etcdPod();
-        await reader.follow(...recipe("disks", "Grow a disk"));
+        const [size, refused, enlarge] = recipe("disks", "Grow a disk");
+        await reader.follow(size);
+        expect((await reader.attempt(refused.text)).isGood).toBe(false);
+        await reader.follow(enlarge);
         expect([await ofClaim(".spec.resources.requests.storage"), await etcdPod()]).toEqual([
           "20Gi",
           before,

@@ -83,6 +83,32 @@ await withClusters(() => {
     },
   );
 
+  test("everyday edits, and a stop", async () => {
+    const reader = await started("everyday", 21765);
+    const inspect = (service: string, field: string) =>
+      reader.shell(`docker inspect --format '{{.${field}}}' "$(docker compose ps -q ${service})"`);
+    const etcd = await inspect("etcd", "Id");
+
+    await reader.follow(...recipe("scaling", "Give Milvus more memory"));
+    expect(Number(await inspect("standalone", "HostConfig.Memory"))).toBe(8 * 2 ** 30);
+
+    const milvus = await inspect("standalone", "Id");
+    await reader.follow(...recipe("stopping", "Restart Milvus"));
+    expect(await inspect("standalone", "Id")).not.toBe(milvus);
+    expect(await inspect("etcd", "Id")).toBe(etcd);
+
+    await reader.follow(...recipe("compose", "Choose the subnet"));
+    expect(await reader.shell(`docker network inspect ${reader.project}_backend`)).toContain(
+      "10.89.1.0/24",
+    );
+
+    const [stop, start] = recipe("stopping", "Stop a cluster");
+    await reader.follow(stop);
+    expect(await reader.cluster.containers()).toEqual([""]);
+    await reader.follow(start);
+    await reader.hasRows();
+  });
+
   test("replace minioadmin", async () => {
     const reader = await started("minioadmin", 21705);
     await reader.follow(...recipe("passwords", "Replace `minioadmin`"));

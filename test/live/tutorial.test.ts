@@ -36,7 +36,10 @@ const withoutSearch = (text) =>
         .replace(/^from pymilvus .*?(?=^EOF)/ms, counting)
         .replace("Moby-Dick\nTreasure Island", "3 rows");
 
-function adapted(script, images = `${prepare} compose.yaml >/dev/null`) {
+function adapted(
+  script,
+  images = `milvusc build --target compose >../images 2>/dev/null; ${prepare} ../images >/dev/null`,
+) {
   const edits = inProgram.map(([from, to]) => `-e 's/${from}/${to}/'`).join(" ");
   return inProgram
     .reduce((text, [from, to]) => text.replaceAll(from, to), withoutSearch(script))

@@ -42,7 +42,12 @@ export default defineConfig({
     outline: [2, 3],
     search: {
       provider: "local",
-      options: { miniSearch: { _splitIntoSections: searchSections, searchOptions: { boostDocument: weighResult } } },
+      options: {
+        miniSearch: {
+          _splitIntoSections: searchSections,
+          searchOptions: { boostDocument: weighResult },
+        },
+      },
     },
   },
 });

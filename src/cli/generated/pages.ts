@@ -3,6 +3,7 @@ import adopting_md from "../../../docs/operate/adopting.md?raw";
 import api_md from "../../../docs/reference/api.md?raw";
 import application_md from "../../../docs/deploy/application.md?raw";
 import apply_md from "../../../docs/operate/apply.md?raw";
+import autopilot_md from "../../../docs/deploy/autopilot.md?raw";
 import backups_md from "../../../docs/operate/backups.md?raw";
 import backups_reference_md from "../../../docs/operate/backups-reference.md?raw";
 import changes_md from "../../../docs/existing/changes.md?raw";
@@ -42,6 +43,7 @@ import kubernetes_md from "../../../docs/deploy/kubernetes.md?raw";
 import kubernetes_reference_md from "../../../docs/deploy/kubernetes-reference.md?raw";
 import language_md from "../../../docs/configure/language.md?raw";
 import language_reference_md from "../../../docs/configure/language-reference.md?raw";
+import lock_md from "../../../docs/operate/lock.md?raw";
 import monitoring_md from "../../../docs/operate/monitoring.md?raw";
 import monitoring_reference_md from "../../../docs/operate/monitoring-reference.md?raw";
 import moving_data_md from "../../../docs/operate/moving-data.md?raw";
@@ -61,12 +63,14 @@ import production_md from "../../../docs/configure/production.md?raw";
 import reference_md from "../../../docs/reference/reference.md?raw";
 import removing_md from "../../../docs/operate/removing.md?raw";
 import rules_md from "../../../docs/reference/rules.md?raw";
+import scaling_md from "../../../docs/operate/scaling.md?raw";
 import security_md from "../../../docs/configure/security.md?raw";
 import security_reference_md from "../../../docs/configure/security-reference.md?raw";
 import sizes_md from "../../../docs/configure/sizes.md?raw";
 import sizes_reference_md from "../../../docs/configure/sizes-reference.md?raw";
 import standby_md from "../../../docs/operate/standby.md?raw";
 import standby_reference_md from "../../../docs/operate/standby-reference.md?raw";
+import stopping_md from "../../../docs/operate/stopping.md?raw";
 import targets_md from "../../../docs/deploy/targets.md?raw";
 import troubleshooting_md from "../../../docs/troubleshoot/troubleshooting.md?raw";
 import tutorial_md from "../../../docs/start/tutorial.md?raw";
@@ -81,6 +85,7 @@ export const pages: Readonly<Record<string, string>> = {
   "api": api_md,
   "application": application_md,
   "apply": apply_md,
+  "autopilot": autopilot_md,
   "backups": backups_md,
   "backups-reference": backups_reference_md,
   "changes": changes_md,
@@ -120,6 +125,7 @@ export const pages: Readonly<Record<string, string>> = {
   "kubernetes-reference": kubernetes_reference_md,
   "language": language_md,
   "language-reference": language_reference_md,
+  "lock": lock_md,
   "monitoring": monitoring_md,
   "monitoring-reference": monitoring_reference_md,
   "moving-data": moving_data_md,
@@ -139,12 +145,14 @@ export const pages: Readonly<Record<string, string>> = {
   "reference": reference_md,
   "removing": removing_md,
   "rules": rules_md,
+  "scaling": scaling_md,
   "security": security_md,
   "security-reference": security_reference_md,
   "sizes": sizes_md,
   "sizes-reference": sizes_reference_md,
   "standby": standby_md,
   "standby-reference": standby_reference_md,
+  "stopping": stopping_md,
   "targets": targets_md,
   "troubleshooting": troubleshooting_md,
   "tutorial": tutorial_md,
@@ -158,8 +166,8 @@ export const pages: Readonly<Record<string, string>> = {
 export const parts: Readonly<Record<string, string>> = {
   "Start": "install tutorial glossary editors",
   "Configure": "language passes object-stores environments security sizes production configuration embedding-functions groups own-settings other-tools",
-  "Deploy": "targets compose application podman kubernetes dictionary helm operator gitops offline",
-  "Operate": "how-to apply passwords connecting disks moving-data upgrades backups standby monitoring adopting removing",
+  "Deploy": "targets compose application podman kubernetes dictionary autopilot helm operator gitops offline",
+  "Operate": "how-to apply scaling stopping passwords connecting disks moving-data upgrades backups standby monitoring adopting removing lock",
   "Your YAML": "checking-yaml changes existing-deployments hooks-and-ci",
   "Troubleshoot": "doctor data-check troubleshooting",
   "Reference": "commands reference rules api compatibility verification",
