@@ -10,6 +10,8 @@ test("the tutorial shows real output", async () => {
   const failed = [];
   for (const { index, script, shown = "", isLive } of steps) {
     if (isLive) {
+      // Later steps read the files that `apply` writes.
+      if (script === "milvusc apply --yes\n") await terminal.paste("milvusc build");
       if (script.endsWith("cd ..\n")) await terminal.paste("cd ..");
       continue;
     }
