@@ -95,7 +95,7 @@ describe("on Kubernetes", () => {
     },
   ];
   const lock = {
-    metadata: { labels: { "milvusc/lock": "shop" } },
+    metadata: { name: "milvusc-lock-shop", labels: { "milvusc/lock": "shop" } },
     data: { job: "move", unfinished: "yes", finish: "sh disks.sh" },
   };
   const move = { code, commands: ["sh move.sh"] };

@@ -1,8 +1,8 @@
 /** The namespace of the cluster, in the context that `apply` has named. */
-import * as z from "zod/mini";
+import { kubeconfig, type Pod } from "../../running/kubernetes/kinds.ts";
 import { fullName } from "../../../targets/helm/names.ts";
 import { subjectOf } from "../../doctor/analyse.ts";
-import { containersOf, type Pod } from "../../doctor/collect/pods.ts";
+import { containersOf } from "../../doctor/collect/pods.ts";
 import { identityOf } from "../../doctor/system.ts";
 import { fieldsOf } from "../../read/fields.ts";
 import { textAt } from "../../read/node.ts";
@@ -27,7 +27,7 @@ export { instanceLabel };
 
 const asJson = ["--show-managed-fields", "--output=json"];
 const findCommand = ["kubectl", "get", "-f", "-", "--ignore-not-found", ...asJson];
-const kubeconfig = z.object({ "current-context": z.optional(z.string()) });
+
 
 export class Namespace {
   readonly tools: Tools;

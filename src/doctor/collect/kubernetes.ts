@@ -1,5 +1,10 @@
 /** Collects observations of one namespace. It goes by pods, so the installer makes no difference. */
 
+import type * as z from "zod/mini";
+import { type Event, kinds, kubeconfig, type Pod, type Workload } from "../../running/kubernetes/kinds.ts";
+import { kubeObject } from "../../running/kubernetes/objects.ts";
+import { oneOrList } from "../../running/kubernetes/reader.ts";
+import { findDriftedPolicies, listWrittenPolicies } from "./policies.ts";
 import type { View } from "../../read/view.ts";
 import { parsed } from "../../running/output.ts";
 import { createDigest, linesFor } from "../logs.ts";
@@ -7,43 +12,18 @@ import type { Container, Files, Objects, Observations } from "../observations.ts
 import { identityOf, nameOf } from "../system.ts";
 import { kubernetesCommands } from "./commands.ts";
 import { type Collected, lookInside } from "./inside/inside.ts";
-import { containersOf, instanceOf, type Metadata, type Pod, type PodSpec } from "./pods.ts";
-import { type MarkedObject, procedureInNamespace } from "./procedures.ts";
-import { routesOf, type Service, serviceAt } from "./services.ts";
+import { containersOf, instanceOf } from "./pods.ts";
+import { procedureInNamespace } from "./procedures.ts";
+import { routesOf, serviceAt } from "./services.ts";
 import { type Session, timeOf } from "./session.ts";
 
 /** The context and namespace that kubectl uses by itself. This reads only its configuration. */
 export async function currentContext(
   session: Session,
 ): Promise<{ context?: string | undefined; namespace?: string | undefined }> {
-  type Config = {
-    contexts?: readonly { name?: string; context?: { namespace?: string } }[] | null;
-  };
-  const [current] =
-    parsed<Config>((await session.run(kubernetesCommands.context)).output)?.contexts ?? [];
+  const { output } = await session.run(kubernetesCommands.context);
+  const [current] = kubeconfig.safeParse(parsed(output)).data?.contexts ?? [];
   return { context: current?.name, namespace: current?.context?.namespace };
-}
-
-interface Item {
-  readonly kind?: string;
-  readonly metadata: Metadata;
-  readonly spec?: {
-    replicas?: number;
-    storageClassName?: string;
-    volumeName?: string;
-    template?: { spec?: PodSpec };
-  };
-  readonly status?: { readonly readyReplicas?: number; readonly phase?: string };
-}
-
-interface Event {
-  readonly metadata: Metadata;
-  readonly involvedObject?: { readonly kind?: string; readonly name?: string };
-  readonly reason?: string;
-  readonly message?: string;
-  readonly lastTimestamp?: string | null;
-  readonly eventTime?: string | null;
-  readonly series?: { readonly lastObservedTime?: string };
 }
 
 export interface Request {
@@ -60,23 +40,21 @@ export async function observeKubernetes(
   session: Session,
   { platform, namespace, release, files, view, token }: Request,
 ): Promise<Collected> {
-  const list = async <T>(kind: string): Promise<readonly T[] | undefined> =>
-    (await session.json<{ items?: T[] }>(kind, kubernetesCommands.get, [kind]))?.items;
-  const [allPods, deployments = [], sets = [], claims = [], services, warnings, locks] =
+  const list = <T>(kind: z.ZodMiniType<T>, resource: string) => readList(session, kind, resource, kubernetesCommands.get, [resource]);
+  const writtenPolicies = listWrittenPolicies(view, namespace);
+  const [allPods, deployments = [], sets = [], claims = [], services, warnings = [], locks = [], policies] =
     await Promise.all([
-      list<Pod>("pods"),
-      list<Item>("deployments"),
-      list<Item>("statefulsets"),
-      list<Item>("persistentvolumeclaims"),
-      list<Service>("services"),
-      session.json<{ items?: Event[] }>("events", kubernetesCommands.warnings),
-      session.json<{ items?: MarkedObject[] }>(
-        "the lock of a move or an upgrade",
-        kubernetesCommands.locks,
-      ),
+      list(kinds.pod, "pods"),
+      list(kinds.workload, "deployments"),
+      list(kinds.workload, "statefulsets"),
+      list(kinds.claim, "persistentvolumeclaims"),
+      list(kinds.service, "services"),
+      readList(session, kinds.event, "events", kubernetesCommands.warnings),
+      readList(session, kinds.configMap, "the lock of a move or an upgrade", kubernetesCommands.locks),
+      writtenPolicies.length > 0 ? list(kubeObject, "networkpolicies") : undefined,
     ]);
   const at = session.machine.now();
-  const asPod = ({ metadata, spec }: Item): Pod => ({ metadata, spec: spec?.template?.spec ?? {} });
+  const asPod = ({ metadata, spec }: Workload): Pod => ({ metadata, spec: spec?.template?.spec ?? {} });
   const isOurs = selector([...(allPods ?? []), ...[...deployments, ...sets].map(asPod)], release);
   const pods = (allPods ?? []).filter((one) => isOurs(one) && !one.metadata.deletionTimestamp);
   const containers = pods
@@ -117,9 +95,10 @@ export async function observeKubernetes(
     routes,
     releases: [...new Set(pods.filter(milvusRoleOf).flatMap((pod) => instanceOf(pod) ?? []))],
     isOfHelm: workloads.some((one) => milvusRoleOf(asPod(one)) && isHelms(one)) || undefined,
+    driftedPolicies: policies && workloads.length > 0 ? findDriftedPolicies(writtenPolicies, policies) : undefined,
     events: [],
   };
-  objects.events = eventsOf(warnings?.items ?? [], [
+  objects.events = eventsOf(warnings, [
     ...objects.workloads,
     ...objects.claims,
     ...containers,
@@ -178,14 +157,30 @@ export async function observeKubernetes(
     containers: allPods && containers,
     objects,
     procedure: procedureInNamespace(
-      { locks: locks?.items ?? [], workloads: [...deployments, ...sets], claims },
+      { locks, workloads: [...deployments, ...sets], claims },
       release,
     ),
   } as const;
   return { seen: { ...seen, notLookedAt: session.gaps }, secrets, client, session };
 }
 
-function isHelms({ metadata }: Item): boolean {
+/** Returns undefined, and notes `what` as not looked at, if the command fails or prints something else. */
+async function readList<T>(
+  session: Session,
+  kind: z.ZodMiniType<T>,
+  what: string,
+  command: readonly string[],
+  values: readonly string[] = [],
+): Promise<readonly T[] | undefined> {
+  const answer = await session.json<unknown>(what, command, values);
+  if (answer === undefined) return undefined;
+
+  const { data } = oneOrList(kind).safeParse(answer);
+  if (data === undefined) session.gaps.push({ what, why: "kubectl printed JSON of an unknown form" });
+  return data;
+}
+
+function isHelms({ metadata }: Workload): boolean {
   return metadata.labels?.["app.kubernetes.io/managed-by"] === "Helm";
 }
 
@@ -275,12 +270,8 @@ async function secretsOf(pods: readonly Pod[], session: Session): Promise<readon
   if (names.length === 0) return [];
   const ended = await session.run(kubernetesCommands.secrets, [[...new Set(names)]]);
   session.note("the Secrets, whose values are to be removed from logs", ended);
-  type Secret = {
-    readonly data?: Readonly<Record<string, string>>;
-    readonly items?: readonly Secret[];
-  };
-  const found = parsed<Secret>(ended.output) ?? {};
-  return (found.items ?? [found]).flatMap(({ data = {} }) =>
+  const { data: secrets = [] } = oneOrList(kinds.secret).safeParse(parsed(ended.output));
+  return secrets.flatMap(({ data = {} }) =>
     Object.values(data).flatMap((value) => [value, Buffer.from(value, "base64").toString().trim()]),
   );
 }

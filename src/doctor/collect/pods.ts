@@ -1,86 +1,9 @@
 /** Converts the pods that `kubectl get` prints. */
 
+import type { ContainerSpec, Metadata, Pod } from "../../running/kubernetes/kinds.ts";
 import { parseBytes } from "../../model/quantity.ts";
 import type { Container } from "../observations.ts";
 import { timeOf } from "./session.ts";
-
-export interface Metadata {
-  readonly name: string;
-  readonly creationTimestamp?: string;
-  readonly deletionTimestamp?: string;
-  readonly labels?: Readonly<Record<string, string>>;
-  readonly ownerReferences?: readonly { readonly kind: string; readonly name: string }[];
-}
-
-export interface Spec {
-  readonly name: string;
-  readonly image?: string;
-  readonly command?: readonly string[];
-  readonly args?: readonly string[];
-  readonly env?: readonly {
-    name: string;
-    value?: string;
-    valueFrom?: { secretKeyRef?: { name?: string } };
-  }[];
-  readonly envFrom?: readonly { readonly secretRef?: { readonly name?: string } }[];
-  readonly ports?: readonly { readonly name?: string; readonly containerPort?: number }[];
-  readonly volumeMounts?: readonly { readonly name: string; readonly mountPath: string }[];
-  readonly resources?: { readonly limits?: { readonly memory?: string } };
-  readonly securityContext?: { readonly runAsUser?: number };
-  readonly readinessProbe?: unknown;
-  readonly restartPolicy?: string;
-}
-
-interface Terminated {
-  readonly exitCode?: number;
-  readonly reason?: string;
-  readonly message?: string;
-  readonly startedAt?: string;
-  readonly finishedAt?: string;
-}
-
-interface Status {
-  readonly name: string;
-  readonly ready?: boolean;
-  readonly started?: boolean;
-  readonly restartCount?: number;
-  readonly state?: {
-    readonly running?: { readonly startedAt?: string };
-    readonly waiting?: { readonly reason?: string; readonly message?: string };
-    readonly terminated?: Terminated;
-  };
-  readonly lastState?: { readonly terminated?: Terminated };
-}
-
-export interface PodSpec {
-  readonly containers?: readonly Spec[];
-  readonly initContainers?: readonly Spec[];
-  readonly securityContext?: Spec["securityContext"];
-  readonly volumes?: readonly {
-    readonly name: string;
-    readonly hostPath?: { readonly path: string };
-    readonly persistentVolumeClaim?: { readonly claimName: string };
-  }[];
-}
-
-export interface Pod {
-  readonly metadata: Metadata;
-  readonly spec?: PodSpec;
-  readonly status?: {
-    readonly reason?: string;
-    readonly message?: string;
-    readonly podIP?: string;
-    readonly conditions?: readonly {
-      type: string;
-      status: string;
-      reason?: string;
-      message?: string;
-      lastTransitionTime?: string;
-    }[];
-    readonly containerStatuses?: readonly Status[];
-    readonly initContainerStatuses?: readonly Status[];
-  };
-}
 
 /** The Helm release, the operator's resource or the cluster to which an object belongs. */
 export function instanceOf({ metadata }: { readonly metadata: Metadata }): string | undefined {
@@ -114,7 +37,7 @@ function ownerOf({ name, ownerReferences: [owner] = [] }: Metadata): {
 
 function containerOf(
   { metadata, spec, status = {} }: Pod,
-  own: Spec,
+  own: ContainerSpec,
   isInit: boolean,
   now: number,
 ): Container {

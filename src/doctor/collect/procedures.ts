@@ -2,7 +2,8 @@
 
 import type { Inspected } from "../../running/docker/objects.ts";
 import type { Files, Procedure } from "../observations.ts";
-import type { Metadata } from "./pods.ts";
+import type { Inspected } from "./inspect.ts";
+import type { Metadata } from "../../running/kubernetes/kinds.ts";
 import type { Survey } from "./survey.ts";
 
 const labelOf = (container: Inspected | undefined, name: string): string | undefined =>
@@ -57,10 +58,10 @@ function tracesInFolder({ session }: Survey, { folder, main }: Files): Procedure
   return undefined;
 }
 
-export interface MarkedObject {
-  readonly metadata: Metadata & { readonly annotations?: Readonly<Record<string, string>> };
-  readonly data?: Readonly<Record<string, string>>;
-  readonly spec?: { readonly replicas?: number };
+interface MarkedObject {
+  readonly metadata: Metadata;
+  readonly data?: Readonly<Record<string, string>> | undefined;
+  readonly spec?: Readonly<Record<string, unknown>> | undefined;
 }
 
 type NamespaceObjects = Readonly<Record<"locks" | "workloads" | "claims", readonly MarkedObject[]>>;

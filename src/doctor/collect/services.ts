@@ -1,24 +1,12 @@
 /** Finds the Services of Milvus and of its stores, and the pods and the port to which each leads. */
+import type { Pod, Service } from "../../running/kubernetes/kinds.ts";
 import { clientPort } from "../../catalog/milvus/roles.ts";
 import { hostOf } from "../../read/cluster/stores.ts";
 import type { Container, Route, StoreProbe } from "../observations.ts";
 import { identityOf, isDialled, servesClients } from "../system.ts";
-import { containersOf, instanceOf, type Metadata, type Pod } from "./pods.ts";
+import { containersOf, instanceOf } from "./pods.ts";
 
-interface ServicePort {
-  readonly name?: string;
-  readonly port?: number;
-  readonly targetPort?: number | string;
-}
-
-export interface Service {
-  readonly metadata: Metadata;
-  readonly spec?: {
-    readonly clusterIP?: string;
-    readonly selector?: Readonly<Record<string, unknown>>;
-    readonly ports?: readonly ServicePort[];
-  };
-}
+type ServicePort = NonNullable<NonNullable<Service["spec"]>["ports"]>[number];
 
 /** `own` are the pods of the cluster, and `all` those of the namespace. Headless Services come last. */
 export function routesOf(

@@ -1,5 +1,6 @@
 /** The doctor's rules, causes before their effects. Findings are printed in this order, errors first. */
 
+import { driftedPolicy } from "./drift/drifted-policy.ts";
 import { storeKinds } from "../../read/view.ts";
 import { provenRouteOf, serversOf } from "../evidence/store-routes.ts";
 import type { SystemRule } from "../rule.ts";
@@ -140,6 +141,7 @@ export const systemRules: readonly SystemRule[] = [
   failedRelease,
   driftedRelease,
   driftedPod,
+  driftedPolicy,
   unkeptData,
   uncheckedData,
   stuckRollout,
