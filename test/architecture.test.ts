@@ -228,6 +228,7 @@ const modules: Readonly<Record<string, Allowed>> = {
   },
   "src/doctor/collect": {
     modules: [...reading, "src/running", "src/doctor", "src/host", "src/host/host.ts"],
+    packages: ["zod/mini"],
   },
   "src/host/host.ts": { modules: [] },
   "src/host": { modules: ["src/text", "src/host/host.ts"], packages: ["node:"] },

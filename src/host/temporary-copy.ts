@@ -5,10 +5,16 @@ import { dirname, join } from "node:path";
 import { HostError } from "./host.ts";
 
 /** By the path in the copy: a text, or the file to copy. */
-export type CopiedFiles = ReadonlyMap<string, { readonly text: string } | { readonly path: string }>;
+export type CopiedFiles = ReadonlyMap<
+  string,
+  { readonly text: string } | { readonly path: string }
+>;
 
 /** Returns what `action` makes of a private folder with these files, and deletes the folder. */
-export async function inTemporaryCopy<T>(files: CopiedFiles, action: (folder: string) => Promise<T>): Promise<T> {
+export async function inTemporaryCopy<T>(
+  files: CopiedFiles,
+  action: (folder: string) => Promise<T>,
+): Promise<T> {
   let folder: string | undefined;
   try {
     folder = fs.mkdtempSync(join(tmpdir(), "milvusc-copy-"));

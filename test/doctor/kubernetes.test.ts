@@ -210,3 +210,56 @@ describe("an empty etcd beside minio(4)", () => {
     });
   });
 });
+
+describe("the network policies of the files", () => {
+  const policy = (spec) => ({
+    apiVersion: "networking.k8s.io/v1",
+    kind: "NetworkPolicy",
+    metadata: { name: "etcd", namespace: "shop" },
+    spec: { podSelector: {}, ...spec },
+  });
+  const rule = { from: [{ podSelector: {} }], ports: [{ port: 2379 }] };
+  const stored = { ...rule, ports: [{ port: 2379, protocol: "TCP" }] };
+
+  async function examinePolicies(networkpolicies) {
+    const workload = { metadata: milvus().metadata, spec: { template: milvus() } };
+    const lists = {
+      pods: { items: [milvus()] },
+      statefulsets: { items: [workload] },
+      networkpolicies,
+    };
+    const answer = (words) =>
+      words.includes("get") ? (lists[words[words.indexOf("get") + 1]] ?? { items: [] }) : "";
+    const files = {
+      "values.yaml": place + JSON.stringify(values),
+      "network-policies.yaml": JSON.stringify(policy({ ingress: [rule] })),
+    };
+    const { seen } = await observeWith(answer, Object.keys(files), { files });
+    const { diagnostics, notLookedAt } = await doctor(printObservations(seen));
+    return { findings: diagnostics.filter(({ code }) => code === "drifted-policy"), notLookedAt };
+  }
+
+  test.each([
+    ["the server's defaults", [policy({ ingress: [stored], policyTypes: ["Ingress"] })], []],
+    ["a deleted one", [], [{ message: "the namespace lacks network policies of the files: etcd" }]],
+    [
+      "an added rule",
+      [policy({ ingress: [stored, {}] })],
+      [{ seen: ["etcd has the added ingress rule {}, which allows everything"] }],
+    ],
+    [
+      "an added selector",
+      [policy({ ingress: [{ ...stored, from: [{ podSelector: {}, namespaceSelector: {} }] }] })],
+      [{ message: "the network policy etcd differs from the files" }],
+    ],
+  ])("%s", async (_, items, expected) => {
+    expect((await examinePolicies({ items })).findings).toMatchObject(expected);
+  });
+
+  test("without the right to list them, they are not called missing", async () => {
+    const errors = 'User "ada" cannot list resource "networkpolicies"';
+    const { findings, notLookedAt } = await examinePolicies({ status: 1, errors });
+    expect(findings).toEqual([]);
+    expect(notLookedAt.map(({ what }) => what)).toContain("networkpolicies");
+  });
+});

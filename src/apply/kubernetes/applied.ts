@@ -143,7 +143,9 @@ function describeUpdates(updates: readonly Update[], passwords: unknown): readon
     .filter(({ outcome }) => outcome === "changed")
     .flatMap(({ wanted, sides, step }) => {
       const hidden =
-        wanted.kind === "Secret" ? { data: { ...sides[0].data, ...sides[1].data } } : passwords;
+        wanted.kind === "Secret"
+          ? { ...sides[0], ...sides[1], data: { ...sides[0].data, ...sides[1].data } }
+          : passwords;
       const fields = changedFields(...sides, hidden).map((line) => `${titleOf(wanted)}, ${line}`);
       if (step === "keep-replicas")
         return [`${titleOf(wanted)}: keeps its replicas until the autoscaler acts`, ...fields];

@@ -1,27 +1,50 @@
 /** Installs plain manifests with `kubectl apply -k`. */
 
+import { applyFolder } from "../../emit/steps.ts";
+import type { Files } from "../../host/host.ts";
+import { fileOf } from "../../read/node.ts";
+import { printObjects } from "../../running/kubernetes/reader.ts";
 import type { Environment } from "../../running/tools.ts";
-import { type Built, type Installed, type Installer, stepOf } from "../installer.ts";
+import {
+  type Built,
+  type Installed,
+  type Installer,
+  nothingInstalled,
+  type Step,
+  stepOf,
+} from "../installer.ts";
 import { downgradeCodes } from "../plan.ts";
 import { installedFile, objectsOf, readApplied } from "./applied.ts";
 import { readManifestDestruction } from "./destruction.ts";
 import { downgradeOf } from "./downgrade.ts";
 import { NamespaceLock } from "./lock.ts";
+import { findOverlays, type Overlay } from "./manifests/find-overlays.ts";
+import { layOver } from "./manifests/overlay.ts";
 import { milvusIn, type Namespace, openNamespace } from "./namespace.ts";
 import { isWorkload, type KubeObject } from "./objects.ts";
 import { checkSecrets, otherInstallerRefusals } from "./refusals.ts";
 import { progressOf, runningKinds } from "./rollout.ts";
 import { checkSharedData } from "./shared-data.ts";
 
-export async function openManifests(built: Built, environment: Environment): Promise<Installer> {
+export async function openManifests(
+  built: Built,
+  environment: Environment,
+  disk: Files,
+): Promise<Installer> {
   const namespace = await openNamespace(built.view, environment);
-  const wanted = objectsOf(built.view.files).filter(({ kind }) => kind !== "Kustomization");
+  const emitted = objectsOf(built.view.files).filter(({ kind }) => kind !== "Kustomization");
+  const overlays = findOverlays(disk, built);
+  const { objects: wanted, refusal } = await layOver(namespace.tools, emitted, overlays);
+
   const hasNamespace = wanted.some(({ kind }) => kind === "Namespace");
   return {
     subject: namespace.subject,
     doctorOptions: namespace.doctorOptions,
     lock: new NamespaceLock(namespace, hasNamespace),
-    read: () => readManifests(built, namespace, wanted),
+    read: async () =>
+      refusal
+        ? { ...nothingInstalled, refusals: [refusal] }
+        : await readManifests(built, namespace, wanted, overlays[0]),
     readDestruction: () => readManifestDestruction(built.view, namespace),
     progress: async () => progressOf(namespace, wanted, await namespace.list(runningKinds)),
   };
@@ -31,11 +54,12 @@ async function readManifests(
   built: Built,
   namespace: Namespace,
   wanted: readonly KubeObject[],
+  overlay: Overlay | undefined,
 ): Promise<Installed> {
   const [applied, running, secrets, sharing] = await Promise.all([
     readApplied(namespace, wanted),
     namespace.list(runningKinds),
-    checkSecrets(built, namespace),
+    checkSecrets(built, namespace, wanted),
     checkSharedData(built, namespace),
   ]);
 
@@ -48,18 +72,25 @@ async function readManifests(
   );
   const others = roles.length > 0 ? [] : otherInstallerRefusals(namespace, strangers);
 
-  const apply = stepOf(namespace.tools, ["kubectl", "apply", "-k", "."], built.folder);
+  const apply = overlay
+    ? overlayStep(namespace, wanted, overlay)
+    : stepOf(namespace.tools, applyFolder, built.folder);
   const { first, afterApply, last } = applied.steps;
   const update = applied.differs ? [apply] : progressOf(namespace, wanted, running).steps;
   return {
     before: isInstalled ? [installedFile(applied.before)] : undefined,
+    ...(overlay && { after: [fileOf({ name: overlay.file, text: "" }, wanted)] }),
     changes: isInstalled ? applied.changes : [],
     fields: isInstalled ? applied.fields : [],
     isPartial: applied.isPartial,
     removed: applied.removed,
     kept: applied.kept,
     unchecked: [...applied.unchecked, ...secrets.unchecked, ...sharing.unchecked],
-    notes: [],
+    notes: overlay
+      ? [
+          `The objects get the changes of ${overlay.file}. Its other resources are applied only if these objects name them.`,
+        ]
+      : [],
     refusals: [
       ...applied.refusals,
       ...others,
@@ -70,5 +101,17 @@ async function readManifests(
     steps: [...first, ...update, ...afterApply, ...last],
     isSettled: (change) =>
       downgradeCodes.includes(change.code) ? downgrade.isHarmless : applied.isSettled(change),
+  };
+}
+
+function overlayStep(
+  { tools, name }: Namespace,
+  objects: readonly KubeObject[],
+  { file }: Overlay,
+): Step {
+  const command = ["kubectl", "apply", "-f", "-"];
+  return {
+    text: `${command.join(" ")}  # these files, with the changes of ${file}`,
+    run: () => tools.change(command, { input: printObjects(objects, name) }),
   };
 }

@@ -1,5 +1,5 @@
 /** The namespace of the cluster, in the context that `apply` has named. */
-import { kubeconfig, type Pod } from "../../running/kubernetes/kinds.ts";
+
 import { fullName } from "../../../targets/helm/names.ts";
 import { subjectOf } from "../../doctor/analyse.ts";
 import { containersOf } from "../../doctor/collect/pods.ts";
@@ -7,6 +7,7 @@ import { identityOf } from "../../doctor/system.ts";
 import { fieldsOf } from "../../read/fields.ts";
 import { textAt } from "../../read/node.ts";
 import type { View } from "../../read/view.ts";
+import { kubeconfig, type Pod } from "../../running/kubernetes/kinds.ts";
 import {
   parseObjects,
   parseReading,
@@ -27,7 +28,6 @@ export { instanceLabel };
 
 const asJson = ["--show-managed-fields", "--output=json"];
 const findCommand = ["kubectl", "get", "-f", "-", "--ignore-not-found", ...asJson];
-
 
 export class Namespace {
   readonly tools: Tools;

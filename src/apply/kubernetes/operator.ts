@@ -1,5 +1,7 @@
 /** Installs the resource of the Milvus operator, and the objects beside it. */
 
+import { applyFile } from "../../emit/steps.ts";
+import type { Files } from "../../host/host.ts";
 import { commandText, type Environment } from "../../running/tools.ts";
 import {
   type Built,
@@ -14,6 +16,8 @@ import { downgradeCodes } from "../plan.ts";
 import { installedFile, objectsOf, readApplied } from "./applied.ts";
 import { downgradeOf } from "./downgrade.ts";
 import { NamespaceLock } from "./lock.ts";
+import { findOverlays } from "./manifests/find-overlays.ts";
+import { refuseOverlay } from "./manifests/overlay.ts";
 import { type Namespace, openNamespace } from "./namespace.ts";
 import { findSame, type KubeObject } from "./objects.ts";
 import { readOperatorDestruction } from "./operator/destruction.ts";
@@ -23,14 +27,25 @@ import { checkSecrets, milvusWorkloads, otherInstallerRefusals } from "./refusal
 import { runningKinds } from "./rollout.ts";
 import { checkSharedData } from "./shared-data.ts";
 
-export async function openOperator(built: Built, environment: Environment): Promise<Installer> {
+export async function openOperator(
+  built: Built,
+  environment: Environment,
+  disk: Files,
+): Promise<Installer> {
   const namespace = await openNamespace(built.view, environment);
   const resource = objectsOf(built.view.files)[0] as KubeObject;
+  const refusals = findOverlays(disk, built).map((overlay) =>
+    refuseOverlay(overlay, "apply keeps them only for the target k8s"),
+  );
+
   return {
     subject: namespace.subject,
     doctorOptions: namespace.doctorOptions,
     lock: new NamespaceLock(namespace, true),
-    read: () => readOperator(built, namespace),
+    read: async () =>
+      refusals.length > 0
+        ? { ...nothingInstalled, refusals }
+        : await readOperator(built, namespace),
     readDestruction: () => readOperatorDestruction(built, namespace, resource),
     progress: () => progressOfResource(namespace, resource),
   };
@@ -57,7 +72,7 @@ async function readOperator(built: Built, namespace: Namespace): Promise<Install
   const owners = live ? [] : otherInstallerRefusals(namespace, running);
   const applyBeside = built.files
     .slice(1, 2)
-    .map(({ path }) => stepOf(namespace.tools, ["kubectl", "apply", "-f", path], built.folder));
+    .map(({ path }) => stepOf(namespace.tools, applyFile(path), built.folder));
 
   return {
     before: written && [installedFile([written]), installedFile(applied.before.filter(isBeside))],
@@ -92,7 +107,7 @@ async function readOperator(built: Built, namespace: Namespace): Promise<Install
 
 function resourceStep({ view, files, folder: cwd }: Built, { tools }: Namespace): Step {
   const file = files[0]?.path ?? "";
-  if (view.passwords === undefined) return stepOf(tools, ["kubectl", "apply", "-f", file], cwd);
+  if (view.passwords === undefined) return stepOf(tools, applyFile(file), cwd);
 
   const patch = [
     ...["kubectl", "patch", "--local", "-f", file, "--type", "merge"],

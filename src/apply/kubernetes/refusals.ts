@@ -156,7 +156,11 @@ function withoutOptional(document: unknown): unknown {
 }
 
 /** Returns a refusal for each Secret or ConfigMap that the user must create first. */
-export async function checkSecrets(built: Built, namespace: Namespace): Promise<Findings> {
+export async function checkSecrets(
+  built: Built,
+  namespace: Namespace,
+  applied: readonly KubeObject[] = [],
+): Promise<Findings> {
   const requirements = requirementsOf(built, namespace.instance);
   const objectOf = ({ kind, name }: Requirement): KubeObject => ({
     apiVersion: "v1",
@@ -169,8 +173,9 @@ export async function checkSecrets(built: Built, namespace: Namespace): Promise<
   const refusals = new Map<string, Refusal>();
   for (const requirement of readable) {
     const title = titleOf(objectOf(requirement));
-    const object = findSame(live, objectOf(requirement));
-    const present = { ...object?.data, ...fieldsOf(fieldsOf(object).binaryData) };
+    const object = findSame([...applied, ...live], objectOf(requirement));
+    const { binaryData, stringData } = fieldsOf(object);
+    const present = { ...object?.data, ...fieldsOf(binaryData), ...fieldsOf(stringData) };
     const lacking = requirement.keys.filter((key) => !Object.hasOwn(present, key));
     if (object === undefined)
       refusals.set(title, {

@@ -127,11 +127,16 @@ async function openInstaller(
     case "helm":
       return (await import("../../apply/helm/installer.ts")).openHelm(built, environment);
     case "operator":
-      return (await import("../../apply/kubernetes/operator.ts")).openOperator(built, environment);
+      return (await import("../../apply/kubernetes/operator.ts")).openOperator(
+        built,
+        environment,
+        host,
+      );
     default:
       return (await import("../../apply/kubernetes/manifests.ts")).openManifests(
         built,
         environment,
+        host,
       );
   }
 }

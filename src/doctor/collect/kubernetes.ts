@@ -1,11 +1,16 @@
 /** Collects observations of one namespace. It goes by pods, so the installer makes no difference. */
 
 import type * as z from "zod/mini";
-import { type Event, kinds, kubeconfig, type Pod, type Workload } from "../../running/kubernetes/kinds.ts";
+import type { View } from "../../read/view.ts";
+import {
+  type Event,
+  kinds,
+  kubeconfig,
+  type Pod,
+  type Workload,
+} from "../../running/kubernetes/kinds.ts";
 import { kubeObject } from "../../running/kubernetes/objects.ts";
 import { oneOrList } from "../../running/kubernetes/reader.ts";
-import { findDriftedPolicies, listWrittenPolicies } from "./policies.ts";
-import type { View } from "../../read/view.ts";
 import { parsed } from "../../running/output.ts";
 import { createDigest, linesFor } from "../logs.ts";
 import type { Container, Files, Objects, Observations } from "../observations.ts";
@@ -13,6 +18,7 @@ import { identityOf, nameOf } from "../system.ts";
 import { kubernetesCommands } from "./commands.ts";
 import { type Collected, lookInside } from "./inside/inside.ts";
 import { containersOf, instanceOf } from "./pods.ts";
+import { findDriftedPolicies, listWrittenPolicies } from "./policies.ts";
 import { procedureInNamespace } from "./procedures.ts";
 import { routesOf, serviceAt } from "./services.ts";
 import { type Session, timeOf } from "./session.ts";
@@ -40,21 +46,38 @@ export async function observeKubernetes(
   session: Session,
   { platform, namespace, release, files, view, token }: Request,
 ): Promise<Collected> {
-  const list = <T>(kind: z.ZodMiniType<T>, resource: string) => readList(session, kind, resource, kubernetesCommands.get, [resource]);
+  const list = <T>(kind: z.ZodMiniType<T>, resource: string) =>
+    readList(session, kind, resource, kubernetesCommands.get, [resource]);
   const writtenPolicies = listWrittenPolicies(view, namespace);
-  const [allPods, deployments = [], sets = [], claims = [], services, warnings = [], locks = [], policies] =
-    await Promise.all([
-      list(kinds.pod, "pods"),
-      list(kinds.workload, "deployments"),
-      list(kinds.workload, "statefulsets"),
-      list(kinds.claim, "persistentvolumeclaims"),
-      list(kinds.service, "services"),
-      readList(session, kinds.event, "events", kubernetesCommands.warnings),
-      readList(session, kinds.configMap, "the lock of a move or an upgrade", kubernetesCommands.locks),
-      writtenPolicies.length > 0 ? list(kubeObject, "networkpolicies") : undefined,
-    ]);
+  const [
+    allPods,
+    deployments = [],
+    sets = [],
+    claims = [],
+    services,
+    warnings = [],
+    locks = [],
+    policies,
+  ] = await Promise.all([
+    list(kinds.pod, "pods"),
+    list(kinds.workload, "deployments"),
+    list(kinds.workload, "statefulsets"),
+    list(kinds.claim, "persistentvolumeclaims"),
+    list(kinds.service, "services"),
+    readList(session, kinds.event, "events", kubernetesCommands.warnings),
+    readList(
+      session,
+      kinds.configMap,
+      "the lock of a move or an upgrade",
+      kubernetesCommands.locks,
+    ),
+    writtenPolicies.length > 0 ? list(kubeObject, "networkpolicies") : undefined,
+  ]);
   const at = session.machine.now();
-  const asPod = ({ metadata, spec }: Workload): Pod => ({ metadata, spec: spec?.template?.spec ?? {} });
+  const asPod = ({ metadata, spec }: Workload): Pod => ({
+    metadata,
+    spec: spec?.template?.spec ?? {},
+  });
   const isOurs = selector([...(allPods ?? []), ...[...deployments, ...sets].map(asPod)], release);
   const pods = (allPods ?? []).filter((one) => isOurs(one) && !one.metadata.deletionTimestamp);
   const containers = pods
@@ -95,14 +118,11 @@ export async function observeKubernetes(
     routes,
     releases: [...new Set(pods.filter(milvusRoleOf).flatMap((pod) => instanceOf(pod) ?? []))],
     isOfHelm: workloads.some((one) => milvusRoleOf(asPod(one)) && isHelms(one)) || undefined,
-    driftedPolicies: policies && workloads.length > 0 ? findDriftedPolicies(writtenPolicies, policies) : undefined,
+    driftedPolicies:
+      policies && workloads.length > 0 ? findDriftedPolicies(writtenPolicies, policies) : undefined,
     events: [],
   };
-  objects.events = eventsOf(warnings, [
-    ...objects.workloads,
-    ...objects.claims,
-    ...containers,
-  ]);
+  objects.events = eventsOf(warnings, [...objects.workloads, ...objects.claims, ...containers]);
   for (const one of containers.filter(
     ({ health, restarts }) => health !== "healthy" && (health || restarts > 0),
   ))
@@ -176,7 +196,8 @@ async function readList<T>(
   if (answer === undefined) return undefined;
 
   const { data } = oneOrList(kind).safeParse(answer);
-  if (data === undefined) session.gaps.push({ what, why: "kubectl printed JSON of an unknown form" });
+  if (data === undefined)
+    session.gaps.push({ what, why: "kubectl printed JSON of an unknown form" });
   return data;
 }
 

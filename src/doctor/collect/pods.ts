@@ -1,7 +1,7 @@
 /** Converts the pods that `kubectl get` prints. */
 
-import type { ContainerSpec, Metadata, Pod } from "../../running/kubernetes/kinds.ts";
 import { parseBytes } from "../../model/quantity.ts";
+import type { ContainerSpec, Metadata, Pod } from "../../running/kubernetes/kinds.ts";
 import type { Container } from "../observations.ts";
 import { timeOf } from "./session.ts";
 

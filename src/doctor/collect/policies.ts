@@ -8,7 +8,10 @@ import type { Objects } from "../observations.ts";
 type DriftedPolicies = NonNullable<Objects["driftedPolicies"]>;
 
 /** Returns the policies that the files put into this namespace. */
-export function listWrittenPolicies(view: View | undefined, namespace: string): readonly KubeObject[] {
+export function listWrittenPolicies(
+  view: View | undefined,
+  namespace: string,
+): readonly KubeObject[] {
   return Object.values(view?.others ?? {})
     .filter((object) => fieldsOf(object).kind === "NetworkPolicy")
     .flatMap((object) => kubeObject.safeParse(object).data ?? [])
@@ -16,12 +19,17 @@ export function listWrittenPolicies(view: View | undefined, namespace: string): 
 }
 
 /** Returns each written policy that is missing, or has other rules. */
-export function findDriftedPolicies(written: readonly KubeObject[], live: readonly KubeObject[]): DriftedPolicies {
+export function findDriftedPolicies(
+  written: readonly KubeObject[],
+  live: readonly KubeObject[],
+): DriftedPolicies {
   return written.flatMap((policy): DriftedPolicies => {
     const { name } = policy.metadata;
     const current = findSame(live, policy);
     if (current === undefined) return [{ name, isMissing: true, differences: [] }];
-    return hasSameRules(current, policy) ? [] : [{ name, differences: describeDifferences(policy, current) }];
+    return hasSameRules(current, policy)
+      ? []
+      : [{ name, differences: describeDifferences(policy, current) }];
   });
 }
 
@@ -37,7 +45,9 @@ function describeDifferences(written: KubeObject, live: KubeObject): string[] {
       .filter((field) => !isSame(inFile[field], inCluster[field]))
       .map((field) => `has the ${field} ${JSON.stringify(inCluster[field])}`),
     ...["ingress", "egress"].flatMap((side) => [
-      ...subtract(inCluster[side], inFile[side]).map((rule) => `has the added ${side} rule ${rule}`),
+      ...subtract(inCluster[side], inFile[side]).map(
+        (rule) => `has the added ${side} rule ${rule}`,
+      ),
       ...subtract(inFile[side], inCluster[side]).map((rule) => `lacks the ${side} rule ${rule}`),
     ]),
   ];

@@ -1,9 +1,8 @@
 /** Reads the locks of src/operations/docker/lock.sh and src/operations/kubernetes/lock.sh. */
 
 import type { Inspected } from "../../running/docker/objects.ts";
-import type { Files, Procedure } from "../observations.ts";
-import type { Inspected } from "./inspect.ts";
 import type { Metadata } from "../../running/kubernetes/kinds.ts";
+import type { Files, Procedure } from "../observations.ts";
 import type { Survey } from "./survey.ts";
 
 const labelOf = (container: Inspected | undefined, name: string): string | undefined =>

@@ -1,7 +1,8 @@
 /** Finds the Services of Milvus and of its stores, and the pods and the port to which each leads. */
-import type { Pod, Service } from "../../running/kubernetes/kinds.ts";
+
 import { clientPort } from "../../catalog/milvus/roles.ts";
 import { hostOf } from "../../read/cluster/stores.ts";
+import type { Pod, Service } from "../../running/kubernetes/kinds.ts";
 import type { Container, Route, StoreProbe } from "../observations.ts";
 import { identityOf, isDialled, servesClients } from "../system.ts";
 import { containersOf, instanceOf } from "./pods.ts";

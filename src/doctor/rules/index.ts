@@ -1,6 +1,5 @@
 /** The doctor's rules, causes before their effects. Findings are printed in this order, errors first. */
 
-import { driftedPolicy } from "./drift/drifted-policy.ts";
 import { storeKinds } from "../../read/view.ts";
 import { provenRouteOf, serversOf } from "../evidence/store-routes.ts";
 import type { SystemRule } from "../rule.ts";
@@ -13,6 +12,7 @@ import { unreachableStore } from "./connections/unreachable-store.ts";
 import { wrongStoreAddress } from "./connections/wrong-store-address.ts";
 import { driftedData } from "./drift/drifted-data.ts";
 import { driftedPod } from "./drift/drifted-pod.ts";
+import { driftedPolicy } from "./drift/drifted-policy.ts";
 import { driftedRelease } from "./drift/drifted-release.ts";
 import { unappliedChange } from "./drift/unapplied-change.ts";
 import { unkeptData } from "./drift/unkept-data.ts";

@@ -61,7 +61,11 @@ const containerStatuses = list({
   ready: flag,
   started: flag,
   restartCount: number,
-  state: section({ running: section({ startedAt: time }), waiting: section(explanation), terminated }),
+  state: section({
+    running: section({ startedAt: time }),
+    waiting: section(explanation),
+    terminated,
+  }),
   lastState: section({ terminated }),
 });
 
@@ -72,7 +76,12 @@ export const kinds = {
     status: section({
       ...explanation,
       podIP: text,
-      conditions: list({ ...explanation, type: z.string(), status: z.string(), lastTransitionTime: time }),
+      conditions: list({
+        ...explanation,
+        type: z.string(),
+        status: z.string(),
+        lastTransitionTime: time,
+      }),
       containerStatuses,
       initContainerStatuses: containerStatuses,
     }),
@@ -93,7 +102,11 @@ export const kinds = {
     spec: section({
       clusterIP: text,
       selector: texts,
-      ports: list({ name: text, port: number, targetPort: maybe(z.union([z.number(), z.string()])) }),
+      ports: list({
+        name: text,
+        port: number,
+        targetPort: maybe(z.union([z.number(), z.string()])),
+      }),
     }),
   }),
   event: z.object({

@@ -1,7 +1,10 @@
 /** Finds the user's kustomizations that change the emitted objects. Applying the plain files would undo their patches. */
 import { type Files, HostError } from "../../../host/host.ts";
 import type { CopiedFiles } from "../../../host/temporary-copy.ts";
-import { kustomizationNames, referencesOf } from "../../../read/kubernetes/kustomization-references.ts";
+import {
+  kustomizationNames,
+  referencesOf,
+} from "../../../read/kubernetes/kustomization-references.ts";
 import { entriesAt, fileOf, type YamlNode } from "../../../read/node.ts";
 import { loadYaml } from "../../../read/yaml.ts";
 import { topOf } from "../../../repository/files/sources.ts";
@@ -27,7 +30,10 @@ const deepestFolder = 6;
 const listingKeys = ["apiVersion", "kind", "metadata", "resources", "bases"];
 
 /** Returns the overlays of the repository and the one beside the output, except those that another one includes. */
-export function findOverlays(disk: Files, { folder, files, view }: Pick<Built, "folder" | "files" | "view">): readonly Overlay[] {
+export function findOverlays(
+  disk: Files,
+  { folder, files, view }: Pick<Built, "folder" | "files" | "view">,
+): readonly Overlay[] {
   const { resolve, relative, dirname, join } = disk.paths;
   const output = resolve(disk.cwd, folder);
   const emitted = new Map(files.map(({ path, text }) => [join(output, path), { text }]));
@@ -38,17 +44,27 @@ export function findOverlays(disk: Files, { folder, files, view }: Pick<Built, "
     entriesAt(root).some(([key, { value }]) =>
       key === "namespace" ? value !== view.place.namespace?.text : !listingKeys.includes(key),
     );
-  const folders = new Set([dirname(output), ...listFolders(disk, topOf(disk, ".", undefined), deepestFolder)]);
+  const folders = new Set([
+    dirname(output),
+    ...listFolders(disk, topOf(disk, ".", undefined), deepestFolder),
+  ]);
   const overlays = [...folders]
     .flatMap((path) => read(path) ?? [])
     .filter(changesObjects)
     .map(({ path }) => ({ path, inputs: collectInputs(disk, dirname(path), read) }))
-    .filter(({ inputs }) => inputs.some((input) => emitted.has(input) || emitted.has(join(input, "kustomization.yaml"))));
+    .filter(({ inputs }) =>
+      inputs.some((input) => emitted.has(input) || emitted.has(join(input, "kustomization.yaml"))),
+    );
 
   // The copy has the whole path of each file, so that any `..` stays inside it.
   const inCopy = (path: string): string => path.replace(/^(\w):|^[\\/]+/, "$1");
   return overlays
-    .filter((overlay) => !overlays.some((other) => other.inputs.includes(overlay.path) && !overlay.inputs.includes(other.path)))
+    .filter(
+      (overlay) =>
+        !overlays.some(
+          (other) => other.inputs.includes(overlay.path) && !overlay.inputs.includes(other.path),
+        ),
+    )
     .map(({ path, inputs }) => {
       const own = inputs.filter((input) => disk.kindFollowingLinks(input) === "file");
       const copied = [...own.map((input) => [input, { path: input }] as const), ...emitted];
@@ -56,7 +72,10 @@ export function findOverlays(disk: Files, { folder, files, view }: Pick<Built, "
         file: relative(disk.cwd, path),
         folder: relative(disk.cwd, dirname(path)) || ".",
         listsFiles: inputs.some((input) => emitted.has(input)),
-        copy: { files: new Map(copied.map(([name, file]) => [inCopy(name), file])), folder: inCopy(dirname(path)) },
+        copy: {
+          files: new Map(copied.map(([name, file]) => [inCopy(name), file])),
+          folder: inCopy(dirname(path)),
+        },
       };
     });
 }
@@ -80,7 +99,11 @@ function guessResources(name: string, text: string): YamlNode | undefined {
 }
 
 /** Returns each file and folder that the kustomization of a folder loads, at any depth. */
-function collectInputs({ paths }: Files, folder: string, read: (folder: string) => Kustomization | undefined): readonly string[] {
+function collectInputs(
+  { paths }: Files,
+  folder: string,
+  read: (folder: string) => Kustomization | undefined,
+): readonly string[] {
   const inputs = new Set([folder]);
   for (const input of inputs) {
     const kustomization = read(input);
@@ -96,9 +119,13 @@ function collectInputs({ paths }: Files, folder: string, read: (folder: string) 
 function listFolders(disk: Files, folder: string, depth: number): readonly string[] {
   const { join } = disk.paths;
   try {
-    const entries = disk.entries?.(folder) ?? disk.list(folder).map((name) => [name, disk.kindOf(join(folder, name))] as const);
+    const entries =
+      disk.entries?.(folder) ??
+      disk.list(folder).map((name) => [name, disk.kindOf(join(folder, name))] as const);
     const below = entries
-      .filter(([name, kind]) => depth > 0 && kind === "directory" && !/^(?:\.|node_modules$)/.test(name))
+      .filter(
+        ([name, kind]) => depth > 0 && kind === "directory" && !/^(?:\.|node_modules$)/.test(name),
+      )
       .flatMap(([name]) => listFolders(disk, join(folder, name), depth - 1));
     return entries.some(([name]) => kustomizationNames.includes(name)) ? [folder, ...below] : below;
   } catch (error) {

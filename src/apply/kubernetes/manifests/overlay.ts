@@ -18,7 +18,11 @@ export interface Overlaid {
 }
 
 /** Returns the objects to apply. */
-export async function layOver(tools: Tools, emitted: readonly KubeObject[], overlays: readonly Overlay[]): Promise<Overlaid> {
+export async function layOver(
+  tools: Tools,
+  emitted: readonly KubeObject[],
+  overlays: readonly Overlay[],
+): Promise<Overlaid> {
   const [overlay, another] = overlays;
   if (overlay === undefined) return { objects: emitted };
 
@@ -26,7 +30,10 @@ export async function layOver(tools: Tools, emitted: readonly KubeObject[], over
     objects: emitted,
     refusal: refuseOverlay(overlay, why, details),
   });
-  if (another) return refuse(`the output is also changed by ${listed(overlays.slice(1).map(({ file }) => file))}`);
+  if (another)
+    return refuse(
+      `the output is also changed by ${listed(overlays.slice(1).map(({ file }) => file))}`,
+    );
   if (overlay.listsFiles) return refuse("it lists single files, not the output folder");
 
   try {
@@ -40,7 +47,11 @@ export async function layOver(tools: Tools, emitted: readonly KubeObject[], over
 }
 
 /** Returns the refusal for an overlay that only the user can apply. */
-export function refuseOverlay({ file, folder }: Overlay, why: string, details: readonly string[] = []): Refusal {
+export function refuseOverlay(
+  { file, folder }: Overlay,
+  why: string,
+  details: readonly string[] = [],
+): Refusal {
   const command = commandText(["kubectl", "apply", "-k", folder]);
   return {
     code: "unusable-overlay",
@@ -54,7 +65,8 @@ function render(tools: Tools, { copy, file }: Overlay): Promise<readonly KubeObj
     const command = ["kubectl", "kustomize", `./${copy.folder}`];
     const { status, output, errors } = await tools.attempt(command, { cwd });
     const rendered = status === 0 ? loadYaml({ name: file, text: output }).value : undefined;
-    if (rendered === undefined) throw new Failure(file, errors.replaceAll(cwd, "").trim().split("\n").slice(-1));
+    if (rendered === undefined)
+      throw new Failure(file, errors.replaceAll(cwd, "").trim().split("\n").slice(-1));
     return objectsOf([rendered]);
   });
 }
@@ -65,7 +77,10 @@ function findCounterpart(all: readonly KubeObject[], object: KubeObject): KubeOb
 }
 
 /** Returns why the rendered objects are not this cluster any more. The lock, the doctor and removals go by names and labels. */
-export function findObstacle(emitted: readonly KubeObject[], rendered: readonly KubeObject[]): string | undefined {
+export function findObstacle(
+  emitted: readonly KubeObject[],
+  rendered: readonly KubeObject[],
+): string | undefined {
   const marks = rendered.flatMap(({ metadata }) => metadata.annotations?.[ownerKey] ?? []);
 
   for (const object of emitted.filter(({ kind }) => kind !== "Namespace")) {
@@ -75,14 +90,19 @@ export function findObstacle(emitted: readonly KubeObject[], rendered: readonly 
       return `it gives ${titleOf(object)} another name or namespace`;
     if (patched === undefined && readRole(object)) return `it removes ${titleOf(object)}`;
 
-    const label = [managerLabel, instanceLabel].find((key) => patched && patched.metadata.labels?.[key] !== labels?.[key]);
+    const label = [managerLabel, instanceLabel].find(
+      (key) => patched && patched.metadata.labels?.[key] !== labels?.[key],
+    );
     if (label) return `it changes the label ${label}`;
   }
   return undefined;
 }
 
 /** Returns our objects, and those that their patches name: a generated ConfigMap gets a new name with each edit. */
-export function selectOwn(emitted: readonly KubeObject[], rendered: readonly KubeObject[]): readonly KubeObject[] {
+export function selectOwn(
+  emitted: readonly KubeObject[],
+  rendered: readonly KubeObject[],
+): readonly KubeObject[] {
   const own = emitted.flatMap((object) => findCounterpart(rendered, object) ?? []);
   const namespaces = own.flatMap(({ metadata }) => metadata.namespace ?? []);
   const references = new Set(own.flatMap((object) => listReferences(object)));
@@ -108,5 +128,7 @@ const referencePaths = {
 function listReferences(value: unknown, path = ""): readonly string[] {
   if (typeof value === "object" && value !== null)
     return Object.entries(value).flatMap(([key, inner]) => listReferences(inner, `${path}.${key}`));
-  return Object.entries(referencePaths).flatMap(([kind, end]) => (end.test(path) ? `${kind} ${value}` : []));
+  return Object.entries(referencePaths).flatMap(([kind, end]) =>
+    end.test(path) ? `${kind} ${value}` : [],
+  );
 }

@@ -24,9 +24,18 @@ export const driftedPolicy = defineSystemRule({
 
     const missing = policies.filter(({ isMissing }) => isMissing).map(({ name }) => name);
     if (missing.length > 0)
-      report("missing", { ...remedy, seen: [], help: "Apply the files with the policies.", params: { names: listed(missing) } });
+      report("missing", {
+        ...remedy,
+        seen: [],
+        help: "Apply the files with the policies.",
+        params: { names: listed(missing) },
+      });
 
     for (const { name, differences } of policies.filter((policy) => policy.differences.length > 0))
-      report("differs", { ...remedy, seen: differences.map((text) => `${name} ${text}`), params: { name } });
+      report("differs", {
+        ...remedy,
+        seen: differences.map((text) => `${name} ${text}`),
+        params: { name },
+      });
   },
 });
