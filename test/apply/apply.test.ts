@@ -181,7 +181,7 @@ describe.each(targets)("%s", (target) => {
       !!world.docker.named("shop-milvusc-lock");
     const unlocked = [];
     world.fault = (call) =>
-      void (/^\w+ (?:apply -|upgrade|compose up)/.test(call) && !hasLock() && unlocked.push(call));
+      void (/^\w+ (?:apply -|upgrade|compose up)(?!.*--dry-run)/.test(call) && !hasLock() && unlocked.push(call));
     expect([(await world.apply()).exit, unlocked, hasLock()]).toEqual([0, [], false]);
 
     const lock = { job: "move", holder: "bob@desk", since: "noon" };
@@ -282,12 +282,12 @@ test("a neighbour's object with one of our names is not overwritten", async () =
   await expectRefusal(world, /would overwrite what is not of this cluster: Service minio/);
 });
 
-test("what has left the files is reported, and stays", async () => {
+test("what has left the files is named, and removed", async () => {
   const world = await installed(program("k8s", "attu; expose attu 3000"));
   world.edit(program("k8s"));
   const { exit, output } = await world.apply();
-  expect(output).toContain("Run `kubectl --namespace shop delete deployment/attu`");
-  expect([exit, world.kubernetes.objects.has("Deployment attu")]).toEqual([0, true]);
+  expect(output).toContain("+ kubectl --namespace shop delete deployment/attu");
+  expect([exit, world.kubernetes.objects.has("Deployment attu")]).toEqual([0, false]);
 });
 
 test.each([
