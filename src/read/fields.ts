@@ -126,7 +126,7 @@ function indexBy(field: string, items: readonly unknown[]): ValuesByKey {
   return new Map(keyed.map(([key, item]) => [String(key), item]));
 }
 
-/** Pairs equal items first, so that an inserted item does not change all that follow. The others pair in their order. */
+/** Pairs equal items first, so that an inserted item does not change all that follow. The others pair in order. */
 function pairByContent(
   before: readonly unknown[],
   after: readonly unknown[],

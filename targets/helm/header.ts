@@ -160,6 +160,7 @@ function retryLines(layout: Installation): readonly string[] {
 
 /** A field that the chart has no value for. Helm leaves a field alone that the chart never sets. */
 export interface Patch {
+  readonly subject: "stop timeout" | "delay before the stop";
   readonly deployments: readonly string[];
   readonly fields: object;
   readonly why: string;
@@ -178,7 +179,20 @@ export function patchCommand(
 }
 
 /** The default of Kubernetes. */
-const chartSeconds = 30;
+export const chartSeconds = 30;
+
+/** Returns the patch that gives the pods of a Deployment this time to stop. */
+export function graceFields(seconds: number): object {
+  return { spec: { template: { spec: { terminationGracePeriodSeconds: seconds } } } };
+}
+
+/** Returns the patch that delays the stop of a container. With `null`, the patch removes the delay. */
+export function drainFields(
+  name: string,
+  lifecycle: object | null = { preStop: { exec: { command: ["sleep", "10"] } } },
+): object {
+  return { spec: { template: { spec: { containers: [{ name, lifecycle }] } } } };
+}
 
 function gracePatches(layout: Installation): readonly Patch[] {
   const roles = slotsOf(layout, "role").filter(
@@ -192,7 +206,8 @@ function gracePatches(layout: Installation): readonly Patch[] {
 
   return [...bySeconds].map(([seconds, group]) => ({
     deployments: group.map(({ slot }) => `${layout.fullName}-${deploymentOf(slot)}`),
-    fields: { spec: { template: { spec: { terminationGracePeriodSeconds: seconds } } } },
+    subject: "stop timeout",
+    fields: graceFields(seconds),
     why: `the chart allows ${chartSeconds} s to stop`,
   }));
 }
@@ -201,13 +216,11 @@ function gracePatches(layout: Installation): readonly Patch[] {
 function drainPatches({ client, deployment, fullName }: Installation): readonly Patch[] {
   if (deployment.mode === "standalone") return [];
   const { role } = client.component;
-  const containers = [
-    { name: role, lifecycle: { preStop: { exec: { command: ["sleep", "10"] } } } },
-  ];
   return [
     {
       deployments: [`${fullName}-${role}`],
-      fields: { spec: { template: { spec: { containers } } } },
+      subject: "delay before the stop",
+      fields: drainFields(role),
       why: "or requests fail while a proxy stops",
     },
   ];

@@ -56,7 +56,8 @@ describe.each(targets)("%s", (target) => {
     expect(output).toMatch(
       /^Looking at (?:project shop on Docker, context default|namespace shop on Kubernetes, context lab)\n/,
     );
-    expect(steps).toEqual(commands);
+    // The lock has created the namespace.
+    expect(steps).toEqual(commands.map((command) => command.replace(" --create-namespace", "")));
     expect(output).toMatch(/Does Milvus work\?.*No problems found/s);
     expect(exit).toBe(0);
   });

@@ -2,10 +2,19 @@
 import { parse, stringify } from "yaml";
 import { merge, titleOf } from "./kubernetes.ts";
 
+const annotations = {
+  "meta.helm.sh/release-name": "shop",
+  "meta.helm.sh/release-namespace": "shop",
+};
+
+const printManifest = (objects) => objects.map((object) => `---\n${stringify(object)}`).join("");
+
 function render(values, isInstall) {
   const metadata = (name) => ({
     name: `shop-${name}`,
-    labels: { "app.kubernetes.io/instance": "shop" },
+    namespace: "shop",
+    labels: { "app.kubernetes.io/instance": "shop", "app.kubernetes.io/managed-by": "Helm" },
+    annotations,
   });
   const pods = (kind, name, section, container) => ({
     apiVersion: "apps/v1",
@@ -129,7 +138,7 @@ export class Helm {
       });
   }
 
-  run(words, { cwd, fault }) {
+  run(words, { cwd, fault, input }) {
     const [verb, what] = words.filter((word) => !word.startsWith("--namespace="));
     const after = (option) => words.filter((_, index) => words[index - 1] === option);
     this.history = this.history.filter(
@@ -146,6 +155,12 @@ export class Helm {
       if (!this.hasRepository) throw "Error: no repositories configured";
       return JSON.stringify([{ name: verb === "repo" ? "milvus" : "milvus/milvus" }]);
     }
+    if (verb === "template")
+      return printManifest(render(parse(input), !words.includes("--is-upgrade")));
+    if (words.includes("--dry-run=server"))
+      return JSON.stringify({
+        manifest: printManifest(render(parse(input), this.history.length === 0)),
+      });
     if (verb === "upgrade") {
       if (!this.hasRepository) throw "Error: repo milvus not found";
       const sets = after("--set").map((text) =>
@@ -158,14 +173,15 @@ export class Helm {
       );
     }
 
-    if (this.history.length === 0) throw "Error: release: not found";
+    const isElsewhere = after("--namespace").some((name) => name !== "shop");
+    if (this.history.length === 0 || isElsewhere) throw "Error: release: not found";
     if (verb === "history")
       return JSON.stringify(this.history.map(({ values, objects, ...rest }) => rest));
     const number =
       words.find((word) => word.startsWith("--revision="))?.slice(11) ?? after("--revision")[0];
     const { values, objects } =
       this.history.find(({ revision }) => revision === Number(number)) ?? this.history.at(-1);
-    if (what === "manifest") return objects.map((object) => `---\n${stringify(object)}`).join("");
+    if (what === "manifest") return printManifest(objects);
     return JSON.stringify(what === "values" ? values : {});
   }
 }

@@ -1,52 +1,144 @@
-/** Finds what somebody has changed with kubectl in the objects of a release. The next upgrade sets it anew. */
+/** Asks the API server about a chart's objects: what was changed outside Helm, and what it would reject. */
 import type { Change } from "../../changes/kind.ts";
-import { fieldsOf, without } from "../../read/fields.ts";
+import { fieldsOf, isSame, without } from "../../read/fields.ts";
+import { type DryRun, dryRunApply, withoutBookkeeping } from "../../running/kubernetes/dry-run.ts";
+import { findSame, type KubeObject, pluralize, titleOf } from "../../running/kubernetes/objects.ts";
+import { hasSameRules, normalizeRules } from "../../running/kubernetes/policies.ts";
 import { changedFields } from "../fields.ts";
-import { objectChange } from "../installer.ts";
-import { findSame, isWorkload, type KubeObject, titleOf, within } from "../kubernetes/objects.ts";
+import { objectChange, type Refusal } from "../installer.ts";
+import type { Namespace } from "../kubernetes/namespace.ts";
+import { describeRestart, replacesPods } from "./differences.ts";
+import type { Seen } from "./installed.ts";
+import { markRelease } from "./leftovers.ts";
 
 export interface Drift {
   readonly changes: readonly Change[];
   readonly fields: readonly string[];
+  /** Why the server has not answered for some objects. */
+  readonly unchecked: readonly string[];
 }
 
-/** `rendered` are the objects of the release, and `beside` those of the second file. */
-export function driftOf(
-  rendered: readonly KubeObject[],
-  live: readonly KubeObject[],
+/** Returns how the live objects differ from the release. `beside` are the objects of the second file. */
+export async function readDrift(
+  namespace: Namespace,
+  seen: Seen,
   beside: readonly KubeObject[],
-): Drift {
-  const autoscaled = [...rendered, ...beside]
+): Promise<Drift> {
+  const { release, live, forbidden } = seen;
+  // Kubernetes deletes a finished Job.
+  const recorded = (release?.objects ?? []).filter(
+    ({ kind }) => kind !== "Job" && !forbidden.includes(pluralize(kind)),
+  );
+  const present = recorded.filter((object) => findSame(live, object));
+  const dryRun = await dryRunAsHelm(namespace, present, seen);
+
+  const autoscaled = [...recorded, ...beside]
     .filter(({ kind }) => kind === "HorizontalPodAutoscaler")
     .map(({ spec }) => fieldsOf(spec?.scaleTargetRef).name);
-  const changes: Change[] = [];
+  const changes = recorded
+    .filter((object) => !present.includes(object))
+    .map((object) => objectChange(titleOf(object), "is missing, and is created again"));
   const fields: string[] = [];
 
-  for (const object of rendered.filter(({ kind }) => kind !== "Job")) {
-    const title = titleOf(object);
-    const current = findSame(live, object);
-    if (current === undefined) {
-      changes.push(objectChange(title, "is missing, and is created again"));
-      continue;
-    }
+  for (const object of present) {
+    const [current, answer] = [findSame(live, object), findSame(dryRun.objects, object)];
+    if (current === undefined || answer === undefined) continue;
 
-    const wanted = comparedPart(object, autoscaled.includes(object.metadata.name));
-    const lines = changedFields(within(current, wanted), wanted);
-    if (lines.length === 0) continue;
-    const rank = object.kind === "Service" ? "restart" : "outage";
-    changes.push(objectChange(title, "was changed outside Helm, which sets it anew", rank));
-    fields.push(...lines.map((line) => `${title}, ${line}, unless the new values say otherwise`));
+    const isAutoscaled = autoscaled.includes(object.metadata.name);
+    const [old, now] = [
+      selectCompared(current, isAutoscaled),
+      selectCompared(answer, isAutoscaled),
+    ];
+    const isWidened = object.kind === "NetworkPolicy" && !hasSameRules(current, object);
+    if (isSame(old, now) && !isWidened) continue;
+
+    const hidden = object.kind === "Secret" ? { data: { ...old.data, ...now.data } } : undefined;
+    const lines = isWidened
+      ? changedFields(normalizeRules(current), normalizeRules(object))
+      : changedFields(old, now, hidden);
+    changes.push(describeDrift(old, now, release?.latest.status === "deployed"));
+    fields.push(
+      ...lines.map((line) => `${titleOf(object)}, ${line}, unless the new values say otherwise`),
+    );
   }
-  return { changes, fields };
+
+  const reasons = dryRun.errors.map(({ title, message }) =>
+    title ? `${title}: ${message}` : message,
+  );
+  return {
+    changes,
+    fields,
+    unchecked: [...new Set(reasons)].map((why) => `changes made outside Helm: ${why}`),
+  };
 }
 
-/** What decides how the pods run and who reaches them. */
-function comparedPart(object: KubeObject, isAutoscaled: boolean): unknown {
-  const { kind, data, spec = {} } = object;
-  if (kind === "ConfigMap") return { data };
-  if (kind === "Service") return { spec: without(spec, "clusterIP") };
-  if (!isWorkload(object)) return {};
-  const template = { spec: fieldsOf(spec.template).spec };
-  const { replicas } = spec;
-  return { spec: isAutoscaled || replicas === undefined ? { template } : { replicas, template } };
+function selectCompared(object: KubeObject, isAutoscaled: boolean): KubeObject {
+  const plain = withoutBookkeeping(object);
+  return isAutoscaled && plain.spec ? { ...plain, spec: without(plain.spec, "replicas") } : plain;
+}
+
+function describeDrift(old: KubeObject, now: KubeObject, isDeployed: boolean): Change {
+  const message = isDeployed
+    ? "was changed outside Helm, which sets it anew"
+    : "differs from the last finished revision, and is set anew";
+  if (replacesPods(old, now)) return describeRestart(now, message);
+
+  const losesPods = Number(now.spec?.replicas) < Number(old.spec?.replicas);
+  return objectChange(titleOf(now), message, losesPods ? "outage" : "restart");
+}
+
+const contradictions = [
+  "Duplicate value",
+  "may not be specified",
+  "may not be used",
+  "may not specify more",
+  "both be set",
+  "must be less than or equal to",
+];
+
+/** Returns a refusal for each new or changed object that would stop Helm half-way. */
+export async function refuseRejectedObjects(
+  namespace: Namespace,
+  changed: readonly KubeObject[],
+  seen: Seen,
+): Promise<readonly Refusal[]> {
+  const { errors } = await dryRunAsHelm(
+    namespace,
+    changed.filter(({ kind }) => kind !== "Job"),
+    seen,
+  );
+  const existing = seen.live.map(titleOf);
+
+  // kubectl does not know which old fields the steps remove, and such a field may contradict a new one.
+  const isCertain = ({ title, message }: DryRun["errors"][number]): boolean =>
+    !existing.some((other) => other === title) ||
+    !contradictions.some((words) => message.includes(words));
+  return errors
+    .filter((error) => error.cause === "rejected" && isCertain(error))
+    .map(({ title = "an object of the chart", message }) => ({
+      code: "rejected-object",
+      reason: `the server rejects ${title}: ${message}`,
+      remedy: ["Change the program, or ask the cluster's administrator about this rule."],
+    }));
+}
+
+/** Helm's own dry run sends no object to the server. This one has Helm's metadata and its way of applying. */
+function dryRunAsHelm(
+  namespace: Namespace,
+  objects: readonly KubeObject[],
+  { release, live }: Seen,
+): Promise<DryRun> {
+  const marked = objects.map(({ metadata, ...object }) => ({
+    ...object,
+    metadata: {
+      ...metadata,
+      labels: { ...metadata.labels, "app.kubernetes.io/managed-by": "Helm" },
+      annotations: { ...metadata.annotations, ...markRelease(namespace) },
+    },
+  }));
+  const method = release?.isServerSide
+    ? ["--server-side", "--force-conflicts", "--field-manager=helm"]
+    : [];
+  // Helm has validated the fields already, and ignores the unknown ones of older charts.
+  return dryRunApply(namespace.tools, namespace.name, marked, live, "--validate=false", ...method);
 }

@@ -7,10 +7,15 @@ import { instanceOf } from "../../doctor/collect/pods.ts";
 import { timeOf } from "../../doctor/collect/session.ts";
 import { servesClients } from "../../doctor/system.ts";
 import { fieldsOf, listOf } from "../../read/fields.ts";
+import type { Release } from "../../running/helm/release.ts";
+import {
+  conditionOf,
+  findSame,
+  isWorkload,
+  type KubeObject,
+} from "../../running/kubernetes/objects.ts";
 import { milvusIn } from "../kubernetes/namespace.ts";
-import { conditionOf, findSame, isWorkload, type KubeObject } from "../kubernetes/objects.ts";
 import { isComplete } from "../kubernetes/rollout.ts";
-import type { Release } from "./release.ts";
 
 /** How far apart the objects of one installation may have been created. */
 const installSeconds = 120;
@@ -52,6 +57,15 @@ export function hasNeverServed(
   );
 
   return entrances.length > 0 && entrances.every(wasNeverAvailable) && own.every(isNew);
+}
+
+/** Returns whether an upgrade adds this subchart: neither the release nor a PVC shows that it has ever run. */
+export function isNewSubchart(
+  { objects }: Release,
+  name: string,
+  claims: readonly KubeObject[],
+): boolean {
+  return ![...objects, ...claims].some(({ metadata }) => metadata.name.includes(name));
 }
 
 /** An interrupted installation may not have got as far as creating its Jobs. */

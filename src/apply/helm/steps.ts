@@ -1,71 +1,107 @@
-/** The commands at the top of values.yaml, as far as the release needs them. */
-import {
-  addRepository,
-  chartFile,
-  patchCommand,
-  patchesOf,
-  type SetUpValue,
-  upgradeCommand,
-} from "../../../targets/helm/header.ts";
+/** Puts the commands at the top of values.yaml in order with the other steps that a release needs. */
+import { type SetUpValue, upgradeCommand } from "../../../targets/helm/header.ts";
 import { withRepeatedLogin } from "../../../targets/helm/stores.ts";
-import { chartName } from "../../catalog/charts/index.ts";
 import type { Installation } from "../../emit/charts/installation.ts";
-import { parsed } from "../../running/output.ts";
-import type { Command, Tools } from "../../running/tools.ts";
+import { isPending } from "../../running/helm/history.ts";
+import type { Release } from "../../running/helm/release.ts";
+import type { KubeObject } from "../../running/kubernetes/objects.ts";
+import { printObjects } from "../../running/kubernetes/reader.ts";
+import { type Command, commandText, type Tools } from "../../running/tools.ts";
 import { type Step, stepOf } from "../installer.ts";
-import { contains, type KubeObject } from "../kubernetes/objects.ts";
-import type { Release } from "./release.ts";
+import type { Namespace } from "../kubernetes/namespace.ts";
+import { deletionSteps, referTo } from "../kubernetes/removal.ts";
+import { prepareFields, removeFailedFields } from "./corrections.ts";
+import type { Seen } from "./installed.ts";
+import { policyKey } from "./leftovers.ts";
+import { nameRecord } from "./record.ts";
 
-/** Adds the chart's repository, or updates its index, unless Helm knows this version of the chart already. */
-export async function repositorySteps(
-  tools: Tools,
-  layout: Installation,
-): Promise<readonly Step[]> {
-  if (chartFile(layout) !== undefined) return [];
+export interface UpgradeRequest {
+  readonly layout: Installation;
+  readonly folder: string;
+  readonly seen: Seen;
+  readonly rendered: readonly KubeObject[];
+  /** The live objects that Helm must not delete. */
+  readonly unprotected: readonly KubeObject[];
+  readonly setUp: readonly SetUpValue[];
+}
 
-  // Both commands fail while Helm has no repository at all.
-  const namesIn = async (...words: readonly string[]): Promise<readonly string[]> => {
-    const { output } = await tools.attempt(["helm", ...words, "--output=json"]);
-    return (parsed<readonly { name: string }[]>(output) ?? []).map(({ name }) => name);
+/** `first` stops no pod. The objects beside the release and the patches come between `upgrade` and `last`. */
+export type UpgradeSteps = Readonly<Record<"first" | "upgrade" | "last", readonly Step[]>>;
+
+export const noUpgrade: UpgradeSteps = { first: [], upgrade: [], last: [] };
+
+/** Returns `helm upgrade`, with what must run before and after it. */
+export async function planUpgrade(
+  namespace: Namespace,
+  request: UpgradeRequest,
+): Promise<UpgradeSteps> {
+  const { layout, folder, seen, rendered, unprotected, setUp } = request;
+  const { release, live } = seen;
+  const { tools } = namespace;
+
+  const isServerSide = release?.isServerSide === true && !withRepeatedLogin(layout);
+  // The lock has created the namespace by then.
+  const command = [
+    ...upgradeCommand(layout, true),
+    ...(await chooseMethod(tools, layout, isServerSide)),
+  ];
+  const plain = stepOf(tools, command, folder);
+  if (release === undefined) return { ...noUpgrade, upgrade: [plain] };
+
+  const upgrade = { namespace, release, rendered, live, isServerSide };
+  const first = [
+    ...unblock(namespace, release),
+    ...protect(namespace, unprotected),
+    ...prepareFields(upgrade),
+  ];
+  const cleaning = removeFailedFields(upgrade);
+  if (setUp.length === 0) return { first, upgrade: [plain, ...cleaning], last: [] };
+
+  // The template of a Job cannot change.
+  const jobs = live.filter(({ kind }) => kind === "Job");
+  const options = setUp.flatMap(({ path, value }) => ["--set", `${path.join(".")}=${value}`]);
+  return {
+    first: [...first, ...deletionSteps(namespace, jobs)],
+    upgrade: [stepOf(tools, [...command, ...options], folder)],
+    // As permanent values, they would keep an etcd member with a new disk from joining.
+    last: [{ ...plain, needsReadyCluster: true }, ...cleaning],
   };
-  const charts = await namesIn("search", "repo", chartName, "--version", layout.chart.version);
-  if (charts.includes(chartName)) return [];
-
-  const [, , , repository] = addRepository;
-  const isAdded = (await namesIn("repo", "list")).includes(repository);
-  return [stepOf(tools, isAdded ? ["helm", "repo", "update", repository] : addRepository)];
 }
 
-export async function upgradeWords(
+async function chooseMethod(
   tools: Tools,
   layout: Installation,
-  release: Release | undefined,
+  isServerSide: boolean,
 ): Promise<Command> {
-  const command = upgradeCommand(layout);
-  if (withRepeatedLogin(layout)) {
-    const version = await tools.read(["helm", "version", "--short"]);
-    return version.startsWith("v3.") ? command : [...command, "--server-side=false"];
-  }
   // Helm 4 otherwise refuses each field that kubectl has set. The plan lists those.
-  return release?.isServerSide ? [...command, "--force-conflicts"] : command;
+  if (isServerSide) return ["--force-conflicts"];
+  if (!withRepeatedLogin(layout)) return [];
+
+  const version = await tools.read(["helm", "version", "--short"]);
+  return version.startsWith("v3.") ? [] : ["--server-side=false"];
 }
 
-export function setUpOptions(values: readonly SetUpValue[]): Command {
-  return values.flatMap(({ path, value }) => ["--set", `${path.join(".")}=${value}`]);
+/** Helm does nothing while it has the record of a run that was killed. */
+function unblock(namespace: Namespace, { latest }: Release): readonly Step[] {
+  if (!isPending(latest)) return [];
+  const record = nameRecord(namespace, latest.revision);
+  return [
+    stepOf(namespace.tools, namespace.kubectl("delete", "secret", record, "--ignore-not-found")),
+  ];
 }
 
-/** The patches that a Deployment lacks, or may lack after an upgrade. */
-export function patchSteps(
-  tools: Tools,
-  layout: Installation,
-  live: readonly KubeObject[],
-): readonly Step[] {
-  const isPatched = (name: string, fields: object): boolean =>
-    live.some(
-      (object) =>
-        object.kind === "Deployment" && object.metadata.name === name && contains(object, fields),
-    );
-  return patchesOf(layout)
-    .filter(({ deployments, fields }) => !deployments.every((name) => isPatched(name, fields)))
-    .map((patch) => stepOf(tools, patchCommand(layout, patch)));
+/** An upgrade reads this annotation from the live object. */
+function protect(namespace: Namespace, objects: readonly KubeObject[]): readonly Step[] {
+  if (objects.length === 0) return [];
+
+  const annotation = ["--overwrite", `${policyKey}=keep`];
+  const text = commandText(namespace.kubectl("annotate", ...objects.map(referTo), ...annotation));
+  const input = printObjects(objects, namespace.name);
+  return [
+    {
+      text,
+      run: () =>
+        namespace.tools.change(["kubectl", "annotate", "-f", "-", ...annotation], { input }),
+    },
+  ];
 }

@@ -1,6 +1,7 @@
 /** What keeps `apply` from changing a namespace, whichever installer it uses. */
 
 import { layOut } from "../../emit/kubernetes/layout.ts";
+import { listRequiredObjects } from "../../emit/kubernetes/requirements.ts";
 import { withoutGivenLogins } from "../../emit/own-values/passwords.ts";
 import { ownerKey } from "../../model/owner-mark.ts";
 import { fieldsOf } from "../../read/fields.ts";
@@ -197,16 +198,20 @@ export async function checkSecrets(
   return { refusals: [...refusals.values()], warnings: [], unchecked };
 }
 
-/** The header of the main file has the command, but that file is not written yet. */
-function creationLines({ files }: Built, namespace: Namespace, title: string): readonly string[] {
-  const blocks = files[0]?.text.match(/^# Required: .*(?:\n# {2}.*)*/gm) ?? [];
-  const block = blocks.find((text) => text.startsWith(`# Required: ${title} `)) ?? "";
-  const lines = block
-    .replace(/^# Required: /, "Create ")
-    .replace(/^# +/gm, "  ")
-    .replace(/(?<=^ {2})kubectl/m, () => namespace.advice(["kubectl"]));
+function creationLines(
+  { resolved, view }: Built,
+  namespace: Namespace,
+  title: string,
+): readonly string[] {
+  const layout = layOut(withoutGivenLogins(resolved.deployment, view.target), view.target);
+  const { context } = namespace.tools.environment;
+  const required = listRequiredObjects({ ...layout, context }).find(
+    (object) => object.title === title,
+  );
+
   return [
     `If the namespace is new, first run \`${namespace.advice(["kubectl", "create", "namespace", namespace.name])}\`.`,
-    ...(lines || `Create ${title}.`).split("\n"),
+    required ? `Create ${title} ${required.explanation}` : `Create ${title}.`,
+    ...(required?.lines ?? []).map((line) => `  ${line}`),
   ];
 }

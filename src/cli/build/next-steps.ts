@@ -98,10 +98,16 @@ function printApply(
   ].join(" ");
 }
 
+/** The kinds of change whose step by hand `apply` takes itself. */
+const stepsOfApply = ["left-in-place", "dropped-replicas", "changed-patch"];
+
 /** `apply` also removes what has left the program. The warning about a change of a worse rank has its own steps. */
 function isApplicable({ before, rank, changes }: Difference): boolean {
-  const isOtherSeries = changes.some(({ code }) => code === "other-milvus-line");
-  return before?.stamp !== undefined && ["restart", "outage"].includes(rank) && !isOtherSeries;
+  const needsMore = changes.some(
+    ({ code, needsManualStep }) =>
+      code === "other-milvus-line" || (needsManualStep && !stepsOfApply.includes(code)),
+  );
+  return before?.stamp !== undefined && ["restart", "outage"].includes(rank) && !needsMore;
 }
 
 /** The kinds of change that the usual command applies completely. The warning about any other kind has its steps. */

@@ -1,19 +1,13 @@
 /** Asks Helm for the state and the values of a release. */
+
 import type { YamlNode } from "../../read/node.ts";
 import type { View } from "../../read/view.ts";
 import { loadYaml } from "../../read/yaml.ts";
+import { history, isReleaseAbsent, withoutNullValues } from "../../running/helm/history.ts";
 import { parsed } from "../../running/output.ts";
 import { type Release, valueDifferences } from "../release.ts";
 import { helmCommands } from "./commands.ts";
 import { type Session, timeOf } from "./session.ts";
-
-interface Revision {
-  readonly revision: number;
-  readonly status: string;
-  readonly chart?: string;
-  readonly description?: string;
-  readonly updated?: string;
-}
 
 /** To Helm, this revision is the latest. */
 const latestRevision = 0;
@@ -27,7 +21,7 @@ export async function observeRelease(
   const ended = await session.run(helmCommands.history, [name]);
   if (ended.status !== 0) {
     // Argo CD installs a chart without a release.
-    const isAbsent = ended.errors.includes("release: not found");
+    const isAbsent = isReleaseAbsent(ended);
     session.note(
       `the Helm release ${name}`,
       isAbsent ? { ...ended, errors: "Helm has no such release" } : ended,
@@ -35,10 +29,7 @@ export async function observeRelease(
     return undefined;
   }
 
-  const revisions = parsed<readonly Revision[]>(ended.output);
-  const history = Array.isArray(revisions) ? (revisions as readonly Revision[]) : [];
-  const latest = history.at(-1);
-  const deployed = history.findLast(({ status }) => status === "deployed") ?? latest;
+  const { latest, base: deployed } = history.safeParse(parsed(ended.output)).data ?? {};
   if (latest === undefined)
     session.gaps.push({ what: `the state of the release ${name}`, why: "helm printed no history" });
 
@@ -63,10 +54,8 @@ async function compareValues(
 ): Promise<Release["differences"]> {
   const read = async (command: readonly string[]): Promise<YamlNode | undefined> => {
     const ended = await session.run(command, revision);
-    const [values] = loadYaml({ name: "values.json", text: ended.output }).value?.documents ?? [];
-    // A release without values has `null`.
-    if (ended.status === 0 && ended.output.trim() === "null")
-      return loadYaml({ name: "values.json", text: "{}" }).value?.documents[0];
+    const text = withoutNullValues(ended.output);
+    const [values] = loadYaml({ name: "values.json", text }).value?.documents ?? [];
     if (ended.status === 0 && values?.fields) return values;
 
     // What Helm has printed may have passwords.
