@@ -38,6 +38,7 @@ import { reclaimStep } from "./procedures/reclaim.ts";
 import { withGitOpsEffects } from "./releases/effects.ts";
 import type { ReportedRemoval } from "./reported.ts";
 import type { Rebuild } from "./shell.ts";
+import { findHarmlessScripts } from "./start-scripts.ts";
 import type { Step } from "./step.ts";
 import {
   chartWarnings,
@@ -181,12 +182,10 @@ async function compareCluster(
       : harmlessUnread(withFileReader(before, old.value), withFileReader(after, now.value));
   const harmlessReasons = [...new Set(reasons.map(({ why }) => why))];
   const platform = await after.entry.platform();
-  const { comparison, changes: viewChanges } = compareViews(
-    old.value,
-    now.value,
-    platform,
-    harmlessReasons,
-  );
+  const { comparison, changes: viewChanges } = compareViews(old.value, now.value, platform, [
+    ...harmlessReasons,
+    ...findHarmlessScripts(old.value, now.value),
+  ]);
   const installations = [before, after].map(({ found }) => found?.release?.installation);
   const applied = withGitOpsEffects(installations, comparison, viewChanges);
   const risks =

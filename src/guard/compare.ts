@@ -2,8 +2,10 @@
  * Compares the files that a build would write into one folder with the "earlier files": those that each cluster is
  * assumed to run from. They are usually in the same folder. If not, they are recovered from Git or another folder.
  */
+
 import type { Difference } from "../changes/difference.ts";
 import type { Diagnostic } from "../diagnostics/diagnostic.ts";
+import { dockerNetworksOf } from "../model/target-settings.ts";
 import { folderText, hasApplication } from "../repository/files/folders.ts";
 import type { EarlierFiles, NoEarlierFiles } from "./earlier/search.ts";
 import type { FileState, NewFiles } from "./file-states.ts";
@@ -110,7 +112,9 @@ function needsComparison(
   return (
     compare === "always" ||
     (present.files.length > 0 && (acceptsLoss || differs || hasScript)) ||
-    (targets.some(({ name }) => name === "compose") && hasApplication(host, present))
+    (targets.some(({ name }) => name === "compose") &&
+      (hasApplication(host, present) ||
+        clusters.some(({ deployment }) => dockerNetworksOf(deployment).length > 0)))
   );
 }
 

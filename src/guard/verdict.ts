@@ -14,6 +14,7 @@ import type { FolderComparison } from "./compare.ts";
 import type { FileState } from "./file-states.ts";
 import { checkMergedProject, mergedProjectOf } from "./merged-project.ts";
 import type { BuildRequest } from "./request.ts";
+import { checkTakenNames } from "./taken-names.ts";
 import { undoDowngrade, undoUpgrade } from "./undo-upgrade.ts";
 
 export interface FolderVerdict {
@@ -51,6 +52,7 @@ export async function verdictOn(
   const projects = new Map<string, MergedProject | undefined>();
   for (const output of new Set(outputs)) {
     diagnostics.push(...(await checkClients(output)), ...(await checkMergedProject(output)));
+    diagnostics.push(...(await checkTakenNames(output)));
     const above = await applicationAbove(output);
     projects.set(`${output.cluster} ${output.target}`, await mergedProjectOf(output));
     if (above?.includes) includers.set(`${output.cluster} ${output.target}`, above.name);

@@ -1,6 +1,8 @@
 import { shownStore } from "../changes/stores.ts";
 import { resolvedOf, type Value } from "../read/value.ts";
 import type { View, Workload } from "../read/view.ts";
+import { groupBy } from "../text/lists.ts";
+import type { Note } from "./draft.ts";
 import { clientRole } from "./statements/values.ts";
 
 const today = (value: Value | undefined): string | undefined => resolvedOf(value) ?? value?.text;
@@ -66,4 +68,19 @@ export function whatChanges(before: View, after: View): string[] {
       ),
     ),
   ];
+}
+
+/** Returns a task for each external network on which services get new names. No file shows all who are on it. */
+export function newSharedNames(before: View, after: View): Note[] {
+  const oldNames = before.workloads.flatMap(({ hosts }) => hosts);
+  const joins = after.workloads
+    .filter(({ name, isTask }) => !isTask && !oldNames.includes(name))
+    .flatMap(({ name, networks }) =>
+      networks.filter(({ isExternal }) => isExternal).map((network) => ({ name, network })),
+    );
+
+  return [...groupBy(joins, ({ network }) => today(network.name))].map(([network, group]) => {
+    const names = group.map(({ name }) => name).join(" or ");
+    return { what: `make sure that no other service on the network ${network} is called ${names}` };
+  });
 }

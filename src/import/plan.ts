@@ -1,6 +1,7 @@
 /** What an import is given, and what it returns to the command line. */
 import type { Script } from "../changes/procedures/script.ts";
 import type { Diagnostic } from "../diagnostics/diagnostic.ts";
+import type { Surroundings } from "../read/other-projects.ts";
 import type { Given } from "../read/view.ts";
 import type { SourceFile } from "../text/source.ts";
 import type { Imported } from "./imported.ts";
@@ -19,6 +20,8 @@ export interface ImportPlan {
     /** The value of `out` that names this subfolder of the old file's folder. */
     outFor(subfolder: string): string;
   };
+  /** Finds the Compose projects near the files, whose services may have the names that the program needs. */
+  readonly surroundings?: Omit<Surroundings, "reader"> | undefined;
   /** A file beside the program, for the values that no statement says. Without it, they go into the program. */
   readonly ownFile?: string | undefined;
   /** Replaces the commands of the switch in the report. The result then has them as a script. */

@@ -1,11 +1,14 @@
 /** Obstacles that show before there is a view, or only after the program is written. */
 import { compareViews } from "../changes/compare.ts";
+import type { Change } from "../changes/kind.ts";
 import type { Platform } from "../changes/platform.ts";
 import { type Diagnostic, isError } from "../diagnostics/diagnostic.ts";
 import { startScriptIn } from "../read/diagnostics.ts";
 import { findDeployments } from "../read/find/deployments.ts";
 import type { FoundDeployment } from "../read/find/found.ts";
 import { get, textAt } from "../read/node.ts";
+import { findNameClashes } from "../read/shared-names.ts";
+import { currentText } from "../read/value.ts";
 import type { Format, Given, View, Workload } from "../read/view.ts";
 import { loadYaml } from "../read/yaml.ts";
 import { shellWord } from "../text/shell.ts";
@@ -133,13 +136,40 @@ function ofStore(workload: Workload | undefined): Pick<Obstacle, "kind" | "workl
     : { kind: "foreign", workload: workload.name };
 }
 
-export function movedData(before: View, after: View, platform: Platform): Obstacle[] {
+/** Returns the changes that the switch from the old files to the emitted ones makes. */
+export function compareForSwitch(before: View, after: View, platform: Platform): readonly Change[] {
   // The switch does not touch a neighbour that serves a store, or its disks.
   const stores = before.stores.map((one) =>
     one.placement === "external" ? { ...one, disks: [] } : one,
   );
-  return compareViews({ ...before, stores }, after, platform)
-    .changes.filter(({ rank, code }) => rank === "data" || code === "immutable-field")
+  return compareViews({ ...before, stores }, after, platform).changes;
+}
+
+/** Returns an obstacle for each new host name that another project's service has on a shared network. */
+export function takenByOtherProjects(
+  before: View,
+  after: View,
+  projects: readonly View[],
+): Obstacle[] {
+  const earlier = findNameClashes(before, projects).map(({ host }) => host);
+
+  return findNameClashes(after, projects)
+    .filter(({ host }) => !earlier.includes(host))
+    .map(({ host, workload, rival }) => {
+      const old = before.workloads.find(({ component }) => component === workload.component);
+      const [name, network] = [(old ?? workload).name, currentText(rival.network.name)];
+      return {
+        what: `this service has the name ${host} on the network ${network}, which ${name} would get too`,
+        span: rival.workload.at,
+        help: `Rename this service first, or take ${name} off that network.`,
+        ...ofStore(old),
+      };
+    });
+}
+
+export function movedData(before: View, after: View, platform: Platform): Obstacle[] {
+  return compareForSwitch(before, after, platform)
+    .filter(({ rank, code }) => rank === "data" || code === "immutable-field")
     .map(({ object, message, store: product }): Obstacle => {
       const store = before.stores[after.stores.findIndex((one) => one.product === product)];
       const workload = before.workloads.find(

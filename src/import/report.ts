@@ -42,7 +42,7 @@ export function renderReport(report: Report, advice?: ScriptAdvice): string {
     `Same data${proviso}: the files that this program emits were read back and compared with yours.\n`,
     ...section("Stays", report.stays),
     ...section("Changes", report.changes),
-    ...section("Added", report.added),
+    ...section("Added", advice ? summarizeAdded(report.added) : report.added),
     ...section("Not carried over", linesOf(report.lost)),
     ...section("Before you switch", linesOf(report.tasks)),
     ...section("Note", [...report.advice, ...(handover.notes ?? [])]),
@@ -50,6 +50,15 @@ export function renderReport(report: Report, advice?: ScriptAdvice): string {
     ...section("Then", handover.afterwards ?? []),
     ...(handover.back ? shown(handover.back, advice?.back) : []),
   ].join("\n");
+}
+
+/** The defaults of milvusc are the same in each import. Only a new memory limit needs the reader's attention. */
+function summarizeAdded(added: readonly string[]): readonly string[] {
+  if (added.length === 0) return [];
+  return [
+    ...added.filter((line) => line.includes("limits.memory")),
+    "the other defaults of milvusc, such as log rotation: the new file shows them",
+  ];
 }
 
 export function switchScript(handover: Step, folder: string): Script {

@@ -1,7 +1,9 @@
 /** The import of Compose: write the program, emit it, read that back, and report each difference. */
 
 import { hasErrors, invariant } from "../diagnostics/diagnostic.ts";
+import type { OutputFile } from "../emit/artifact.ts";
 import { produce } from "../emit/produce.ts";
+import { projectsAround } from "../read/other-projects.ts";
 import { readView } from "../read/read.ts";
 import { resolvedOf } from "../read/value.ts";
 import type { Given, View } from "../read/view.ts";
@@ -9,13 +11,13 @@ import type { SourceFile } from "../text/source.ts";
 import { accountsOf } from "./accounts.ts";
 import { lostCapacity, unevenComponents } from "./capacity.ts";
 import { decompile } from "./decompile.ts";
-import { whatChanges, whatStays } from "./differences.ts";
+import { newSharedNames, whatChanges, whatStays } from "./differences.ts";
 import type { Obstacle } from "./draft.ts";
 import { commonEntries } from "./entries.ts";
 import type { ImportEntry, Importer } from "./importer.ts";
 import { compareEntries } from "./ledger.ts";
 import { type Attempt, type ImportResult, isYamlName, missing } from "./plan.ts";
-import { inexpressible, movedData, unsure } from "./refusals.ts";
+import { inexpressible, movedData, takenByOtherProjects, unsure } from "./refusals.ts";
 import { renderReport, switchScript } from "./report.ts";
 import { settle } from "./settle.ts";
 import { quoted, type Statement, statement } from "./statement.ts";
@@ -49,12 +51,7 @@ export async function planSwitch(
     return program.dropped.map((note) => inexpressible(note, before));
 
   const emitted = produce(program.resolved, target, plan);
-  const after = await readBack(
-    emitted.filter(({ path }) => isYamlName(path)).map(({ path, text }) => ({ name: path, text })),
-    entry,
-    before,
-    given,
-  );
+  const after = await readBack(emitted, entry, before, given);
   const differences = compareEntries(before, after, (view, workload) => [
     ...(workload ? commonEntries(view, workload) : []),
     ...importer.entriesOf(view, workload),
@@ -66,6 +63,12 @@ export async function planSwitch(
   if (risks.length > 0) return risks;
   const losses = lostCapacity(before, after);
   if (losses.length > 0) return losses;
+
+  const { surroundings } = plan;
+  const reader = await entry.reader();
+  const projects = surroundings ? projectsAround(before, { ...surroundings, reader }) : [];
+  const clashes = takenByOtherProjects(before, after, projects);
+  if (clashes.length > 0) return clashes;
 
   const { place = {}, milvus, scripts, external } = given;
   const hasOptions = [
@@ -93,6 +96,7 @@ export async function planSwitch(
       tasks: [
         ...written.tasks,
         ...movedClients(before),
+        ...newSharedNames(before, after),
         ...(hasErrors(program.diagnostics) ? [{ what: "fix the errors of the program" }] : []),
       ],
       folder: files.folder,
@@ -118,9 +122,9 @@ function withOut(cluster: Statement, target: string, folder: string): Statement 
   return { ...cluster, settings };
 }
 
-/** Reads our files as if they stood in place of the old ones: with their `.env`, but without overrides and flags. */
-async function readBack(
-  emitted: readonly SourceFile[],
+/** Returns the view of our files as if they stood in place of the old ones: with their `.env`, but no overrides. */
+export async function readBack(
+  emitted: readonly OutputFile[],
   entry: ImportEntry,
   before: View,
   given: Given,
@@ -128,7 +132,10 @@ async function readBack(
   const main = before.files[0]?.source as SourceFile;
   const load: Given["load"] = (file) =>
     isYamlName(file) ? missing : (given.load?.(file, main) ?? missing);
-  const { value } = await readView(emitted, [entry], { load, milvus: resolvedOf(before.milvus) });
+  const sources = emitted
+    .filter(({ path }) => isYamlName(path))
+    .map(({ path, text }) => ({ name: path, text }));
+  const { value } = await readView(sources, [entry], { load, milvus: resolvedOf(before.milvus) });
   invariant(value !== undefined, "emitted files cannot be read");
   return withGroupsApart(value);
 }

@@ -8,6 +8,7 @@ import type { FileFacts, FindPlan, FoundDeployment } from "../read/find/found.ts
 import type { Installation } from "../read/kubernetes/embedded.ts";
 import type { View } from "../read/view.ts";
 import { type SourceFile, type Span, spanOf } from "../text/source.ts";
+import { checkMainApplication } from "./application.ts";
 import { objectsBeside } from "./beside.ts";
 import {
   type ClusterPlan,
@@ -136,7 +137,10 @@ function lintFiles(found: FoundDeployment & { readonly view: View }, plan: Run):
   const templates = () => plan.templatesOf?.(base ?? sources[0]) ?? [];
   // Of a patch or a fragment, the rules see no role.
   const isSeen = reading && contextOf(view, reading.reader, "development").roles.length > 0;
-  const diagnostics = withoutOwnKeys(findings, view, templates);
+  const diagnostics = [
+    ...withoutOwnKeys(findings, view, templates),
+    ...(plan.merge ? [] : checkMainApplication(found, clusterPlanOf(found, plan))),
+  ];
   return { state: isSeen ? "checked" : "unchecked", sources, diagnostics, view, base };
 }
 

@@ -1,4 +1,5 @@
 /** Finds the Compose projects near a cluster, whose services may share a network with it. */
+import { uniqueBy } from "../text/lists.ts";
 import type { Load } from "../text/source.ts";
 import { normalPath } from "./paths.ts";
 import { currentText } from "./value.ts";
@@ -28,7 +29,11 @@ export function projectsAround(view: View, surroundings: Surroundings): readonly
     return [way, ...[...new Set([...named, ...listed])].map((folder) => `${way}${folder}/`)];
   });
 
-  return ways.flatMap((way) => {
+  // A way such as `../shop/` can lead back to the cluster's own folder.
+  const resolve = (way: string): string => normalPath(`${path}/${way}.`.replaceAll("\\", "/"));
+  const distinctWays = path === undefined ? ways : uniqueBy(ways, resolve);
+
+  return distinctWays.flatMap((way) => {
     const [source] = (reader.mainFiles ?? [])
       .map((name) => load(way + name, main))
       .filter((loaded) => "name" in loaded);

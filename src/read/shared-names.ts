@@ -100,7 +100,11 @@ export function sharedNetworksOf({ caller, server }: Dial): readonly Network[] {
 }
 
 /** The first service in `projects` that the caller may get in place of its server. `own` has the caller. */
-export function rivalOf(dial: Dial, own: View, projects: readonly View[]): Rival | undefined {
+export function rivalOf(
+  dial: Pick<Dial, "caller" | "host">,
+  own: View,
+  projects: readonly View[],
+): Rival | undefined {
   const rivals = projects.flatMap((view) =>
     othersIn(view, own).flatMap((workload) =>
       dial.caller.networks.flatMap((network) => {
@@ -111,6 +115,43 @@ export function rivalOf(dial: Dial, own: View, projects: readonly View[]): Rival
     ),
   );
   return rivals[0];
+}
+
+/** A service of the cluster and one of another project answer to the same name on one network. */
+export interface NameClash {
+  readonly workload: Workload;
+  readonly host: string;
+  readonly rival: Rival;
+}
+
+/** Returns the clashes with the services of `projects`. Within one project, `duplicate-host-name` finds them. */
+export function findNameClashes(view: View, projects: readonly View[]): readonly NameClash[] {
+  const project = resolvedOf(view.place.project);
+  const isOwnProject = ({ place, files }: View): boolean =>
+    (project !== undefined && resolvedOf(place.project) === project) ||
+    files[0]?.source.text === view.files[0]?.source.text;
+  const others = projects.filter((other) => !isOwnProject(other));
+
+  const clashes = view.workloads
+    .filter(({ isTask, count }) => !isTask && count > 0)
+    .flatMap((workload) =>
+      workload.networks.flatMap((network) =>
+        namesOn(workload, network).flatMap((host) => {
+          const caller = { ...workload, networks: [network] };
+          const rival = rivalOf({ caller, host }, view, others);
+          return rival === undefined ? [] : { workload, host, rival };
+        }),
+      ),
+    );
+
+  // Two files that create the same network, and both have a Milvus, are copies of which only one runs.
+  const isCopy = ({ view: other, workload, network }: Rival): boolean =>
+    other.mode !== undefined &&
+    ![network, ...workload.networks].some(({ isExternal }) => isExternal);
+  return uniqueBy(
+    clashes.filter(({ rival }) => !isCopy(rival)),
+    ({ workload }) => workload,
+  );
 }
 
 /** An application that includes the cluster has its services too. */

@@ -36,6 +36,7 @@ import {
   unmatchedOutside,
 } from "./pairs/matching.ts";
 import { matchPrograms } from "./pairs/programs.ts";
+import { withTakeovers } from "./pairs/takeover.ts";
 import { withoutRepeatedChanges, withRiskToBase } from "./pairs/variants.ts";
 import { createSession, type DiffPlan, type Session } from "./session.ts";
 
@@ -124,12 +125,23 @@ async function compareDeployments(
         ? await unmatchedOutside(session, history.commit.top, now.folder)
         : { gone: [], fresh: [] },
   );
+  const remaining = old.files.filter((item) => !files.gone.includes(item));
   const results: Compared[] = [];
-  for (const pair of pairs) results.push(await comparePair(session, pair, history));
+  for (const pair of pairs) {
+    const compared = await comparePair(session, pair, history);
+    results.push(await withTakeovers(session, compared, pair.name, remaining));
+  }
   if (history)
     for (const path of programs.repaired) results.push(await history.compareEarlier(path));
-  for (const item of fresh)
-    results.push(await withRiskToBase(session, await compareNew(session, item), item, now.files));
+  for (const item of fresh) {
+    const compared = await withRiskToBase(
+      session,
+      await compareNew(session, item),
+      item,
+      now.files,
+    );
+    results.push(await withTakeovers(session, compared, item.path, remaining));
+  }
   for (const item of gone) results.push(await compareDeleted(session, item));
   const compared = withNewlySharedData(results.flatMap(({ value }) => value));
   const differences = (await withSharedPrefixes(compared)).map(async (one, index) =>

@@ -1,12 +1,13 @@
 /** `diff --against` with a real Git repository, from one of its subfolders. */
 import { execFileSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, beforeEach, expect, test } from "vitest";
 import { run } from "../../src/cli/run.ts";
 import { createNodeHost } from "../../src/host/node.ts";
 import { handWritten, standalone as S } from "../changes/support.ts";
+import { inVolumes } from "../import/files.ts";
 
 const top = mkdtempSync(join(tmpdir(), "milvusc-git-"));
 const cwd = join(top, "deploy");
@@ -244,3 +245,29 @@ test("a new cluster on the folders of another is a warning", async () => {
   );
   expect(await build("o")).toMatch(/^0 .*warning\[shared-data-folder\]/s);
 });
+
+const withApplication = inVolumes({ app: { image: "example/app:1", volumes: ["./uploads:/u"] } });
+
+test.each(["docker-compose.yml", "compose.yaml", "docker-compose.milvus.yml"])(
+  "an imported program is compared with %s, which stays for the application",
+  async (name) => {
+    write(`mall/${name}`, withApplication);
+    commit();
+    await milvusc("import", `mall/${name}`, "--out", "mall/cluster.mvs");
+    const program = readFileSync(join(cwd, "mall/cluster.mvs"), "utf8");
+    expect(await diff("mall")).toMatch(/^0 .*which it takes over/s);
+
+    for (const edited of [
+      program.replace(/data minio .*/, ""),
+      program.replace("project mall", "project other"),
+    ]) {
+      write("mall/cluster.mvs", edited);
+      expect(await diff("mall")).toMatch(/^1 .*data at risk/s);
+    }
+
+    for (const block of ["target k8s { }", 'target compose { out "second"; project second }']) {
+      write("mall/cluster.mvs", S(block, "mall"));
+      expect(await diff("mall")).toMatch(/^0 .*: new\n/s);
+    }
+  },
+);

@@ -5,8 +5,10 @@ import type { Diagnostic } from "../../diagnostics/diagnostic.ts";
 import { isFromSource, readStamp } from "../../emit/stamp.ts";
 import { destinationsOf, fileOf } from "../../guard/destinations.ts";
 import { checkMergedProject } from "../../guard/merged-project.ts";
+import { checkTakenNames } from "../../guard/taken-names.ts";
 import type { Host } from "../../host/host.ts";
 import type { Resolved } from "../../model/origins.ts";
+import { dockerNetworksOf } from "../../model/target-settings.ts";
 import { hasApplication, readFolder, sourceFrom } from "../../repository/files/folders.ts";
 
 /** The clusters must have no errors. `root` is the value of `--root`. */
@@ -18,11 +20,11 @@ export async function checkApplications(
   const findings: Diagnostic[] = [];
   for (const cluster of clusters)
     for (const output of await outputsBesideApplications(host, cluster, root))
-      findings.push(...(await checkMergedProject(output)));
+      findings.push(...(await checkMergedProject(output)), ...(await checkTakenNames(output)));
   return findings;
 }
 
-/** The cluster's Compose output, in each of its folders that has files of an application. */
+/** The cluster's Compose output, in each of its folders that has files or networks of an application. */
 export async function outputsBesideApplications(
   host: Host,
   cluster: Resolved,
@@ -31,7 +33,9 @@ export async function outputsBesideApplications(
   const entry = targetEntries.find(({ name }) => name === "compose");
   const folders = outputFoldersOf(host, cluster, root)
     .map((folder) => readFolder(host, folder, root))
-    .filter((present) => hasApplication(host, present));
+    .filter(
+      (present) => hasApplication(host, present) || dockerNetworksOf(cluster.deployment).length > 0,
+    );
   if (entry === undefined || folders.length === 0) return [];
 
   const target = await entry.load();

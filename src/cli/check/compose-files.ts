@@ -3,7 +3,7 @@ import type { Diagnostic } from "../../diagnostics/diagnostic.ts";
 import { readStamp } from "../../emit/stamp.ts";
 import type { Host } from "../../host/host.ts";
 import type { Resolved } from "../../model/origins.ts";
-import { outOf } from "../../model/target-settings.ts";
+import { dockerNetworksOf, outOf } from "../../model/target-settings.ts";
 import type { Call } from "../command.ts";
 
 const mainNames = ["compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml"];
@@ -28,6 +28,7 @@ export async function checkWithComposeFiles(
 function mayHaveApplication(host: Host, { deployment, origins }: Resolved): boolean {
   const program = origins.placeOf([]).source.name;
   if (!program.endsWith(".mvs")) return false;
+  if (dockerNetworksOf(deployment).some(({ name }) => name !== undefined)) return true;
 
   const folder = host.paths.join(program, "..", outOf(deployment, "compose") ?? ".");
   return [".", "..", "../..", "../../.."].some((way) =>

@@ -6,11 +6,13 @@ import { coversCode } from "../../diagnostics/former-codes.ts";
 import { createRenderer } from "../../host/render.ts";
 import { lintGroups } from "../../lint/lint.ts";
 import { allowsInText, isFor } from "../../read/allow.ts";
+import type { YamlNode } from "../../read/node.ts";
 import type { View } from "../../read/view.ts";
 import { fileOptionsOf } from "../../repository/deployments/options.ts";
 import type { Tree } from "../../repository/files/tree.ts";
 import type { Root } from "../../repository/inputs/input.ts";
 import { kustomizationIn } from "../../repository/inputs/neighbourhood.ts";
+import { findInManifests } from "../../repository/render/origin.ts";
 import { renderOne } from "../../repository/render/render.ts";
 import { type SourceFile, type Span, spanOf } from "../../text/source.ts";
 import type { YamlRun } from "./run.ts";
@@ -76,11 +78,13 @@ export function createRenderCheck(tree: Tree, run: YamlRun): RenderCheck {
         (allow) =>
           coversCode(allow.code ?? "", finding.code) && isFor(allow, finding.component, view),
       );
+    const manifests =
+      tool === "helm" ? [] : [...rendered.loaded].flatMap((path) => tree.documents(path));
     const diagnostics = results
       .filter(({ state }) => state === "checked")
       .flatMap((result) => result.diagnostics)
       .filter((finding) => finding.code !== "unused-allow" && !isAllowed(finding))
-      .map((finding) => inRepository(finding, tree, root, place.anchor));
+      .map((finding) => inRepository(finding, tree, root, place.anchor, manifests));
     return { ...place, diagnostics, view: { ...view, files: [] }, loaded: rendered.loaded };
   };
 }
@@ -92,14 +96,23 @@ function anchorOf(tree: Tree, { tool, folder, valueFiles = [] }: Root): SourceFi
   return sources.at(-1) ?? { name: tree.nameOf(folder), text: "" };
 }
 
-/** The tool's output is no file, so the finding is shown in it, but belongs to its template or to `anchor`. */
-function inRepository(finding: Diagnostic, tree: Tree, root: Root, anchor: SourceFile): Diagnostic {
+/** The tool's output is no file, so the finding is shown in it, but belongs to its source file or to `anchor`. */
+function inRepository(
+  finding: Diagnostic,
+  tree: Tree,
+  root: Root,
+  anchor: SourceFile,
+  manifests: readonly YamlNode[],
+): Diagnostic {
   const { primary, primaryLabel = "", labels, severity } = finding;
   return {
     ...finding,
     // No file says how the chart is installed, so `--set` may add what is missing.
     severity: root.isAssumed && severity === "error" ? "warning" : severity,
-    primary: inTemplate(primary, tree, root.folder) ?? spanOf(anchor, 0, 0),
+    primary:
+      inTemplate(primary, tree, root.folder) ??
+      findInManifests(primary, manifests) ??
+      spanOf(anchor, 0, 0),
     primaryLabel: undefined,
     labels: [{ span: primary, message: primaryLabel }, ...labels],
     fixes: [],

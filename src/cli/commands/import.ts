@@ -3,6 +3,8 @@ import { targetEntries } from "../../../targets/index.ts";
 import { outValue, realFolder } from "../../guard/destinations.ts";
 import type { Host } from "../../host/host.ts";
 import { version } from "../../index.ts";
+import type { Given } from "../../read/view.ts";
+import { folderWith } from "../../repository/files/folders.ts";
 import { contentOf, Sources } from "../../repository/files/sources.ts";
 import { pathWord } from "../../text/shell.ts";
 import type { SourceFile } from "../../text/source.ts";
@@ -23,7 +25,7 @@ import { type FileWrite, writeAll } from "../write.ts";
 export const importCommand: Command = {
   name: "import",
   summary: "write the program for an existing deployment, with the same data",
-  usage: ["FILE… [--out FILE] [--script FILE]"],
+  usage: ["FILE… [--out FILE] [--script FILE]", "FILE… --out FILE --check"],
   about: [
     "Reads a Compose file, Helm values or the operator's resource. Later files override earlier ones, " +
       "and `-` is standard input. Passwords are not copied.",
@@ -43,6 +45,11 @@ export const importCommand: Command = {
       summary: "write the program to this new file (default: standard output)",
     },
     scriptOption("write the commands of the report to this file"),
+    {
+      name: "check",
+      summary:
+        "write nothing; exit code 1 if the program in --out would not keep the data of the Compose files",
+    },
     ...givenOptions,
     {
       name: "script-sets",
@@ -77,7 +84,10 @@ async function run(call: Call): Promise<number> {
   const scriptName = call.value("script");
   // A terminal asks for a second run with --script, which finds the program of the first.
   const kept = out === undefined || scriptName === undefined ? undefined : contentOf(host, path);
-  if (out !== undefined && kept === undefined && host.kindOf(path) !== "nothing")
+  const isCheck = call.has("check");
+  if (isCheck && (out === undefined || scriptName !== undefined))
+    throw new UsageError("--check needs --out with the program, and writes no script");
+  if (!isCheck && out !== undefined && kept === undefined && host.kindOf(path) !== "nothing")
     return refuseToReplace(host, out);
   if (!path.endsWith(".mvs")) throw new UsageError("--out must name a .mvs file");
   const wrong = operands.find(
@@ -101,18 +111,23 @@ async function run(call: Call): Promise<number> {
   const pathOf = ({ name }: SourceFile): string | undefined =>
     host.kindFollowingLinks(name) === "file" ? paths.resolve(cwd, name) : undefined;
   const folder = paths.dirname(pathOf(main) ?? paths.join(cwd, "-"));
+  const given: Given = {
+    ...givenOf(call),
+    scripts: scriptsOf(call.values("script-sets")),
+    external: call.values("external"),
+    load: sources.load,
+    folderName: pathOf(main) && paths.basename(folder),
+  };
+  if (isCheck && out !== undefined) return await checkProgram(host, out, files, given);
+
+  const { loadAbove, foldersIn } = folderWith(host, folder, [], root, {});
   const ownFile = out?.replace(/\.mvs$/, ".values.yaml");
   const { importFiles } = await import("../../import/import.ts");
   const imported = await importFiles(files, {
     entries: targetEntries,
     toolVersion: version,
-    given: {
-      ...givenOf(call),
-      scripts: scriptsOf(call.values("script-sets")),
-      external: call.values("external"),
-      load: sources.load,
-      folderName: pathOf(main) && paths.basename(folder),
-    },
+    given,
+    surroundings: loadAbove && { load: loadAbove, foldersIn, path: folder },
     ownFile: ownFile && paths.basename(ownFile),
     scriptAdvice: hidesCommands(call, host.errors)
       ? {
@@ -160,6 +175,32 @@ async function run(call: Call): Promise<number> {
   return exitCodes.success;
 }
 
+async function checkProgram(
+  host: Host,
+  program: string,
+  oldFiles: readonly SourceFile[],
+  given: Given,
+): Promise<number> {
+  const sources = new Sources(host, undefined);
+  const { compiled } = await import("../../repository/deployments/side.ts");
+  const { side } = await compiled(sources.open([program]), sources, false);
+  if ("errors" in side) {
+    await report(host, side.errors);
+    return exitCodes.errors;
+  }
+
+  const [cluster, another] = side;
+  if (cluster === undefined || another !== undefined)
+    throw new UsageError(`${program} must have exactly one cluster until the switch is done`);
+
+  const { recheckProgram } = await import("../../import/recheck.ts");
+  const plan = { entries: targetEntries, toolVersion: version, given };
+  const recheck = await recheckProgram(oldFiles, cluster, plan);
+  await report(host, recheck.errors);
+  host.writeError(recheck.report);
+  return recheck.isSafe ? exitCodes.success : exitCodes.errors;
+}
+
 function variantWarning(files: readonly SourceFile[], variant: SourceFile): string {
   const names = [...files, variant].map(({ name }) => pathWord(name)).join(" ");
   return (
@@ -185,7 +226,7 @@ function aboutProgram(out: string, kept: string | undefined, program: string): s
   if (kept === program) return `unchanged ${out}`;
   return (
     `warning: ${out} was kept. It differs from this import, so the report may not hold for it. ` +
-    "Before you run the script, compare it with your old file: `milvusc diff OLD NEW`."
+    "The script first checks that it keeps your data."
   );
 }
 

@@ -97,7 +97,9 @@ export async function adopt(
     }),
   ];
   const report = renderAdoption({
-    claim: adopter.claim(view),
+    claim:
+      adopter.doubt?.(view, given) ??
+      `${adopter.claim(view)}\nThere is nothing to apply, and nothing restarts.`,
     view,
     cluster,
     program,

@@ -9,6 +9,8 @@ export interface Adopter extends Dialect {
   readonly kind: "adoption";
   /** The first words of the report, which say what was compared. */
   claim(view: View): string;
+  /** Why the program may differ from what is installed all the same. It replaces the claim. */
+  doubt?(view: View, given: Given): string | undefined;
   /** What the format alone shows to be in the way, such as a flag that is missing. */
   obstacles(view: View, given: Given): readonly Obstacle[];
   /** The user's values, or resource, in the form that the program must emit. */

@@ -39,7 +39,7 @@ export function renderAdoption(adoption: Adoption): string {
   const ownPlace = program.ownFile?.name ?? "the program's `set` lines";
   const passwordPlace = `${folder === "." ? "" : `${folder}/`}${passwordFile}`;
   return [
-    `${claim}\nThere is nothing to apply, and nothing restarts.\n`,
+    `${claim}\n`,
     ...section("The program decides", decisions(adoption)),
     ...section(`Your other values are in ${ownPlace}`, ownKeys(adoption.own)),
     ...section(

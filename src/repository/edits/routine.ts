@@ -14,12 +14,21 @@ function plainImage(text: string): string {
   return owned.join("/").replace(/(?<=^|:)v(?=\d)/, "");
 }
 
+/** Whether Argo CD follows another branch or commit. For a chart, the same field has a version or a range. */
+function isOtherBranch(key: string, ...revisions: readonly string[]): boolean {
+  const isVersion = (revision: string): boolean =>
+    /^[\s<>=~^v]*(?:\d+(?:\.|$)|[*x]$)/.test(revision);
+  return /(?:^|\.)targetRevision$/.test(key) && !revisions.some(isVersion);
+}
+
 /**
  * Whether an image or a chart only comes from another registry or gets a later patch release, or MinIO a later release
- * that reads the same disks.
+ * that reads the same disks. Another branch for Argo CD is routine too.
  */
 export function isRoutineUpdate(path: readonly string[], written: string, edited: string): boolean {
   const key = path.join(".");
+  if (isOtherBranch(key, written, edited)) return true;
+
   const isImage =
     /(?:^|\.)(?:images?|tag|newTag|newName|from)$|image(?:[_.]?tag|(?:\.all)?\.repository)$/i.test(
       key,

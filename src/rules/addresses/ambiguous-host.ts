@@ -2,8 +2,10 @@ import { get } from "../../read/node.ts";
 import {
   type Dial,
   dialsOf,
+  findNameClashes,
   isOn,
   isUsualName,
+  type NameClash,
   rivalOf,
   sharedNetworksOf,
 } from "../../read/shared-names.ts";
@@ -28,6 +30,7 @@ export const ambiguousHost = defineFileRule({
   source: "moby/moby libnetwork/sandbox.go, ResolveName; measured: milvusc explain verification",
   messages: {
     taken: message`${"caller"} connects to "${"host"}", which on network ${"network"} is a service of ${"file"}`,
+    claimed: message`${"service"} takes the name "${"host"}" on network ${"network"}, which ${"file"} uses too`,
     open: message`${"caller"} connects to ${"hosts"}, but any container on network ${"network"} can have such a name`,
   },
   examples: {
@@ -39,7 +42,10 @@ export const ambiguousHost = defineFileRule({
     const all = dialsOf(view).filter((dial) => sharedNetworksOf(dial).length > 0);
     // All roles connect to the same names. The first one stands for them.
     const exposed = uniqueBy(all, ({ host, store }) => `${host} ${store?.kind}`);
-    const others = exposed.length > 0 ? projects() : [];
+    const isOnExternalNetwork = view.workloads.some(({ networks }) =>
+      networks.some(({ isExternal }) => isExternal),
+    );
+    const others = exposed.length > 0 || isOnExternalNetwork ? projects() : [];
     const unproven: Dial[] = [];
 
     for (const dial of exposed) {
@@ -61,6 +67,15 @@ export const ambiguousHost = defineFileRule({
       });
     }
 
+    // For an emitted service, the finding belongs in the program.
+    for (const clash of findNameClashes(view, others))
+      if (!isEmitted(clash.workload.at) && !exposed.some(({ host }) => host === clash.host))
+        report("claimed", {
+          ...describeClash(clash),
+          at: clash.workload.at,
+          help: `Rename one of the two, or take ${clash.workload.name} off this network.`,
+        });
+
     const open = unproven.filter((dial) => dial.store && isUsualName(dial.host) && foreignTo(dial));
     for (const dials of groupBy(open, ({ caller }) => caller).values()) {
       const first = dials[0] as Dial;
@@ -79,6 +94,29 @@ export const ambiguousHost = defineFileRule({
     }
   },
 });
+
+/** Returns the parts of the finding `claimed` that are the same for a program and for a hand-written file. */
+export function describeClash({ workload, host, rival }: NameClash): ClashDescription {
+  const { at } = rival.workload;
+  return {
+    component: workload.component,
+    params: {
+      service: workload.name,
+      host,
+      network: currentText(rival.network.name),
+      file: at.source.name,
+    },
+    see: [{ span: at, message: "has this name too" }],
+    why: "Docker answers with both addresses, so the other project's requests and data can reach the wrong service.",
+  };
+}
+
+interface ClashDescription {
+  readonly component: string;
+  readonly params: Readonly<Record<"service" | "host" | "network" | "file", string>>;
+  readonly see: readonly { readonly span: Span; readonly message: string }[];
+  readonly why: string;
+}
 
 /** A network of another project on which the server is not. A container of that name there wins every time. */
 function foreignTo(dial: Dial): Network | undefined {

@@ -7,6 +7,7 @@ import { isOwnHost } from "../../model/hosts.ts";
 import { currentText, resolvedOf } from "../../read/value.ts";
 import { type Store, settingOf, storeOf, type Workload } from "../../read/view.ts";
 import { type Written, writtenAddress } from "../dialled.ts";
+import { portsToDial } from "../listening.ts";
 import { defineFileRule, message } from "../rule.ts";
 import { isSettled, serversOf } from "../view-queries.ts";
 import type { ViewContext } from "../yaml.ts";
@@ -57,7 +58,7 @@ function checkObjectAddress(context: Context): void {
   else if (address.host.includes("_") && refusesUnderscores(serversOf(context, objects)[0]))
     reportUnderscore(context, address);
   else if (isCloudOnMinioPort(context, address)) reportCloudPort(context, address);
-  else checkWoodpeckerPort(context, address);
+  else checkWoodpeckerPort(context, address, objects);
 }
 
 /** Undefined if a file that could not be read may set another address. */
@@ -113,7 +114,8 @@ function reportCloudPort({ report }: Context, { text: host, at }: Written): void
 }
 
 /** `minio:9002`, while `minio.port` is still 9000. */
-function checkWoodpeckerPort({ view, hasSettings, report }: Context, { port, at }: Written): void {
+function checkWoodpeckerPort(context: Context, { host, port, at }: Written, objects: Store): void {
+  const { view, hasSettings, report } = context;
   const queue = storeOf(view, "queue");
   // Only a Woodpecker without a disk writes to the object store.
   if (queue?.product !== "woodpecker" || queue.disks.length > 0) return;
@@ -121,6 +123,11 @@ function checkWoodpeckerPort({ view, hasSettings, report }: Context, { port, at 
   if (!hasSettings || view.target === "operator") return;
   const other = Number(currentText(settingOf(view, "minio.port")) || 9000);
   if (port === other) return;
+  // If the server does not listen on the address's port, that is the one mistake, and another rule reports it.
+  const openPorts = serversOf(context, objects)
+    .filter(({ hosts }) => hosts.includes(host))
+    .flatMap((server) => portsToDial(context, server, host));
+  if (openPorts.length > 0 && !openPorts.includes(port)) return;
   report("split", {
     at,
     params: { port, other },

@@ -7,7 +7,8 @@ import { resolvedOf } from "../../../src/read/value.ts";
 import type { Given, View, Workload } from "../../../src/read/view.ts";
 import { composeCommand } from "../../../src/text/compose.ts";
 import { listed } from "../../../src/text/lists.ts";
-import { shellWord } from "../../../src/text/shell.ts";
+import { pathWord, shellWord } from "../../../src/text/shell.ts";
+import { configCommand, isConfigOutput, repeatOptions } from "./again.ts";
 import { handoverScript, lockCommands } from "./handover-script.ts";
 
 const ours = "compose.yaml";
@@ -26,6 +27,11 @@ export function handover(before: View, after: View, files: HandoverFiles, given:
   const moved = inTheWay(before, old, files);
   const aside = (name: string): string =>
     moved.includes(name) ? `before-import.${name.replace(/^\./, "")}` : name;
+  // A run that was interrupted may have renamed the file already.
+  const currentName = (name: string): string =>
+    moved.includes(name)
+      ? `"$([ -e ${aside(name)} ] && echo ${aside(name)} || echo ${name})"`
+      : pathWord(name);
   const project = shellWord(resolvedOf(before.place.project) ?? "");
   const compose = (all: readonly string[]): string => composeOf(before, all);
   const [oldCompose, newCompose] = [compose(old.map(aside)), compose([ours])];
@@ -43,6 +49,8 @@ export function handover(before: View, after: View, files: HandoverFiles, given:
     .flatMap(({ kind, source }) => (kind === "volume" ? (resolvedOf(source) ?? []) : []));
   const commands = {
     check: [
+      "# The program may have been edited since the import. It must still use the data of the old files.",
+      recheckCommand(before, old.map(currentName), files, given),
       ...(volumes.length > 0
         ? [
             "# The volumes must exist. Under a wrong project name, Compose would create empty ones.",
@@ -104,6 +112,26 @@ export function handover(before: View, after: View, files: HandoverFiles, given:
       commands: [...lock, ...commands.back],
     },
   };
+}
+
+/** `old` are the names of the old files, as words of the shell. */
+function recheckCommand(
+  before: View,
+  old: readonly string[],
+  files: OldFiles,
+  given: Given,
+): string {
+  const options = [
+    ...repeatOptions(given, files, "hidden"),
+    "--out",
+    pathWord(files.program),
+    "--check",
+  ].join(" ");
+  if (files.old.length > 0 || !isConfigOutput(before))
+    return `milvusc import ${old.join(" ")} ${options}`;
+
+  const compose = [composeOf(before, []), ...old].join(" -f ");
+  return `${configCommand(before, compose)} | milvusc import - ${options}`;
 }
 
 export function composeOf({ place }: View, files: readonly string[]): string {

@@ -19,6 +19,7 @@ export function obstaclesOfFiles(view: View, given: Given): Obstacle[] {
       .filter(({ product }) => product)
       .flatMap((service) => ofService(view, service)),
     ...view.stores.flatMap((store) => [
+      ...garbledAddress(store),
       ...ownHosts(view, store),
       ...hiddenServers(view, store, given),
     ]),
@@ -155,6 +156,17 @@ function renamedMembers(view: View, store: Store, { components }: Deployment): O
   const what = `the members of ${store.product} know each other by name, and would become ${ours.join(", ")}`;
   const help = "Move them to a file of their own, so that they become `external`.";
   return [{ what, span: renamed.at, help, kind: "foreign", workload: renamed.name }];
+}
+
+/** Such an address leads to no service, so the store's server would be taken for a part of the application. */
+function garbledAddress({ addresses, kind }: Store): Obstacle[] {
+  const isGarbled = (text: string | undefined): boolean =>
+    text !== undefined && !/^(?:[\w.-]+|\[[\w:.]+\])(?::\d+)?$/.test(text);
+  const address = addresses.find((value) => isGarbled(resolvedOf(value)));
+  if (address === undefined) return [];
+
+  const what = `the address of the ${kind === "queue" ? kind : `store for ${kind}`} is not of the form HOST:PORT`;
+  return [{ what, span: address.at, help: "Correct the address, and import again." }];
 }
 
 /** With `extra_hosts` or `links`, the same address would lead elsewhere in the new container. */

@@ -2,11 +2,9 @@
 import type { Step } from "../../../src/changes/step.ts";
 import type { Obstacle } from "../../../src/import/draft.ts";
 import type { OldFiles, Workaround } from "../../../src/import/importer.ts";
-import { isConfidential } from "../../../src/import/statements/passwords.ts";
-import { itemsAt } from "../../../src/read/node.ts";
-import { known } from "../../../src/read/value.ts";
 import type { Given, View, Workload } from "../../../src/read/view.ts";
 import { pathWord, shellWord } from "../../../src/text/shell.ts";
+import { configCommand, repeatOptions } from "./again.ts";
 import { type Copy, copyCommands, copyFolder, copyOf } from "./copy-out.ts";
 import { composeOf, oldFiles } from "./handover.ts";
 
@@ -45,7 +43,11 @@ export function workaround(
   const has = (kind: Obstacle["kind"]): boolean => obstacles.some((one) => one.kind === kind);
   const scripts = obstacles.filter((one) => one.kind === "script" && !isExternal(one));
   const options = [
-    ...optionsOf({ ...given, external: [...(given.external ?? []), ...external] }, files),
+    ...repeatOptions(
+      { ...given, external: [...(given.external ?? []), ...external] },
+      files,
+      "VALUE",
+    ),
     ...(has("version") ? ["--milvus VERSION"] : []),
     ...new Set(
       scripts.map(({ workload = "" }) => `--script-sets ${shellWord(workload)}:NAME=VALUE`),
@@ -70,10 +72,7 @@ export function workaround(
     steps.push({ title, commands: copyCommands(view, [...copies.values()], compose, file) });
     again = [importing([...old, file])];
   } else if (has("unresolved")) {
-    const profiles = itemsAt(milvus?.node, "profiles")
-      .slice(0, 1)
-      .map(({ value }) => ` --profile ${shellWord(String(value))}`);
-    const config = `${compose}${profiles.join("")} config`;
+    const config = configCommand(view, compose);
     const isFound = old.join() === oldFiles({ ...files, old: [] }).join();
     again = isFound
       ? [`${config} | ${importing(["-"])}`]
@@ -116,27 +115,4 @@ function takeFree(name: string, exists: OldFiles["exists"]): string {
   let free = `${name}.yaml`;
   for (let next = 2; exists(free); next += 1) free = `${name}-${next}.yaml`;
   return free;
-}
-
-/** The options of this import. */
-function optionsOf(
-  { place, milvus, external = [], scripts = new Map() }: Given,
-  { root }: OldFiles,
-): string[] {
-  const stated = [...scripts].flatMap(([service, settings]) => {
-    const words = Object.entries<string>(settings).map(
-      ([name, text]) => `${service}:${name}=${isConfidential(name, known(text)) ? "VALUE" : text}`,
-    );
-    return words.length === 0 ? service : words;
-  });
-  const all = {
-    project: [place?.project],
-    milvus: [milvus],
-    root: [root],
-    external,
-    "script-sets": stated,
-  };
-  return Object.entries(all).flatMap(([name, values]) =>
-    values.flatMap((value) => (value ? `--${name} ${pathWord(value)}` : [])),
-  );
 }

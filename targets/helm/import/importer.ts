@@ -23,7 +23,7 @@ import { resolvedOf } from "../../../src/read/value.ts";
 import type { Given, View } from "../../../src/read/view.ts";
 import { otherChart } from "./other-chart.ts";
 import { parentObstacles, parentOf } from "./parent.ts";
-import { claim, notes, proof } from "./proof.ts";
+import { claim, doubt, notes, proof } from "./proof.ts";
 import { defaultsOf, sharedPlacement, wanted } from "./values.ts";
 
 export const importer: Adopter = {
@@ -34,6 +34,7 @@ export const importer: Adopter = {
   wanted,
   defaultsOf,
   claim,
+  doubt,
   notes,
   proof,
 };

@@ -24,6 +24,19 @@ export function beside(
   return source && "name" in source ? loadYaml(source).value?.documents[0] : undefined;
 }
 
+const usualChartFolders = ["", "../", "milvus/", "charts/milvus/"];
+
+/** Returns the folder of a copy of Milvus' chart near the values, such as `ours/`. A parent keeps its copy. */
+export function findCopiedChart(view: View, given: Given): string | undefined {
+  const charts = (view.hasParent ? [] : view.files).flatMap((file) =>
+    usualChartFolders.flatMap(
+      (folder) => beside({ ...view, files: [file] }, given, `${folder}Chart.yaml`) ?? [],
+    ),
+  );
+  const copy = charts.find((chart) => textAt(chart, "name")?.includes("milvus"));
+  return copy && (copy.at.source.name.replace(/Chart\.yaml$/, "") || "./");
+}
+
 /** A chart called `milvus` may only wrap the real one. A program's values would then be one level too high. */
 function wrapped(view: View, given: Given): Obstacle | undefined {
   const inner = documentsIn(view.files)

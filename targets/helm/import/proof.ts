@@ -6,11 +6,23 @@ import { showChanges } from "../../../src/operations/kubernetes/passwords.ts";
 import { currentText } from "../../../src/read/value.ts";
 import type { Given, View } from "../../../src/read/view.ts";
 import { pathWord, shellWord } from "../../../src/text/shell.ts";
+import { findCopiedChart } from "./other-chart.ts";
 import { parentOf } from "./parent.ts";
 
 export function claim({ chart }: View): string {
   const version = currentText(chart);
   return `Same values: chart ${version} of zilliztech/milvus-helm renders this program as it renders your files.`;
+}
+
+/** Returns a warning if the release may come from a copy of the chart, whose templates can differ from the original. */
+export function doubt(view: View, given: Given): string | undefined {
+  const folder = findCopiedChart(view, given);
+  if (folder === undefined) return undefined;
+  return [
+    `warning: ${folder} is a copy of the chart. Its templates, subcharts and Chart.yaml are not carried over:`,
+    "the program installs the original. If the copy was edited, pods may restart, and Helm deletes the objects",
+    "that only the copy has, even a Namespace or a PVC. Run the comparison below before you apply anything.",
+  ].join("\n");
 }
 
 export function notes(view: View, given: Given): string[] {

@@ -16,6 +16,7 @@ const prepared = () =>
 
 test.each([
   ["`check`", "sh switch.sh check", 0],
+  ["a program that leaves data behind", "DATA_AT_RISK=1 sh switch.sh", 1],
   ["a missing image", "MISSING_IMAGE='*' sh switch.sh", 1],
   ["an unknown argument", "sh switch.sh --dry-run", 2],
 ])("%s removes no container, and writes no file", (_, command, status) => {
