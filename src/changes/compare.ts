@@ -5,6 +5,7 @@
 
 import type { View } from "../read/view.ts";
 import { type Change, type ChangeKind, type FoundChange, type Rank, ranks } from "./kind.ts";
+import { accessChanges } from "./kinds/access.ts";
 import { grownClaim, refusedClaim } from "./kinds/claims.ts";
 import { costs } from "./kinds/costs.ts";
 import { dataChanges } from "./kinds/data.ts";
@@ -38,6 +39,7 @@ export const changeKinds: readonly ChangeKind[] = [
   addedMembers,
   ...manualSteps,
   ambiguousStore,
+  ...accessChanges,
   ...restarts,
   ...costs,
   grownClaim,

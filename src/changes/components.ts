@@ -6,9 +6,10 @@
  * Milvus operator, which creates containers from the settings in the files.
  */
 import { podSettings } from "../../grammar/pod-fields.ts";
+import { storeVariables } from "../catalog/charts/long-defaults.ts";
 import { withoutGroup } from "../catalog/milvus/groups.ts";
 import { productOf } from "../catalog/products.ts";
-import { changedPaths, isSame } from "../read/fields.ts";
+import { changedPaths, fieldsOf, isSame } from "../read/fields.ts";
 import { byResourceGroup, nameInProgram } from "../read/groups.ts";
 import type { View, Workload } from "../read/view.ts";
 import { isSameImage, isSameResolved } from "./stores.ts";
@@ -62,7 +63,7 @@ function compareComponent(name: string, before: View, after: View): readonly Com
   const counts = (all: readonly Workload[]) => Object.fromEntries(countsOf(all));
   if (replaced.length === 0 && isSame(counts(old), counts(now))) return [];
   const paths = replaced.flatMap(([one, other]) =>
-    other === undefined ? [] : changedPaths(one.definition, other.definition),
+    other === undefined ? [] : changedPaths(withDefaultVariables(one), withDefaultVariables(other)),
   );
   // Init containers copy the main container's image and resources, so such changes need no label of their own.
   const withoutInitCopies = paths.filter(
@@ -93,6 +94,15 @@ function compareComponent(name: string, before: View, after: View): readonly Com
         [...old, ...now].every(({ isTask }) => isTask),
     },
   ];
+}
+
+/** A written list replaces the chart's own variables, so a list that repeats them does not change them. */
+function withDefaultVariables({ definition, isInstalled, product }: Workload): unknown {
+  const defaults = isInstalled && product !== undefined ? storeVariables[product] : undefined;
+  if (defaults === undefined) return definition;
+
+  const extraEnvVars = Object.entries(defaults).map(([name, value]) => ({ name, value }));
+  return { extraEnvVars, ...fieldsOf(definition) };
 }
 
 /** The replicas of each service, or of each group of an installer's workload. */

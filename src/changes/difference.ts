@@ -25,7 +25,7 @@ import {
   sourcesOf,
   withoutFiles,
 } from "./files/snapshot.ts";
-import { type Change, isUnaccepted, type Rank, ranks } from "./kind.ts";
+import { type Change, hintAtApply, isUnaccepted, type Rank, ranks } from "./kind.ts";
 import { deletedDeployment } from "./kinds/deletions.ts";
 import { foreignStore } from "./kinds/foreign-stores.ts";
 import { movedNeighbour } from "./kinds/neighbours.ts";
@@ -194,7 +194,8 @@ async function compareCluster(
       : await risksOfRelease([before, old.value], [after, now.value]);
   const unexplained = applied.unexplained.map(unexplainedChange);
   const ofChart = unseenChartChange([before, old.value], [after, now.value]);
-  const changes = [...risks, ...unexplained, ...applied.changes, ...ofChart].toSorted(
+  const ranked = isBuiltOnBothSides ? applied.changes.map(withHintAtApply) : applied.changes;
+  const changes = [...risks, ...unexplained, ...ranked, ...ofChart].toSorted(
     (first, second) => ranks.indexOf(second.rank) - ranks.indexOf(first.rank),
   );
   const unread = [
@@ -235,10 +236,12 @@ async function compareCluster(
     };
   const procedure = procedureFor(comparison, rebuild, platform, await before.entry.platform());
   const movesToOtherTarget = procedure.script !== undefined && before.target !== after.target;
+  const isMovedInPlace = procedure.script !== undefined && !comparison.isOtherInstallation;
+  const shortcut = isMovedInPlace ? " `milvusc apply --move` runs the steps for you." : "";
   // The help of each change points to the procedure, so that the user is not told two ways to move the data.
   const withProcedureHelp = changes.map((one) => {
     const recipe = one.code === "moved-volume" ? " See `milvusc explain disks`." : "";
-    const help = `Undo the change, or follow the steps below.${recipe}`;
+    const help = `Undo the change, or follow the steps below.${recipe}${shortcut}`;
     return copyableCodes.includes(one.code) ||
       (movesToOtherTarget && one.code === "renamed-cluster")
       ? { ...one, help }
@@ -263,6 +266,21 @@ export function asDeleted(difference: Difference): Difference {
   };
   const change = changeOf(deletedDeployment, found);
   return { ...difference, rank: "data", note: undefined, changes: [change] };
+}
+
+const stepsOfApply = [
+  "removed-component",
+  "removed-console",
+  "left-in-place",
+  "dropped-replicas",
+  "changed-patch",
+];
+
+/** `apply` does not compare through this file, so its own plans and refusals do not get the hint. */
+function withHintAtApply(change: Change): Change {
+  const { code, help, helpForProgram = help } = change;
+  if (!stepsOfApply.includes(code) || helpForProgram === undefined) return change;
+  return { ...change, helpForProgram: `${helpForProgram} ${hintAtApply}` };
 }
 
 const copyableCodes = ["moved-metadata", "moved-objects", "moved-volume"];

@@ -68,6 +68,8 @@ export interface Change extends Omit<ChangeKind, "find" | "example" | "summary">
   readonly allowed?: string | undefined;
 }
 
+export const hintAtApply = "`milvusc apply` takes such steps for you, or says why it cannot.";
+
 export function defineChange(kind: ChangeKind): ChangeKind {
   return kind;
 }

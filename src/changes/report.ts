@@ -18,7 +18,7 @@ import { acceptanceOf, componentsHoldingData } from "./allow.ts";
 import { changeCodes } from "./diagnostics.ts";
 import type { Difference } from "./difference.ts";
 import { withoutFiles } from "./files/snapshot.ts";
-import { type Change, isUnaccepted, type Rank, summarize } from "./kind.ts";
+import { type Change, hintAtApply, isUnaccepted, type Rank, summarize } from "./kind.ts";
 
 /**
  * Returns one error per store whose data would be left behind. If there are none, returns for each cluster and target
@@ -130,7 +130,9 @@ function warningsFor(
 
 /** Joins sentences without duplicates, because changes often share a reason. */
 function joinSentences(sentences: readonly string[]): string {
-  return [...new Set(sentences)].filter((one) => one !== "").join(" ");
+  const hint = sentences.some((text) => text.endsWith(hintAtApply)) ? [hintAtApply] : [];
+  const others = sentences.map((text) => text.replace(hintAtApply, "").trim());
+  return [...new Set(others), ...hint].filter((text) => text !== "").join(" ");
 }
 
 function spanOfChange(change: Change, program: Resolved): Span {

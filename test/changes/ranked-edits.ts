@@ -63,7 +63,10 @@ export const rankedEdits: readonly RankedEdit[] = [
   edit(D("mixcoord { memory «4|5»Gi }"), "restart", together, recreated),
   edit(D("proxy { memory «2|3»Gi }"), "restart", together),
   edit(D('querynode x2 { «variables { GOGC "200" }» }'), "restart", together),
-  edit(D("«target k8s { clients namespace shop }»"), "restart", forKubernetes),
+  edit(D("«target k8s { clients namespace shop }»"), "outage", forKubernetes),
+  edit(D("target k8s { clients namespace shop«, batch» }"), "restart", forKubernetes),
+  edit(S("authorization on; target k8s { «service load-balancer» }"), "restart", forKubernetes),
+  edit(D("milvus 2.3.22; proxy x2 { memory «2|3»Gi }"), "outage"),
   edit(S('«target k8s { annotate standalone "a/b" "c" }»'), "restart", forKubernetes),
   edit(S('«target k8s { annotate pod standalone "a/b" "c" }»'), "outage", forKubernetes),
   edit(

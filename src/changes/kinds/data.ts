@@ -20,7 +20,7 @@ import {
 import { changedVariables } from "../variables.ts";
 import { resizingRisk } from "./members.ts";
 import { describeReplacement } from "./outage.ts";
-import { seriesUpgrade, upgradeHelp, versionOf } from "./versions.ts";
+import { seriesUpgrade, versionOf } from "./versions.ts";
 import { reboundClaims } from "./volumes.ts";
 
 const keyPrefixesByStore: Readonly<Record<StoreChange["kind"], readonly IrPath[]>> = {
@@ -143,10 +143,10 @@ const movedQueue = defineChange({
       if (before.placement === "external" || statementOf(before) === statementOf(after))
         return { ...stored };
       const keep = `Keep the old queue with \`${statementOf(before)}\``;
-      // The default queue differs between release series, and an upgrade writes the old one into the program.
+      // The default queue differs between release series.
       const upgrade = seriesUpgrade(comparison);
       const helpForProgram = upgrade
-        ? `${upgradeHelp(...upgrade)} They keep the queue.`
+        ? `${keep}. Then run \`milvusc apply --upgrade copy\`.`
         : `${keep}, or ${otherwise}.`;
       return { ...stored, helpForProgram };
     }),

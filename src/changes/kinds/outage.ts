@@ -9,7 +9,7 @@ import { isTrue } from "../../catalog/keys/values.ts";
 import { withoutGroup } from "../../catalog/milvus/groups.ts";
 import { roleNames } from "../../catalog/products.ts";
 import { seaweedLossOf } from "../../catalog/stores/store-releases.ts";
-import { hasFeature } from "../../catalog/version.ts";
+import { hasFeature, lineName } from "../../catalog/version.ts";
 import type { IrPath } from "../../model/origins.ts";
 import { catalogVersion } from "../../read/cluster/cluster.ts";
 import { known, resolvedOf } from "../../read/value.ts";
@@ -175,13 +175,19 @@ const movedAddress = defineChange({
     isOtherInstallation
       ? []
       : before.addresses
-          .filter((address) => !after.addresses.includes(address))
+          .filter((address) => !isStillPublished(address, after))
           .map((address) => ({
             object: address,
             message: "no longer published",
             causes: [["publications", ""]],
           })),
 });
+
+/** A host port that is published on all addresses is also there on 127.0.0.1. */
+function isStillPublished(address: string, { addresses }: View): boolean {
+  const port = address.replace(/^[\d.]+:/, "");
+  return [address, port, `0.0.0.0:${port}`].some((wider) => addresses.includes(wider));
+}
 
 const changedLogin = defineChange({
   code: "changed-login",
@@ -290,8 +296,46 @@ const movedSegments = defineChange({
   find: (comparison) => findScaledRoles(comparison, losesQueryNodes),
 });
 
+const stoppedRole = defineChange({
+  code: "stopped-role",
+  rank: "outage",
+  summary: "a role that Milvus needs is scaled to zero",
+  why: "Requests that need this role fail until it has a replica again.",
+  source: "milvus.io/docs/architecture_overview.md",
+  example: {
+    target: "helm",
+    before: "{ image: { all: { tag: v2.6.27 } }, proxy: { replicas: 2 } }",
+    after: "{ image: { all: { tag: v2.6.27 } }, proxy: { replicas: 0 } }",
+  },
+  find: (comparison) => findScaledRoles(comparison, stopsRole),
+});
+
+const stalledSearches = defineChange({
+  code: "stalled-searches",
+  rank: "outage",
+  summary: "the proxies of Milvus 2.3 are replaced one by one",
+  why: "On Milvus 2.3, searches stall for about 20 seconds for each replaced proxy, although the others keep running.",
+  help: "Let clients retry, or choose a quiet time.",
+  source: "measured with Milvus 2.3.5: milvusc explain changes",
+  example: {
+    target: "k8s",
+    before: "distributed < milvus 2.3.22; proxy x2 { memory 2Gi } >",
+    after: "distributed < milvus 2.3.22; proxy x2 { memory 4Gi } >",
+  },
+  find: (comparison) =>
+    (lineName(comparison.before.milvus.text) === "2.3" ? comparison.components : [])
+      .filter(({ name, replaced }) => name === "proxy" && replaced.some(({ count }) => count > 0))
+      .filter((change) => change.after.length > 0 && !isInterrupted(change, comparison))
+      .map((change) => ({
+        ...describeReplacement(change),
+        message: "searches stall while it is replaced",
+      })),
+});
+
 interface Scaling {
   readonly role: string;
+  /** No workload of the component has a replica afterwards. */
+  readonly isStopped: boolean;
   readonly from: number;
   readonly to: number;
 }
@@ -301,6 +345,11 @@ export function losesQueryNodes({ role, from, to }: Scaling): boolean {
   return role === "querynode" && to < from;
 }
 
+/** Whether a role stops that requests need. `losesQueryNodes` covers query nodes, and indexes can be built later. */
+export function stopsRole({ role, isStopped }: Scaling): boolean {
+  return isStopped && !["querynode", "indexnode", "indexcoord", "cdc"].includes(role);
+}
+
 /** Finds Milvus roles whose replica count changes. Member counts of stores are compared in data.ts. */
 export function findScaledRoles(
   { components }: Comparison,
@@ -308,8 +357,9 @@ export function findScaledRoles(
 ): readonly FoundChange[] {
   return components.flatMap((change) => {
     const role = withoutGroup(change.name);
+    const isStopped = change.after.every(({ count }) => count === 0);
     return (roleNames.includes(role) ? changedReplicaCounts(change) : [])
-      .filter(({ from, to }) => shouldReport({ role, from, to }))
+      .filter(({ from, to }) => shouldReport({ role, isStopped, from, to }))
       .map(({ object, from, to }) => ({
         object,
         message: `from ${from} to ${to} replicas`,
@@ -326,5 +376,7 @@ export const outages = [
   changedEncryption,
   changedStoreLogin,
   movedSegments,
+  stoppedRole,
+  stalledSearches,
   movedCollections,
 ];

@@ -1,4 +1,5 @@
 /** Changes that Kubernetes or a server rejects: the old definition stays, and may not fit the rest of the change. */
+import type { IrPath } from "../../model/origins.ts";
 import { changedPaths, fieldsOf, isSame } from "../../read/fields.ts";
 import { settingOf, storeKinds, type View, type Workload } from "../../read/view.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
@@ -57,21 +58,32 @@ function changedImmutableFields(
     if (now === undefined || isSame(fixed, now.fixed)) return [];
     const fields = changedPaths(fixed, now.fixed);
     const changesOnlySize = fields.every((path) => /^(?:size|storage)$/.test(path.at(-1) ?? ""));
+    const ownStores = after.stores.filter(({ workloads }) => workloads.includes(name));
     const isStoreReplaced = changedStores.some((one) => one.before.workloads.includes(name));
     return [
       {
         object: name,
-        message: `${[...new Set(fields.map(([first]) => first))].join(", ")} cannot change`,
+        message: changesOnlySize
+          ? "the size of its PVCs cannot change in place"
+          : `${[...new Set(fields.map(([first]) => first))].join(", ")} cannot change`,
         help: isStoreReplaced ? mixedDataHelp : helpForImmutableField(old, now, after, platform),
         at: now.at,
         causes: [
-          ...(changesOnlySize ? [["components", component, "volumes"] as const] : []),
-          ...storeKinds.map((kind) => ["dependencies", kind, "members"] as const),
+          ...(changesOnlySize ? listSizeCauses(component, after.target) : []),
+          ...ownStores.map(({ kind }) => ["dependencies", kind, "members"] as const),
           ["components", component],
+          ...ownStores.map(({ kind }) => ["dependencies", kind] as const),
         ],
       },
     ];
   });
+}
+
+/** A chart has one section for all of Pulsar. In a program, the disks belong to its bookies, or stand in `claims`. */
+function listSizeCauses(component: string, target: string): readonly IrPath[] {
+  const own: IrPath = ["components", component, "volumes"];
+  if (component !== "pulsar") return [own];
+  return [["targets", target, "claims"], ["components", "pulsar-bookie", "volumes"], own];
 }
 
 function helpForImmutableField(

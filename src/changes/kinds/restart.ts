@@ -16,6 +16,7 @@ import {
   findScaledRoles,
   isInterrupted,
   losesQueryNodes,
+  stopsRole,
 } from "./outage.ts";
 import { isImmutable } from "./refused.ts";
 import { otherNamespaceOf, reboundClaims } from "./volumes.ts";
@@ -56,7 +57,8 @@ const otherReplicas = defineChange({
     before: "distributed < milvus 2.6.27; proxy x2 >",
     after: "distributed < milvus 2.6.27; proxy x3 >",
   },
-  find: (comparison) => findScaledRoles(comparison, (scaling) => !losesQueryNodes(scaling)),
+  find: (comparison) =>
+    findScaledRoles(comparison, (scaling) => !losesQueryNodes(scaling) && !stopsRole(scaling)),
 });
 
 const newComponent = defineChange({

@@ -249,7 +249,8 @@ const otherMilvusLine = defineChange({
       return {
         object: "milvus",
         message: `${old} becomes ${now}`,
-        helpForProgram: upgradeHelp(old, now),
+        helpForProgram:
+          "`milvusc apply --upgrade copy` upgrades with a way back: see `milvusc explain upgrades`.",
       };
     }),
 });

@@ -91,7 +91,7 @@ function editsBeforeCopy({ before, after, kept }: Comparison): Step | undefined 
   if (!isSameResolved(before.milvus, after.milvus))
     return inSteps("An upgrade needs its own rollback.", [
       `Move the data with \`milvus ${before.milvus.text}\`.`,
-      "Change the version as `milvusc upgrade` says.",
+      "Change the version, and run `milvusc apply --upgrade copy`.",
     ]);
   const store = kept.find(
     (one) => !isSameResolved(one.before.identity, one.after.identity),

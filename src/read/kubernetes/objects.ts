@@ -156,10 +156,29 @@ function addressesOf(object: Fields): readonly string[] {
     return listOf(spec.hostnames).map((host) => `Gateway ${host}`);
   const isConsole = productOf(String(fieldsOf(object.metadata).name))?.kind === "console";
   if (object.kind !== "Service" || spec.clusterIP === "None" || isConsole) return [];
-  return listOf(spec.ports).map((port) => {
-    const { port: number, nodePort } = fieldsOf(port);
-    return `${nameOf(object)}, port ${nodePort ?? number}`;
+
+  const ports = listOf(spec.ports).flatMap((entry) => {
+    const { port, nodePort } = fieldsOf(entry);
+    // The server gives each port of a load balancer a node port, which no client is told.
+    return spec.type === "NodePort" && nodePort !== undefined ? [port, nodePort] : [port];
   });
+  return [
+    ...ports.map((port) => `port ${port}`),
+    ...(spec.type === "LoadBalancer" ? ["load balancer"] : []),
+  ].map((address) => `${nameOf(object)}, ${address}`);
+}
+
+/** Returns the addresses of an installer's Service. Each type also has the name and the port of a ClusterIP. */
+export function listServiceAddresses(
+  type: string | undefined,
+  port = "19530",
+  nodePort = port,
+): readonly string[] {
+  const inside = `ClusterIP service, port ${port}`;
+  if (type === "LoadBalancer") return [inside, `LoadBalancer service, port ${port}`];
+  return type === "NodePort" && nodePort !== port
+    ? [inside, `NodePort service, port ${nodePort}`]
+    : [inside];
 }
 
 /** Secrets that pods refer to. */

@@ -10,7 +10,12 @@ import type { Result } from "../../../src/diagnostics/diagnostic.ts";
 import { passwordsFileIn } from "../../../src/model/own-values.ts";
 import { catalogVersion, findCluster, versionOf } from "../../../src/read/cluster/cluster.ts";
 import { withMounted } from "../../../src/read/kubernetes/mounts.ts";
-import { objectsIn, objectsView, placeNamed } from "../../../src/read/kubernetes/objects.ts";
+import {
+  listServiceAddresses,
+  objectsIn,
+  objectsView,
+  placeNamed,
+} from "../../../src/read/kubernetes/objects.ts";
 import { type Defaults, Section, startOf } from "../../../src/read/kubernetes/section.ts";
 import { subchartFolders } from "../../../src/read/kubernetes/subcharts.ts";
 import { unreadKeys } from "../../../src/read/kubernetes/unread-keys.ts";
@@ -143,7 +148,7 @@ function surroundings(
   const plain = (name: string) => get(values.node, name)?.value;
   const switches = idleSections(workloads).map((name) => [name, plain(name)]);
   return {
-    addresses: [...addresses, `${type} service, port ${nodePort ?? port}`],
+    addresses: [...addresses, ...listServiceAddresses(type, port, nodePort)],
     required,
     others: { ...others, ...valuesBesidePods({ values }), switches },
   };

@@ -14,6 +14,7 @@ import { withMounted } from "../../../src/read/kubernetes/mounts.ts";
 import {
   isMilvusResource,
   knownAt,
+  listServiceAddresses,
   objectsIn,
   objectsView,
   placeNamed,
@@ -123,7 +124,7 @@ function read(files: readonly YamlFile[], given: Given): Result<View | undefined
     ignored: get(root, "status") ? [] : stores.flatMap(unreadValues),
     addresses: [
       ...addresses,
-      `${client.value("serviceType")?.text ?? "ClusterIP"} service, port ${client.value("port")?.text ?? 19530}`,
+      ...listServiceAddresses(client.value("serviceType")?.text, client.value("port")?.text),
     ],
     required,
     others: {
