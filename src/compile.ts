@@ -146,7 +146,11 @@ export function check({ resolved, diagnostics }: Resolution, plan: CheckPlan): C
       plan.namedTargets?.(deployment) ?? plan.targets(deployment).map(({ name }) => name);
     return named.length > 0 ? named : targetsWithBlocks(deployment);
   };
-  const otherCodes = [...Object.keys({ ...changeCodes, ...passwordFileCodes }), unexplainedCode];
+  const otherCodes = [
+    ...Object.keys({ ...changeCodes, ...passwordFileCodes }),
+    unexplainedCode,
+    "ambiguous-host",
+  ];
   const checked = runRules(resolved, diagnostics, {
     ...plan,
     targetsOf,

@@ -6,12 +6,12 @@
  * Milvus operator, which creates containers from the settings in the files.
  */
 import { podSettings } from "../../grammar/pod-fields.ts";
-import { storeVariables } from "../catalog/charts/long-defaults.ts";
 import { withoutGroup } from "../catalog/milvus/groups.ts";
 import { productOf } from "../catalog/products.ts";
 import { changedPaths, fieldsOf, isSame } from "../read/fields.ts";
 import { byResourceGroup, nameInProgram } from "../read/groups.ts";
 import type { View, Workload } from "../read/view.ts";
+import { chartVariables } from "../rules/view-queries.ts";
 import { isSameImage, isSameResolved } from "./stores.ts";
 
 export interface ComponentChange {
@@ -97,12 +97,12 @@ function compareComponent(name: string, before: View, after: View): readonly Com
 }
 
 /** A written list replaces the chart's own variables, so a list that repeats them does not change them. */
-function withDefaultVariables({ definition, isInstalled, product }: Workload): unknown {
-  const defaults = isInstalled && product !== undefined ? storeVariables[product] : undefined;
-  if (defaults === undefined) return definition;
-
-  const extraEnvVars = Object.entries(defaults).map(([name, value]) => ({ name, value }));
-  return { extraEnvVars, ...fieldsOf(definition) };
+function withDefaultVariables(workload: Workload): unknown {
+  const extraEnvVars = Object.entries(chartVariables(workload)).map(([name, value]) => ({
+    name,
+    value,
+  }));
+  return { extraEnvVars, ...fieldsOf(workload.definition) };
 }
 
 /** The replicas of each service, or of each group of an installer's workload. */

@@ -76,9 +76,22 @@ describe.each(["k8s", "helm", "operator"])("%s", (target) => {
   });
 
   test("connections within the cluster are not listed", async () => {
-    expect(await accessLines(D("storage «pulsar|kafka», etcd(«1|3»); «attu»"), target)).toEqual([]);
+    expect(await accessLines(D("storage «woodpecker|pulsar», etcd(«1|3»)"), target)).toEqual([]);
   });
 });
+
+test.each(["k8s", "helm"])(
+  "%s: a node port that comes, or becomes a load balancer, is no outage",
+  async (target) => {
+    for (const service of [
+      "«service node-port 30530»",
+      "service «node-port 30530|load-balancer»",
+    ]) {
+      const changes = await compare(S(`authorization on; target k8s { ${service} }`), target);
+      expect(changes[0]).toMatchObject({ rank: "restart" });
+    }
+  },
+);
 
 test.each(["k8s", "helm"])("%s: narrower source ranges lock clients out", async (target) => {
   const service = 'service load-balancer { source-ranges "10.0.0.0/«8|16»" }';

@@ -1,8 +1,9 @@
 /** An import is compared with what it replaces: the old files, the neighbours' names, and a copied chart. */
 import { describe, expect, test } from "vitest";
+import { parse, stringify } from "yaml";
 import { values } from "../repository/support.ts";
 import { milvusc } from "../support/command-line.ts";
-import { inVolumes, standalone } from "./files.ts";
+import { distributed, inVolumes, standalone } from "./files.ts";
 import { imported, installed, refused } from "./support.ts";
 
 const main = "docker-compose.yml";
@@ -138,4 +139,15 @@ test("beside a script, the report has the new memory limits, but not each other 
   const { report } = await imported({ [main]: standalone() }, "--script", "switch.sh");
   expect(report).toContain("limits.memory 2g");
   expect(report).not.toContain("NO_PROXY");
+});
+
+test.each([
+  ["proxy3", "querynode4", "service_healthy", ["after querynode"]],
+  ["proxy3", "querynode4", "service_started", null],
+  ["rootcoord0", "proxy3", "service_healthy", null],
+])("%s waits for %s until %s", async (role, awaited, condition, statements) => {
+  const file = parse(distributed());
+  file.services[role].depends_on = { [awaited]: { condition } };
+  const { program } = await imported({ [main]: stringify(file) });
+  expect(program.match(/after \w+/g)).toEqual(statements);
 });

@@ -1,6 +1,6 @@
 /** Own values cannot silently replace the address of a store, or the addresses that a load balancer admits. */
 import { expect, test } from "vitest";
-import { diagnosticsOf, userFile } from "./support.ts";
+import { diagnosticsOf } from "./support.ts";
 
 async function errorsOf(parts: object): Promise<string[]> {
   const diagnostics = await diagnosticsOf(parts);
@@ -8,24 +8,27 @@ async function errorsOf(parts: object): Promise<string[]> {
 }
 
 test("another address of an external store is an error", async () => {
-  const statements = 'external etcd "one:2379"';
-  const withHost = (host: string) =>
-    errorsOf({ statements, own: userFile(`etcd:\n  endpoints: ["${host}:2379"]`) });
+  const statements = 'external kafka "one:9092"';
+  const withBrokers = (brokers: string) =>
+    errorsOf({
+      statements,
+      settings: 'omit externalKafka.brokerList "one:9092"',
+      own: `externalKafka: { brokerList: "${brokers}" }`,
+    });
 
-  expect(await withHost("two")).toEqual([
-    expect.stringMatching(/address of the metadata store.*two:2379/),
+  expect(await withBrokers("two:9092")).toEqual([
+    expect.stringMatching(/address of the queue.*two:9092/),
   ]);
-  expect(await withHost("one")).toEqual([]);
+  expect(await withBrokers("one:9092")).toEqual([]);
 });
 
-test.each(["[]", "[0.0.0.0/0]"])("source ranges that become %s are an error", async (ranges) => {
-  const parts = {
-    statements: "authorization on",
-    settings: 'service load-balancer { source-ranges "10.0.0.0/8" }',
-  };
-  const withRanges = (list: string) =>
-    errorsOf({ ...parts, own: `service: { loadBalancerSourceRanges: ${list} }` });
+test("source ranges that are left out are an error", async () => {
+  const statements = "authorization on";
+  const service = 'service load-balancer { source-ranges "10.0.0.0/8" }';
+  const omit = `omit service.loadBalancerSourceRanges "['10.0.0.0/8']"`;
 
-  expect(await withRanges(ranges)).toEqual([expect.stringContaining("`source-ranges`")]);
-  expect(await withRanges("[10.0.0.0/8]")).toEqual([]);
+  expect(await errorsOf({ statements, settings: `${service}; ${omit}` })).toEqual([
+    expect.stringContaining("`source-ranges`"),
+  ]);
+  expect(await errorsOf({ statements, settings: service })).toEqual([]);
 });

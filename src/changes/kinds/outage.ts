@@ -183,10 +183,14 @@ const movedAddress = defineChange({
           })),
 });
 
-/** A host port that is published on all addresses is also there on 127.0.0.1. */
-function isStillPublished(address: string, { addresses }: View): boolean {
+/**
+ * Whether clients can go on using an address. A host port on all addresses is also on 127.0.0.1, and a Service that
+ * becomes a load balancer keeps its node port.
+ */
+export function isStillPublished(address: string, { addresses }: View): boolean {
   const port = address.replace(/^[\d.]+:/, "");
-  return [address, port, `0.0.0.0:${port}`].some((wider) => addresses.includes(wider));
+  const balancer = address.replace(/node port \d+$/, "load balancer");
+  return [address, balancer, port, `0.0.0.0:${port}`].some((wider) => addresses.includes(wider));
 }
 
 const changedLogin = defineChange({
@@ -315,7 +319,7 @@ const stalledSearches = defineChange({
   rank: "outage",
   summary: "the proxies of Milvus 2.3 are replaced one by one",
   why: "On Milvus 2.3, searches stall for about 20 seconds for each replaced proxy, although the others keep running.",
-  help: "Let clients retry, or choose a quiet time.",
+  help: "Let clients retry.",
   source: "measured with Milvus 2.3.5: milvusc explain changes",
   example: {
     target: "k8s",

@@ -15,6 +15,7 @@ import {
   findRemovedComponents,
   findScaledRoles,
   isInterrupted,
+  isStillPublished,
   losesQueryNodes,
   stopsRole,
 } from "./outage.ts";
@@ -117,7 +118,7 @@ const updatedInPlace = defineChange({
     // When a component changes, its Service, policies and volumes change too, and need no message of their own.
     const isExplained = (name: string) =>
       components.some((one) => !isObject(name) || name.includes(` ${one.name}`)) ||
-      before.addresses.some((one) => one.startsWith(name) && !after.addresses.includes(one));
+      before.addresses.some((one) => one.startsWith(name) && !isStillPublished(one, after));
     const rebound = reboundClaims(comparison).map(({ message }) => `${message} `);
     const isRebound = (name: string) =>
       rebound.some((message) =>

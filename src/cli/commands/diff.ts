@@ -36,8 +36,8 @@ export const diff: Command = {
   usage: ["[FILE]", "OLD NEW", "FILE --against REF", "[DIR] --against REF"],
   about: [
     "Compares the deployment files of two versions and ranks each change: no interruption, rolling restart, " +
-      "outage, refused (a part is not applied) or data at risk (Milvus would not find its data). Where data can be moved, it prints " +
-      "the commands.",
+      "outage, refused (a part is not applied) or data at risk (Milvus would not find its data). " +
+      "Where data can be moved, it prints the commands.",
     "With only a program, or nothing, it shows what `milvusc build` would change: it compares the program with the " +
       "files in its `out` folders.",
     "Each side is a .mvs file, a YAML file (Compose, Helm values, the operator's resource, manifests), or a folder " +

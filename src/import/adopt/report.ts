@@ -126,7 +126,9 @@ function decisions({ view, cluster, omitted }: Adoption): string[] {
     ]),
     ...view.stores.map((store) => `${store.kind}: ${shownStore(store, store)}`),
     ...(omitted > 0
-      ? [`\`omit\` holds back ${counted(omitted, "value")} that these statements would change.`]
+      ? [
+          `\`omit\` leaves out ${counted(omitted, "value")} that these statements would add or change.`,
+        ]
       : []),
   ];
 }

@@ -160,25 +160,24 @@ function addressesOf(object: Fields): readonly string[] {
   const ports = listOf(spec.ports).flatMap((entry) => {
     const { port, nodePort } = fieldsOf(entry);
     // The server gives each port of a load balancer a node port, which no client is told.
-    return spec.type === "NodePort" && nodePort !== undefined ? [port, nodePort] : [port];
+    const hasNodePort = spec.type === "NodePort" && nodePort !== undefined;
+    return [`port ${port}`, ...(hasNodePort ? [`node port ${nodePort}`] : [])];
   });
-  return [
-    ...ports.map((port) => `port ${port}`),
-    ...(spec.type === "LoadBalancer" ? ["load balancer"] : []),
-  ].map((address) => `${nameOf(object)}, ${address}`);
+  const balancer = spec.type === "LoadBalancer" ? ["load balancer"] : [];
+  return [...ports, ...balancer].map((address) => `${nameOf(object)}, ${address}`);
 }
 
 /** Returns the addresses of an installer's Service. Each type also has the name and the port of a ClusterIP. */
 export function listServiceAddresses(
   type: string | undefined,
   port = "19530",
-  nodePort = port,
+  nodePort?: string,
 ): readonly string[] {
-  const inside = `ClusterIP service, port ${port}`;
-  if (type === "LoadBalancer") return [inside, `LoadBalancer service, port ${port}`];
-  return type === "NodePort" && nodePort !== port
-    ? [inside, `NodePort service, port ${nodePort}`]
-    : [inside];
+  return [
+    `Service, port ${port}`,
+    ...(type === "NodePort" && nodePort !== undefined ? [`Service, node port ${nodePort}`] : []),
+    ...(type === "LoadBalancer" ? ["Service, load balancer"] : []),
+  ];
 }
 
 /** Secrets that pods refer to. */

@@ -21,8 +21,15 @@ export const importer: Importer = {
     draft.obstacles.push(...obstaclesIn(draft.view, plain));
     return [openBackend(draft), targetBlock(draft, plain)];
   },
-  settings: ({ isCheck }, service, plain) =>
-    isCheck ? [] : [devices(service), logging(service), stopTimeout(service, plain)],
+  settings: ({ isCheck, view }, service, plain) =>
+    isCheck
+      ? []
+      : [
+          devices(service),
+          logging(service),
+          stopTimeout(service, plain),
+          startOrder(service, view),
+        ],
   entriesOf,
   forwarded,
   outputFolder: () => ".",
@@ -63,4 +70,14 @@ function stopTimeout({ node }: Workload, plain: Component): Maybe {
   const seconds = Math.ceil(parseDuration(textAt(written) ?? "") ?? 0);
   const isOwn = seconds > 0 && seconds !== stopSecondsOf(plain);
   return isOwn && statement(`stop-timeout ${formatDuration(seconds)}`, written?.at);
+}
+
+/** `after` means "once ready". A plain `depends_on` waits for less, and as `after` it could hang. */
+function startOrder({ product, component, waitsFor = [] }: Workload, { workloads }: View): Maybe {
+  const waits = waitsFor.filter(({ until }) => until === "healthy" && product === "milvus");
+  const roles = waits
+    .flatMap(({ workload }) => workloads.find(({ name }) => name === workload) ?? [])
+    .filter((role) => role.product === "milvus" && role.component !== component)
+    .map((role) => role.component);
+  return roles.length > 0 && statement(`after ${[...new Set(roles)].join(", ")}`, waits[0]?.at);
 }

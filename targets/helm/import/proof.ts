@@ -35,7 +35,7 @@ export function notes(view: View, given: Given): string[] {
     ...(nearestChart
       ? [
           "milvusc does not know this chart's defaults, so it emits what your files state, and where the data is.",
-          `Where they are silent, it takes roles and stores from chart ${nearestChart}.`,
+          `If your values omit a role or a store, it assumes the default of chart ${nearestChart}.`,
           "Check those with the comparison below, before you apply anything.",
         ]
       : []),
