@@ -144,10 +144,11 @@ test("beside a script, the report has the new memory limits, but not each other 
 test.each([
   ["proxy3", "querynode4", "service_healthy", ["after querynode"]],
   ["proxy3", "querynode4", "service_started", null],
-  ["rootcoord0", "proxy3", "service_healthy", null],
+  ["rootcoord0", "proxy3", "service_healthy", ["after proxy"]],
 ])("%s waits for %s until %s", async (role, awaited, condition, statements) => {
   const file = parse(distributed());
   file.services[role].depends_on = { [awaited]: { condition } };
-  const { program } = await imported({ [main]: stringify(file) });
+  const { program, report } = await imported({ [main]: stringify(file) });
   expect(program.match(/after \w+/g)).toEqual(statements);
+  expect(report.includes("error[start-cycle]")).toBe(awaited === "proxy3");
 });
