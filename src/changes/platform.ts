@@ -15,7 +15,7 @@ import type { Level } from "../syntax/edit.ts";
 import type { Span } from "../text/source.ts";
 import type { Comparison } from "./pair.ts";
 import type { ReportedRemoval } from "./reported.ts";
-import type { Commands, Rebuild, ScriptCall } from "./shell.ts";
+import type { Commands, Rebuild } from "./shell.ts";
 import type { ScriptPlatform, Step } from "./step.ts";
 
 /** An entry in the list of targets. It loads each part of its target only when that part is needed. */
@@ -38,8 +38,6 @@ export interface Platform {
   keepPlace(view: View): readonly (readonly Level[])[];
   /** Applies the files of `after` and waits. The roles in `first` start before the others. */
   start(before: View, after: View, first: readonly string[]): Commands;
-  /** Shows the state of the containers. */
-  showStatus(running: View): Commands;
   /** A sentence that tells the user how to delete single workloads that are no longer in the files. */
   removalAdvice(view: View, workloads: readonly Workload[]): string;
   /** Deletes workloads but not their pods or data, so that fields that cannot change are set anew. */
@@ -118,7 +116,7 @@ export interface Rolling {
   /** Fails if a container of the Milvus in `after` has started. */
   refuseStarted(after: View): Commands;
   /** Applies the files of `after`, role by role in the given order, and waits for each. */
-  replace(before: View, after: View, roles: readonly RoleComponents[], call: ScriptCall): Commands;
+  replace(before: View, after: View, roles: readonly RoleComponents[]): Commands;
 }
 
 export interface RoleComponents {
@@ -165,24 +163,15 @@ export interface DeletingSetting {
   readonly at: Span;
 }
 
-/** The copy of the data for the rollback of an upgrade. */
-export interface RollbackCopy {
-  readonly name: string;
-  /** The folder that holds the old files, and the platform's notes about the copy. */
-  readonly folder: string;
-}
-
 /** The commands of an upgrade that stops Milvus, and copies its data for a rollback. */
 export interface Upgrading {
   /** The prerequisites for copying. Completes the sentence "This needs …". */
   readonly needs: string;
-  /** How long the copy takes, as a sentence. */
-  readonly copying: string;
   /** How long Milvus takes to start with no collections to load. */
   readonly starting: string;
   /** Who changes the owner of the data for an image that does not run as root. */
   readonly changesOwner: string;
-  affected?(context: UpgradeContext): AffectedObjects;
+  affected(context: UpgradeContext): AffectedObjects;
   /** Whether the documentation of Milvus covers the upgrade on this platform. */
   isDocumented(upgrade: Upgrade, deployment: Deployment): boolean;
   /** What to do before the upgrade to another release series, as a sentence. */
@@ -210,21 +199,32 @@ export interface UpgradeContext extends OutputLocation {
   readonly running: View;
   /** The files of all later versions. */
   readonly later: readonly View[];
-  readonly copy: RollbackCopy;
-  /** Whether the deployment stores any data itself, and not only in external stores. */
-  readonly hasData: boolean;
+  /** The context of kubectl or Docker. Undefined for the current one. */
+  readonly context: string | undefined;
 }
 
-/** The blocks that a user pastes. They run in the folder in which the plan was made. */
+/** What the script of an upgrade has apart from its steps. */
+export interface UpgradeSetup {
+  readonly library: ScriptPlatform;
+  /** Describes the cluster to the library. */
+  readonly variables: Commands;
+  /** Functions that the steps or the library call. */
+  readonly helpers: readonly { readonly name: string; readonly commands: Commands }[];
+  /** The command that takes the lock, before the first step. */
+  readonly opening: string;
+}
+
+/** The steps of an upgrade's script. They run in the folder of the emitted files, and hold the lock. */
 export interface UpgradeCommands {
-  /** Stops Milvus, and copies its data. */
-  copy(context: UpgradeContext): Commands;
+  setUp(context: UpgradeContext): UpgradeSetup;
+  /** Stops Milvus, and copies its data. For `check`, it ends after its checks. */
+  copy(context: UpgradeContext, step: "check" | "copy"): Commands;
   /** Starts the old Milvus again after `copy`. */
-  cancel(context: UpgradeContext): Commands;
+  readonly cancel: Commands;
   /** Builds and starts the next version. The roles in `first` start before the others. */
-  upgrade(context: UpgradeContext, before: View, after: View, first: readonly string[]): Commands;
+  upgrade(before: View, after: View, first: readonly string[]): Commands;
   /** Brings back the copy and the old files. */
   rollBack(context: UpgradeContext): Commands;
   /** Deletes the copy and the old files. */
-  clean(context: UpgradeContext): Commands;
+  readonly clean: Commands;
 }

@@ -4,9 +4,6 @@ import { pathWord, shellWord } from "../text/shell.ts";
 /** Lines for a shell. */
 export type Commands = readonly string[];
 
-/** Returns the command that runs a function of the script of a move or an upgrade. `words` begin with its name. */
-export type ScriptCall = (words: string) => string;
-
 /**
  * Prepares commands for pasting. They get a `set -e` subshell, because a terminal goes on after a pasted line fails.
  * Empty lines and comments are dropped, because an interactive zsh takes `#` for a command.

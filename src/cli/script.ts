@@ -1,7 +1,7 @@
 /** `--script FILE`: writes commands into a file, and tells a terminal about that in place of printing them. */
 import type { Difference } from "../changes/difference.ts";
 import { type ClusterMove, joinMoves } from "../changes/procedures/joined.ts";
-import { reasonToKeep, type Script } from "../changes/procedures/script.ts";
+import { reasonToKeep, type Script, type ScriptPlace } from "../changes/procedures/script.ts";
 import { produce } from "../emit/produce.ts";
 import { readStamp } from "../emit/stamp.ts";
 import { realFolder } from "../guard/destinations.ts";
@@ -110,15 +110,15 @@ export function checkScriptFile({ host, value }: Call): string | undefined {
 
 /** The script for `writeAll`. Throws if another file is in its way. */
 export function scriptFile(call: Call, file: string, script: Script): FileWrite {
-  const { host } = call;
-  const { paths } = host;
   const before = checkScriptFile(call);
+  return { path: file, before, after: renderScript(script, locateScript(call.host, file)) };
+}
+
+/** Returns the name of a script, and the way from its folder to the current one. */
+export function locateScript(host: Host, file: string): ScriptPlace {
+  const { paths } = host;
   const folder = paths.relative(realFolder(host, paths.dirname(file)), realFolder(host, "."));
-  return {
-    path: file,
-    before,
-    after: renderScript(script, { fileName: paths.basename(file), folder }),
-  };
+  return { fileName: paths.basename(file), folder };
 }
 
 export function writtenLine({ path, before }: FileWrite): string {

@@ -8,10 +8,11 @@ import {
 } from "../changes/procedures/script.ts";
 import type { ScriptPlatform } from "../changes/step.ts";
 import { composeLibrary } from "./docker/library.ts";
-import composeUpgrade from "./docker/upgrade-job.sh?raw";
+import composeUpgrade from "./docker/saved-plan.sh?raw";
 import { kubernetesLibrary } from "./kubernetes/library.ts";
-import kubernetesUpgrade from "./kubernetes/upgrade/job.sh?raw";
+import kubernetesUpgrade from "./kubernetes/upgrade/saved-plan.sh?raw";
 import { linesOf, scriptText } from "./shell/library.ts";
+import { renderUpgradeJob, type UpgradeJob } from "./upgrade/job.ts";
 
 const libraries = { compose: composeLibrary, kubernetes: kubernetesLibrary };
 const upgradeJobs = { compose: composeUpgrade, kubernetes: kubernetesUpgrade };
@@ -20,8 +21,13 @@ export function renderScript(script: Script, place: ScriptPlace): string {
   return withLibraries(renderJob(script, place), script.platforms ?? []);
 }
 
-/** The script that an upgrade plan calls. It is the same for all clusters: the plan sets its variables. */
-export function upgradeScript(platform: ScriptPlatform): string {
+/** Returns the script of one upgrade. */
+export function renderUpgradeScript(job: UpgradeJob, place: ScriptPlace): string {
+  return withLibraries(renderUpgradeJob(job, place), [job.library]);
+}
+
+/** Returns the script that a plan of milvusc 0.9 or earlier calls. That plan sets its variables. */
+export function renderSavedPlanScript(platform: ScriptPlatform): string {
   const lines = linesOf(upgradeJobs[platform]);
   const headerEnd = lines.indexOf("");
   const job = [...lines.slice(0, headerEnd), "", ...strictMode, ...lines.slice(headerEnd)];

@@ -1,6 +1,6 @@
 /** The commands with which moves and upgrades install the chart: as a Helm release, or rendered, as Argo CD does. */
 import { chartName } from "../../src/catalog/charts/index.ts";
-import { type Commands, indented, type ScriptCall } from "../../src/changes/shell.ts";
+import { type Commands, indented } from "../../src/changes/shell.ts";
 import type { Installer } from "../../src/operations/kubernetes/installer.ts";
 import { passwordsFlag } from "../../src/operations/kubernetes/passwords.ts";
 import {
@@ -16,9 +16,9 @@ export const installer = {
   programs: ["helm"],
   prepare: findChartAndRelease,
   render: renderObjects,
-  start: (before, after, _, call) => [
+  start: (before, after) => [
     ...applyOthers(after),
-    ...installChart(after, call, wakeAutoscaled(after)),
+    ...installChart(after, wakeAutoscaled(after)),
     ...deleteGone(before, after),
   ],
 } satisfies Installer;
@@ -38,30 +38,27 @@ export function startRelease(before: View, after: View): Commands {
 }
 
 /** Sets `$chart` and `$release`, which the other commands read. */
-function findChartAndRelease(view: View, call: ScriptCall): Commands {
+function findChartAndRelease(view: View): Commands {
   if (view.hasParent) return [];
-  return [
-    `chart=$(${call(`fetch_chart ${view.chart?.text}`)})`,
-    `release=$(${call("find_release")})`,
-  ];
+  return [`chart=$(fetch_chart ${view.chart?.text})`, `release=$(find_release)`];
 }
 
 /** With a release, this is the real command as a dry run, so that Helm refuses now whatever it would refuse later. */
-function renderObjects(view: View, folder: string, call: ScriptCall): Commands {
+function renderObjects(view: View, folder: string): Commands {
   if (view.hasParent) return [];
   const dryRun = upgradeRelease(view, " --dry-run", `${folder}/values.yaml`);
   return withOrWithoutRelease(`objects=$(${dryRun.join("\n")})`.split("\n"), [
-    `objects=$(${call(`render_chart ${view.chart?.text} ${folder}`)})`,
+    `objects=$(render_chart ${view.chart?.text} ${folder})`,
   ]);
 }
 
 /** Applies the values, and waits for Milvus. `waking` scales up the roles whose replicas the values do not set. */
-export function installChart(view: View, call: ScriptCall, waking: Commands = []): Commands {
+export function installChart(view: View, waking: Commands = []): Commands {
   if (view.hasParent) return [byOwner(view), ...waking];
   return withOrWithoutRelease(upgradeAndWait(view, waking), [
-    call(`apply_chart ${view.chart?.text}`),
+    `apply_chart ${view.chart?.text}`,
     ...waking,
-    call("await_milvus"),
+    "await_milvus",
   ]);
 }
 

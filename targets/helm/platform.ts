@@ -3,14 +3,13 @@
 import { chartFor } from "../../src/catalog/charts/index.ts";
 import { compareVersions } from "../../src/catalog/version.ts";
 import type { Platform, RoleComponents } from "../../src/changes/platform.ts";
-import { type Commands, type ScriptCall, untilFailure } from "../../src/changes/shell.ts";
+import { type Commands, untilFailure } from "../../src/changes/shell.ts";
 import { writtenChartOf } from "../../src/model/target-settings.ts";
 import { deleteClaims } from "../../src/operations/kubernetes/claims.ts";
 import { deletions } from "../../src/operations/kubernetes/deletions.ts";
 import { chartMemberMove } from "../../src/operations/kubernetes/move/chart.ts";
 import { moveWith } from "../../src/operations/kubernetes/move/move.ts";
 import { chartDeployments, ownNames } from "../../src/operations/kubernetes/own-workloads.ts";
-import { needPasswords } from "../../src/operations/kubernetes/passwords.ts";
 import { rollingCommands, waitForRole } from "../../src/operations/kubernetes/rolling.ts";
 import { upgradeWith } from "../../src/operations/kubernetes/upgrade/upgrading.ts";
 import {
@@ -25,7 +24,6 @@ import {
   orphanOwners,
   placeSettings,
   releaseOf,
-  showPods,
 } from "../../src/operations/kubernetes/workloads.ts";
 import { wrappedCommand } from "../../src/operations/upgrade/commands.ts";
 import { textAt } from "../../src/read/node.ts";
@@ -38,7 +36,6 @@ export const platform: Platform = {
   name: "Helm",
   keepPlace: (view) => placeSettings(view, "release"),
   start: startRelease,
-  showStatus: (view) => [showPods(view)],
   removalAdvice: () => "Nothing to do: it is removed with the update.",
   leftovers: leftObjects,
   droppedCounts,
@@ -85,12 +82,7 @@ export const platform: Platform = {
 };
 
 /** The chart names each container after its role, and gives all pods of a role the same `component`. */
-function replaceRoles(
-  before: View,
-  after: View,
-  roles: readonly RoleComponents[],
-  call: ScriptCall,
-): Commands {
+function replaceRoles(before: View, after: View, roles: readonly RoleComponents[]): Commands {
   const image = shellWord(after.workloads.find(isMilvus)?.image?.text ?? "");
   const release = milvusOf(releaseOf(after), textAt(after.root, "nameOverride"));
   const replaceRole = ({ role }: RoleComponents) => {
@@ -102,11 +94,10 @@ function replaceRoles(
   };
 
   return [
-    ...installer.prepare(after, call),
-    ...needPasswords(after),
+    ...installer.prepare(after),
     ...applyOthers(after),
     ...roles.flatMap(replaceRole),
-    ...installChart(after, call),
+    ...installChart(after),
     ...deleteGone(before, after),
   ];
 }

@@ -25,7 +25,6 @@ import {
   leftObjects,
   placeSettings,
   resourceOf,
-  showPods,
   unsharedObjects,
   wakeAutoscaled,
 } from "../../src/operations/kubernetes/workloads.ts";
@@ -52,7 +51,6 @@ export const platform: Platform = {
   name: "Kubernetes manifests",
   keepPlace: (view) => placeSettings(view),
   start: installer.start,
-  showStatus: (view) => [showPods(view)],
   removalAdvice: (view, workloads) => `Run \`${deletion(view, workloads)}\`.`,
   leftovers: leftObjects,
   droppedCounts,

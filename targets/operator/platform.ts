@@ -18,7 +18,6 @@ import {
   orphanOwners,
   placeSettings,
   releaseOf,
-  showPods,
 } from "../../src/operations/kubernetes/workloads.ts";
 import { changedPaths } from "../../src/read/fields.ts";
 import { entriesAt, get, textAt } from "../../src/read/node.ts";
@@ -46,7 +45,6 @@ export const platform: Platform = {
   name: "the Milvus operator",
   keepPlace: (view) => placeSettings(view, "name"),
   start: installer.start,
-  showStatus: (view) => [showPods(view), `${kubectl(view)} get milvus`],
   removalAdvice: () => "Nothing to do: it is removed with the update.",
   leftovers: (before, after) => [
     ...leftObjects(before, after),

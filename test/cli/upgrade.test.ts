@@ -6,6 +6,7 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { lineNamed } from "../../src/catalog/version.ts";
+import { upgradeScript } from "../operations/upgrade-scripts.ts";
 import { milvusc } from "../support/command-line.ts";
 
 const plans: Readonly<Record<string, { program: string; to: string; options?: string[] }>> = {
@@ -172,8 +173,23 @@ test("--script writes the script for Kubernetes, and replaces no other file", as
   ]);
   const own = { "old/upgrade.sh": "echo mine\n" };
   expect(await milvusc(words, { files: own })).toMatchObject({ exit: 1, files: own });
-  expect((await milvusc([...words, "--to", "2.6.27"])).errors).toContain("Leave out --script");
+  expect((await milvusc([...words, "a.mvs"])).errors).toContain("missing --to");
 });
+
+test.each(["compose", "k8s", "helm", "operator"])(
+  "the plan for a standalone on %s fits on a screen, and its first command writes its script",
+  async (target) => {
+    const files = { "a.mvs": one.replace("2.5.27", "2.6.26") };
+    const { output } = await milvusc(["upgrade", "--to", "2.6.27", "--target", target], { files });
+    expect(output.split("\n").length).toBeLessThan(40);
+
+    const commands = output.match(/(?<=^ {2})[^-+@ ].*/gm);
+    for (const command of commands) expect(command).toMatch(/^(?:milvusc|sh) [\w. -]+$/);
+    const script = (await milvusc(commands[0].split(" ").slice(1), { files })).files["upgrade.sh"];
+    for (const step of output.match(/(?<=sh upgrade\.sh ).*/g))
+      expect(script).toContain(` ${step}) run_`);
+  },
+);
 
 test("other clusters of a file keep their version", async () => {
   const program =
@@ -209,24 +225,22 @@ test("external stores must be copied by hand, so there are no other commands for
   const words = ["upgrade", "a.mvs", "--to", "2.6.27", "--target", "compose"];
   const { output } = await milvusc(words, { files: { "a.mvs": program } });
   expect(output).toContain("Also copy what Milvus has in s3 at s3.infra while it is stopped.");
-  expect(output).toMatch(/external=.*etcd at etcd.infra.*kafka at kafka.infra/);
-  expect(output).not.toContain("stores=");
+  const script = await upgradeScript({ "a.mvs": program }, ...words.slice(1));
+  expect(script).toMatch(/external=.*etcd at etcd.infra.*kafka at kafka.infra/);
+  expect(script).not.toContain("  stores=");
   expect(output).not.toContain("Delete the copy");
 });
 
 test("streaming nodes start first only if the cluster has any, and only in the upgrade to 2.6", async () => {
   const started = async (program: string) => {
-    const words = ["upgrade", "a.mvs", "--to", "3.0.6", "--target", "k8s", "--format", "json"];
-    const { output } = await milvusc(words, { files: { "a.mvs": program } });
-    const steps: readonly { title: string; commands: readonly string[] }[] =
-      JSON.parse(output).steps;
-    return steps.flatMap(({ title, commands }) =>
-      commands.some((line) => line.endsWith("component=streamingnode")) ? [title] : [],
+    const script = await upgradeScript({ "a.mvs": program }, "--to", "3.0.6", "--target", "k8s");
+    return [...script.matchAll(/(\S+)\n.*component=streamingnode$/gm)].map(
+      ([, version]) => version,
     );
   };
   expect(await started(one)).toEqual([]);
   expect(await started("cluster a distributed < milvus 2.5.27; storage kafka >")).toEqual([
-    `Upgrade to Milvus ${newest26}`,
+    newest26,
   ]);
 });
 
@@ -273,7 +287,11 @@ test("a plan finds the files among those of other clusters and targets", async (
       files,
     });
   const { output } = await plan("k8s");
-  expect(output).toContain("cd deploy/a/k8s\n");
-  expect(output).toContain(`(cd "$OLDPWD" && milvusc ${build})`);
+  const script = await upgradeScript(
+    files,
+    .../milvusc upgrade (.*) --script/.exec(output)[1].split(" "),
+  );
+  expect(script).toContain("cd deploy/a/k8s\n");
+  expect(script).toContain(`(cd "$home" && milvusc ${build} "$@")`);
   expect((await plan("helm")).errors).toContain("deploy has no files of cluster a for helm");
 });

@@ -210,11 +210,14 @@ test("values of a parent chart lead to no command that changes the chart", async
   expect(built.files["out/values.yaml"] + built.errors + built.output).not.toContain(
     "helm upgrade",
   );
-  const upgrade = await milvusc(["upgrade", "a.mvs", "--to", "2.6.27", "--target", "helm"], {
-    files: built.files,
-  });
-  expect(upgrade.output).toContain("with its own chart");
-  expect(upgrade.output).not.toContain("helm upgrade");
+  const upgrade = await milvusc(
+    ["upgrade", "a.mvs", "--to", "2.6.27", "--target", "helm", "--script", "u.sh"],
+    {
+      files: built.files,
+    },
+  );
+  expect(upgrade.files["u.sh"]).toContain("with its own chart");
+  expect(upgrade.files["u.sh"]).not.toMatch(/^[^#\n]*helm upgrade/m);
 });
 
 const seaweed = {

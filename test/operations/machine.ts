@@ -39,15 +39,3 @@ export function run({ old, now }, lines) {
   rmSync(root, { recursive: true });
   return { status, output: stdout };
 }
-
-/** The commands, stopped after each line that runs something. */
-export function interruptions(commands) {
-  let [isInFunction, isInQuotes] = [false, false];
-  return commands.slice(0, -1).flatMap((line, index) => {
-    const isDefinition = isInFunction || /^\w+\(\)/.test(line);
-    isInFunction = isInFunction ? line !== "}" : /^\w+\(\) \{$/.test(line);
-    if (line.split("'").length % 2 === 0) isInQuotes = !isInQuotes;
-    if (isDefinition || isInQuotes || /[\\|&]$/.test(line)) return [];
-    return { line, commands: commands.toSpliced(index + 1, 0, "exit 9") };
-  });
-}

@@ -66,6 +66,14 @@ for (const target of ["compose", "k8s"])
     "u.sh",
     milvusc(["upgrade", "--target", target, "--script", "u.sh"]),
   );
+for (const target of ["compose", "k8s", "helm", "operator"])
+  await add(
+    `the job of an upgrade on ${target}`,
+    "u.sh",
+    milvusc(["upgrade", "--to", "3.0.6", "--script", "u.sh"], {
+      files: { "cluster.mvs": large(target) },
+    }),
+  );
 for (const [title, [file, program]] of Object.entries(backups))
   await add(title, file, milvusc(["build"], { files: { "cluster.mvs": program } }));
 

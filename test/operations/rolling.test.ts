@@ -2,8 +2,10 @@
 import { describe, expect, test } from "vitest";
 import { roles, upgradeOrder } from "../../src/catalog/milvus/roles.ts";
 import { lineOf } from "../../src/catalog/version.ts";
+import { shellWord } from "../../src/text/shell.ts";
 import { milvusc } from "../support/command-line.ts";
-import { build, interruptions, run } from "./machine.ts";
+import { build, run } from "./machine.ts";
+import { upgradeScript, withoutCluster } from "./upgrade-scripts.ts";
 
 const cluster = (version, body = "", mode = "distributed") =>
   `cluster a ${mode} < milvus ${version}; ${body} >\n`;
@@ -13,6 +15,8 @@ const upgrade = (text, to, target, ...options) =>
   milvusc(["upgrade", "a.mvs", "--to", to, "--target", target, "--format", "json", ...options], {
     files: { "a.mvs": text },
   });
+const scriptFor = (text, target) =>
+  upgradeScript({ "a.mvs": text }, "a.mvs", "--to", "2.6.27", "--target", target, "--rolling");
 const plan = async (...given) => JSON.parse((await upgrade(...given)).output);
 
 test("each role of a distributed cluster has a place in the order", () => {
@@ -63,8 +67,8 @@ test.each([
 
 test("the groups of a role are replaced together", async () => {
   const text = cluster("2.6.22", "group hot { querynode x2 }; group cold { querynode { gpu 1 } }");
-  const { notes, steps } = await plan(text, "2.6.27", "k8s", "--rolling");
-  expect(steps[2].commands.join("\n")).toMatch(
+  const { notes } = await plan(text, "2.6.27", "k8s", "--rolling");
+  expect(await scriptFor(text, "k8s")).toMatch(
     /in \(querynode-cold,querynode-hot\)'\n.*status deployment\/querynode-\w+\n.*status deployment\/querynode-/,
   );
   expect(notes[0]).toContain("`querynode x2`");
@@ -90,120 +94,88 @@ test.each([
   expect(steps[2].notes[0]).toContain(said);
 });
 
-test("both plans name the doctor before the commands that need the new image", async () => {
+test("both plans name the doctor in the step that needs the new image", async () => {
   for (const options of [[], ["--rolling"]]) {
     const { steps } = await plan(cluster("2.6.22"), "2.6.99", "k8s", ...options);
-    expect(steps[2].notes.at(-1)).toContain("`milvusc doctor --namespace a`");
+    expect(steps[2].check.commands).toEqual(["milvusc doctor"]);
   }
 });
 
 describe.each(["k8s", "helm", "operator"])("the commands for %s", async (target) => {
   const text = cluster("2.6.22", `mixcoord x2; querynode x2..8 { cpu 1 }; ${backup}`);
   const options = { targets: [target] };
+  const requests = ["check_drift", "check_over", "step_roll", "step_finish"];
+  const script = withoutCluster(await scriptFor(text, target), requests);
   const files = {
-    old: (await build(text, options)).files,
+    old: { ...(await build(text, options)).files, "upgrade.sh": script },
     now: (await build(text.replace("2.6.22", "2.6.27"), options)).files,
   };
   const { steps } = await plan(text, "2.6.27", target, "--rolling");
-  const [, save, replace] = steps.map(({ commands }) => commands);
-  const tools = (succeeded = "1") => [
-    // The script of the lock notes its commands, and fails at $REFUSED.
-    `helm() { echo helm "$@"; }; mkdir .milvus-2.6.22
-    echo 'echo $1 >>"$VOLUMES/lock"; [ $1 != "$REFUSED" ] # own_milvus' >.milvus-2.6.22/upgrade.sh`,
-    `kubectl() { case "$*" in *failed*) echo 1;; *succeeded*) echo ${succeeded};;`,
-    '  *deletionTimestamp*) ;; *) echo "$@";; esac; }',
-  ];
+  const [, save, replace, clean] = steps.map(({ commands }) => commands[0]);
+  const [cancel, restore] = [steps[2].cancel.commands[0], steps[2].back.commands[0]];
+  const tools = (more = "") =>
+    `export STAND_INS=${shellWord(`helm() { echo helm "$@"; }
+      kubectl() { called kubectl || return; case "$*" in *failed*) echo 1;; *succeeded*) echo "\${SUCCEEDED-1}";;
+        *containerID*) printf "\${PODS:-}";; *deletionTimestamp*) ;; *) echo "$@" >&2;; esac; }
+      ${more}`)}`;
+  const shell = (...lines) => run(files, [tools(), ...lines]).output;
 
   test("replace nothing after a backup that failed", () => {
-    const { output } = run(files, [...tools(""), ...save, ...replace]);
-    expect(output).toMatch(/The backup failed.\nMake the backup first.\n$/);
+    expect(shell(`SUCCEEDED= ${save}`, replace)).toMatch(
+      /The backup failed.\nerror: Make the backup first.\n$/,
+    );
   });
 
   test("change nothing without the lock", () => {
-    const blocks = [...save, ...replace, ...steps[2].cancel.commands, ...steps[3].commands];
-    const { output } = run(files, [...tools(), "export REFUSED=lock", ...blocks, "echo .milvus*"]);
+    const output = shell("export REFUSED=take_lock", save, replace, cancel, clean, "echo .milvus*");
     expect(output).toBe(".milvus-2.6.22\n");
   });
 
   test("leave the upgrade unfinished if a role is not replaced", () => {
-    const calls = (setup) =>
-      run(files, [...tools(), ...save, setup, ...replace, 'xargs <"$VOLUMES/lock"']).output;
-    expect(calls(":")).toMatch(
-      / lock check_drift roll (?:fetch_chart find_release )?finish unlock\n$/,
-    );
-    expect(calls("kubectl() { false; }")).toMatch(
-      / lock check_drift roll (?:fetch_chart find_release )?unlock\n$/,
-    );
+    const calls = (refused) =>
+      shell(save, `REFUSED=${refused} ${replace}`, 'uniq "$VOLUMES/calls" | xargs');
+    expect(calls("")).toMatch(/ take_lock check_drift step_roll kubectl step_finish\n$/);
+    expect(calls("kubectl")).toMatch(/ take_lock check_drift step_roll kubectl\n$/);
   });
 
-  test.each(["check_drift", "check_over"])(
-    "keep the old files if the script's %s fails",
-    (refused) => {
-      const blocks = [...replace, ...steps[3].commands];
-      const lines = [
-        ...tools(),
-        ...save,
-        `export REFUSED=${refused}`,
-        ...(refused === "check_over" ? blocks : replace),
-      ];
-      const { output } = run(files, [...lines, "cat .milvus-2.6.22/rolling"]);
-      expect(output).toMatch(refused === "check_over" ? /\nbegun\n$/ : /\nsaved\n$/);
-    },
-  );
+  test("keep the old files if a check fails", () => {
+    const state = "cat .milvus-2.6.22/rolling";
+    expect(shell(save, `REFUSED=check_drift ${replace}`, state)).toMatch(/\nsaved\n$/);
+    expect(shell(save, replace, `REFUSED=check_over ${clean}`, state)).toMatch(/\nbegun\n$/);
+  });
 
   test("apply nothing after a build that failed", () => {
-    const { output } = run(files, [...tools(), ...save, "milvusc() { false; }", ...replace]);
-    expect(output).not.toMatch(/apply|image|upgrade/);
+    expect(shell(save, tools("milvusc() { false; }"), replace)).not.toMatch(/apply|image|upgrade/);
   });
 
-  test("keep the old files, and never scale, also if they stop after any line and run again", () => {
+  test("keep the old files, and never scale, also if they stop at any request and run again", () => {
     const kept = "grep -oh 'Milvus 2.6.2[27]' .milvus-2.6.22/*.yaml | uniq";
-    for (const { line, commands } of interruptions(replace).slice(2)) {
-      const { output } = run(files, [...tools(), ...save, ...commands, ...replace, ...save, kept]);
-      expect(output, line).toMatch(/The upgrade has begun.*\nMilvus 2.6.22\n$/);
+    for (let request = 1, output = ""; !output.includes("ENDED"); request += 1) {
+      output = shell(save, `KILL_AT=${request} ${replace} && echo ENDED`, replace, save, kept);
+      expect(output).toMatch(/The upgrade has begun.*\nMilvus 2.6.22\n$/);
       expect(output).not.toContain("scale");
     }
   });
 
-  const withPods = (pods) => [
-    ...tools().slice(0, 1),
-    `kubectl() { case "$*" in *containerID*) printf '${pods}';; *failed*|*succeeded*) echo 1;;`,
-    '  *deletionTimestamp*) ;; *) echo "$@";; esac; }',
-  ];
   const [old, now] = ["2.6.22", "2.6.27"].map((one) => `milvusdb/milvus:v${one}`);
   const running = "grep -oh 'Milvus 2.6.2[27]' *.yaml | uniq";
 
   test("bring the old files back only if no new pod has started", () => {
-    const cancel = (pods) =>
-      run(files, [
-        ...withPods(pods),
-        ...save,
-        ...replace,
-        "echo CANCEL",
-        ...steps[2].cancel.commands,
-        running,
-      ]).output.split("CANCEL\n")[1];
-    expect(cancel(`${old} containerd://1\\n${now} \\n`)).toMatch(/apply.*\nMilvus 2.6.22\n$/s);
-    expect(cancel(`${old} containerd://1\\n${now} containerd://2\\n`)).toMatch(
+    const cancelled = (pods) =>
+      shell(save, replace, "echo CANCEL", `PODS='${pods}' ${cancel}`, running).split("CANCEL\n")[1];
+    expect(cancelled(`${old} containerd://1\\n${now} \\n`)).toMatch(/apply.*\nMilvus 2.6.22\n$/s);
+    expect(cancelled(`${old} containerd://1\\n${now} containerd://2\\n`)).toMatch(
       /^The new Milvus has started.*\nMilvus 2.6.27\n$/,
     );
   });
 
   test("restore the backup into a new cluster of the old version, and leave this one alone", async () => {
-    const answers = "printf '\\nnightly-1\\n' | {";
     const build = `milvusc() { echo "$*" >built; mkdir a-new; echo 'echo "restored $*"' >a-new/restore-backup.sh; }`;
-    const stdin =
-      'kubectl() { case "$*" in *failed*|*succeeded*) echo 1;; *) echo "$@" >&2;; esac; }';
-    const lines = [
-      tools()[0],
-      stdin,
-      build,
-      answers,
-      ...steps[2].back.commands,
-      "}",
+    const [said, written] = shell(
+      tools(build),
+      `printf '\\nnightly-1\\n' | ${restore}`,
       "echo END; cat built a-new.mvs",
-    ];
-    const [said, written] = run(files, lines).output.split("END\n");
+    ).split("END\n");
     expect(said).toMatch(/Create Secret d as the top of a-new.*restored a\/nightly-1\n/s);
     expect(said).not.toMatch(/namespace a\s/);
     const [words, ...program] = written.split("\n");
@@ -217,7 +189,7 @@ describe.each(["k8s", "helm", "operator"])("the commands for %s", async (target)
   });
 
   test.skipIf(target === "operator")("wait for each role before the next one", () => {
-    const { output } = run(files, [...tools(), ...save, ...replace]);
+    const { output } = run(files, [tools(), save, replace]);
     const calls = output.matchAll(
       /(apply -k|set image|rollout).*(?:deployment\/(?:a-milvus-)?|component in \()(\w+)/g,
     );

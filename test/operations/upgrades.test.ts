@@ -1,126 +1,111 @@
-/** The commands of `milvusc upgrade`, run in a shell. */
+/** The order of the steps in the script of `milvusc upgrade`. kubernetes/ runs the whole script. */
 import { describe, expect, test } from "vitest";
+import { shellWord } from "../../src/text/shell.ts";
 import { patience } from "../generator/runs.ts";
-import { milvusc } from "../support/command-line.ts";
-import { build, interruptions, program, run } from "./machine.ts";
+import { build, program, run } from "./machine.ts";
+import { upgradeScript, withoutCluster } from "./upgrade-scripts.ts";
 
-async function plan(target, text = program('storage minio { credentials secret "a-minio" }')) {
-  const { files: old } = await build(text, { targets: [target] });
+const requests = [
+  ...["kubectl", "helm", "try_objects", "stop_milvus"],
+  ...["step_keep", "step_verify", "step_finish", "step_delete"],
+];
+
+/** The data is one word. It is "broken" from the first deletion until the script has restored it. */
+const standIns = `
+  step_mark() { called step_mark; echo "$1" >"$folder/state"; }
+  step_copy() { called step_copy; cp "$VOLUMES/rows" "$VOLUMES/copy"; }
+  step_remove() { called step_remove; echo broken >"$VOLUMES/rows"; }
+  step_restore() { called step_restore; cp "$VOLUMES/copy" "$VOLUMES/rows"; }`;
+
+async function prepare(target, text = program('storage minio { credentials secret "a-minio" }')) {
+  const { files } = await build(text, { targets: [target] });
   const { files: now } = await build(text.replace("2.5.27", "2.6.27"), { targets: [target] });
-  const words = ["upgrade", "a.mvs", "--to", "2.6.27", "--target", target, "--format", "json"];
-  const [, copy, upgrade, clean] = JSON.parse((await milvusc(words, { files: old })).output).steps;
-  return {
-    old,
-    now,
-    copy: copy.commands,
-    upgrade: upgrade.commands,
-    back: upgrade.back.commands,
-    clean: clean.commands,
-  };
+  const script = await upgradeScript(files, "a.mvs", "--to", "2.6.27", "--target", target);
+  const old = { ...files, "upgrade.sh": withoutCluster(script, requests) };
+
+  const start = `export STAND_INS=${shellWord(standIns)}; echo old >"$VOLUMES/rows"`;
+  return { script, shell: (...lines) => run({ old, now }, [start, ...lines]).output };
 }
 
-describe.each(["k8s", "helm", "operator"])("the plan for %s", async (target) => {
-  const steps = await plan(target);
-  const logged = (failing) =>
-    ["docker", "kubectl", "helm", "sh"].map(
-      (name) => `${name}() { echo ${name} "$@"; case "$*" in ${failing}) false;; esac; }`,
-    );
-  const scriptIsThere = "mkdir .milvus-2.5.27; echo own_milvus >.milvus-2.5.27/upgrade.sh";
-  const copied = `${scriptIsThere}; cp *.yaml .milvus-2.5.27; echo copied >.milvus-2.5.27/state`;
+const step = (name) => `sh upgrade.sh ${name}`;
+const forgetCalls = ': >"$VOLUMES/calls"';
+const calls = 'xargs <"$VOLUMES/calls"';
+
+describe.each(["k8s", "helm", "operator"])("the script for %s", async (target) => {
+  const { shell } = await prepare(target);
+  const main = { k8s: "kustomization.yaml", helm: "values.yaml", operator: "milvus.yaml" }[target];
+  const version = `grep -oh -m1 "Milvus 2.[56]" ${main}`;
 
   test("upgrades nothing before the copy", () => {
-    const { output } = run(steps, [...logged("-"), scriptIsThere, ...steps.upgrade]);
-    expect(output).toMatch(/^sh \S+ lock\nCopy the data first.\nsh \S+ unlock 1\n$/);
+    expect(shell(step("upgrade"), calls)).toBe("error: Copy the data first.\ntake_lock\n");
   });
 
-  test("starts nothing after a build that failed", () => {
-    const calls = (...setup) =>
-      run(steps, [...logged("-"), copied, ...setup, ...steps.upgrade]).output;
-    expect(calls()).toMatch(/ up | apply /);
-    expect(calls("milvusc() { false; }")).not.toMatch(/ up | apply | upgrade /);
+  test.each(["", "cpoy", "copy cpoy"])("runs nothing for the arguments `%s`", (words) => {
+    expect(shell(forgetCalls, step(words), "echo $?", calls)).toMatch(/^Usage: .*\n2\n\n$/);
+  });
+
+  test("starts nothing after a build that failed, or without the edit", () => {
+    const callsAfter = (setup) => shell(step("copy"), forgetCalls, setup, step("upgrade"), calls);
+    expect(callsAfter(":")).toContain("kubectl");
+    expect(callsAfter('rm -r "$BUILT"')).not.toMatch(/kubectl|helm/);
+    expect(callsAfter('cp ./*.yaml "$BUILT"')).toMatch(/Edit the program.*\n.*step_mark\n$/);
   });
 
   test("deletes nothing in a rollback if the copy is missing", () => {
-    const calls = (failing) => run(steps, [...logged(failing), copied, ...steps.back]).output;
-    expect(calls("-")).toContain("remove");
-    expect(calls('*"-d /copy/complete"*|*verify')).not.toMatch(/delete|remove|restore|stop/);
+    const callsAfter = (refused) => shell(step("copy"), `REFUSED=${refused} ${step("rollback")}`, calls);
+    expect(callsAfter("")).toContain("remove");
+    expect(callsAfter("step_verify")).not.toMatch(/delete|remove|restore|stop/);
   });
-});
 
-describe.each(["k8s", "helm", "operator"])("the commands for %s", async (target) => {
-  const steps = await plan(target);
-  const main = { k8s: "kustomization.yaml", helm: "values.yaml", operator: "milvus.yaml" }[target];
-  const version = `grep -oh -m1 "Milvus 2.[56]" ${main}`;
-  /** The data is one word. It is "broken" from the first deletion until the script has restored it. */
-  const standIns = (failing = "-") => [
-    'milvusc() { if [ "$1" = build ]; then cp -R "$BUILT/." .; else mkdir -p "$(dirname "$3")"; : >"$3"; fi; }',
-    `sh() { case $2 in ${failing}) false ;; stop) echo stopped >>"$VOLUMES/log" ;;`,
-    '  mark) echo "$3" >.milvus-2.5.27/state ;; remove) echo broken >"$VOLUMES/rows" ;; try) cat >/dev/null ;;',
-    '  copy) echo stopped >>"$VOLUMES/log"; cp "$VOLUMES/rows" "$VOLUMES/copy" ;;',
-    '  restore) cp "$VOLUMES/copy" "$VOLUMES/rows" ;; esac; }',
-    "kubectl() { :; }",
-    'helm() { :; }; echo old >"$VOLUMES/rows"; : >"$VOLUMES/log"',
-  ];
-  const write = 'echo new >"$VOLUMES/rows"';
-  const rows = 'cat "$VOLUMES/rows"';
-
-  test.each(["copy", "upgrade", "back"])(
-    "of `%s` can be stopped after any line, and run again",
+  test.each(["copy", "upgrade", "rollback"])(
+    "can be stopped at any request of `%s`, and run again",
     patience,
-    (name) => {
-      const stops = interruptions(steps[name]);
-      expect(stops.length).toBeGreaterThan(6);
-      for (const { line, commands } of stops) {
-        const { copy, upgrade, back } = { ...steps, [name]: [...commands, ...steps[name]] };
-        const lines = [...standIns(), ...copy, ...upgrade, write, version, ...back, version, rows];
-        expect(run(steps, lines).output, line).toBe("Milvus 2.6\nMilvus 2.5\nold\n");
-      }
+    (stopped) => {
+      let [request, output] = [0, ""];
+      do {
+        request += 1;
+        const [copy, upgrade, back] = ["copy", "upgrade", "rollback"].map((name) =>
+          name === stopped
+            ? `KILL_AT=${request} ${step(name)} && end=end; ${step(name)}`
+            : step(name),
+        );
+        const [write, rows] = ['echo new >"$VOLUMES/rows"', 'cat "$VOLUMES/rows"'];
+        output = shell(copy, upgrade, write, version, back, version, rows, "echo $end");
+        expect(output).toMatch(/^Milvus 2.6\nMilvus 2.5\nold\n/);
+      } while (!output.endsWith("end\n"));
+      expect(request).toBeGreaterThan(4);
     },
   );
 
-  test.each([
-    ["lock", [...steps.copy], ""],
-    ["try", [...steps.copy], ""],
-    ["keep", [...steps.copy, ...steps.upgrade], "stopped\n"],
-  ])("stop nothing if the script's `%s` fails", (failing, commands, log) => {
-    const { output } = run(steps, [
-      ...standIns(failing),
-      ...commands,
-      'cat "$VOLUMES/log"',
-      version,
-    ]);
-    expect(output).toBe(`${log}Milvus 2.5\n`);
+  test.each(["take_lock", "try_objects", "step_keep"])("goes no further if %s fails", (refused) => {
+    const output = shell(`REFUSED=${refused} ${step("copy upgrade")}`, calls, version);
+    expect(output).toMatch(new RegExp(`${refused}\nMilvus 2.5\n$`));
+    expect(output.includes("step_copy")).toBe(refused === "step_keep");
   });
 
-  test("keep the old files if the script refuses to delete the copy", () => {
-    const lines = [
-      ...standIns("delete"),
-      ...steps.copy,
-      ...steps.clean,
-      "cat .milvus-2.5.27/state",
-    ];
-    expect(run(steps, lines).output).toBe("copied\n");
+  test("keeps the old files if it refuses to delete the copy", () => {
+    const refused = `REFUSED=step_delete ${step("delete-copy")}`;
+    expect(shell(step("copy"), refused, "cat .milvus-2.5.27/state")).toBe("copied\n");
   });
 });
 
-test("the script's variables stay text", async () => {
+test("the script's variables stay text, and CONTEXT overrides the program's context", async () => {
   const image = "my.registry:5000/milvus:v2.5.27";
-  const steps = await plan("k8s", program(`standalone { image "${image}" }`));
-  const show = '. ./.milvus-2.5.27/variables; echo "$image|$images|$claims"';
-  const { output } = run(steps, [
-    "milvusc() { mkdir .milvus-2.5.27; }; sh() { :; }; kubectl() { :; }",
-    ...steps.copy,
-    show,
-  ]);
-  expect(output).toBe(
-    `${image}|${image.replace("2.5", "2.6")}|data-etcd data-minio data-standalone\n`,
+  const text = program(`standalone { image "${image}" }; target k8s { context "me@prod" }`);
+  const { shell, script } = await prepare("k8s", text);
+  const show = `STAND_INS='run_steps() { echo "$image|$images|$claims|$CONTEXT"; }' ${step("copy")}`;
+
+  expect(shell(show)).toBe(
+    `${image}|${image.replace("2.5", "2.6")}|data-etcd data-minio data-standalone|me@prod\n`,
   );
+  expect(shell(`CONTEXT=other ${show}`)).toMatch(/\|other\n$/);
+  expect(script.match(/me@prod/g)).toHaveLength(1);
 });
 
 test.each(["k8s", "helm"])("%s starts a role again that scales by itself", async (target) => {
-  const { upgrade } = await plan(
+  const { script } = await prepare(
     target,
     "cluster a distributed < milvus 2.5.27; storage kafka; querynode x2..8 { cpu 1 } >",
   );
-  expect(upgrade.join("\n")).toMatch(/scale deployment\/\S*querynode --replicas=2/);
+  expect(script).toMatch(/scale deployment\/\S*querynode --replicas=2/);
 });

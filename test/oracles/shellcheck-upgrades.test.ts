@@ -1,5 +1,7 @@
-/** ShellCheck reads each block of the plans of `milvusc upgrade`, and the scripts that they run. */
+/** ShellCheck reads the scripts of `milvusc upgrade`. */
 import { expect, test } from "vitest";
+import { jobOf } from "../operations/shell-text.ts";
+import { upgradeScript } from "../operations/upgrade-scripts.ts";
 import { milvusc } from "../support/command-line.ts";
 import { isThere, run, withOracle } from "./support.ts";
 
@@ -23,12 +25,9 @@ function findings(script, ...options) {
   return stdout + stderr;
 }
 
-/** Pasted commands can have no comments for ShellCheck, so what they do on purpose is listed here. */
-function findingsInBlock(block) {
-  // These two print an option or nothing. In quotes, nothing would be an empty argument.
-  const options = /\$\((?:helm get metadata|command ls) [^|]*\|\s[^\n]*p'\)/g;
-  // SC2043: a list may have one item. SC2143: a platform's `find` need not end in grep.
-  return findings(block.replace(options, ""), "--exclude=SC2043,SC2143");
+/** The library takes ShellCheck many seconds, so most jobs are read alone. Their variables and functions then look unused. */
+function findingsInJob(script) {
+  return findings(jobOf(script), "--exclude=SC2034,SC2154,SC2329,SC2317");
 }
 
 withOracle(
@@ -39,14 +38,13 @@ withOracle(
       const { files } = await milvusc(["build", "a.mvs", "--target", target, "--out", "my out"], {
         files: { "a.mvs": `cluster a ${program}` },
       });
-      const words = `upgrade a.mvs --format markdown --target ${target} ${options}`.split(" ");
-      const { output, errors } = await milvusc([...words, "--out", "my out"], { files });
-      const blocks = [...output.matchAll(/^```sh\n(.*?)^```/gms)].map(([, block]) => block);
-      expect(blocks.length, errors).toBeGreaterThan(5);
-      expect(blocks.map(findingsInBlock).join("")).toBe("");
+      const words = `a.mvs --target ${target} ${options}`.split(" ");
+      const script = await upgradeScript(files, ...words, "--out", "my out");
+      const isWhole = program.startsWith("standalone") && ["compose", "helm"].includes(target);
+      expect(isWhole ? findings(script) : findingsInJob(script)).toBe("");
     });
 
-    test.each(["compose", "k8s"])("the script for %s", async (target) => {
+    test.each(["compose", "k8s"])("the script of a saved plan for %s", async (target) => {
       const { files } = await milvusc(["upgrade", "--target", target, "--script", "upgrade.sh"]);
       expect(files["upgrade.sh"]).toContain(target === "k8s" ? "step_restore" : "roll_back");
       expect(findings(files["upgrade.sh"])).toBe("");

@@ -120,7 +120,7 @@ export function stampedScript(body: string): string {
  * Wraps a sentence as a shell comment. Control characters are replaced, because a line break in a name would end the
  * comment, and the shell would run the rest.
  */
-function commentLines(sentence: string): readonly string[] {
+export function commentLines(sentence: string): readonly string[] {
   const text = sentence.replace(/\p{Cc}/gu, "\ufffd");
   const lines = text === "" || text.startsWith(" ") ? [text] : wrap(text, 110);
   return lines.map((line) => `# ${line}`.trimEnd());

@@ -7,11 +7,13 @@ import { isWrittenAt, readStamp } from "../../emit/stamp.ts";
 import { destinationsOf } from "../../guard/destinations.ts";
 import { createCompiler } from "../../index.ts";
 import type { Resolved } from "../../model/origins.ts";
+import { scriptName } from "../../operations/upgrade/commands.ts";
 import { loadTarget, type Plan, planUpgrade, type Refusal } from "../../operations/upgrade/plan.ts";
 import { renderJson, renderMarkdown, renderPretty } from "../../operations/upgrade/render.ts";
 import type { Compile } from "../../operations/upgrade/rewrite.ts";
 import { contentOf, Sources, standardInput } from "../../repository/files/sources.ts";
 import { createCache } from "../../text/once.ts";
+import { pathWord } from "../../text/shell.ts";
 import { type Load, textOfSpan } from "../../text/source.ts";
 import {
   type Call,
@@ -37,7 +39,7 @@ export const upgrade: Command = {
     "[FILE] --to X.Y.Z",
     "[FILE] --to X.Y.Z --rolling",
     "[FILE] --to X.Y.Z --cluster NAME --target NAME",
-    "--script FILE [--target NAME]",
+    "[FILE] --to X.Y.Z --script FILE",
   ],
   about: [
     "Prints the steps for a cluster with data: the versions on the way, what to change in FILE, and the commands. " +
@@ -45,7 +47,8 @@ export const upgrade: Command = {
       "exit code is 1 if there is no upgrade path, or no rollback.",
     "The usual plan stops Milvus. With --rolling, the plan for a distributed cluster on Kubernetes replaces the " +
       "roles while Milvus runs. Its rollback is to restore a backup.",
-    "The plan starts from the version in FILE, which must be the version that runs now.",
+    "The plan starts from the version in FILE, which must be the version that runs now. Without a plan, edit the " +
+      "version and run `milvusc apply --upgrade copy`, which runs the same script.",
   ],
   operands: { least: 0, most: 1, choices: "files", what: "FILE" },
   options: [
@@ -63,8 +66,9 @@ export const upgrade: Command = {
         "the folder that `build --out` wrote to (default: that of `out`, else the current one)",
     },
     scriptOption(
-      "only write the script with which a plan copies the data (default: for Kubernetes)",
+      "write the script that the plan runs; without --to, that of a saved plan of milvusc 0.9",
     ),
+    { name: "context", value: "NAME", summary: "the context of kubectl or Docker for the script" },
     formatOption(formats),
     rootOption,
   ],
@@ -74,20 +78,24 @@ export const upgrade: Command = {
     "write the plan as a checklist":
       "milvusc upgrade cluster.mvs --to 3.0.6 --target helm --format markdown",
   },
-  run: (call) => (call.has("script") ? writeScript(call) : printUpgrade(withDefaultProgram(call))),
+  run: (call) =>
+    call.has("script") && !call.has("to") && call.operands.length === 0
+      ? writeScript(call)
+      : printUpgrade(withDefaultProgram(call)),
 };
 
-async function writeScript(call: Call): Promise<number> {
-  if (call.operands.length > 0 || call.has("to"))
-    throw new UsageError(
-      "--script takes neither a program nor --to",
-      "Leave out --script to get the plan. Its commands write the script where they need it.",
-    );
-  const { checkScriptFile, writtenLine } = await import("../script.ts");
-  const { upgradeScript } = await import("../../operations/scripts.ts");
+/** Without a plan, this writes the script for which a saved plan of milvusc 0.9 or earlier asks. */
+async function writeScript(call: Call, plan?: Plan): Promise<number> {
+  const { checkScriptFile, locateScript, writtenLine } = await import("../script.ts");
+  const { renderSavedPlanScript, renderUpgradeScript } = await import(
+    "../../operations/scripts.ts"
+  );
+  const path = call.value("script") ?? scriptName;
   const isCompose = namedTargets(call).some(({ name }) => name === "compose");
-  const script = upgradeScript(isCompose ? "compose" : "kubernetes");
-  const path = call.value("script") ?? "";
+  const script = plan
+    ? renderUpgradeScript(plan.job, locateScript(call.host, path))
+    : renderSavedPlanScript(isCompose ? "compose" : "kubernetes");
+
   const change = { path, before: checkScriptFile(call), after: script };
   writeAll(call.host, [change]);
   call.host.writeError(writtenLine(change));
@@ -128,9 +136,24 @@ async function printUpgrade(call: Call): Promise<number> {
             isRolling: call.has("rolling"),
             ...(await loadTarget(target)),
           },
-          { ...location, difference },
+          {
+            ...location,
+            difference,
+            scriptCommand: scriptCommand(call, to),
+            context: call.value("context"),
+          },
         );
-  return "reason" in plan ? await refuse(call, plan) : print(call, plan);
+  if ("reason" in plan) return await refuse(call, plan);
+  return call.has("script") ? await writeScript(call, plan) : print(call, plan);
+}
+
+/** Returns this command with `--script`. */
+function scriptCommand(call: Call, to: string): string {
+  const options = ["cluster", "target", "out", "root", "context"].flatMap((name) =>
+    call.values(name).map((value) => `--${name} ${pathWord(value)}`),
+  );
+  const words = [...call.operands.map(pathWord), `--to ${to}`, ...options];
+  return `milvusc upgrade ${words.join(" ")}${call.has("rolling") ? " --rolling" : ""} --script ${scriptName}`;
 }
 
 /** Finds the subfolder with the files of the cluster, and the `build` that writes them there again. */

@@ -33,7 +33,14 @@ delete_copy() {
 }
 
 # The new name comes first, so that a half-deleted copy does not pass for a complete one.
-empty_copy_volume() { ask_helper 'cd /to; [ ! -e complete ] || mv complete outdated; rm -rf ./*' -v "$copy_volume:/to"; }
+empty_copy_volume() {
+  ask_helper '
+    cd /to
+    ! ls | grep -qvEx "complete|partial|outdated|listings|fingerprint|files.tar|state|next|lost.found" ||
+      fail "the volume of the copy has files that no upgrade has put there. Nothing was deleted."
+    [ ! -e complete ] || mv complete outdated
+    rm -rf ./*' -v "$copy_volume:/to"
+}
 
 # delete_etcd_snapshot LOCATION
 delete_etcd_snapshot() { in_helper 'rm /old/copy.db' -v "$1:/old"; }
@@ -81,6 +88,8 @@ remove_other_services() (
 
 # forget_locations SERVICE: that of the data check. It still compares the markers, which have moved with the data.
 forget_locations() { new run --rm -T --label "milvusc.helper=$project" "$1" 'rm -f /data/is' </dev/null; }
+
+delete_saved_files() { rm -rf "$saved"; }
 
 replace_compose_files() {
   if is_old_file "$old_folder/compose.yaml" && [ "$old_folder $old_hash" != ". $new_hash" ]; then

@@ -16,10 +16,12 @@ import source from "./source.sh?raw";
 import switchover from "./switch.sh?raw";
 import unlock from "./unlock.sh?raw";
 import upgrade from "./upgrade.sh?raw";
+import upgradeSteps from "./upgrade-steps.sh?raw";
 import volumes from "./volumes.sh?raw";
 
 export function composeLibrary(): Library {
-  const sources = [move, members, switchover, upgrade, source, volumes, hotfixes, project, lock];
+  const jobs = [move, members, switchover, upgradeSteps, upgrade];
+  const sources = [...jobs, source, volumes, hotfixes, project, lock];
   return {
     name: "compose",
     scope: "each move, upgrade and switch on Compose",

@@ -86,8 +86,14 @@ check_milvus_image() (
 )
 
 stop_project() {
-  stopping_services=$(services_in old)
-  finish_stop
+  names=$(services_in old)
+  stop_services "$names"
+}
+
+# stop_services NAMES
+stop_services() {
+  stopping_services=$1
+  [ -z "$1" ] || finish_stop
   stopping_services=
   last_start=$(inspect_milvus '{{.State.StartedAt}}')
 }
@@ -127,6 +133,7 @@ begin_run() {
   run_script="sh $(shell_word "$0")"
   again=$run_script${verb:+ $verb}
   case $0 in /*) finish=$run_script ;; *) finish="sh $(shell_word "$1/${0#./}")" ;; esac
+  if is_run_by_apply; then finish=$MILVUSC_APPLY again=$MILVUSC_APPLY; fi
   on_end end_project_run
 }
 
@@ -151,7 +158,7 @@ end_project_run() {
     [ -z "$stopping_services" ] || finish_stop
     remove_created
     # The engine may have carried out a request whose answer was lost, so the state is read again.
-    [ "$1" = 0 ] || way_on=$(read_job 2>/dev/null && "$advise")
+    [ "$1" = 0 ] || is_run_by_apply || way_on=$(read_job 2>/dev/null && "$advise")
   fi
   unlock_project
   if state=$(project_state); then

@@ -11,15 +11,8 @@ find_own_services() {
 make_copy() {
   show_step "1 of 3: checks"
   case $copy_state in changed* | restoring) abort "The upgrade has begun, so its copy is not replaced." ;; esac
-  is_file_of "$version" || abort "compose.yaml is not that of Milvus $version, from which this plan starts."
-  [ "$copy_state" != copied ] || [ -n "$is_unfinished" ] || [ -n "$had_files" ] ||
-    abort "There is an earlier copy. The last step of the plan deletes it."
-  copy_own_files . "$saved"
-  check_milvus_image
+  is_run_by_apply || check_old_files
   find_stores
-  [ ! -e "$saved/edited" ] || edited=$(cat "$saved/edited")
-  hotfixes=$(find_hotfixes old)
-  refuse_hotfixes "$hotfixes"
   pull_missing "${IMAGES-$images}"
   : >"$work/amounts"
   has_files=''
@@ -30,7 +23,7 @@ make_copy() {
   end_checks
 
   enter_step "2 of 3: stop Milvus"
-  stop_project
+  stop_for_upgrade
   enter_step "3 of 3: copy and compare the data"
   empty_copy_volume
   : >"$work/listings"
@@ -39,13 +32,25 @@ make_copy() {
   wait_for_user "Copy what Milvus has in"
   check_not_started
   mkdir "$work/files"
-  copy_own_files "$saved" "$work/files"
+  is_run_by_apply || copy_own_files "$saved" "$work/files"
   tar -cf "$work/files.tar" -C "$work/files" .
   for name in listings fingerprint files.tar; do ask_helper "cat >/to/$name" -i -v "$copy_volume:/to" <"$work/$name"; done
   ask_helper 'cd /to; mkdir -p partial; echo copied >state; sync -f .; mv partial complete; sync -f .' -v "$copy_volume:/to"
-  finish="go on with the plan, or cancel it with: $run_script start"
+  copy_state=copied
+  is_run_by_apply || finish="go on with the plan, or cancel it with: $run_script cancel"
   record_step "the copy is complete"
-  echo "The copy is complete. Go on with the next step of the plan."
+  echo "The copy is complete."
+  is_run_by_apply || echo "Go on with the next step of the plan."
+}
+
+check_old_files() {
+  is_file_of "$version" || abort "compose.yaml is not that of Milvus $version, from which this plan starts."
+  [ "$copy_state" != copied ] || [ -n "$is_unfinished" ] || [ -n "$had_files" ] ||
+    abort "There is an earlier copy. The last step of the plan deletes it."
+  copy_own_files . "$saved"
+  check_milvus_image
+  hotfixes=$(find_hotfixes old)
+  refuse_hotfixes "$hotfixes"
 }
 
 cancel_upgrade() {
@@ -60,8 +65,13 @@ cancel_upgrade() {
 
 start_old_version() {
   require_lock
-  if ! is_file_of "$version" || grep -q '^The .* is unfinished' compose.yaml; then copy_own_files "$saved" .; fi
-  start_project current
+  if is_run_by_apply; then
+    hand_over write
+    hand_over install
+  else
+    if ! is_file_of "$version" || grep -q '^The .* is unfinished' compose.yaml; then copy_own_files "$saved" .; fi
+    start_project current
+  fi
   finish_job
 }
 
@@ -85,12 +95,18 @@ check_next_step() {
   esac
   find_stores
   [ "$copy_state" = copied ] || return 0
-  now=$(each_store fingerprint_store)
-  ask_helper '[ ! -e /from/fingerprint ] || cat /from/fingerprint' -v "$copy_volume:/from:ro"
-  [ "$now" = "$answer" ] ||
-    abort "Milvus has been started since the copy, so the copy may lack rows. Copy the data again: $run_script copy"
+  comparison=$(compare_fingerprints)
+  [ "$comparison" = same ] ||
+    abort "Milvus has been started since the copy, so the copy may lack rows. Copy the data again: ${MILVUSC_APPLY:-$run_script copy}"
   each_store check_saved_listing
 }
+
+# Prints `same` if no store has run since the copy.
+compare_fingerprints() (
+  now=$(each_store fingerprint_store)
+  ask_helper '[ ! -e /from/fingerprint ] || cat /from/fingerprint' -v "$copy_volume:/from:ro"
+  [ "$now" != "$answer" ] || echo same
+)
 
 # apply_version FROM TO [SERVICE...]
 apply_version() {
@@ -110,25 +126,26 @@ apply_version() {
 roll_back() {
   show_step "1 of 4: checks"
   [ -n "$copy_state" ] || abort "There is no complete copy. Nothing was changed."
-  pull_own_images old
+  is_run_by_apply || pull_own_images old
   find_stores
   if [ "$copy_state" != restored ]; then
     each_store check_saved_listing
+    hand_over stop
     enter_step "2 of 4: stop Milvus"
     set_state restoring
     # This line makes the file invalid, so that nothing starts from it while the data is half restored.
-    echo 'The rollback is unfinished. Run it again.' >>compose.yaml
-    remove_other_services old
-    stop_project
+    is_run_by_apply || echo 'The rollback is unfinished. Run it again.' >>compose.yaml
+    is_run_by_apply || remove_other_services old
+    stop_for_upgrade
     enter_step "3 of 4: restore and compare the data"
     each_store erase_store
     each_store restore_store
     wait_for_user "Bring back your copy of"
     check_not_started
-    remove_services "$milvus"
+    is_run_by_apply || remove_services "$milvus"
     set_state restored
   fi
-  check_milvus_image
+  is_run_by_apply || check_milvus_image
   enter_step "4 of 4: start Milvus $version"
   start_old_version
 }
@@ -137,9 +154,9 @@ advise_on_upgrade() {
   [ -n "$is_unfinished" ] || return 0
   read_state
   case $copy_state:$(container_label "$job_marker" finish) in
-    restoring:* | restored:*restore) echo "The rollback is unfinished. To finish it: $run_script restore" ;;
-    changed*) printf '%s\n' "To go on, paste the commands of the upgrade's step again." "To roll back: $run_script restore" ;;
-    *) printf '%s\n' "The data is unchanged. To go on, paste the commands of the step again." "To cancel, and start Milvus: $run_script start" ;;
+    restoring:* | restored:*restore | restored:*rollback) echo "The rollback is unfinished. To finish it: $run_script rollback" ;;
+    changed*) printf '%s\n' "To go on, run the step that upgrades Milvus again." "To roll back: $run_script rollback" ;;
+    *) printf '%s\n' "The data is unchanged. To go on, run the step again." "To cancel, and start Milvus: $run_script cancel" ;;
   esac
 }
 
@@ -150,6 +167,7 @@ open_copy() {
   volumes=$(docker volume ls --quiet)
   echo "$volumes" | grep -qFx "$copy_volume" || note_created volume "$copy_volume"
   read_state
+  ! is_run_by_apply || return 0
   had_files=yes
   [ ! -e "$saved/compose.yaml" ] || return 0
   had_files=
@@ -168,7 +186,10 @@ read_state() {
   ! grep -qs '^The .* is unfinished' compose.yaml || copy_state=restoring
 }
 
-set_state() { ask_helper "cd /to; echo $1 >next; sync -f .; mv next state; sync -f ." -v "$copy_volume:/to"; }
+set_state() {
+  ask_helper "cd /to; echo $1 >next; sync -f .; mv next state; sync -f ." -v "$copy_volume:/to"
+  copy_state=$1
+}
 
 is_file_of() { grep 'Generated by milvusc' compose.yaml | grep -qF "Milvus $1."; }
 
@@ -179,11 +200,7 @@ copy_own_files() {
   done
 }
 
-wait_for_user() {
-  [ -n "$external" ] || return 0
-  echo "$1 $external, then press Enter."
-  read -r _
-}
+wait_for_user() { [ -z "$external" ] || ask_user "$1 $external"; }
 
 # ---- The stores
 
@@ -191,10 +208,11 @@ wait_for_user() {
 find_stores() {
   for store in $stores; do
     mount=${store#*:}
-    location=$(old_location "${mount%%:*}" "${mount#*:}")
+    location=$(store_location "${store%%:*}" "${mount%%:*}" "${mount#*:}")
     check_no_writers "$location" "$own_services"
     printf '%s\n' "${store%%:*} $location"
   done >"$work/stores"
+  job_note=$(cat "$work/stores")
 }
 
 # each_store FUNCTION: calls it with the name and the location of each store.

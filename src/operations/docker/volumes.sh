@@ -74,21 +74,24 @@ check_disk() {
     done <<<"$EARLIER"
     fits "the copy of $NAME, with the others on its disk," "$all_size" "$all_count" $((1 << 60))
     rm -rf /to/.speed
-    [ "$VERB" != check ] || read -r per_mib per_file <<<"$(copy_speed)"
+    [ -z "$ESTIMATES" ] || read -r per_mib per_file <<<"$(copy_speed)"
     echo "$disk $size $count $(((size * per_mib / 1024 + count * per_file) / 1000000))"' \
-    -e "NAME=$1" -e "PERCENT=${4:-100}" -e "VERB=$verb" -e "EARLIER=$(cat "$work/amounts")" -v "$2:/from:ro" -v "$3:/to"
+    -e "NAME=$1" -e "PERCENT=${4:-100}" -e "ESTIMATES=$(wants_estimate)" -e "EARLIER=$(cat "$work/amounts")" -v "$2:/from:ro" -v "$3:/to"
   echo "$answer" >>"$work/amounts"
 }
 
-# Prints the size of the copy. For `check`, it adds the estimate and ends the run.
+wants_estimate() { if [ "$verb" = check ] || is_run_by_apply; then echo yes; fi; }
+
+# Prints the size of the copy, and the estimate if one is wanted. For `check`, it ends the run.
 end_checks() {
-  awk -v verb="$verb" '{ kib += $2; count += $3; seconds += $4 + 2 } END {
+  awk -v estimates="$(wants_estimate)" '{ kib += $2; count += $3; seconds += $4 + 2 } END {
     printf "The checks have passed. There are %d MiB to copy, in %d files.\n", (kib + 1023) / 1024, count
-    if (verb != "check") exit
+    if (!estimates) exit
     printf "Estimated downtime: %d:%02d minutes for the copy, and about one more for the stop and the start. ", seconds / 60, seconds % 60
     print "Milvus then loads its collections."
   }' "$work/amounts"
   [ "$verb" != check ] || exit 0
+  hand_over stop
 }
 
 # copy_location NAME FROM TO [SUBFOLDER_OF_FROM SUBFOLDER_OF_TO]: copies into an empty folder, and compares each byte and

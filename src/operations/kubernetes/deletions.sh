@@ -166,6 +166,26 @@ delete_pod() (
 
 # -- Records, and the files of this folder
 
+put_back_old_files() {
+  if is_run_by_apply; then
+    hand_over write
+  else
+    for file in $added_files; do rm -f "$file"; done
+    copy_restore_script "$folder" .
+    cp "$folder"/*.yaml .
+  fi
+}
+
+delete_old_files() { rm -rf ".milvus-$(echo "$suffix" | tr - .)"; }
+
+# A helm that was killed leaves a pending revision, which fails each later `helm upgrade`. `milvusc apply` sets
+# MILVUSC_KILLED if the last run of the unfinished job is over.
+remove_killed_release() (
+  [ "$installer" = helm ] && [ -n "${MILVUSC_KILLED:-}" ] || return 0
+  pending=$(kube get secrets -o name -l "owner=helm,name=$instance,status=pending-upgrade")
+  for revision in $pending; do delete_object "$revision"; done
+)
+
 # From here on, no step takes the copy for complete.
 forget_copies() {
   rm -f "$folder/state" "$folder/copies"

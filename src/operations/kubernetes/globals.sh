@@ -46,6 +46,10 @@ record=''                 # the ConfigMap with its state
 claims='' pvcs=''         # the PVCs of the stores: without their numbers, and each by its name
 images='' charts=''       # the new images, and all versions of the chart
 kinds=''                  # those of the other objects in the files
+external=''               # the stores that you copy yourself
+old_files=''              # the files of the old version. The main one comes first
+added_files=''            # those that only later versions have
+subfolder=''              # where they are within the output of a build
 methods=''                # a line for each PVC, with the kind of its copy
 has_trials=''             # set if there may be trial copies to delete
 

@@ -33,12 +33,13 @@ import receive from "./move/receive.sh?raw";
 import resize from "./move/resize.sh?raw";
 import unlock from "./unlock.sh?raw";
 import upgradeChecks from "./upgrade/checks.sh?raw";
+import course from "./upgrade/course.sh?raw";
 import snapshots from "./upgrade/snapshots.sh?raw";
 import steps from "./upgrade/steps.sh?raw";
 
 export function kubernetesLibrary(): Library {
   const forMoves = [move, expected, resize, members, chart, adopt, receive];
-  const forUpgrades = [steps, upgradeChecks, snapshots];
+  const forUpgrades = [course, steps, upgradeChecks, snapshots];
   const forBoth = [spares, trials, admission, checks, drift, release, ownership, workloads, pods];
 
   return {

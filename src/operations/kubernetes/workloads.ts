@@ -77,12 +77,6 @@ export function wakeAutoscaled(view: View): Commands {
   );
 }
 
-export function showPods(view: View): string {
-  const columns =
-    "POD:.metadata.name,READY:.status.containerStatuses[*].ready,IMAGE:.spec.containers[*].image";
-  return `${kubectl(view)} get pods -o custom-columns='${columns}'`;
-}
-
 /** Applies all files but the main one. This must come first, because new roles need their NetworkPolicies. */
 export function applyOthers({ files }: View): Commands {
   // The commands run in the folder of the files.

@@ -4,6 +4,7 @@ import type { Commands } from "../../changes/shell.ts";
 import fileTasks from "./file-tasks.sh?raw";
 import globals from "./globals.sh?raw";
 import { linesOf } from "./library.ts";
+import steps from "./steps.sh?raw";
 import supervise from "./supervise.sh?raw";
 
 /** Defines the shell function `name`, which prints `lines` for a container to run. Do not indent the result. */
@@ -18,6 +19,7 @@ export function sharedGlobals(): Commands {
 /** They end with the section of what runs in containers, to which a platform may add. */
 export function sharedFunctions(): readonly Commands[] {
   return [
+    linesOf(steps),
     linesOf(supervise),
     ["# ---- What runs in containers"],
     printedBy("file_tasks", linesOf(fileTasks)),

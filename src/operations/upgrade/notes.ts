@@ -18,7 +18,7 @@ export function externalStores({ stores }: View): readonly string[] {
 export function externalNotes(view: View): readonly string[] {
   return externalStores(view).map(
     (store) =>
-      `Also copy what Milvus has in ${store} while it is stopped. A rollback needs it, so the commands wait.`,
+      `Also copy what Milvus has in ${store} while it is stopped. A rollback needs it, so the script waits.`,
   );
 }
 

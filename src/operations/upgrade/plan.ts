@@ -9,11 +9,14 @@ import type { Step } from "../../changes/step.ts";
 import { isSameDisk } from "../../changes/stores.ts";
 import { type Diagnostic, invariant } from "../../diagnostics/diagnostic.ts";
 import type { Resolved } from "../../model/origins.ts";
+import { contextOf } from "../../model/target-settings.ts";
 import type { View } from "../../read/view.ts";
 import type { SourceFile } from "../../text/source.ts";
 import { handOver } from "./handover.ts";
+import { createCopyingJob, type UpgradeJob } from "./job.ts";
 import { type Compile, ownValueNotes, rewrite, sameClusterIn } from "./rewrite.ts";
 import { findBasicObstacle, findObstacle } from "./rolling.ts";
+import { createRollingJob } from "./rolling-job.ts";
 import { rollingNotes, rollingSteps } from "./rolling-steps.ts";
 import { type PlanOptions, stepsFor, versionOf } from "./steps.ts";
 import {
@@ -52,6 +55,8 @@ export interface Plan {
   /** What the user should know before the first step. */
   readonly notes: readonly string[];
   readonly steps: readonly Step[];
+  /** What the script does, which the steps call. */
+  readonly job: UpgradeJob;
 }
 
 /** Explains why the upgrade cannot be planned. */
@@ -71,7 +76,8 @@ export async function loadTarget(
     const files = filesFor(cluster, target);
     const { value } = reader.read(files, { milvus: cluster.deployment.milvusVersion });
     invariant(value !== undefined, `${entry.name} cannot read its own output`);
-    return value;
+    // A script chooses the context once, for all its commands.
+    return { ...value, context: undefined };
   };
   return { platform: await entry.platform(), viewOf };
 }
@@ -87,18 +93,33 @@ export function planUpgrade(request: UpgradeRequest, options: PlanOptions): Plan
   const [before, after] = versions as [ClusterVersion, ClusterVersion];
   const obstacle = basic ?? findObstacle(before, after, platform);
   if (isRolling && obstacle !== undefined) return notRolling(obstacle);
-  const usualNotes = obstacle === undefined ? [rollingHint] : [];
-  return {
+
+  const heading = {
     cluster: cluster.deployment.name,
     target: before.view.target,
     platform: platform.name,
     versions: [...new Set(versions.map(versionOf))],
     rolling: isRolling,
-    notes: isRolling ? rollingNotes(before, after, platform) : usualNotes,
-    steps: isRolling
-      ? rollingSteps(before, after, request, options)
-      : stepsFor(versions, platform, options),
   };
+  const context = {
+    ...options,
+    platform,
+    context: options.context ?? contextOf(cluster.deployment, before.view.target),
+    running: before.view,
+    later: versions.slice(1).map(({ view }) => view),
+  };
+  if (!isRolling || platform.rolling === undefined)
+    return {
+      ...heading,
+      notes: obstacle === undefined ? [rollingHint] : [],
+      steps: stepsFor(versions, platform, options),
+      job: createCopyingJob(context),
+    };
+
+  const rollingContext = { ...request, ...context, rolling: platform.rolling, before, after };
+  const job = createRollingJob(rollingContext);
+  const steps = rollingSteps(rollingContext, job, options);
+  return { ...heading, notes: rollingNotes(before, after, platform), steps, job };
 }
 
 const rollingHint =
@@ -164,7 +185,8 @@ export function upgradePath(from: string, to: string): readonly string[] | undef
 const intoNewCluster =
   "Back up the collections with milvus-backup, and restore them into a new cluster";
 
-function findDiskOff({ stores }: View): Refusal | undefined {
+/** Returns a refusal if a store loses its data when it stops. */
+export function findDiskOff({ stores }: View): Refusal | undefined {
   const store = stores.find(({ disks }) => disks.some(({ kind }) => kind === "none"));
   return (
     store && {

@@ -16,14 +16,13 @@ function introductionOf({ versions, notes }: Plan): readonly string[] {
       ? []
       : [`Milvus supports this only in several steps: ${versions.join(", ")}.`]),
     ...notes,
-    "Run the commands in the folder where you made this plan. If those of a step stop, run them again.",
-    "Manual: `milvusc explain upgrades`",
+    "If a step stops, run it again. Manual: `milvusc explain upgrades`",
   ];
 }
 
 interface PrintedPart {
   readonly label?: string;
-  readonly text: string;
+  readonly text?: string;
   readonly code?: { readonly kind: "sh" | "diff"; readonly lines: readonly string[] };
 }
 
@@ -53,7 +52,7 @@ function partsOf({
       text: `Change ${file}:`,
       code: { kind: "diff", lines: difference.trimEnd().split("\n").slice(2) } as const,
     })),
-    { text: edits.length === 0 ? "Run:" : "Then run:", code: shell(commands) },
+    { ...(edits.length > 0 && { text: "Then run:" }), code: shell(commands) },
     ...(effect === undefined ? [] : [{ label: "Effect", text: effect }]),
     ...labelled("Check", check),
     ...labelled("If no new pod has started", cancel),
@@ -66,29 +65,28 @@ function shell(lines: readonly string[]) {
 }
 
 export function renderPretty(plan: Plan, style: PrettyStyle): string {
-  const folded = (text: string) =>
-    style.columns === undefined ? [text] : wrap(text, Math.max(40, style.columns));
+  const folded = (text: string | undefined): readonly string[] => {
+    if (text === undefined) return [];
+    return style.columns === undefined ? [text] : wrap(text, Math.max(40, style.columns));
+  };
   const part = ({ label, text, code }: PrintedPart) => [
     ...folded(label === undefined ? text : `${label}: ${text}`).map((line, index) =>
       label === undefined || index > 0
         ? line
         : paint(style, "strong", `${label}:`) + line.slice(label.length + 1),
     ),
-    ...(code === undefined ? [] : ["", ...code.lines.map((line) => `  ${line}`.trimEnd()), ""]),
+    ...(code === undefined ? [] : code.lines.map((line) => `  ${line}`.trimEnd())),
   ];
   return `${[
     paint(style, "strong", titleOf(plan)),
-    "",
     ...introductionOf(plan).flatMap(folded),
     ...plan.steps.flatMap((step, index) => [
       "",
       paint(style, "note", `${index + 1}. ${step.title}`),
-      "",
       ...partsOf(step).flatMap(part),
     ]),
   ]
     .join("\n")
-    .replace(/\n{3,}/g, "\n\n")
     .trimEnd()}\n`;
 }
 
@@ -96,9 +94,13 @@ export function renderMarkdown(plan: Plan): string {
   const files = plan.steps.flatMap(({ edits = [] }) => edits.map(({ file }) => file));
   const part = ({ label, text, code }: PrintedPart) => [
     // A file name may contain `_` or `*`. A text that names a file uses no Markdown, so all of it is escaped.
-    (label === undefined ? "" : `**${label}:** `) +
-      (files.some((file) => text.includes(file)) ? escaped(text) : text),
-    "",
+    ...(text === undefined
+      ? []
+      : [
+          (label === undefined ? "" : `**${label}:** `) +
+            (files.some((file) => text.includes(file)) ? escaped(text) : text),
+          "",
+        ]),
     ...(code === undefined ? [] : [...fenced(code.kind, code.lines), ""]),
   ];
   return `${[
@@ -118,7 +120,7 @@ export function renderMarkdown(plan: Plan): string {
 /** Other programs read this JSON, so new versions of milvusc may add keys, but not remove or change them. */
 export function renderJson(plan: Plan): string {
   const steps = plan.steps.map(reportedStep);
-  return `${JSON.stringify({ version: 1, ...plan, steps }, null, 2)}\n`;
+  return `${JSON.stringify({ version: 1, ...plan, steps, job: undefined }, null, 2)}\n`;
 }
 
 /** Converts a step for JSON. All keys but `cancel` are always present, even if their values are empty. */

@@ -1,56 +1,32 @@
-/**
- * Writes the steps of a rolling upgrade, which replaces Milvus' roles one by one while it runs. A folder beside the
- * deployment files keeps the old files, and the state (`saved` or `begun`) in the file `rolling`. The steps test that
- * state, so a step that runs twice or out of order cannot replace what a rollback needs. The last step deletes the
- * folder, once the cluster shows that the upgrade is over. The backup stays.
- */
-
+/** Writes the printed steps of a rolling upgrade. Each is one call of the script that rolling-job.ts writes. */
 import { hasFeature, isAtLeast, lines } from "../../catalog/version.ts";
-import type { Platform, Rolling } from "../../changes/platform.ts";
-import { indented, refuse } from "../../changes/shell.ts";
+import type { Platform } from "../../changes/platform.ts";
 import type { Step } from "../../changes/step.ts";
+import { copyName } from "../../emit/drill.ts";
 import { listed } from "../../text/lists.ts";
-import { needPasswords } from "../kubernetes/passwords.ts";
-import { upgradeScriptCall } from "../kubernetes/upgrade/locked.ts";
-import { buildInFolder, doctorNote, inFolder, saveFiles, waitForUser } from "./commands.ts";
+import { doctorLine, runStep } from "./commands.ts";
+import type { UpgradeJob } from "./job.ts";
 import { changeNotes, ownImageNotes } from "./notes.ts";
 import { pausingRoles, rolesOf } from "./rolling.ts";
-import {
-  cancelStep,
-  type RollingContext,
-  replaceRoles,
-  restoreStep,
-  withLock,
-} from "./rolling-back.ts";
+import { findBackup, type RollingContext } from "./rolling-job.ts";
 import { editsOf, lookStep, type PlanOptions, versionOf } from "./steps.ts";
 import type { ClusterVersion } from "./versions.ts";
 
+/** Returns the steps of the plan that runs `job`. */
 export function rollingSteps(
-  before: ClusterVersion,
-  after: ClusterVersion,
-  { platform, compile, viewOf }: Pick<RollingContext, "platform" | "compile" | "viewOf">,
+  context: RollingContext,
+  job: UpgradeJob,
   options: PlanOptions,
 ): readonly Step[] {
-  const saved = `.milvus-${versionOf(before)}`;
-  const component = before.resolved.deployment.components.find((one) => one.schedule)?.name;
-  const job = `${component}-of-${versionOf(before).replaceAll(".", "-")}`;
-  const context: RollingContext = {
-    ...options,
-    platform,
-    compile,
-    viewOf,
-    rolling: platform.rolling as Rolling,
-    before,
-    after,
-    saved,
-    state: `${saved}/rolling`,
-    backup: component === undefined ? undefined : { component, job },
-  };
   return [
-    lookStep({ ...options, platform, running: before.view }, ownImageNotes([after])),
+    lookStep(options, ownImageNotes([context.after]), [doctorLine(options, options.context)]),
     backupStep(context),
-    replaceStep(context),
-    cleanStep(context),
+    replaceStep(context, job, options),
+    {
+      title: "Delete the old files",
+      notes: ["Do this when the upgrade is complete, or rolled back. The backup stays."],
+      commands: runStep("clean"),
+    },
   ];
 }
 
@@ -73,7 +49,7 @@ export function rollingNotes(
     ...(rolling?.whyOutOfOrder?.(before.view, after.view) === undefined
       ? []
       : [
-          "The roles do not keep the order that Milvus recommends, so more requests may wait or fail. See step 3.",
+          "The roles do not keep the order that Milvus recommends, so more requests may wait or fail.",
         ]),
     ...(hasCdc
       ? ["Copying to a standby waits while cdc is replaced, because only one may run."]
@@ -83,55 +59,42 @@ export function rollingNotes(
   ];
 }
 
-function backupStep(context: RollingContext): Step {
-  const { before, rolling, saved, state, backup } = context;
+function backupStep({ before }: RollingContext): Step {
   return {
     title: "Make a backup",
     notes: [
-      backup === undefined
-        ? "The program has no `backup`, so the commands wait while you make one with your own tools. Better: add " +
+      findBackup(before) === undefined
+        ? "The program has no `backup`, so the script waits while you make one with your own tools. Better: add " +
           "`backup { to s3 … }` as `milvusc explain backups` shows, apply it, and plan again."
-        : "Note the name of the backup, which the commands print. If `backup` has `keep`, later backups delete it.",
+        : "Note the name of the backup, which the script prints. If `backup` has `keep`, later backups delete it.",
       ...restoreNotes(versionOf(before)),
     ],
-    commands: inFolder(
-      context,
-      withLock(context, [
-        `! grep -qs begun ${state} || ${refuse("The upgrade has begun. Go on with the next step.")}`,
-        ...needPasswords(before.view),
-        upgradeScriptCall(saved, "check_drift . ."),
-        `mkdir -p ${saved}; rm -f ${state}`,
-        ...saveFiles(before.view, saved),
-        ...(backup === undefined
-          ? [waitForUser("Back up all collections")]
-          : rolling.backup(before.view, backup.component, backup.job)),
-        `echo saved >${state}`,
-      ]),
-    ),
+    commands: runStep("backup"),
     effect: "Milvus keeps running.",
     check: { title: "No command reports an error.", commands: [] },
   };
 }
 
-function restoreNotes(version: string): readonly string[] {
+/** Returns a warning if no backup leads back to this version. */
+export function restoreNotes(version: string): readonly string[] {
   if (hasFeature(version, "restore")) return [];
   const first = lines
     .map(({ features }) => features.restore)
     .find((one) => one && isAtLeast(one, version));
   return [
     `milvus-backup cannot restore into Milvus ${version}, only into ${first} or newer. So a backup saves your data, ` +
-      "but does not lead back to this version. The plan without --rolling does.",
+      "but does not lead back to this version. An upgrade with a copy does.",
   ];
 }
 
-function replaceStep(context: RollingContext): Step {
-  const { before, after, platform, rolling, saved, state } = context;
+function replaceStep(context: RollingContext, job: UpgradeJob, options: PlanOptions): Step {
+  const { before, after, platform, rolling } = context;
   // If the platform cannot replace the roles in the recommended order, this sentence says so.
   const whyOutOfOrder = rolling.whyOutOfOrder?.(before.view, after.view);
   const roles = rolesOf(after);
   const order = whyOutOfOrder ?? `The order is ${roles.map(({ role }) => role).join(", ")}.`;
   const pausing = pausingRoles(before, after);
-  const { edits, notes } = editsOf(before, after, context);
+  const { edits, notes } = editsOf(before, after, options);
   const files = listed(edits.map(({ file }) => file));
   return {
     title: `Replace the roles with Milvus ${versionOf(after)}`,
@@ -141,48 +104,29 @@ function replaceStep(context: RollingContext): Step {
       ...(rolling.note === undefined ? [] : [rolling.note]),
       ...changeNotes(before, after, platform),
       ...notes,
-      doctorNote(context, before.view),
     ],
     edits,
-    commands: inFolder(
-      context,
-      withLock(context, [
-        `[ -e ${state} ] || ${refuse("Make the backup first.")}`,
-        `grep -qs begun ${state} || ${upgradeScriptCall(saved, `check_drift ${saved} ${saved}`)}`,
-        `echo begun >${state}`,
-        buildInFolder(context),
-        ...replaceRoles(context, before, after),
-      ]),
-    ),
+    commands: runStep("upgrade"),
     effect:
       (pausing.length === 0 ? "Milvus keeps running." : `Milvus pauses for ${listed(pausing)}.`) +
-      " Both versions run side by side until the end. If the commands stop, run them again.",
+      " Both versions run side by side until the end.",
     check: {
       title: `Everything is healthy and runs Milvus ${versionOf(after)}. No rows are missing, and a search finds them.`,
-      commands: inFolder(context, platform.showStatus(after.view)),
+      commands: [doctorLine(options, options.context)],
     },
-    back: restoreStep(context, files),
-    cancel: cancelStep(context, files),
-  };
-}
-
-function cleanStep(context: RollingContext): Step {
-  const { before, rolling, saved, backup } = context;
-  return {
-    title: "Delete the old files",
-    notes: ["Do this when the upgrade is complete, or rolled back. The backup stays."],
-    commands: inFolder(context, [
-      // The subshell releases the lock before `rm` deletes the script that is needed for that.
-      "(",
-      ...indented(
-        withLock(context, [
-          upgradeScriptCall(saved, "check_over"),
-          ...(backup === undefined ? [] : [rolling.forgetBackup(before.view, backup.job)]),
-          upgradeScriptCall(saved, "finish"),
-        ]),
-      ),
-      ")",
-      `rm -rf ${saved}`,
-    ]),
+    back: {
+      title:
+        "Do not give this cluster the old image again: an older Milvus may not read the data of a newer one. " +
+        `Undo all changes in ${files}, and restore the backup into a new cluster, ` +
+        `${copyName(before.resolved.deployment)}, which runs beside this one. What was written after the backup ` +
+        "began is lost. Count the rows, and then give your clients the new address. `milvusc explain backups` has more.",
+      commands: job.steps.some(({ name }) => name === "restore") ? runStep("restore") : [],
+    },
+    cancel: {
+      title:
+        "If the image is missing, for example, nothing has touched the data. " +
+        `Undo all changes in ${files}, and bring the old files back. Then run the last step.`,
+      commands: runStep("cancel"),
+    },
   };
 }

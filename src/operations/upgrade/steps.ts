@@ -1,20 +1,25 @@
 /**
  * Writes the steps of an upgrade that stops Milvus: look at what runs, copy the data, upgrade to each version in turn,
- * and delete the copy. The texts are here, and the platform (such as Compose or Helm) supplies the commands.
+ * and delete the copy. Each step is one call of the script that job.ts writes.
  */
 
-import { lineName, lineOf } from "../../catalog/version.ts";
-import type { OutputLocation, Platform, UpgradeContext } from "../../changes/platform.ts";
+import type { OutputLocation, Platform } from "../../changes/platform.ts";
 import type { Step } from "../../changes/step.ts";
 import { isSame } from "../../read/fields.ts";
+import type { View } from "../../read/view.ts";
 import { listed } from "../../rules/queries.ts";
 import type { SourceFile } from "../../text/source.ts";
-import { buildLine, doctorNote, inFolder } from "./commands.ts";
+import { buildLine, doctorLine, runStep } from "./commands.ts";
+import { nameUpgradeStep } from "./job.ts";
 import { changeNotes, externalNotes, ownImageNotes } from "./notes.ts";
 import type { ClusterVersion } from "./versions.ts";
 
 /** The options that the command line supplies: where the files are built, and how an edit is shown. */
 export interface PlanOptions extends OutputLocation {
+  /** The command that writes the script of this plan. */
+  readonly scriptCommand: string;
+  /** The value of `--context`. */
+  readonly context: string | undefined;
   /** Returns a unified diff between two versions of a file. */
   readonly difference: (before: string, after: string, file: string) => string;
 }
@@ -32,10 +37,9 @@ export function stepsFor(
     sources: start.sources,
     running: start.view,
     later: others.map(({ view }) => view),
-    copy: { name: versionOf(start), folder: `.milvus-${versionOf(start)}` },
     hasData: start.view.stores.some(({ disks }) => disks.length > 0),
   };
-  const steps = [lookStep(context, ownImageNotes(others)), copyStep(context)];
+  const steps = [lookStep(context, ownImageNotes(others), runStep("check")), copyStep(context)];
   const firstUpgrade = steps.length;
   for (const [index, after] of others.entries())
     steps.push(upgradeStep(versions[index] as ClusterVersion, after, context));
@@ -58,7 +62,12 @@ function withoutRepeatedRollback(
   return same === -1 ? step : { ...step, back: { title: `As in step ${same + 1}.`, commands: [] } };
 }
 
-interface PlanContext extends PlanOptions, UpgradeContext {
+interface PlanContext extends PlanOptions {
+  readonly platform: Platform;
+  readonly running: View;
+  readonly later: readonly View[];
+  /** Whether the deployment stores any data itself, and not only in external stores. */
+  readonly hasData: boolean;
   /** The program of the running cluster. */
   readonly sources: readonly SourceFile[];
 }
@@ -67,82 +76,58 @@ export function versionOf({ resolved }: ClusterVersion): string {
   return resolved.deployment.milvusVersion;
 }
 
+/** Returns the first step, which writes the script. `checks` show whether the upgrade can begin. */
 export function lookStep(
-  context: OutputLocation & Pick<UpgradeContext, "platform" | "running">,
+  options: PlanOptions,
   notes: readonly string[],
+  checks: readonly string[],
 ): Step {
   return {
     title: "Look at what runs",
-    notes: [
-      "If you build with other options, or apply files of your own, add them to the commands of all steps.",
-      ...notes,
-    ],
-    commands: [
-      `${buildLine(context)} --check`,
-      ...inFolder(context, context.platform.showStatus(context.running)),
-    ],
+    notes,
+    commands: [options.scriptCommand],
     check: {
-      title:
-        "The first command names no outdated file, and everything is healthy. " +
-        "Count the rows of your collections, to compare them later: `milvusc explain how-to` has a script.",
-      commands: [],
+      title: "These pass, and stop nothing. Also count your rows.",
+      commands: [`${buildLine(options)} --check`, ...checks],
     },
   };
 }
 
-function copyStep(context: UpgradeContext): Step {
-  const { running, platform, hasData } = context;
-  const affected = platform.upgrade.affected?.(context);
+function copyStep({ running, platform, hasData }: PlanContext): Step {
   return {
     title: "Stop Milvus and copy its data",
     notes: [
       ...(hasData ? [`This needs ${platform.upgrade.needs}.`] : []),
-      ...(affected ? [affected.byCopy] : []),
       ...externalNotes(running),
     ],
-    commands: platform.upgrade.commands.copy(context),
-    effect: `Milvus is down from here to the end of the next step.${hasData ? ` ${platform.upgrade.copying}` : ""}`,
-    check: { title: "No command reports an error.", commands: [] },
-    back: {
-      title: "Start Milvus again. Nothing has changed.",
-      commands: platform.upgrade.commands.cancel(context),
-    },
+    commands: runStep("copy"),
+    effect: "Milvus is down from here to the end of the next step.",
+    back: { title: "Start Milvus again. Nothing has changed.", commands: runStep("cancel") },
   };
 }
 
 function upgradeStep(before: ClusterVersion, after: ClusterVersion, context: PlanContext): Step {
-  const { sources, platform } = context;
+  const { sources, platform, later, rebuild } = context;
   const [from, to] = [versionOf(before), versionOf(after)];
   const { edits, notes } = editsOf(before, after, context);
-  const roles = after.resolved.deployment.components.map(({ role }) => role);
-  const first = (lineOf(to).upgrade?.first ?? []).filter(
-    (role) => lineName(from) !== lineName(to) && roles.includes(role),
-  );
   const files = listed(changedFiles(sources, after.sources).map(([{ name }]) => name));
-  const affected = platform.upgrade.affected?.(context);
+  const hasOtherTargets = (rebuild.options.target?.length ?? 0) > 1;
+
   return {
     title: from === to ? "Merge the coordinators" : `Upgrade to Milvus ${to}`,
-    notes: [...changeNotes(before, after, platform), ...notes, doctorNote(context, before.view)],
+    notes: [...changeNotes(before, after, platform), ...notes],
     edits,
-    commands: platform.upgrade.commands.upgrade(context, before.view, after.view, first),
-    effect:
-      `Milvus is down until the end, as \`build\` warns: ${platform.upgrade.starting}, and longer the more ` +
-      "collections it loads.",
+    commands: runStep(nameUpgradeStep(after.view, later)),
+    effect: `Milvus starts in ${platform.upgrade.starting}, and then loads its collections.`,
     check: {
-      title:
-        `Everything is healthy and runs Milvus ${to}. The collections have as many rows as before, and a search ` +
-        "finds them.",
-      commands: inFolder(context, platform.showStatus(after.view)),
+      title: "Milvus is ready, and has all rows. If the step waits, this says why.",
+      commands: [doctorLine(context, context.context)],
     },
     back: {
       title:
-        `Undo all changes in ${files}, then bring the copy back. What was written since then is lost. Without the ` +
-        "copy there is no rollback: an older Milvus may not read the data of a newer one." +
-        (affected ? ` ${affected.byRollback}` : "") +
-        ((context.rebuild.options.target?.length ?? 0) > 1
-          ? " Take the old files of the other targets from version control."
-          : ""),
-      commands: platform.upgrade.commands.rollBack(context),
+        `Undo all changes in ${files}, and lose all writes since the copy.` +
+        (hasOtherTargets ? " Take the old files of the other targets from version control." : ""),
+      commands: runStep("rollback"),
     },
   };
 }
@@ -173,13 +158,12 @@ function changedFiles(
   });
 }
 
-function cleanStep(context: UpgradeContext): Step {
+function cleanStep(context: PlanContext): Step {
   return {
     title: context.hasData ? "Delete the copy" : "Delete the old files",
-    notes: ["Do this when you are sure that you will not roll back, for example after a week."],
-    commands: context.platform.upgrade.commands.clean(context),
+    commands: runStep("delete-copy"),
     back: {
-      title: `None. Without the copy, you cannot roll back to Milvus ${context.copy.name}.`,
+      title: "None. So wait with this step until you are sure, such as for a week.",
       commands: [],
     },
   };

@@ -31,7 +31,6 @@ export const platform: Platform = {
       .map(({ name }) => `docker compose up -d ${name}`),
     up,
   ],
-  showStatus: () => ["docker compose ps"],
   removalAdvice: (view, workloads) =>
     workloads.every(isDataCheck)
       ? `Run \`${removeCommand(view, workloads)}\`.`

@@ -1,9 +1,8 @@
-/** The commands of an upgrade. They call src/operations/docker/upgrade.sh, which `milvusc upgrade --script` writes. */
-import type { UpgradeContext, Upgrading } from "../../../src/changes/platform.ts";
-import { type Commands, refuse } from "../../../src/changes/shell.ts";
+/** The steps of an upgrade. They call the functions of src/operations/docker/upgrade-steps.sh. */
+import type { UpgradeContext, UpgradeSetup, Upgrading } from "../../../src/changes/platform.ts";
 import { findEdit } from "../../../src/operations/docker/edits.ts";
 import { projectVariables } from "../../../src/operations/docker/variables.ts";
-import { buildInFolder, inFolder } from "../../../src/operations/upgrade/commands.ts";
+import { assignValues, defaultContext } from "../../../src/operations/upgrade/commands.ts";
 import { externalStores } from "../../../src/operations/upgrade/notes.ts";
 import type { View } from "../../../src/read/view.ts";
 import { listed } from "../../../src/text/lists.ts";
@@ -11,78 +10,53 @@ import { shellWord } from "../../../src/text/shell.ts";
 import { mountsOf, ownServices } from "./docker.ts";
 
 export const upgrade: Upgrading = {
-  needs:
-    "as much free disk space as the data uses. The script checks that and the new images before it stops Milvus",
-  copying:
-    "For an estimate that stops nothing, paste the commands after `export REHEARSE=1`, and then unset it.",
+  needs: "as much free disk space as the data uses",
   starting: "one or two minutes",
   changesOwner: "A container that runs once",
   affected: ({ running, later }) => ({
-    byCopy: `It stops no services but ${listed(ownServices(running))}.`,
-    byRollback: `The commands replace no services but ${listed(ownServices(running, ...later))}.`,
+    byCopy: `It stops no services but ${listed(ownServices(running, ...later))}.`,
+    byRollback: "A rollback replaces no other services either.",
   }),
   isDocumented: ({ coversComposeClusters }, { mode }) =>
     mode === "standalone" || coversComposeClusters === true,
   commands: {
-    copy: (context) =>
-      inFolder(context, [...writeScript(context), noteEdit(context), call(context, "copy")]),
-    cancel: (context) => inFolder(context, [call(context, "start")]),
-    upgrade(context, before, after, first) {
-      const versions = [before.milvus.text, after.milvus.text];
+    setUp,
+    copy: (_, step) => ["is_run_by_apply || find_edit", `copy_volumes ${step}`],
+    cancel: ["cancel_upgrade"],
+    upgrade(before, after, first) {
       const services = after.workloads.filter(({ component }) => first.includes(component));
-      return inFolder(context, [
-        `[ -e ${scriptOf(context)} ] || ${refuse("Copy the data first.")}`,
-        call(context, "verify", ...versions),
-        buildInFolder(context),
-        call(context, "apply", ...versions, ...services.map(({ name }) => name)),
-      ]);
+      const words = [before.milvus.text, after.milvus.text, ...services.map(({ name }) => name)];
+      return [`upgrade_project ${words.map(shellWord).join(" ")}`];
     },
-    rollBack: (context) => inFolder(context, [call(context, "restore")]),
-    clean: (context) =>
-      inFolder(context, [call(context, "delete"), `rm -rf ${context.copy.folder}`]),
+    rollBack: () => ["roll_back_project"],
+    clean: ["delete_copy", "delete_saved_files"],
   },
 };
 
-function scriptOf({ copy }: UpgradeContext): string {
-  return `${copy.folder}/upgrade.sh`;
-}
+function setUp({ running, later, folder, context }: UpgradeContext): UpgradeSetup {
+  const hasData = running.stores.some(({ disks }) => disks.length > 0);
+  const variables = assignValues({
+    version: running.milvus.text,
+    ...projectVariables(running),
+    stores: hasData ? storeWords(running) : "",
+    external: listed(externalStores(running)),
+    own_services: ownServices(running, ...later),
+    images: later.flatMap(imagesOf).filter((image) => !imagesOf(running).includes(image)),
+    changing_services: changingServices([running, ...later]),
+  });
 
-function call(context: UpgradeContext, ...words: readonly string[]): string {
-  return `sh ${scriptOf(context)} ${words.map(shellWord).join(" ")}`;
-}
-
-function noteEdit(context: UpgradeContext): string {
-  const checkCommand = buildInFolder(context).replace(/\)?$/, " --check$&");
-  return `${findEdit(checkCommand, context.folder)} >${context.copy.folder}/edited || true`;
-}
-
-/**
- * A script that is there already stays, so that a newer milvusc does not change an upgrade that has begun. Only a
- * script of milvusc 0.8 or earlier is replaced, because it stops all services of the project.
- */
-function writeScript(context: UpgradeContext): Commands {
-  const { running, later, copy, hasData } = context;
-  const script = scriptOf(context);
-  const newImages = later.flatMap(imagesOf).filter((image) => !imagesOf(running).includes(image));
-  const lines = [
-    { version: copy.name, ...projectVariables(running) },
-    { stores: hasData ? storeWords(running) : "", external: listed(externalStores(running)) },
-    { own_services: ownServices(running, ...later).join(" ") },
-    {
-      images: [...new Set(newImages)].join(" "),
-      changing_services: changingServices([running, ...later]),
-    },
-  ].map((variables) => shellWord(Object.entries(variables).flatMap(assignment).join(" ")));
-  return [
-    `grep -qs own_services ${script} || milvusc upgrade --target compose --script ${script}`,
-    ...`echo ${lines.join(" \\\n  ")} >${copy.folder}/variables`.split("\n"),
-  ];
-}
-
-/** In double quotes if that is safe, because they read better inside single ones. */
-function assignment([name, value]: readonly [string, string]): Commands {
-  if (value === "") return [];
-  return [`${name}=${/^[\w.:/@-]+ [\w.:/@ -]+$/.test(value) ? `"${value}"` : shellWord(value)}`];
+  return {
+    library: "compose",
+    opening: 'open_compose_upgrade "$@"',
+    variables: [...defaultContext("DOCKER_CONTEXT", context), ...variables],
+    helpers: [
+      { name: "old", commands: ['old_version "$@"'] },
+      {
+        name: "find_edit",
+        commands: [`edited=$(${findEdit("build_files --check", folder)}) || true`],
+      },
+    ],
+  };
 }
 
 /** The images that `up` starts. One whose name depends on `.env` is pulled only in the step that needs it. */

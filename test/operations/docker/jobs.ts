@@ -1,6 +1,7 @@
 /** The files and the commands of a move and of an upgrade on Compose, for machine.ts. */
 import { milvusc } from "../../support/command-line.ts";
 import { build, program } from "../machine.ts";
+import { upgradeScript } from "../upgrade-scripts.ts";
 
 export const plain = program("");
 export const inFolder = program('target compose { data etcd "./new" }');
@@ -32,7 +33,7 @@ export async function upgradeOf(text = plain) {
   const [, copy, upgrade, clean] = JSON.parse(output).steps;
   const blocks = { copy, cancel: copy.back, upgrade, back: upgrade.back, clean };
   return {
-    old,
+    old: { ...old, "upgrade.sh": await upgradeScript(old, "a.mvs", "--to", "2.6.27") },
     now: (await build(text.replace("2.5.27", "2.6.27"))).files,
     scripts: (await milvusc(["upgrade", "--target", "compose", "--script", "upgrade.sh"])).files,
     ...Object.fromEntries(

@@ -8,6 +8,7 @@ import { dirname, join } from "node:path";
 import { expect, onTestFinished } from "vitest";
 import { milvusc } from "../../support/command-line.ts";
 import { on, scriptedPlainly } from "../kubernetes-scripts.ts";
+import { savedPlan, upgradeScript } from "../upgrade-scripts.ts";
 import { Cluster, Refusal } from "./cluster.ts";
 import { helm, installOperator } from "./helm.ts";
 import { kubectl } from "./kubectl.ts";
@@ -113,18 +114,22 @@ export class Team {
     return this.checkout((await scriptedPlainly(before, after)).files, await built(after));
   }
 
-  /** A new checkout with each block of a plan as a script, such as copy.sh. */
+  /** A new checkout with each step of a plan as a script, such as copy.sh. */
   async upgrade(text = program(), isRolling = false) {
-    const { files } = await milvusc(["upgrade", "--script", "upgrade.sh"], {
-      files: await built(text),
-    });
-    const { output } = await milvusc(
-      ["upgrade", "--to", "2.6.27", ...(isRolling ? ["--rolling"] : [])],
-      { files },
-    );
-    const blocks = output
-      .match(/^ {2}\(set -e$.*?^ {2}\)$(?!\n {2}\S)/gms)
-      .filter((block) => block.includes("upgrade.sh"));
+    const files = await built(text);
+    const words = ["--to", "2.6.27", ...(isRolling ? ["--rolling"] : [])];
+    const { output } = await milvusc(["upgrade", ...words], { files });
+    const blocks = output.match(/sh upgrade\.sh (?!check|restore).*/g);
+    return this.#withPlan(text, await upgradeScript(files, ...words), blocks, isRolling);
+  }
+
+  /** The same with the plan that milvusc 0.9.0 has printed. */
+  async savedUpgrade() {
+    return this.#withPlan(program(), await upgradeScript({}), savedPlan("k8s"), false);
+  }
+
+  async #withPlan(text, script, blocks, isRolling) {
+    const files = { ...(await built(text)), "upgrade.sh": script };
     const names = isRolling
       ? ["save", "next", "cancel", "clean"]
       : ["copy", "cancel", "next", "rollback", "clean"];

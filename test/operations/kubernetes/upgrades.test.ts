@@ -66,9 +66,20 @@ test("a copy that is outdated or damaged is not used", long, async () => {
   team.expectRunning();
 });
 
+test("a saved plan of 0.9 works, and the new script can go on with it", long, async () => {
+  const team = await Team.with();
+  const folder = await team.savedUpgrade();
+  for (const step of ["copy", "next"]) await team.succeed(folder, `sh ${step}.sh`);
+  team.cluster.pvc("data-etcd-0").rows = "a newer format";
+
+  await team.succeed(await team.upgrade(), "sh rollback.sh");
+  await team.succeed(folder, "sh clean.sh");
+  team.expectRunning();
+});
+
 test("a plan that does not name the workloads is refused", long, async () => {
   const team = await Team.with();
-  const folder = await team.upgrade();
+  const folder = await team.savedUpgrade();
   const older = "sed 's/own_milvus=/unused=/' copy.sh >older.sh; sh older.sh";
   const { requests } = await team.fail(folder, `sh -c "${older}"`, /write the plan again/);
   expect(requests).toEqual([]);
@@ -76,7 +87,7 @@ test("a plan that does not name the workloads is refused", long, async () => {
 
 test("a rolling upgrade is over only when it has finished, and Milvus runs", long, async () => {
   const team = await Team.with();
-  const folder = await team.upgrade();
+  const folder = await team.savedUpgrade();
   await team.fail(folder, "sh next.sh", /Copy the data first/);
   const script = (verb) => `sh deploy/.milvus-2.6.26/upgrade.sh ${verb}`;
 

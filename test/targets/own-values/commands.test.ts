@@ -65,7 +65,9 @@ test("diff ranks the step to our defaults", async () => {
 });
 
 test("an upgrade passes the passwords each time", async () => {
-  const plan = await (await builtRepository()).milvusc("upgrade", "cluster.mvs", "--to", "2.6.27");
+  const { milvusc, read } = await builtRepository();
+  await milvusc("upgrade", "cluster.mvs", "--to", "2.6.27", "--script", "upgrade.sh");
+  const [plan] = read("upgrade.sh").split("The job ends here");
   expect(plan).toContain("values.yaml -f passwords.yaml");
   expect(plan).not.toMatch(/-f \S*values.yaml(?! -f passwords.yaml)/);
 });

@@ -9,7 +9,7 @@ import type { Comparison, StoreChange } from "../../../changes/pair.ts";
 import type { ProcedureObstacle } from "../../../changes/platform.ts";
 import { inSteps } from "../../../changes/procedures/procedure.ts";
 import { changedPvcs, keptPvcs, type Pvc } from "../../../changes/procedures/pvcs.ts";
-import { type Commands, indented, type Rebuild, type ScriptCall } from "../../../changes/shell.ts";
+import { type Commands, indented, type Rebuild } from "../../../changes/shell.ts";
 import type { Step } from "../../../changes/step.ts";
 import { wrap } from "../../../diagnostics/render/style.ts";
 import type { Mount } from "../../../read/view.ts";
@@ -36,8 +36,6 @@ export interface MoveInstaller extends Installer {
     change: StoreChange,
   ) => MemberMove | ProcedureObstacle;
 }
-
-const inSameScript: ScriptCall = (words) => words;
 
 interface PlannedCopies {
   readonly members: readonly MemberMove[];
@@ -219,13 +217,13 @@ function checkCommands(
   const change = comparesWithCluster
     ? pvcs.map(({ name, after }) => [name, ...sizeAndClass(after)].join(" ").trim())
     : describedCopies(copies);
-  const rendering = render(after, '"$new"', inSameScript);
+  const rendering = render(after, '"$new"');
   // If the files were built for other replicas already, most of the cluster differs from them.
   const isDifferenceExpected = `[ -n "$unfinished${comparesWithCluster ? "$renewed" : ""}" ]`;
   const trial = [
     ...needPasswords(after),
     ...(programs.includes("helm") ? ["check_release"] : []),
-    ...(prepare?.(after, inSameScript) ?? []),
+    ...(prepare?.(after) ?? []),
     ...rendering,
     'try_objects "$objects" $replaced',
     ...(pvcs.length > 0 ? ["check_fixed_fields"] : []),
@@ -273,7 +271,7 @@ function moveCommands(
     "",
     "# If Flux or Argo CD deploys the files, they are not applied here.",
     shellCall("begin_step", "5 of 5: start Milvus"),
-    ...unlessManaged(start(comparison.before, comparison.after, [], inSameScript)),
+    ...unlessManaged(start(comparison.before, comparison.after, [])),
     "start_milvus",
     "finish_move",
   ];

@@ -6,10 +6,16 @@ end_step() {
   [ -z "${has_trials:-}" ] || (
     set -e
     check_lock 2>/dev/null
-    delete_spares unfinished
-    delete_trial_snapshots
+    end_trials
   )
   [ -n "${MILVUSC_RUN:-}" ] || step_unlock "$1"
+}
+
+end_trials() {
+  [ -n "$has_trials" ] || return 0
+  delete_spares unfinished
+  delete_trial_snapshots
+  has_trials=
 }
 
 # step_unlock STATUS
@@ -23,7 +29,7 @@ step_unlock() {
     echo "This run may still hold the lock. Before the next one, run: export TAKE_OVER=$run"
   state=$(milvus_state 2>/dev/null) || state="may be stopped: the cluster does not answer"
   echo "In context $context, Milvus $state."
-  case $next in "$run:$suffix:"?*) echo "${next#*:*:}" ;; esac
+  is_run_by_apply || case $next in "$run:$suffix:"?*) echo "${next#*:*:}" ;; esac
 }
 
 step_check() {
@@ -40,7 +46,7 @@ prepare_copies() {
   check_plan
   check_milvus
   check_old_version
-  [ -n "$unfinished" ] || check_drift . .
+  [ -n "$unfinished" ] || is_run_by_apply || check_drift . .
   check_restart
   # shellcheck disable=SC2086 # One word for each name.
   pvcs=$(pvcs_of $claims)
@@ -61,7 +67,8 @@ refuse_begun() {
 
 # note_unfinished STEP ADVICE: the lock then stays until `finish` or `start`.
 note_unfinished() {
-  update_lock unfinished "$suffix" step "$1" next "$2"
+  update_lock unfinished "$suffix" step "$1" next "$2" ${MILVUSC_APPLY:+finish "$MILVUSC_APPLY"}
+  unfinished=$suffix
   echo "$context" >"$folder/context"
 }
 
@@ -80,6 +87,7 @@ step_copy() {
   # A trial snapshot makes the real one quicker, so a plan takes it again, however long ago `check` has run.
   [ -z "${MILVUSC_RUN:-}" ] || rm -f "$folder/checked"
   prepare_copies
+  hand_over stop
   note_stopped
   begin_step "2 of 3: stop Milvus and its stores"
   stop_milvus
@@ -117,6 +125,7 @@ step_finish() {
   names=$(milvus_workloads)
   for name in $names; do hand_back "$name"; done
   update_lock unfinished ''
+  unfinished=
 }
 
 # step_try [REPLACED...]

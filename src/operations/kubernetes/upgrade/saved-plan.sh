@@ -1,5 +1,5 @@
 # shellcheck shell=sh disable=SC2030,SC2031,SC2034,SC2154 # The parts of the script share variables.
-# This script looks after the data during an upgrade of Milvus. The plan of `milvusc upgrade` runs it:
+# This script looks after the data during an upgrade of Milvus. A plan of milvusc 0.9 or earlier runs it:
 #
 #   check    tries everything that the upgrade needs, estimates the downtime, stops nothing, and cleans up
 #   copy     makes the same checks, stops Milvus, and copies each PVC of the stores, by a snapshot or into a spare PVC.
@@ -51,12 +51,7 @@ run_step() {
     check_current_context
     check_lock
   fi
-  unfinished=$(lock_field unfinished)
-  [ "${unfinished:-$suffix}" = "$suffix" ] || fail "another upgrade is unfinished. To finish it, $(lock_field finish)."
-  moving=$(has_stopped_move)
-  read_record
-  [ -z "$moving" ] || [ -n "$unfinished" ] || [ -e "$folder/context" ] ||
-    fail "a move has stopped Milvus, and is unfinished. Run its script first."
+  read_upgrade
   case $verb in
     lock) ;;
     *_*) "$verb" "$@" ;;

@@ -1,0 +1,123 @@
+# shellcheck shell=sh disable=SC2030,SC2031,SC2034,SC2154 # The parts of the script share variables.
+# ---- The steps of an upgrade on Compose
+#
+# The volume PROJECT-VERSION has the copy and the state, so any checkout can go on:
+#   complete/    a folder for each store
+#   listings     a checksum of the names and sizes in each of these folders
+#   fingerprint  shows whether the stores have run since the copy
+#   files.tar    the old files, for a rollback from another checkout
+#   state        `copied`, `changed VERSION`, `restoring` or `restored`
+#
+# `milvusc apply` has no old files. It asks the containers where their data is, and starts the cluster itself.
+
+# open_compose_upgrade STEP...: takes the lock.
+open_compose_upgrade() {
+  verb=$*
+  begin_run "$started_in" advise_on_upgrade
+  saved=$PWD/.milvus-$version
+  if is_run_by_apply; then
+    project=$MILVUSC_PROJECT
+  else
+    finish="$finish $*"
+    [ -e "$saved" ] || { note_created file "$saved" && mkdir "$saved"; }
+  fi
+  lock_for_upgrade
+  hand_over check
+}
+
+lock_for_upgrade() {
+  job="upgrade from $version"
+  if ! is_run_by_apply; then
+    if grep -qs '^The .* is unfinished' compose.yaml; then project=$(project_of old); else project=$(project_of current); fi
+  fi
+  copy_volume=$project-$version job_volumes=$project-$version
+  lock_project
+  open_copy
+}
+
+old_version() {
+  if is_run_by_apply; then docker compose --project-name "$project" "$@"; else compose_with "$saved/compose.yaml" "$@"; fi
+}
+
+# copy_volumes check|copy: `milvusc apply` runs all steps again after an interruption, so it keeps a valid copy.
+copy_volumes() {
+  verb=$1
+  [ "${REHEARSE:-}" != 1 ] || verb=check
+  if is_run_by_apply && [ -n "$is_unfinished" ]; then
+    case $copy_state in
+      changed*) return ;;
+      copied)
+        find_stores
+        comparison=$(compare_fingerprints)
+        [ "$comparison" != same ] || return 0
+        ;;
+    esac
+  fi
+  make_copy
+}
+
+# upgrade_project FROM TO [SERVICE...]: these services start first.
+upgrade_project() {
+  if is_run_by_apply; then
+    install_version "$@"
+  else
+    verify_step "$1" "$2"
+    build_files
+    apply_version "$@"
+  fi
+}
+
+# install_version FROM TO [SERVICE...]
+install_version() {
+  case $copy_state in changed*) ;; *) check_next_step "$1" "$2" ;; esac
+  enter_step "2 of 3: write the files"
+  set_state "changed $2"
+  hand_over write
+  enter_step "3 of 3: start Milvus $2"
+  shift 2
+  for first_service; do (cd "$MILVUSC_FOLDER" && current up -d "$first_service"); done
+  hand_over install
+  finish_job
+}
+
+# For `milvusc apply`, this also cancels an upgrade that has not touched the data.
+roll_back_project() {
+  if is_run_by_apply; then
+    case $is_unfinished:$copy_state in
+      yes: | yes:copied)
+        enter_step "1 of 1: start Milvus $version"
+        start_old_version
+        return
+        ;;
+      # A newer Milvus has run since the last rollback.
+      :restored) copy_state=changed ;;
+      # While the container of the newer Milvus exists, somebody may have started it on the restored data.
+      yes:restored)
+        running=$(inspect_milvus '{{.Config.Image}}')
+        last_step=$(container_label "$job_marker" step)
+        case $last_step:$running in *"$helper_image"* | *:) ;; ?" of 4:"*) copy_state=restoring ;; esac
+        ;;
+    esac
+  fi
+  roll_back
+}
+
+stop_for_upgrade() {
+  if is_run_by_apply; then
+    names=$(for service in $own_services; do ids=$(containers_of "$service") || exit; [ -z "$ids" ] || echo "$service"; done)
+  else
+    names=$(services_in old)
+  fi
+  stop_services "$names"
+}
+
+# store_location NAME SERVICE PATH: the job notes each location, in case somebody removes the containers.
+store_location() (
+  is_run_by_apply || { old_location "$2" "$3"; return; }
+  ids=$(containers_of "$2")
+  location=$(printf '%s\n' "$job_note" | sed -n "s/^$1 //p")
+  for id in $ids; do location=$(mounted_at "$id" "$3"); done
+  [ -n "$location" ] || abort "No container of $2 has a volume or folder at $3, so the place of its data is unknown." \
+    "Create the containers from the files that ran last: docker compose up --no-start"
+  printf '%s\n' "$location"
+)

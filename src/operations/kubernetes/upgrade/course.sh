@@ -1,0 +1,171 @@
+# shellcheck shell=sh disable=SC2030,SC2031,SC2034,SC2154 # The parts of the script share variables.
+# ---- The course of an upgrade
+#
+# The ConfigMap $record has its state, so any checkout can go on: `copied`, `changed`, `restoring` or `restored`. The
+# old files are not in the cluster, because they may contain passwords. `milvusc apply` needs none: it compares the
+# program with the cluster itself.
+
+# Takes the lock.
+open_upgrade() {
+  folder=.milvus-$(echo "$suffix" | tr - .) record=milvusc-upgrade-$instance-$suffix
+  if is_run_by_apply; then folder=$work/old again=$MILVUSC_APPLY; fi
+  chart_folder=$folder
+  unset MILVUSC_RUN
+
+  # After the first step, the folder has the context. Nobody is asked again while that is the current one.
+  if [ -z "${CONTEXT:-}" ] && [ -e "$folder/context" ]; then choose_context; else check_access ${charts:+helm}; fi
+  mkdir -p "$folder"
+  on_end end_step
+  take_lock "$job" "${MILVUSC_APPLY:-follow the plan of \`milvusc upgrade\` for the program with ${image##*/}}"
+  read_upgrade
+  remove_killed_release
+  hand_over check
+}
+
+# Sets $unfinished and what read_record sets. Fails if another job must be finished first.
+read_upgrade() {
+  unfinished=$(lock_field unfinished)
+  [ "${unfinished:-$suffix}" = "$suffix" ] || fail "another upgrade is unfinished. To finish it, $(lock_field finish)."
+  moving=$(has_stopped_move)
+  read_record
+  [ -z "$moving" ] || [ -n "$unfinished" ] || [ -e "$folder/context" ] ||
+    fail "a move has stopped Milvus, and is unfinished. Run its script first."
+}
+
+# has_state PATTERN
+has_state() { grep -qsEx "$1" "$folder/state"; }
+
+# copy_pvcs check|copy: `milvusc apply` runs all steps again after an interruption, so it keeps a valid copy.
+copy_pvcs() {
+  if is_run_by_apply && [ -n "$unfinished" ]; then
+    ! has_state changed || return 0
+    now=$(milvus_generation)
+    before=$(recorded generation)
+    if has_state copied && [ "$now" = "$before" ]; then return 0; fi
+  fi
+  refuse_begun
+  is_run_by_apply || try_old_files .
+  if [ "$1" = check ] || [ -n "${REHEARSE:-}" ]; then
+    step_check
+    exit
+  fi
+
+  rm -f "$folder/checked"
+  step_copy
+  end_trials
+  save_old_files
+  [ -z "$external" ] || ask_user "Copy what Milvus has in $external"
+  step_mark copied
+}
+
+need_current_copy() {
+  has_state 'copied|changed' || fail "Copy the data first."
+  step_keep
+}
+
+# begin_version VERSION: always stops Milvus, because somebody may have started it since the previous step.
+begin_version() {
+  step_mark changed
+  write_new_files "$1"
+  show_step "1 of 2: stop Milvus"
+  stop_milvus
+  show_step "2 of 2: start Milvus $1"
+}
+
+finish_version() {
+  hand_over install
+  step_finish
+}
+
+# Brings back the data and the old files. For `milvusc apply`, it cancels an upgrade that has not touched the data.
+bring_back_copy() {
+  if is_run_by_apply && [ -n "$unfinished" ] && ! has_state 'changed|restoring|restored'; then
+    step_start
+    hand_over write
+    hand_over install
+    exit
+  fi
+  # A newer Milvus has run since the last rollback.
+  if is_run_by_apply && [ -z "$unfinished" ] && has_state restored; then echo changed >"$folder/state"; fi
+
+  [ -e "$folder/state" ] || fail "There is no complete copy. Nothing was changed."
+  rebuild_old_files
+  step_verify
+  end_trials
+  try_old_files "$folder" 'statefulset/*' 'deployment/*' 'persistentvolumeclaim/*' 'milvus/*'
+
+  if ! has_state restored; then
+    hand_over stop
+    step_mark restoring
+    # This line makes the main file invalid, so that nobody applies it to half-restored data.
+    is_run_by_apply || echo 'The rollback is unfinished. Run it again.' >>"${old_files%% *}"
+    delete_own_workloads
+    step_restore
+    end_trials
+    [ -z "$external" ] || ask_user "Bring back your copy of $external"
+    step_mark restored
+  fi
+  put_back_old_files
+  show_step "1 of 1: start the old Milvus"
+}
+
+# -- The files
+
+# write_new_files VERSION
+write_new_files() {
+  if is_run_by_apply; then hand_over write; else build_files; fi
+  grep -qF "Milvus $1." "${old_files%% *}" || fail "the files are not those of Milvus $1. Edit the program as the plan shows."
+}
+
+save_old_files() {
+  ! is_run_by_apply || return 0
+  # shellcheck disable=SC2086 # One word for each file.
+  cp $old_files "$folder"
+  copy_restore_script . "$folder"
+}
+
+# copy_restore_script FROM TO: a file without a hash is the user's own.
+copy_restore_script() { ! grep -qs milvusc:hash "$1/restore-backup.sh" || cp "$1/restore-backup.sh" "$2"; }
+
+# Another checkout lacks the old files. They are staged, because `build` refuses a downgrade.
+rebuild_old_files() {
+  [ ! -e "$folder/${old_files%% *}" ] || return 0
+  build_files --stage "$work/stage" >"$work/output" 2>&1 || fail "the program does not build:" "$(cat "$work/output")"
+  grep -qF "Milvus $(echo "$suffix" | tr - .)." "$work/stage/$subfolder${old_files%% *}" ||
+    fail "Undo the changes in the program first."
+  cp "$work/stage/$subfolder"* "$folder"
+}
+
+# -- A rolling upgrade. The file $folder/rolling has its state: `saved` or `begun`.
+
+has_begun_rolling() { [ -n "$unfinished" ] || grep -qs begun "$folder/rolling"; }
+
+begin_backup() {
+  ! has_begun_rolling || fail "The upgrade has begun. Go on with the next step."
+  is_run_by_apply || check_drift . .
+  : >"$folder/rolling"
+  save_old_files
+  show_step "1 of 1: make a backup"
+}
+
+note_backup() { echo saved >"$folder/rolling"; }
+
+# begin_rolling VERSION: from here on, two versions may be running, so the cluster stays locked for other jobs.
+begin_rolling() {
+  if ! has_begun_rolling; then
+    [ -s "$folder/rolling" ] || fail "Make the backup first."
+    is_run_by_apply || check_drift "$folder" "$folder"
+  fi
+  echo begun >"$folder/rolling"
+  write_new_files "$1"
+  step_roll
+  show_step "1 of 1: replace the roles"
+}
+
+begin_rolling_back() {
+  has_begun_rolling || fail "The upgrade has not begun. Nothing was changed."
+  rebuild_old_files
+  put_back_old_files
+  step_roll
+  show_step "1 of 1: give the roles the old image"
+}

@@ -1,0 +1,38 @@
+# shellcheck shell=sh
+# ---- Steps, and who runs them
+#
+# `milvusc apply` runs the same scripts as you do. It sets MILVUSC_APPLY to its own command, and does some tasks itself.
+
+is_run_by_apply() { [ -n "${MILVUSC_APPLY:-}" ]; }
+
+# hand_over TASK: if `milvusc apply` runs the script, waits until it has done that task. The script keeps the lock.
+#   check     compares the program with the cluster once more
+#   stop      counts the rows, and asks whether Milvus may stop
+#   ask TEXT  waits until the user has done that
+#   write     writes the files of the program
+#   install   makes the cluster what these files say, and waits until it is ready
+hand_over() {
+  is_run_by_apply || return 0
+  echo "milvusc:task $*"
+  read -r reply && [ "$reply" = ok ] || exit 1
+}
+
+# ask_user TEXT: waits until the user has done that.
+ask_user() {
+  if is_run_by_apply; then
+    hand_over ask "$1"
+  else
+    echo "$1, then press Enter."
+    read -r _
+  fi
+}
+
+# check_step_names KNOWN NAME...
+check_step_names() (
+  known=$1
+  shift
+  for name in "${@:-}"; do
+    echo "$known" | tr ' ' '\n' | grep -qFx -- "$name" ||
+      { echo "Usage: sh $0 STEP. The steps are: $known" >&2; exit 2; }
+  done
+)
