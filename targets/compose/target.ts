@@ -111,15 +111,16 @@ function size({ deployment }: Resolved): string {
   if (count === 0) return `${all}, without a memory limit`;
   if (count === containers) return `${all}, limited to ${memory} in all`;
 
-  const limits = [...groupBy(limited, ({ group }) => group)].map(
+  const unlimited = components.filter((component) => !limited.includes(component));
+  const roles = unlimited.some(isMilvus) ? "some roles" : "Milvus";
+  const rest = unlimited.every(isMilvus) && !limited.some(isMilvus) ? "Milvus" : "others";
+  const limits = [
+    ...groupBy(limited, (component) => (isMilvus(component) ? roles : component.group)),
+  ].map(
     ([name, same]) =>
       `${name} ${formatAmount(sizeOf({ ...deployment, components: same }).memoryBytes.limit)}`,
   );
-  const hasLimitedRole = limited.some(isMilvus);
-  const isRestMilvus = components.every(
-    (component) => limited.includes(component) || isMilvus(component),
-  );
-  return `${all}. Memory: ${limits.join(", ")}, ${isRestMilvus && !hasLimitedRole ? "Milvus" : "others"} unlimited`;
+  return `${all}. Memory: ${limits.join(", ")}, ${rest} unlimited`;
 }
 
 /** Whether `docker login` is needed. Inferred from `pull-secret` in a Kubernetes target, which has the same images. */

@@ -208,6 +208,7 @@ export class Kubernetes {
     if (verb === "api-resources") return emittedResources.join("\n");
     if (verb === "apply" && words.includes("--dry-run=server"))
       return JSON.stringify({ items: JSON.parse(input).items.map((item) => this.#merged(item)) });
+    if (words.includes("--dry-run=server")) return "";
     if (verb === "delete" && first === "--raw") return this.#removeByUid(JSON.parse(input));
     if (verb === "logs") return "";
     if (verb === "exec") throw 'cannot create resource "pods/exec"';

@@ -102,6 +102,20 @@ export class Applied {
     return new Promise((resolve) => child.on("close", (code) => resolve([code, output])));
   }
 
+  /** Runs `apply --yes` until either stream has shown this. Returns the output, and the time in seconds since 1970. */
+  applyUntil(pattern: RegExp): Promise<{ output: string; at: number }> {
+    const [program, ...words] = this.#words("exec milvusc apply --yes");
+    const child = spawn(program, words, { stdio: ["ignore", "pipe", "ignore"] });
+    const seen = { output: "", at: 0 };
+    child.stdout.on("data", (chunk) => {
+      seen.output += chunk;
+      if (seen.at > 0 || !pattern.test(seen.output)) return;
+      seen.at = Date.now() / 1000;
+      child.kill("SIGINT");
+    });
+    return new Promise((resolve) => child.on("close", () => resolve(seen)));
+  }
+
   /** The UID of each pod, or the ID of each container, with the time of its start. */
   instances(): Promise<string> {
     return this.shell(

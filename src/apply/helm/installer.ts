@@ -1,4 +1,5 @@
 /** Installs the chart with `helm upgrade --install`, and the objects beside it. */
+
 import { layOutRelease } from "../../../targets/helm/layout.ts";
 import type { Installation } from "../../emit/charts/installation.ts";
 import { readManifest } from "../../running/helm/release.ts";
@@ -7,6 +8,7 @@ import type { Environment } from "../../running/tools.ts";
 import {
   type Built,
   type Destruction,
+  type Findings,
   type Installed,
   type Installer,
   nothingInstalled,
@@ -15,10 +17,11 @@ import {
   type Step,
 } from "../installer.ts";
 import { objectsOf, readApplied } from "../kubernetes/applied.ts";
+import { createPreflight, type Preflight } from "../kubernetes/checks/preflight.ts";
 import { NamespaceLock } from "../kubernetes/lock.ts";
 import { type Namespace, openNamespace } from "../kubernetes/namespace.ts";
 import { checkSecrets } from "../kubernetes/refusals.ts";
-import { progressOf, runningKinds } from "../kubernetes/rollout.ts";
+import { progressOf, readRunning } from "../kubernetes/rollout.ts";
 import { checkSharedData } from "../kubernetes/shared-data.ts";
 import { withPasswords } from "../passwords.ts";
 import { refuseMissingChart } from "./chart.ts";
@@ -35,6 +38,7 @@ class Helm implements Installer {
   readonly subject: string;
   readonly doctorOptions: Installer["doctorOptions"];
   readonly lock: NamespaceLock;
+  readonly #preflight: Preflight;
   readonly #built: Built;
   readonly #namespace: Namespace;
   readonly #layout: Installation;
@@ -46,14 +50,23 @@ class Helm implements Installer {
     this.subject = namespace.subject;
     this.doctorOptions = namespace.doctorOptions;
     this.lock = new NamespaceLock(namespace, true);
+    this.#preflight = createPreflight(namespace);
     this.#built = built;
     this.#namespace = namespace;
     this.#layout = layOutRelease(built.resolved, built.view.target);
   }
 
+  check(): Promise<Findings> {
+    return this.#preflight.check();
+  }
+
+  tryOut(): Promise<Findings> {
+    return this.#preflight.tryOut();
+  }
+
   async progress(): Promise<Progress> {
     this.#awaited ??= await readManifest(this.#namespace);
-    const running = await this.#namespace.list(runningKinds);
+    const running = await readRunning(this.#namespace);
     return progressOf(this.#namespace, this.#awaited, running, this.#plan?.areStoresEmpty);
   }
 
@@ -80,6 +93,11 @@ class Helm implements Installer {
 
     const plan = await planRelease({ built, namespace, layout, values, beside, seen, applied });
     this.#plan = plan;
+    this.#preflight.intend({
+      objects: plan.wanted,
+      removed: plan.removed ?? [],
+      writesSecrets: true,
+    });
     this.#awaited = undefined;
     return {
       ...plan,

@@ -16,7 +16,7 @@ import { changedFields } from "../fields.ts";
 import { type Built, type Installed, type Step, stepOf } from "../installer.ts";
 import { type Applied, wakeAutoscaled } from "../kubernetes/applied.ts";
 import { refuseOwnedClaims } from "../kubernetes/destruction.ts";
-import { downgradeOf } from "../kubernetes/downgrade.ts";
+import { readDowngrade } from "../kubernetes/downgrade.ts";
 import { installedFile } from "../kubernetes/installed-side.ts";
 import type { Namespace } from "../kubernetes/namespace.ts";
 import { readRole } from "../kubernetes/pruning/leftovers.ts";
@@ -83,7 +83,7 @@ export async function planRelease(situation: Situation): Promise<ReleasePlan> {
     namespace.tools.environment.prunes,
   );
   const patches = planPatches(patchesOf(layout), rendered, live);
-  const downgrade = downgradeOf(built, live.filter(readRole), running);
+  const downgrade = await readDowngrade(built, namespace, live.filter(readRole), running);
   const [steps, rejections] = await Promise.all([
     planSteps(situation, decision, rendered, leftovers, patches),
     refuseRejectedObjects(namespace, selectChanged(recorded, rendered), seen),

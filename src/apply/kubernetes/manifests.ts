@@ -15,15 +15,16 @@ import {
 } from "../installer.ts";
 import { downgradeCodes } from "../plan.ts";
 import { installedFile, objectsOf, readApplied } from "./applied.ts";
+import { createPreflight, type Preflight } from "./checks/preflight.ts";
 import { readManifestDestruction } from "./destruction.ts";
-import { downgradeOf } from "./downgrade.ts";
+import { readDowngrade } from "./downgrade.ts";
 import { NamespaceLock } from "./lock.ts";
 import { findOverlays, type Overlay } from "./manifests/find-overlays.ts";
 import { layOver } from "./manifests/overlay.ts";
 import { milvusIn, type Namespace, openNamespace } from "./namespace.ts";
 import { isWorkload, type KubeObject } from "./objects.ts";
 import { checkSecrets, otherInstallerRefusals } from "./refusals.ts";
-import { progressOf, runningKinds } from "./rollout.ts";
+import { progressOf, readRunning, runningKinds } from "./rollout.ts";
 import { checkSharedData } from "./shared-data.ts";
 
 export async function openManifests(
@@ -37,6 +38,7 @@ export async function openManifests(
   const { objects: wanted, refusal } = await layOver(namespace.tools, emitted, overlays);
 
   const hasNamespace = wanted.some(({ kind }) => kind === "Namespace");
+  const preflight = createPreflight(namespace);
   return {
     subject: namespace.subject,
     doctorOptions: namespace.doctorOptions,
@@ -44,9 +46,11 @@ export async function openManifests(
     read: async () =>
       refusal
         ? { ...nothingInstalled, refusals: [refusal] }
-        : await readManifests(built, namespace, wanted, overlays[0]),
+        : await readManifests(built, namespace, wanted, overlays[0], preflight),
+    check: preflight.check,
+    tryOut: preflight.tryOut,
     readDestruction: () => readManifestDestruction(built.view, namespace),
-    progress: async () => progressOf(namespace, wanted, await namespace.list(runningKinds)),
+    progress: async () => progressOf(namespace, wanted, await readRunning(namespace)),
   };
 }
 
@@ -55,6 +59,7 @@ async function readManifests(
   namespace: Namespace,
   wanted: readonly KubeObject[],
   overlay: Overlay | undefined,
+  preflight: Preflight,
 ): Promise<Installed> {
   const [applied, running, secrets, sharing] = await Promise.all([
     readApplied(namespace, wanted),
@@ -62,11 +67,12 @@ async function readManifests(
     checkSecrets(built, namespace, wanted),
     checkSharedData(built, namespace),
   ]);
+  preflight.intend({ objects: wanted, removed: applied.removed });
 
   const installed = [...applied.live, ...applied.leftovers.own];
   const isInstalled = installed.some(({ kind }) => kind !== "Namespace");
   const roles = installed.filter((object) => isWorkload(object) && milvusIn(object));
-  const downgrade = downgradeOf(built, roles, running);
+  const downgrade = await readDowngrade(built, namespace, roles, running);
   const strangers = running.filter(
     ({ metadata }) => metadata.labels?.["app.kubernetes.io/managed-by"] !== "milvusc",
   );

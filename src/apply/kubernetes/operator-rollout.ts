@@ -1,11 +1,16 @@
 /** Says how far the Milvus operator has got with a resource. */
 
+import { fieldsOf, listOf } from "../../read/fields.ts";
 import { Failure } from "../../running/tools.ts";
 import type { Progress } from "../installer.ts";
+import { freeRollout } from "./checks/operator-pairs.ts";
+import { listRoles, selectDeployments } from "./checks/operator-workloads.ts";
+import { parsePodSpec } from "./checks/pods.ts";
 import type { Namespace } from "./namespace.ts";
 import { conditionOf, isWorkload, type KubeObject } from "./objects.ts";
-import { isObserved, progressOf, runningKinds } from "./rollout.ts";
+import { isObserved, progressOf, readRunning } from "./rollout.ts";
 
+/** Returns the live resource, if there is one. */
 export async function findResource(
   namespace: Namespace,
   resource: KubeObject,
@@ -22,31 +27,97 @@ export async function findResource(
   }
 }
 
-/** The operator installs the stores as the releases NAME-etcd and so on. */
+/** Returns the progress of the resource, of its roles, and of the releases NAME-etcd and so on that have its stores. */
 export async function progressOfResource(
   namespace: Namespace,
   resource: KubeObject,
 ): Promise<Progress> {
   const [live, running] = await Promise.all([
     findResource(namespace, resource),
-    namespace.list(runningKinds),
+    readRunning(namespace),
   ]);
+  return await judgeResource(namespace, live, running);
+}
+
+/** Returns the progress for the live resource, and the `runningKinds` of its namespace. */
+export async function judgeResource(
+  namespace: Namespace,
+  live: KubeObject | undefined,
+  running: readonly KubeObject[],
+): Promise<Progress> {
+  const name = `milvus/${namespace.instance}`;
+  if (live === undefined) return { ready: [], waiting: [name], steps: [] };
+
   const releases = ["etcd", "minio", "pulsar", "kafka"].map(
     (store) => `${namespace.instance}-${store}`,
   );
   const stores = running.filter(
     (object) =>
       isWorkload(object) &&
-      releases.includes(object.metadata.annotations?.["meta.helm.sh/release-name"] ?? ""),
+      releases.some(
+        (release) => release === object.metadata.annotations?.["meta.helm.sh/release-name"],
+      ),
   );
-  const { ready, waiting } = progressOf(namespace, stores, running);
+  const roles = listRoles(live);
+  const deployments = roles.flatMap((role) => selectDeployments(role, running));
+  const inUse = deployments.filter(({ spec, status }) => spec?.replicas !== 0 || status?.replicas);
+  const parts = progressOf(namespace, [...stores, ...inUse], running);
 
-  const isReady =
-    live !== undefined &&
-    isObserved(live) &&
-    ["MilvusReady", "MilvusUpdated"].every((type) => conditionOf(live, type)?.status === "True");
-  const name = `milvus/${namespace.instance}`;
-  return isReady
-    ? { ready: [...ready, name], waiting, steps: [] }
-    : { ready, waiting: [...waiting, name], steps: [] };
+  const isOutdated = (deployment: KubeObject): boolean =>
+    roles.some(
+      (role) =>
+        selectDeployments(role, [deployment]).length > 0 &&
+        role.fields.image !== parsePodSpec(deployment).containers[0]?.image,
+    );
+  const current = inUse
+    .filter((deployment) => !isOutdated(deployment))
+    .map(({ metadata }) => metadata.name);
+  const isUpdated = neverReportsUpdate(live)
+    ? parts.waiting.length === 0 &&
+      !inUse.some(isOutdated) &&
+      !Object.keys(live.metadata.labels ?? {}).some((key) => key.endsWith("-rolling-id"))
+    : conditionOf(live, "MilvusUpdated")?.status === "True";
+  const isDone =
+    isObserved(live) && isUpdated && conditionOf(live, "MilvusReady")?.status === "True";
+
+  const pairs = isObserved(live)
+    ? await Promise.all(roles.map((role) => freeRollout(namespace, live, role, running)))
+    : [];
+  const explanations =
+    isDone || parts.waiting.length > 0 ? [] : explainResource(live, inUse.some(isOutdated));
+  return {
+    ready: isDone ? [...parts.ready, name] : parts.ready,
+    waiting: isDone ? parts.waiting : [...parts.waiting, name],
+    causes: [
+      // The operator may not yet have brought a correction to the workload.
+      ...parts.causes.map((cause) =>
+        current.includes(cause.component) ? cause : { ...cause, isPermanent: false },
+      ),
+      ...pairs.flatMap(({ causes = [] }) => causes),
+      ...explanations.map((reason) => ({ component: name, reason })),
+    ],
+    steps: [...parts.steps, ...pairs.flatMap(({ steps = [] }) => steps)],
+  };
+}
+
+/** In a rolling upgrade, the operator takes a role with its own image for one that is not yet upgraded. */
+function neverReportsUpdate(resource: KubeObject): boolean {
+  const { image } = fieldsOf(resource.spec?.components);
+  const isUpgrading = /^Milvus(?:Up|Down)gradingImage$/.test(
+    String(conditionOf(resource, "MilvusUpdated")?.reason),
+  );
+  return isUpgrading && listRoles(resource).some(({ fields }) => fields.image !== image);
+}
+
+function explainResource(resource: KubeObject, hasOutdatedRoles: boolean): readonly string[] {
+  if (!isObserved(resource)) return ["the operator has not yet acted on the change"];
+  if (hasOutdatedRoles && neverReportsUpdate(resource))
+    return [
+      "a role with its own image can stall the upgrade. Then write `set spec.components.imageUpdateMode all`",
+    ];
+
+  const unmet = listOf(resource.status?.conditions)
+    .map(fieldsOf)
+    .find(({ status }) => status !== "True");
+  return unmet ? [[`${unmet.type} is not true`, unmet.reason].filter(Boolean).join(": ")] : [];
 }

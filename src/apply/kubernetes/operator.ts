@@ -14,7 +14,8 @@ import {
 import { withPasswords } from "../passwords.ts";
 import { downgradeCodes } from "../plan.ts";
 import { installedFile, objectsOf, readApplied } from "./applied.ts";
-import { downgradeOf } from "./downgrade.ts";
+import { createPreflight, type Preflight } from "./checks/preflight.ts";
+import { readDowngrade } from "./downgrade.ts";
 import { NamespaceLock } from "./lock.ts";
 import { findOverlays } from "./manifests/find-overlays.ts";
 import { refuseOverlay } from "./manifests/overlay.ts";
@@ -22,7 +23,7 @@ import { type Namespace, openNamespace } from "./namespace.ts";
 import { findSame, type KubeObject } from "./objects.ts";
 import { readOperatorDestruction } from "./operator/destruction.ts";
 import { planRemnants } from "./operator/remnants.ts";
-import { findResource, progressOfResource } from "./operator-rollout.ts";
+import { findResource, judgeResource, progressOfResource } from "./operator-rollout.ts";
 import { checkSecrets, milvusWorkloads, otherInstallerRefusals } from "./refusals.ts";
 import { runningKinds } from "./rollout.ts";
 import { checkSharedData } from "./shared-data.ts";
@@ -38,6 +39,7 @@ export async function openOperator(
     refuseOverlay(overlay, "apply keeps them only for the target k8s"),
   );
 
+  const preflight = createPreflight(namespace);
   return {
     subject: namespace.subject,
     doctorOptions: namespace.doctorOptions,
@@ -45,13 +47,19 @@ export async function openOperator(
     read: async () =>
       refusals.length > 0
         ? { ...nothingInstalled, refusals }
-        : await readOperator(built, namespace),
+        : await readOperator(built, namespace, preflight),
+    check: preflight.check,
+    tryOut: preflight.tryOut,
     readDestruction: () => readOperatorDestruction(built, namespace, resource),
     progress: () => progressOfResource(namespace, resource),
   };
 }
 
-async function readOperator(built: Built, namespace: Namespace): Promise<Installed> {
+async function readOperator(
+  built: Built,
+  namespace: Namespace,
+  preflight: Preflight,
+): Promise<Installed> {
   const { main, passwords, sources, refusals: passwordRefusals } = withPasswords(built);
   if (passwordRefusals.length > 0) return { ...nothingInstalled, refusals: passwordRefusals };
 
@@ -64,11 +72,17 @@ async function readOperator(built: Built, namespace: Namespace): Promise<Install
     checkSecrets(built, namespace),
     checkSharedData(built, namespace),
   ]);
+  preflight.intend({ objects: [resource, ...objectsOf(beside)], removed: applied.removed });
 
   const isBeside = ({ kind }: KubeObject): boolean => kind !== resource.kind;
   const written = live && findSame(applied.before, resource);
   const remnants = await planRemnants(built.view, namespace, { live, written, wanted: resource });
-  const downgrade = downgradeOf(built, milvusWorkloads(namespace, running), running);
+  const downgrade = await readDowngrade(
+    built,
+    namespace,
+    milvusWorkloads(namespace, running),
+    running,
+  );
   const owners = live ? [] : otherInstallerRefusals(namespace, running);
   const applyBeside = built.files
     .slice(1, 2)
@@ -91,7 +105,9 @@ async function readOperator(built: Built, namespace: Namespace): Promise<Install
     ],
     steps: [
       ...applied.steps.first,
-      ...(applied.outdated.includes(resource) ? [resourceStep(built, namespace)] : []),
+      ...(applied.outdated.includes(resource)
+        ? [resourceStep(built, namespace)]
+        : (await judgeResource(namespace, live, running)).steps),
       ...(applied.outdated.some(isBeside) ? applyBeside : []),
       ...remnants.steps,
       ...applied.steps.afterApply,

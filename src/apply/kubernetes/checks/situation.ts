@@ -1,0 +1,65 @@
+/** Reads what the checks compare: the objects that the steps apply, and what the namespace has. */
+import { type DryRunError, dryRunApply } from "../../../running/kubernetes/dry-run.ts";
+import { findSame, isWorkload, type KubeObject } from "../../../running/kubernetes/objects.ts";
+import type { Namespace } from "../namespace.ts";
+import { runningKinds } from "../rollout.ts";
+import { predictWorkloads } from "./operator-workloads.ts";
+import { planRollout, type Rollout } from "./planned-rollout.ts";
+
+export interface Intent {
+  /** All objects of the cluster, changed or not. */
+  readonly objects: readonly KubeObject[];
+  /** What the steps delete, such as `Deployment attu`. */
+  readonly removed: readonly string[];
+  /** Helm keeps its release in Secrets. */
+  readonly writesSecrets?: boolean;
+}
+
+export interface Situation extends Intent {
+  /** Those of `objects` that exist, and all workloads, pods, PVCs, ServiceAccounts, quotas and nodes. */
+  readonly live: readonly KubeObject[];
+  readonly rollouts: readonly Rollout[];
+  /** The resources that the user may not read. */
+  readonly forbidden: readonly string[];
+  readonly unknownKinds: readonly string[];
+  /** The server's answers to a dry run of `objects`. */
+  readonly errors: readonly DryRunError[];
+}
+
+const listedKinds = `${runningKinds},persistentvolumeclaims,serviceaccounts,resourcequotas,nodes`;
+
+/** Returns the situation, after a fixed number of calls that change nothing. */
+export async function readSituation(namespace: Namespace, intent: Intent): Promise<Situation> {
+  const [named, listed] = await Promise.all([
+    namespace.tryFind(intent.objects),
+    namespace.tryList(listedKinds),
+  ]);
+  const live = [
+    ...listed.objects,
+    ...named.objects.filter((object) => !findSame(listed.objects, object)),
+  ];
+  const dryRun = await dryRunApply(
+    namespace.tools,
+    namespace.name,
+    intent.objects,
+    live,
+    "--validate=false",
+  );
+
+  const rollouts = intent.objects.flatMap((object) => {
+    if (object.kind === "Milvus") return predictWorkloads(object, live);
+    const hasPods = isWorkload(object) || object.kind === "Job" || object.kind === "CronJob";
+    return hasPods
+      ? planRollout(findSame(dryRun.objects, object) ?? object, findSame(live, object))
+      : [];
+  });
+  const { unknownKinds } = named;
+  return {
+    ...intent,
+    live,
+    rollouts,
+    forbidden: listed.forbidden,
+    unknownKinds,
+    errors: dryRun.errors,
+  };
+}
