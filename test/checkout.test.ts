@@ -10,7 +10,7 @@ import { listFiles } from "./support/fixture.ts";
 /** Returns the hash of each file that a new clone builds. */
 async function buildClone(autocrlf: boolean): Promise<Record<string, string>> {
   const cwd = mkdtempSync(join(tmpdir(), "milvusc-clone-"));
-  onTestFinished(() => rmSync(cwd, { recursive: true }));
+  onTestFinished(() => rmSync(cwd, { recursive: true }), 120_000);
   await commandOrThrow(["git", "clone", "--config", `core.autocrlf=${autocrlf}`, ".", cwd]);
   symlinkSync(resolve("node_modules"), join(cwd, "node_modules"));
   await commandOrThrow([process.execPath, "scripts/build.mjs"], { cwd, timeoutSeconds: 300 });
