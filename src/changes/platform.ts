@@ -51,7 +51,10 @@ export interface Platform {
   /** The workloads that lose their fixed number of replicas to an autoscaler. */
   droppedCounts?(before: View, after: View): readonly DroppedCount[];
   /** Commands for fields that the files cannot hold, if they differ from those that ran for the old files. */
-  patches?(before: View, after: View): Commands;
+  patches?(
+    before: View,
+    after: View,
+  ): { readonly commands: Commands; readonly workloads: readonly Workload[] };
   /** Dotted keys of the sections that the new files lack, and in which the platform has stored its defaults. */
   droppedSections?(before: View, after: View): readonly string[];
   /** The settings in the files with which the platform deletes data. */

@@ -43,9 +43,13 @@ function patchesIn({ files }: View): readonly Patch[] | undefined {
 
 const graceSeconds = /(?<="terminationGracePeriodSeconds":)\d+/;
 
-export function changedPatches(before: View, after: View): readonly string[] {
+/** Returns the patches that must run, and the running roles whose pods they replace. */
+export function changedPatches(
+  before: View,
+  after: View,
+): { commands: readonly string[]; workloads: readonly Workload[] } {
   const [old, now] = [patchesIn(before), patchesIn(after)];
-  if (old === undefined || now === undefined) return [];
+  if (old === undefined || now === undefined) return { commands: [], workloads: [] };
   const added = now.filter(
     ({ deployment, json }) =>
       !old.some((one) => one.deployment === deployment && one.json === json),
@@ -61,8 +65,16 @@ export function changedPatches(before: View, after: View): readonly string[] {
         !now.some((one) => one.deployment === deployment && graceSeconds.test(one.json)),
     )
     .map(({ deployment, json }) => ({ deployment, json: json.replace(graceSeconds, "30") }));
-  return [...groupBy([...added, ...undone], ({ json }) => json)].map(
+
+  const patched = [...added, ...undone].map(({ deployment }) => `deployment/${deployment}`);
+  const workloads = after.workloads
+    .filter(({ name }) => before.workloads.some((other) => other.name === name))
+    .filter(({ component }) =>
+      chartDeployments(after, component).some((name) => patched.includes(name)),
+    );
+  const commands = [...groupBy([...added, ...undone], ({ json }) => json)].map(
     ([json, all]) =>
       `${kubectl(after)} patch deployment ${all.map(({ deployment }) => deployment).join(" ")} -p '${json}'`,
   );
+  return { commands, workloads };
 }

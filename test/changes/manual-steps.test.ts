@@ -25,3 +25,15 @@ test.each([
   );
   expect(changes).toMatchObject([{ code: "changed-patch", help }]);
 });
+
+test.each([
+  ["x1", "outage"],
+  ["x2", "restart"],
+])("helm: a patch of mixcoord %s has the rank %s", async (count, rank) => {
+  const changes = await changesOf(
+    `mixcoord ${count}`,
+    `mixcoord ${count} { stop-timeout 5m }`,
+    "helm",
+  );
+  expect(changes).toMatchObject([{ code: "changed-patch", rank }]);
+});

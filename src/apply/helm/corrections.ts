@@ -79,7 +79,15 @@ function keepReplicas({
       metadata: { name },
       spec: { replicas: spec?.replicas },
     }));
-  const command = ["kubectl", "apply", "--server-side", "--field-manager=milvusc", "-f", "-"];
+  const command = [
+    "kubectl",
+    "apply",
+    "--server-side",
+    "--field-manager=milvusc",
+    "--validate=false",
+    "-f",
+    "-",
+  ];
   const text = `${commandText(command)}  # keeps \`replicas\` of ${counts.map(referTo).join(", ")}`;
   return [
     {

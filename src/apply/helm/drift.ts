@@ -2,7 +2,13 @@
 import type { Change } from "../../changes/kind.ts";
 import { fieldsOf, isSame, without } from "../../read/fields.ts";
 import { type DryRun, dryRunApply, withoutBookkeeping } from "../../running/kubernetes/dry-run.ts";
-import { findSame, type KubeObject, pluralize, titleOf } from "../../running/kubernetes/objects.ts";
+import {
+  findSame,
+  type KubeObject,
+  lastAppliedOf,
+  pluralize,
+  titleOf,
+} from "../../running/kubernetes/objects.ts";
 import { hasSameRules, normalizeRules } from "../../running/kubernetes/policies.ts";
 import { changedFields } from "../fields.ts";
 import { objectChange, type Refusal } from "../installer.ts";
@@ -30,7 +36,9 @@ export async function readDrift(
     ({ kind }) => kind !== "Job" && !forbidden.includes(pluralize(kind)),
   );
   const present = recorded.filter((object) => findSame(live, object));
-  const dryRun = await dryRunAsHelm(namespace, present, seen);
+  // On the client, kubectl would also remove the fields of its own record, which Helm knows nothing of.
+  const isServerSide = release?.isServerSide === true || live.some(lastAppliedOf);
+  const dryRun = await dryRunAsHelm(namespace, present, live, isServerSide);
 
   const autoscaled = [...recorded, ...beside]
     .filter(({ kind }) => kind === "HorizontalPodAutoscaler")
@@ -100,14 +108,12 @@ const contradictions = [
 export async function refuseRejectedObjects(
   namespace: Namespace,
   changed: readonly KubeObject[],
-  seen: Seen,
+  live: readonly KubeObject[],
+  isServerSide: boolean,
 ): Promise<readonly Refusal[]> {
-  const { errors } = await dryRunAsHelm(
-    namespace,
-    changed.filter(({ kind }) => kind !== "Job"),
-    seen,
-  );
-  const existing = seen.live.map(titleOf);
+  const lasting = changed.filter(({ kind }) => kind !== "Job");
+  const { errors } = await dryRunAsHelm(namespace, lasting, live, isServerSide);
+  const existing = live.map(titleOf);
 
   // kubectl does not know which old fields the steps remove, and such a field may contradict a new one.
   const isCertain = ({ title, message }: DryRun["errors"][number]): boolean =>
@@ -126,9 +132,12 @@ export async function refuseRejectedObjects(
 function dryRunAsHelm(
   namespace: Namespace,
   objects: readonly KubeObject[],
-  { release, live }: Seen,
+  live: readonly KubeObject[],
+  isServerSide: boolean,
 ): Promise<DryRun> {
-  const marked = objects.map(({ metadata, ...object }) => ({
+  // The server checks each write of these against the user's own rights, and a binding against a Role that exists.
+  const others = objects.filter(({ apiVersion }) => !apiVersion.startsWith("rbac."));
+  const marked = others.map(({ metadata, ...object }) => ({
     ...object,
     metadata: {
       ...metadata,
@@ -136,9 +145,7 @@ function dryRunAsHelm(
       annotations: { ...metadata.annotations, ...markRelease(namespace) },
     },
   }));
-  const method = release?.isServerSide
-    ? ["--server-side", "--force-conflicts", "--field-manager=helm"]
-    : [];
-  // Helm has validated the fields already, and ignores the unknown ones of older charts.
+  const method = isServerSide ? ["--server-side", "--force-conflicts", "--field-manager=helm"] : [];
+  // Helm validates the fields itself.
   return dryRunApply(namespace.tools, namespace.name, marked, live, "--validate=false", ...method);
 }

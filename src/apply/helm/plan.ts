@@ -37,7 +37,7 @@ import { hasNeverServed, hasUnfinishedJob, isNewSubchart } from "./first-start.t
 import { asValuesFile, type Seen } from "./installed.ts";
 import { type ReleaseLeftovers, sortReleaseLeftovers } from "./leftovers.ts";
 import { type PatchPlan, planPatches } from "./patches.ts";
-import { noUpgrade, planUpgrade } from "./steps.ts";
+import { noUpgrade, planUpgrade, upgradesOnServer } from "./steps.ts";
 
 export interface Situation {
   readonly built: Built;
@@ -53,8 +53,6 @@ export interface Situation {
 export interface ReleasePlan extends Installed {
   /** The objects of the chart and of the second file, after the steps. */
   readonly wanted: readonly KubeObject[];
-  /** The live objects that the steps delete. */
-  readonly going: readonly KubeObject[];
   readonly areStoresEmpty: boolean;
 }
 
@@ -84,9 +82,11 @@ export async function planRelease(situation: Situation): Promise<ReleasePlan> {
   );
   const patches = planPatches(patchesOf(layout), rendered, live);
   const downgrade = await readDowngrade(built, namespace, live.filter(readRole), running);
+  // The server may also reject an unchanged object, such as a PVC that has grown since.
+  const doubtful = drift.unchecked.length > 0 ? rendered : selectChanged(recorded, rendered);
   const [steps, rejections] = await Promise.all([
     planSteps(situation, decision, rendered, leftovers, patches),
-    refuseRejectedObjects(namespace, selectChanged(recorded, rendered), seen),
+    refuseRejectedObjects(namespace, doubtful, live, upgradesOnServer(release, layout)),
   ]);
 
   const before = release && [asValuesFile(release, namespace), installedFile(applied.before)];
@@ -100,7 +100,6 @@ export async function planRelease(situation: Situation): Promise<ReleasePlan> {
     after,
     steps,
     wanted: [...rendered, ...beside],
-    going: leftovers.going,
     areStoresEmpty: decision.areStoresEmpty,
     changes: release ? [...drifted, ...restarts, ...patches.changes, ...applied.changes] : [],
     fields: [...describeUpgrade(situation, decision), ...patches.fields, ...applied.fields],

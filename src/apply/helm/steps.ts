@@ -39,7 +39,7 @@ export async function planUpgrade(
   const { release, live } = seen;
   const { tools } = namespace;
 
-  const isServerSide = release?.isServerSide === true && !withRepeatedLogin(layout);
+  const isServerSide = upgradesOnServer(release, layout);
   // The lock has created the namespace by then.
   const command = [
     ...upgradeCommand(layout, true),
@@ -66,6 +66,11 @@ export async function planUpgrade(
     // As permanent values, they would keep an etcd member with a new disk from joining.
     last: [{ ...plain, needsReadyCluster: true }, ...cleaning],
   };
+}
+
+/** Returns whether Helm uses server-side apply for the upgrade. The server rejects a variable that stands twice. */
+export function upgradesOnServer(release: Release | undefined, layout: Installation): boolean {
+  return release?.isServerSide === true && !withRepeatedLogin(layout);
 }
 
 async function chooseMethod(

@@ -1,4 +1,5 @@
 /** Changes for which applying the files is not enough, or does harm without another command. */
+import { namesOf } from "../components.ts";
 import { defineChange } from "../kind.ts";
 
 const droppedReplicas = defineChange({
@@ -34,15 +35,30 @@ const changedPatch = defineChange({
   source: "milvusc explain helm",
   example: {
     target: "helm",
-    before: "distributed < milvus 2.6.27; querynode x2 { memory 8Gi } >",
-    after: "distributed < milvus 2.6.27; querynode x2 { memory 32Gi } >",
+    before: "distributed < milvus 2.6.27; mixcoord x2; querynode x2 { memory 8Gi } >",
+    after: "distributed < milvus 2.6.27; mixcoord x2; querynode x2 { memory 32Gi } >",
   },
   find({ before, after, isOtherInstallation }, platform) {
-    const commands = isOtherInstallation ? [] : (platform.patches?.(before, after) ?? []);
+    const patches = isOtherInstallation ? undefined : platform.patches?.(before, after);
+    const { commands = [], workloads = [] } = patches ?? {};
     if (commands.length === 0) return [];
+
     const listed = commands.map((command) => `\`${command}\``).join(" and ");
     const help = `After \`helm upgrade\`, run ${listed}. If you keep the patches in Git, change them there.`;
-    return [{ object: "kubectl patch", message: "must run again", help, causes: [] }];
+    const stopped = workloads.filter(
+      ({ isRolling, component }) => !isRolling && component !== "cdc",
+    );
+    const isOutage = stopped.length > 0;
+    return [
+      {
+        object: "kubectl patch",
+        message: isOutage ? `must run again, and stops ${namesOf(stopped)}` : "must run again",
+        rank: isOutage ? "outage" : "restart",
+        replacesContainers: workloads.length > 0,
+        help,
+        causes: [],
+      },
+    ];
   },
 });
 

@@ -2,9 +2,10 @@
 import "./no-doctor.ts";
 import { readFileSync } from "node:fs";
 import { basename, dirname } from "node:path";
-import { afterAll, beforeAll } from "vitest";
+import { afterAll, beforeAll, describe } from "vitest";
 import { findApiServer, newest } from "../api-server.ts";
 import { oracleFolder, run, withOracle } from "../support.ts";
+import { testRelease } from "./helm-releases.ts";
 import { TestNamespace } from "./namespace.ts";
 import { testPairs } from "./property.ts";
 import { Server } from "./server.ts";
@@ -35,6 +36,8 @@ withOracle(
       chart ??= packChart();
       return new TestNamespace(server, "helm", name, chart);
     };
+    for (const [index, helm] of helms.entries())
+      describe(`a release of ${helm}`, () => testRelease((name) => open(name, index)));
     testPairs({ target: "helm", open });
   },
 );

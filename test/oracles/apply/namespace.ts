@@ -47,7 +47,7 @@ export class TestNamespace {
   }
 
   async read() {
-    const objects = (await this.#list()).filter(({ type }) => type !== "helm.sh/release.v1");
+    const objects = (await this.#list()).filter((object) => !isOfOneRevision(object));
     const scaled = objects.flatMap(({ spec }) => spec?.scaleTargetRef?.name ?? []);
 
     const entries = objects.map((object) => {
@@ -56,12 +56,12 @@ export class TestNamespace {
       // An autoscaler owns this number, and starts from the earlier count.
       if (scaled.includes(metadata.name)) delete content.spec?.replicas;
 
+      if (this.chart) forgetEtcdState(content);
+
       const title = `${kind} ${metadata.name}`;
-      // A chart makes its Secrets of the values, so they hold nothing of the user's.
-      const isUsersSecret =
-        kind === "Secret" && !metadata.annotations?.["meta.helm.sh/release-name"];
       const holdsData =
-        isUsersSecret || /^(?:PersistentVolumeClaim .*|ConfigMap (?:own|data-check))$/.test(title);
+        kind === "Secret" ||
+        /^(?:PersistentVolumeClaim .*|ConfigMap (?:own|data-check))$/.test(title);
       const isCopy = metadata.name.startsWith(copyPrefix);
       return [title, { id: metadata.uid, names: [metadata.name], content, holdsData, isCopy }];
     });
@@ -106,6 +106,18 @@ export class TestNamespace {
     const root = apiVersion === "v1" ? "/api" : "/apis";
     return [root, apiVersion, "namespaces", this.name, plural, ...name].join("/");
   }
+}
+
+/** Helm's records, and the Jobs that the chart renders only for an installation. */
+function isOfOneRevision({ type, kind, metadata }) {
+  const isOfChart = metadata.annotations?.["meta.helm.sh/release-name"] !== undefined;
+  return type === "helm.sh/release.v1" || (kind === "Job" && isOfChart);
+}
+
+/** The chart gives etcd the state `new` in an installation, and `existing` in an upgrade. */
+function forgetEtcdState({ spec }) {
+  for (const variable of spec?.template?.spec.containers[0].env ?? [])
+    if (variable.name === "ETCD_INITIAL_CLUSTER_STATE") delete variable.value;
 }
 
 /** Returns the object without what the server, kubectl or a chart assigns anew for each installation. */

@@ -1,0 +1,85 @@
+/** The life of one release, with the changes that `helm upgrade` alone gets wrong. Each test builds on the one before. */
+import { randomBytes } from "node:crypto";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { run } from "../support.ts";
+import { Checkout } from "./checkout.ts";
+import { compileFor } from "./pairs.ts";
+
+const slow = { timeout: 900_000 };
+const sized = (count) => `querynode ${count} { cpu 1; memory 4Gi }`;
+
+/** Defines the tests. `open` returns a namespace, and puts one release of Helm on the PATH. */
+export function testRelease(open) {
+  let [cluster, checkout] = [];
+  beforeAll(() => {
+    cluster = open(`release-${randomBytes(4).toString("hex")}`);
+    checkout = new Checkout(() => cluster.reconcile());
+  }, slow.timeout);
+  afterAll(async () => {
+    await cluster.close();
+    checkout.remove();
+  }, slow.timeout);
+
+  async function apply(mode, statements) {
+    const text = `cluster shop ${mode} <
+      milvus 2.6.27; registry "mirror.test/images"; storage etcd, minio, woodpecker; ${statements}
+      target helm { out "deploy"; namespace ${cluster.name} }
+    >`;
+    checkout.write("cluster.mvs", text);
+    await cluster.provide(checkout, compileFor("helm", text));
+    const { exit, errors, report } = await checkout.apply();
+    expect(exit, errors).toBe(0);
+    return report;
+  }
+
+  async function readRole(role) {
+    const path = `/apis/apps/v1/namespaces/${cluster.name}/deployments/shop-milvus-${role}`;
+    return (await cluster.server.request("GET", path)).spec;
+  }
+
+  test("a standalone stops before the roles start", slow, async () => {
+    await apply("standalone", "");
+    const { steps, removed } = await apply("distributed", `${sized("x3")}; mixcoord x2`);
+    expect(JSON.stringify(steps)).toMatch(/shop-milvus-standalone --replicas=0.*helm upgrade/);
+    expect(removed).toContain("Deployment shop-milvus-standalone");
+  });
+
+  const ranged = `${sized("x2..6")}; datanode { stop-timeout 30s }`;
+
+  test("a range keeps the replicas, a patch is undone, and a standby goes", slow, async () => {
+    await apply("distributed", ranged);
+    expect((await readRole("querynode")).replicas).toBe(3);
+    expect((await readRole("datanode")).template.spec.terminationGracePeriodSeconds).toBe(30);
+    expect((await readRole("mixcoord")).strategy).toEqual({ type: "Recreate" });
+  });
+
+  test("the objects and the fields of a failed upgrade are removed", slow, async () => {
+    const before = await cluster.read();
+    const values = "attu.enabled=true,proxy.nodeSelector.pool=none";
+    const upgrade = `upgrade shop deploy/${cluster.chart.name} -n ${cluster.name} --reuse-values --set ${values}`;
+    const failed = run("helm", [...upgrade.split(" "), "--wait", "--timeout=1s"], {
+      timeoutSeconds: 300,
+    });
+    expect([failed.status, (await readRole("proxy")).template.spec.nodeSelector]).toEqual([
+      1,
+      { pool: "none" },
+    ]);
+
+    expect((await apply("distributed", ranged)).removed).toContain("Deployment shop-milvus-attu");
+    expect(await cluster.read()).toEqual(before);
+    expect((await apply("distributed", ranged)).outcome).toBe("unchanged");
+  });
+
+  test("destroy leaves the PVCs and the Secrets, and apply takes them back", slow, async () => {
+    const before = await cluster.read();
+    const { exit, output, errors } = await checkout.destroy();
+    expect(exit, output + errors).toBe(0);
+
+    const staying = Object.entries(before).filter(([, { holdsData }]) => holdsData);
+    expect(staying.map(([title]) => title)).toContain("Secret shop-minio");
+    expect(await cluster.read()).toEqual(Object.fromEntries(staying));
+
+    await apply("distributed", ranged);
+    expect(await cluster.read()).toMatchObject(Object.fromEntries(staying));
+  });
+}
