@@ -60,8 +60,7 @@ export async function checkRights(
 
 /** Returns the findings for the server's answers. */
 export function judgeRights(errors: readonly DryRunError[]): Partial<Findings> {
-  const denied = errors.filter(({ cause }) => cause === "forbidden");
-  const rights = [...new Set(denied.map(({ message }) => message.split(" ").slice(-2).join(" ")))];
+  const rights = [...new Set(errors.flatMap((error) => nameMissingRight(error) ?? []))];
   if (rights.length === 0) return {};
 
   // Whoever cannot take the lock changes nothing, and may still want the plan.
@@ -77,4 +76,12 @@ export function judgeRights(errors: readonly DryRunError[]): Partial<Findings> {
   return {
     refusals: [{ code: "missing-right", reason: `you may not ${rights.join(", ")}`, remedy }],
   };
+}
+
+/** Nobody may create a Role with more rights than they hold, and Pulsar's chart has a wide one. */
+function nameMissingRight({ cause, message }: DryRunError): string | undefined {
+  if (cause === "forbidden") return message.replace("you may not ", "");
+
+  const [, role] = /"([^"]+)" is forbidden: .*attempting to grant RBAC/.exec(message) ?? [];
+  return role && `grant the rights of the Role ${role} (escalate roles)`;
 }

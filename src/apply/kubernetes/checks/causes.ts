@@ -91,6 +91,8 @@ function explainPod(
   wantedImages: readonly string[],
 ): readonly Reason[] {
   const scheduling = conditionOf(pod, "PodScheduled");
+  if (/unbound immediate PersistentVolumeClaims/.test(String(scheduling?.message)))
+    return [{ reason: "waits for the volume of its PVC" }];
   if (scheduling?.status === "False")
     return [{ reason: `cannot be scheduled: ${shorten(scheduling.message)}` }];
   if (pod.status?.reason)

@@ -38,10 +38,15 @@ export async function readSituation(namespace: Namespace, intent: Intent): Promi
     ...listed.objects,
     ...named.objects.filter((object) => !findSame(listed.objects, object)),
   ];
+
+  // The server looks up the Role of a new binding, which a dry run has not created.
+  const tried = intent.objects.filter(
+    (object) => !object.kind.endsWith("RoleBinding") || findSame(live, object),
+  );
   const dryRun = await dryRunApply(
     namespace.tools,
     namespace.name,
-    intent.objects,
+    tried,
     live,
     "--validate=false",
   );
