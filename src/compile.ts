@@ -20,7 +20,7 @@ import {
   sortDiagnostics,
   withoutRepeats,
 } from "./diagnostics/diagnostic.ts";
-import { withoutGuesses } from "./diagnostics/guesses.ts";
+import { withoutCovered, withoutGuesses } from "./diagnostics/guesses.ts";
 import { mergeSimilar } from "./diagnostics/merge.ts";
 import { limitsOf } from "./emit/limits.ts";
 import { passwordFileCodes } from "./emit/own-values/codes.ts";
@@ -75,7 +75,7 @@ export function bind(
     plan.onProgress?.(index);
     const log = createCollector();
     const clusters = log.take(bindProgram(log.take(load(parts, plan.load, files)), bodies));
-    return { value: clusters, diagnostics: log.diagnostics };
+    return { value: clusters, diagnostics: withoutCovered(log.diagnostics) };
   });
 }
 

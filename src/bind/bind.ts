@@ -20,6 +20,7 @@ import { type BindReport, bindCodes } from "./diagnostics.ts";
 import { surroundingsIn } from "./dictionary/question.ts";
 import { types } from "./evaluate.ts";
 import { matchForms } from "./forms.ts";
+import { type Attempt, hasSkippedWords, readGuess, withoutFutileFixes } from "./guesses/guess.ts";
 import { keyOf } from "./inherit.ts";
 import {
   type ExpectedArgument,
@@ -44,23 +45,76 @@ export const bodyEntries: Entries = {
 };
 const bodyNames = Object.keys(bodyEntries);
 
-export const bind = once((cluster: ast.Cluster): Result<Body> => {
+/** One run over a cluster. */
+interface Binder {
+  readonly report: BindReport;
+  readonly diagnostics: Diagnostic[];
+  /** How many more invalid statements are read as guesses. That takes long, and nobody reads many of them. */
+  guessesLeft: number;
+}
+
+export const bind = once((cluster: ast.Cluster): Result<Body> => bindCluster(cluster, 50));
+
+function bindCluster(cluster: ast.Cluster, guessesLeft: number): Result<Body> {
   const diagnostics: Diagnostic[] = [];
   const report = createReport(bindCodes, (diagnostic) => diagnostics.push(diagnostic));
   const scope = { entries: bodyEntries, known: bodyNames, surroundings: surroundingsIn(cluster) };
-  return { value: bindEntries(report, cluster.entries, scope), diagnostics };
-});
+  return {
+    value: bindEntries({ report, diagnostics, guessesLeft }, cluster.entries, scope),
+    diagnostics,
+  };
+}
 
-function bindEntries(report: BindReport, entries: readonly ast.Entry[], scope: Scope): Body {
+function bindEntries(binder: Binder, entries: readonly ast.Entry[], scope: Scope): Body {
   const body = new Map<string, Bound>();
   const attempted = new Map<string, Span>();
   const open = [...entries].reverse();
-  for (let entry = open.pop(); entry !== undefined; entry = open.pop()) {
-    const { bound, isWrong } = bindEntry(report, entry, scope, open);
-    if (isWrong) attempted.set(intendedName(entry.name.text, scope), entry.name.span);
-    for (const one of bound) add(report, body, one);
+  for (let written = open.pop(); written !== undefined; written = open.pop()) {
+    const [errorCount, openCount] = [binder.diagnostics.length, open.length];
+    const { bound, isWrong } = bindEntry(binder, written, scope, open);
+
+    // A list that has taken the following statements has its answer already.
+    const mayBeGuess =
+      open.length >= openCount &&
+      (binder.diagnostics.length > errorCount || hasSkippedWords(written));
+    const meant = mayBeGuess
+      ? reviewErrors(binder, errorCount, { written, siblings: entries, scope })
+      : undefined;
+    if (meant) open.length = openCount;
+
+    const { text, span } = written.name;
+    const invalidNames = meant ? [text, ...meant] : isWrong ? [intendedName(text, scope)] : [];
+    for (const name of invalidNames) attempted.set(name, span);
+    for (const one of meant ? [] : bound) add(binder.report, body, one);
   }
   return bodyOf(body, attempted);
+}
+
+/** Replaces the errors of one statement, from `start` on, if it is a guess. Returns the statements that it means. */
+function reviewErrors(
+  binder: Binder,
+  start: number,
+  attempt: Omit<Attempt, "errors">,
+): readonly string[] | undefined {
+  if (binder.guessesLeft === 0) return undefined;
+  const { diagnostics } = binder;
+  const errors = diagnostics.slice(start).filter((error) => !isInBlock(error, attempt.written));
+  if (errors.length === 0 && !hasSkippedWords(attempt.written)) return undefined;
+  binder.guessesLeft -= 1;
+
+  const bindPlainly = (cluster: ast.Cluster) => bindCluster(cluster, 0).diagnostics;
+  const guess = readGuess({ ...attempt, errors }, bindPlainly);
+  if (guess !== undefined) diagnostics.splice(start, Infinity, guess.error);
+  else
+    for (const [old, now] of withoutFutileFixes({ ...attempt, errors }, bindPlainly))
+      diagnostics[diagnostics.indexOf(old, start)] = now;
+  return guess?.keywords;
+}
+
+function isInBlock({ primary }: Diagnostic, { items }: ast.Entry): boolean {
+  return items.some(
+    ({ block }) => block && block.span.start < primary.start && primary.start < block.span.end,
+  );
 }
 
 /**
@@ -68,11 +122,12 @@ function bindEntries(report: BindReport, entries: readonly ast.Entry[], scope: S
  * `open` is the stack of entries still to bind, with the next entry on top.
  */
 function bindEntry(
-  report: BindReport,
+  binder: Binder,
   written: ast.Entry,
   scope: Scope,
   open: ast.Entry[],
 ): { bound: Bound[]; isWrong: boolean } {
+  const { report } = binder;
   const gathered = gatherItems(report, written, scope, open);
   const entry = lookUp(scope, gathered.name.text);
   if (entry === undefined) reportUnknown(report, written, scope);
@@ -81,7 +136,7 @@ function bindEntry(
   const [whole = gathered, ...others] = splitAtNames(report, gathered, scope);
   open.push(...others.reverse());
   const groups = groupItems(report, whole, entry);
-  const bound = groups.flatMap((group) => bindGroup(report, whole, entry, group, scope) ?? []);
+  const bound = groups.flatMap((group) => bindGroup(binder, whole, entry, group, scope) ?? []);
   return { bound, isWrong: bound.length < groups.length };
 }
 
@@ -101,14 +156,15 @@ function groupItems(report: BindReport, written: ast.Entry, entry: Entry): reado
 }
 
 function bindGroup(
-  report: BindReport,
+  binder: Binder,
   written: ast.Entry,
   entry: Entry,
   group: Group,
   scope: Scope,
 ): Bound | undefined {
   const { text: name, span: nameSpan } = written.name;
-  const settings = bindBlock(report, written, entry, group, scope);
+  const { report } = binder;
+  const settings = bindBlock(binder, written, entry, group, scope);
   const match = matchingForm(report, written, entry, group);
   if (match === undefined) return undefined;
   const [first] = group.values;
@@ -149,7 +205,7 @@ function matchingForm(
 }
 
 function bindBlock(
-  report: BindReport,
+  binder: Binder,
   written: ast.Entry,
   entry: Entry,
   { values, block }: Group,
@@ -165,10 +221,10 @@ function bindBlock(
   const entries = (settingsBy ? own(settingsBy, word) : entry)?.settings;
   const surroundings = { ...outer, around: [...outer.around, { name, values }] };
   if (entries === undefined && open === undefined) {
-    if (settingsBy === undefined) reportBlock(report, name, block, surroundings);
+    if (settingsBy === undefined) reportBlock(binder.report, name, block, surroundings);
     return new Map();
   }
-  return bindEntries(report, block.entries, {
+  return bindEntries(binder, block.entries, {
     entries: entries ?? {},
     known: Object.keys(entries ?? {}),
     open,

@@ -14,6 +14,7 @@ import { joinSpans, type Span, spanOf, textOfSpan } from "../text/source.ts";
 import { type Bound, productName } from "./bound.ts";
 import type { BindReport } from "./diagnostics.ts";
 import { helpForArguments } from "./dictionary/arguments.ts";
+import { zeroReplicas } from "./dictionary/topics/sizes.ts";
 import { isName, types } from "./evaluate.ts";
 import { describeForms, describeUsages, type matchForms } from "./forms.ts";
 import { literalKafkaUser } from "./hints.ts";
@@ -73,6 +74,8 @@ export function reportWrongValue(
     report("invalid-value", "inside", { at, params: { found: text }, fixes });
   else if (argument.type === "replicas" && meant !== undefined)
     report("invalid-value", "count", { at, params: { count: meant.slice(1) }, fixes });
+  else if (argument.type === "replicas" && /^x0(?:\.\.\d+)?$/.test(text))
+    report("invalid-value", "zero", { at, params: { name }, help: zeroReplicas });
   else if (argument.type === "name" && text !== text.toLowerCase())
     reportUpperCase(report, value.text);
   else if (value.members !== undefined && type.read(text, value) !== undefined) {

@@ -49,7 +49,10 @@ export function gatherItems(
     // After `storage etcd`, `etcd { … }` has settings for that item, and is no further one.
     const { text } = next.name;
     if (next.items[0]?.block && items.some(({ values }) => values[0]?.text.text === text)) break;
-    for (const item of itemsOf(next).flatMap(split)) items.push(item);
+    const further = itemsOf(next).flatMap(split);
+    // Nor is `etcd version 3.5.5`.
+    if (name === "storage" && further.some(({ values }) => values.length > 1)) break;
+    for (const item of further) items.push(item);
     span = joinSpans(span, next.span);
     following.pop();
   }
@@ -104,6 +107,7 @@ export function splitAtNames(report: BindReport, written: ast.Entry, scope: Scop
         entry !== undefined &&
         !value.text.quoted &&
         scope.known.includes(value.text.text) &&
+        (isAfterBlock(items, index) || !mayBelongTo(entry, value.text.text, item)) &&
         isComplete(entry, taken, item.values.slice(index, index + longestForm), {
           isListed: items.length > 0 && index === first,
         });
@@ -128,6 +132,19 @@ export function splitAtNames(report: BindReport, written: ast.Entry, scope: Scop
     if (rest !== undefined) items.push(rest);
   }
   return entries.length === 0 ? [written] : [...entries, end()];
+}
+
+function isAfterBlock(items: readonly ast.Item[], index: number): boolean {
+  return index === 0 && items.at(-1)?.block !== undefined;
+}
+
+/**
+ * Whether a `;` before this word could change the meaning. `proxy x2 logging { … }` may be about the proxy alone, and
+ * `network front proxy` and `proxy network front` name a member.
+ */
+function mayBelongTo({ settings = {} }: Entry, word: string, { block }: ast.Item): boolean {
+  const isMember = Object.hasOwn(settings, "members") && componentNames.includes(word);
+  return Object.hasOwn(settings, word) || isMember || (word === "network" && block === undefined);
 }
 
 /** The item without the values before index `first`; undefined if nothing is left. */

@@ -26,6 +26,15 @@ export function imageOf(name: ImageName, line: string): string {
   return pin.image;
 }
 
+/** Returns where the default image of a product comes from, and what its tags have before the version. */
+export function findRepository(
+  product: string,
+): { repository: string; tagPrefix: string } | undefined {
+  const pin = Object.values(images[product as ImageName] ?? {}).at(-1);
+  const [repository, tag] = pin?.image.split(":") ?? [];
+  return repository && tag ? { repository, tagPrefix: tag.startsWith("v") ? "v" : "" } : undefined;
+}
+
 /** Whether this is the default image of a product or tool, for any Milvus line. */
 export function isDefaultImage(image: string): boolean {
   return Object.values(images).some((pins) =>

@@ -5,7 +5,7 @@ import { webUiHint, webUiName } from "../bind/hints.ts";
 import type { PlannedComponent } from "../catalog/catalog.ts";
 import { clientPort } from "../catalog/milvus/roles.ts";
 import { exposableEndpoints, productOf } from "../catalog/products.ts";
-import { nearestFix } from "../diagnostics/define.ts";
+import { nearestFix, writeFix } from "../diagnostics/define.ts";
 import { suggest } from "../diagnostics/suggest.ts";
 import { publicationPath } from "../model/origins.ts";
 import { isMilvus } from "../model/queries.ts";
@@ -78,6 +78,20 @@ function readExpose(
   }
   const isClient = bound.key === "expose:client";
   const group = components.filter((one) => (isClient ? one === client : one.group === name));
+  const owner = [client ?? [], components]
+    .flat()
+    .find((one) => exposableEndpoints(one.group).includes(name) && name !== "client");
+  if (group.length === 0 && owner !== undefined) {
+    const meant = `${owner.group}.${name}`;
+    const help = `Name the endpoint with its component: \`${meant}\`.`;
+    context.report("unknown-component", "unknown", {
+      at,
+      params: { name },
+      help,
+      fixes: [writeFix(at, meant, false)],
+    });
+    return [];
+  }
   if (group.length === 0) {
     const span = { ...at, end: at.start + name.length };
     reportUnknownComponent(context, components, { ...written, text: name }, "client", span);

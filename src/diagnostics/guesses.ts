@@ -43,6 +43,31 @@ export function withoutGuesses(
   }));
 }
 
+const signCodes = ["unquoted-text", "unexpected-sign", "unexpected-punctuation"];
+
+/**
+ * Returns the diagnostics without those about quotes and signs in a statement that has to be written anew. Their fixes
+ * would only make another invalid statement of it: `env "TZ=UTC"`.
+ */
+export function withoutCovered(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
+  const statements = diagnostics.flatMap(({ covers }) => covers ?? []);
+  if (statements.length === 0) return diagnostics;
+
+  const isCovered = (diagnostic: Diagnostic): boolean => {
+    const { source, start } = diagnostic.primary;
+    return statements.some(
+      ({ span, isAnswered }) =>
+        span.source === source &&
+        span.start <= start &&
+        start < span.end &&
+        (isAnswered || hasSafeFix(diagnostic)),
+    );
+  };
+  return diagnostics
+    .filter((diagnostic) => !(signCodes.includes(diagnostic.code) && isCovered(diagnostic)))
+    .map(({ covers, ...diagnostic }) => diagnostic);
+}
+
 function doubtsByFile(
   diagnostics: readonly Diagnostic[],
   isSyntaxCode: (code: string) => boolean,

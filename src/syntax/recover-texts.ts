@@ -2,6 +2,7 @@
 import type { IToken } from "chevrotain";
 import {
   BareText,
+  Comma,
   ForeignText,
   Sign,
   Text,
@@ -12,7 +13,16 @@ import {
 import { safeFix, unsafeFix, writeFix } from "../diagnostics/define.ts";
 import type { Reporter } from "./diagnostics.ts";
 import { tokenSpan } from "./lex.ts";
-import { asLiteral, part, quoted, quoteTruncated, retyped } from "./tokens.ts";
+import {
+  asLiteral,
+  endOf,
+  isBelow,
+  isText,
+  part,
+  quoted,
+  quoteTruncated,
+  retyped,
+} from "./tokens.ts";
 
 /** The context in which a word or string appears. */
 interface Place {
@@ -27,6 +37,21 @@ const textTypes = [Word, Text, BareText, ForeignText, UnterminatedText, Variable
 /** Whether the token is a word or string, even a malformed one such as `'abc'` or `$NAME`. */
 export function isTextual(token: IToken | undefined): token is IToken {
   return token !== undefined && textTypes.includes(token.tokenType);
+}
+
+/** Returns whether the token continues what `opener` has begun, as in `(cpu=4, memory: 8Gi)`. */
+export function mayBeInParentheses(token: IToken | undefined, opener: IToken): boolean {
+  const type = token?.tokenType;
+  const isOnSameLine = !isBelow(token, opener);
+  return type === Comma || isText(token) || (isOnSameLine && (type === Sign || isTextual(token)));
+}
+
+/** Returns whether the token is the `>` of `etcd -> proxy`, which does not close the cluster. */
+export function isArrow(input: readonly IToken[], index: number): boolean {
+  const [shaft, tip, next] = [input[index - 1], input[index], input[index + 1]];
+  if (shaft === undefined || tip?.image !== ">" || !isTextual(next) || isBelow(next, tip))
+    return false;
+  return /[-=]$/.test(shaft.image) && endOf(shaft) === tip.startOffset;
 }
 
 /** Reports a malformed word or string and returns the corrected tokens. Valid tokens pass through unchanged. */

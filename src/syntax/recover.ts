@@ -43,7 +43,7 @@ import {
   reportSurplus,
   reportUnexpected,
 } from "./recover-reports.ts";
-import { isTextual, readTexts } from "./recover-texts.ts";
+import { isArrow, isTextual, mayBeInParentheses, readTexts } from "./recover-texts.ts";
 import {
   closes,
   endOf,
@@ -187,6 +187,7 @@ class Recovery implements Reporter {
     else if (tokenType === Sign) this.#signOrBlock(token);
     else if (tokenType === Cluster || tokenType === Import) this.#keyword(token);
     else if (opens(token)) this.#block(token);
+    else if (isArrow(this.#input, this.#index - 1)) reportUnexpected(this, token);
     else if (closes(token)) this.#closer(token, open);
     else if (tokenType === RightParenthesis) reportUnexpected(this, token);
     else this.#text(token);
@@ -287,7 +288,7 @@ class Recovery implements Reporter {
       this.#state = "values";
       this.#index += 2;
     } else {
-      while (isText(this.#peek()) || this.#peek()?.tokenType === Comma) this.#index += 1;
+      while (mayBeInParentheses(this.#peek(), token)) this.#index += 1;
       if (this.#peek()?.tokenType === RightParenthesis) this.#index += 1;
       const last = this.#input[this.#index - 1] as IToken;
       this.report("unexpected-punctuation", "members", {

@@ -17,9 +17,9 @@ const app = (...lines: string[]) => ["image: example/app:1", ...lines];
 
 async function findMessages(code: string, services): Promise<string> {
   const files = { "compose.yaml": yamlOf(services) };
-  const { err } = await milvusc(["check", "--verbose", "compose.yaml"], { files });
-  expect(err).toContain("checked 1 deployment");
-  return [...err.matchAll(new RegExp(`\\[${code}\\].*: (.*)`, "g"))]
+  const { errors } = await milvusc(["check", "--verbose", "compose.yaml"], { files });
+  expect(errors).toContain("checked 1 deployment");
+  return [...errors.matchAll(new RegExp(`\\[${code}\\].*: (.*)`, "g"))]
     .map(([, text]) => text)
     .join();
 }

@@ -1,5 +1,8 @@
 /** The dictionary's words from Compose files. */
 import { asValue, type Term } from "./term.ts";
+import { subnetNote } from "./topics/access.ts";
+import { healthNote } from "./topics/containers.ts";
+import { orderNote } from "./topics/order.ts";
 
 /** These come before the words of Kubernetes, unless the cluster is for Kubernetes. */
 export const composeTerms: readonly Term[] = [
@@ -8,7 +11,38 @@ export const composeTerms: readonly Term[] = [
     note: 'Remove it, or set a folder with `target compose { data all "./volumes" }`.',
   },
   { words: "| container_name hostname", in: "role storage attu", write: 'ROLE > alias "$NAME"' },
-  { words: "| depends_on", note: "Remove it. The compiler derives the start order." },
+  {
+    words: "| depends_on",
+    write: "CLIENT > after $NAME",
+    note: orderNote,
+  },
+  {
+    words: "| start_period startPeriod initialDelaySeconds",
+    in: "healthcheck",
+    note: "Write `start`, as in `start 90s`.",
+  },
+  {
+    words: "| test command path port httpGet disable",
+    in: "healthcheck",
+    note: `Remove it. ${healthNote}`,
+  },
+  {
+    words: "| driver options",
+    in: "logging",
+    note: "The driver is `json-file`. Write its options directly in the block: `logging { max-size 100m; max-file 3 }`.",
+  },
+  { words: "| level", in: "logging", write: "config > log.level $LEVEL" },
+  {
+    words: "| internal",
+    in: "network",
+    note: "Write it after the name: `network backend internal { members all }`.",
+  },
+  {
+    words: "| driver driver_opts",
+    in: "network",
+    note: "Remove it. The driver is `bridge`, and `mtu 9000` sets its MTU.",
+  },
+  { words: "| subnet ipam", in: "network", note: subnetNote },
   { words: "| mem_limit", write: "ROLE > memory ..AMOUNT" },
   {
     words: "| networks",

@@ -64,6 +64,27 @@ function homesOf(word: string): readonly Home[] {
   return homesByWord.get(plainWord(word)) ?? [];
 }
 
+/** Returns whether any block of the language has this word. */
+export function isOwnWord(word: string): boolean {
+  return homesOf(word).length > 0;
+}
+
+/** Returns the settings that a statement of this name has, in any block. */
+export function listSettings(word: string): readonly string[] {
+  return homesOf(word).flatMap(({ entry }) =>
+    [entry, ...Object.values(entry.settingsBy ?? {})].flatMap(({ settings = {} }) =>
+      Object.keys(settings),
+    ),
+  );
+}
+
+/** Returns the settings and the fixed words that can follow this word, such as `host` after `spread`. */
+export function listInnerWords(word: string): readonly string[] {
+  const settings = listSettings(word);
+  const forms = [word, ...settings].flatMap(homesOf).flatMap(({ entry }) => entry.forms.flat());
+  return [...settings, ...forms.filter((part) => typeof part === "string")];
+}
+
 /** The user's statement, without its settings, in the nearest block that has it and that fits the values. */
 export function statementElsewhere(question: Question): StatementPath | undefined {
   const { word, written, around } = question;

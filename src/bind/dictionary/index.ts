@@ -8,19 +8,24 @@ import { accessTerms } from "./access.ts";
 import { type Answer, adviceFor, type Translation } from "./advice.ts";
 import { rightHead } from "./arguments.ts";
 import { composeTerms, dockerLabels } from "./compose.ts";
-import { entryAt, statementElsewhere } from "./elsewhere.ts";
+import { entryAt, isOwnWord, statementElsewhere } from "./elsewhere.ts";
 import { milvusTerms } from "./milvus.ts";
 import {
   blockKindOf,
+  componentOf,
   fieldOf,
+  hasTopics,
   headFrom,
+  headText,
   innerEntries,
+  ownValues,
   plainWord,
   type Question,
   targetOf,
 } from "./question.ts";
 import { asValue, type StatementPath, statementFor, type Term } from "./term.ts";
-import { helpForUnmodelled } from "./unmodelled.ts";
+import { findTopic } from "./topics/index.ts";
+import { fieldNamed, helpForUnmodelled } from "./unmodelled.ts";
 import { workloadTerms } from "./workloads.ts";
 
 export const terms: readonly Term[] = [
@@ -89,7 +94,33 @@ export function nearestWord(word: string): string | undefined {
   return new Set(longer.flatMap(termsFor)).size === 1 ? longer[0] : undefined;
 }
 
-function answerTo(question: Question): Answer | undefined {
+/** Returns whether a row, a field of Kubernetes or any block of the language has this word. */
+export function isKnownWord(word: string): boolean {
+  return termsFor(word).length > 0 || isOwnWord(word) || fieldNamed(word) !== undefined;
+}
+
+/** Returns the statements and notes for a word with its values. Undefined if it means nothing in this place. */
+export function answerTo(question: Question): Answer | undefined {
+  return answerByTopic(question) ?? answerByTerm(question);
+}
+
+/** Topics read values. A block has the structure of another tool, which the rows know. */
+function answerByTopic({ written, ...question }: Question): Answer | undefined {
+  if (written === undefined || innerEntries(written).length > 0 || !hasTopics(question))
+    return undefined;
+
+  const { word, around, client } = question;
+  const component = componentOf(question);
+  return findTopic(word)?.answer({
+    word: plainWord(word),
+    values: ownValues(written),
+    component: component === "roles" ? undefined : component,
+    block: around.length > 0 ? around.map(headText) : ["roles"],
+    client,
+  });
+}
+
+function answerByTerm(question: Question): Answer | undefined {
   // The plural is Compose's list of containers, and has nothing to do with our `service`.
   const term = termFor(
     question.word === "services" ? { ...question, word: "components" } : question,

@@ -76,6 +76,13 @@ export function blockKindOf({ around }: Question): string {
   return name === "roles" || roleNames.includes(name) ? "role" : name;
 }
 
+/** Returns whether the word stands in the cluster or in a component's block, where the topics apply. */
+export function hasTopics(question: Question): boolean {
+  return /^(?:cluster|role|storage|attu|prometheus|grafana|alertmanager)$/.test(
+    blockKindOf(question),
+  );
+}
+
 export function headText({ name, values }: BlockHead): string {
   return [name, ...values.map(valueText)].join(" ");
 }
@@ -101,6 +108,7 @@ export function componentOf(question: Question): string | undefined {
   const first = outer?.values[0]?.text.text;
   if (outer?.name === "group") return `${inner?.name ?? "querynode"}-${first}`;
   if (outer?.name === "storage") return first;
+  if (outer?.name === "monitor" && isComponent(inner?.name)) return inner?.name;
   if (inner?.name === "place") return inner.values[0]?.text.text;
   return isComponent(outer?.name) ? outer?.name : leadingComponent(question);
 }

@@ -94,7 +94,8 @@ const alternatives: Readonly<Record<string, string>> = {
 
 let fieldsByWord: ReadonlyMap<string, string> | undefined;
 
-function fieldNamed(word: string): string | undefined {
+/** Returns the field that a word means, in any spelling. */
+export function fieldNamed(word: string): string | undefined {
   fieldsByWord ??= new Map(
     groups
       .flatMap(({ fields }) => fields.split(" "))

@@ -3,6 +3,7 @@ export { duplicateHostPort } from "./duplicate-host-port.ts";
 export { ephemeralHostPort } from "./ephemeral-host-port.ts";
 export { exposedMetrics } from "./exposed-metrics.ts";
 export { exposedStore } from "./exposed-store.ts";
+export { mistakenEndpoint } from "./mistaken-endpoint.ts";
 export { privilegedHostPort } from "./privileged-host-port.ts";
 export { sharedHostPort } from "./shared-host-port.ts";
 export { unexposedAttu } from "./unexposed-attu.ts";

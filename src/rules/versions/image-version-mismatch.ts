@@ -18,7 +18,7 @@ export const imageVersionMismatch = defineRule({
     wrong: 'distributed < proxy { image "milvusdb/milvus:v2.6.14" } >',
     right: 'distributed < proxy { image "registry.example.com/milvus:v2.6.27" } >',
   },
-  check({ deployment, nameOf, report }) {
+  check({ deployment, nameOf, written, report }) {
     const { milvusVersion: version } = deployment;
     const users = gpuUsers(deployment);
     for (const { name, role, image, requirements } of milvusComponents(deployment)) {
@@ -31,7 +31,10 @@ export const imageVersionMismatch = defineRule({
         at: ["components", name, "image"],
         params: { role: nameOf(role), found, version },
         see: [{ at: ["milvusVersion"], message: `${version} here` }],
-        fixes: [write(`image "${hasGpu ? withGpuSuffix(corrected, true) : corrected}"`)],
+        // Without `milvus`, the image has the only version that the user has chosen.
+        ...(written(["milvusVersion"]) === undefined
+          ? { help: `Add \`milvus ${found}\`: without it, the cluster has the default version.` }
+          : { fixes: [write(`image "${hasGpu ? withGpuSuffix(corrected, true) : corrected}"`)] }),
       });
     }
   },

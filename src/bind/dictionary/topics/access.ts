@@ -1,0 +1,181 @@
+/** The words for ports, networks, logins and TLS. */
+import { componentNames, exposableEndpoints } from "../../../catalog/products.ts";
+import type { Answer } from "../advice.ts";
+import { type Clause, findBlock, findValueAfter, isStore, shapes, type Topic } from "./topic.ts";
+
+export const accessTopics: readonly Topic[] = [
+  {
+    words:
+      "ports expose publish listen bind hostPort grpc grpcPort console consolePort metrics metricsPort",
+    takes: "port console metrics grpc host address client",
+    answer: answerPorts,
+  },
+  {
+    words: "networks net isolate isolated isolation internal private mtu subnet",
+    takes:
+      "internal isolated private external mtu subnet driver members name storage network roles",
+    takesComponents: true,
+    answer: answerNetworks,
+  },
+  {
+    words: "credentials creds login user username password rootUser accessKey secretKey",
+    takes: "user username password rootUser rootPassword accessKey secretKey secret env root",
+    answer: answerLogin,
+  },
+  {
+    words: "tls ssl https mtls",
+    takes: "certificate secret key ca mode enabled",
+    answer: answerTls,
+  },
+];
+
+/** What people mean by a port that they know from Milvus' own Compose file. */
+const usualEndpoints: Readonly<Record<string, string>> = {
+  2379: "etcd",
+  9000: "minio",
+  9001: "minio.console",
+  9091: "CLIENT.metrics",
+};
+
+function answerPorts(clause: Clause): Answer | undefined {
+  const { word, values, component, client } = clause;
+  const ownAddress = values.find((value) => /^(?:localhost|\d+(?:\.\d+){3})$/.test(value));
+  const ports = values.filter((value) => shapes.port.test(value) || shapes.off.test(value));
+  // `metrics` alone asks for monitoring.
+  if (word === "metric" && !ports.some((port) => shapes.port.test(port))) return undefined;
+
+  const statements = new Map<string, string>();
+  for (const text of ports.length > 0
+    ? ports
+    : [ownAddress && !isStore(component) ? "19530" : "PORT"]) {
+    const [, address = ownAddress, port = text, inner = port] = shapes.port.exec(text) ?? [];
+    const label = ports.length > 1 ? values[values.indexOf(text) - 1] : values.join(" ");
+    const endpoint = nameEndpoint(clause, `${word} ${label}`, inner);
+    if (endpoint === undefined) {
+      const note = `Clients connect only to ${client}, whose host port is set by \`expose client PORT\`.`;
+      return { paths: [], notes: [`The ports between the roles are fixed. ${note}`] };
+    }
+
+    // All other endpoints let strangers read or change the data.
+    const host = address ?? (endpoint === "client" ? undefined : "localhost");
+    const prefix = host === undefined ? "" : `${host.replace("localhost", "127.0.0.1")}:`;
+    const place = shapes.off.test(text) ? "off" : port === "PORT" ? port : prefix + port;
+    if (!statements.has(endpoint)) statements.set(endpoint, `expose ${endpoint} ${place}`);
+  }
+
+  const isOptional = component !== undefined && exposableEndpoints(component)[0] === "web";
+  const declaration = isOptional ? findBlock(component).slice(0, 1) : [];
+  return { paths: [...declaration, ...statements.values()].map((head) => [head]), notes: [] };
+}
+
+/** Returns the first argument of `expose`, or undefined for a port that only other roles use. */
+function nameEndpoint(
+  { component, client }: Clause,
+  label: string,
+  port: string,
+): string | undefined {
+  const named = /metric|console|\brest\b|admin/.exec(label)?.[0].replace("metric", "metrics");
+  const [usualOwner, usual] = usualEndpoints[port]?.replace("CLIENT", client).split(".") ?? [];
+  const owner =
+    component ?? (named === "console" ? "minio" : named ? client : (usualOwner ?? client));
+
+  const endpoints = exposableEndpoints(owner);
+  const endpoint = endpoints.find((name) => name === (named ?? usual));
+  if (endpoint !== undefined) return `${owner}.${endpoint}`;
+  if (endpoints[0] === "client" && !isStore(owner)) return "client";
+  return endpoints[0] === "metrics" ? undefined : owner;
+}
+
+interface Network {
+  readonly name: string;
+  readonly members: string[];
+  isInternal: boolean;
+}
+
+export const subnetNote =
+  "Set the subnet in `compose.override.yaml`: see `milvusc explain subnet`.";
+
+const closes = /^(?:internal|isolat\w+|private)$/;
+const namesNoNetwork =
+  /^(?:driver|bridge|overlay|true|false|members|name|mtu|networks?|external|only|storage)$/;
+
+function answerNetworks(clause: Clause): Answer {
+  const { word, values, component, client } = clause;
+  const words = [word, ...values];
+  if (words.includes("subnet")) return { paths: [], notes: [subnetNote] };
+
+  const mtu = findValueAfter(/mtu$/, words);
+  const networks = word.startsWith("net") ? readNetworks(values) : [];
+  if (networks[0] && values.includes("external"))
+    return {
+      paths: [["target compose", `join ${networks[0].name}`, `members ${component ?? client}`]],
+      notes: [],
+    };
+
+  const isDefault = networks.length === 0;
+  if (isDefault)
+    networks.push(
+      { name: "frontend", members: [client], isInternal: false },
+      { name: "backend", members: ["all"], isInternal: true },
+    );
+
+  const paths = networks.flatMap(({ name, members, isInternal }) => {
+    const head = `network ${name}${isInternal ? " internal" : ""}`;
+    const usual = component ?? (/front|public/.test(name) ? client : "all");
+    const list = members.join(", ").replace(", except,", " except") || usual;
+    return [[head, `members ${list}`], ...(mtu === undefined ? [] : [[head, `mtu ${mtu}`]])];
+  });
+
+  if (isDefault)
+    return { paths, notes: ["These are the default networks, which keep the stores private."] };
+  const hasAll = paths.some(([, setting]) => setting?.startsWith("members all"));
+  const note =
+    "Components that connect to each other must share a network, such as one with `members all`.";
+  return { paths, notes: hasAll ? [] : [note] };
+}
+
+/** Each word that means nothing else names a network, and the words after it are about that network. */
+function readNetworks(values: readonly string[]): Network[] {
+  const networks: Network[] = [];
+  for (const [index, value] of values.entries()) {
+    const network = networks.at(-1);
+    const isMember = componentNames.includes(value) || /^(?:all|roles|except)$/.test(value);
+
+    if (isMember) network?.members.push(value);
+    else if (closes.test(value)) {
+      if (network) network.isInternal = values[index + 1] !== "false";
+    } else if (
+      /^[a-z][a-z0-9_-]*$/.test(value) &&
+      !namesNoNetwork.test(value) &&
+      value !== "driver_opts"
+    )
+      networks.push({ name: value.replaceAll("_", "-"), members: [], isInternal: false });
+  }
+  return networks;
+}
+
+/** No value is repeated, because any of them may be the password. */
+function answerLogin({ word, component, block }: Clause): Answer {
+  if (!isStore(component) && !/^cred|key$/.test(word)) {
+    const note = "That Secret has the password of Milvus' user root.";
+    return { paths: [["authorization on", "root secret NAME"]], notes: [note] };
+  }
+  return {
+    paths: [[...(isStore(component) ? block : ["storage minio"]), "credentials secret NAME"]],
+    notes: [
+      "On Compose, `credentials { access-key env U; secret-key env P }` reads two variables instead.",
+    ],
+  };
+}
+
+function answerTls({ word, values, component }: Clause): Answer | undefined {
+  if (isStore(component)) return undefined;
+  if (values.some((value) => shapes.off.test(value))) return { paths: [["tls off"]], notes: [] };
+
+  const certificate = `certificate secret ${findValueAfter(/^secret/, values) ?? "NAME"}`;
+  const isMutual = word === "mtl" || values.includes("mutual");
+  const path = isMutual
+    ? ["tls mutual", `${certificate}; ca secret NAME`]
+    : ["tls server", certificate];
+  return { paths: [path], notes: [] };
+}

@@ -1,0 +1,81 @@
+/** The words for what stands beside Milvus: existing stores, monitors, the web UI and backups. */
+import { isUndeployable } from "../../../catalog/products.ts";
+import { quoted } from "../../../syntax/tokens.ts";
+import type { Answer } from "../advice.ts";
+import { asValue } from "../term.ts";
+import { type Clause, findValueAfter, isStore, shapes, type Topic } from "./topic.ts";
+
+const externalWords = "external existing managed endpoints address url host brokers bucket region";
+
+export const serviceTopics: readonly Topic[] = [
+  { words: externalWords, takes: `${externalWords} port`, answer: answerExternal },
+  {
+    words: "monitor monitoring observability",
+    takesComponents: true,
+    answer: ({ values }) =>
+      values.every((value) => /^(?:prometheus|grafana|alertmanager|true|enabled)$/.test(value))
+        ? {
+            paths: [["monitor"]],
+            notes: ["That sets up Prometheus and Grafana, with a dashboard and alerts."],
+          }
+        : undefined,
+  },
+  {
+    words: "ui gui dashboard",
+    takes: "port",
+    answer: ({ values, component = "attu" }) => {
+      const port = values.find((value) => /^\d+$/.test(value)) ?? 3000;
+      return component === "attu"
+        ? { paths: [["attu"], [`expose attu 127.0.0.1:${port}`]], notes: [] }
+        : undefined;
+    },
+  },
+  {
+    words: "backups",
+    takes: "keep schedule cron retention bucket",
+    takesComponents: true,
+    answer: answerBackup,
+  },
+];
+
+function answerExternal({ word, values, component }: Clause): Answer | undefined {
+  if (component === undefined || !isStore(component)) return undefined;
+  const words = [word, ...values];
+  const bucket =
+    findValueAfter(/^bucket/, words) ?? /\bs3:\/\/([\w.-]+)/.exec(words.join(" "))?.[1];
+  const region = findValueAfter(/^region/, words);
+  if (word === "bucket" && bucket && values.length === 1 && !isUndeployable(component))
+    return { paths: [["config", `minio.bucketName ${asValue(bucket)}`]], notes: [] };
+
+  // A URL may have a login, which is not repeated.
+  const addresses = values.flatMap((value) => /[\w.-]+:\d+(?=\/?$)/.exec(value)?.[0] ?? []);
+  const kind = component === "minio" ? "s3" : component;
+  const head = `external ${kind} ${addresses.map(quoted).join(", ") || '"HOST:PORT"'}`;
+  const settings = [
+    ...(isUndeployable(kind) ? [`bucket ${asValue(bucket ?? "BUCKET")}`] : []),
+    ...(region ? [`region ${asValue(region)}`] : []),
+  ];
+  return { paths: [[head], ...settings.map((setting) => [head, setting])], notes: [] };
+}
+
+const schedules = new Map([
+  ["hourly", "0 * * * *"],
+  ["daily", "0 2 * * *"],
+  ["nightly", "0 2 * * *"],
+  ["weekly", "0 2 * * 0"],
+]);
+
+function answerBackup({ values }: Clause): Answer | undefined {
+  if (values.some((value) => shapes.off.test(value))) return undefined;
+  const [schedule = "SCHEDULE"] = values.flatMap(
+    (value) => schedules.get(value) ?? (value.includes(" *") ? value : []),
+  );
+  const keep = findValueAfter(/^(?:keep|ret)/, values)?.match(/^\d+$/);
+  const folder = values.find((value) => /^[.~]*\//.test(value)) ?? "./backups";
+
+  const head = `backup ${quoted(schedule)}`;
+  const place = values.some((value) => value.startsWith("s3"))
+    ? 's3 "HOST:PORT" { bucket BUCKET }'
+    : quoted(folder);
+  return { paths: [[head, `to ${place}`], ...(keep ? [[head, `keep ${keep}`]] : [])], notes: [] };
+}

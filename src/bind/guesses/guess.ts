@@ -1,0 +1,190 @@
+/**
+ * Answers a guess by its meaning. The errors of `proxy depends_on mixcoord` would be about a count and a missing `;`.
+ * So an invalid statement is read again as loose words, and one error with the right statement replaces them.
+ */
+import { createReport, unsafeFix } from "../../diagnostics/define.ts";
+import type { Diagnostic } from "../../diagnostics/diagnostic.ts";
+import type * as ast from "../../syntax/ast.ts";
+import { type Span, textOfSpan } from "../../text/source.ts";
+import { lookUp, type Scope } from "../bound.ts";
+import { bindCodes } from "../diagnostics.ts";
+import { type Answer, adviceFor } from "../dictionary/advice.ts";
+import { translate } from "../dictionary/index.ts";
+import {
+  componentOf,
+  hasTopics,
+  headFrom,
+  headText,
+  innerEntries,
+} from "../dictionary/question.ts";
+import { findTopic } from "../dictionary/topics/index.ts";
+import { answerReading } from "./answers.ts";
+import { type Reading, readPhrases } from "./phrases.ts";
+import { type BindPlainly, isFixable } from "./trial.ts";
+import { splitWords, type Word } from "./words.ts";
+
+export interface Attempt {
+  readonly written: ast.Entry;
+  readonly siblings: readonly ast.Entry[];
+  readonly scope: Scope;
+  /** What the binder has found in the name and the arguments. */
+  readonly errors: readonly Diagnostic[];
+}
+
+export interface Guess {
+  readonly error: Diagnostic;
+  /** The statements that the user has meant, such as `expose`. Rules then do not report that they are missing. */
+  readonly keywords: readonly string[];
+}
+
+/** Longer statements are pasted files. */
+const longestGuess = 600;
+
+/** Returns whether the parser has skipped words in parentheses, as in `querynode x2 (cpu 4)`. */
+export function hasSkippedWords({ name, items }: ast.Entry): boolean {
+  const isBeforeParenthesis = ({ span }: { span: Span }) =>
+    /^ ?\(/.test(span.source.text.slice(span.end, span.end + 2));
+  return isBeforeParenthesis(name) || items.some(({ values }) => values.some(isBeforeParenthesis));
+}
+
+/** Returns the error that replaces those of the attempt, or undefined if they are the better answer. */
+export function readGuess(attempt: Attempt, bind: BindPlainly): Guess | undefined {
+  const {
+    written,
+    scope: { surroundings },
+  } = attempt;
+  const span = withClosers(written.span);
+  const question = { ...surroundings, word: written.name.text };
+  if (!hasTopics(question) || span.end - span.start > longestGuess || hasGoodError(attempt))
+    return undefined;
+  if (isFixable([...surroundings.around.map(headText), textOfSpan(span)], bind)) return undefined;
+
+  const words = splitWords(span);
+  const reading = readPhrases(words, componentOf(question));
+  // An unknown first word may turn the meaning of the others around.
+  if (reading.unread[0] === words[0]) return undefined;
+  const answer = answerReading(reading, surroundings, bind);
+  if (answer === undefined) return undefined;
+
+  return {
+    error: describeGuess(attempt, answer, findCulprit(words, reading), span),
+    keywords: answer.paths.flatMap((path) => path.slice(0, 1).map((head) => headFrom(head).name)),
+  };
+}
+
+/** Returns a replacement for each error of a statement on one line that `--fix` would leave invalid. */
+export function withoutFutileFixes(
+  { written, scope, errors }: Attempt,
+  bind: BindPlainly,
+): ReadonlyMap<Diagnostic, Diagnostic> {
+  const span = withClosers(written.span);
+  const text = textOfSpan(span);
+  const isSimple =
+    innerEntries(written).length === 0 && text.length <= longestGuess && !text.includes("\n");
+  if (!isSimple || isFixable([...scope.surroundings.around.map(headText), text], bind))
+    return new Map();
+
+  const covers = { span, isAnswered: false };
+  return new Map(
+    errors.map((error) => [
+      error,
+      { ...error, covers, fixes: error.fixes.map((fix) => ({ ...fix, safe: false })) },
+    ]),
+  );
+}
+
+/** The span of a statement ends before brackets that the parser has skipped. */
+function withClosers(span: Span): Span {
+  const rest = span.source.text.slice(span.end, span.end + longestGuess);
+  return { ...span, end: span.end + (/^(?: *\([^()\n]*\)|\s*\])+/.exec(rest)?.[0].length ?? 0) };
+}
+
+function hasGoodError({ written, scope, errors }: Attempt): boolean {
+  const word = written.name.text;
+  const values = written.items.flatMap((item) => item.values);
+  if (lookUp(scope, word) === undefined) {
+    if (findTopic(word)?.takesComponents) return false;
+    // The dictionary knows the structure of Kubernetes' blocks.
+    const help =
+      innerEntries(written).length > 0 && translate({ ...scope.surroundings, word, written })?.help;
+    return typeof help === "string" && !help.includes("…") && !help.includes("leaves out");
+  }
+
+  if (hasSkippedWords(written) || values.some(({ members }) => members && /\D/.test(members.text)))
+    return false;
+  if (written.items.length === 0) return true;
+  // A wrong value of a right statement, such as `memory 4096`. A word or a sign in it shows a guess.
+  const isTypo = ({ code, fixes, help, primary }: Diagnostic) =>
+    help?.startsWith("Write `") ||
+    (code === "invalid-value" &&
+      (fixes.length > 0 || !mayBeGuess(word, textOfSpan(primary), scope))) ||
+    (code === "invalid-arguments" &&
+      fixes.length > 0 &&
+      values.length === 1 &&
+      !fixes[0]?.title.includes("{"));
+  return errors.every(isTypo);
+}
+
+function mayBeGuess(word: string, value: string, scope: Scope): boolean {
+  if (word === "backup") return /^[a-z]+$/.test(value);
+  if (word === "storage") return /[:@=]|^\d/.test(value);
+  return lookUp(scope, word)?.keyword === "role" && !/^x[\d.]+$/.test(value);
+}
+
+/** Returns the first word after the name that is not a count. */
+function findCulprit(words: readonly Word[], { phrases }: Reading): Word {
+  const isCount = (keyword: string, first: Word) =>
+    keyword === "replicas" && first.text !== keyword;
+  const phrase = phrases.find(({ keyword, first }) => !isCount(keyword, first));
+  return (phrase && phrase.first !== words[0] ? phrase.first : (words[1] ?? words[0])) as Word;
+}
+
+function describeGuess(
+  { written, siblings, scope }: Attempt,
+  answer: Answer,
+  culprit: Word,
+  span: Span,
+): Diagnostic {
+  const name = written.name.text;
+  const isInCluster = scope.owner === undefined;
+  const others = siblings.filter((entry) => entry !== written && isInCluster);
+
+  const listsStore = (store: string) =>
+    others.some(
+      (entry) =>
+        entry.name.text === "storage" &&
+        entry.items.some(({ values }) => values[0]?.text.text === store),
+    );
+  const stores = scope.surroundings.stores.filter((store) => !isInCluster || listsStore(store));
+  const merges = answer.paths
+    .map(([head]) => headFrom(head as string).name)
+    .filter(
+      (keyword) =>
+        lookUp(scope, keyword)?.keyword === "role" &&
+        others.some((entry) => entry.name.text === keyword),
+    )
+    .map((role) => `Merge it with the other statement for \`${role}\`.`);
+  const { help, inPlace } = adviceFor(
+    { ...answer, notes: [...answer.notes, ...merges] },
+    { ...scope.surroundings, stores, word: name },
+  );
+
+  const errors: Diagnostic[] = [];
+  const report = createReport(bindCodes, (error) => errors.push(error));
+  if (lookUp(scope, name) === undefined) {
+    const params = { name, owner: scope.owner as string };
+    report("unknown-statement", isInCluster ? "statement" : "setting", {
+      at: written.name.span,
+      params,
+      help,
+    });
+  } else {
+    const isComplete =
+      inPlace !== undefined &&
+      answer.notes.length + merges.length === 0 &&
+      !/[A-Z]{4}/.test(inPlace);
+    const fixes = isComplete ? [unsafeFix("replace the statement", { span, text: inPlace })] : [];
+    report("invalid-arguments", "guess", { at: culprit.span, params: { name }, help, fixes });
+  }
+  return { ...(errors[0] as Diagnostic), covers: { span, isAnswered: true } };
+}
