@@ -20,7 +20,8 @@ import { type BindReport, bindCodes } from "./diagnostics.ts";
 import { surroundingsIn } from "./dictionary/question.ts";
 import { types } from "./evaluate.ts";
 import { matchForms } from "./forms.ts";
-import { type Attempt, hasSkippedWords, readGuess, withoutFutileFixes } from "./guesses/guess.ts";
+import { hasSkippedWords, readGuess, withoutFutileFixes } from "./guesses/guess.ts";
+import type { Attempt } from "./guesses/report.ts";
 import { keyOf } from "./inherit.ts";
 import {
   type ExpectedArgument,

@@ -29,7 +29,7 @@ export const bindCodes = defineCodes({
       missing: message`incomplete "${"name"}": expected ${"usages"}`,
       address: message`"${"name"}" needs an address, because no parent of the cluster gives it one`,
       surplus: message`unexpected argument "${"found"}": expected ${"usages"}`,
-      guess: message`"${"name"}" does not take these arguments`,
+      guess: message`unexpected argument "${"found"}" of "${"name"}"`,
       word: message`expected ${"words"}, found "${"found"}"`,
       items: message`missing "," between the items of "${"name"}"`,
       nameless: message`missing "${"name"}" before this list`,

@@ -142,9 +142,12 @@ function isAfterBlock(items: readonly ast.Item[], index: number): boolean {
  * Whether a `;` before this word could change the meaning. `proxy x2 logging { … }` may be about the proxy alone, and
  * `network front proxy` and `proxy network front` name a member.
  */
-function mayBelongTo({ settings = {} }: Entry, word: string, { block }: ast.Item): boolean {
+function mayBelongTo({ settings = {} }: Entry, word: string, { block, values }: ast.Item): boolean {
   const isMember = Object.hasOwn(settings, "members") && componentNames.includes(word);
-  return Object.hasOwn(settings, word) || isMember || (word === "network" && block === undefined);
+  const joins = word === "network" && block === undefined;
+  const listens =
+    word === "host" && values.some(({ text }) => /^(?:0|127)\.0\.0\./.test(text.text));
+  return Object.hasOwn(settings, word) || isMember || joins || listens;
 }
 
 /** The item without the values before index `first`; undefined if nothing is left. */

@@ -99,8 +99,24 @@ export function reportSign({ source, report }: Reporter, token: IToken, name: IT
 /** Reports a stray `,`. The fix removes it, or replaces it with `;` if `isEnd` is set. */
 export function reportComma({ source, report }: Reporter, token: IToken, isEnd: boolean): void {
   const at = tokenSpan(source, token);
+  const help = isEnd ? adviseOnRoleList(at) : undefined;
+  if (help !== undefined) {
+    report("unexpected-sign", "comma", { at, help });
+    return;
+  }
   const fix = isEnd ? writeFix(at, ";") : safeFix("remove the `,`", { span: at, text: "" });
   report("unexpected-sign", "comma", { at, fixes: [tentative(fix)] });
+}
+
+/** In `querynode, datanode x2`, the count may be for both. A `;` would give it only to the last one. */
+function adviseOnRoleList({ source: { text }, start }: Span): string | undefined {
+  const [first] =
+    /(?:proxy|[a-z]+(?:node|coord))$/.exec(text.slice(Math.max(0, start - 20), start)) ?? [];
+  const [, others, count] = /^((?:, ?[a-z]+)+) (x\d+)/.exec(text.slice(start, start + 200)) ?? [];
+  if (first === undefined || others === undefined) return undefined;
+
+  const statements = `${first}${others}`.split(/, ?/).map((role) => `${role} ${count}`);
+  return `Give each role a statement with its own count: \`${statements.join("; ")}\`.`;
 }
 
 /**

@@ -46,11 +46,21 @@ export function mayBeInParentheses(token: IToken | undefined, opener: IToken): b
   return type === Comma || isText(token) || (isOnSameLine && (type === Sign || isTextual(token)));
 }
 
-/** Returns whether the token is the `>` of `etcd -> proxy`, which does not close the cluster. */
-export function isArrow(input: readonly IToken[], index: number): boolean {
+/** Returns whether the token is the `>` of `etcd -> proxy` or `order etcd > proxy`, which does not close the cluster. */
+export function isArrow(
+  input: readonly IToken[],
+  index: number,
+  name: IToken | undefined,
+): boolean {
   const [shaft, tip, next] = [input[index - 1], input[index], input[index + 1]];
   if (shaft === undefined || tip?.image !== ">" || !isTextual(next) || isBelow(next, tip))
     return false;
+  if (
+    name !== undefined &&
+    /^(?:(?:start.?)?order|startup)$/.test(name.image) &&
+    next.tokenType === Word
+  )
+    return true;
   return /[-=]$/.test(shaft.image) && endOf(shaft) === tip.startOffset;
 }
 

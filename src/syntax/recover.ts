@@ -187,7 +187,7 @@ class Recovery implements Reporter {
     else if (tokenType === Sign) this.#signOrBlock(token);
     else if (tokenType === Cluster || tokenType === Import) this.#keyword(token);
     else if (opens(token)) this.#block(token);
-    else if (isArrow(this.#input, this.#index - 1)) reportUnexpected(this, token);
+    else if (isArrow(this.#input, this.#index - 1, this.#name)) reportUnexpected(this, token);
     else if (closes(token)) this.#closer(token, open);
     else if (tokenType === RightParenthesis) reportUnexpected(this, token);
     else this.#text(token);

@@ -17,8 +17,8 @@ const app = (...lines: string[]) => ["image: example/app:1", ...lines];
 
 async function findMessages(code: string, services): Promise<string> {
   const files = { "compose.yaml": yamlOf(services) };
-  const { errors } = await milvusc(["check", "--verbose", "compose.yaml"], { files });
-  expect(errors).toContain("checked 1 deployment");
+  const { errors, exit } = await milvusc(["check", "--verbose", "compose.yaml"], { files });
+  expect(exit).toBeLessThan(2);
   return [...errors.matchAll(new RegExp(`\\[${code}\\].*: (.*)`, "g"))]
     .map(([, text]) => text)
     .join();

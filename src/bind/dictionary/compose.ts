@@ -43,6 +43,17 @@ export const composeTerms: readonly Term[] = [
     note: "Remove it. The driver is `bridge`, and `mtu 9000` sets its MTU.",
   },
   { words: "| subnet ipam", in: "network", note: subnetNote },
+  {
+    words: "| env_file dotenv",
+    write: "ROLE > variables > NAME env NAME",
+    note: "Name each variable. Compose takes its value from `.env`, or from the file in `--env-file`.",
+  },
+  {
+    words:
+      "| entrypoint ulimits shm_size " +
+      "security_opt cap_add cap_drop extra_hosts tmpfs platform profiles network_mode",
+    note: "milvusc has no setting for it. Set it in `compose.override.yaml`: see `milvusc explain own-settings`.",
+  },
   { words: "| mem_limit", write: "ROLE > memory ..AMOUNT" },
   {
     words: "| networks",

@@ -1,4 +1,5 @@
 /** Settings whose values have another shape in Kubernetes. Each function is a `convert` of the dictionary. */
+import type * as ast from "../../syntax/ast.ts";
 import { quoted } from "../../syntax/tokens.ts";
 import {
   componentOf,
@@ -22,7 +23,7 @@ export const everyEffect =
 /** A list of tolerations, each as `dedicated=milvus:NoSchedule` or with its fields. */
 export function toleration(question: Question): string | undefined {
   const { written } = question;
-  const settings = written?.items.flatMap((item) => {
+  const settings = written?.items.flatMap(splitTaints).flatMap((item) => {
     const one = { ...question, written: { ...written, items: [item] } };
     const words = valuesOf(one)
       .flatMap((value) => value.split(/[=:]/))
@@ -31,6 +32,13 @@ export function toleration(question: Question): string | undefined {
     return key ? `tolerate ${asValue(key)}${value ? ` ${asValue(value)}` : ""}` : [];
   });
   return [...new Set(settings)].join("; ") || undefined;
+}
+
+/** A value with an effect is a whole toleration, also without a `,` after it. */
+function splitTaints(item: ast.Item): readonly ast.Item[] {
+  const { values } = item;
+  const areWhole = values.length > 1 && values.every(({ text }) => text.text.includes(":"));
+  return areWhole ? values.map((value) => ({ ...item, values: [value] })) : [item];
 }
 
 /** `secret NAME key KEY`, or the fields of a reference. Any other value may be the password, and is not repeated. */

@@ -109,5 +109,5 @@ export const milvusTerms: readonly Term[] = [
     note: "Write the name after `cluster`: `cluster NAME distributed <`.",
   },
   { words: "| all", in: "cluster", note: "Write settings for all Milvus roles in `roles { … }`." },
-  { words: "| components", note: "Write each component as a statement: `proxy x2`." },
+  { words: "| components workers", note: "Write each component as a statement: `proxy x2`." },
 ];

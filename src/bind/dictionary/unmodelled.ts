@@ -1,7 +1,14 @@
 /** Fields that the language has no setting for, and where each target takes them. */
 import { podFields } from "../../../grammar/pod-fields.ts";
 import { roleNames } from "../../catalog/products.ts";
-import { componentOf, plainWord, type Question, readersOf, valuesOf } from "./question.ts";
+import {
+  componentOf,
+  plainWord,
+  type Question,
+  readersOf,
+  targetOf,
+  valuesOf,
+} from "./question.ts";
 import { asValue } from "./term.ts";
 
 /** The object that has some fields, and their path in it. */
@@ -112,7 +119,11 @@ export function helpForUnmodelled(question: Question): string | undefined {
   const field = fieldNamed(question.word);
   if (field === undefined) return undefined;
   const group = groups.find(({ fields }) => fields.split(" ").includes(field));
-  const targets = group ? readersOf(question) : [field in chartKeys ? "helm" : "operator"];
+  const mayBeCompose =
+    targetOf(question) === undefined && /^(?:command|args|workingDir|imagePullPolicy)$/.test(field);
+  const targets = group
+    ? [...(mayBeCompose ? ["compose"] : []), ...readersOf(question)]
+    : [field in chartKeys ? "helm" : "operator"];
   const ways = targets.map((target) => {
     const way = wayToSet(field, group, target, question);
     return targets.length === 1
@@ -124,6 +135,7 @@ export function helpForUnmodelled(question: Question): string | undefined {
 }
 
 const toolNames: Readonly<Record<string, string>> = {
+  compose: "Compose",
   k8s: "manifests",
   helm: "Helm",
   operator: "the operator",

@@ -29,12 +29,14 @@ export function answerReading(
   // An unread word may be a password, so it is not named.
   if (!isWhole) notes.push("That leaves out a part of this statement.");
 
-  // Each cluster has these components, and `external` declares a store itself.
+  // Each cluster has these components, and `external` or `off` stands in place of the statement.
   const needsStatement = (name: string) =>
     paths.length === 0
       ? notes.length === 0
       : !/^(?:proxy|standalone|etcd|minio|mixcoord|\w+node)$/.test(name) &&
-        !paths.some(([head]) => head?.startsWith(`external ${name}`));
+        !paths.some(
+          ([head]) => head?.startsWith(`external ${name}`) || head === `${findBlock(name)[0]} off`,
+        );
   const declarations = reading.declared
     .filter(needsStatement)
     .map((name) => findBlock(name).slice(0, 1));

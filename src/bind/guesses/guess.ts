@@ -2,14 +2,11 @@
  * Answers a guess by its meaning. The errors of `proxy depends_on mixcoord` would be about a count and a missing `;`.
  * So an invalid statement is read again as loose words, and one error with the right statement replaces them.
  */
-import { createReport, unsafeFix } from "../../diagnostics/define.ts";
 import type { Diagnostic } from "../../diagnostics/diagnostic.ts";
 import type * as ast from "../../syntax/ast.ts";
 import { type Span, textOfSpan } from "../../text/source.ts";
 import { lookUp, type Scope } from "../bound.ts";
-import { bindCodes } from "../diagnostics.ts";
-import { type Answer, adviceFor } from "../dictionary/advice.ts";
-import { translate } from "../dictionary/index.ts";
+import { termsFor, translate } from "../dictionary/index.ts";
 import {
   componentOf,
   hasTopics,
@@ -19,17 +16,10 @@ import {
 } from "../dictionary/question.ts";
 import { findTopic } from "../dictionary/topics/index.ts";
 import { answerReading } from "./answers.ts";
-import { type Reading, readPhrases } from "./phrases.ts";
+import { readPhrases } from "./phrases.ts";
+import { type Attempt, describeGuess } from "./report.ts";
 import { type BindPlainly, isFixable } from "./trial.ts";
-import { splitWords, type Word } from "./words.ts";
-
-export interface Attempt {
-  readonly written: ast.Entry;
-  readonly siblings: readonly ast.Entry[];
-  readonly scope: Scope;
-  /** What the binder has found in the name and the arguments. */
-  readonly errors: readonly Diagnostic[];
-}
+import { findComponent, isKeyword, splitWords } from "./words.ts";
 
 export interface Guess {
   readonly error: Diagnostic;
@@ -59,7 +49,11 @@ export function readGuess(attempt: Attempt, bind: BindPlainly): Guess | undefine
     return undefined;
   if (isFixable([...surroundings.around.map(headText), textOfSpan(span)], bind)) return undefined;
 
-  const words = splitWords(span);
+  // In a standalone, Milvus is one component.
+  const isAboutStandalone = written.name.text === "milvus" && surroundings.client === "standalone";
+  const words = splitWords(span).map((word, index) =>
+    index === 0 && isAboutStandalone ? { ...word, text: "standalone" } : word,
+  );
   const reading = readPhrases(words, componentOf(question));
   // An unknown first word may turn the meaning of the others around.
   if (reading.unread[0] === words[0]) return undefined;
@@ -67,7 +61,7 @@ export function readGuess(attempt: Attempt, bind: BindPlainly): Guess | undefine
   if (answer === undefined) return undefined;
 
   return {
-    error: describeGuess(attempt, answer, findCulprit(words, reading), span),
+    error: describeGuess(attempt, span, reading, answer),
     keywords: answer.paths.flatMap((path) => path.slice(0, 1).map((head) => headFrom(head).name)),
   };
 }
@@ -104,10 +98,16 @@ function hasGoodError({ written, scope, errors }: Attempt): boolean {
   const values = written.items.flatMap((item) => item.values);
   if (lookUp(scope, word) === undefined) {
     if (findTopic(word)?.takesComponents) return false;
+    const isRow =
+      termsFor(word).length > 0 &&
+      !findTopic(word) &&
+      !findComponent(word) &&
+      !/^services?$|^all$/.test(word);
     // The dictionary knows the structure of Kubernetes' blocks.
     const help =
-      innerEntries(written).length > 0 && translate({ ...scope.surroundings, word, written })?.help;
-    return typeof help === "string" && !help.includes("…") && !help.includes("leaves out");
+      (isRow || innerEntries(written).length > 0) &&
+      translate({ ...scope.surroundings, word, written })?.help;
+    return typeof help === "string" && !help.includes("…");
   }
 
   if (hasSkippedWords(written) || values.some(({ members }) => members && /\D/.test(members.text)))
@@ -127,64 +127,7 @@ function hasGoodError({ written, scope, errors }: Attempt): boolean {
 
 function mayBeGuess(word: string, value: string, scope: Scope): boolean {
   if (word === "backup") return /^[a-z]+$/.test(value);
+  if (word === "external") return isKeyword(value);
   if (word === "storage") return /[:@=]|^\d/.test(value);
   return lookUp(scope, word)?.keyword === "role" && !/^x[\d.]+$/.test(value);
-}
-
-/** Returns the first word after the name that is not a count. */
-function findCulprit(words: readonly Word[], { phrases }: Reading): Word {
-  const isCount = (keyword: string, first: Word) =>
-    keyword === "replicas" && first.text !== keyword;
-  const phrase = phrases.find(({ keyword, first }) => !isCount(keyword, first));
-  return (phrase && phrase.first !== words[0] ? phrase.first : (words[1] ?? words[0])) as Word;
-}
-
-function describeGuess(
-  { written, siblings, scope }: Attempt,
-  answer: Answer,
-  culprit: Word,
-  span: Span,
-): Diagnostic {
-  const name = written.name.text;
-  const isInCluster = scope.owner === undefined;
-  const others = siblings.filter((entry) => entry !== written && isInCluster);
-
-  const listsStore = (store: string) =>
-    others.some(
-      (entry) =>
-        entry.name.text === "storage" &&
-        entry.items.some(({ values }) => values[0]?.text.text === store),
-    );
-  const stores = scope.surroundings.stores.filter((store) => !isInCluster || listsStore(store));
-  const merges = answer.paths
-    .map(([head]) => headFrom(head as string).name)
-    .filter(
-      (keyword) =>
-        lookUp(scope, keyword)?.keyword === "role" &&
-        others.some((entry) => entry.name.text === keyword),
-    )
-    .map((role) => `Merge it with the other statement for \`${role}\`.`);
-  const { help, inPlace } = adviceFor(
-    { ...answer, notes: [...answer.notes, ...merges] },
-    { ...scope.surroundings, stores, word: name },
-  );
-
-  const errors: Diagnostic[] = [];
-  const report = createReport(bindCodes, (error) => errors.push(error));
-  if (lookUp(scope, name) === undefined) {
-    const params = { name, owner: scope.owner as string };
-    report("unknown-statement", isInCluster ? "statement" : "setting", {
-      at: written.name.span,
-      params,
-      help,
-    });
-  } else {
-    const isComplete =
-      inPlace !== undefined &&
-      answer.notes.length + merges.length === 0 &&
-      !/[A-Z]{4}/.test(inPlace);
-    const fixes = isComplete ? [unsafeFix("replace the statement", { span, text: inPlace })] : [];
-    report("invalid-arguments", "guess", { at: culprit.span, params: { name }, help, fixes });
-  }
-  return { ...(errors[0] as Diagnostic), covers: { span, isAnswered: true } };
 }

@@ -36,7 +36,8 @@ export function readPhrases(words: readonly Word[], owner: string | undefined): 
   const reader = new PhraseReader(owner);
   const isOpener = (word: Word, index: number) =>
     index === 0 && owner === undefined && openers.test(word.text);
-  for (const [index, word] of words.entries()) if (!isOpener(word, index)) reader.read(word);
+  for (const [index, word] of words.entries())
+    if (!isOpener(word, index)) reader.read(word, words[index + 1]);
 
   // `s3` can only be external.
   const [first] = words;
@@ -59,11 +60,15 @@ class PhraseReader implements Reading {
     this.#subjects = owner === undefined ? [] : [owner];
   }
 
-  read(word: Word): void {
+  read(word: Word, next: Word | undefined): void {
     const isValue = word.isLiteral || this.#awaitsValueOfPair();
     if (!isValue && fillers.test(word.text)) return;
 
     const component = isValue ? undefined : findComponent(word.text);
+    // In `storage pulsar after etcd, minio(4)`, the count shows that the list of stores goes on.
+    if (isStore(component) && this.declared.length > 0 && next && shapes.count.test(next.text))
+      this.#open = undefined;
+
     if (component !== undefined) this.#readComponent(component);
     else if (!isValue && this.#startsPhrase(word)) this.#start(word.text, word);
     else if (this.#open !== undefined && !this.#isLateCount(word))
@@ -84,16 +89,13 @@ class PhraseReader implements Reading {
     return hasPairs && values.filter((value) => !value.includes("=")).length % 2 === 1;
   }
 
-  /** As in `querynode(cpu=4) x2`. Logs have a number of files. */
+  /** As in `querynode(cpu=4) x2` and `etcd:v3.5.5(3)`. Logs have a number of files. */
   #isLateCount({ text, isLiteral }: Word): boolean {
     const { keyword, values } = this.#open as Phrase;
-    return (
-      !isLiteral &&
-      /^x\d+$/.test(text) &&
-      this.declared.length > 0 &&
-      values.length > 0 &&
-      !/^log|^gpu/.test(keyword)
-    );
+    if (isLiteral || this.declared.length === 0 || values.length === 0) return false;
+    return keyword === "image"
+      ? shapes.count.test(text)
+      : /^x\d+$/.test(text) && !/^log|^gpu/.test(keyword);
   }
 
   #readComponent(component: string): void {
@@ -127,6 +129,7 @@ class PhraseReader implements Reading {
     const topic = findTopic(open.keyword);
     const taken = topic ? (topic.takes?.split(" ") ?? []) : listInnerWords(open.keyword);
     if (taken.map(plainWord).includes(plainWord(text))) return false;
+    if (shapes.off.test(text)) return false;
     // The first value may be any name, as in `namespace monitoring`.
     return open.values.length > 0 || (topic !== undefined && findTopic(text) !== undefined);
   }
@@ -140,7 +143,7 @@ class PhraseReader implements Reading {
 
     const phrase = this.#start(keyword, word);
     phrase.values.push(word.text);
-    if (keyword !== "replicas") return;
+    if (keyword !== "replicas" || this.#subjects.length === 0) return;
     phrase.components = this.#subjects.slice(-1);
     this.#open = undefined;
   }
@@ -148,12 +151,14 @@ class PhraseReader implements Reading {
 
 /** Returns the keyword that the shape of a value implies, as in `minio 100Gi` or `attu 8000`. */
 function implyKeyword(value: string, component: string | undefined): string | undefined {
-  if (shapes.count.test(value)) return component && "replicas";
+  if (shapes.count.test(value)) return "replicas";
+  if (shapes.off.test(value) || value === "without") return "disable";
   if (shapes.size.test(value)) return component && !isStore(component) ? "memory" : "disk";
   if (/^[\d.]+(?:c|v?cpus?|cores?)\b/i.test(value)) return "resources";
   if (shapes.port.test(value)) return "port";
   if (shapes.version.test(value) || /^\w[\w.-]*\/.*:/.test(value)) return "image";
   if (/^[.~]*\//.test(value)) return "volume";
+  if (component && /^(?:front|back)end$|.[-_]net$/.test(value)) return "network";
   if (value.includes("_") && shapes.variable.test(value)) return "env";
   if (value.includes(".") && findKey(stableVersion, value)) return "config";
 

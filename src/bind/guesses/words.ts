@@ -13,8 +13,19 @@ export interface Word {
   readonly span: Span;
 }
 
-const tokens =
-  /\/\/.*|\/\*[\s\S]*?\*\/|"(?:[^"\\\n]|\\.)*"|'[^'\n]*'|[-=]?>|(?:\$\{\w+\}|(?![-=]>)[^\s"'(),;<>[\]{}])+/g;
+const tokens = new RegExp(
+  [
+    /\/\/.*|\/\*[\s\S]*?\*\//, // comments
+    /"(?:[^"\\\n]|\\.)*"|'[^'\n]*'/, // strings
+    /[-=]?>/, // arrows
+    /\d[\d.]* (?:[kmgt]i?b?|cores?|v?cpus?(?! \d+(?!\d| ?[gm])))\b(?![=:])/, // `8 GB`, `4 cores`
+    /(?:query|data|index|streaming|root|mix) (?:node|coord)\w*/,
+    /(?:\$\{\w+\}|(?![-=]>)[^\s"'(),;<>[\]{}])+/,
+  ]
+    .map(({ source }) => source)
+    .join("|"),
+  "gi",
+);
 
 /** Returns the words of a statement. Each arrow becomes `→`. */
 export function splitWords(statement: Span): readonly Word[] {
@@ -26,7 +37,10 @@ export function splitWords(statement: Span): readonly Word[] {
     if (/^\/[/*]/.test(text) || (text === ">" && source.includes("<"))) return [];
     if (/^["']/.test(text))
       return [{ text: text.slice(1, -1).replace(/\\(["\\])/g, "$1"), isLiteral: true, span }];
-    return splitAtSigns(text.endsWith(">") ? "→" : text).map((part) => ({ ...part, span }));
+    return splitAtSigns(text.endsWith(">") ? "→" : text.replace(" ", "")).map((part) => ({
+      ...part,
+      span,
+    }));
   });
 }
 
@@ -37,7 +51,8 @@ function splitAtSigns(token: string): readonly Omit<Word, "span">[] {
 
   const [, key, sign, value] = /^([\w./-]+)([=:@*])(?!\/\/)(.+)$/.exec(text) ?? [];
   if (key && value && (sign === "=" || isMeaningful(key) || shapes.variable.test(key))) {
-    const isLiteral = shapes.variable.test(key) || findComponent(value) === undefined;
+    const isLiteral =
+      shapes.variable.test(key) || !(findComponent(value) || key.endsWith("enabled"));
     return [...splitAtSigns(key), { text: value, isLiteral }];
   }
 

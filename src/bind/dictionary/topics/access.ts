@@ -37,7 +37,8 @@ const usualEndpoints: Readonly<Record<string, string>> = {
   9091: "CLIENT.metrics",
 };
 
-function answerPorts(clause: Clause): Answer | undefined {
+/** Returns an `expose` for each port. */
+export function answerPorts(clause: Clause): Answer | undefined {
   const { word, values, component, client } = clause;
   const ownAddress = values.find((value) => /^(?:localhost|\d+(?:\.\d+){3})$/.test(value));
   const ports = values.filter((value) => shapes.port.test(value) || shapes.off.test(value));
@@ -60,7 +61,9 @@ function answerPorts(clause: Clause): Answer | undefined {
     const host = address ?? (endpoint === "client" ? undefined : "localhost");
     const prefix = host === undefined ? "" : `${host.replace("localhost", "127.0.0.1")}:`;
     const place = shapes.off.test(text) ? "off" : port === "PORT" ? port : prefix + port;
-    if (!statements.has(endpoint)) statements.set(endpoint, `expose ${endpoint} ${place}`);
+    // In `19530 as 19531`, the usual port is that of the container.
+    if (!statements.has(endpoint) || port !== "19530")
+      statements.set(endpoint, `expose ${endpoint} ${place}`);
   }
 
   const isOptional = component !== undefined && exposableEndpoints(component)[0] === "web";

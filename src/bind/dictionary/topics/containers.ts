@@ -127,5 +127,6 @@ function answerLogs({ values, component, block }: Clause): Answer | undefined {
     ...(size ? [[...logging, `max-size ${size.toLowerCase().replace(/i?b?$/, "")}`]] : []),
     ...(count ? [[...logging, `max-file ${count.replace(/x/i, "")}`]] : []),
   ];
-  return paths.length > 0 ? { paths, notes: [] } : undefined;
+  const notes = level && component ? ["The level applies to all Milvus roles."] : [];
+  return paths.length > 0 ? { paths, notes } : undefined;
 }

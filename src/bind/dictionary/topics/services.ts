@@ -1,9 +1,11 @@
 /** The words for what stands beside Milvus: existing stores, monitors, the web UI and backups. */
-import { isUndeployable } from "../../../catalog/products.ts";
+import { isUndeployable, roleNames } from "../../../catalog/products.ts";
 import { quoted } from "../../../syntax/tokens.ts";
 import type { Answer } from "../advice.ts";
 import { asValue } from "../term.ts";
-import { type Clause, findValueAfter, isStore, shapes, type Topic } from "./topic.ts";
+import { answerPorts } from "./access.ts";
+import { zeroReplicas } from "./sizes.ts";
+import { type Clause, findBlock, findValueAfter, isStore, shapes, type Topic } from "./topic.ts";
 
 const externalWords = "external existing managed endpoints address url host brokers bucket region";
 
@@ -19,6 +21,17 @@ export const serviceTopics: readonly Topic[] = [
             notes: ["That sets up Prometheus and Grafana, with a dashboard and alerts."],
           }
         : undefined,
+  },
+  { words: "disable", answer: answerDisable },
+  {
+    words: "compose docker helm k8s kubernetes operator",
+    answer: ({ values }) =>
+      values.length > 0
+        ? undefined
+        : {
+            paths: [],
+            notes: ["Choose the format in the command: `milvusc build --target TARGET`."],
+          },
   },
   {
     words: "ui gui dashboard",
@@ -38,8 +51,14 @@ export const serviceTopics: readonly Topic[] = [
   },
 ];
 
-function answerExternal({ word, values, component }: Clause): Answer | undefined {
-  if (component === undefined || !isStore(component)) return undefined;
+function answerExternal(clause: Clause): Answer | undefined {
+  const { word, values, component } = clause;
+  if (component === undefined || !isStore(component)) {
+    const isListening =
+      /^(?:host|address)$/.test(word) && values.some((value) => /^[\d.:]+$/.test(value));
+    return isListening ? answerPorts(clause) : undefined;
+  }
+
   const words = [word, ...values];
   const bucket =
     findValueAfter(/^bucket/, words) ?? /\bs3:\/\/([\w.-]+)/.exec(words.join(" "))?.[1];
@@ -56,6 +75,17 @@ function answerExternal({ word, values, component }: Clause): Answer | undefined
     ...(region ? [`region ${asValue(region)}`] : []),
   ];
   return { paths: [[head], ...settings.map((setting) => [head, setting])], notes: [] };
+}
+
+function answerDisable({ component }: Clause): Answer | undefined {
+  if (component === undefined) return undefined;
+  if (roleNames.includes(component)) return { paths: [], notes: [zeroReplicas] };
+  if (isStore(component))
+    return {
+      paths: [],
+      notes: ["Name the product that replaces it, in `storage` or in `external`."],
+    };
+  return { paths: [[`${findBlock(component)[0]} off`]], notes: [] };
 }
 
 const schedules = new Map([

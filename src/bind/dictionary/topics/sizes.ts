@@ -98,7 +98,7 @@ function writeCount(component: string, count: string): readonly string[] {
   return [isStore(component) ? `storage ${component}(${count})` : `${component} x${count}`];
 }
 
-function answerDisk({ word, values, component, block }: Clause): Answer | undefined {
+function answerDisk({ word, values, component, block, client }: Clause): Answer | undefined {
   const size = values.find((value) => shapes.size.test(value));
   const amount = size
     ? inBinaryUnit(size)
@@ -116,17 +116,24 @@ function answerDisk({ word, values, component, block }: Clause): Answer | undefi
   if (/(?:milvus|user)\.ya?ml$/.test(source))
     return { paths: [[`config file ${quoted(source)}`]], notes: [] };
 
-  const owner = component ?? /etcd|minio|pulsar|kafka/.exec(`${source} ${target}`)?.[0];
-  if (target !== undefined && !isStore(owner) && !target.startsWith("/var/lib/milvus"))
+  const isMilvusData = target?.startsWith("/var/lib/milvus") === true;
+  const standalone = isMilvusData && client === "standalone" ? client : undefined;
+  const owner =
+    component ?? standalone ?? /etcd|minio|pulsar|kafka/.exec(`${source} ${target}`)?.[0];
+  if (target !== undefined && !isStore(owner) && !isMilvusData)
     return {
       paths: [[...block, `mount ${quoted(target)}`, `from ${quoted(source)}`]],
       notes: ["It is read-only."],
     };
   if (word === "mount" && !isStore(owner)) return undefined;
 
-  const place = owner === undefined && !source.includes("/") ? "./volumes" : source;
+  if (owner === undefined && !source.includes("/"))
+    return {
+      paths: [],
+      notes: ["Remove it. The stores have all data, each in a volume of its own."],
+    };
   return {
-    paths: [["target compose", `data ${owner ?? "all"} ${quoted(place)}`]],
+    paths: [["target compose", `data ${owner ?? "all"} ${quoted(source)}`]],
     notes: ["Without it, each store gets a volume of its own."],
   };
 }
