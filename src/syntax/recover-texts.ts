@@ -46,7 +46,7 @@ export function mayBeInParentheses(token: IToken | undefined, opener: IToken): b
   return type === Comma || isText(token) || (isOnSameLine && (type === Sign || isTextual(token)));
 }
 
-/** Returns whether the token is the `>` of `etcd -> proxy` or `order etcd > proxy`, which does not close the cluster. */
+/** Returns whether the token is the `>` of `etcd -> proxy` or `order etcd > proxy`, and closes nothing. */
 export function isArrow(
   input: readonly IToken[],
   index: number,

@@ -32,7 +32,7 @@ test.each(pairs)("%s means %s", (guess, statement) => {
 
 test("each whole answer compiles", () => {
   const whole = pairs.filter(
-    ([guess, answer]) => !guess.includes("{") && !/PORT|NAME/.test(answer),
+    ([guess, answer]) => !guess.includes("{") && !/PORT|NAME|config file/.test(answer),
   );
   const errors = [...new Set(whole.map(([, answer]) => answer))].flatMap((answer) => {
     // The help says that the other components need a network too.

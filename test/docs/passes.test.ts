@@ -26,7 +26,12 @@ test("each pass has a mistake with its real message", async () => {
     );
   }
 
-  expect(codes).toEqual(["duplicate-host-port", "unordered-start", "blocked-connection"]);
+  expect(codes).toEqual([
+    "duplicate-host-port",
+    "start-cycle",
+    "unordered-start",
+    "blocked-connection",
+  ]);
   if (process.env.UPDATE) writeFileSync(path, real);
   else expect(page).toBe(real);
 });

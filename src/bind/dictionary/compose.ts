@@ -29,7 +29,7 @@ export const composeTerms: readonly Term[] = [
   {
     words: "| driver options",
     in: "logging",
-    note: "The driver is `json-file`. Write its options directly in the block: `logging { max-size 100m; max-file 3 }`.",
+    note: "The driver is `json-file`. Write its options directly: `logging { max-size 100m; max-file 3 }`.",
   },
   { words: "| level", in: "logging", write: "config > log.level $LEVEL" },
   {

@@ -181,7 +181,7 @@ export const workloadTerms: readonly Term[] = [
   {
     words: "| name",
     in: "role storage target service ingress",
-    note: "milvusc names objects after their components, with Helm's `release` in front. `alias NAME` adds a host name.",
+    note: "milvusc names objects after their components, with Helm's `release` in front. `alias` adds a host name.",
   },
   { words: "| restartPolicy", note: "Remove it. Kubernetes always restarts these pods." },
 ];

@@ -6,6 +6,7 @@ import type { Diagnostic } from "../../diagnostics/diagnostic.ts";
 import type * as ast from "../../syntax/ast.ts";
 import { type Span, textOfSpan } from "../../text/source.ts";
 import { lookUp, type Scope } from "../bound.ts";
+import type { Answer } from "../dictionary/advice.ts";
 import { termsFor, translate } from "../dictionary/index.ts";
 import {
   componentOf,
@@ -58,7 +59,7 @@ export function readGuess(attempt: Attempt, bind: BindPlainly): Guess | undefine
   // An unknown first word may turn the meaning of the others around.
   if (reading.unread[0] === words[0]) return undefined;
   const answer = answerReading(reading, surroundings, bind);
-  if (answer === undefined) return undefined;
+  if (answer === undefined || onlyDropsValues(answer, span)) return undefined;
 
   return {
     error: describeGuess(attempt, span, reading, answer),
@@ -93,6 +94,14 @@ function withClosers(span: Span): Span {
   return { ...span, end: span.end + (/^(?: *\([^()\n]*\)|\s*\])+/.exec(rest)?.[0].length ?? 0) };
 }
 
+/** For `milvus 2.5.27, 2.6.27`, the first half is no answer. */
+function onlyDropsValues({ paths }: Answer, guess: Span): boolean {
+  const [statement, text] = [paths.join(), textOfSpan(guess)];
+  return (
+    paths.length === 1 && text.startsWith(statement) && /\d\d/.test(text.slice(statement.length))
+  );
+}
+
 function hasGoodError({ written, scope, errors }: Attempt): boolean {
   const word = written.name.text;
   const values = written.items.flatMap((item) => item.values);
@@ -115,6 +124,7 @@ function hasGoodError({ written, scope, errors }: Attempt): boolean {
   if (written.items.length === 0) return true;
   // A wrong value of a right statement, such as `memory 4096`. A word or a sign in it shows a guess.
   const isTypo = ({ code, fixes, help, primary }: Diagnostic) =>
+    code === "unknown-statement" ||
     help?.startsWith("Write `") ||
     (code === "invalid-value" &&
       (fixes.length > 0 || !mayBeGuess(word, textOfSpan(primary), scope))) ||

@@ -33,7 +33,7 @@ export const sizeTopics: readonly Topic[] = [
         ? [writeCount(component, component === "minio" ? "4" : isStore(component) ? "3" : "2")]
         : [],
       notes: [
-        "A second replica of a role, as in `mixcoord x2`, takes over after a failure: see `milvusc explain production`.",
+        "Further replicas, as in `mixcoord x2`, take over after a failure: see `milvusc explain production`.",
       ],
     }),
   },
