@@ -92,7 +92,7 @@ function answerCount({ word, values, component = "querynode", block }: Clause): 
 }
 
 export const zeroReplicas =
-  "The minimum is 1, because Milvus needs each of its components. To stop a cluster, see `milvusc explain stop`.";
+  "The minimum is 1, because Milvus needs each of its components. To stop a cluster, see `milvusc explain stopping`.";
 
 function writeCount(component: string, count: string): readonly string[] {
   return [isStore(component) ? `storage ${component}(${count})` : `${component} x${count}`];
