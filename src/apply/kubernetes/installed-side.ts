@@ -7,6 +7,7 @@ import {
   isWorkload,
   type KubeObject,
   lastAppliedOf,
+  listReferences,
   titleOf,
 } from "../../running/kubernetes/objects.ts";
 import { isStore, type Leftovers, readRole } from "./pruning/leftovers.ts";
@@ -51,14 +52,14 @@ function selectCompared(
   const stores = own.some(isStore) ? viewObjects([...present, ...candidates])?.stores : [];
   const used = stores?.flatMap(({ workloads }) => workloads) ?? [];
   const usesOldStore = own.some((object) => isStore(object) && used.includes(titleOf(object)));
+  const mounted = listReferences([...present, ...candidates]);
+
   const isNeeded = (object: KubeObject): boolean => {
     if (isStore(object)) return used.includes(titleOf(object));
     if (object.kind === "Service") return usesOldStore;
-    return (
-      object.kind === "ConfigMap" ||
-      (stopped.includes(object) && object.spec?.replicas !== 0) ||
-      (!hasSuccessor && isWorkload(object))
-    );
+    if (object.kind === "ConfigMap") return mounted.includes(titleOf(object));
+    const isStoppedNow = stopped.includes(object) && object.spec?.replicas !== 0;
+    return isStoppedNow || (!hasSuccessor && isWorkload(object));
   };
   return candidates.filter((object) => going.includes(object) || isNeeded(object));
 }

@@ -14,20 +14,18 @@ const sharedStores = [
     kind: "objects",
     code: "shared-bucket",
     remedy:
-      "Each would delete the other's objects. Give this cluster another `bucket` or `prefix`.",
+      "Each would delete the other's objects. Give this cluster another `bucket` or `root-path`.",
   },
   {
     kind: "metadata",
     code: "shared-root-path",
-    remedy: "Each would overwrite the other's metadata. Give this cluster's etcd another `prefix`.",
+    remedy:
+      "Each would overwrite the other's metadata. Give this cluster's etcd another `root-path`.",
   },
 ] as const;
 
 /** Returns a refusal for each store that this cluster would begin to share. */
-export async function checkSharedData(
-  { view, resolved }: Built,
-  namespace: Namespace,
-): Promise<Findings> {
+export async function checkSharedData({ view }: Built, namespace: Namespace): Promise<Findings> {
   const none: Findings = { refusals: [], warnings: [], unchecked: [] };
   if (!sharedStores.some(({ kind }) => findExternal(view, kind))) return none;
 
@@ -38,12 +36,7 @@ export async function checkSharedData(
       unchecked: [`another Milvus on the same data: you may not list ${forbidden.join(", ")}`],
     };
 
-  const findings = findSharedData(view, namespace.instance, objects);
-  const allowed = resolved.deployment.allowances.map(({ code }) => code);
-  return {
-    ...findings,
-    refusals: findings.refusals.filter(({ code }) => !allowed.some((other) => other === code)),
-  };
+  return findSharedData(view, namespace.instance, objects);
 }
 
 /** Returns the findings for the workloads and ConfigMaps of a namespace. */
@@ -53,7 +46,7 @@ export function findSharedData(
   objects: readonly KubeObject[],
 ): Findings {
   const configMaps = objects.filter(({ kind }) => kind === "ConfigMap");
-  const roles = objects.filter((object) => readRole(object) && object.spec?.replicas !== 0);
+  const roles = objects.filter(readRole);
   const clusters = groupBy(roles, (role) => role.metadata.labels?.[instanceLabel] ?? titleOf(role));
   // One role is read without the stores beside it, so that each store has the address that Milvus dials.
   const readCluster = (name: string): View | undefined =>
@@ -66,6 +59,10 @@ export function findSharedData(
 
   for (const name of [...clusters.keys()].filter((other) => other !== instance)) {
     const neighbour = readCluster(name);
+    // A stopped Milvus hands its data over, if this one gets its metadata too.
+    const isStopped = clusters.get(name)?.every(({ spec }) => spec?.replicas === 0);
+    if (isStopped && sharedStores.every(({ kind }) => sharesStore(view, neighbour, kind))) continue;
+
     for (const { kind, code, remedy } of newStores) {
       const store = findExternal(view, kind);
       if (store === undefined) continue;

@@ -97,3 +97,20 @@ export function nameResource({
 }: Pick<KubeObject, "kind" | "apiVersion">): string {
   return [pluralize(kind), ...apiVersion.split("/").slice(0, -1)].join(".");
 }
+
+/** The ends of the paths at which a pod names another object. */
+const referencePaths = {
+  ConfigMap: /\.configMap(?:Ref|KeyRef)?\.name$/,
+  Secret: /\.(?:secretName|(?:secret(?:Ref|KeyRef)?|imagePullSecrets\.\d+)\.name)$/,
+  ServiceAccount: /\.serviceAccountName$/,
+  PersistentVolumeClaim: /\.claimName$/,
+};
+
+/** Returns the objects that the pods of an object need, such as `ConfigMap configuration`. */
+export function listReferences(value: unknown, path = ""): readonly string[] {
+  if (typeof value === "object" && value !== null)
+    return Object.entries(value).flatMap(([key, inner]) => listReferences(inner, `${path}.${key}`));
+  return Object.entries(referencePaths).flatMap(([kind, end]) =>
+    end.test(path) ? `${kind} ${value}` : [],
+  );
+}

@@ -125,7 +125,7 @@ function withoutAssigned({ status: _, metadata: { labels, annotations }, ...rest
   const assigned = /^clusterIPs?$|odePort$|controller-uid$|last-applied-configuration$/;
   const object = { ...rest, labels: labels ?? {}, annotations: annotations ?? {} };
   return JSON.parse(JSON.stringify(object), (key, value) =>
-    assigned.test(key) ? undefined : value,
+    assigned.test(key) && value !== "None" ? undefined : value,
   );
 }
 

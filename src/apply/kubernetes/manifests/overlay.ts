@@ -2,7 +2,12 @@
 import { inTemporaryCopy } from "../../../host/temporary-copy.ts";
 import { ownerKey } from "../../../model/owner-mark.ts";
 import { loadYaml } from "../../../read/yaml.ts";
-import { findSame, type KubeObject, titleOf } from "../../../running/kubernetes/objects.ts";
+import {
+  findSame,
+  type KubeObject,
+  listReferences,
+  titleOf,
+} from "../../../running/kubernetes/objects.ts";
 import { commandText, Failure, type Tools } from "../../../running/tools.ts";
 import { listed } from "../../../text/lists.ts";
 import type { Refusal } from "../../installer.ts";
@@ -66,7 +71,15 @@ function render(tools: Tools, { copy, file }: Overlay): Promise<readonly KubeObj
     const { status, output, errors } = await tools.attempt(command, { cwd });
     const rendered = status === 0 ? loadYaml({ name: file, text: output }).value : undefined;
     if (rendered === undefined)
-      throw new Failure(file, errors.replaceAll(cwd, "").trim().split("\n").slice(-1));
+      throw new Failure(
+        file,
+        errors
+          .replaceAll(cwd, "")
+          .trim()
+          .split("\n")
+          .slice(-1)
+          .map((line) => line.replace(/^`: /, "")),
+      );
     return objectsOf([rendered]);
   });
 }
@@ -115,20 +128,4 @@ export function selectOwn(
   );
   const isNamespace = ({ kind }: KubeObject): boolean => kind === "Namespace";
   return [...own.filter(isNamespace), ...needed, ...own.filter((object) => !isNamespace(object))];
-}
-
-/** The ends of the paths at which a pod names another object. */
-const referencePaths = {
-  ConfigMap: /\.configMap(?:Ref|KeyRef)?\.name$/,
-  Secret: /\.(?:secretName|(?:secret(?:Ref|KeyRef)?|imagePullSecrets\.\d+)\.name)$/,
-  ServiceAccount: /\.serviceAccountName$/,
-  PersistentVolumeClaim: /\.claimName$/,
-};
-
-function listReferences(value: unknown, path = ""): readonly string[] {
-  if (typeof value === "object" && value !== null)
-    return Object.entries(value).flatMap(([key, inner]) => listReferences(inner, `${path}.${key}`));
-  return Object.entries(referencePaths).flatMap(([kind, end]) =>
-    end.test(path) ? `${kind} ${value}` : [],
-  );
 }

@@ -1,9 +1,12 @@
 /** Decides whether an object is of this cluster. Labels and annotations get copied, so they alone prove nothing. */
+
 import { withoutGroup } from "../../../catalog/milvus/groups.ts";
 import { componentNames } from "../../../catalog/products.ts";
 import { pulsarJobs, pulsarLabels, pulsarSections } from "../../../emit/charts/slots.ts";
 import { truncateName } from "../../../emit/kubernetes/objects.ts";
+import { componentLabel as metricLabel } from "../../../model/monitoring.ts";
 import { markObject, ownerKey } from "../../../model/owner-mark.ts";
+import { fieldsOf, listOf } from "../../../read/fields.ts";
 import { type KubeObject, lastAppliedOf } from "../../../running/kubernetes/objects.ts";
 
 export const managerLabel = "app.kubernetes.io/managed-by";
@@ -58,18 +61,24 @@ function isComponent(name: string): boolean {
 type NamesByKind = Readonly<Record<string, readonly string[]>>;
 
 /** These are the names of the releases that set no marks, so the lists never grow. An alias can have any name. */
-function hasEmittedName({ kind, metadata }: KubeObject, owner: Owner): boolean {
+function hasEmittedName({ kind, metadata, spec }: KubeObject, owner: Owner): boolean {
   const { name, labels } = metadata;
-  const { instance, target } = owner;
 
-  // A PodMonitor has its component only in its name.
-  const monitored = target === "k8s" ? name : name.slice(`${instance}-`.length);
-  const component = kind === "PodMonitor" ? monitored : labels?.[componentLabel];
+  const component = kind === "PodMonitor" ? readMonitored(spec) : labels?.[componentLabel];
   if (component === undefined) return listClusterNames(owner)[kind]?.includes(name) ?? false;
   if (!isComponent(component)) return false;
 
-  const names = target === "k8s" ? listManifestNames(component) : listChartNames(component, owner);
+  const names =
+    owner.target === "k8s" ? listManifestNames(component) : listChartNames(component, owner);
   return names[kind]?.includes(name) ?? false;
+}
+
+/** A PodMonitor has no label for its component, but gives one to each metric. */
+function readMonitored(spec: KubeObject["spec"]): string | undefined {
+  const relabeling = listOf(spec?.podMetricsEndpoints)
+    .flatMap((endpoint) => listOf(fieldsOf(endpoint).relabelings).map(fieldsOf))
+    .find(({ targetLabel }) => targetLabel === metricLabel);
+  return relabeling && String(relabeling.replacement);
 }
 
 function addSuffixes(name: string, ...suffixes: readonly string[]): readonly string[] {
