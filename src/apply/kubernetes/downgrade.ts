@@ -6,11 +6,11 @@ import { versionOf as versionOfView } from "../../changes/kinds/versions.ts";
 import { versionOf } from "../../read/cluster/cluster.ts";
 import { fieldsOf } from "../../read/fields.ts";
 import { known, resolvedOf } from "../../read/value.ts";
+import { conditionOf, type KubeObject } from "../../running/kubernetes/objects.ts";
 import type { Built, Refusal } from "../installer.ts";
 import { downgradeRefusal } from "../refusals.ts";
 import { lacksImage, listStatuses, parsePodSpec, selectPods } from "./checks/pods.ts";
 import { milvusIn, type Namespace } from "./namespace.ts";
-import { conditionOf, type KubeObject } from "./objects.ts";
 import { isObserved } from "./rollout.ts";
 
 /** A ReplicaSet has the template in `spec`, and a ControllerRevision in `data`. */

@@ -1,11 +1,11 @@
 /** Takes the ConfigMap that src/operations/kubernetes/lock.sh describes. */
 import { procedureInNamespace } from "../../doctor/collect/procedures.ts";
+import type { KubeObject } from "../../running/kubernetes/objects.ts";
 import { Failure, failureOf } from "../../running/tools.ts";
 import { contentHash } from "../../text/hash.ts";
 import type { Lock, Refusal } from "../installer.ts";
 import { finish, holderOf, isAbandoned, job, lockRefusal, utcTime } from "../locks.ts";
 import type { Namespace } from "./namespace.ts";
-import type { KubeObject } from "./objects.ts";
 
 export class NamespaceLock implements Lock {
   /** Whether the lock that this run has found is that of an `apply` which was killed. */

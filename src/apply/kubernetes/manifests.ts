@@ -3,6 +3,7 @@
 import { applyFolder } from "../../emit/steps.ts";
 import type { Files } from "../../host/host.ts";
 import { fileOf } from "../../read/node.ts";
+import { isWorkload, type KubeObject } from "../../running/kubernetes/objects.ts";
 import { printObjects } from "../../running/kubernetes/reader.ts";
 import type { Environment } from "../../running/tools.ts";
 import {
@@ -13,7 +14,7 @@ import {
   type Step,
   stepOf,
 } from "../installer.ts";
-import { downgradeCodes } from "../plan.ts";
+import { downgradeCodes } from "../refusals.ts";
 import { installedFile, objectsOf, readApplied } from "./applied.ts";
 import { createPreflight, type Preflight } from "./checks/preflight.ts";
 import { readManifestDestruction } from "./destruction.ts";
@@ -22,7 +23,6 @@ import { NamespaceLock } from "./lock.ts";
 import { findOverlays, type Overlay } from "./manifests/find-overlays.ts";
 import { layOver } from "./manifests/overlay.ts";
 import { milvusIn, type Namespace, openNamespace } from "./namespace.ts";
-import { isWorkload, type KubeObject } from "./objects.ts";
 import { checkSecrets, otherInstallerRefusals } from "./refusals.ts";
 import { progressOf, readRunning, runningKinds } from "./rollout.ts";
 import { checkSharedData } from "./shared-data.ts";

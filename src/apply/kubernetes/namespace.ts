@@ -8,6 +8,7 @@ import { fieldsOf } from "../../read/fields.ts";
 import { textAt } from "../../read/node.ts";
 import type { View } from "../../read/view.ts";
 import { kubeconfig, type Pod } from "../../running/kubernetes/kinds.ts";
+import type { KubeObject } from "../../running/kubernetes/objects.ts";
 import {
   parseObjects,
   parseReading,
@@ -21,7 +22,6 @@ import {
   Failure,
   Tools,
 } from "../../running/tools.ts";
-import type { KubeObject } from "./objects.ts";
 import { instanceLabel, type Owner } from "./pruning/ownership.ts";
 
 export { instanceLabel };

@@ -2,6 +2,7 @@
 
 import { applyFile } from "../../emit/steps.ts";
 import type { Files } from "../../host/host.ts";
+import { findSame, type KubeObject } from "../../running/kubernetes/objects.ts";
 import { commandText, type Environment } from "../../running/tools.ts";
 import {
   type Built,
@@ -12,7 +13,7 @@ import {
   stepOf,
 } from "../installer.ts";
 import { withPasswords } from "../passwords.ts";
-import { downgradeCodes } from "../plan.ts";
+import { downgradeCodes } from "../refusals.ts";
 import { installedFile, objectsOf, readApplied } from "./applied.ts";
 import { createPreflight, type Preflight } from "./checks/preflight.ts";
 import { readDowngrade } from "./downgrade.ts";
@@ -20,7 +21,6 @@ import { NamespaceLock } from "./lock.ts";
 import { findOverlays } from "./manifests/find-overlays.ts";
 import { refuseOverlay } from "./manifests/overlay.ts";
 import { type Namespace, openNamespace } from "./namespace.ts";
-import { findSame, type KubeObject } from "./objects.ts";
 import { readOperatorDestruction } from "./operator/destruction.ts";
 import { planRemnants } from "./operator/remnants.ts";
 import { findResource, judgeResource, progressOfResource } from "./operator-rollout.ts";

@@ -7,10 +7,16 @@ import { ownerKey } from "../../model/owner-mark.ts";
 import { fieldsOf } from "../../read/fields.ts";
 import { objectsView } from "../../read/kubernetes/objects.ts";
 import { nodeOf } from "../../read/node.ts";
+import {
+  findSame,
+  isWorkload,
+  type KubeObject,
+  pluralize,
+  titleOf,
+} from "../../running/kubernetes/objects.ts";
 import { listed } from "../../text/lists.ts";
 import type { Built, Findings, Refusal } from "../installer.ts";
 import { instanceLabel, milvusIn, type Namespace } from "./namespace.ts";
-import { findSame, isWorkload, type KubeObject, pluralize, titleOf } from "./objects.ts";
 import { managerLabel } from "./pruning/ownership.ts";
 
 /** Returns Argo CD or Flux, if one of them has put its name on the object. */
