@@ -342,6 +342,7 @@ const Observations = z.object({
     /** `none` if Compose is not installed. */
     composeVersion: maybe(text),
     isRootless: flag,
+    isSnap: flag,
   }),
   /** The Compose project or the namespace. */
   place: maybe(text),

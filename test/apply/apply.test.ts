@@ -141,7 +141,12 @@ describe.each(targets)("%s", (target) => {
     world.edit(
       program(target, "", { block: target === "compose" ? "project other" : "namespace other" }),
     );
-    await expectRefusal(world, /error\[data-left-behind\].*Nothing was applied/s);
+    await expectRefusal(
+      world,
+      target === "compose"
+        ? /these files run as the project shop/
+        : /error\[data-left-behind\].*Nothing was applied/s,
+    );
   });
 
   test("refuses a missing secret", async () => {

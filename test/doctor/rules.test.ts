@@ -168,6 +168,14 @@ const cases = [
     "absent",
   ],
   [
+    "error docker-snap",
+    ({ seen, milvus, at }) => {
+      seen.platform.isSnap = true;
+      crash(milvus, at, 255);
+      milvus.lastLines = ["exec /tini: operation not permitted"];
+    },
+  ],
+  [
     "warning small-machine",
     ({ seen }) => Object.assign(seen.machine, { memory: 2 * gibibyte }),
     "absent",

@@ -5,17 +5,10 @@ import { readStamp } from "../../emit/stamp.ts";
 import { isCheckFile } from "../../read/cluster/data-check.ts";
 import { isWithin } from "../../read/paths.ts";
 import { labelOf } from "../../running/docker/objects.ts";
+import { isFromCheckout, listComposeFiles } from "../../running/docker/origin.ts";
 import { listed } from "../../text/lists.ts";
 import type { Refusal } from "../installer.ts";
 import { type EngineContainer, type Inventory, nameServices, type Project } from "./project.ts";
-
-function listFiles({ raw, folder = "." }: EngineContainer, { paths }: Project): readonly string[] {
-  return (
-    labelOf(raw, "project.config_files")
-      ?.split(",")
-      .map((file) => paths.resolve(folder, file)) ?? []
-  );
-}
 
 function isFromHere(container: EngineContainer, project: Project): boolean {
   const { built, engine, paths, main } = project;
@@ -23,17 +16,23 @@ function isFromHere(container: EngineContainer, project: Project): boolean {
   const own = [main.path, built.view.includer ?? main.path].map((path) =>
     machine.realPath(paths.resolve(path)),
   );
-  return listFiles(container, project).some((file) => own.includes(machine.realPath(file)));
+  return listComposeFiles(container.raw, paths).some((file) =>
+    own.includes(machine.realPath(file)),
+  );
 }
 
 /** Whether milvusc has written the container's Compose file, or the one that it includes, for a cluster of our name. */
 function isFromThisCluster(container: EngineContainer, project: Project): boolean {
-  const { built, paths, folder, main } = project;
-  const included = paths.relative(paths.resolve(folder), paths.resolve(main.path));
-  return listFiles(container, project)
-    .flatMap((file) => [file, paths.join(paths.dirname(file), included)])
-    .flatMap((file) => built.read(file) ?? [])
-    .some(({ text }) => readStamp(text)?.cluster === built.resolved.deployment.name);
+  const { built, paths, main } = project;
+  const isOurs = (text: string): boolean =>
+    readStamp(text)?.cluster === built.resolved.deployment.name;
+  return isFromCheckout(
+    container.raw,
+    paths.resolve(main.path),
+    paths,
+    (path) => built.read(path)?.text,
+    isOurs,
+  );
 }
 
 /** Returns a refusal if the project is somebody else's, or if these files run under another project name. */

@@ -202,11 +202,10 @@ function warnOfMemory({ info }: Project, services: readonly Workload[]): readonl
 
 /** The snap's AppArmor profile denies the first `exec` of such a container (bugs.launchpad.net/snapd/+bug/1908448). */
 function refuseSnap(project: Project, comparison: Comparison): readonly Refusal[] {
-  const { containers, outsiders } = comparison.inventory;
   const listOptions = ({ node }: Workload): readonly unknown[] =>
     listOf(fieldsOf(node?.value).security_opt);
   const isAffected = (service: Workload): boolean => listOptions(service).some(isNoNewPrivileges);
-  const isKnownToWork = [...containers, ...outsiders].some(
+  const isKnownToWork = comparison.inventory.containers.some(
     (container) => forbidsNewPrivileges(container) && container.health === "healthy",
   );
   if (!isSnap(project.info) || isKnownToWork || !findStarting(comparison).some(isAffected))

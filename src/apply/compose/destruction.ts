@@ -7,7 +7,7 @@ import type { View } from "../../read/view.ts";
 import { listed } from "../../text/lists.ts";
 import { pathWord, shellWord, toolText } from "../../text/shell.ts";
 import type { Destruction, Refusal } from "../installer.ts";
-import { refuseOtherProject } from "./checkouts.ts";
+import { describeTakeOver, refuseOtherProject } from "./checkouts.ts";
 import { findOrphans, readRunning } from "./comparison.ts";
 import {
   describeContainer,
@@ -59,10 +59,13 @@ export async function planDestruction(project: Project): Promise<Destruction> {
   const program = toolText(engine.program, engine.tools.environment.context);
   return {
     refusals: [...refuseOtherProject(project, inventory), ...refuseDataLoss(running, ours)],
-    warnings: dependents.map(
-      (service) =>
-        `${service.name} depends on Milvus, and stays. Its next \`up\` starts Milvus again.`,
-    ),
+    warnings: [
+      ...describeTakeOver(project, ours, []),
+      ...dependents.map(
+        (service) =>
+          `${service.name} depends on Milvus, and stays. Its next \`up\` starts Milvus again.`,
+      ),
+    ],
     unchecked: [],
     removed: [
       ...ours.map(describeContainer),

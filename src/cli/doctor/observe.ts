@@ -17,11 +17,13 @@ import {
 } from "../../doctor/collect/survey.ts";
 import type { Observations } from "../../doctor/observations.ts";
 import { redact } from "../../doctor/redact.ts";
+import { readStamp } from "../../emit/stamp.ts";
 import type { Machine } from "../../host/machine.ts";
 import { resolvedOf } from "../../read/value.ts";
 import type { View } from "../../read/view.ts";
 import { contentOf } from "../../repository/files/sources.ts";
-import { labelOf } from "../../running/docker/objects.ts";
+import { type Inspected, labelOf } from "../../running/docker/objects.ts";
+import { isFromCheckout } from "../../running/docker/origin.ts";
 import { listed } from "../../text/lists.ts";
 import type { SourceFile } from "../../text/source.ts";
 import { type Call, UsageError } from "../command.ts";
@@ -184,7 +186,12 @@ async function onContainers(
       candidates.push({
         survey,
         deployment,
-        ...pick(survey, { named, project: projectOf(deployment), folder }),
+        ...pick(survey, {
+          named,
+          project: projectOf(deployment),
+          folder,
+          isSameCluster: (container) => isSameCluster(call, deployment, container),
+        }),
       });
     }
     if (candidates.some(({ own }) => own.length > 0)) break;
@@ -208,6 +215,26 @@ async function onContainers(
   const collected = await observeEngine(survey, chosen, files, deployment?.view, token);
   const isPlaceNamed = (place !== undefined && place !== projectOf(deployment)) || undefined;
   return { ...collected, seen: { ...collected.seen, isPlaceNamed }, view: deployment?.view };
+}
+
+function isSameCluster(
+  { host }: Call,
+  deployment: Deployment | undefined,
+  container: Inspected,
+): boolean {
+  const main = deployment?.files.main[0];
+  const cluster = main && readStamp(main.text)?.cluster;
+  if (main === undefined || cluster === undefined) return false;
+
+  const { paths, cwd } = host;
+  const isOurs = (text: string): boolean => readStamp(text)?.cluster === cluster;
+  return isFromCheckout(
+    container,
+    paths.resolve(cwd, main.name),
+    paths,
+    (path) => contentOf(host, path),
+    isOurs,
+  );
 }
 
 /** The deployment that has containers. Without any, the first engine that answers or at least is installed. */

@@ -3,7 +3,7 @@
 import type { Machine } from "../../host/machine.ts";
 import { isWithin } from "../../read/paths.ts";
 import { idsAtOnce } from "../../running/docker/engine.ts";
-import { Info, runsOn } from "../../running/docker/info.ts";
+import { Info, isSnap, runsOn } from "../../running/docker/info.ts";
 import { type Inspected, InspectedList, isOneOff, labelOf } from "../../running/docker/objects.ts";
 import type { MachineFacts, Observations } from "../observations.ts";
 import { identityOf } from "../system.ts";
@@ -45,6 +45,7 @@ export async function surveyEngine(
       context: context ?? (info.ClientInfo?.Context || undefined),
       isContextNamed: context === undefined ? undefined : true,
       version: info.ServerVersion || info.version?.Version,
+      isSnap: isSnap(info) || undefined,
       isRootless:
         info.host?.security?.rootless ||
         info.SecurityOptions?.some((one) => /rootless|userns/.test(one)) ||
@@ -87,6 +88,8 @@ export interface Wanted {
   /** The project that the files name. */
   readonly project: string | undefined;
   readonly folder: string;
+  /** Whether a container comes from another checkout of the same cluster. */
+  isSameCluster(container: Inspected): boolean;
 }
 
 export interface Picked {
@@ -115,7 +118,7 @@ export function hasLostFiles(raw: Inspected, machine: Machine): boolean {
 
 export function pick(
   { all = [], session: { machine } }: Survey,
-  { named, project, folder }: Wanted,
+  { named, project, folder, isSameCluster }: Wanted,
 ): Picked {
   const inPlace = (place: string): readonly Inspected[] =>
     all.filter((one) => projectOrContainerName(one) === place);
@@ -140,6 +143,7 @@ export function pick(
   if (other !== undefined)
     return { place: projectOrContainerName(other), own: inPlace(projectOrContainerName(other)) };
   // If their files are gone or on another machine, the deployment has moved here.
-  const isForeign = namesakes.some((one) => !hasLostFiles(one, machine));
+  const isForeign =
+    namesakes.some((one) => !hasLostFiles(one, machine)) && !namesakes.some(isSameCluster);
   return { place: project, own: isForeign ? [] : namesakes };
 }

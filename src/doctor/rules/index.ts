@@ -31,6 +31,7 @@ import { refusedPod } from "./kubernetes/refused-pod.ts";
 import { stuckRollout } from "./kubernetes/stuck-rollout.ts";
 import { unpullableImage } from "./kubernetes/unpullable-image.ts";
 import { unschedulablePod } from "./kubernetes/unschedulable-pod.ts";
+import { dockerSnap } from "./machine/docker-snap.ts";
 import { oldEngine } from "./machine/old-engine.ts";
 import { smallMachine } from "./machine/small-machine.ts";
 import { unsuitableProcessor } from "./machine/unsuitable-processor.ts";
@@ -84,6 +85,7 @@ export const systemRules: readonly SystemRule[] = [
   unsuitableProcessor,
   unsupportedPageSize,
   oldEngine,
+  dockerSnap,
   pendingClaim,
   unschedulablePod,
   unpullableImage,
