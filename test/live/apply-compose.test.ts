@@ -34,6 +34,10 @@ function write(
 `;
 }
 
+function report(text) {
+  if (process.env.VERBOSE) process.stdout.write(`${text}\n`);
+}
+
 async function install(cluster, program) {
   cluster.write(program);
   await cluster.shell(`milvusc build --target compose >images; ${prepare} images; ${apply}`);
@@ -50,9 +54,16 @@ async function searchDuring(action) {
     String(port),
   ];
   const client = spawn(python, words, { stdio: ["pipe", "pipe", "ignore"] });
+  let answers = "";
+  client.stdout.on("data", (chunk) => {
+    answers += chunk;
+  });
   await once(client.stdout, "data");
   await action().finally(() => client.stdin.end());
-  return JSON.parse(String((await once(client.stdout, "data"))[0]));
+  await once(client, "close");
+
+  const count = (word) => answers.split(word).length - 1;
+  return { answered: count("ok"), failed: count("failed") };
 }
 
 await withClusters(() => {
@@ -93,7 +104,7 @@ END`);
         expect([isGood, output]).toEqual([false, expect.stringContaining(`code: ${code}`)]);
       }).finally(() => listener.close());
 
-      console.info(title, counts);
+      report(`${title}: ${JSON.stringify(counts)}`);
       expect(counts.answered).toBeGreaterThan(0);
       expect([counts.failed, await cluster.starts("")]).toEqual([0, before]);
     });
@@ -142,14 +153,14 @@ END`);
             "m",
           ).exec(output)[1];
           const ended = /^(\d+) \w{64}$/m.exec(output)[1];
-          console.info(`${title}: shown ${shown - ended} s after the first crash`);
-          if (process.env.VERBOSE) console.info(output);
+          report(`${title}: shown ${shown - ended} s after the first crash`);
+          report(output);
 
           cluster.write(good);
           await cluster.shell(`rm compose.override.yaml; ${apply}`);
           await smoke(cluster.place, "--check");
         });
-        console.info(title, counts);
+        report(`${title}: ${JSON.stringify(counts)}`);
       },
     );
 

@@ -24,7 +24,7 @@ END
 
 async function run(folder, script) {
   const { output } = await cluster.tryShell(`exec 2>&1; cd ${folder}; ${script}`);
-  if (process.env.VERBOSE) console.info(`${folder}$ ${script}\n${output}`);
+  if (process.env.VERBOSE) process.stdout.write(`${folder}$ ${script}\n${output}`);
   return output;
 }
 

@@ -1,4 +1,5 @@
 /** Tells another checkout of this cluster from another cluster with the same project name. */
+import { checkFileName } from "../../../targets/compose/names.ts";
 import { hostPath } from "../../doctor/collect/inspect.ts";
 import { hasLostFiles, isMilvus } from "../../doctor/collect/survey.ts";
 import { readStamp } from "../../emit/stamp.ts";
@@ -106,15 +107,15 @@ export function describeTakeOver(
   const sources = listed([...new Set(mounts.map(({ source }) => source))].sort());
   const lines = [
     `The containers of ${services} mount ${sources} of another checkout.`,
-    "They cannot start once that checkout is gone, so they are replaced. To avoid this with each new checkout:",
-    ...(mounts.some(({ isScript }) => isScript)
-      ? ["  Remove `data-check-script file` from the program."]
-      : []),
-    ...(mounts.some(({ isScript }) => !isScript)
-      ? [
-          "  Keep mounted files outside the checkout, with an absolute path, or always check out into the same folder.",
-        ]
-      : []),
+    "They cannot start once that checkout is gone, so they are replaced.",
   ];
+  if (project.built.files.some(({ path }) => path === checkFileName))
+    lines.push(
+      "So that a new checkout restarts nothing, remove `data-check-script file` from the program.",
+    );
+  if (mounts.some(({ isScript }) => !isScript))
+    lines.push(
+      "Keep mounted files outside the checkout, with an absolute path, or always use the same folder.",
+    );
   return [...notes, lines.join("\n")];
 }

@@ -27,7 +27,8 @@ export interface HostPort {
 export const portRemedy = "Stop what has the port, or change the port of `expose`.";
 
 export const remoteMountRemedy =
-  "Remove `data-check-script file` from the program. Copy other files to the engine's host, and write their absolute paths.";
+  "Remove `data-check-script file` from the program. " +
+  "Copy other files to the engine's host, and write their absolute paths.";
 
 /** Returns the services for which the steps create or start a container. */
 export function findStarting({ services, containers, replaced }: Comparison): readonly Workload[] {

@@ -11,6 +11,7 @@ import { runsOn } from "../../running/docker/info.ts";
 import { needsNewContainers } from "./differences.ts";
 import { askCompose, type Forecast } from "./dry-run.ts";
 import {
+  findHalfMade,
   findServicesWithoutDisk,
   hasComposeName,
   isProvablyOurs,
@@ -80,14 +81,18 @@ export async function compareProject(
 ): Promise<Comparison> {
   const { view } = wanted;
   const services = listStartedServices(project, view);
-  const containers = inventory.containers.filter(({ service }) =>
+  const named = inventory.containers.filter(({ service }) =>
     services.some(({ name }) => name === service),
   );
+  const halfMade = findHalfMade(named);
+  const containers = named.filter((container) => !halfMade.includes(container));
   const orphans = findOrphans(project, inventory);
   for (const container of inventory.containers) followRename(project, container);
 
   const forecast =
-    containers.length === 0 ? undefined : await askCompose(project, wanted.invocation, containers);
+    containers.length === 0
+      ? undefined
+      : await askCompose(project, wanted.invocation, containers, halfMade);
   const networkChanges = findNetworkChanges(
     view,
     services,
@@ -100,7 +105,7 @@ export async function compareProject(
   const isPart = (orphan: EngineContainer): boolean =>
     runsRole(orphan) ? isActive(orphan) || !hasMilvus : isStore(orphan) || isProvablyOurs(orphan);
   const parts = [...containers, ...orphans.filter(hasComposeName).filter(isPart)];
-  const document = writeRunningFile(project, view, parts);
+  const document = writeRunningFile(project, view, parts, inventory.networks);
   const actual = (await readRunning(project, document)).view;
   const leftovers = sortLeftovers(orphans, {
     prunes: project.engine.tools.environment.prunes,
@@ -132,7 +137,7 @@ export async function compareProject(
     forecast,
     forced,
     networkChanges,
-    leftovers,
+    leftovers: { ...leftovers, removedFirst: [...halfMade, ...leftovers.removedFirst] },
     replaced: [...new Set([...byCompose, ...detached, ...forced])],
     strangers: orphans.filter(
       (orphan) => runsRole(orphan) && isActive(orphan) && !isProvablyOurs(orphan),

@@ -47,7 +47,10 @@ export async function planDestruction(project: Project): Promise<Destruction> {
 
   const application = listServices(whole).filter((service) => !emitted.includes(service.name));
   const networks = sortLeftoverNetworks(name, inventory, ours, application, true);
-  const { view: running } = await readRunning(project, writeRunningFile(project, built.view, ours));
+  const { view: running } = await readRunning(
+    project,
+    writeRunningFile(project, built.view, ours, inventory.networks),
+  );
   const volumes = findVolumes(project, inventory, ours).filter((volume) =>
     volumeNames.includes(volume),
   );

@@ -22,7 +22,7 @@ export function needsNewContainers(
 
   const wanted = service.networks.map(({ name }) => currentText(name)).sort();
   const hasOtherNetworks = ({ state, networks }: EngineContainer): boolean =>
-    state === "running" &&
+    (state === "running" || networks.length > 0) &&
     written.network_mode === undefined &&
     !isSame(networks.map(({ name }) => name).sort(), wanted);
   // After it has refused a start, Docker 20.10 starts the same container without its network.
@@ -56,7 +56,15 @@ export function describeDifferences(
 }
 
 /** Returns a service in one spelling, whether it comes from a file or from a container. */
-function simplify({ node, count, variables, ports, mounts, networks }: Workload): Fields {
+function simplify({
+  node,
+  definition,
+  count,
+  variables,
+  ports,
+  mounts,
+  networks,
+}: Workload): Fields {
   const service = fieldsOf(node?.value);
   const environment = [...variables].map(([name, { value }]) => [name, currentText(value)]);
   const publications = ports.map(({ address, published, target }) =>
@@ -75,7 +83,10 @@ function simplify({ node, count, variables, ports, mounts, networks }: Workload)
     scale: count,
     labels: without(fieldsOf(service.labels), checksumLabel),
     // The variable is there twice, in both spellings.
-    environment: without(Object.fromEntries(environment), "no_proxy"),
+    environment: without(
+      { ...fieldsOf(fieldsOf(definition).environment), ...Object.fromEntries(environment) },
+      "no_proxy",
+    ),
     ports: Object.fromEntries(publications.map((port) => [port, {}])),
     volumes: Object.fromEntries(volumes),
     networks: Object.fromEntries(aliases),

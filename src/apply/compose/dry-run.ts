@@ -36,6 +36,7 @@ export async function askCompose(
   project: Project,
   invocation: Invocation | undefined,
   containers: readonly EngineContainer[],
+  halfMade: readonly EngineContainer[],
 ): Promise<Forecast> {
   const { tools } = project.engine;
   const unknown = { restarted: [], removedNetworks: [], isIdle: false };
@@ -54,7 +55,8 @@ export async function askCompose(
   const ended = await tools.attempt([...command, ...dryRun, ...selectServices(project)], options);
   const forecast =
     ended.status === 0 && parseDryRun(`${ended.output}\n${ended.errors}`, containers);
-  if (forecast) return forecast;
+  // Half-made containers are removed before `up`, but the dry run counts on them.
+  if (forecast && halfMade.length === 0) return forecast;
 
   // The dry run ends early at an image that is not pulled yet, and in Compose 2.26 at a new container with `configs`.
   // What it has printed by then differs from run to run.

@@ -100,6 +100,18 @@ export function sortLeftovers(
   };
 }
 
+/**
+ * Returns the successors that an interrupted `up` has left beside the containers that they were to replace. They may
+ * lack a network or a file, and Compose would keep them.
+ */
+export function findHalfMade(containers: readonly EngineContainer[]): readonly EngineContainer[] {
+  return containers.filter(
+    ({ name, startedAt }) =>
+      startedAt === undefined &&
+      containers.some(({ raw }) => name.startsWith(`${raw.Id.slice(0, 12)}_`)),
+  );
+}
+
 /** Returns a container as a plan lists it. */
 export function describeContainer({ name, service }: EngineContainer): string {
   return `Container ${name} of ${service}`;

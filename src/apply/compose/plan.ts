@@ -204,9 +204,11 @@ function refuseSharedNetworks(
   return networkChanges.flatMap(({ network }) => {
     const users = findOtherUsers(network, inventory, ours);
     if (users.length === 0) return [];
+
+    const names = listed(users.map(({ name }) => name));
     return {
       code: "network-in-use",
-      reason: `the network ${network.name} must be created anew, and other containers are on it (${listed(users.map(({ name }) => name))})`,
+      reason: `the network ${network.name} must be created anew, and other containers are on it (${names})`,
       remedy: [
         "Undo the change, or disconnect them, apply, and create them anew:",
         ...users.map((user) => printCommand(project, `network disconnect ${network.name}`, [user])),

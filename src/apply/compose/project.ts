@@ -129,7 +129,7 @@ export function listStartedServices(
   return listServices(view).filter(({ name, count }) => count > 0 && emitted.includes(name));
 }
 
-/** Returns the services to name in `up`. Without names, Compose would also start and replace those of an application. */
+/** Returns the services to name in `up`. Without names, Compose would also start those of an application. */
 export function selectServices(project: Project): readonly string[] {
   const { includer, files } = project.built.view;
   const isShared = includer !== undefined || files.length > 1;

@@ -10,6 +10,7 @@ import { expandRanges } from "../../read/cluster/commands.ts";
 import { type Fields, fieldsOf, isSame, listOf, without } from "../../read/fields.ts";
 import { currentText } from "../../read/value.ts";
 import type { View, Workload } from "../../read/view.ts";
+import { type Network, projectLabel } from "../../running/docker/objects.ts";
 import { Failure } from "../../running/tools.ts";
 import {
   type EngineContainer,
@@ -28,6 +29,7 @@ export function writeRunningFile(
   project: Project,
   view: View,
   containers: readonly EngineContainer[],
+  existing: readonly Network[],
 ): Fields {
   const { files, name } = project;
   const running = runningView({ containers: [...containers], files }, view, givenOf(files, name));
@@ -36,15 +38,15 @@ export function writeRunningFile(
   const document = fieldsOf(running.root.value);
   const services = { ...readServices(document) };
   const configs = { ...fieldsOf(document.configs) };
-  const networks = { ...fieldsOf(document.networks) };
+  const { keys, networks } = declareNetworks(view, containers, existing);
   for (const container of containers) {
     const workload = listServices(view).find((service) => service.name === container.service);
     const service = fieldsOf(services[container.service]);
     services[container.service] = {
       ...service,
-      ...readNetworks(container, workload, view, networks),
+      ...readNetworks(container, workload, keys),
       ...readSettingsFile(container, workload, configs),
-      ...readProxyExceptions(container, service, project),
+      ...readAddedVariables(container, service, project),
     };
   }
 
@@ -55,7 +57,7 @@ export function writeRunningFile(
   return { ...document, services, configs, networks };
 }
 
-/** Whether a service without a container belongs to what is installed. A lost store would otherwise count as external. */
+/** Whether a service without a container counts as installed. A lost store would otherwise count as external. */
 function hasLostContainer(
   service: Workload,
   view: View,
@@ -82,27 +84,52 @@ function hasLostContainer(
   return [service.name, ...hosts].some((host) => words.includes(host));
 }
 
-/** Returns `networks` if a container has other networks or aliases than its service. Adds to `declarations`. */
+/** Returns the top-level `networks`, with those that only the containers have, and the key of each by its name. */
+function declareNetworks(
+  view: View,
+  containers: readonly EngineContainer[],
+  existing: readonly Network[],
+): { readonly keys: ReadonlyMap<string, string>; readonly networks: Fields } {
+  const project = currentText(view.place.project);
+  const written = listServices(view).flatMap((service) => service.networks);
+  const keys = new Map(written.map(({ name, key }) => [currentText(name), key]));
+  const networks = { ...fieldsOf(fieldsOf(view.root.value).networks) };
+
+  for (const { name } of containers.flatMap((container) => container.networks)) {
+    if (keys.has(name) || name === "none") continue;
+    const network = existing.find((other) => other.name === name);
+    const ownKey = name.replace(`${project}_`, "");
+    const key = [...keys.values()].includes(ownKey) ? `running-${name}` : ownKey;
+
+    keys.set(name, key);
+    networks[key] =
+      network?.labels?.[projectLabel] === project
+        ? {
+            ...(name !== `${project}_${key}` && { name }),
+            ...(network.internal && { internal: true }),
+          }
+        : { name, external: true };
+  }
+  return { keys, networks };
+}
+
+/** Returns the `networks` of a container, with its aliases. */
 function readNetworks(
   container: EngineContainer,
   workload: Workload | undefined,
-  view: View,
-  declarations: Record<string, unknown>,
+  keys: ReadonlyMap<string, string>,
 ): Fields {
   const { name: containerName, service, raw, networks } = container;
   const written = fieldsOf(workload?.node?.value);
   const hasNoNetwork = networks.every(({ name }) => name === "none");
   if (hasNoNetwork || written.network_mode !== undefined) return {};
 
-  const known = listServices(view).flatMap((other) => other.networks);
   const isImplicit = (alias: string): boolean =>
     [service, raw.Config?.Hostname].includes(alias) ||
     finalName(alias) === finalName(containerName);
   const entries = networks.map(({ name, aliases }) => {
-    const key = known.find((network) => currentText(network.name) === name)?.key;
-    if (key === undefined) declarations[name] = { name, external: true };
-
-    const options = fieldsOf(written.networks)[key ?? name] ?? null;
+    const key = keys.get(name) ?? name;
+    const options = fieldsOf(written.networks)[key] ?? null;
     const wanted = listOf(fieldsOf(options).aliases)
       .map(String)
       .filter((alias) => !isImplicit(alias));
@@ -110,10 +137,7 @@ function readNetworks(
     const isAsWritten =
       actual.length === new Set(wanted).size &&
       wanted.every((alias) => alias.includes("$") || actual.includes(alias));
-    return [
-      key ?? name,
-      isAsWritten ? options : { ...fieldsOf(options), aliases: actual },
-    ] as const;
+    return [key, isAsWritten ? options : { ...fieldsOf(options), aliases: actual }] as const;
   });
 
   const order = Object.keys(fieldsOf(written.networks));
@@ -144,8 +168,8 @@ function readSettingsFile(
   return { configs: [...others, { source: settingsName, target: settingsPath }] };
 }
 
-/** The doctor's view does not compare a variable that refers to an unset one, as `NO_PROXY` usually does. */
-function readProxyExceptions(
+/** The doctor's view does not compare the variables that milvusc adds, such as `NO_PROXY`. */
+function readAddedVariables(
   { variables }: EngineContainer,
   service: Fields,
   { files }: Project,
@@ -156,7 +180,9 @@ function readProxyExceptions(
     const [hosts, rest] = String(environment[name]).split(/\$\{NO_PROXY:-\}$/);
     return rest !== undefined && value !== hosts + own;
   });
-  return changed.length === 0
-    ? {}
-    : { environment: { ...environment, ...Object.fromEntries(changed) } };
+  const absent = Object.keys(environment).filter(
+    (name) => environment[name] && !Object.hasOwn(variables, name),
+  );
+  if (changed.length + absent.length === 0) return {};
+  return { environment: { ...without(environment, ...absent), ...Object.fromEntries(changed) } };
 }

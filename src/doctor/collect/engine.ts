@@ -8,6 +8,7 @@ import {
   type Image,
   ImageList,
   type Inspected,
+  labelOf,
   listImageIds,
 } from "../../running/docker/objects.ts";
 import { parsed } from "../../running/output.ts";
@@ -101,10 +102,17 @@ export async function observeEngine(
   ]);
   if (localRoot !== undefined) await knockAtPorts(members, session);
   const others = (all ?? []).filter((one) => !own.includes(one)).map((one) => containerOf(one));
+  const isOverridden = own.some((raw) => hasOverrideAbove(raw, files)) || undefined;
+  if (isOverridden)
+    session.gaps.push({
+      what: "whether the containers are what the files say",
+      why: "the application has an override file, which `milvusc apply --dry-run` reads",
+    });
   const seen: Observations = {
     observationsVersion: 1,
     at,
     platform: { ...survey.platform, composeVersion },
+    isOverridden,
     place,
     files,
     containers: all && containers.map((one) => (isMember(one) ? one : asClient(one))),
@@ -118,6 +126,13 @@ export async function observeEngine(
     notLookedAt: session.gaps,
   };
   return { seen, secrets: [], client, session };
+}
+
+/** Whether a container was started from several Compose files in a folder above that of `files`. */
+function hasOverrideAbove(raw: Inspected, files: Files | undefined): boolean {
+  const { folder } = containerOf(raw);
+  const isAbove = folder !== undefined && files?.folder.startsWith(`${folder}/`) === true;
+  return isAbove && labelOf(raw, "project.config_files")?.includes(",") === true;
 }
 
 async function imagesOf(own: readonly Inspected[], session: Session): Promise<readonly Image[]> {

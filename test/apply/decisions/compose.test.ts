@@ -5,6 +5,7 @@ import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { parseDryRun } from "../../../src/apply/compose/dry-run.ts";
 import {
+  findHalfMade,
   findServicesWithoutDisk,
   isProvablyOurs,
   sortLeftovers,
@@ -132,6 +133,14 @@ describe("leftovers", () => {
         "Container shop-standalone-1 of standalone: --no-prune",
       ],
     });
+  });
+
+  test("a successor is half-made only if it never started, and its predecessor is still there", () => {
+    const old = create("etcd", {}, { raw: { Id: "0123456789abcdef" }, startedAt: 1 });
+    const successor = create("etcd", {}, { name: "0123456789ab_shop-etcd-1" });
+    expect(findHalfMade([old, successor])).toEqual([successor]);
+    expect(findHalfMade([successor])).toEqual([]);
+    expect(findHalfMade([old, { ...successor, startedAt: 2 }])).toEqual([]);
   });
 
   test("a network goes only if it is the project's, was ours, and nothing else needs it", () => {

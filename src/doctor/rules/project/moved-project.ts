@@ -52,8 +52,9 @@ export const movedProject = defineSystemRule({
     report("moved", {
       ...(mountsScript && {
         help:
-          "Keep the project's name, and apply it in the new folder. The new containers keep the volumes. If the folder " +
-          "changes often, as in CI, remove `data-check-script file` from the program, which mounts data-check.sh.",
+          "Keep the project's name, and apply it in the new folder. The new containers keep the volumes. " +
+          "If the folder changes often, as in CI, " +
+          "remove `data-check-script file` from the program, which mounts data-check.sh.",
       }),
       at: serviceSpanOf(first, "volumes"),
       seen: [
