@@ -104,7 +104,9 @@ describe.each([helm, operator])("$name", (target) => {
       'ingress "m.test" { class traefik; rest "r.test" }',
     );
     expect(text).toContain("serversscheme: h2c");
-    expect(find(objects, "Service", "p-milvus-rest").metadata.annotations).toBeUndefined();
+    expect(find(objects, "Service", "p-milvus-rest").metadata.annotations).toEqual({
+      "milvusc/owner": expect.any(String),
+    });
   });
 
   test("places the pods that only the charts have", () => {

@@ -13,6 +13,8 @@ const gcs = 'gcs "storage.googleapis.com:443" { bucket acme }';
 const azure = 'azure "acme.blob.core.windows.net:443" { bucket acme }';
 const role = "arn:aws:iam::123456789012:role/m";
 
+const mark = { "milvusc/owner": expect.any(String) };
+
 describe("a cloud identity", () => {
   test.each([
     [gcs, ["169.254.169.252/32:988", "169.254.169.254/32:80"]],
@@ -31,8 +33,11 @@ describe("a cloud identity", () => {
     ["azure", "00000000-0000-0000-0000-000000000001", azure, "azure.workload.identity/client-id"],
   ])("of %s is on the accounts of Milvus", (cloud, name, store, key) => {
     const all = objects(`identity ${cloud} "${name}"`, `external ${store}`);
-    expect(find(all, "ServiceAccount", "datanode").metadata.annotations).toEqual({ [key]: name });
-    expect(find(all, "ServiceAccount", "etcd").metadata.annotations).toBeUndefined();
+    expect(find(all, "ServiceAccount", "datanode").metadata.annotations).toEqual({
+      [key]: name,
+      ...mark,
+    });
+    expect(find(all, "ServiceAccount", "etcd").metadata.annotations).toEqual(mark);
     expect(pod(all, "datanode").labels["azure.workload.identity/use"]).toBe(
       cloud === "azure" ? "true" : undefined,
     );
@@ -46,7 +51,8 @@ describe("a cloud identity", () => {
   test("that only backups need is not given to Milvus", () => {
     const all = objects(`identity aws "${role}"`, `backup "0 2 * * *" { to ${s3} }`);
     const accounts = all.filter(
-      ({ kind, metadata }) => kind === "ServiceAccount" && metadata.annotations,
+      ({ kind, metadata }) =>
+        kind === "ServiceAccount" && Object.keys(metadata.annotations).length > 1,
     );
     expect(accounts.map(({ metadata }) => metadata.name)).toEqual(["backup"]);
     expect(out(all, "backup")).toContain("169.254.170.23/32:80");
@@ -128,13 +134,13 @@ describe("routes", () => {
   ])("of class %s have the protocol on the Service", (name, body, value) => {
     expect(
       Object.values(find(objects(ingress(name), body), "Service", "proxy").metadata.annotations),
-    ).toEqual([value]);
+    ).toEqual([value, "k8s/p:Service/p/proxy"]);
   });
 
   test("of Traefik do not use HTTP/2 for REST", () => {
     const all = objects(ingress("traefik"));
     const { name } = find(all, "Ingress", "proxy-rest").spec.rules[0].http.paths[0].backend.service;
-    expect(find(all, "Service", name).metadata.annotations).toBeUndefined();
+    expect(find(all, "Service", name).metadata.annotations).toEqual(mark);
   });
 
   test("pass mutual TLS through, unless the controller has a client certificate", () => {
