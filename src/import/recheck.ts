@@ -30,7 +30,7 @@ export async function recheckProgram(
   plan: Pick<ImportPlan, "entries" | "given" | "toolVersion">,
 ): Promise<Recheck> {
   const program = cluster.origins.placeOf([]).source;
-  const names = sources.map(({ name }) => name).join(", ");
+  const names = sources.map(({ name }) => (name === "-" ? "the piped file" : name)).join(", ");
   const notCompared = (why: string, diagnostics: readonly Diagnostic[] = []): Recheck => ({
     isSafe: false,
     report: `Cannot compare ${program.name} with ${names}: ${why}.\n`,

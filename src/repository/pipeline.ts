@@ -125,7 +125,9 @@ async function compareDeployments(
         ? await unmatchedOutside(session, history.commit.top, now.folder)
         : { gone: [], fresh: [] },
   );
-  const remaining = old.files.filter((item) => !files.gone.includes(item));
+  const remaining = old.files.filter(({ side }) =>
+    pairs.some(({ before, after }) => before === side && "prefix" in after),
+  );
   const results: Compared[] = [];
   for (const pair of pairs) {
     const compared = await comparePair(session, pair, history);

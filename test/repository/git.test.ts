@@ -8,6 +8,7 @@ import { run } from "../../src/cli/run.ts";
 import { createNodeHost } from "../../src/host/node.ts";
 import { handWritten, standalone as S } from "../changes/support.ts";
 import { inVolumes } from "../import/files.ts";
+import { resource } from "./support.ts";
 
 const top = mkdtempSync(join(tmpdir(), "milvusc-git-"));
 const cwd = join(top, "deploy");
@@ -269,5 +270,31 @@ test.each(["docker-compose.yml", "compose.yaml", "docker-compose.milvus.yml"])(
       write("mall/cluster.mvs", S(block, "mall"));
       expect(await diff("mall")).toMatch(/^0 .*: new\n/s);
     }
+  },
+);
+
+test.each([
+  [
+    "a store that stays",
+    "compose.yaml",
+    withApplication,
+    ["--external", "minio"],
+    /a-bucket|(?<=external s3 ")minio/,
+  ],
+  ["a resource without a namespace", "milvus.yaml", resource, ["--namespace", "search"], /photos/],
+])(
+  "an import with %s passes after the old file is renamed, until it is edited",
+  async (_, name, text, flags, word) => {
+    write(`mall/${name}`, text);
+    commit();
+    await milvusc("import", `mall/${name}`, "--out", "mall/cluster.mvs", ...flags);
+    git("mv", `mall/${name}`, `mall/before-import.${name}`);
+    expect(await diff("mall")).toMatch(/^0 .*which it takes over/s);
+
+    write(
+      "mall/cluster.mvs",
+      readFileSync(join(cwd, "mall/cluster.mvs"), "utf8").replace(word, "other"),
+    );
+    expect(await diff("mall")).toMatch(/^1 .*data at risk/s);
   },
 );

@@ -105,14 +105,13 @@ function inRepository(
   manifests: readonly YamlNode[],
 ): Diagnostic {
   const { primary, primaryLabel = "", labels, severity } = finding;
+  // A warning stays at the kustomization, which the `paths` of an `allow` may name.
+  const inManifest = isError(finding) ? findInManifests(primary, manifests) : undefined;
   return {
     ...finding,
     // No file says how the chart is installed, so `--set` may add what is missing.
     severity: root.isAssumed && severity === "error" ? "warning" : severity,
-    primary:
-      inTemplate(primary, tree, root.folder) ??
-      findInManifests(primary, manifests) ??
-      spanOf(anchor, 0, 0),
+    primary: inTemplate(primary, tree, root.folder) ?? inManifest ?? spanOf(anchor, 0, 0),
     primaryLabel: undefined,
     labels: [{ span: primary, message: primaryLabel }, ...labels],
     fixes: [],

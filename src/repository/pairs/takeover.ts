@@ -12,8 +12,11 @@ import {
   type YamlFolder,
 } from "../../changes/files/snapshot.ts";
 import { movedNeighbour } from "../../changes/kinds/neighbours.ts";
-import { resolvedOf } from "../../read/value.ts";
-import type { View } from "../../read/view.ts";
+import { isSameResolved } from "../../changes/stores.ts";
+import { namespaceOf } from "../../model/target-settings.ts";
+import { hostOf } from "../../read/cluster/stores.ts";
+import { currentText, resolvedOf } from "../../read/value.ts";
+import { storeOf, type View } from "../../read/view.ts";
 import type { InventoryItem } from "../deployments/inventory.ts";
 import type { Session } from "../session.ts";
 import { type Compared, compare } from "./compare.ts";
@@ -55,7 +58,11 @@ async function compareIfTakenOver(
   if (!hasSameFormat || resolved === undefined || !(target in resolved.deployment.targets))
     return [];
 
-  const versions = { before: files, after: [resolved], name };
+  const versions = {
+    before: withNamespace(files, namespaceOf(resolved.deployment, target)),
+    after: [resolved],
+    name,
+  };
   const { value } = await compare({ ...session, targets: [target] }, versions);
   const isBuiltBeside =
     (await placeInOwnFolders(session, files, [resolved], session.now)) === "same-folder";
@@ -63,12 +70,46 @@ async function compareIfTakenOver(
   const takeovers: Difference[] = [];
   for (const difference of value) {
     if (!(await isTakeover(difference, isBuiltBeside))) continue;
-    // The application goes on running from the old file.
-    const changes = difference.changes.filter(({ code }) => code !== movedNeighbour.code);
+
+    // The application goes on running from the old file, and so does a store that was imported with `--external`.
+    const staying = await listStayingStores(difference);
+    const changes = difference.changes.filter(
+      ({ code, object, store = object }) =>
+        code !== movedNeighbour.code && !staying.includes(store),
+    );
     const warnings = [`compared with ${difference.before?.cluster}, which it takes over`];
     takeovers.push({ ...difference, changes, rank: worstRank(changes), warnings });
   }
   return takeovers;
+}
+
+/** Files without a namespace were given one by `import --namespace`. */
+function withNamespace(files: YamlFolder, namespace: string): YamlFolder {
+  const { found, given } = files;
+  if (resolvedOf(found?.view?.place.namespace) ?? given.place?.namespace) return files;
+  return { ...files, given: { ...given, place: { ...given.place, namespace } } };
+}
+
+/** The products and services of the stores that the program uses as `external`, with the same bucket and prefix. */
+async function listStayingStores({ before, after }: Difference): Promise<readonly string[]> {
+  const [old, now] = [before && (await sideOf(before)).value, after && (await sideOf(after)).value];
+  // Helm and the operator delete a store that they no longer deploy.
+  if (old?.place.project === undefined || now === undefined) return [];
+
+  return now.stores.flatMap(({ kind, placement, addresses, names, product }) => {
+    const earlier = storeOf(old, kind);
+    if (placement !== "external" || earlier === undefined) return [];
+
+    const serving = [...earlier.workloads, ...earlier.disks.map(({ workload }) => workload)];
+    const hosts = [...old.workloads, ...old.neighbours]
+      .filter(({ name }) => serving.includes(name))
+      .flatMap((server) => server.hosts);
+    const isSameServer = addresses.every((address) => hosts.includes(hostOf(currentText(address))));
+    const hasSameNames = Object.entries(names).every(([key, name]) =>
+      isSameResolved(name, earlier.names[key]),
+    );
+    return isSameServer && hasSameNames ? [product, earlier.product, ...serving] : [];
+  });
 }
 
 async function isTakeover({ before, after }: Difference, isBuiltBeside: boolean): Promise<boolean> {

@@ -14,6 +14,8 @@ export function findInManifests(span: Span, manifests: readonly YamlNode[]): Spa
       [node.at, node.keyAt].some((at) => at?.start === span.start),
     );
     if (field === undefined) continue;
+    // A finding at the name is about the whole object, from which an overlay may have removed something.
+    if (field.path === "/metadata/name") return undefined;
 
     const { path, node: rendered } = field;
     const isScalar = rendered.fields === undefined && rendered.items === undefined;
