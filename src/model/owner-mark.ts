@@ -1,6 +1,6 @@
 /**
- * The annotation by which `apply` knows the Kubernetes objects that it may remove. It names the object itself, so a copy
- * under another name does not match. It must stay out of pod templates, where it would restart the pods.
+ * The annotation by which `apply` knows the Kubernetes objects that it may remove. It names the object itself, so a
+ * copy under another name does not match. It stays out of pod templates, where it would restart the pods.
  */
 
 export const ownerKey = "milvusc/owner";

@@ -1,4 +1,4 @@
-/** Plans the objects that `kubectl apply` installs: all manifests, the operator's resource, or those beside a release. */
+/** Plans what `kubectl apply` installs: all manifests, the operator's resource, or those beside a release. */
 import type { Change } from "../../changes/kind.ts";
 import { fieldsOf, listOf } from "../../read/fields.ts";
 import type { YamlFile } from "../../read/node.ts";
@@ -35,7 +35,7 @@ export interface Applied {
   readonly differs: boolean;
   /** Whether `before` takes Milvus or a store from the files, because it is missing. */
   readonly isPartial: boolean;
-  /** A change for each missing object that `before` has all the same. */
+  /** A change for each missing object that `before` has all the same, and one for new marks. */
   readonly changes: readonly Change[];
   readonly fields: readonly string[];
   readonly removed: readonly string[];
@@ -97,7 +97,10 @@ export async function readApplied(
     isPartial: missing.some(
       (object) => before.includes(object) && (isStore(object) || readRole(object)),
     ),
-    changes: created.filter((object) => before.includes(object)).map(describeCreation),
+    changes: [
+      ...created.filter((object) => before.includes(object)).map(describeCreation),
+      ...describeMarks(updates),
+    ],
     fields: [
       ...created
         .filter((object) => updates.length > 0 && !before.includes(object))
@@ -136,6 +139,11 @@ async function findLive(
 
 function describeCreation(object: KubeObject): Change {
   return objectChange(titleOf(object), object.kind === "Job" ? "runs" : "new");
+}
+
+function describeMarks(updates: readonly Update[]): readonly Change[] {
+  if (!updates.some(({ outcome }) => outcome === "mark")) return [];
+  return [{ ...objectChange("annotations", "updated in place"), why: "No container is replaced." }];
 }
 
 function describeUpdates(updates: readonly Update[], passwords: unknown): readonly string[] {

@@ -94,7 +94,7 @@ async function readManifests(
     unchecked: [...applied.unchecked, ...secrets.unchecked, ...sharing.unchecked],
     notes: overlay
       ? [
-          `The objects get the changes of ${overlay.file}. Its other resources are applied only if these objects name them.`,
+          `With the changes of ${overlay.file}. Its other resources are applied only if these pods need them.`,
         ]
       : [],
     refusals: [

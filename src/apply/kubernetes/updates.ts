@@ -75,7 +75,7 @@ function withoutMark(object: KubeObject): KubeObject {
   return withoutBookkeeping({ ...object, metadata: { ...object.metadata, annotations } });
 }
 
-/** Returns kubectl's record of a workload without its count. The rest stays, so that kubectl still removes old fields. */
+/** Returns kubectl's record of a workload without its count. By the rest, kubectl still removes old fields. */
 export function forgetCount(live: KubeObject): KubeObject {
   const record = lastAppliedOf(live) ?? live;
   return { ...record, spec: without(record.spec ?? {}, "replicas") };

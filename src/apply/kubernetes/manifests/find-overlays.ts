@@ -1,4 +1,4 @@
-/** Finds the user's kustomizations that change the emitted objects. Applying the plain files would undo their patches. */
+/** Finds the user's kustomizations that change the emitted objects. The plain files would undo their patches. */
 import { type Files, HostError } from "../../../host/host.ts";
 import type { CopiedFiles } from "../../../host/temporary-copy.ts";
 import {

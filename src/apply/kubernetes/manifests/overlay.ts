@@ -1,4 +1,4 @@
-/** Gives the emitted objects the patches of the user's overlay. Its other objects are the user's, and are not applied. */
+/** Gives the emitted objects the patches of the user's overlay. Its other objects are left to the user. */
 import { inTemporaryCopy } from "../../../host/temporary-copy.ts";
 import { ownerKey } from "../../../model/owner-mark.ts";
 import { loadYaml } from "../../../read/yaml.ts";
@@ -89,7 +89,7 @@ function findCounterpart(all: readonly KubeObject[], object: KubeObject): KubeOb
   return findSame(near, object);
 }
 
-/** Returns why the rendered objects are not this cluster any more. The lock, the doctor and removals go by names and labels. */
+/** Returns why the rendered objects are not this cluster any more. The lock and removals go by names and labels. */
 export function findObstacle(
   emitted: readonly KubeObject[],
   rendered: readonly KubeObject[],

@@ -32,7 +32,7 @@ const releaseSuffixes = {
   tei: "tei",
 };
 
-/** Returns what `destroy` does to the resource, the stores that the operator has installed, and the objects beside it. */
+/** Returns what `destroy` does to the resource, its stores, and the objects beside it. */
 export async function readOperatorDestruction(
   { view }: Built,
   namespace: Namespace,

@@ -1,4 +1,4 @@
-/** Removes what the operator leaves in its own objects after it has left the resource, such as a variable or its Ingress. */
+/** Removes what the operator leaves in its own objects after it has left the resource, such as a variable. */
 import { leftovers } from "../../../../targets/operator/leftovers.ts";
 import type { Change } from "../../../changes/kind.ts";
 import { fieldsOf } from "../../../read/fields.ts";

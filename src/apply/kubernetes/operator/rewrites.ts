@@ -28,7 +28,7 @@ function undo(live: unknown, now: unknown, recorded: unknown): unknown {
   const [stored, wanted, record] = [fieldsOf(live), fieldsOf(now), fieldsOf(recorded)];
   const entries = Object.keys({ ...stored, ...wanted }).map((key) => {
     if (untypedFields.includes(key)) return [key, stored[key]];
-    // Go also writes zero values that the file lacks, such as the `divisor` of a variable. kubectl replaces whole lists.
+    // Go also writes zero values that the file lacks, such as the `divisor` of a variable.
     const isAdded =
       !(key in wanted) && !(key in record) && (isZeroValue(stored[key]) || key === "divisor");
     return [key, isAdded ? undefined : undo(stored[key], wanted[key], record[key])];
