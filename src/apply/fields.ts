@@ -27,9 +27,10 @@ export function changedFields(before: unknown, after: unknown, hidden?: unknown)
     );
 
   const telling = all.filter((change) => !isVersionLabel(change) && !repeatsKey(change, all));
-  return (telling.length > 0 ? telling : all.slice(0, 1)).map((change) =>
+  const lines = (telling.length > 0 ? telling : all.slice(0, 1)).map((change) =>
     describeChange(change, isHidden(change)),
   );
+  return [...new Set(lines)];
 }
 
 /** Returns the lines of a plan, with one last line for all objects of which only a version label changes. */
@@ -73,6 +74,11 @@ function openSettingsFile(change: ValueChange): readonly ValueChange[] {
 
 function describeChange(change: ValueChange, isHidden: boolean): string {
   const { before, after, isReordered } = change;
+  // The rules of a network policy have no key. The ranked changes say who gains and who loses access.
+  const [top, list] = change.path;
+  if (top === "spec" && (list === "ingress" || list === "egress"))
+    return `spec.${list}: the rules change`;
+
   // `env.TZ.value` reads better as `env.TZ`, and the name of the variable tells whether it is a secret.
   const path = change.path.at(-1) === "value" ? change.path.slice(0, -1) : change.path;
   const key = path.join(".");

@@ -62,7 +62,7 @@ export async function readDrift(
 
     const hidden = object.kind === "Secret" ? { data: { ...old.data, ...now.data } } : undefined;
     const lines = isWidened
-      ? changedFields(normalizeRules(current), normalizeRules(object))
+      ? changedFields({ spec: normalizeRules(current) }, { spec: normalizeRules(object) })
       : changedFields(old, now, hidden);
     changes.push(describeDrift(old, now, release?.latest.status === "deployed"));
     fields.push(

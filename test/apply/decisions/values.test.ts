@@ -44,6 +44,12 @@ test.each<[string, unknown, unknown, string]>([
   expect(changedFields({ x: before }, { x: after })).toEqual([line]);
 });
 
+test("the rules of a network policy take one line", () => {
+  const policy = (...egress: unknown[]) => ({ spec: { egress } });
+  const narrow = { to: [{ ipBlock: { cidr: "10.0.0.0/8" } }], ports: [{ port: 8080 }] };
+  expect(changedFields(policy(narrow), policy({}))).toEqual(["spec.egress: the rules change"]);
+});
+
 test("two trees have a line exactly if they differ", () => {
   const { tree } = fc.letrec((tie) => ({
     tree: fc.oneof(
