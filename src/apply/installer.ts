@@ -63,6 +63,8 @@ export interface Destruction extends Findings {
 }
 
 export interface Lock {
+  /** Whether an earlier run was cut off, so that a pending Helm release is its own, and nobody else's. */
+  followsKilledRun?: boolean;
   /** Set if another job has the lock. */
   refusal(): Promise<Refusal | undefined>;
   /** Throws a `Failure` if somebody else was faster. */

@@ -3,6 +3,7 @@ import { compareViews, worstRank } from "../changes/compare.ts";
 import { type Difference, withCauseAndAcceptance } from "../changes/difference.ts";
 import { type Snapshot, sideOf, withoutFiles } from "../changes/files/snapshot.ts";
 import { type Change, isAtLeastRank, type Rank } from "../changes/kind.ts";
+import type { ClusterView } from "../changes/pair.ts";
 import { noteOf, titles } from "../changes/render.ts";
 import { unreadOnBothSides } from "../changes/unread-parts.ts";
 import type { YamlFile } from "../read/node.ts";
@@ -16,6 +17,8 @@ type Lists = "fields" | "notes" | "removed" | "kept" | "unchecked" | "refusals" 
 
 export interface Plan extends Required<Pick<Installed, Lists>> {
   readonly difference: Difference;
+  /** What is installed, as its files would describe it. */
+  readonly installedView?: ClusterView | undefined;
   /** How much of the cluster is installed. */
   readonly presence: "none" | "part" | "whole";
 }
@@ -29,8 +32,8 @@ export async function planOf(built: Built, installed: Installed): Promise<Plan> 
   const { before, after = snapshot.files, fields, steps } = installed;
   const { removed = [], kept = [], unchecked = [] } = installed;
 
-  const compared = before === undefined ? [] : await compareFiles(snapshot, before, after);
-  const changes = [...compared, ...installed.changes]
+  const compared = before && (await compareSides(snapshot, before, after));
+  const changes = [...(compared?.changes ?? []), ...installed.changes]
     .filter(({ code }) => !replacedCodes.includes(code))
     .flatMap((change) => (installed.isSettled?.(change) ? settle(change) : confirm(change, built)));
   const difference: Difference = {
@@ -49,6 +52,7 @@ export async function planOf(built: Built, installed: Installed): Promise<Plan> 
 
   return {
     difference: { ...difference, note: chooseHeading(installed, difference) },
+    installedView: compared?.installedView,
     presence: before === undefined ? "none" : installed.isPartial ? "part" : "whole",
     notes: [...installed.notes, ...remindOfAllows(built, changes)],
     fields,
@@ -120,10 +124,16 @@ function remindOfAllows({ resolved }: Built, changes: readonly Change[]): readon
 }
 
 export async function compareFiles(
+  ...sides: Parameters<typeof compareSides>
+): Promise<readonly Change[]> {
+  return (await compareSides(...sides)).changes;
+}
+
+async function compareSides(
   snapshot: Snapshot,
   before: readonly YamlFile[],
   after: Snapshot["files"],
-): Promise<readonly Change[]> {
+): Promise<{ changes: readonly Change[]; installedView: ClusterView }> {
   const counterpart = after.filter((file) => "documents" in file);
   const old = await sideOf({ ...snapshot, files: before, counterpart });
   const now = await sideOf(after === snapshot.files ? snapshot : { ...snapshot, files: after });
@@ -136,9 +146,10 @@ export async function compareFiles(
   const harmless = unreadOnBothSides(...views).map(({ why }) => why);
   const { changes } = compareViews(...views, await snapshot.entry.platform(), harmless);
   // The cluster does not record an `allow`, so none counts as used up here. The guard of the build sees to that.
-  return changes.map((change) =>
+  const explained = changes.map((change) =>
     withCauseAndAcceptance(change, withoutFiles(snapshot), snapshot, views),
   );
+  return { changes: explained, installedView: old.value };
 }
 
 /** What the heading says in place of the rank. */

@@ -59,7 +59,7 @@ export function downgradeRefusal(versions: string): Refusal {
     reason: `the files have an older Milvus than the cluster (${versions})`,
     remedy: [
       "Write the installed version into the program, or pull the commit that has it.",
-      "To go back on purpose, follow the rollback of the upgrade: see `milvusc explain upgrades`.",
+      "To go back to the copy of an upgrade, run `milvusc apply --rollback`: see `milvusc explain upgrades`.",
     ],
   };
 }
@@ -72,11 +72,16 @@ function refuseVersion(changes: readonly Change[]): readonly Refusal[] {
   return upgrade === undefined ? [] : [refuseSeries(upgrade)];
 }
 
-function refuseSeries({ code, object, message, help }: Change): Refusal {
+function refuseSeries({ code, object, message }: Change): Refusal {
   return {
     code,
     reason: `the program has another release series than the cluster (${object}: ${message})`,
-    remedy: [help ?? "See `milvusc explain upgrades`."],
+    remedy: [
+      "Choose how to upgrade (`milvusc explain upgrades`):",
+      "  milvusc apply --upgrade copy      # stops Milvus, and copies its data for a rollback",
+      "  milvusc apply --upgrade rolling   # replaces the roles while Milvus runs, where Milvus supports that",
+      "  milvusc apply --upgrade in-place  # makes no copy, for data that you can make again",
+    ],
   };
 }
 
@@ -86,7 +91,7 @@ function refuseRisks(difference: Difference): Refusal {
     reason: `data is at risk (${summarize(difference.changes)})`,
     remedy: [
       "Make the program match what is installed.",
-      "To move the data, first build that program. Then make the change, and run `milvusc build --script move.sh`.",
+      "To move the data, run `milvusc apply --move`.",
       "If the data is already in its new location, or you want to give it up, write into the cluster:",
       ...allowancesFor(difference).map((statement) => `  ${statement}`),
     ],

@@ -28,7 +28,7 @@ import {
 import { wrappedCommand } from "../../src/operations/upgrade/commands.ts";
 import { textAt } from "../../src/read/node.ts";
 import type { View } from "../../src/read/view.ts";
-import { shellWord } from "../../src/text/shell.ts";
+import { shellWord, toolText } from "../../src/text/shell.ts";
 import { byOwner, installChart, installer, startRelease } from "./platform-install.ts";
 import { changedPatches, droppedCounts } from "./platform-steps.ts";
 
@@ -105,5 +105,6 @@ function replaceRoles(before: View, after: View, roles: readonly RoleComponents[
 /** The release of a parent chart has other things than Milvus, which must go on running. */
 function uninstall(view: View): string {
   if (view.hasParent) return `echo 'First turn the dependency milvus off.'; ${byOwner(view)}`;
-  return `helm uninstall ${releaseOf(view)} --namespace ${view.place.namespace?.text} --wait --ignore-not-found`;
+  const helm = toolText("helm", view.context);
+  return `${helm} uninstall ${releaseOf(view)} --namespace ${view.place.namespace?.text} --wait --ignore-not-found`;
 }

@@ -5,7 +5,7 @@ import type {
   RemovalContext,
   RoleComponents,
 } from "../../src/changes/platform.ts";
-import type { Commands } from "../../src/changes/shell.ts";
+import { type Commands, indented } from "../../src/changes/shell.ts";
 import { deleteClaims } from "../../src/operations/kubernetes/claims.ts";
 import { deletions } from "../../src/operations/kubernetes/deletions.ts";
 import type { Installer } from "../../src/operations/kubernetes/installer.ts";
@@ -31,19 +31,16 @@ import {
 import { wrappedCommand } from "../../src/operations/upgrade/commands.ts";
 import { textAt } from "../../src/read/node.ts";
 import type { View, Workload } from "../../src/read/view.ts";
-import { shellWord } from "../../src/text/shell.ts";
+import { shellWord, toolText } from "../../src/text/shell.ts";
 
 const installer = {
   programs: [],
   render: renderObjects,
+  // `milvusc apply` also knows the user's overlay.
   start: (before: View, after: View, first: readonly string[]) => [
-    ...first.map((role) => `kubectl apply -k . -l app.kubernetes.io/component=${role}`),
-    "kubectl apply -k .",
-    ...wakeAutoscaled(after),
-    ...deleteGone(before, after),
-    `for one in ${after.workloads.filter(isMilvus).map(resourceOf).join(" ")}; do`,
-    `  ${kubectl(after)} rollout status $one --timeout=1h`,
-    "done",
+    "if is_run_by_apply; then hand_over install; else",
+    ...indented(applyAndWait(before, after, first)),
+    "fi",
   ],
 } satisfies Installer;
 
@@ -96,6 +93,18 @@ function removal(view: View, context: RemovalContext): ReturnType<Platform["remo
   };
 }
 
+function applyAndWait(before: View, after: View, first: readonly string[]): Commands {
+  return [
+    ...first.map((role) => `kubectl apply -k . -l app.kubernetes.io/component=${role}`),
+    "kubectl apply -k .",
+    ...wakeAutoscaled(after),
+    ...deleteGone(before, after),
+    `for one in ${after.workloads.filter(isMilvus).map(resourceOf).join(" ")}; do`,
+    `  ${kubectl(after)} rollout status $one --timeout=1h`,
+    "done",
+  ];
+}
+
 function renderObjects(_: View, folder: string): Commands {
   return [`objects=$(kubectl kustomize ${folder})`];
 }
@@ -138,7 +147,8 @@ function droppedCounts(before: View, after: View): readonly DroppedCount[] {
   return autoscaled(after).flatMap(({ name }) => {
     const workload = withCount(before, name);
     if (workload === undefined || withCount(after, name) !== undefined) return [];
-    const command = `kubectl apply set-last-applied -f ${resourceOf(workload).replace("/", "-")}.yaml`;
+    const tool = toolText("kubectl", after.context);
+    const command = `${tool} apply set-last-applied -f ${resourceOf(workload).replace("/", "-")}.yaml`;
     return [
       {
         workload,

@@ -23,7 +23,7 @@ import { changedPaths } from "../../src/read/fields.ts";
 import { entriesAt, get, textAt } from "../../src/read/node.ts";
 import type { View, Workload } from "../../src/read/view.ts";
 import { listed } from "../../src/text/lists.ts";
-import { shellWord } from "../../src/text/shell.ts";
+import { shellWord, toolText } from "../../src/text/shell.ts";
 import { droppedSections, leftovers } from "./leftovers.ts";
 import { applyResource } from "./names.ts";
 
@@ -54,6 +54,7 @@ export const platform: Platform = {
       after.workloads.filter(isMilvus).map(({ component }) => component),
     ).map((one) => ({
       ...one,
+      command: toolText("kubectl", after.context) + one.command.slice("kubectl".length),
       help: "Do that after you apply the files.",
     })),
   ],

@@ -234,7 +234,7 @@ test("external stores must be copied by hand, so there are no other commands for
 test("streaming nodes start first only if the cluster has any, and only in the upgrade to 2.6", async () => {
   const started = async (program: string) => {
     const script = await upgradeScript({ "a.mvs": program }, "--to", "3.0.6", "--target", "k8s");
-    return [...script.matchAll(/(\S+)\n.*component=streamingnode$/gm)].map(
+    return [...script.matchAll(/(\S+)\n.*\n.*component=streamingnode$/gm)].map(
       ([, version]) => version,
     );
   };

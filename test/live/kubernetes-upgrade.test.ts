@@ -21,7 +21,7 @@ async function started(target, context) {
   const cluster = new Upgraded(target, stores);
   context.onTestFinished(() => cluster.remove(), 600_000);
   await cluster.install(to);
-  const [look, copy, upgrade, deletion] = await cluster.plan("Upgrade Milvus", to);
+  const [look, copy, upgrade, deletion] = await cluster.plan(to);
   await cluster.shell(look.commands);
   return { cluster, copy, upgrade, deletion };
 }
@@ -97,7 +97,7 @@ withNode(() => {
       await expectRefusal(inContext("reader", asReader) + copy.commands, "you lack these rights");
       await expectRefusal(
         `export CONTEXT=staging\n${copy.commands}`,
-        "kubectl config use-context staging",
+        "the cluster of context staging does not answer",
       );
       await expectRefusal(`${flux}=shop\n${copy.commands}`, "flux suspend kustomization shop");
       await cluster.shell(`${flux}-`);

@@ -129,7 +129,8 @@ await withClusters(() => {
     "an upgrade that gives a hotfix up, and its rollback",
     async () => {
       const plan = await cluster.shell(`milvusc upgrade cluster.mvs --to ${next} --format json`);
-      const [, copy, upgrade, ...others] = JSON.parse(plan).steps;
+      const [look, copy, upgrade, ...others] = JSON.parse(plan).steps;
+      await paste(look.commands);
       await cluster.shell(
         `echo 'image: milvusdb/milvus:v${next}' >images; ${process.env.MILVUSC_LIVE_PREPARE ?? ":"} images
          docker update --cpus 1.5 ${project}-standalone-1`,

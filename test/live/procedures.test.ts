@@ -168,7 +168,8 @@ await withClusters(() => {
       );
       expect((await cluster.tryShell(planning)).errors).toContain("no rollback");
       cluster.write(program);
-      const [, copy, upgrade, ...others] = JSON.parse(await cluster.shell(planning)).steps;
+      const [look, copy, upgrade, ...others] = JSON.parse(await cluster.shell(planning)).steps;
+      await paste(look.commands);
       expect(await works(upgrade.back.commands)).toBe(false);
       await cluster.shell(
         `echo 'image: milvusdb/milvus:v${next}' >images; ${process.env.MILVUSC_LIVE_PREPARE ?? ":"} images`,

@@ -3,7 +3,6 @@ import { expect, test } from "vitest";
 import { milvusVersion as from } from "./smoke.ts";
 import { nextPatch as to, Upgraded, withNode } from "./upgraded.ts";
 
-const heading = "Upgrade without stopping Milvus";
 const missing = from.replace(/\d+$/, "99");
 
 withNode(() =>
@@ -14,7 +13,7 @@ withNode(() =>
     onTestFinished(() => cluster.remove(), 600_000);
     await cluster.install(to);
 
-    const [, backup, replace, clean] = await cluster.plan(heading, missing);
+    const [, backup, replace, clean] = await cluster.plan(missing, "--rolling");
     await cluster.shell(`echo | ${backup.commands}`);
     await cluster.edit(replace.edit);
     // As with Ctrl-C, once a pod waits for the image.
@@ -26,7 +25,7 @@ withNode(() =>
     await cluster.shell(`${replace.cancel}\n${clean.commands}\nmilvusc build --check`);
     await cluster.expectAfterInsert(from, 501);
 
-    const [, again, real] = await cluster.plan(heading, to);
+    const [, again, real] = await cluster.plan(to, "--rolling");
     await cluster.shell(`echo | ${again.commands}`);
     await cluster.edit(real.edit);
     await cluster.shell(real.commands);

@@ -67,7 +67,7 @@ withNode(() => {
     await cluster.shell(application("Deployment", "shop-web"));
     await cluster.shell(application("StatefulSet", "shop-db"));
     const untouched = await cluster.shell(applicationState);
-    const [, copy, upgrade, deletion] = await cluster.plan("Upgrade Milvus", to);
+    const [, copy, upgrade, deletion] = await cluster.plan(to);
 
     const pods = await cluster.pods();
     await cluster.shell(hotfix);

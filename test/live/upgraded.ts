@@ -1,7 +1,7 @@
 /** A cluster on the Kubernetes node whose owner pastes the blocks of an upgrade plan. */
 import { join } from "node:path";
 import { expect } from "vitest";
-import { edited, recipe } from "../docs/recipes.ts";
+import { edited } from "../docs/recipes.ts";
 import { withOracle } from "../oracles/support.ts";
 import { Cluster } from "./cluster.ts";
 import { canSearch, milvusVersion, python, smoke } from "./smoke.ts";
@@ -111,10 +111,10 @@ export class Upgraded {
       k delete namespace $namespace --wait=false; rm -r "$PWD"`);
   }
 
-  /** Runs the command of that section of the manual, and returns the blocks of each step of its plan. */
-  async plan(heading: string, to: string) {
-    const [{ text }] = recipe("upgrades", heading);
-    const plan = await this.shell(`${text.replace(/--to \S+/, `--to ${to}`)}\ncat plan.md`);
+  /** Writes the script of the upgrade, and returns the commands of each step of its plan. */
+  async plan(to: string, options = "") {
+    await this.shell(`milvusc upgrade --to ${to} ${options} --script upgrade.sh`);
+    const plan = await this.shell(`milvusc upgrade --to ${to} ${options} --format markdown`);
     return plan
       .split(/^## /m)
       .slice(1)

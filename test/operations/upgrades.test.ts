@@ -52,7 +52,8 @@ describe.each(["k8s", "helm", "operator"])("the script for %s", async (target) =
   });
 
   test("deletes nothing in a rollback if the copy is missing", () => {
-    const callsAfter = (refused) => shell(step("copy"), `REFUSED=${refused} ${step("rollback")}`, calls);
+    const callsAfter = (refused) =>
+      shell(step("copy"), `REFUSED=${refused} ${step("rollback")}`, calls);
     expect(callsAfter("")).toContain("remove");
     expect(callsAfter("step_verify")).not.toMatch(/delete|remove|restore|stop/);
   });

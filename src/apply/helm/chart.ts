@@ -93,7 +93,10 @@ function explainRejection(ended: Ended, { namespace }: Installation): Refusal {
 }
 
 /** Adds the chart's repository, or updates its index, unless Helm knows this version of the chart already. */
-async function planRepository(tools: Tools, { chart }: Installation): Promise<readonly Step[]> {
+export async function planRepository(
+  tools: Tools,
+  { chart }: Installation,
+): Promise<readonly Step[]> {
   // Both commands fail while Helm has no repository at all.
   const lists = async (wanted: string, ...words: readonly string[]): Promise<boolean> => {
     const { output } = await tools.attempt(["helm", ...words, "--output=json"]);

@@ -1,6 +1,7 @@
 /** The procedure of `milvusc apply`: read, check, show, ask, lock, try, run, wait, and ask the doctor. */
 import type { Refusal } from "../../apply/installer.ts";
 import { type Plan, planOf, reachesRank, withFindings } from "../../apply/plan.ts";
+import { settledCodes, settlePlan } from "../../apply/procedures/decisions.ts";
 import { renderPlan } from "../../apply/render.ts";
 import type { Outcome } from "../../apply/report.ts";
 import { ranks } from "../../changes/kind.ts";
@@ -18,6 +19,8 @@ import {
   reportBuild,
   warnOfEarlierOutput,
 } from "./guard.ts";
+import { withUpgradeNotes } from "./procedures/notes.ts";
+import { chooseProcedure } from "./procedures/options.ts";
 import {
   catchFailure,
   isAgreed,
@@ -32,6 +35,7 @@ import {
 export async function applyProgram(call: Call, machine: Machine, user: User): Promise<number> {
   // A missing variable must end the run now, and not when the doctor needs it.
   tokenOf(call);
+  chooseProcedure(call);
   return await runSession(call, { machine, user }, applyCluster);
 }
 
@@ -41,6 +45,13 @@ async function applyCluster(session: Session): Promise<Outcome> {
   if (build.isRefused) return await refuseBuild(session, build);
   await reportBuild(session, build);
 
+  const option = chooseProcedure(call);
+  if (option !== undefined) {
+    const { runProcedure } = await import("./procedures/procedure.ts");
+    const outcome = await runProcedure(session, option);
+    if (outcome !== undefined) return outcome;
+  }
+
   // What a job has half changed is no ground for a plan.
   const locked = await installer.lock.refusal();
   if (locked) return refuse(session, [locked]);
@@ -48,7 +59,7 @@ async function applyCluster(session: Session): Promise<Outcome> {
   const plan = await readPlan(session);
   if (isStoppedByEarlierOutput(session, plan)) return await refuseBuild(session, planned.plan);
 
-  const checked = await checkPlan(session, plan);
+  const checked = await withUpgradeNotes(session, await checkPlan(session, plan));
   report.plan = checked;
   output.print(renderPlan(checked, report.folder, output.style));
 
@@ -59,10 +70,12 @@ async function applyCluster(session: Session): Promise<Outcome> {
   return plan.steps.length > 0 ? await changeCluster(session, plan) : await keepCluster(session);
 }
 
-async function readPlan({ installer, output, built }: Session): Promise<Plan> {
+async function readPlan({ call, installer, output, built }: Session): Promise<Plan> {
   const installed = await installer.read();
   output.hideSecretsOf(installed.sources ?? []);
-  return await planOf(built, installed);
+  const plan = await planOf(built, installed);
+  const isInPlace = call.value("upgrade") === "in-place";
+  return isInPlace ? settlePlan(plan, installed.refusals, settledCodes.upgrade) : plan;
 }
 
 async function checkPlan(session: Session, plan: Plan): Promise<Plan> {

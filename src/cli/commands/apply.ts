@@ -1,6 +1,7 @@
 /** `milvusc apply`: builds, compares with what is installed, asks, installs, and waits until Milvus serves. */
 import { createMachine } from "../../host/machine.ts";
 import { clusterOptions } from "../apply/options.ts";
+import { procedureOptions } from "../apply/procedures/options.ts";
 import { type Command, environmentOption, formatOption, rootOption } from "../command.ts";
 import { failOnOption } from "../diff/fail-on.ts";
 
@@ -23,6 +24,7 @@ export const apply: Command = {
     { name: "no-prune", summary: "keep what has left the program, and name it" },
     failOnOption,
     formatOption(["pretty", "json", "markdown"]),
+    ...procedureOptions,
     ...clusterOptions,
     {
       name: "token-env",
@@ -38,6 +40,7 @@ export const apply: Command = {
       "milvusc apply --dry-run",
     "fail a nightly job if the cluster has drifted": "milvusc apply --dry-run --fail-on restart",
     "apply only what does not interrupt clients": "milvusc apply --yes --fail-on outage",
+    "after you have edited the version, upgrade with a way back": "milvusc apply --upgrade copy",
     "in CI": "milvusc apply --cluster prod --context prod --yes",
   },
   run: async (call) => {

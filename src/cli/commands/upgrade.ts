@@ -14,7 +14,7 @@ import type { Compile } from "../../operations/upgrade/rewrite.ts";
 import { contentOf, Sources, standardInput } from "../../repository/files/sources.ts";
 import { createCache } from "../../text/once.ts";
 import { pathWord } from "../../text/shell.ts";
-import { type Load, textOfSpan } from "../../text/source.ts";
+import { type Load, type SourceFile, textOfSpan } from "../../text/source.ts";
 import {
   type Call,
   type Command,
@@ -107,12 +107,7 @@ async function printUpgrade(call: Call): Promise<number> {
   const to = wantedVersion(call.value("to"));
   if (operands.includes(standardInput)) throw new UsageError("cannot plan for standard input");
   const opened = new Sources(host, call.value("root"));
-  const sources = opened.open(operands);
-  const load: Load = (file, from) => {
-    const found = opened.load(file, from);
-    if (!("problem" in found) && !sources.includes(found)) sources.push(found);
-    return found;
-  };
+  const { sources, load } = openProgram(opened, operands);
   const first = (await compilerFor(load, []))(sources);
   if (await reportErrors(call, [...opened.diagnostics, ...first.diagnostics]))
     return exitCodes.errors;
@@ -199,8 +194,22 @@ function locate(
   return { folder, rebuild: { files: call.operands, options, out } };
 }
 
+/** Returns the files of a program. `load` adds each file that they import to `sources`. */
+export function openProgram(
+  opened: Sources,
+  operands: readonly string[],
+): { sources: readonly SourceFile[]; load: Load } {
+  const sources = opened.open(operands);
+  const load: Load = (file, from) => {
+    const found = opened.load(file, from);
+    if (!("problem" in found) && !sources.includes(found)) sources.push(found);
+    return found;
+  };
+  return { sources, load };
+}
+
 /** Returns a function that checks `sources[0]` like `check --target`. The other sources override its imported files. */
-async function compilerFor(files: Load, targets: readonly string[]): Promise<Compile> {
+export async function compilerFor(files: Load, targets: readonly string[]): Promise<Compile> {
   const compile = await createCompiler({ files, targets });
 
   // Most steps of a plan edit nothing, and ask about the same sources again.

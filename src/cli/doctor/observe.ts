@@ -51,6 +51,21 @@ export async function observe(
   listener: Listener,
 ): Promise<Observations> {
   const token = tokenOf(call);
+  const found = await collect(call, machine, listener);
+  const { files } = found.seen;
+  if (files) files.applyArguments = await findApplyArguments(call, files);
+  // A token is `USER:PASSWORD`, or an API key.
+  const login = token === undefined ? [] : [token, token.slice(token.indexOf(":") + 1)];
+  const hide = (seen: Observations): Observations =>
+    redact(seen, found.view, [...found.secrets, ...login]);
+  const hidden = hide(found.seen);
+  if (!call.has("write")) return hidden;
+  return hide({ ...found.seen, write: await writeIfSafe({ ...found, seen: hidden }, found.view) });
+}
+
+/** Returns what the doctor sees, with its passwords, and a client if Milvus has answered. */
+export async function collect(call: Call, machine: Machine, listener: Listener): Promise<Found> {
+  const token = tokenOf(call);
   const all = await findDeployments(call, call.operands);
   const open = createSessions(machine, listener.onProgress);
   const onEngine = all.filter(({ files }) => files.target === "compose");
@@ -63,7 +78,7 @@ export async function observe(
   const isKubernetes =
     isClusterNamed ||
     (!isEngineNamed && onEngine.length === 0 && (all.length > 0 || call.has("context")));
-  const found = isKubernetes
+  return isKubernetes
     ? await onKubernetes(
         call,
         all.filter((one) => !onEngine.includes(one)),
@@ -72,16 +87,6 @@ export async function observe(
         token,
       )
     : await onContainers(call, onEngine, open, listener, token);
-  const { files } = found.seen;
-  if (files) files.applyArguments = await findApplyArguments(call, files);
-
-  // A token is `USER:PASSWORD`, or an API key.
-  const login = token === undefined ? [] : [token, token.slice(token.indexOf(":") + 1)];
-  const hide = (seen: Observations): Observations =>
-    redact(seen, found.view, [...found.secrets, ...login]);
-  const hidden = hide(found.seen);
-  if (!call.has("write")) return hidden;
-  return hide({ ...found.seen, write: await writeIfSafe({ ...found, seen: hidden }, found.view) });
 }
 
 async function onKubernetes(

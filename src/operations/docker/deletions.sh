@@ -32,6 +32,36 @@ delete_copy() {
   echo "The copy is deleted."
 }
 
+# delete_copy_volume VERSION
+delete_copy_volume() {
+  copy_volume=$project-$1 saved=$PWD/.milvus-$1
+  read_state
+  delete_copy
+  delete_saved_files
+}
+
+# DELETES the old data that record_old_location has noted, unless something has used it since.
+delete_moved_data() (
+  state=$(project_state)
+  [ "$state" = running ] || abort "Milvus is not running, so the old data may be all that you have. Nothing was deleted."
+  records=$(docker volume ls --quiet --filter "label=milvusc.moved=$project")
+  for record in $records; do
+    location=$(docker volume inspect --format '{{index .Labels "milvusc.location"}}' "$record")
+    at_move=$(docker volume inspect --format '{{index .Labels "milvusc.fingerprint"}}' "$record")
+    users=$(docker ps --all --quiet --filter "volume=$location")
+    now=$(fingerprint "$location")
+    ask_helper 'files /from -type f -print -quit' -v "$location:/from:ro"
+    if [ -z "$users" ] && { [ "$now" = "$at_move" ] || [ -z "$answer" ]; }; then
+      erase_location "$location"
+      case $location in /*) ;; *) docker volume rm "$location" >/dev/null ;; esac
+      echo "The old data in $location is deleted."
+    else
+      echo "$location stays, because it has changed since the move, or a container mounts it."
+    fi
+    docker volume rm "$record" >/dev/null
+  done
+)
+
 # The new name comes first, so that a half-deleted copy does not pass for a complete one.
 empty_copy_volume() {
   ask_helper '

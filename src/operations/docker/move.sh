@@ -22,9 +22,10 @@ lock_for_move() {
   # A script of milvusc 0.7 has marked its helpers in this way.
   ids=$(docker ps --all --quiet --filter "label=milvusc.copy=$PWD")
   for id in $ids; do remove_helper "$id"; done
-  printf '%s\n' "$job_note" | sed '/^copied /d; /^$/d' >"$work/copies"
+  read_copies
 }
 
+read_copies() { printf '%s\n' "$job_note" | sed '/^copied /d; /^$/d' >"$work/copies"; }
 copied_line() { printf '%s\n' "$job_note" | grep '^copied '; }
 
 need_old_file() {
@@ -195,10 +196,38 @@ start_on_copy() {
   [ -z "$job_note" ] || enter_step "4 of 4: start Milvus on the copy"
   replace_compose_files
   milvus_project=$new_project
-  start_project current
+  if is_run_by_apply; then install_on_copy; else start_project current; fi
   finish_job
   rm -f compose.next.places "$work/created"
-  echo "The data has moved. Count your rows before you delete the old volumes or folders."
+  is_run_by_apply || echo "The data has moved. Count your rows before you delete the old volumes or folders."
+}
+
+install_on_copy() {
+  each_copy record_old_location
+  hand_over install
+}
+
+# The labels of an empty volume tell `milvusc apply --delete-copy` where the old data is.
+record_old_location() (
+  now=$(fingerprint "$2")
+  docker volume create --label "milvusc.moved=$new_project" --label "milvusc.location=$2" --label "milvusc.fingerprint=$now" \
+    "$new_project-milvusc-moved-$(echo "$2 $now" | cksum | cut -d ' ' -f 1)" >/dev/null
+)
+
+# finish_copied_move HASH: for `milvusc apply` in a checkout that lacks the old file. HASH is that of the new one.
+finish_copied_move() {
+  job=move tab=$(printf '\t') project=$MILVUSC_PROJECT new_project=$MILVUSC_PROJECT
+  lock_project
+  read_copies
+  now=$(fingerprints)
+  case $(copied_line) in
+    "copied $1 ${now% *} "*) ;;
+    *) abort "The data is not yet copied for this program, and the copy needs the compose.yaml from which the move began." \
+      "Take that file from Git. Or undo the edit, run milvusc build, and edit again." ;;
+  esac
+  enter_step "4 of 4: start Milvus on the copy"
+  install_on_copy
+  finish_job
 }
 
 give_up_compose_move() {

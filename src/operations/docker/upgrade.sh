@@ -85,7 +85,7 @@ verify_step() {
 
 # check_next_step FROM TO
 check_next_step() {
-  show_step "1 of 3: checks"
+  show_step "1 of 3: verify the copy"
   case $copy_state in
     '' | restored) abort "Copy the data first." ;;
     restoring) abort "The rollback is unfinished." ;;

@@ -102,14 +102,37 @@ step_delete() {
   state=$(milvus_state)
   [ "$state" = runs ] || fail "Milvus is not running, so the copy may be all that has your data. Nothing was deleted."
   step_finish
-  forget_copies
   delete_pod
   delete_copies pvc
   ! has_snapshots || delete_copies volumesnapshot
   delete_trial_snapshots
+  # The record goes last, so that a later run finds what is left. check_copies refuses a half-deleted copy.
+  forget_copies
   names=$(milvus_workloads)
   for name in $names; do patch_object "$name" "{milvusc/replicas: null, milvusc/stopped-for: null}"; done
 }
+
+# delete_copy_of SUFFIX
+delete_copy_of() {
+  suffix=$1 record=milvusc-upgrade-$instance-$1
+  read_record
+  step_delete
+  delete_old_files
+  echo "The copy is deleted."
+}
+
+# delete_kept_spares NAME...: those that finished moves have left.
+delete_kept_spares() (
+  state=$(milvus_state)
+  [ "$state" = runs ] || fail "Milvus is not running, so the spares may be all that has your data. Nothing was deleted."
+  for spare; do
+    found=$(field "pvc/$spare" '{.metadata.annotations.milvusc/state} {.metadata.uid}')
+    pods=$(users_of "$spare")
+    [ "${found% *}$pods" = kept ] || fail "PVC $spare is in use again, and was left alone."
+    delete_object "pvc/$spare" "${found#* }"
+    echo "PVC $spare is deleted."
+  done
+)
 
 # delete_copies pvc|volumesnapshot: a clone of a copy has its labels, so the name must be that of a copy too.
 delete_copies() (

@@ -11,13 +11,17 @@ import type { View, Workload } from "../../read/view.ts";
 import type { Level } from "../../syntax/edit.ts";
 import { printText } from "../../syntax/print.ts";
 import { groupBy } from "../../text/lists.ts";
-import { shellWord } from "../../text/shell.ts";
+import { shellWord, toolText } from "../../text/shell.ts";
 
 /** Returns `kubectl --namespace NAME`. If the files name no namespace, that of the current context applies. */
-export function kubectl({ place: { namespace } }: View): string {
-  return namespace?.kind === "known"
-    ? `kubectl --namespace ${shellWord(namespace.text)}`
-    : "kubectl";
+export function kubectl({ place: { namespace }, context }: View): string {
+  const tool = toolText("kubectl", context);
+  return namespace?.kind === "known" ? `${tool} --namespace ${shellWord(namespace.text)}` : tool;
+}
+
+/** Returns the view for the commands of a script. The script chooses the context once, for all of them. */
+export function withoutContext(view: View): View {
+  return { ...view, context: undefined };
 }
 
 /** Returns the name of the Helm release or of the operator's resource, quoted for the shell. */

@@ -12,6 +12,7 @@ import type { Resolved } from "../../model/origins.ts";
 import { contextOf } from "../../model/target-settings.ts";
 import type { View } from "../../read/view.ts";
 import type { SourceFile } from "../../text/source.ts";
+import { withoutContext } from "../kubernetes/workloads.ts";
 import { handOver } from "./handover.ts";
 import { createCopyingJob, type UpgradeJob } from "./job.ts";
 import { type Compile, ownValueNotes, rewrite, sameClusterIn } from "./rewrite.ts";
@@ -76,8 +77,7 @@ export async function loadTarget(
     const files = filesFor(cluster, target);
     const { value } = reader.read(files, { milvus: cluster.deployment.milvusVersion });
     invariant(value !== undefined, `${entry.name} cannot read its own output`);
-    // A script chooses the context once, for all its commands.
-    return { ...value, context: undefined };
+    return withoutContext(value);
   };
   return { platform: await entry.platform(), viewOf };
 }

@@ -119,7 +119,7 @@ function replaceStep(context: RollingContext, job: UpgradeJob, options: PlanOpti
         "Do not give this cluster the old image again: an older Milvus may not read the data of a newer one. " +
         `Undo all changes in ${files}, and restore the backup into a new cluster, ` +
         `${copyName(before.resolved.deployment)}, which runs beside this one. What was written after the backup ` +
-        "began is lost. Count the rows, and then give your clients the new address. `milvusc explain backups` has more.",
+        "began is lost. Count the rows, and then give your clients the new address. See `milvusc explain backups`.",
       commands: job.steps.some(({ name }) => name === "restore") ? runStep("restore") : [],
     },
     cancel: {

@@ -41,14 +41,14 @@ export function removeServices(compose: string, names: string): Commands {
  * `project` and `names` are words for the shell. An image that Compose has built has the labels of its project and
  * service too, but no `container-number`.
  */
-export function removeFrom(project: string, names: string): Commands {
+export function removeFrom(project: string, names: string, docker = "docker"): Commands {
   const label = "--filter label=com.docker.compose";
   return [
     `project=${project}`,
     `for name in ${names}; do`,
-    `  for id in $(docker ps -aq ${label}.container-number \\`,
+    `  for id in $(${docker} ps -aq ${label}.container-number \\`,
     `    ${label}.project="$project" ${label}.service=$name); do`,
-    '    docker stop "$id" && docker rm -v "$id"',
+    `    ${docker} stop "$id" && ${docker} rm -v "$id"`,
     "  done",
     "done",
   ];

@@ -14,6 +14,7 @@ import {
   mainFileHash,
   projectVariables,
 } from "../../../src/operations/docker/variables.ts";
+import { defaultContext } from "../../../src/operations/upgrade/commands.ts";
 import { pathWord, shellWord } from "../../../src/text/shell.ts";
 import { dataCheckOf, goneServices, type Mounted, mountsOf, ownServices } from "./docker.ts";
 import { clientImage, type MemberCopy, type Members, sizePercent } from "./members.ts";
@@ -36,12 +37,15 @@ export function moveScript(comparison: Comparison, moves: Moves, rebuild: Rebuil
     shellWord(`${workload.name}:${path}`),
   );
   const build = buildCommand(files, { ...options, out: [out] });
-  const begin = 'begin_run "$OLDPWD" advise_on_compose_move';
+  const begin = [
+    ...defaultContext("DOCKER_CONTEXT", after.context),
+    'begin_run "$OLDPWD" advise_on_compose_move',
+  ];
   return {
     out,
     platforms: ["compose"],
     commands: (hash) => [
-      begin,
+      ...begin,
       "",
       "# Build the new files into a temporary folder.",
       `quietly ${build} --stage "$work/stage"`,
@@ -62,7 +66,7 @@ export function moveScript(comparison: Comparison, moves: Moves, rebuild: Rebuil
       "start_on_copy",
     ],
     back: [
-      begin,
+      ...begin,
       ...enterProject(comparison, rebuild),
       `give_up_compose_move ${oldMounts.join(" ")}`,
     ],

@@ -2,11 +2,12 @@
 import type { Leftover, Platform } from "../../../src/changes/platform.ts";
 import { knownEdit } from "../../../src/operations/docker/edits.ts";
 import { assignments, projectVariables } from "../../../src/operations/docker/variables.ts";
+import { defaultContext } from "../../../src/operations/upgrade/commands.ts";
 import { currentText, type Value } from "../../../src/read/value.ts";
 import type { View, Workload } from "../../../src/read/view.ts";
 import { quoted } from "../../../src/syntax/tokens.ts";
 import { composeCommand } from "../../../src/text/compose.ts";
-import { shellWord } from "../../../src/text/shell.ts";
+import { shellWord, toolText } from "../../../src/text/shell.ts";
 import {
   dataCheckOf,
   goneServices,
@@ -40,13 +41,15 @@ export const platform: Platform = {
   addTo,
   reclaim,
   allowEmptyStart: (view) =>
-    `docker compose run --rm ${dataCheckOf(view)} 'rm -f /data/is /data-check/held'`,
-  forget: (view) => `docker compose run --rm ${dataCheckOf(view)} 'rm -f /data/is'`,
+    `${toolText("docker", view.context)} compose run --rm ${dataCheckOf(view)} 'rm -f /data/is /data-check/held'`,
+  forget: (view) =>
+    `${toolText("docker", view.context)} compose run --rm ${dataCheckOf(view)} 'rm -f /data/is'`,
   move,
   source: (view) => ({
     programs: ["docker"],
     platform: "compose",
     setup: [
+      ...defaultContext("DOCKER_CONTEXT", view.context),
       ...assignments({
         ...projectVariables(view),
         own_services: ownServices(view).join(" "),
@@ -75,9 +78,10 @@ function oldDataCheck(before: View, after: View): readonly Leftover[] {
 }
 
 /** With `-p` and no file, Compose also finds the containers of services that the file no longer has. */
-function removeCommand({ place }: View, workloads: readonly Workload[]): string {
+function removeCommand({ place, context }: View, workloads: readonly Workload[]): string {
   const names = workloads.map(({ name }) => shellWord(name)).join(" ");
-  return `${composeCommand({ project: currentText(place.project) })} rm -sf ${names}`;
+  const tool = toolText("docker", context);
+  return `${composeCommand({ tool, project: currentText(place.project) })} rm -sf ${names}`;
 }
 
 function argumentFor(value: Value): string {

@@ -4,7 +4,7 @@ import { buildCommand, folderIn } from "../../../src/changes/shell.ts";
 import { currentText, resolvedOf } from "../../../src/read/value.ts";
 import type { Workload } from "../../../src/read/view.ts";
 import { quoted } from "../../../src/syntax/tokens.ts";
-import { pathWord, shellWord } from "../../../src/text/shell.ts";
+import { pathWord, shellWord, toolText } from "../../../src/text/shell.ts";
 import { isRecord, removeFrom } from "./docker.ts";
 
 export const addTo: NonNullable<Platform["addTo"]> = (application, cluster, rebuild) => {
@@ -26,6 +26,7 @@ export const addTo: NonNullable<Platform["addTo"]> = (application, cluster, rebu
 
 export const remove: Platform["remove"] = (view, { isShared, others, rebuild }) => {
   const project = shellWord(currentText(view.place.project));
+  const docker = toolText("docker", view.context);
   const sourcesOf = (all: readonly Workload[], kind: "volume" | "folder") =>
     all
       .flatMap(({ mounts }) => mounts)
@@ -46,12 +47,12 @@ export const remove: Platform["remove"] = (view, { isShared, others, rebuild }) 
   );
   return {
     stop: isShared
-      ? removeFrom(project, view.workloads.map(({ name }) => shellWord(name)).join(" "))
-      : [`docker compose --project-name ${project} down`],
+      ? removeFrom(project, view.workloads.map(({ name }) => shellWord(name)).join(" "), docker)
+      : [`${docker} compose --project-name ${project} down`],
     erase: [
       ...(volumes.length === 0
         ? []
-        : [`docker volume rm --force ${volumes.map(shellWord).join(" ")}`]),
+        : [`${docker} volume rm --force ${volumes.map(shellWord).join(" ")}`]),
       ...(folders.length === 0 ? [] : [`sudo rm -rf ${folders.map(pathWord).join(" ")}`]),
     ],
   };

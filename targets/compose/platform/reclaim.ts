@@ -7,11 +7,15 @@ import type { ForeignStore } from "../../../src/changes/platform.ts";
 import { type Commands, indented, refuse, untilFailure } from "../../../src/changes/shell.ts";
 import { currentText } from "../../../src/read/value.ts";
 import { storeOf, type View } from "../../../src/read/view.ts";
-import { shellWord } from "../../../src/text/shell.ts";
+import { shellWord, toolText } from "../../../src/text/shell.ts";
 import { clientImage } from "./members.ts";
 
 /** `docker` is the engine's command with its options. There are no commands for a queue. */
-export function reclaim(view: View, stores: readonly ForeignStore[], docker = "docker"): Commands {
+export function reclaim(
+  view: View,
+  stores: readonly ForeignStore[],
+  docker = toolText("docker", view.context),
+): Commands {
   // Metadata comes first: if both stores have some, the other one may belong to another Milvus.
   const copied = (["metadata", "objects"] as const).flatMap((kind) =>
     stores.filter(({ store }) => store.kind === kind),

@@ -3,6 +3,7 @@
  * stores and the version of Milvus must stay the same. The script streams each volume into a receiver, which is a
  * temporary pod that mounts the new PVC.
  */
+
 import type { Comparison, StoreChange } from "../../../changes/pair.ts";
 import type { MoveSource, Platform, ProcedureObstacle } from "../../../changes/platform.ts";
 import { type Commands, indented, type Rebuild } from "../../../changes/shell.ts";
@@ -10,6 +11,7 @@ import type { Step } from "../../../changes/step.ts";
 import { isSameResolved } from "../../../changes/stores.ts";
 import type { Disk } from "../../../read/view.ts";
 import { listed, uniqueBy } from "../../../text/lists.ts";
+import { withoutContext } from "../workloads.ts";
 import { type StoreStatefulSet, storeStatefulSetOf, withEtcdRestoreFlags } from "./members.ts";
 import {
   allowUnquotedWords,
@@ -193,7 +195,7 @@ function adoptionCommands(
     allowUnquotedWords,
     "{",
     // Kubernetes has no older cluster, so the new one also stands for it. No role of Milvus must start first.
-    ...indented(startCommands(after, after, [])),
+    ...indented(startCommands(after, withoutContext(after), [])),
     "}",
     "finish_adoption",
   ];

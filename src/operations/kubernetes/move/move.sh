@@ -11,8 +11,9 @@ begin_move() {
     fail "a move began in context $(cat .move/context). Choose the cluster with CONTEXT=NAME."
   case $0 in *[!A-Za-z0-9_./-]*) script="'$0'" ;; *) script=$0 ;; esac
   script="${CONTEXT:+CONTEXT=$CONTEXT }${SUSPENDED:+SUSPENDED=1 }sh $script"
-  again=$script${verb:+ $verb}
-  take_lock "$job" "run \`sh ${0##*/}\` in a checkout with this edit: $change"
+  again=${MILVUSC_APPLY:-$script${verb:+ $verb}}
+  take_lock "$job" "${MILVUSC_APPLY:-run \`sh ${0##*/}\`} in a checkout with this edit: $change"
+  remove_killed_release
   unfinished=$(lock_field unfinished)
   [ -n "$unfinished" ] || adopt_unlocked_move
   note_pvcs
@@ -51,7 +52,7 @@ leave_move() {
   echo "Milvus $state."
   case $lock in
     unknown) echo "This run may still hold the lock. To go on, run: TAKE_OVER=$run $again" ;;
-    "$run:yes") advise_unfinished ;;
+    "$run:yes") is_run_by_apply || advise_unfinished ;;
   esac
 }
 
@@ -70,6 +71,7 @@ end_move() { leave_move delete_trials "$1"; }
 # Ends the script if it only had to check.
 finish_checks() {
   show_estimate
+  hand_over stop
   [ "$verb" = check ] || return 0
   echo "All checks have passed. To make the move, run: $script"
   exit 0
@@ -99,10 +101,12 @@ end_if_moved() {
 }
 
 finish_move() {
+  hand_over install
   write_record "milvusc-moves-$instance" finished "$finished $target"
   close_move
   [ -z "$managers" ] || echo "The new files are not applied yet. Push them, and only then resume Flux or Argo CD."
   [ -z "$scalers" ] || echo "Resume KEDA: remove the annotation autoscaling.keda.sh/paused."
+  ! is_run_by_apply || return 0
   names=$(saved_pvcs)
   [ -n "$names" ] || { echo "The move is finished. No data had to be copied." && return; }
   echo "The data has moved. Count your rows. Then DELETE the spare copies:"

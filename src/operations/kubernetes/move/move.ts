@@ -17,6 +17,7 @@ import { listed } from "../../../text/lists.ts";
 import type { Installer } from "../installer.ts";
 import { ownNames, shownWorkloads } from "../own-workloads.ts";
 import { needPasswords } from "../passwords.ts";
+import { withoutContext } from "../workloads.ts";
 import { type MemberMove, memberMove } from "./members.ts";
 import {
   allowUnquotedWords,
@@ -271,7 +272,7 @@ function moveCommands(
     "",
     "# If Flux or Argo CD deploys the files, they are not applied here.",
     shellCall("begin_step", "5 of 5: start Milvus"),
-    ...unlessManaged(start(comparison.before, comparison.after, [])),
+    ...unlessManaged(start(comparison.before, withoutContext(comparison.after), [])),
     "start_milvus",
     "finish_move",
   ];

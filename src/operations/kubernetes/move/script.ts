@@ -4,9 +4,9 @@
  */
 import type { Comparison } from "../../../changes/pair.ts";
 import { buildCommand, type Commands, folderIn, type Rebuild } from "../../../changes/shell.ts";
-import { wrap } from "../../../diagnostics/render/style.ts";
 import type { View } from "../../../read/view.ts";
 import { pathWord, shellWord } from "../../../text/shell.ts";
+import { assignValues, defaultContext, wrappedCommand } from "../../upgrade/commands.ts";
 import { clusterVariables } from "../copy/variables.ts";
 
 export function shellCall(name: string, ...words: readonly (string | number)[]): string {
@@ -21,9 +21,7 @@ export function variablesOf(
   const otherVersions = before.target === after.target ? [before] : [];
   const variables = { ...clusterVariables(after, "spare", otherVersions), ...more };
 
-  return Object.entries(variables)
-    .filter(([, value]) => value !== "")
-    .map(([name, value]) => `${name}=${shellWord(value)}`);
+  return [...defaultContext("CONTEXT", after.context), ...assignValues(variables)];
 }
 
 /** Changes to the folder of the deployment files. */
@@ -70,9 +68,4 @@ export function goneFiles({ before, after }: Comparison): readonly string[] {
 /** Returns the commands that write and run move.sh. They are printed in place of the script, which is too long. */
 export function scriptCommands({ files, options, out }: Rebuild): Commands {
   return [buildCommand(files, { ...options, out: [out], script: ["move.sh"] }), "sh move.sh"];
-}
-
-/** Wraps a command with backslashes. It must have no quoted text, because any space may become a line break. */
-function wrappedCommand(command: string): Commands {
-  return wrap(command, 110).join(" \\\n  ").split("\n");
 }

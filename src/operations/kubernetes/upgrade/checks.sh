@@ -58,7 +58,8 @@ check_source() (
   [ "$state" = kept ] || ! has_snapshots ||
     state=$(field "volumesnapshot/$1-$suffix" '{.metadata.annotations.milvusc/state}')
   [ "$state" != kept ] ||
-    fail "PVC $1 has the copy of an earlier upgrade. Count your rows. The plan's last step deletes that copy."
+    fail "PVC $1 has the copy of an earlier upgrade. Count your rows. Then delete that copy with the plan's last step," \
+      "or with: milvusc apply --delete-copy"
   check_replaceable "$1"
 )
 

@@ -1,0 +1,85 @@
+/** What all procedures know of their cluster: its state, its copies, and the program's plan against it. */
+import type { Refusal } from "../../../apply/installer.ts";
+import { type Plan, planOf } from "../../../apply/plan.ts";
+import { settlePlan } from "../../../apply/procedures/decisions.ts";
+import type { Copy, ProcedureReader, ProcedureState } from "../../../apply/procedures/state.ts";
+import type { UpgradeContext } from "../../../changes/platform.ts";
+import { pathWord } from "../../../text/shell.ts";
+import type { Session } from "../session.ts";
+
+export interface Cluster extends Session {
+  readonly reader: ProcedureReader;
+  readonly state: ProcedureState;
+  readonly copies: readonly Copy[];
+  /** The context of a job, with the program on both sides. */
+  readonly emitted: UpgradeContext;
+}
+
+/** What `apply` will do for an option. */
+export interface Procedure {
+  /** Follows the name of the cluster at the top of the plan. */
+  readonly heading: string;
+  readonly question: string;
+  readonly notes: readonly string[];
+  readonly steps: readonly string[];
+  /** What the steps delete. */
+  readonly deleted?: readonly string[];
+  /** What only the user can do while the script waits. */
+  readonly manualTask?: string | undefined;
+  /** The codes of the changes that it takes care of. Undefined if it does not apply the program. */
+  readonly settles?: readonly string[];
+  /** Set if the script needs the program's files in the output folder. */
+  readonly writesFilesFirst?: boolean;
+  /** Set if it takes as long as the roles need to hand over their work. */
+  readonly isRolling?: boolean;
+  readonly script: string;
+  readonly words: readonly string[];
+  /** What the user can do after it has ended well, and after it has stopped halfway. */
+  readonly afterwards: readonly string[];
+  readonly wayBack: readonly string[];
+}
+
+/** A procedure, why there is none, or a sentence that says why the cluster needs none. */
+export type Decision = Procedure | Refusal | string;
+
+/** Returns the reader for the platform of the session, in the context that its installer has chosen. */
+export async function openReader(session: Session): Promise<ProcedureReader> {
+  const { built, environment, installer } = session;
+  const { engine, context } = installer.doctorOptions;
+
+  if (engine === "docker" || engine === "podman") {
+    const { Engine } = await import("../../../running/docker/engine.ts");
+    const { readOnDocker } = await import("../../../apply/procedures/docker.ts");
+    return readOnDocker(built, new Engine(engine, environment));
+  }
+
+  const { Namespace } = await import("../../../apply/kubernetes/namespace.ts");
+  const { readOnKubernetes } = await import("../../../apply/procedures/kubernetes.ts");
+  return readOnKubernetes(built.view, new Namespace(built.view, environment, context));
+}
+
+const changedStores: Refusal = {
+  code: "data-left-behind",
+  reason: "the program also changes a store, and no `allow` accepts that together with this option",
+  remedy: ["Make that change on its own, with a plain `milvusc apply`."],
+};
+
+/** Returns the plan of a plain `apply`, without the changes and refusals that have these codes. */
+export async function readSettledPlan(session: Session, codes: readonly string[]): Promise<Plan> {
+  const installed = await session.installer.read();
+  session.output.hideSecretsOf(installed.sources ?? []);
+  const plan = settlePlan(await planOf(session.built, installed), installed.refusals, codes);
+
+  // The script takes the stores from the program, so it would copy or restore the wrong ones.
+  const leavesData = plan.difference.changes.some(({ rank }) => rank === "data");
+  const isUnsafe = leavesData && codes.length > 0 && plan.refusals.length === 0;
+  return isUnsafe ? { ...plan, refusals: [changedStores] } : plan;
+}
+
+/** Returns the command that runs `apply` on the same cluster with this option. */
+export function applyCommand({ call }: Session, option: string): string {
+  const options = ["cluster", "target", "out", "context", "root"].flatMap((name) =>
+    call.values(name).map((value) => `--${name} ${pathWord(value)}`),
+  );
+  return ["milvusc apply", ...call.operands.map(pathWord), ...options, option].join(" ").trim();
+}

@@ -1,0 +1,145 @@
+/** Runs the script of a procedure, and reports how it has ended. The script holds the lock throughout. */
+import { chartFile } from "../../../../targets/helm/header.ts";
+import { layOutRelease } from "../../../../targets/helm/layout.ts";
+import { planRepository } from "../../../apply/helm/chart.ts";
+import type { Plan } from "../../../apply/plan.ts";
+import type { Outcome } from "../../../apply/report.ts";
+import { type RunningScript, startScript } from "../../../host/script.ts";
+import { renderUpgradeScript } from "../../../operations/scripts.ts";
+import { scriptName } from "../../../operations/upgrade/commands.ts";
+import type { UpgradeJob } from "../../../operations/upgrade/job.ts";
+import { Failure, Interruption, Tools } from "../../../running/tools.ts";
+import { conclude } from "../finding.ts";
+import { catchFailure } from "../session.ts";
+import type { Cluster, Procedure } from "./cluster.ts";
+import { Declined, describeRows, Refused, Tasks } from "./tasks.ts";
+
+const pollSeconds = 3;
+/** What kubectl and Compose print for each object. A terminal shows these lines only while they are new. */
+const routineLine =
+  /^\S+\/\S+ (?:unchanged|configured|created)$|^ ?Container \S+ +\w+ ?$|^Waiting for /;
+
+/** Returns the script of a job that runs in the current folder. */
+export function renderJob(job: UpgradeJob): string {
+  return renderUpgradeScript(job, { fileName: scriptName, folder: "" });
+}
+
+/** Returns how the script has ended. `plan` is what the user has agreed to, and `command` repeats this run. */
+export async function runScript(
+  cluster: Cluster,
+  procedure: Procedure,
+  { plan, command }: { readonly plan: Plan | undefined; readonly command: string },
+): Promise<Outcome | undefined> {
+  const { call, environment, installer, output, reader, state, built } = cluster;
+  const { interruption } = environment.user;
+  const tasks = new Tasks(cluster, procedure, plan);
+  output.print("\n");
+  if (procedure.writesFilesFirst) tasks.writeFiles();
+  if (built.view.target === "helm" && procedure.settles) await addChartRepository(cluster);
+  if (interruption.aborted) throw new Interruption();
+
+  const script = startScript(procedure.script, procedure.words, call.host.cwd, {
+    ...reader.variables,
+    PATH: call.host.variable("PATH"),
+    MILVUSC_APPLY: command,
+    MILVUSC_FOLDER: call.host.paths.resolve(call.host.cwd, installer.folder ?? built.folder),
+    MILVUSC_KILLED: state.lock?.procedure.isUnfinished ? "yes" : undefined,
+    TAKE_OVER: state.lock?.run,
+    REHEARSE: undefined,
+  });
+  interruption.addEventListener("abort", script.stop);
+  const error = await converse(cluster, script, tasks);
+  const status = await script.status;
+
+  if (error === undefined && status === 0) return await finish(cluster, procedure, tasks);
+  if (status === "missing") throw new Failure("upgrades and moves need a POSIX shell as `sh`");
+  return await explainEnd(cluster, procedure, error);
+}
+
+/** The script downloads the chart, and a new computer does not know its repository. */
+async function addChartRepository({ built, environment, output }: Cluster): Promise<void> {
+  const layout = layOutRelease(built.resolved, built.view.target);
+  if (chartFile(layout) !== undefined) return;
+
+  for (const step of await planRepository(new Tools(environment), layout)) {
+    output.print(`+ ${step.text}\n`);
+    await step.run();
+  }
+}
+
+/** Prints the script's lines and does its tasks, until it has ended. Returns what made a task or the wait fail. */
+async function converse(cluster: Cluster, script: RunningScript, tasks: Tasks): Promise<unknown> {
+  const { output, environment } = cluster;
+  let error: unknown;
+
+  for (let reading = script.readLine(); ; ) {
+    const isWatching = tasks.isStarting && error === undefined;
+    const pause = isWatching ? [environment.machine.wait(pollSeconds).then(() => null)] : [];
+    const line = await Promise.race([reading, ...pause]);
+    if (line === undefined) return error;
+    if (line !== null) reading = script.readLine();
+
+    const task = line?.match(/^milvusc:task (.*)/)?.[1];
+    try {
+      if (line === null) await tasks.watchStart();
+      else if (task !== undefined) {
+        if (error === undefined) await tasks.run(task);
+        script.writeLine(error === undefined ? "ok" : "failed");
+      } else if (routineLine.test(line)) output.activity(line);
+      else output.print(`${line}\n`);
+    } catch (thrown) {
+      error = thrown;
+      if (task === undefined) script.stop();
+      else script.writeLine("failed");
+    }
+  }
+}
+
+/** Undefined if a move has ended without applying the program, which a plain `apply` then does. */
+async function finish(
+  cluster: Cluster,
+  procedure: Procedure,
+  tasks: Tasks,
+): Promise<Outcome | undefined> {
+  if (procedure.settles === undefined) return "applied";
+  if (!tasks.hasInstalled) return undefined;
+
+  const outcome = await conclude(cluster, "applied", undefined);
+  const rows = [`Before: ${tasks.rowsBefore}`, `After:  ${await describeRows(cluster)}`];
+  cluster.output.print(`\n${[...rows, ...procedure.afterwards].join("\n")}\n`);
+
+  const { report } = cluster;
+  if (report.plan) report.plan = { ...report.plan, notes: [...report.plan.notes, ...rows] };
+  return outcome;
+}
+
+/** The script has printed its own error, and whether Milvus runs. */
+async function explainEnd(
+  cluster: Cluster,
+  procedure: Procedure,
+  error: unknown,
+): Promise<Outcome> {
+  const { environment, output, reader, report } = cluster;
+  const isInterrupted = environment.user.interruption.aborted;
+  if (error instanceof Refused) {
+    report.refusals = error.refusals;
+    output.refusals(error.refusals);
+  } else if (error instanceof Failure && !isInterrupted) output.failure(error);
+  else if (error !== undefined && !(error instanceof Declined) && !isInterrupted) throw error;
+
+  const advise = async (): Promise<void> => {
+    const { lock } = await reader.readState();
+    if (!lock?.procedure.isUnfinished || !lock.isOver) return;
+    const advice = `The ${lock.job} is unfinished. To go on, run the same command again.`;
+    output.error(`\n${[advice, ...procedure.wayBack].join("\n")}\n`);
+  };
+  const unread = await catchFailure(advise());
+  if (unread) output.failure(unread);
+
+  if (isInterrupted) return "interrupted";
+  if (error instanceof Declined) return "declined";
+  if (error instanceof Refused) return "refused";
+  report.failure =
+    error instanceof Failure ? error.message : "the script has stopped before its end";
+  return "failed";
+}

@@ -1,0 +1,178 @@
+/** The tasks that a script hands over to `apply`. src/operations/shell/steps.sh lists them. */
+import type { Installer, Refusal } from "../../../apply/installer.ts";
+import type { Plan } from "../../../apply/plan.ts";
+import { countRows, countSeconds } from "../../../apply/procedures/rows.ts";
+import { HostError, UsageError } from "../../../host/host.ts";
+import { Failure } from "../../../running/tools.ts";
+import { writeFolders } from "../../build/folders.ts";
+import { retyped } from "../../command.ts";
+import { collect } from "../../doctor/observe.ts";
+import { createRun } from "../finding.ts";
+import { catchFailure, isAgreed, requireSamePlan, type Session } from "../session.ts";
+import { type Cluster, type Procedure, readSettledPlan } from "./cluster.ts";
+
+export class Declined extends Error {}
+
+export class Refused extends Error {
+  readonly refusals: readonly Refusal[];
+  constructor(refusals: readonly Refusal[]) {
+    super();
+    this.refusals = refusals;
+  }
+}
+
+export class Tasks {
+  rowsBefore = "not counted, because an earlier run had stopped Milvus";
+  hasInstalled = false;
+  readonly #cluster: Cluster;
+  readonly #procedure: Procedure;
+  readonly #shown: Plan | undefined;
+  /** The ID with which the script holds the lock. */
+  #run: string | undefined;
+  #hasWritten = false;
+  /** When the script has begun to start Milvus. */
+  #startedAt: number | undefined;
+
+  constructor(cluster: Cluster, procedure: Procedure, shown: Plan | undefined) {
+    this.#cluster = cluster;
+    this.#procedure = procedure;
+    this.#shown = shown;
+  }
+
+  /** Whether the script is starting Milvus. Its own commands do not say why a pod waits. */
+  get isStarting(): boolean {
+    return this.#startedAt !== undefined;
+  }
+
+  async run(task: string): Promise<void> {
+    this.#run ??= (await this.#cluster.reader.readState()).lock?.run;
+    if (task === "check") await this.#check();
+    else if (task === "stop") await this.#prepareStop();
+    else if (task === "write") await this.#write();
+    else if (task === "install") await this.#install();
+    else await this.#ask(task.replace(/^ask /, ""));
+  }
+
+  writeFiles(): void {
+    const { call, output, planned } = this.#cluster;
+    output.clearProgress();
+    if (!this.#hasWritten) writeFolders(call.host, planned.plan);
+    this.#hasWritten = true;
+  }
+
+  /** Shows the progress. Throws a `Failure` at the time limit. */
+  async watchStart(): Promise<void> {
+    const { call, environment, installer, output } = this.#cluster;
+    // A request can fail because the script replaces an object at that moment.
+    await catchFailure(installer.progress().then((progress) => output.progress(progress)));
+
+    const { machine, seconds } = environment;
+    const hasLimit = !this.#procedure.isRolling || call.has("timeout");
+    const isLate = this.#startedAt !== undefined && machine.now() > this.#startedAt + seconds;
+    if (hasLimit && isLate) throw new Failure(`Milvus is not ready after ${seconds} seconds`);
+  }
+
+  /** Another run may have begun or ended a procedure between the plan and the lock. */
+  async #check(): Promise<void> {
+    const { reader, state, installer, output } = this.#cluster;
+    const now = await reader.readState();
+    requireSamePlan([state.roles, state.lock?.from], [now.roles, now.lock?.from]);
+    if (this.#shown === undefined) return;
+
+    const { fields, removed } = await this.#readAcceptedPlan();
+    requireSamePlan([this.#shown.fields, this.#shown.removed], [fields, removed]);
+
+    const { refusals = [], warnings = [], unchecked = [] } = (await installer.tryOut?.()) ?? {};
+    for (const warning of warnings) output.print(`warning: ${warning}\n`);
+    for (const gap of unchecked) output.print(`Not checked: ${gap}\n`);
+    if (refusals.length > 0) throw new Refused(refusals);
+
+    if (this.#procedure.isRolling) await this.#count();
+  }
+
+  /** Only now does the user know the downtime. A rollback has no estimate, and so no second question. */
+  async #prepareStop(): Promise<void> {
+    if (this.#cluster.state.lock?.procedure.isUnfinished) return;
+
+    const hasEstimate = !this.#procedure.words.includes("rollback");
+    if (hasEstimate && !(await isAgreed(this.#cluster, "Stop Milvus now?"))) throw new Declined();
+    await this.#count();
+  }
+
+  async #count(): Promise<void> {
+    this.rowsBefore = await describeRows(this.#cluster);
+    this.#cluster.output.print(`Before: ${this.rowsBefore}\n`);
+  }
+
+  async #ask(request: string): Promise<void> {
+    const { environment, output } = this.#cluster;
+    if (!environment.user.canAnswer)
+      throw new Failure(`there is no terminal to ask in: ${request}`);
+
+    output.error(`\n${request}. When that is done, type yes: `);
+    if (!/^y(?:es)?$/i.test((await environment.user.answer()).trim())) throw new Declined();
+  }
+
+  async #write(): Promise<void> {
+    // The stores were stopped when this run began, so the program is compared with them only now.
+    if (this.#shown === undefined) await this.#readAcceptedPlan();
+    this.writeFiles();
+    this.#startedAt = this.#cluster.environment.machine.now();
+  }
+
+  /** A script that lets `apply` start Milvus asks for this a second time at its end. */
+  async #install(): Promise<void> {
+    const { installer, reader, state } = this.#cluster;
+    if (this.hasInstalled) return;
+    this.#startedAt = undefined;
+    this.writeFiles();
+    const { steps } = await this.#readAcceptedPlan();
+
+    const check = async (): Promise<void> => {
+      if ((await reader.readState()).lock?.run !== this.#run)
+        throw new Failure("this run has lost the lock of the cluster");
+    };
+    const underScript: Installer = {
+      ...installer,
+      lock: { ...installer.lock, check },
+      progress: () => installer.progress(),
+    };
+    const run = createRun({ ...this.#cluster, installer: underScript });
+    await run.carryOut(steps);
+
+    // A Compose that was killed can leave a half-made container. That shows only once it runs.
+    if (state.lock?.procedure.isUnfinished)
+      await run.carryOut((await this.#readAcceptedPlan()).steps);
+    this.hasInstalled = true;
+  }
+
+  async #readAcceptedPlan(): Promise<Plan> {
+    const plan = await readSettledPlan(this.#cluster, this.#procedure.settles ?? []);
+    if (plan.refusals.length > 0) throw new Refused(plan.refusals);
+    return plan;
+  }
+}
+
+/** Returns the numbers of collections and rows as a phrase, or why they are unknown. */
+export async function describeRows({
+  call,
+  environment,
+  installer,
+  output,
+}: Session): Promise<string> {
+  output.activity("counting the rows");
+  const quiet = { onSubject: () => undefined, onProgress: () => undefined };
+  const doctor = retyped(call, { operands: [], options: installer.doctorOptions });
+  const seen = await collect(doctor, environment.machine, quiet).catch((error: unknown) => {
+    if (error instanceof UsageError || error instanceof HostError) return error;
+    throw error;
+  });
+  if (seen instanceof Error) return `not counted: ${seen.message}`;
+
+  const { client, session } = seen;
+  if (client === undefined)
+    return "not counted, because Milvus did not answer the doctor in time, or needs the login of --token-env NAME";
+
+  session.extend(4 * countSeconds);
+  return await countRows(client);
+}

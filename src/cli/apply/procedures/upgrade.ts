@@ -1,0 +1,158 @@
+/** `apply --upgrade`: the program has the new version, and the cluster tells the old one. */
+import type { Refusal } from "../../../apply/installer.ts";
+import { findOverlays } from "../../../apply/kubernetes/manifests/find-overlays.ts";
+import { chooseOldVersion, settledCodes } from "../../../apply/procedures/decisions.ts";
+import { withInstalledRoles } from "../../../apply/procedures/jobs.ts";
+import type { ProcedureObstacle } from "../../../changes/platform.ts";
+import { createCopyingJob } from "../../../operations/upgrade/job.ts";
+import { changeNotes, externalStores } from "../../../operations/upgrade/notes.ts";
+import { findDiskOff } from "../../../operations/upgrade/plan.ts";
+import { findBasicObstacle, findObstacle } from "../../../operations/upgrade/rolling.ts";
+import { createRollingJob, findBackup } from "../../../operations/upgrade/rolling-job.ts";
+import { restoreNotes, rollingNotes } from "../../../operations/upgrade/rolling-steps.ts";
+import { listed } from "../../../text/lists.ts";
+import { applyCommand, type Cluster, type Decision } from "./cluster.ts";
+import { renderJob } from "./script-run.ts";
+import { compileProgram, refuseLeap, withVersion } from "./versions.ts";
+
+/** Returns the upgrade that stops Milvus, and copies its data for a rollback. */
+export async function decideCopy(cluster: Cluster): Promise<Decision> {
+  const { emitted, state, reader, installer } = cluster;
+  const versions = await chooseVersions(cluster);
+  if (typeof versions === "string" || "reason" in versions) return versions;
+  const { from, to } = versions;
+
+  const diskless = findDiskOff(emitted.running);
+  if (diskless) {
+    const remedy = ["If you can make the data again, use `--upgrade in-place`."];
+    return { code: "diskless-store", reason: diskless.reason, remedy };
+  }
+
+  const program = await compileProgram(cluster);
+  const before = withVersion(program, from);
+  const context = { ...emitted, running: withInstalledRoles(emitted.running, from, state.roles) };
+  const data = await reader.describeData(cluster.built.view);
+  const external = externalStores(emitted.running);
+  const manualTask =
+    external.length > 0 ? `copy what Milvus has in ${listed(external)}` : undefined;
+  const rollback = `undo the edit, and run \`${applyCommand(cluster, "--rollback")}\``;
+
+  return {
+    heading: `upgrade from Milvus ${from} to ${to}, with a copy and an outage`,
+    question: `Upgrade ${installer.subject}?`,
+    notes: [
+      ...(before ? changeNotes(before, program.current, emitted.platform) : []),
+      `The copy needs ${emitted.platform.upgrade.needs}. The data is in ${data}.`,
+    ],
+    steps: [
+      "check the room and the new images, estimate the downtime, and count the rows",
+      "stop Milvus, and copy its data",
+      ...(manualTask ? [`wait while you ${manualTask}`] : []),
+      `write the files, start Milvus ${to}, and count the rows again`,
+    ],
+    manualTask,
+    settles: settledCodes.upgrade,
+    script: renderJob(createCopyingJob(context)),
+    words: ["copy", "upgrade"],
+    afterwards: [
+      `To go back to Milvus ${from}, ${rollback}.`,
+      `When you are sure that you will not, run \`${applyCommand(cluster, "--delete-copy")}\`.`,
+    ],
+    wayBack: [`To go back to Milvus ${from}, ${rollback}.`],
+  };
+}
+
+/** Returns the upgrade that replaces the roles one by one while Milvus runs. */
+export async function decideRolling(cluster: Cluster): Promise<Decision> {
+  const { emitted, state, built, installer } = cluster;
+  const { platform } = emitted;
+  const versions = await chooseVersions(cluster);
+  if (typeof versions === "string" || "reason" in versions) return versions;
+  const { from, to } = versions;
+
+  const basic = findBasicObstacle(
+    { ...built.resolved.deployment, milvusVersion: from },
+    to,
+    platform,
+  );
+  if (basic) return refuseRolling(basic.reason);
+  const program = await compileProgram(cluster);
+  const [old, after] = [withVersion(program, from), program.current];
+  if (old === undefined || platform.rolling === undefined)
+    return refuseRolling(`the program has statements that Milvus ${from} does not accept`);
+  const obstacle =
+    findObstacle(old, after, platform) ?? findOtherRoles(cluster) ?? findOverlay(cluster);
+  if (obstacle) return refuseRolling(obstacle.reason, obstacle.help);
+
+  const running = withInstalledRoles(emitted.running, from, state.roles);
+  const before = { ...old, view: running };
+  const context = { ...emitted, ...program, rolling: platform.rolling, running, before, after };
+  const hasBegun = state.lock?.from !== undefined;
+  const manualTask = hasBegun || findBackup(after) ? undefined : "back up all collections";
+
+  return {
+    heading: `rolling upgrade from Milvus ${from} to ${to}`,
+    question: `Upgrade ${installer.subject}?`,
+    notes: [
+      ...rollingNotes(old, after, platform),
+      ...restoreNotes(from),
+      ...changeNotes(old, after, platform),
+      "Kubernetes needs room for more pods, because a role starts new ones before it stops old ones.",
+    ],
+    steps: [
+      "try the new image, and count the rows",
+      manualTask ? `wait while you ${manualTask}` : "make a backup",
+      `write the files, give one role after the other Milvus ${to}, and count the rows again`,
+    ],
+    manualTask,
+    settles: settledCodes.upgrade,
+    isRolling: true,
+    script: renderJob(createRollingJob(context)),
+    words: [...(hasBegun ? [] : ["backup"]), "upgrade", "clean"],
+    afterwards: [],
+    wayBack: [
+      `If no new pod has started, you can undo the edit, and run \`${applyCommand(cluster, "--rollback")}\`.`,
+    ],
+  };
+}
+
+/** Returns why the cluster cannot take the program's version without a copy either. */
+export async function refuseInPlace(cluster: Cluster): Promise<Refusal | undefined> {
+  if (cluster.state.roles.every(({ version }) => version === undefined)) return undefined;
+  const versions = await chooseVersions(cluster);
+  return typeof versions === "object" && "reason" in versions ? versions : undefined;
+}
+
+async function chooseVersions(
+  cluster: Cluster,
+): Promise<{ from: string; to: string } | Refusal | string> {
+  const to = cluster.built.resolved.deployment.milvusVersion;
+  const from = chooseOldVersion(cluster.state, to);
+  if (typeof from !== "string") return from;
+  if (from === to) return `Milvus ${to} is installed`;
+
+  return (await refuseLeap(cluster, from)) ?? { from, to };
+}
+
+/** The program with the old version does not show a role that the same edit has removed. */
+function findOtherRoles({ emitted, state }: Cluster): ProcedureObstacle | undefined {
+  const installed = state.roles.map(({ role }) => role);
+  const wanted = emitted.running.workloads.map(({ component }) => component);
+  const gone = installed.filter((role) => role !== "cdc" && !wanted.includes(role));
+  return gone.length === 0 ? undefined : { reason: `the program no longer has ${listed(gone)}` };
+}
+
+function findOverlay({ call, built }: Cluster): ProcedureObstacle | undefined {
+  const [overlay] = built.view.values === undefined ? findOverlays(call.host, built) : [];
+  return (
+    overlay && { reason: `its script would apply the roles without the overlay ${overlay.file}` }
+  );
+}
+
+function refuseRolling(reason: string, help?: string): Refusal {
+  return {
+    code: "no-rolling-upgrade",
+    reason: `there is no rolling upgrade: ${reason}`,
+    remedy: [...(help ? [help] : []), "`--upgrade copy` stops Milvus, and allows a rollback."],
+  };
+}

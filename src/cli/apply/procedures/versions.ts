@@ -1,0 +1,123 @@
+/** Gives the edited program another version of Milvus, to learn what an upgrade needs in between. */
+import type { Refusal } from "../../../apply/installer.ts";
+import { findOldestVersion } from "../../../apply/procedures/state.ts";
+import type { RoleName } from "../../../catalog/lines.ts";
+import { lineName, lineNamed, lineOf } from "../../../catalog/version.ts";
+import {
+  loadTarget,
+  planVersions,
+  type UpgradeRequest,
+  upgradePath,
+} from "../../../operations/upgrade/plan.ts";
+import { rewrite, sameClusterIn } from "../../../operations/upgrade/rewrite.ts";
+import { type ClusterVersion, successorsAt } from "../../../operations/upgrade/versions.ts";
+import { Sources } from "../../../repository/files/sources.ts";
+import { listed } from "../../../text/lists.ts";
+import { compilerFor, openProgram } from "../../commands/upgrade.ts";
+import { unifiedDifference } from "../../unified-diff.ts";
+import { applyCommand, type Cluster } from "./cluster.ts";
+
+export interface Program extends Pick<UpgradeRequest, "platform" | "viewOf" | "compile"> {
+  readonly current: ClusterVersion;
+}
+
+/** Returns the program with a compiler for its edits. */
+export async function compileProgram({ call, built, emitted }: Cluster): Promise<Program> {
+  const file = built.resolved.origins.placeOf([]).source.name;
+  const operands = call.operands.length === 1 ? call.operands : [file];
+  const { sources, load } = openProgram(new Sources(call.host, call.value("root")), operands);
+  const compile = await compilerFor(load, [built.view.target]);
+
+  const resolved = sameClusterIn(compile(sources).resolved, built.resolved) ?? built.resolved;
+  const current = { sources, resolved, view: emitted.running, reasons: [] };
+  return { ...(await loadTarget(built.snapshot.entry)), compile, current };
+}
+
+/** Returns the program with another version. Undefined if that version does not accept its statements. */
+export function withVersion(program: Program, version: string): ClusterVersion | undefined {
+  const { current, compile, viewOf } = program;
+  const goal = { version, successors: {}, keep: () => [] };
+  const { sources, errors } = rewrite(current.sources, current.resolved, goal, compile);
+
+  const resolved = sameClusterIn(compile(sources).resolved, current.resolved);
+  if (errors.length > 0 || resolved === undefined) return undefined;
+  return { sources, resolved, view: viewOf(resolved), reasons: [] };
+}
+
+/** Returns a refusal with the next edit, if Milvus needs another version or other roles before that of the program. */
+export async function refuseLeap(cluster: Cluster, from: string): Promise<Refusal | undefined> {
+  const to = cluster.built.resolved.deployment.milvusVersion;
+  if (lineName(from) === lineName(to)) return undefined;
+
+  const areKnown = [from, to].every((version) => lineNamed(lineName(version)) !== undefined);
+  const [next] = (areKnown && upgradePath(from, to)) || [];
+  if (next === undefined)
+    return {
+      code: "unsupported-upgrade",
+      reason: `milvusc knows no upgrade from Milvus ${from} to ${to}`,
+      remedy: ["Restore a backup into a new cluster: see `milvusc explain backups`."],
+    };
+
+  const successors = successorsAt(from, next);
+  const unmerged = cluster.state.roles
+    .map(({ role }) => role as RoleName)
+    .filter((role) => successors[role] !== lineOf(from).successors[role]);
+  if (unmerged.length > 0)
+    return {
+      code: "skipped-merge",
+      reason: `Milvus ${lineName(next)} needs mixcoord in place of ${listed(unmerged)} first`,
+      remedy: [
+        `Write \`milvus ${from}\` again, with \`mixcoord\` in place of these roles.`,
+        `Run \`${applyCommand(cluster, "")}\`, and then upgrade.`,
+      ],
+    };
+  if (next === to) return undefined;
+
+  const edit = await describeNextEdit(cluster, from);
+  return {
+    code: "skipped-version",
+    reason: `Milvus cannot go from ${from} to ${to} at once, and needs ${next} first`,
+    remedy: [
+      ...(edit.length > 0 ? ["The next edit is:", ...edit] : [`Write \`milvus ${next}\`.`]),
+      `Run this command again. After that upgrade, go on to ${to}.`,
+    ],
+  };
+}
+
+/** Returns the refusals. If a new default would move the data, the remedy is the edit that keeps the old one. */
+export async function withNextEdit(
+  cluster: Cluster,
+  refusals: readonly Refusal[],
+): Promise<readonly Refusal[]> {
+  const from = findOldestVersion(cluster.state.roles);
+  const risk = refusals.find(({ code }) => code === "data-left-behind");
+  if (risk === undefined || from === undefined || !cluster.call.has("upgrade")) return refusals;
+
+  const edit = await describeNextEdit(cluster, from);
+  const remedy =
+    edit.length > 0
+      ? ["An upgrade keeps the stores. The next edit is:", ...edit]
+      : ["Change only the version first, and the stores afterwards."];
+  return refusals.map((refusal) => (refusal === risk ? { ...risk, remedy } : refusal));
+}
+
+/**
+ * Returns the lines of a diff, from the program as it is to the one that `milvusc upgrade` plans for the first step.
+ * That program keeps the stores whose defaults would change. The list is empty if there is no such plan or edit.
+ */
+async function describeNextEdit(cluster: Cluster, from: string): Promise<readonly string[]> {
+  const program = await compileProgram(cluster);
+  const old = withVersion(program, from);
+  if (old === undefined) return [];
+
+  const to = program.current.resolved.deployment.milvusVersion;
+  const versions = planVersions({ ...program, sources: old.sources, cluster: old.resolved, to });
+  const next = "reason" in versions ? undefined : versions[1];
+
+  return program.current.sources.flatMap(({ name, text }, index) => {
+    const edited = next?.sources[index]?.text ?? text;
+    if (edited === text) return [];
+    const lines = unifiedDifference(text, edited, name, name).trimEnd().split("\n");
+    return lines.map((line) => `  ${line}`);
+  });
+}

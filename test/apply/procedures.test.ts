@@ -1,0 +1,105 @@
+/** What `apply` plans and refuses for an upgrade or a move. test/live/apply-procedures.test.ts runs their scripts. */
+import { describe, expect, test } from "vitest";
+import { program, targets, World } from "./world.ts";
+
+/** Returns a new clone with the second program, beside a cluster that runs the first. */
+async function edited(before, after) {
+  const world = new World(before);
+  const { exit, said } = await world.apply();
+  expect(exit, said).toBe(0);
+  world.pass(3600);
+  world.clone(after);
+  return world;
+}
+
+function upgraded(target, from, to, statements = "storage rocksmq", mode = "standalone") {
+  return edited(...[from, to].map((version) => program(target, statements, { version, mode })));
+}
+
+async function expectNoChange(world, options, code, pattern) {
+  const { exit, said, changed } = await world.apply(options.split(" "));
+  expect(said).toMatch(pattern);
+  expect([exit, changed, Object.keys(world.host.files())], said).toEqual([
+    code,
+    [],
+    ["cluster.mvs"],
+  ]);
+}
+
+describe.each(targets)("%s", (target) => {
+  test("another series needs a choice, and in-place makes no copy", async () => {
+    const world = await upgraded(target, "2.5.27", "2.6.27");
+    await expectNoChange(
+      world,
+      "--yes",
+      1,
+      /--upgrade copy.*--upgrade rolling.*--upgrade in-place/s,
+    );
+    await expectNoChange(world, "--upgrade copy --dry-run", 0, /2.5.27 to 2.6.27.*The copy needs/s);
+    await expectNoChange(world, "--upgrade rolling --yes", 1, /no-rolling-upgrade/);
+    await expectNoChange(world, "--rollback --yes", 1, /missing-copy/);
+
+    const { exit, said } = await world.apply(["--upgrade", "in-place", "--yes"]);
+    expect([exit, said]).toEqual([0, expect.stringContaining("no way back to 2.5.27")]);
+  });
+
+  test("a patch says that there is no way back", async () => {
+    const world = await upgraded(target, "2.6.26", "2.6.27");
+    await expectNoChange(world, "--dry-run", 0, /no way back to 2.6.26/);
+  });
+
+  test("each choice shows the edit to a version in between", async () => {
+    const world = await upgraded(target, "2.5.27", "3.0.6");
+    for (const method of ["copy", "rolling", "in-place"])
+      await expectNoChange(
+        world,
+        `--upgrade ${method} --yes`,
+        1,
+        /- {2}milvus 3.0.6.*\+ {2}milvus 2\.6\./s,
+      );
+  });
+});
+
+test.each(["compose", "k8s"])("%s: separate coordinators must be merged first", async (target) => {
+  const world = await edited(
+    program(target, "storage kafka; rootcoord; datacoord; querycoord", {
+      mode: "distributed",
+      version: "2.5.27",
+    }),
+    program(target, "storage kafka", { mode: "distributed" }),
+  );
+  await expectNoChange(world, "--upgrade copy --yes", 1, /`milvus 2.5.27` again, with `mixcoord`/);
+});
+
+test("a default queue that would change is kept by the next edit", async () => {
+  const world = await upgraded("k8s", "2.5.27", "2.6.27", "", "distributed");
+  await expectNoChange(world, "--upgrade copy --yes", 1, /\+ +storage pulsar/);
+});
+
+test("an allow does not let an upgrade copy other stores than those that run", async () => {
+  const other = 'config { minio.bucketName other }; allow data-left-behind "a test"';
+  const world = await edited(program("k8s", "", { version: "2.6.26" }), program("k8s", other));
+  await expectNoChange(world, "--upgrade copy --yes", 1, /also changes a store/);
+});
+
+test("--yes does not answer for the copy of an external store", async () => {
+  const world = await upgraded("compose", "2.6.26", "2.6.27", 'external etcd "etcd.infra:2379"');
+  await expectNoChange(world, "--upgrade copy --yes", 1, /etcd at etcd.infra, and --yes does not/);
+});
+
+test("an option with nothing to do applies no other change", async () => {
+  const world = await edited(program("k8s"), program("k8s", "standalone { memory 4Gi }"));
+  await expectNoChange(world, "--upgrade copy --yes", 1, /needless-procedure/);
+  await expectNoChange(world, "--move --yes", 1, /needless-procedure/);
+  await expectNoChange(world, "--delete-copy --yes", 0, /has no copy/);
+  await expect(world.apply(["--move", "--rollback"])).rejects.toThrow("does not work with");
+});
+
+test.each([
+  ["k8s", "storage etcd(3)", 0, /the data moves/],
+  ["k8s", "config { minio.bucketName other }", 1, /unscripted-move/],
+  ["compose", "storage etcd(3)", 1, /missing-output/],
+])("%s: --move to `%s` without earlier output", async (target, statement, code, pattern) => {
+  const world = await edited(program(target), program(target, statement));
+  await expectNoChange(world, "--move --dry-run", code, pattern);
+});
