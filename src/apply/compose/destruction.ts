@@ -59,11 +59,12 @@ export async function planDestruction(project: Project): Promise<Destruction> {
   const dependents = application.filter(({ waitsFor }) =>
     waitsFor?.some(({ workload }) => nameServices(ours).includes(workload)),
   );
+  const ofProject = refuseOtherProject(project, inventory);
   const program = toolText(engine.program, engine.tools.environment.context);
   return {
-    refusals: [...refuseOtherProject(project, inventory), ...refuseDataLoss(running, ours)],
+    refusals: [...ofProject, ...refuseDataLoss(running, ours)],
     warnings: [
-      ...describeTakeOver(project, ours, []),
+      ...(ofProject.length > 0 ? [] : describeTakeOver(project, ours, [])),
       ...dependents.map(
         (service) =>
           `${service.name} depends on Milvus, and stays. Its next \`up\` starts Milvus again.`,

@@ -27,7 +27,7 @@ export function needsNewContainers(
     !isSame(networks.map(({ name }) => name).sort(), wanted);
   // After it has refused a start, Docker 20.10 starts the same container without its network.
   const wasRefused = ({ error, state }: EngineContainer): boolean =>
-    error !== undefined && state === "created";
+    error !== undefined && state !== "restarting";
 
   return isUpdated || containers.some(hasOtherNetworks) || containers.some(wasRefused);
 }

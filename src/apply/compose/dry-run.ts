@@ -2,6 +2,7 @@
 import { labelOf } from "../../running/docker/objects.ts";
 import {
   type EngineContainer,
+  isActive,
   listStartedServices,
   nameServices,
   type Project,
@@ -83,7 +84,7 @@ export async function askCompose(
  */
 export function parseDryRun(
   output: string,
-  containers: readonly Pick<EngineContainer, "name" | "service" | "state">[],
+  containers: readonly EngineContainer[],
 ): Forecast | undefined {
   const events = [
     ...output.matchAll(/\b(Container|Network|Volume) +"?([\w.-]+)"? +([A-Z]\w+) *$/gm),
@@ -96,7 +97,9 @@ export function parseDryRun(
     ...new Set(containers.filter(({ name }) => names.includes(name)).map(({ service }) => service)),
   ];
 
-  const running = containers.filter(({ state }) => state === "running");
+  // Compose is silent about an unchanged container that is between two restarts.
+  const running = containers.filter(({ state, restarts }) => state === "running" && restarts === 0);
+  if (events.length === 0 && containers.some(isActive)) return undefined;
   if (!running.every(({ name }) => events.some((event) => event.name === name))) return undefined;
 
   const removed = listNames("Container", "Removing");

@@ -88,6 +88,16 @@ export class TestProject {
       tagged.add(image);
     }
 
+    // Docker refuses a limit above its number of processors. A hundredth still shows each edit.
+    const shrunk = Object.entries(services).flatMap(([name, { deploy }]) => {
+      const cpus = Number(deploy?.resources?.limits?.cpus);
+      const resources = { limits: { cpus: String(1 + cpus / 100) } };
+      return cpus > 2 ? [[name, { deploy: { resources } }]] : [];
+    });
+    const override = "deploy/compose.override.yaml";
+    if (shrunk.length === 0) rmSync(override, { force: true });
+    else checkout.write(override, JSON.stringify({ services: Object.fromEntries(shrunk) }));
+
     for (const [, name] of text.matchAll(/(?<!\$)\$\{(\w+):?\?/g)) this.#variables.add(name);
     checkout.write(
       "deploy/.env",
@@ -97,6 +107,7 @@ export class TestProject {
     const paths = [
       ...Object.values(secrets).flatMap(({ file }) => file ?? []),
       ...(text.match(/\.\/secrets\/[\w-]+\/[\w.-]+/g) ?? []),
+      ...(text.match(/\.\/secrets\/[\w-]+(?![\w/-])/g) ?? []).map((folder) => `${folder}/file`),
       "own/file",
     ];
     for (const path of paths.map((file) => join("deploy", file)))
