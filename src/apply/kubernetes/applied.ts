@@ -197,7 +197,7 @@ function refuseRejected(
   return errors
     .filter(({ cause, message }) => cause === "rejected" && !isFreed(message))
     .filter(({ title }) => title === undefined || !recreated.includes(title))
-    .map(({ title = "a new object", message }) => ({
+    .map(({ title = "an object of the files", message }) => ({
       code: "rejected-object",
       reason: `the server rejects ${title}: ${message}`,
       remedy: ["Change the program, or ask the cluster's administrator about this rule."],

@@ -20,6 +20,7 @@ import {
   readRole,
   splitByOwnership,
 } from "./pruning/leftovers.ts";
+import { componentLabel, instanceLabel, isComponent } from "./pruning/ownership.ts";
 import { managedRefusals, otherInstallerRefusals } from "./refusals.ts";
 import { deletionSteps, referTo } from "./removal.ts";
 
@@ -67,7 +68,10 @@ export async function readManifestDestruction(
   ]);
   const workloads = own.objects.filter(isWorkload);
   const installed = viewObjects(own.objects);
-  const claims = selectClaims(all, [view, ...(installed ? [installed] : [])]);
+  const mounted = selectClaims(all, [view, ...(installed ? [installed] : [])]);
+  const claims = all.filter(
+    (object) => mounted.includes(object) || isComponentClaim(object, namespace.instance),
+  );
   const unlisted = claims.filter((claim) => !findSame(own.objects, claim));
   const records = own.objects.filter(
     (object) => object.kind === "ConfigMap" && explainProtection(object),
@@ -86,6 +90,20 @@ export async function readManifestDestruction(
     steps: [...own.steps.first, ...own.steps.last],
     dataDeletions: adviseDeletion(namespace, [...claims, ...records]),
   };
+}
+
+/** Returns whether a StatefulSet of this cluster has made the PVC. It may have left the program long ago. */
+export function isComponentClaim(
+  { kind, metadata: { name, labels } }: KubeObject,
+  instance: string,
+): boolean {
+  const component = /^[a-z]+-(.+)-\d+$/.exec(name)?.[1];
+  if (kind !== "PersistentVolumeClaim" || component === undefined) return false;
+  return (
+    labels?.[instanceLabel] === instance &&
+    labels[componentLabel] === component &&
+    isComponent(component)
+  );
 }
 
 /** Returns the command with which the user deletes these objects, if there are any. */

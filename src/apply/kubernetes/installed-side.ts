@@ -32,8 +32,10 @@ export function assembleInstalled(
   // After an interrupted run, a store or its Service may be missing, and would be read as an external store. So such
   // objects are taken to be as the files say. Where the data is, the installed Milvus says.
   const hasMilvus = installed.some(readRole);
+  // Where no pod runs, as after `destroy`, new policies take nobody's access away.
+  const hasNoPods = missing.some(isWorkload) && !installed.some(isWorkload);
   const standIns = missing.filter(
-    (object) => object.kind !== "NetworkPolicy" && !(hasMilvus && readRole(object)),
+    (object) => (hasNoPods || object.kind !== "NetworkPolicy") && !(hasMilvus && readRole(object)),
   );
   return [...installed, ...standIns];
 }

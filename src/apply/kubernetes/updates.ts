@@ -82,7 +82,7 @@ export function forgetCount(live: KubeObject): KubeObject {
 }
 
 /**
- * Returns `written` with the change from `old` to `now` taken back. What does not change keeps the spelling of the file,
+ * Returns `written` with the change from `old` to `now` taken back. What does not change keeps the file's spelling,
  * and what the file lacks stays out, such as a default or a sidecar. The result ranks the change, and decides no step.
  */
 function revert(written: unknown, old: unknown, now: unknown): unknown {

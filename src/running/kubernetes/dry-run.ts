@@ -87,14 +87,16 @@ function parseError(text: string): DryRunError | undefined {
   if (/namespaces "[^"]+" not found/.test(text))
     return { cause: "no-namespace", title, message: "the namespace does not exist yet" };
 
-  const isRejection = /\((?:Invalid|Forbidden|BadRequest)\)| is invalid|denied the request/.test(
-    text,
-  );
+  const isRejection =
+    /\((?:Invalid|Forbidden|BadRequest)\)| is invalid|denied the request|ValidationError/.test(
+      text,
+    );
   if (!isRejection) return undefined;
   const message = text
     .replace(/^.*"STDIN": /s, "")
     .replace(/^.*?" is invalid: /, "")
     .replace(/Invalid value: "?[\w.]*\{.*\}"?: /g, "")
+    .replace(/^error validating data: |; if you choose to ignore.*/g, "")
     .replace(/\s+/g, " ")
     .trim();
   return { cause: "rejected", title, message: message.slice(0, longestMessage) };

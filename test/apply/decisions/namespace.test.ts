@@ -16,6 +16,14 @@ describe("a failed request", () => {
     'Error from server (Forbidden): jobs.batch is forbidden: User "v" cannot list resource "jobs" in API group "batch"';
   const failed = (errors) => ({ status: 1, output: '{"items": []}', errors });
 
+  test("names a field that the server does not know", () => {
+    const message = 'ValidationError(Milvus): unknown field "own" in io.milvus.v1beta1.Milvus';
+    const errors = `error: error validating "STDIN": error validating data: ${message}; if you choose to ignore these`;
+    expect(parseErrors(["kubectl"], failed(errors))).toMatchObject([
+      { cause: "rejected", message },
+    ]);
+  });
+
   test("names a missing right", () => {
     expect(parseReading(["kubectl"], failed(forbidden)).forbidden).toEqual(["jobs"]);
   });

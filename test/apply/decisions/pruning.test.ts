@@ -1,7 +1,11 @@
 /** What `apply` and `destroy` may delete on Kubernetes, and when. */
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { refuseDataInPods, refuseOwnedClaims } from "../../../src/apply/kubernetes/destruction.ts";
+import {
+  isComponentClaim,
+  refuseDataInPods,
+  refuseOwnedClaims,
+} from "../../../src/apply/kubernetes/destruction.ts";
 import { viewObjects } from "../../../src/apply/kubernetes/installed-side.ts";
 import {
   emittedResources,
@@ -184,6 +188,21 @@ describe("destroy", () => {
       );
     },
   );
+
+  test.each([
+    ["data-standalone-0", "standalone", true],
+    ["data-standalone-0-spare", "standalone", false],
+    ["data-shop-etcd-0", "etcd", false],
+    ["data-postgres-0", "postgres", false],
+  ])("whether %s is the data of a former component", (name, component, expected) => {
+    const labels = {
+      "app.kubernetes.io/instance": "shop",
+      "app.kubernetes.io/component": component,
+    };
+    expect(
+      isComponentClaim({ kind: "PersistentVolumeClaim", metadata: { name, labels } }, "shop"),
+    ).toBe(expected);
+  });
 
   test("refuses a PVC that would go with its owner", () => {
     const owner = { kind: "Milvus", metadata: { name: "shop", uid: "1" } };

@@ -84,6 +84,8 @@ function listEdits({ target, excluded }, seed) {
     const local = text
       .replaceAll("r.example.com/", `${registry}/`)
       .replaceAll(".example.com", ".invalid")
+      // The operator's definition accepts unknown fields only here.
+      .replace(/\bown(?=\.first|\.second)/g, target === "operator" ? "spec.config.own" : "own")
       .replace("cpu 3", "cpu 2");
     const sides = [before(local), after(local)].map(takeApart);
     return [sides, sides.toReversed()];

@@ -130,7 +130,7 @@ function refuseResource(live: KubeObject, ofStores: readonly KubeObject[]): read
       code: "deleted-claim",
       reason: `Helm would delete ${titleOf(claim)} together with its store`,
       remedy: [
-        "Add `helm.sh/resource-policy: keep` to `persistence.annotations` in that store's values, and apply that first.",
+        "Add `helm.sh/resource-policy: keep` to `persistence.annotations` of that store, and apply that first.",
       ],
     }));
   return [...managedRefusals([live]), ...settings, ...released];

@@ -54,7 +54,8 @@ const productParts = [
   "pulsar-init",
 ];
 
-function isComponent(name: string): boolean {
+/** Returns whether a program can have a component of this name. */
+export function isComponent(name: string): boolean {
   return componentNames.includes(withoutGroup(name)) || productParts.includes(name);
 }
 
