@@ -2,10 +2,12 @@
  * Writes the error for a cluster whose `out` setting names a new output folder, while its files are still in the old
  * one. The message offers three ways on: keep the old folder, move the files with their data, or build a new cluster.
  */
+
 import { sideOf } from "../../changes/files/snapshot.ts";
 import { compareVersions } from "../../changes/files/versions.ts";
 import { isUnaccepted } from "../../changes/kind.ts";
 import { buildCommand } from "../../changes/shell.ts";
+import { composeUp, printAction } from "../../emit/steps.ts";
 import type { Host } from "../../host/host.ts";
 import { currentText } from "../../read/value.ts";
 import { folderText, readFolder, sourceFrom } from "../../repository/files/folders.ts";
@@ -29,6 +31,7 @@ interface FolderMove {
   readonly emitted: readonly string[];
   /** The Compose file of an application that includes the old files. */
   readonly includer: string | undefined;
+  readonly context: string | undefined;
 }
 
 export async function moveAdvice(
@@ -124,7 +127,15 @@ async function moveOf(
     .filter((path) => !paths.some((outer) => path.startsWith(`${outer}/`)))
     // A path such as `../data` need not move if it leads to the same place from both folders.
     .filter((path) => host.paths.join(folder, path) !== host.paths.join(to, path));
-  return { from: folder, to, isCompose, used, emitted, includer: side?.includer };
+  return {
+    from: folder,
+    to,
+    isCompose,
+    used,
+    emitted,
+    includer: side?.includer,
+    context: side?.context,
+  };
 }
 
 function exists(host: Host, folder: string, path: string): boolean {
@@ -155,14 +166,16 @@ function instructions(host: Host, move: FolderMove, build: string): readonly str
     folder === "." ? command : `(cd ${pathWord(folder)} && ${command})`;
   // The emitted files go last: if the data cannot be moved, the next build is still refused.
   const commands = [
-    ...(isCompose ? [inFolder(from, "docker compose down")] : []),
+    ...(isCompose
+      ? [inFolder(from, printAction(["docker", "compose", "down"], move.context))]
+      : []),
     ...moveCommands(host, move, used),
     `mkdir -p ${pathWord(to)}`,
     // `.env` is copied and not moved, because an application in the old folder may read it too.
     ...copied.map((name) => `cp -p ${pathWord(join(from, name))} ${pathWord(join(to, name))}`),
     `mv ${emitted.map((name) => pathWord(join(from, name))).join(" ")} ${pathWord(to)}`,
     // Milvus starts from the moved files, so that no refusal of the build can leave it stopped.
-    ...(isCompose ? [inFolder(to, "docker compose up -d --wait")] : []),
+    ...(isCompose ? [inFolder(to, printAction(composeUp, move.context))] : []),
     build,
   ];
   return [
