@@ -211,7 +211,6 @@ const others: Readonly<Record<string, string>> = {
   "tls certificate": "tls server { certificate secret «a|b» }",
   "tls ca": "tls mutual { certificate secret t; ca secret «c|d» }",
   registry: '«registry "r.example.com"»',
-  "target compose context": "target compose { «context prod» }",
   "target compose project": "target compose { «project other» }",
   "target compose data": 'target compose { «data all "./volumes"» }',
   "target compose join members": 'target compose { «join "apps" { members all }» }',
@@ -247,7 +246,6 @@ const others: Readonly<Record<string, string>> = {
     "clients pod-label": "clients namespace shop { «pod-label app shop» }",
     "network-policies": "«network-policies off»",
     "user-ids": "«user-ids assigned»",
-    context: "«context prod»",
     "pull-secret": "«pull-secret login»",
     release: "«release other»",
     chart: "«chart 5.0.4»",
@@ -310,6 +308,8 @@ export const forChecksOnly = [
   "workload qps",
   "target k8s version",
   ...["compose", "k8s", "helm", "operator"].map((name) => `target ${name} out`),
+  // It changes the commands, and no object: see test/cli/context.test.ts.
+  ...["compose", "k8s", "helm", "operator"].map((name) => `target ${name} context`),
 ];
 
 /** The files that `config file` can name. */
@@ -354,7 +354,6 @@ export const typeValues: Readonly<Record<string, readonly string[]>> = {
   port: ["4317", "4318"],
   positive: ["2", "3"],
   product: ["etcd(3)", "etcd(5)"],
-  context: ["first", "second"],
   project: ["first", "second"],
   quantity: ["770Gi", "780Gi"],
   registry: ['"a.example.com"', '"b.example.com"'],
