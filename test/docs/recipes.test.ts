@@ -6,7 +6,7 @@ import { recipe, recipePages, recipesIn, singleRecipes, withVariables } from "./
 
 /** Returns the command that writes what this line would install or run. test/live/ runs the lines themselves. */
 function withoutCluster(line: string): string | undefined {
-  if (!line.startsWith("milvusc ") || /destroy|--delete-copy|--rollback/.test(line))
+  if (!line.startsWith("milvusc ") || line.includes("--delete-copy"))
     return undefined;
   return line
     .replace("apply --move", "build --script move.sh")
@@ -25,10 +25,8 @@ async function follow(blocks, { program, files = {}, saveAs = "cluster.mvs" }) {
     if (lang === "yaml") host.writeFile("compose.override.yaml", text);
     for (const line of lang === "sh" ? text.split("\n").map(withoutCluster) : []) {
       if (line === undefined) continue;
-      const [command, file] = line.split(" > ");
-      const { exit, output, errors } = await run(command);
+      const { exit, output, errors } = await run(line);
       expect(exit, line + errors).toBe(line.includes("build --script") ? 1 : 0);
-      if (file) host.writeFile(file, output);
       said += output + errors;
     }
   }
@@ -56,7 +54,6 @@ const expectations = {
     has: { "deployment-querynode.yaml": ["replicas: 4"] },
   },
   "Give Milvus more memory": { has: { said: ["8Gi"] } },
-  "Stop a cluster": { has: { "compose.yaml": ["name: shop"] } },
   "Restart Milvus": { has: { "compose.yaml": ["RESTARTED"] } },
   "Set a configuration key": { has: { "compose.yaml": ["maxFieldNum: 128"] } },
   "Change Pulsar's retention": {
@@ -148,18 +145,15 @@ const expectations = {
     },
   },
   "Replace `minioadmin`": { has: { "compose.yaml": ["MINIO_ROOT_PASSWORD: $"] } },
-  "Remove a cluster": {
-    files: { "cluster.mvs": "" },
-    has: { said: commandsOf("removing", "Remove a cluster").slice(1) },
-  },
-  "Upgrade Milvus": {
-    has: { "plan.md": ["+  milvus 3.0.6", "**Rollback:** Undo all changes", "Delete the copy"] },
-  },
+  "Upgrade Milvus": { has: { "compose.yaml": ["milvus:v3.0.6"] } },
   "Upgrade without stopping Milvus": {
     program: programOf("distributed", "milvus 2.6.26", k8s),
-    has: { "plan.md": ["# Rolling upgrade of dev", "**Rollback:**"] },
+    has: { "deployment-proxy.yaml": ["milvus:v2.6.27"] },
   },
 };
+
+/** These change no files, so only test/live/recipes.test.ts can follow them. */
+const needCluster = ["Stop a cluster", "Remove a cluster", "Roll back an upgrade", "Delete the copy"];
 
 const recipes = [
   ...recipePages.flatMap((page) =>
@@ -178,7 +172,7 @@ test("the index links to each recipe", () => {
   expect(recipes.filter((one) => !isLinked(one))).toEqual([]);
 });
 
-test.each(recipes.filter(({ blocks }) => blocks.length > 0))(
+test.each(recipes.filter(({ heading, blocks }) => blocks.length > 0 && !needCluster.includes(heading)))(
   "$page: $heading",
   async ({ heading, blocks }) => {
     const { has, ...situation } = expectations[heading];

@@ -4,7 +4,7 @@ import { recipe } from "../docs/recipes.ts";
 import { hours, Mover, withNode } from "./mover.ts";
 
 const resize = recipe("disks", "Change the storage class, or shrink a disk");
-const replicas = recipe("moving-data", "Add replicas on Kubernetes");
+const replicas = [...recipe("moving-data", "Add replicas on Kubernetes"), ...recipe("upgrades", "Delete the copy")];
 
 const pvcsAfter = {
   k8s: ["data-etcd-0 fast 10Gi", "data-minio-0 fast 20Gi", "data-standalone-0 fast 50Gi"],
@@ -55,10 +55,10 @@ withNode(() => {
     expect(await drives()).toBe(5);
 
     await mover.shell("sed -i 's/minio(4)/minio/' cluster.mvs");
-    await mover.follow(replicas[1]);
+    await mover.follow({ lang: "sh", text: "milvusc build --script move.sh" });
     expect((await mover.attempt("sh move.sh")).errors).toMatch(/PVCs:\ndev-minio\n.*not stopped/s);
     await mover.shell(`${mover.kubectl} delete pvc dev-minio`);
-    await mover.follow(...replicas.slice(2));
+    await mover.follow(...replicas.slice(1));
     await mover.hasMoved();
     expect(await mc("mc cat own/a-bucket/files/proof")).toBe("old\n");
     await mover.shell("milvusc build --check");

@@ -71,7 +71,7 @@ withOracle(
         await reader.hasRows();
 
         await reader.insert();
-        const [edit, , commands] = recipe("moving-data", "Go from standalone to distributed");
+        const [edit, commands] = recipe("moving-data", "Go from standalone to distributed");
         await reader.follow(edit, commands);
         await connectTo("proxy");
         expect(await reader.shell(`${kubectl} get pods`)).not.toContain("standalone");

@@ -1,6 +1,6 @@
 /** Takes each recipe from the manual, and follows it on a Compose cluster with rows. */
 import { expect, onTestFinished, test, vi } from "vitest";
-import { isAtLeast, lineOf, lines, stableVersion } from "../../src/catalog/version.ts";
+import { isAtLeast, lineOf, lines } from "../../src/catalog/version.ts";
 import { recipe } from "../docs/recipes.ts";
 import { Cluster } from "./cluster.ts";
 import { Reader } from "./reader.ts";
@@ -38,6 +38,7 @@ await withClusters(() => {
         for (const other of others) expect((await reader.tryCount(other)).isGood).toBe(false);
       }
       await reader.follow(...recipe("passwords", "Turn on authentication"));
+      await reader.shell("sed -i.old /manual-step/d cluster.mvs");
       await acceptsOnly("YOUR-PASSWORD", "", "Milvus");
 
       const before = await reader.shell("docker compose ps -q");
@@ -231,32 +232,19 @@ await withClusters(() => {
   test.skipIf(newer === undefined)("upgrade, and go back", async () => {
     const reader = await started("upgrade", 21745);
     onTestFinished(() => reader.shell(`docker volume rm -f ${reader.project}-${milvusVersion}`));
-    const [planning] = recipe("upgrades", "Upgrade Milvus");
-    await reader.follow({ ...planning, text: planning.text.replace(/--to \S+/, `--to ${newer}`) });
-    const [look, copy, upgrade, deletion] = (await reader.shell("cat plan.md"))
-      .split(/^## /m)
-      .slice(1);
-    const paste = (text: string) => reader.shell(/^```sh\n(.*?)^```/ms.exec(text)[1]);
-    const program = await reader.shell("cat cluster.mvs");
+    reader.words.set("milvus 3.0.6", `milvus ${newer}`);
     const image = () => reader.shell("docker compose ps --format '{{.Image}}' standalone");
 
-    await paste(look);
-    await paste(copy);
     const copied = reader.orders;
-    const edit = /^```diff\n(.*?)^```/ms.exec(upgrade)[1].match(/^[-+] .*/gm);
-    // The plan names real versions, unlike the manual.
-    reader.words.delete(`milvus ${stableVersion}`);
-    await reader.follow({ lang: "diff", text: edit.join("\n") });
-    await paste(upgrade);
+    await reader.follow(...recipe("upgrades", "Upgrade Milvus").slice(0, 2));
     expect(await image()).toContain(newer);
     await reader.hasRows();
 
-    await reader.write("cluster.mvs", program);
-    await paste(upgrade.split("**Rollback:**")[1]);
+    await reader.follow(...recipe("upgrades", "Roll back an upgrade"));
     expect(await image()).toContain(milvusVersion);
     reader.orders = copied;
     await reader.hasRows();
-    await paste(deletion);
+    await reader.follow(...recipe("upgrades", "Delete the copy"));
     await reader.shell("milvusc build --check; [ ! -e .milvus-* ]");
   });
 
@@ -300,7 +288,7 @@ await withClusters(() => {
       const text = program.text.replace(/milvus \d\S*/, `milvus ${milvusVersion}`);
       await reader.follow({ ...program, text }, change);
       await reader.hasRows();
-      await reader.shell(`docker compose down; docker start ${container}; ${healthy}`);
+      await reader.shell(`milvusc destroy; docker start ${container}; ${healthy}`);
       await reader.hasRows();
       await reader.follow(change, tidy);
       await reader.hasRows();

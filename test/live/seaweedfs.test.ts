@@ -277,7 +277,9 @@ await withClusters(() =>
       const place = { host: reader.host, port: reader.port, user: "", password: "" };
       await smoke(place, "--keep");
       const isSame = await rememberSearch(place);
-      const [edit, build, run] = recipe("moving-data", "Move from MinIO to SeaweedFS");
+      const [edit] = recipe("moving-data", "Move from MinIO to SeaweedFS");
+      const build = { lang: "sh", text: "milvusc build --script move.sh" };
+      const run = { lang: "sh", text: "sh move.sh" };
       await reader.follow(edit, build);
       // The client of the copy is the only container with these variables.
       const isCopying =
