@@ -6,8 +6,7 @@ import { recipe, recipePages, recipesIn, singleRecipes, withVariables } from "./
 
 /** Returns the command that writes what this line would install or run. test/live/ runs the lines themselves. */
 function withoutCluster(line: string): string | undefined {
-  if (!line.startsWith("milvusc ") || line.includes("--delete-copy"))
-    return undefined;
+  if (!line.startsWith("milvusc ") || line.includes("--delete-copy")) return undefined;
   return line
     .replace("apply --move", "build --script move.sh")
     .replace(/ apply(?: --upgrade \S+)?/, " build");
@@ -153,7 +152,12 @@ const expectations = {
 };
 
 /** These change no files, so only test/live/recipes.test.ts can follow them. */
-const needCluster = ["Stop a cluster", "Remove a cluster", "Roll back an upgrade", "Delete the copy"];
+const needCluster = [
+  "Stop a cluster",
+  "Remove a cluster",
+  "Roll back an upgrade",
+  "Delete the copy",
+];
 
 const recipes = [
   ...recipePages.flatMap((page) =>
@@ -172,12 +176,11 @@ test("the index links to each recipe", () => {
   expect(recipes.filter((one) => !isLinked(one))).toEqual([]);
 });
 
-test.each(recipes.filter(({ heading, blocks }) => blocks.length > 0 && !needCluster.includes(heading)))(
-  "$page: $heading",
-  async ({ heading, blocks }) => {
-    const { has, ...situation } = expectations[heading];
-    const result = await follow(blocks, situation);
-    for (const [name, texts] of Object.entries(has))
-      for (const text of texts) expect(result[name], name).toContain(text);
-  },
-);
+test.each(
+  recipes.filter(({ heading, blocks }) => blocks.length > 0 && !needCluster.includes(heading)),
+)("$page: $heading", async ({ heading, blocks }) => {
+  const { has, ...situation } = expectations[heading];
+  const result = await follow(blocks, situation);
+  for (const [name, texts] of Object.entries(has))
+    for (const text of texts) expect(result[name], name).toContain(text);
+});

@@ -4,7 +4,10 @@ import { recipe } from "../docs/recipes.ts";
 import { hours, Mover, withNode } from "./mover.ts";
 
 const resize = recipe("disks", "Change the storage class, or shrink a disk");
-const replicas = [...recipe("moving-data", "Add replicas on Kubernetes"), ...recipe("upgrades", "Delete the copy")];
+const replicas = [
+  ...recipe("moving-data", "Add replicas on Kubernetes"),
+  ...recipe("upgrades", "Delete the copy"),
+];
 
 const pvcsAfter = {
   k8s: ["data-etcd-0 fast 10Gi", "data-minio-0 fast 20Gi", "data-standalone-0 fast 50Gi"],

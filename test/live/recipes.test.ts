@@ -53,9 +53,12 @@ await withClusters(() => {
         });
       await asUser('create_user("app", "password-of-app")', "root:NEW-PASSWORD");
       reader.words.set("NEW-PASSWORD", "third $password");
-      const [line, variable, commands] = recipe("passwords", "Reset a forgotten password of root");
+      const [line, variable, allow, commands] = recipe(
+        "passwords",
+        "Reset a forgotten password of root",
+      );
       expect(await reader.shell("cat cluster.mvs")).toContain(`\n${line.text}\n`);
-      expect(await reader.follow(variable, commands)).toMatch(/^1$/m);
+      expect(await reader.follow(variable, allow, commands)).toMatch(/^1$/m);
       await acceptsOnly("third $password", "NEW-PASSWORD", "Milvus", "");
       await asUser("list_collections()", "app:password-of-app");
     },
@@ -65,7 +68,7 @@ await withClusters(() => {
     "reset the password in an embedded etcd",
     async () => {
       const reader = newReader("embedded", 21760);
-      const [line, variable, , commands] = recipe(
+      const [line, variable, allow, , commands] = recipe(
         "passwords",
         "Reset a forgotten password of root",
       );
@@ -77,7 +80,7 @@ await withClusters(() => {
       );
       reader.password = "forgotten";
       await reader.fill();
-      await reader.follow(variable, commands);
+      await reader.follow(variable, allow, commands);
       expect((await reader.tryCount()).isGood).toBe(false);
       reader.password = "NEW-PASSWORD";
       await reader.hasRows();
