@@ -27,6 +27,11 @@ export const exceptions = [
     targets: kubernetes,
     because: "Kubernetes has no networks: the output has policies in their place",
   },
+  {
+    codes: ["start-cycle"],
+    targets: kubernetes,
+    because: "`build` refuses a cycle, and only Compose files have a field for the start order",
+  },
   { codes: ["isolated-component"], targets: ["compose"], reportedAs: "blocked-connection" },
   {
     codes: ["duplicate-host-name"],

@@ -58,6 +58,12 @@ export function readGuess(attempt: Attempt, bind: BindPlainly): Guess | undefine
   const reading = readPhrases(words, componentOf(question));
   // An unknown first word may turn the meaning of the others around.
   if (reading.unread[0] === words[0]) return undefined;
+  // The parser's own error explains `minio()` and `minio(4, 5)`.
+  const hasOnlyCounts = reading.phrases.every(
+    ({ keyword, first }) => keyword === "replicas" && first.text !== keyword,
+  );
+  if (attempt.errors.length === 0 && hasOnlyCounts) return undefined;
+
   const answer = answerReading(reading, surroundings, bind);
   if (answer === undefined || onlyDropsValues(answer, span)) return undefined;
 
