@@ -33,7 +33,7 @@ export function searchSections(file: string): SearchSection[] {
  * outrank the guide. VitePress copies this function's source into the page, so it can use nothing from outside.
  */
 export function weighResult(address: string): number {
-  return /\/(?:rules|reference)\/|-reference\.|troubleshooting\./.test(address) ? 0.4 : 1;
+  return /\/(?:rules|reference)\/|-reference\.|troubleshooting\./.test(address) ? 0.7 : 1;
 }
 
 /** The results show titles as HTML. */

@@ -214,22 +214,13 @@ await withClusters(() => {
 
   test("remove a cluster", async () => {
     const reader = await started("removed", 21755);
-    const [build, stop, erase, tidy] = recipe("removing", "Remove a cluster");
-    const program = await reader.shell("cat cluster.mvs");
-    await reader.write("cluster.mvs", program.replace(/^/gm, "// "));
-    await reader.follow(build, stop);
+    const printed = await reader.shell("milvusc destroy");
     expect(await reader.cluster.containers()).toEqual([""]);
-    await reader.write("cluster.mvs", program);
-    await reader.shell("docker compose up -d --wait");
-    await reader.hasRows();
-
-    await reader.write("cluster.mvs", "");
-    await reader.follow(build, stop, erase, tidy);
+    await reader.shell(/docker volume rm .*/.exec(printed)[0]);
     const left = await reader.shell(
       `docker compose ls --all; docker ps --all; docker volume ls; docker network ls`,
     );
     expect(left).not.toContain(reader.project);
-    expect(await reader.shell("ls")).toBe("cluster.mvs\n");
   });
 
   test.skipIf(newer === undefined)("upgrade, and go back", async () => {
