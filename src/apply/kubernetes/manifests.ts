@@ -85,7 +85,7 @@ async function readManifests(
   const update = applied.differs ? [apply] : progressOf(namespace, wanted, running).steps;
   return {
     before: isInstalled ? [installedFile(applied.before)] : undefined,
-    ...(overlay && { after: [fileOf({ name: overlay.file, text: "" }, wanted)] }),
+    ...(overlay && { after: [fileOf({ name: "the rendered overlay", text: "" }, wanted)] }),
     changes: isInstalled ? applied.changes : [],
     fields: isInstalled ? applied.fields : [],
     isPartial: applied.isPartial,

@@ -56,8 +56,13 @@ function chooseStep(
   { objects, errors }: DryRun,
 ): Update["step"] {
   // kubectl keeps a rule that somebody has added.
-  if (wanted.kind === "NetworkPolicy")
-    return hasSameRules(findSame(objects, wanted) ?? live, wanted) ? undefined : "restore-rules";
+  if (wanted.kind === "NetworkPolicy") {
+    const answer = findSame(objects, wanted);
+    const isAsWritten = answer
+      ? hasSameRules(answer, wanted)
+      : hasSameRules(live, lastAppliedOf(live) ?? wanted);
+    return isAsWritten ? undefined : "restore-rules";
+  }
 
   const isImmutable = errors.some(
     ({ title, message }) => title === titleOf(wanted) && message.includes("immutable"),
