@@ -71,8 +71,10 @@ export async function readSettledPlan(session: Session, codes: readonly string[]
   const plan = settlePlan(await planOf(session.built, installed), installed.refusals, codes);
 
   // The script takes the stores from the program, so it would copy or restore the wrong ones.
-  const leavesData = plan.difference.changes.some(({ rank }) => rank === "data");
-  const isUnsafe = leavesData && codes.length > 0 && plan.refusals.length === 0;
+  const leavesData = plan.difference.changes.some(
+    ({ rank, allowed }) => rank === "data" && allowed !== undefined,
+  );
+  const isUnsafe = leavesData && codes.length > 0;
   return isUnsafe ? { ...plan, refusals: [changedStores] } : plan;
 }
 
