@@ -65,7 +65,9 @@ function openSettingsFile(change: ValueChange): readonly ValueChange[] {
 
   const [old, now] = [before, after].map((text) => {
     if (typeof text !== "string") return text;
-    const settings = loadYaml({ name: "", text }).value?.documents[0];
+    const documents = loadYaml({ name: "", text }).value?.documents;
+    if (documents?.every(({ value }) => isEmptyValue(value))) return {};
+    const settings = documents?.[0];
     return settings?.fields ? settings.value : text;
   });
   const changes = compareValues(old, now, path);

@@ -39,6 +39,12 @@ test.each<[string, unknown, unknown, string]>([
   ],
   ["a network without settings", {}, { backend: null }, "x.backend: added"],
   ["a first limit on Docker", { memory: 0 }, { memory: "3g" }, "x.memory: unset becomes 3g"],
+  [
+    "the first key of a file",
+    { "u.yaml": "# none" },
+    { "u.yaml": "a: 2" },
+    "x.u.yaml.a: unset becomes 2",
+  ],
   ["a key of a file", { "u.yaml": "a: 1" }, { "u.yaml": "a: 2" }, "x.u.yaml.a: 1 becomes 2"],
 ])("%s is one line", (_, before, after, line) => {
   expect(changedFields({ x: before }, { x: after })).toEqual([line]);

@@ -140,6 +140,8 @@ async function makePair(platform, edits) {
   const mayBeRefused = difference.changes.some(
     ({ rank, code }) =>
       (["data", "refused"].includes(rank) && code !== "missing-secret") ||
+      // A server without controllers binds no PVC, and only a bound one can grow.
+      (code === "grown-claim" && difference.target === "helm") ||
       ["older-patch", "other-milvus-line", "added-members", "dropped-section"].includes(code),
   );
   return {

@@ -44,7 +44,10 @@ export function testPairs(platform) {
 }
 
 async function tryPair({ platform, cluster, checkout, pair, number }) {
-  const [first, second] = pair.texts.map((text) => text.replaceAll(place, cluster.name));
+  // The chart makes a Secret p-minio itself.
+  const [first, second] = pair.texts.map((text) =>
+    text.replaceAll(place, cluster.name).replaceAll("secret p-minio", "secret dump-keys"),
+  );
   const use = async (text) => {
     checkout.write("cluster.mvs", text);
     await cluster.provide(checkout, compileFor(platform.target, text));
