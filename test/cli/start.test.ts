@@ -30,7 +30,7 @@ beforeEach(() => {
     rmSync(folder, { recursive: true, force: true });
     mkdirSync(folder, { mode: 0o755 });
   }
-  for (const file of readdirSync(built).filter((name) => /\.(?:js|json|br)$/.test(name)))
+  for (const file of readdirSync(built).filter((name) => /\.(?:js|json|map)$/.test(name)))
     cpSync(join(built, file), join(dist, file));
 });
 
