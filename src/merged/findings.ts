@@ -32,7 +32,10 @@ export function lintOwnValues(output: ReadBack, stated: View, plan: OwnLintPlan)
   const isRepeated = (finding: Diagnostic, ruled: Diagnostic): boolean => {
     if (ruled.code !== finding.code && ruled.code !== programCodes[finding.code]) return false;
     const isOfStatement = !isOwn(finding.primary) || ruled.code !== finding.code;
-    return ruled.message === finding.message || (isOfStatement && isSameSubject(ruled, finding));
+    // The cluster's `healthcheck` is reported for one role, and stands for all.
+    const health = finding.component && origins.spanOf(["components", finding.component, "health"]);
+    const isSame = isSameSubject(ruled, finding) || ruled.primary === health;
+    return ruled.message === finding.message || (isOfStatement && isSame);
   };
 
   /** What the user did not write in the own values is reported at its statement. */

@@ -72,7 +72,9 @@ describe.each(targets)("%s", (target) => {
       [[], "", 1],
     ]) {
       const { exit, output } = await world.apply(words, answer);
-      expect(output).toContain(`shop, ${target}: new\n\nSteps, in deploy:`);
+      expect(output).toMatch(
+        new RegExp(`shop, ${target}: new\n(?:warning: No node .*\n)?\nSteps, in deploy:`),
+      );
       expect([exit, world.changed, Object.keys(world.host.files())]).toEqual([
         code,
         [],
@@ -187,7 +189,11 @@ describe.each(targets)("%s", (target) => {
       !!world.docker.named("shop-milvusc-lock");
     const unlocked = [];
     world.fault = (call) =>
-      void (/^\w+ (?:apply -|upgrade|compose up)(?!.*--dry-run)/.test(call) && !hasLock() && unlocked.push(call));
+      void (
+        /^\w+ (?:apply -|upgrade|compose up)(?!.*--dry-run)/.test(call) &&
+        !hasLock() &&
+        unlocked.push(call)
+      );
     expect([(await world.apply()).exit, unlocked, hasLock()]).toEqual([0, [], false]);
 
     const lock = { job: "move", holder: "bob@desk", since: "noon" };

@@ -28,6 +28,7 @@ const replacedStore = {
   "unused-network": "a network whose members are gone does nothing",
   "partly-ephemeral-data": "the data that was not kept either is kept now",
   "unused-queue-key": "the keys of the other product mean nothing",
+  "stale-omit": "the other product has no values to hold back",
 };
 
 export const versionFaults: readonly Fault[] = [

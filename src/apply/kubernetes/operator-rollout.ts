@@ -118,6 +118,12 @@ function explainResource(resource: KubeObject, hasOutdatedRoles: boolean): reado
 
   const unmet = listOf(resource.status?.conditions)
     .map(fieldsOf)
-    .find(({ status }) => status !== "True");
-  return unmet ? [[`${unmet.type} is not true`, unmet.reason].filter(Boolean).join(": ")] : [];
+    .filter(({ status }) => status !== "True");
+  // The operator creates no role until it has reached each store.
+  const ofStores = unmet.filter(({ type }) => !String(type).startsWith("Milvus"));
+  if (ofStores.length === 0) return unmet.slice(0, 1).map(({ type }) => `${type} is not true yet`);
+  return ofStores.map(
+    ({ type, reason, message }) =>
+      `${type} is not true: ${String(message ?? reason).replace(/\s+/g, " ")}`,
+  );
 }

@@ -190,6 +190,13 @@ describe("the operator", () => {
     );
   });
 
+  test("says which store it cannot use", async () => {
+    const live = resource("0");
+    live.status.conditions.push({ type: "StorageReady", status: "False", message: "no bucket" });
+    const { causes } = await judgeResource(namespace, live, []);
+    expect(causes.map(({ reason }) => reason)).toEqual(["StorageReady is not true: no bucket"]);
+  });
+
   test.each([
     ["own", []],
     ["older", ["milvus/shop"]],
