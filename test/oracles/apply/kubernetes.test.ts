@@ -38,7 +38,8 @@ withOracle(
     };
     for (const [index, helm] of helms.entries())
       describe(`a release of ${helm}`, () => testRelease((name) => open(name, index)));
-    testPairs({ target: "helm", open });
+    // Other series need other charts.
+    testPairs({ target: "helm", open, excluded: /milvus (?!2\.6\.)/ });
   },
 );
 
