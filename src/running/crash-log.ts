@@ -10,5 +10,10 @@ export function pickCrashLines(lines: readonly string[]): readonly string[] {
   const panic = lines.findLastIndex((line) =>
     /^(?:panic|fatal error): |\[(?:FATAL|PANIC)\]|^flag provided but/.test(line),
   );
-  return (panic === -1 ? lines : lines.slice(0, panic + 1)).slice(-shownLines);
+  if (panic === -1) return lines.slice(-shownLines);
+
+  // The stacks of the crash before this one end with a file of Go.
+  const upToPanic = lines.slice(0, panic + 1);
+  const earlierStack = upToPanic.findLastIndex((line) => /^\t.*\.(?:go|s):\d+/.test(line));
+  return upToPanic.slice(earlierStack + 1).slice(-shownLines);
 }

@@ -2,14 +2,17 @@
 import { checksumLabel } from "../../../targets/compose/names.ts";
 import { hostPath } from "../../doctor/collect/inspect.ts";
 import { isCheckMount } from "../../read/cluster/data-check.ts";
-import { type Fields, fieldsOf, isSame, without } from "../../read/fields.ts";
+import { compareValues, type Fields, fieldsOf, isSame, without } from "../../read/fields.ts";
 import { currentText } from "../../read/value.ts";
 import type { Workload } from "../../read/view.ts";
 import { changedFields } from "../fields.ts";
 import type { EngineContainer } from "./project.ts";
 
-/** `docker update` changes these, and Compose does not notice. */
-const updatableFields = ["deploy", "restart"];
+/** Compose does not notice `docker update`. A limit of 0 is no update: an engine without cgroups discards limits. */
+function wasUpdated(actual: Fields, written: Fields): boolean {
+  const limits = compareValues(written.deploy, actual.deploy);
+  return actual.restart !== written.restart || limits.some(({ after }) => after !== "0");
+}
 
 /** Returns whether a service needs new containers although its definition is the one that they were made from. */
 export function needsNewContainers(
@@ -18,8 +21,6 @@ export function needsNewContainers(
   containers: readonly EngineContainer[],
 ): boolean {
   const written = fieldsOf(service.node?.value);
-  const isUpdated = updatableFields.some((key) => !isSame(actual[key], written[key]));
-
   const wanted = service.networks.map(({ name }) => currentText(name)).sort();
   const hasOtherNetworks = ({ state, networks }: EngineContainer): boolean =>
     (state === "running" || networks.length > 0) &&
@@ -29,7 +30,9 @@ export function needsNewContainers(
   const wasRefused = ({ error, state }: EngineContainer): boolean =>
     error !== undefined && state !== "restarting";
 
-  return isUpdated || containers.some(hasOtherNetworks) || containers.some(wasRefused);
+  return (
+    wasUpdated(actual, written) || containers.some(hasOtherNetworks) || containers.some(wasRefused)
+  );
 }
 
 /** Returns lines such as `standalone, image: A becomes B`. `emitted` is the service as milvusc has written it. */

@@ -15,6 +15,7 @@ import { findOtherUsers, isAttached, sortLeftoverNetworks } from "./networks.ts"
 import { isStarted } from "./progress.ts";
 import { type EngineContainer, listServices, type Project, readServices } from "./project.ts";
 import {
+  addDependents,
   recreateServices,
   removeContainers,
   removeNetworks,
@@ -87,10 +88,8 @@ function listSteps(
     replaced.length + changedNetworks.length === 0 &&
     services.every((service) => isStarted(service, containers));
 
-  const first = [
-    ...leftovers.removedFirst,
-    ...[...containers, ...leftovers.removedLast].filter(isInTheWay),
-  ];
+  const others = [...containers, ...leftovers.removedLast];
+  const first = addDependents([...leftovers.removedFirst, ...others.filter(isInTheWay)], others);
   const last = [
     ...removeContainers(
       project,

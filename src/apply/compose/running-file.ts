@@ -178,7 +178,8 @@ function readAddedVariables(
   const environment = fieldsOf(service.environment);
   const changed = Object.entries(variables).filter(([name, value]) => {
     const [hosts, rest] = String(environment[name]).split(/\$\{NO_PROXY:-\}$/);
-    return rest !== undefined && value !== hosts + own;
+    // podman-compose fills an unset variable in from the service itself.
+    return rest !== undefined && value !== hosts + own && value !== `${hosts}${own || hosts}`;
   });
   const absent = Object.keys(environment).filter(
     (name) => environment[name] && !Object.hasOwn(variables, name),

@@ -32,8 +32,41 @@ export function removeContainers(
   project: Project,
   containers: readonly EngineContainer[],
 ): readonly Step[] {
-  const ids = containers.map(({ raw }) => raw.Id);
-  return [...stopContainers(project, containers), ...runOnIds(project, ["rm"], ids)];
+  return [...stopContainers(project, containers), ...removeDependentsFirst(project, containers)];
+}
+
+function removeDependentsFirst(
+  project: Project,
+  containers: readonly EngineContainer[],
+): readonly Step[] {
+  const needed = containers.filter((container) =>
+    containers.some((other) => requires(other, container)),
+  );
+  const ids = containers
+    .filter((container) => !needed.includes(container))
+    .map(({ raw }) => raw.Id);
+  return ids.length === 0
+    ? []
+    : [...runOnIds(project, ["rm"], ids), ...removeDependentsFirst(project, needed)];
+}
+
+function requires(dependent: EngineContainer, { raw }: EngineContainer): boolean {
+  return dependent.raw.Dependencies?.includes(raw.Id) === true;
+}
+
+/** Returns these containers with those of `candidates` without which Podman does not remove them. */
+export function addDependents(
+  containers: readonly EngineContainer[],
+  candidates: readonly EngineContainer[],
+): readonly EngineContainer[] {
+  const dependents = candidates.filter(
+    (candidate) =>
+      !containers.includes(candidate) &&
+      containers.some((container) => requires(candidate, container)),
+  );
+  return dependents.length === 0
+    ? containers
+    : addDependents([...containers, ...dependents], candidates);
 }
 
 /** Returns the step that removes networks. The engine refuses one on which a container runs. */

@@ -67,6 +67,8 @@ export const Inspected = z.object({
   Image: text,
   LogPath: text,
   RestartCount: number,
+  /** The IDs of the containers that Podman does not remove before this one. */
+  Dependencies: texts,
   Config: z.optional(Config),
   State: z.optional(State),
   HostConfig: z.optional(HostConfig),

@@ -12,6 +12,7 @@ import {
 } from "../../../src/apply/compose/leftovers.ts";
 import { sortLeftoverNetworks } from "../../../src/apply/compose/networks.ts";
 import { Watch } from "../../../src/apply/compose/progress.ts";
+import { addDependents, removeContainers } from "../../../src/apply/compose/steps.ts";
 import { containerOf } from "../../../src/doctor/collect/inspect.ts";
 import { known } from "../../../src/read/value.ts";
 import { pickCrashLines } from "../../../src/running/crash-log.ts";
@@ -143,6 +144,19 @@ describe("leftovers", () => {
     expect(findHalfMade([old, { ...successor, startedAt: 2 }])).toEqual([]);
   });
 
+  test("containers go by ID, Milvus before its stores, and on Podman each before what it requires", () => {
+    const [etcd, proxy] = [create("etcd"), role("proxy")];
+    proxy.raw.Dependencies = ["etcd"];
+    const going = addDependents([etcd], [proxy, create("minio")]);
+    const steps = removeContainers({ engine: new Engine("podman", {}) }, going);
+    expect(steps.map(({ text }) => text)).toEqual([
+      "podman stop proxy",
+      "podman stop etcd",
+      "podman rm proxy",
+      "podman rm etcd",
+    ]);
+  });
+
   test("a network goes only if it is the project's, was ours, and nothing else needs it", () => {
     const network = (name, project = "shop") => ({
       name,
@@ -227,10 +241,9 @@ describe("a crash", () => {
   });
 
   test("is explained by its panic, and not by the stacks after it", () => {
-    expect(pickCrashLines(["start", "panic: no etcd", ...Array(50).fill("main.go:1")])).toEqual([
-      "start",
-      "panic: no etcd",
-    ]);
+    expect(
+      pickCrashLines(["\tmain.go:1", "start", "panic: no etcd", ...Array(50).fill("main.go:1")]),
+    ).toEqual(["start", "panic: no etcd"]);
   });
 });
 
