@@ -80,9 +80,8 @@ export async function judgeResource(
   const isDone =
     isObserved(live) && isUpdated && conditionOf(live, "MilvusReady")?.status === "True";
 
-  const pairs = isObserved(live)
-    ? await Promise.all(roles.map((role) => freeRollout(namespace, live, role, running)))
-    : [];
+  // While a rollout is stuck, the operator does not report the new generation as observed.
+  const pairs = await Promise.all(roles.map((role) => freeRollout(namespace, live, role, running)));
   const explanations =
     isDone || parts.waiting.length > 0 ? [] : explainResource(live, inUse.some(isOutdated));
   return {

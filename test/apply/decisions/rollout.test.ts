@@ -145,7 +145,7 @@ describe("the operator", () => {
     },
     spec: { components: { image: "common", queryNode: { replicas: 1, image: "own" } } },
     status: {
-      observedGeneration: 3,
+      observedGeneration: rollingId ? 1 : 3,
       conditions: [
         { type: "MilvusReady", status: "True" },
         { type: "MilvusUpdated", status: "False", ...updated },

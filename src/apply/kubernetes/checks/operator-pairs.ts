@@ -10,7 +10,7 @@ import { isLongUnready, isObserved } from "../rollout.ts";
 import { type Role, selectDeployments } from "./operator-workloads.ts";
 import { hasEnded, isBroken, isTerminating, selectPods } from "./pods.ts";
 
-/** Returns the step that lets the rollout of a role go on. The operator must have seen the resource's last change. */
+/** Returns the step that lets the rollout of a role go on. */
 export async function freeRollout(
   namespace: Namespace,
   resource: KubeObject,
