@@ -134,7 +134,7 @@ describe.each(targets)("%s", (target) => {
     world.clone(program(target, after));
     await expectRefusal(
       world,
-      /refused: data is at risk.*--script move\.sh.*allow data-left-behind/s,
+      /refused: data is at risk.*apply --move.*allow data-left-behind/s,
     );
   });
 

@@ -399,6 +399,6 @@ describe("without a file", () => {
     const program = dev("deploy/dev").replace(">", "target k8s { namespace a }\n>");
     const { files } = await run("build", program);
     const { output } = await run("upgrade --to 3.0.6", program, files);
-    expect(output).toContain("cd deploy/dev");
+    expect(output).toContain("--target compose --out deploy/dev --check");
   });
 });
