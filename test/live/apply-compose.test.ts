@@ -9,7 +9,7 @@ import { canSearch, milvusVersion, python, smoke, usualQueue, withClusters } fro
 
 const timeout = 1_800_000;
 const prepare = process.env.MILVUSC_LIVE_PREPARE ?? ":";
-const port = 21840;
+const port = 22360;
 const apply = "milvusc apply --yes --timeout 10m 2>&1";
 
 function write(

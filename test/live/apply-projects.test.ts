@@ -14,7 +14,7 @@ function write(folder, statements = "", block = 'out "."') {
   return cluster.shell(`set -e; mkdir -p ${folder}; cd ${folder}; cat >cluster.mvs <<'END'
 cluster shop standalone <
   milvus 2.6.27; registry "docker.io" "${registry}"; registry "quay.io" "${registry}"
-  expose client 127.0.0.1:21845
+  expose client 127.0.0.1:22365
   ${statements}
   target compose { project ${name}; ${block} }
 >
@@ -69,17 +69,17 @@ await withClusters(() => {
   test("a network is created anew, and a leftover goes unless --no-prune keeps it", {
     timeout,
   }, async () => {
-    await start("one", "attu; expose attu 127.0.0.1:21846; config { log.level warn }");
+    await start("one", "attu; expose attu 127.0.0.1:22366; config { log.level warn }");
     await write("one", "config { log.level warn }");
     expect(await apply("one", "--no-prune")).toMatch(/attu-1 of attu: --no-prune/);
 
     await write(
       "one",
-      "network backend { members all; mtu 1400 }; expose standalone.metrics 127.0.0.1:21846",
+      "network backend { members all; mtu 1400 }; expose standalone.metrics 127.0.0.1:22366",
     );
     const output = await apply("one");
     expect(output).toMatch(/_backend, driver_opts.*mtu: unset becomes 1400/);
-    expect(output).not.toMatch(/21845.*(?:unset|removed)|data at risk/);
+    expect(output).not.toMatch(/22365.*(?:unset|removed)|data at risk/);
     expect(await run("one", `docker network inspect ${name}_backend`)).toContain('mtu": "1400"');
     expect(await cluster.containers()).toHaveLength(3);
     expect(await plan("one")).toContain("nothing changes");
@@ -174,11 +174,11 @@ await withClusters(() => {
   test("an engine on another host tries a new port itself", { timeout }, async () => {
     await start("one");
     await pretend({ Name: "elsewhere" });
-    const listener = createServer().listen(21846, "127.0.0.1");
+    const listener = createServer().listen(22366, "127.0.0.1");
     onTestFinished(() => void listener.close());
     const before = await cluster.containers();
 
-    await write("one", "expose standalone.metrics 127.0.0.1:21846");
+    await write("one", "expose standalone.metrics 127.0.0.1:22366");
     expect(await apply("one")).toContain("the engine cannot publish a new host port");
     expect(await cluster.containers()).toEqual(before);
   });

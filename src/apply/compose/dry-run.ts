@@ -1,4 +1,5 @@
 /** Asks Compose what `up` would do to the containers and networks that exist. */
+import type { Workload } from "../../read/view.ts";
 import { labelOf } from "../../running/docker/objects.ts";
 import {
   type EngineContainer,
@@ -65,17 +66,26 @@ export async function askCompose(
   const isOutdated = ({ service, raw }: EngineContainer): boolean =>
     !hashes.includes(`${service} ${labelOf(raw, "config-hash")}`);
   const replaced = nameServices(containers.filter(isOutdated));
-  const dependents = listStartedServices(project).filter(({ waitsFor }) =>
-    waitsFor?.some(({ workload }) => replaced.includes(workload)),
-  );
   return {
     ...unknown,
     replaced,
-    restarted: dependents.map(({ name }) => name),
+    restarted: findDependents(listStartedServices(project), replaced),
     unchecked: [
       "whether `up` changes more than is listed: Compose could not finish its dry run, so the step runs",
     ],
   };
+}
+
+/** Returns the services that depend on these, also through others. Compose 2.26 replaces them all. */
+export function findDependents(
+  services: readonly Workload[],
+  names: readonly string[],
+): readonly string[] {
+  const direct = services
+    .filter(({ waitsFor }) => waitsFor?.some(({ workload }) => names.includes(workload)))
+    .map(({ name }) => name)
+    .filter((name) => !names.includes(name));
+  return direct.length === 0 ? [] : [...direct, ...findDependents(services, [...names, ...direct])];
 }
 
 /**

@@ -141,7 +141,7 @@ function describeServices(
     const lines = describeDifferences(before, service, fieldsOf(emitted[name]));
     if (replaced.includes(name)) return lines.length > 0 ? lines : `${name}: gets a new container`;
     return forecast?.restarted.includes(name)
-      ? [...lines, `${name}: restarts with what it depends on`]
+      ? [...lines, `${name}: may restart with what it depends on`]
       : lines;
   });
 }

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { parseDryRun } from "../../../src/apply/compose/dry-run.ts";
+import { findDependents, parseDryRun } from "../../../src/apply/compose/dry-run.ts";
 import {
   findHalfMade,
   findServicesWithoutDisk,
@@ -208,6 +208,13 @@ describe.each([
       removedNetworks: ["shop_backend"],
     });
   });
+});
+
+test("without a dry run, all that depends on a replaced service may restart", () => {
+  const services = Object.entries({ balancer: "proxy", proxy: "minio", grafana: "prometheus" }).map(
+    ([name, workload]) => ({ name, waitsFor: [{ workload }] }),
+  );
+  expect(findDependents(services, ["minio"])).toEqual(["proxy", "balancer"]);
 });
 
 describe("a crash", () => {
