@@ -149,12 +149,12 @@ function checkWith(server: OperatorServer): void {
     "a rolling upgrade waits for the new image, not only for the old condition",
     async () => {
       const text = (version) => `cluster roll distributed < milvus ${version}; mixcoord x2 >`;
-      const words = "upgrade a.mvs --to 2.6.27 --target operator --rolling --format json".split(
+      const words = "upgrade a.mvs --to 2.6.27 --target operator --rolling --script u.sh".split(
         " ",
       );
-      const { output } = await milvusc(words, { files: { "a.mvs": text("2.6.22") } });
-      const waits = JSON.parse(output)
-        .steps[2].commands.join("\n")
+      const { files } = await milvusc(words, { files: { "a.mvs": text("2.6.22") } });
+      const waits = /^run_upgrade\(\).*?^\}/ms
+        .exec(files["u.sh"])[0]
         .replace(/\\\n|'/g, "")
         .match(/--namespace roll wait .*/g);
       makeNamespace("roll");
