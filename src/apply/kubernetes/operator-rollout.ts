@@ -77,8 +77,12 @@ export async function judgeResource(
       !inUse.some(isOutdated) &&
       !Object.keys(live.metadata.labels ?? {}).some((key) => key.endsWith("-rolling-id"))
     : conditionOf(live, "MilvusUpdated")?.status === "True";
+  const isMoving = roles.some((role) => selectDeployments(role, inUse).length > 1);
   const isDone =
-    isObserved(live) && isUpdated && conditionOf(live, "MilvusReady")?.status === "True";
+    !isMoving &&
+    isObserved(live) &&
+    isUpdated &&
+    conditionOf(live, "MilvusReady")?.status === "True";
 
   // While a rollout is stuck, the operator does not report the new generation as observed.
   const pairs = await Promise.all(roles.map((role) => freeRollout(namespace, live, role, running)));

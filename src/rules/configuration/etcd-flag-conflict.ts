@@ -50,7 +50,9 @@ export const etcdFlagConflict = defineRule({
           component,
           params: { heartbeat, election },
           why: "etcd checks both values at startup, and exits.",
-          help: "Write milliseconds without a unit. ETCD_ELECTION_TIMEOUT must be at least 5 times ETCD_HEARTBEAT_INTERVAL, and at most 50000.",
+          help:
+            "Write milliseconds without a unit. " +
+            "ETCD_ELECTION_TIMEOUT must be at least 5 times ETCD_HEARTBEAT_INTERVAL, and at most 50000.",
         });
     }
   },

@@ -8,7 +8,14 @@ import type { Cause, Progress, Step } from "../../installer.ts";
 import type { Namespace } from "../namespace.ts";
 import { isLongUnready, isObserved } from "../rollout.ts";
 import { type Role, selectDeployments } from "./operator-workloads.ts";
-import { hasEnded, isBroken, isTerminating, selectPods } from "./pods.ts";
+import {
+  hasEnded,
+  isCrashing,
+  isTerminating,
+  lacksImage,
+  listStatuses,
+  selectPods,
+} from "./pods.ts";
 
 /** Returns the step that lets the rollout of a role go on. */
 export async function freeRollout(
@@ -38,6 +45,7 @@ export async function freeRollout(
     return { steps: [unlessChanged(namespace, outdated, removeOnePod(namespace, outdated))] };
 
   // The label has the generation that began the rollout. While it is there, the operator ignores a correction.
+  // The operator's own defaults can raise the generation too. The rollout then goes on without the label.
   const label = `milvus.io/${key}-rolling-id`;
   const isSuperseded = blocking.length > 0 && Number(labels?.[label]) < Number(generation);
   // With an autoscaler, the operator needs the label to stop the old pods.
@@ -65,7 +73,15 @@ function hasBlockingPod(deployment: KubeObject, live: readonly KubeObject[], now
   if (!isSteady || Number(status?.readyReplicas ?? 0) >= Number(spec?.replicas)) return false;
 
   const isRefused = conditionOf(deployment, "ReplicaFailure")?.status === "True";
-  return isRefused || pods.some((pod) => isBroken(pod) || isLongUnready(pod, now));
+  return isRefused || pods.some((pod) => hasFault(pod) || isLongUnready(pod, now));
+}
+
+/** Each pod of a sound rollout is pending for a while, so that alone is no fault. */
+function hasFault(pod: KubeObject): boolean {
+  const isUnschedulable = conditionOf(pod, "PodScheduled")?.status === "False";
+  return (
+    isUnschedulable || listStatuses(pod).some((status) => isCrashing(status) || lacksImage(status))
+  );
 }
 
 /** A ReplicaSet removes a pod that is not ready before any that is. */
