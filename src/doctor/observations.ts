@@ -344,8 +344,7 @@ const Observations = z.object({
     isRootless: flag,
     isSnap: flag,
   }),
-  /** An application includes the files, and has an override file that was not read. */
-  isOverridden: flag,
+  hasUnreadOverride: flag,
   /** The Compose project or the namespace. */
   place: maybe(text),
   /** Whether the project has another name than its files give it. */

@@ -63,7 +63,8 @@ export async function checkHost(project: Project, comparison: Comparison): Promi
         : []),
       ...(mounted.length > 0
         ? [
-            `The engine runs on another host or in a virtual machine, and may not see ${listed(mounted)}. ${remoteMountRemedy}`,
+            "The engine runs on another host or in a virtual machine, " +
+              `and may not see ${listed(mounted)}. ${remoteMountRemedy}`,
           ]
         : []),
     ],
@@ -197,7 +198,12 @@ function warnOfMemory({ info }: Project, services: readonly Workload[]): readonl
   return services.flatMap(({ name, limits, requests }) => {
     const bytes = Number((limits.memory ?? requests.memory)?.text);
     if (!total || !(bytes > total)) return [];
-    return `${name} may use ${formatBytes(bytes)} of memory, and the engine has ${(total / 2 ** 30).toFixed(1)}Gi. It starts, but may be killed under load.`;
+
+    const available = `${(total / 2 ** 30).toFixed(1)}Gi`;
+    return (
+      `${name} may use ${formatBytes(bytes)} of memory, and the engine has ${available}. ` +
+      "It starts, but may be killed under load."
+    );
   });
 }
 

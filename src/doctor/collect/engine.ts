@@ -102,8 +102,8 @@ export async function observeEngine(
   ]);
   if (localRoot !== undefined) await knockAtPorts(members, session);
   const others = (all ?? []).filter((one) => !own.includes(one)).map((one) => containerOf(one));
-  const isOverridden = own.some((raw) => hasOverrideAbove(raw, files)) || undefined;
-  if (isOverridden)
+  const hasUnreadOverride = own.some((raw) => hasOverrideAbove(raw, files)) || undefined;
+  if (hasUnreadOverride)
     session.gaps.push({
       what: "whether the containers are what the files say",
       why: "the application has an override file, which `milvusc apply --dry-run` reads",
@@ -112,7 +112,7 @@ export async function observeEngine(
     observationsVersion: 1,
     at,
     platform: { ...survey.platform, composeVersion },
-    isOverridden,
+    hasUnreadOverride,
     place,
     files,
     containers: all && containers.map((one) => (isMember(one) ? one : asClient(one))),
