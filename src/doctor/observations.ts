@@ -291,7 +291,6 @@ const Objects = z.object({
   /** The releases to which the pods of Milvus belong. */
   releases: maybe(texts),
   isOfHelm: flag,
-  /** The network policies of the files that the namespace lacks, or has with other rules. */
   driftedPolicies: maybe(z.array(z.object({ name: text, isMissing: flag, differences: texts }))),
   /** `object` is such as `Pod/etcd-0`. */
   events: z.array(z.object({ object: text, reason: text, message: text, last: number })),

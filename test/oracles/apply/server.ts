@@ -34,6 +34,14 @@ export class Server {
       );
     kubectl(["wait", "--for=condition=Established", "crd", "--all"]);
 
+    // The samples name these classes, and the server admits no pod whose class is missing.
+    const metadata = { name: "own" };
+    await this.request("POST", "/apis/node.k8s.io/v1/runtimeclasses", { metadata, handler: "own" });
+    await this.request("POST", "/apis/scheduling.k8s.io/v1/priorityclasses", {
+      metadata,
+      value: 1,
+    });
+
     const { stdout } = kubectl(["api-resources", "--namespaced", "--verbs=list", "--no-headers"]);
     this.kinds = [...stdout.matchAll(/^(\S+) .* (\S+) +true +(\S+)$/gm)]
       .map(([, plural, apiVersion, kind]) => ({ plural, apiVersion, kind }))
