@@ -38,8 +38,8 @@ withOracle(
     };
     for (const [index, helm] of helms.entries())
       describe(`a release of ${helm}`, () => testRelease((name) => open(name, index)));
-    // Other series need other charts.
-    testPairs({ target: "helm", open, excluded: /milvus (?!2\.6\.)/ });
+    // Other series need other charts, and a PVC that is not bound cannot grow.
+    testPairs({ target: "helm", open, excluded: /milvus (?!2\.6\.)|log-files .*disk/ });
   },
 );
 
