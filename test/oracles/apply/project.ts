@@ -181,14 +181,20 @@ export class TestProject {
   }
 }
 
-function describeContainer({ Id, Name, State, Config, HostConfig, NetworkSettings }) {
+function describeContainer({ Id, Name, State, Config, HostConfig, NetworkSettings }, _, all) {
+  // When it scales down, Compose 2.26 may keep the replicas 1 and 3. So they are numbered anew.
+  const stem = Name.replace(/\d+$/, "");
+  const position = all.filter(
+    (other) => other.Name.replace(/\d+$/, "") === stem && other.Name <= Name,
+  ).length;
+
   const service = Config.Labels["com.docker.compose.service"];
   const labels = Object.entries(Config.Labels).filter(
     ([key]) => !key.startsWith("com.docker.compose."),
   );
   const networks = Object.entries(NetworkSettings.Networks).map(([name, { Aliases }]) => [
     name,
-    [...new Set(Aliases)].filter((alias) => !Id.startsWith(alias)).sort(),
+    [...new Set(Aliases)].filter((alias) => !Id.startsWith(alias) && `/${alias}` !== Name).sort(),
   ]);
 
   const content = {
@@ -205,7 +211,7 @@ function describeContainer({ Id, Name, State, Config, HostConfig, NetworkSetting
     state: State.Status,
   };
   return [
-    `container ${Name}`,
+    `container ${stem}${position}`,
     {
       id: `${Id} ${State.StartedAt}`,
       names: [service],
