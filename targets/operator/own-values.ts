@@ -1,4 +1,5 @@
 /** The resource as leaves, for `values`, `defaults chart` and `omit`. Defaults are from milvus_webhook.go @1.3.8. */
+
 import { settingId } from "../../src/catalog/charts/stated-settings.ts";
 import type { Yaml } from "../../src/emit/artifact.ts";
 import { type Installation, slotsOf } from "../../src/emit/charts/installation.ts";
@@ -11,6 +12,7 @@ import {
   textOfLeaf,
   variablesIn,
 } from "../../src/emit/own-values/leaves.ts";
+import { ownValuesIn } from "../../src/emit/own-values/merge.ts";
 import {
   imageLeaf,
   roleLeaf,
@@ -137,8 +139,13 @@ function ofComponents(leaf: Leaf, [field = "", ...keys]: KeyPath, layout: Instal
     // With `monitor`, Prometheus would read each pod twice.
     case "disableMetric":
       return opinionIf(layout.deployment.monitoring === undefined, leaf);
+    // Roles with different images need `all`, unless the user has chosen a mode.
+    case "imageUpdateMode": {
+      const isChosen = valueAt(ownValuesIn(layout).values, leaf.path) !== undefined;
+      return opinionIf(leaf.value !== "all" || isChosen, shared);
+    }
     default:
-      return opinionIf(["imageUpdateMode", "rollingMode", "env"].includes(field), shared);
+      return opinionIf(["rollingMode", "env"].includes(field), shared);
   }
 }
 

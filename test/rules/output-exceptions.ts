@@ -6,6 +6,7 @@ const kubernetes = ["k8s", "helm", "operator"];
 const installers = ["helm", "operator"];
 
 export const exceptions = [
+  { codes: ["etcd-flag-conflict"], programs: /"5s"/, reportedAs: "invalid-command" },
   {
     codes: ["invalid-erasure-set"],
     programs: /seaweedfs/,

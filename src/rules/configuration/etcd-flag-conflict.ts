@@ -7,6 +7,13 @@ import { atVariable } from "../fixes.ts";
 import { literalOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
+const timingAdvice = {
+  why: "etcd checks both values at startup, and exits.",
+  help:
+    "Write milliseconds without a unit. " +
+    "ETCD_ELECTION_TIMEOUT must be at least 5 times ETCD_HEARTBEAT_INTERVAL, and at most 50000.",
+};
+
 export const etcdFlagConflict = defineRule({
   code: "etcd-flag-conflict",
   severity: "error",
@@ -49,10 +56,7 @@ export const etcdFlagConflict = defineRule({
           at: ["components", component, "variables", tuned.name],
           component,
           params: { heartbeat, election },
-          why: "etcd checks both values at startup, and exits.",
-          help:
-            "Write milliseconds without a unit. " +
-            "ETCD_ELECTION_TIMEOUT must be at least 5 times ETCD_HEARTBEAT_INTERVAL, and at most 50000.",
+          ...timingAdvice,
         });
     }
   },
@@ -75,6 +79,20 @@ export const etcdFlagConflict = defineRule({
           if (!set || resolvedOf(set.value) === undefined) continue;
           report("repeated", { at: set.at, component, params: { variable, flag, name } });
         }
+
+        // `invalid-command` reports a value that is no number.
+        const line = programOf(command)
+          .words.map(({ text }) => text)
+          .join(" ");
+        const flags = [...line.matchAll(/(--[a-z-]+)[= ](\d+)(?!\S)/g)];
+        const [heartbeat, election] = Object.keys(etcdTiming).map(
+          (key) =>
+            resolvedOf(variables.get(key)?.value)?.match(/^\d+$/)?.[0] ??
+            flags.find(([, flag]) => variableOfFlag(String(flag)) === key)?.[2],
+        );
+        const [at] = Object.keys(etcdTiming).flatMap((key) => variables.get(key)?.at ?? []);
+        if (at && heartbeat && election && !isValidTiming(heartbeat, election))
+          report("timing", { at, component, params: { heartbeat, election }, ...timingAdvice });
       }
     },
   },
