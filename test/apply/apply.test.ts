@@ -132,10 +132,7 @@ describe.each(targets)("%s", (target) => {
   ])("refuses %j becoming %j in a clone without earlier output", async (before, after) => {
     const world = await installed(program(target, before));
     world.clone(program(target, after));
-    await expectRefusal(
-      world,
-      /refused: data is at risk.*apply --move.*allow data-left-behind/s,
-    );
+    await expectRefusal(world, /refused: data is at risk.*apply --move.*allow data-left-behind/s);
   });
 
   test("refuses what the guard of the build refuses", async () => {
@@ -310,7 +307,7 @@ test.each([
   async (target, statefulSet) => {
     const world = await installed(program(target));
     world.edit(program(target, "storage etcd { disk 30Gi }"));
-    await expectRefusal(world, /refused: .*cannot change\n.*--cascade=orphan/);
+    await expectRefusal(world, /refused: .*cannot change in place\n.*--cascade=orphan/);
     world.kubernetes.remove(statefulSet);
     expect((await world.apply()).exit).toBe(0);
   },
