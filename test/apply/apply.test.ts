@@ -73,7 +73,9 @@ describe.each(targets)("%s", (target) => {
     ]) {
       const { exit, output } = await world.apply(words, answer);
       expect(output).toMatch(
-        new RegExp(`shop, ${target}: new\n(?:warning: No node .*\n)?\nSteps, in deploy:`),
+        new RegExp(
+          `shop, ${target}: new\n(?:warning: No node .*\n)?(?:\nNot checked:\n.* has no dry run\n)?\nSteps, in deploy:`,
+        ),
       );
       expect([exit, world.changed, Object.keys(world.host.files())]).toEqual([
         code,
