@@ -1,4 +1,5 @@
 /** The person or the CI job that runs `apply`: questions, Ctrl-C, and the name that a lock records. */
+import { existsSync, readFileSync } from "node:fs";
 import { userInfo } from "node:os";
 import { createInterface } from "node:readline";
 import { isatty } from "node:tty";
@@ -49,8 +50,14 @@ function readLine(signal: AbortSignal): Promise<string> {
 
 function isRunning(processId: number): boolean {
   try {
-    return process.kill(processId, 0);
+    return process.kill(processId, 0) && !isZombie(processId);
   } catch (error) {
     return (error as NodeJS.ErrnoException).code !== "ESRCH";
   }
+}
+
+/** A script that was killed with its parent stays in the table of processes until init collects it. */
+function isZombie(processId: number): boolean {
+  const status = `/proc/${processId}/status`;
+  return existsSync(status) && /^State:\s+Z/m.test(readFileSync(status, "utf8"));
 }
