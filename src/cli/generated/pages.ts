@@ -3,6 +3,7 @@ import adopting_md from "../../../docs/operate/adopting.md?raw";
 import api_md from "../../../docs/reference/api.md?raw";
 import application_md from "../../../docs/deploy/application.md?raw";
 import apply_md from "../../../docs/operate/apply.md?raw";
+import apply_reference_md from "../../../docs/operate/apply-reference.md?raw";
 import autopilot_md from "../../../docs/deploy/autopilot.md?raw";
 import backups_md from "../../../docs/operate/backups.md?raw";
 import backups_reference_md from "../../../docs/operate/backups-reference.md?raw";
@@ -85,6 +86,7 @@ export const pages: Readonly<Record<string, string>> = {
   "api": api_md,
   "application": application_md,
   "apply": apply_md,
+  "apply-reference": apply_reference_md,
   "autopilot": autopilot_md,
   "backups": backups_md,
   "backups-reference": backups_reference_md,
