@@ -11,8 +11,6 @@ import { Failure } from "../running/tools.ts";
 import type { Built, Findings, Installed } from "./installer.ts";
 import { confirmableCodes, downgradeCodes, joinRefusals, refuseChanges } from "./refusals.ts";
 
-export { downgradeCodes, downgradeRefusal } from "./refusals.ts";
-
 type Lists = "fields" | "notes" | "removed" | "kept" | "unchecked" | "refusals" | "steps";
 
 export interface Plan extends Required<Pick<Installed, Lists>> {
@@ -26,16 +24,21 @@ export interface Plan extends Required<Pick<Installed, Lists>> {
 /** The installers look for the Secrets themselves, and rank each patch by what it changes. */
 const replacedCodes = ["missing-secret", "changed-patch"];
 
+/** Each installer removes such a component, or names it as kept. */
+const removalCodes = ["removed-component", "removed-console"];
+
 /** Returns the ranked changes, the steps and all refusals that need no further look at the cluster. */
 export async function planOf(built: Built, installed: Installed): Promise<Plan> {
   const { snapshot } = built;
   const { before, after = snapshot.files, fields, steps } = installed;
   const { removed = [], kept = [], unchecked = [] } = installed;
 
+  const isSettled = (change: Change): boolean =>
+    removalCodes.includes(change.code) || installed.isSettled?.(change) === true;
   const compared = before && (await compareSides(snapshot, before, after));
   const changes = [...(compared?.changes ?? []), ...installed.changes]
     .filter(({ code }) => !replacedCodes.includes(code))
-    .flatMap((change) => (installed.isSettled?.(change) ? settle(change) : confirm(change, built)));
+    .flatMap((change) => (isSettled(change) ? settle(change) : confirm(change, built)));
   const difference: Difference = {
     cluster: snapshot.cluster,
     target: snapshot.target,

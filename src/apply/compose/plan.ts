@@ -23,9 +23,6 @@ import {
   stopContainers,
 } from "./steps.ts";
 
-/** The steps do what the help of these changes asks for, or the plan names what stays. */
-const removalCodes = ["left-in-place", "removed-component", "removed-console"];
-
 /** Returns what is installed, and the steps that make it what the files say. */
 export function planProject(project: Project, comparison: Comparison): Installed {
   const { wanted, inventory, containers, forecast, leftovers, running, replaced } = comparison;
@@ -69,7 +66,7 @@ export function planProject(project: Project, comparison: Comparison): Installed
       text: JSON.stringify(root?.value, null, 1),
     })),
     isSettled: ({ code }) =>
-      removalCodes.includes(code) || (code === "older-patch" && !hasOtherMilvusRun(comparison)),
+      code === "left-in-place" || (code === "older-patch" && !hasOtherMilvusRun(comparison)),
   };
 }
 

@@ -39,18 +39,16 @@ function loadGroupsOf(view: View): string {
   return currentText(loadDefault(view, "load")).split(",").sort().join(", ");
 }
 
-/** The advice for removing the query nodes of a resource group. Empty for other components, or without groups. */
-export function adviceBeforeRemoval(
+/** Returns why removing the query nodes of a resource group is an outage. Empty for other components, or without groups. */
+export function explainLostGroup(
   component: string,
   before: View,
   after: View,
-): readonly string[] {
+): { readonly why?: string } {
   const hasGroups = [before, after].some(({ workloads }) =>
     workloads.flatMap(byResourceGroup).some(resourceGroupOf),
   );
-  return withoutGroup(component) === "querynode" && hasGroups
-    ? [
-        "The collections of this resource group cannot be searched without it. Load them into another group first.",
-      ]
-    : [];
+  const why =
+    "The collections of this resource group cannot be searched without it. Load them into another group first.";
+  return withoutGroup(component) === "querynode" && hasGroups ? { why } : {};
 }

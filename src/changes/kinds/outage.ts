@@ -20,7 +20,7 @@ import type { Comparison } from "../pair.ts";
 import type { Platform } from "../platform.ts";
 import { isSameResolved } from "../stores.ts";
 import { causesOf } from "./causes.ts";
-import { adviceBeforeRemoval, movedCollections } from "./groups.ts";
+import { explainLostGroup, movedCollections } from "./groups.ts";
 import { unmergedRoles } from "./versions.ts";
 
 /** Whether a component does not serve for a while, because its containers are replaced. */
@@ -122,8 +122,8 @@ const removedComponent = defineChange({
   code: "removed-component",
   rank: "outage",
   summary: "a running component is no longer in the files",
-  why: "Milvus may not answer while other components take over. The old component runs until you remove it.",
-  help: "Remove it in the same step.",
+  why: "Milvus may not answer while other components take over.",
+  help: "The old component runs until you remove it. Remove it in the same step.",
   source:
     "docs.docker.com/reference/cli/docker/compose/up (--remove-orphans); kubectl apply --prune",
   example: {
@@ -150,11 +150,8 @@ export function findRemovedComponents(
   return gone.map(({ name, before }) => ({
     object: namesOf(before),
     message: "no longer part of the deployment",
-    help: [
-      ...adviceBeforeRemoval(name, old, after),
-      platform.removalAdvice(after, before),
-      ...recipe,
-    ].join(" "),
+    ...explainLostGroup(name, old, after),
+    help: [platform.removalAdvice(after, before), ...recipe].join(" "),
     causes: isOptional ? [] : [["components", name], ["mode"]],
   }));
 }

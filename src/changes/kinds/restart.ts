@@ -87,7 +87,7 @@ const removedConsole = defineChange({
   code: "removed-console",
   rank: "restart",
   summary: "a web UI is no longer part of the deployment",
-  why: "It keeps running until it is removed.",
+  why: "Milvus and its clients do not need it.",
   source: "docs.docker.com/reference/cli/docker/compose/up (--remove-orphans)",
   example: {
     target: "compose",
