@@ -32,15 +32,15 @@ export interface Installer {
   readonly lock: Lock;
   read(): Promise<Installed>;
   /** Looks for what would stop the steps of the last `read`, such as a taken port. It pulls and creates nothing. */
-  check?(): Promise<Findings>;
+  check(): Promise<Findings>;
   /**
    * Makes the checks that pull or create something, such as a trial of each new image. It runs under the lock, before
    * the files are written and before the first step.
    */
-  tryOut?(): Promise<Findings>;
+  tryOut(): Promise<Findings>;
   progress(): Promise<Progress>;
   /** Reads what `destroy` would remove. */
-  readDestruction?(): Promise<Destruction>;
+  readDestruction(): Promise<Destruction>;
 }
 
 export interface Findings {
@@ -111,7 +111,7 @@ export const nothingInstalled: Installed = {
 };
 
 export interface Refusal {
-  readonly code?: string;
+  readonly code: string;
   readonly reason: string;
   /** Sentences, and indented commands. */
   readonly remedy: readonly string[];

@@ -81,7 +81,7 @@ async function readPlan({ call, installer, output, built }: Session): Promise<Pl
 async function checkPlan(session: Session, plan: Plan): Promise<Plan> {
   const warned = withFindings(plan, { warnings: warnOfEarlierOutput(session, plan) });
   const willRun = plan.steps.length > 0 && plan.refusals.length === 0;
-  return willRun ? withFindings(warned, (await session.installer.check?.()) ?? {}) : warned;
+  return willRun ? withFindings(warned, await session.installer.check()) : warned;
 }
 
 function refuseRank(call: Call, plan: Plan): readonly Refusal[] {
@@ -114,8 +114,7 @@ async function changeCluster(session: Session, shown: Plan): Promise<Outcome> {
 }
 
 async function tryOut({ installer, output, report }: Session): Promise<readonly Refusal[]> {
-  const findings = await installer.tryOut?.();
-  if (findings === undefined) return [];
+  const findings = await installer.tryOut();
 
   for (const warning of findings.warnings) output.print(`warning: ${warning}\n`);
   for (const gap of findings.unchecked) output.print(`Not checked: ${gap}\n`);

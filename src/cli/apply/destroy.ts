@@ -27,7 +27,7 @@ async function destroyCluster(session: Session): Promise<Outcome> {
   const locked = await installer.lock.refusal();
   if (locked) return refuse(session, [locked]);
 
-  const plan = await readDestruction(session);
+  const plan = await installer.readDestruction();
   output.print(`${cluster}, ${target}: ${chooseHeading(plan)}\n`);
   output.print(renderDestruction(plan, output.style));
   if (plan.refusals.length > 0) return refuse(session, plan.refusals);
@@ -45,24 +45,19 @@ async function destroyCluster(session: Session): Promise<Outcome> {
   return "applied";
 }
 
-function readDestruction({ installer }: Session): Promise<Destruction> {
-  if (installer.readDestruction === undefined) throw new Failure("this target cannot be destroyed");
-  return installer.readDestruction();
-}
-
 function chooseHeading({ refusals, steps }: Destruction): string {
   if (refusals.length > 0) return "refused";
   return steps.length > 0 ? "Milvus stops, and its data stays" : "nothing to remove";
 }
 
 async function remove(session: Session, shown: Destruction): Promise<void> {
-  const plan = await readDestruction(session);
+  const plan = await session.installer.readDestruction();
   requireSamePlan([shown.removed, shown.refusals], [plan.removed, plan.refusals]);
 
   const run = createRun(session);
   for (const step of plan.steps) await run.runStep(step);
 
-  const { removed: remaining } = await readDestruction(session);
+  const { removed: remaining } = await session.installer.readDestruction();
   if (remaining.length > 0)
     throw new Failure("a part of the cluster is still there", [
       ...remaining,

@@ -15,6 +15,8 @@ const settlingSeconds = 60;
 /** The first is this run's own lock. For the second, the progress has shown the log already. */
 const needlessHints = ["unfinished-procedure", "unknown-failure"];
 
+const undoAdvice = "Remove the cause or undo the edit, and run `milvusc apply` again.";
+
 /** Returns a `Run` that prints its steps and its progress, and the doctor's finding if it stalls. */
 export function createRun(session: Session): Run {
   const { installer, environment, output } = session;
@@ -47,6 +49,7 @@ export async function conclude(
   session: Session,
   success: "applied" | "unchanged",
   failure: Failure | undefined,
+  advice: readonly string[] = [undoAdvice],
 ): Promise<Outcome> {
   const { output, environment, report } = session;
   if (environment.user.interruption.aborted) throw new Interruption();
@@ -67,10 +70,7 @@ export async function conclude(
 
   const service = describeService(diagnosis);
   report.failure = `${failure?.message ?? "the doctor finds a fault"}. ${service}`;
-  output.error(
-    `\nThe cluster is not finished. ${service}\n` +
-      "Remove the cause or undo the edit, and run `milvusc apply` again.\n",
-  );
+  output.error(`\nThe cluster is not finished. ${service}\n${advice.join("\n")}\n`);
   return "failed";
 }
 

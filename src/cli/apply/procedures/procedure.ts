@@ -123,7 +123,7 @@ async function showPlan(
   const { job, step, isUnfinished } = state.lock?.procedure ?? {};
   // In a move to another project, the old containers still have the ports.
   const findings =
-    plan?.refusals.length === 0 && plan.presence !== "none" ? await installer.check?.() : undefined;
+    plan?.refusals.length === 0 && plan.presence !== "none" ? await installer.check() : undefined;
   const base = withFindings(plan ?? (await planOf(built, nothingInstalled)), findings ?? {});
 
   const ofState = isUnfinished

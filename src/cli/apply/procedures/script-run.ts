@@ -104,7 +104,9 @@ async function finish(
   if (procedure.settles === undefined) return "applied";
   if (!tasks.hasInstalled) return undefined;
 
-  const outcome = await conclude(cluster, "applied", undefined);
+  // The data has been upgraded or moved, so a plain undo of the edit would be refused.
+  const advice = ["Remove the cause, and run `milvusc apply`."];
+  const outcome = await conclude(cluster, "applied", undefined, advice);
   const rows = [`Before: ${tasks.rowsBefore}`, `After:  ${await describeRows(cluster)}`];
   cluster.output.print(`\n${[...rows, ...procedure.afterwards].join("\n")}\n`);
 

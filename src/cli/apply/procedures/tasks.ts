@@ -82,7 +82,7 @@ export class Tasks {
     const { fields, removed } = await this.#readAcceptedPlan();
     requireSamePlan([this.#shown.fields, this.#shown.removed], [fields, removed]);
 
-    const { refusals = [], warnings = [], unchecked = [] } = (await installer.tryOut?.()) ?? {};
+    const { refusals, warnings, unchecked } = await installer.tryOut();
     for (const warning of warnings) output.print(`warning: ${warning}\n`);
     for (const gap of unchecked) output.print(`Not checked: ${gap}\n`);
     if (refusals.length > 0) throw new Refused(refusals);
