@@ -35,7 +35,7 @@ start_or_join() {
   elif [ -z "$running" ] || [ -n "$ended" ]; then
     create_job
   elif [ "$running" != "$backup $collection" ]; then
-    fail "Another restore is running: $running" "Wait for it, or stop it: kubectl --namespace $namespace delete job restore"
+    fail "Another restore is running: $running" "Wait for it, or stop it: kubectl ${context:+--context $context }--namespace $namespace delete job restore"
   fi
 }
 
