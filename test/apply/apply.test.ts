@@ -138,7 +138,9 @@ describe.each(targets)("%s", (target) => {
   });
 
   test("refuses what the guard of the build refuses", async () => {
-    const world = await installed(program(target));
+    const first = await installed(program(target));
+    // A world has one namespace, so an empty world with the same files stands for the other one.
+    const world = target === "compose" ? first : new World("", first.host.files());
     world.edit(
       program(target, "", { block: target === "compose" ? "project other" : "namespace other" }),
     );
