@@ -32,7 +32,7 @@ const isShared = (option: Option): boolean =>
 export function commandsPage(): string {
   return page([
     "# Commands",
-    "`milvusc COMMAND --help` shows the same in the terminal. `-` as a file is standard input.",
+    "`milvusc COMMAND --help` shows the same in the terminal, with more examples. `-` as a file is standard input.",
     table(
       ["command", "use it to"],
       commands.map(({ name, summary }) => [`[\`${name}\`](#${name})`, summary]),
@@ -57,6 +57,10 @@ export function commandsPage(): string {
 function commandSection({ name, usage, about, options, examples }: Command): string[] {
   const rows = options.filter((option) => !isShared(option)).map(optionRow);
   const shared = options.filter(isShared).map((option) => `\`--${option.name}\``);
+  // An example without a pipe or a redirection repeats the usage, an option or a guide.
+  const pipelines = Object.entries(examples)
+    .filter(([, line]) => /[|<>]/.test(line))
+    .flatMap(([does, line]) => [`# ${does}`, line]);
 
   return [
     `## ${name}`,
@@ -67,10 +71,7 @@ function commandSection({ name, usage, about, options, examples }: Command): str
     ...about.map(escaped),
     ...(rows.length === 0 ? [] : [table(["option", "meaning"], rows)]),
     ...(shared.length === 0 ? [] : [`[Shared options](#shared-options): ${shared.join(", ")}.`]),
-    fenced(
-      "sh",
-      Object.entries(examples).flatMap(([does, line]) => [`# ${does}`, line]),
-    ),
+    ...(pipelines.length === 0 ? [] : [fenced("sh", pipelines)]),
   ];
 }
 
@@ -101,16 +102,15 @@ cluster trial standalone <
 >
 \`\`\`
 
-\`allow\` silences warnings and notes, never errors. The exceptions are decisions about a running cluster:
-[\`data-left-behind\`](../existing/changes.md), and \`shared-data-folder\` for different stores of one cluster.
+\`allow\` silences warnings and notes, never errors. The exceptions are decisions about a running cluster, such as
+[\`data-left-behind\`](../existing/changes.md), \`manual-step\`, and \`shared-data-folder\` for different stores of one cluster.
 In [YAML files](../existing/checking-yaml.md), write \`# milvusc: allow CODE "reason"\`.
 
 \`check --fix\` applies a fix only if there is exactly one correct form. All other fixes are suggestions.
 
 ## What is not checked
 
-A file does not say which processor or which storage classes a host has. Milvus needs SSE4.2 or AVX
-(milvus-io/milvus#27552), and fails on arm64 with pages of 64K (milvus-io/milvus#28843). [The doctor](../troubleshoot/doctor.md) checks the host.`;
+A file does not say which processor or which storage classes a host has. [The doctor](../troubleshoot/doctor.md) checks the host.`;
 
 export function rulesPage(): string {
   return page([

@@ -14,7 +14,8 @@ To look a fault up yourself, search this page for the exit code, the symptom, or
 \`docker compose ps --all\` shows exit codes, and \`docker compose logs SERVICE\` shows a log.
 
 A message marked **seen** appeared when the tests caused that fault in a real cluster.
-Every other message comes only from the public thread or the source file beside it, and has not been reproduced.`;
+Every other message comes only from the public thread or the source file beside it, and has not been reproduced.
+\`milvusc explain CODE\` names the sources of a cause and its remedy.`;
 
 const printers: Readonly<Record<Signature["from"], string>> = {
   milvus: "In Milvus' log",
@@ -27,7 +28,7 @@ const printers: Readonly<Record<Signature["from"], string>> = {
 export function troubleshootingPage(): string {
   const link = ({ code, summary }: SystemRule): string => `[${summary}](#${code})`;
   const exits = systemRules.flatMap((rule) =>
-    rule.symptoms.filter((one) => one.startsWith("exit code")).map((one) => [one, link(rule)]),
+    rule.symptoms.filter(isExitCode).map((one) => [one, link(rule)]),
   );
   return page([
     introduction,
@@ -41,14 +42,18 @@ export function troubleshootingPage(): string {
   ]);
 }
 
+function isExitCode(symptom: string): boolean {
+  return symptom.startsWith("exit code");
+}
+
 function exitCodeIn(symptom: string): number {
   return Number(/\d+/.exec(symptom)?.[0]);
 }
 
-function section({ code, summary, symptoms, why, help, source }: SystemRule): readonly string[] {
+function section({ code, summary, symptoms, why, help }: SystemRule): readonly string[] {
   const messages = signatures.filter((signature) => signature.code === code);
-  const cited = messages.flatMap((message) => (message.wasSeen ? [] : message.source.split(", ")));
-  const isCitedAbove = source.split(/[,;] /).every((part) => cited.includes(part));
+  // The table at the top has the exit codes.
+  const signs = symptoms.filter((symptom) => !isExitCode(symptom));
 
   const sentence = summary.startsWith("etcd")
     ? summary
@@ -56,14 +61,13 @@ function section({ code, summary, symptoms, why, help, source }: SystemRule): re
 
   return [
     `### ${code}`,
-    `${escaped(sentence)}.${symptoms.length > 0 ? ` You may see: ${escaped(symptoms.join("; "))}.` : ""}`,
+    `${escaped(sentence)}.${signs.length > 0 ? ` You may see: ${escaped(signs.join("; "))}.` : ""}`,
     ...[...groupBy(messages, ({ from }) => printers[from])].flatMap(([printer, printed]) => [
       `${printer}:`,
       messageList(printed),
     ]),
     `**Cause.** ${escaped(why)}`,
     `**Remedy.** ${escaped(help)}`,
-    ...(isCitedAbove ? [] : [`Source: ${escaped(source)}`]),
   ];
 }
 
