@@ -36,7 +36,7 @@ export function withStopTimeout(
     record.writtenOr(
       path,
       written?.words,
-      "see `milvusc explain upgrades-reference`, The time to stop",
+      "see `milvusc explain sizes-reference`, The time to stop",
     );
     if (wanted !== undefined)
       return { ...component, stopSeconds: Math.ceil(wanted), isStopSet: true };

@@ -32,7 +32,7 @@ export const build: Command = {
     'Writes each cluster for each of its `target` blocks that has `out "DIR"`, into that folder. Without FILE, ' +
       "it takes cluster.mvs, or the only program of this folder. It starts nothing: " +
       "`milvusc apply` builds and installs.",
-    "With --target, `out` does not count. One cluster for one target is then written to standard output. " +
+    "--target ignores the program's `out`. One cluster for one target is then written to standard output. " +
       "With --out, files are written to DIR. If there are several clusters or targets, each gets a subfolder: " +
       "DIR/CLUSTER/TARGET/.",
     "build replaces or removes only unedited files that it wrote for the same .mvs file, cluster and target. " +

@@ -24,7 +24,7 @@ export const shadowedStore = defineSystemRule({
   summary: "a container of another project has the host name of a store",
   symptoms: [
     "Milvus' objects are in an application's MinIO, and its own is empty",
-    "after an update of milvusc, the data check says that a store is empty",
+    "once Milvus uses its own store again, the data check says that it is empty",
   ],
   why: "Docker looks a name up in Milvus' internal network last. So Milvus uses the other container while that runs.",
   help: "Copy the data into the cluster's own store, and let Milvus connect to a name that only this store has.",
