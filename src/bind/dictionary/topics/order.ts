@@ -17,7 +17,7 @@ export const orderTopic: Topic = {
 
 /** After these words come the components that start earlier. */
 const looksBack = /after|^dep|^need|^require|wait|^link|^last/i;
-const looksAhead = /^(?:before|then|first|→)$/;
+const looksAhead = /^(?:before|then|first|\u2192)$/;
 
 function answerOrder(clause: Clause): Answer | undefined {
   const stages = readStages(clause);
