@@ -5,7 +5,7 @@ import { defineSystemRule, message } from "../../rule.ts";
 export const driftedPolicy = defineSystemRule({
   code: "drifted-policy",
   severity: "warning",
-  effect: "none",
+  effect: "replaces",
   summary: "a network policy of the files is missing, or has other rules in the cluster",
   symptoms: ["any pod can reach etcd or the object store"],
   why: "Pods that the files keep out may reach Milvus and its stores, and a connection that the files allow may fail.",
