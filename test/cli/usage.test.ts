@@ -34,7 +34,7 @@ test("version", async () => {
 describe("a wrong command line exits with 2 and suggests a correction", () => {
   const wrong: readonly (readonly [words: readonly string[], text: string])[] = [
     [["biuld"], 'unknown command "biuld"\nDid you mean "build"?'],
-    [["frobnicate"], 'unknown command "frobnicate"\nUse one of: build, apply, check'],
+    [["frobnicate"], 'unknown command "frobnicate"\nUse one of: build, apply, destroy, check'],
     [["--verison"], "unknown option --verison"],
     [["toString"], 'unknown command "toString"'],
     [["compare"], "missing FILE\nUse `milvusc compare FILE[#CLUSTER] FILE[#CLUSTER]`."],

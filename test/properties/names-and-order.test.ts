@@ -27,7 +27,7 @@ function reversed(documents) {
 function renamed(documents, names) {
   const named = (name) => names.get(name) ?? name;
   const isReference =
-    /(?:metadata|configMap|Ref)\.name$|(?:serviceName|claimName|secretName|depends_on|_ADDRESS)$/;
+    /(?:metadata|configMap|Ref)\.name$|(?:serviceName|claimName|secretName|depends_on|_ADDRESS|_HOST)$/;
   const within = (value, path) => {
     if (Array.isArray(value)) return value.map((one) => within(one, path));
     const hasNames = /^\.services$|depends_on$/.test(path);
