@@ -18,6 +18,7 @@ import { systemRules } from "../../doctor/rules/index.ts";
 import { unknownName } from "../arguments.ts";
 import { block, page, table } from "../help.ts";
 import { pageLine, pageList, pageNames } from "./page.ts";
+import { explainRefusal } from "./refusal.ts";
 
 export const allChanges = [deletedDeployment, unexplained, ...changeKinds];
 
@@ -80,6 +81,8 @@ export function topicText(words: readonly string[]): string | undefined {
   if (kind !== undefined) return changeText(kind);
   const fault = systemRules.find((one) => one.code === first);
   if (fault !== undefined) return faultText(fault);
+  const refusal = explainRefusal(first);
+  if (refusal !== undefined) return refusal;
   const current = renamedCodes.get(first);
   if (current !== undefined) return `${first} is now named ${current}.\n\n${topicText([current])}`;
   if (removedCodes.has(first))
