@@ -6,7 +6,7 @@ const codes = defineCodes({
   "unsupported-by-k8s": {
     severity: "error",
     summary: "a setting is not supported by Kubernetes",
-    why: "Older versions reject fields that the manifests use.",
+    why: "The manifests would be rejected, or would not do what the program says.",
     source:
       "kubernetes/kubernetes api/openapi-spec; kubernetes/pod-security-admission policy; " +
       "kubernetes/enhancements keps 3960 (sleep), 4017 (pod-index)",

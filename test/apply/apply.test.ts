@@ -152,6 +152,13 @@ describe.each(targets)("%s", (target) => {
     );
   });
 
+  test("does not tell the user to remove the standalone that it removes itself", async () => {
+    const world = await installed(program(target, "storage kafka"));
+    world.edit(program(target, "storage kafka", { mode: "distributed" }));
+    const { output } = await world.apply(["--dry-run"]);
+    expect(output).toMatch(/no longer part of the deployment.*\n.*components take over\.\n(?! {4})/);
+  });
+
   test("refuses a missing secret", async () => {
     const world = new World(program(target, "authorization on { root secret root }"));
     await expectRefusal(

@@ -40,6 +40,7 @@ const exceptions: Readonly<Record<string, string>> = {
   "incompatible-dependency scram": "only YAML has it: test/lint/surroundings.test.ts",
   "incompatible-dependency scramIfNewer": "the same",
   "ambiguous-host taken": "needs a second project: test/guard/foreign-stores.test.ts",
+  "ambiguous-host claimed": "needs a second project: test/import/replaced.test.ts",
 };
 
 interface Worded {

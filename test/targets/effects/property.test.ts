@@ -25,9 +25,10 @@ test("the property has each setting that all Kubernetes targets share", () => {
   );
   const { k8s, operator } = kubernetesBlocks;
   const shared = Object.keys(k8s.settings).filter((name) => name in operator.settings);
-  // The first two name no object. `identity` is a short form of `annotate serviceaccount`.
+  // The first three name no object. `identity` is a short form of `annotate serviceaccount`.
   expect(shared.filter((name) => !tried.includes(name))).toEqual([
     "out",
+    "context",
     "network-policies",
     "identity",
   ]);
