@@ -156,7 +156,9 @@ describe.each(targets)("%s", (target) => {
     const world = await installed(program(target, "storage kafka"));
     world.edit(program(target, "storage kafka", { mode: "distributed" }));
     const { output } = await world.apply(["--dry-run"]);
-    expect(output).toMatch(/no longer part of the deployment.*\n.*components take over\.\n(?! {4})/);
+    expect(output).toMatch(
+      /no longer part of the deployment.*\n.*components take over\.\n(?! {4})/,
+    );
   });
 
   test("refuses a missing secret", async () => {

@@ -16,6 +16,7 @@ import {
   isStoppedByEarlierOutput,
   planWithoutEarlierOutput,
   refuseBuild,
+  refuseUnseenUpgrade,
   reportBuild,
   warnOfEarlierOutput,
 } from "./guard.ts";
@@ -79,8 +80,11 @@ async function readPlan({ call, installer, output, built }: Session): Promise<Pl
 }
 
 async function checkPlan(session: Session, plan: Plan): Promise<Plan> {
-  const warned = withFindings(plan, { warnings: warnOfEarlierOutput(session, plan) });
-  const willRun = plan.steps.length > 0 && plan.refusals.length === 0;
+  const warned = withFindings(plan, {
+    warnings: warnOfEarlierOutput(session, plan),
+    refusals: refuseUnseenUpgrade(session, plan),
+  });
+  const willRun = plan.steps.length > 0 && warned.refusals.length === 0;
   return willRun ? withFindings(warned, await session.installer.check()) : warned;
 }
 

@@ -2,7 +2,9 @@
  * Decides when the guard of the build stops `apply`. The guard compares with earlier output, which may never have been
  * applied. So it has the last word only where the cluster cannot show where its data is.
  */
+import type { Refusal } from "../../apply/installer.ts";
 import type { Plan } from "../../apply/plan.ts";
+import { seriesCodes } from "../../apply/refusals.ts";
 import type { Outcome } from "../../apply/report.ts";
 import { changeCodes } from "../../changes/diagnostics.ts";
 import { type BuildPlan, planBuild } from "../../guard/plan.ts";
@@ -23,6 +25,26 @@ export function isStoppedByEarlierOutput({ planned }: Session, plan: Plan): bool
   // Only earlier output records that an `allow` is used up.
   const reliesOnAllow = plan.difference.changes.some(({ rank }) => rank === "data");
   return plan.presence !== "whole" || reliesOnAllow;
+}
+
+/** Returns a refusal if a stopped cluster would get another release series. Only earlier output has its version. */
+export function refuseUnseenUpgrade({ call, planned }: Session, plan: Plan): readonly Refusal[] {
+  const isInPlace = call.value("upgrade") === "in-place";
+  if (plan.presence === "whole" || plan.refusals.length > 0 || isInPlace) return [];
+
+  const upgrade = planned.plan.folders
+    .flatMap(({ verdict }) => verdict?.differences ?? [])
+    .flatMap(({ changes }) => changes)
+    .find(({ code }) => seriesCodes.includes(code));
+  if (upgrade === undefined) return [];
+
+  const reason = `the program has another release series than the earlier output (${upgrade.message})`;
+  const remedy = [
+    "The volumes of a stopped cluster would be upgraded without a way back.",
+    "Start the cluster with its old version, edit the version again, and run `milvusc apply --upgrade copy`.",
+    "If there is no data that you need, run `milvusc apply --upgrade in-place`.",
+  ];
+  return [{ code: upgrade.code, reason, remedy }];
 }
 
 /** Returns the warnings for earlier output that points to a cluster in another place. */
