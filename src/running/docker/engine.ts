@@ -28,7 +28,7 @@ export class Engine {
   async containers(label?: string): Promise<readonly Inspected[]> {
     const filter = label === undefined ? [] : [`--filter=label=${label}`];
     const ids = await this.#list("ps", "--all", "--quiet", "--no-trunc", ...filter);
-    return await this.#inspect("container", Inspected, ids);
+    return (await this.#inspect("container", Inspected, ids)).map(sortMounts);
   }
 
   async networks(): Promise<readonly Network[]> {
@@ -136,4 +136,12 @@ export async function chooseEngine(
       if (status === "missing") installed.delete(engine);
     }
   return [...installed][0] ?? new Engine("docker", environment);
+}
+
+/** Docker lists the mounts in another order each time, and two plans for the same containers must be equal. */
+function sortMounts(container: Inspected): Inspected {
+  const mounts = container.Mounts?.toSorted((one, other) =>
+    String(one.Destination) < String(other.Destination) ? -1 : 1,
+  );
+  return { ...container, Mounts: mounts };
 }

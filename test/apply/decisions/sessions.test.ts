@@ -143,3 +143,19 @@ test.each(["compose", "k8s", "helm", "operator"])(
     expect(inPlace.exit, inPlace.said).toBe(0);
   },
 );
+
+test("mounts that Docker lists in another order are no change since the plan", async () => {
+  const world = new World(program("compose"));
+  await world.apply();
+  const { Mounts } = world.docker.named("shop-standalone-1");
+  for (const path of ["/one", "/other"])
+    Mounts.push({ Type: "bind", Source: `/other${path}`, Destination: path, RW: false });
+  world.edit(program("compose", "standalone { memory 4Gi }"));
+
+  const { exit, said } = await world.apply([], () => {
+    Mounts.reverse();
+    return "yes";
+  });
+  expect(said).toMatch(/volumes\.\/one.*volumes\.\/other/s);
+  expect(exit, said).toBe(0);
+});
