@@ -108,14 +108,19 @@ const contradictions = [
 export async function refuseRejectedObjects(
   namespace: Namespace,
   changed: readonly KubeObject[],
-  live: readonly KubeObject[],
+  { release, live }: Seen,
   isServerSide: boolean,
 ): Promise<readonly Refusal[]> {
-  const lasting = changed.filter(({ kind }) => kind !== "Job");
+  const withRemovals = (object: KubeObject): KubeObject => {
+    const recorded = findSame(release?.objects ?? [], object)?.spec;
+    if (isServerSide || recorded === undefined || !findSame(live, object)) return object;
+    return { ...object, spec: fieldsOf(markRemovals(recorded, object.spec)) };
+  };
+  const lasting = changed.filter(({ kind }) => kind !== "Job").map(withRemovals);
   const { errors } = await dryRunAsHelm(namespace, lasting, live, isServerSide);
   const existing = live.map(titleOf);
 
-  // kubectl does not know which old fields the steps remove, and such a field may contradict a new one.
+  // kubectl does not know which old fields of list items the steps remove, and such a field may contradict a new one.
   const isCertain = ({ title, message }: DryRun["errors"][number]): boolean =>
     !existing.some((other) => other === title) ||
     !contradictions.some((words) => message.includes(words));
@@ -126,6 +131,18 @@ export async function refuseRejectedObjects(
       reason: `the server rejects ${title}: ${message}`,
       remedy: ["Change the program, or ask the cluster's administrator about this rule."],
     }));
+}
+
+/** Returns `now` with null for each field that only `recorded` has. kubectl then removes it, as Helm will. */
+export function markRemovals(recorded: unknown, now: unknown): unknown {
+  if (now === undefined) return null;
+  if (typeof now !== "object" || now === null || Array.isArray(now)) return now;
+
+  const entries = Object.entries(fieldsOf(recorded)).map(([key, value]) => [
+    key,
+    markRemovals(value, fieldsOf(now)[key]),
+  ]);
+  return { ...now, ...Object.fromEntries(entries) };
 }
 
 /** Helm's own dry run sends no object to the server. This one has Helm's metadata and its way of applying. */

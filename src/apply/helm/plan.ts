@@ -86,7 +86,7 @@ export async function planRelease(situation: Situation): Promise<ReleasePlan> {
   const doubtful = drift.unchecked.length > 0 ? rendered : selectChanged(recorded, rendered);
   const [steps, rejections] = await Promise.all([
     planSteps(situation, decision, rendered, leftovers, patches),
-    refuseRejectedObjects(namespace, doubtful, live, upgradesOnServer(release, layout)),
+    refuseRejectedObjects(namespace, doubtful, seen, upgradesOnServer(release, layout)),
   ]);
 
   const before = release && [asValuesFile(release, namespace), installedFile(applied.before)];

@@ -1,6 +1,7 @@
 /** What `apply` decides about a Helm release: whether it exists, what may be deleted, and what a patch costs. */
 import { describe, expect, test } from "vitest";
 import { hasOtherTemplates } from "../../../src/apply/helm/differences.ts";
+import { markRemovals } from "../../../src/apply/helm/drift.ts";
 import { markRelease, policyKey, sortReleaseLeftovers } from "../../../src/apply/helm/leftovers.ts";
 import { planPatches } from "../../../src/apply/helm/patches.ts";
 import { replaceDocuments } from "../../../src/apply/helm/record.ts";
@@ -148,4 +149,13 @@ test("an edit of Helm's record keeps the text of all other objects", () => {
   );
   expect(manifest.endsWith(other)).toBe(true);
   expect(parseManifest(manifest)).toEqual([edited, ...parseManifest(other)]);
+});
+
+test("the dry run removes the fields that Helm would remove, so that the server can object", () => {
+  const recorded = { storageClassName: "shared", selector: { a: "1", b: "2" }, modes: ["x", "y"] };
+  expect(markRemovals(recorded, { selector: { a: "1", c: "3" }, modes: ["x"] })).toEqual({
+    storageClassName: null,
+    selector: { a: "1", b: null, c: "3" },
+    modes: ["x"],
+  });
 });

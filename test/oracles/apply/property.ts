@@ -70,7 +70,13 @@ async function tryPair({ platform, cluster, checkout, pair, number }) {
 
   if (report.outcome === "refused") {
     expect([exit, after], errors).toEqual([1, before]);
-    expect(pair.mayBeRefused, `a refusal that diff does not foresee\n${errors}`).toBe(true);
+    // `diff` does not know that the PVC of the logs cannot get another class, nor grow while it is not bound.
+    const isForLogs = report.refusals.every(({ reason }) =>
+      /^the server rejects PersistentVolumeClaim \S+-logs:/.test(reason),
+    );
+    expect(pair.mayBeRefused || isForLogs, `a refusal that diff does not foresee\n${errors}`).toBe(
+      true,
+    );
     return `refused: ${codes}`;
   }
   expect(exit, errors).toBe(0);
