@@ -8,6 +8,7 @@ import {
   fieldsIn,
   namesIn,
 } from "../../doctor/collect/inside/rest-api.ts";
+import type { Container } from "../../doctor/observations.ts";
 
 export const countSeconds = 30;
 
@@ -35,6 +36,18 @@ export async function countRows(client: Client): Promise<string> {
     count(collections.length, "collection") +
     (rows === undefined ? "" : ` with ${count(rows, "row")}`);
   return [total, ...remarks, ...scope].join("; ");
+}
+
+/** Returns why Milvus has answered no request of the doctor. It quotes no answer, which may contain a password. */
+export function explainMissingClient(containers: readonly Container[]): string {
+  if (containers.some(({ request }) => request?.outcome === "login"))
+    return "Milvus needs a valid login: see --token-env NAME";
+
+  const isFailing = containers.some(
+    ({ answer, request }) => answer?.isGood === false || request?.outcome === "failed",
+  );
+  const reason = isFailing ? "the cluster is not healthy" : "Milvus could not be asked";
+  return `${reason}: see \`milvusc doctor\``;
 }
 
 /** Only a loaded collection answers a query. The statistics lack unflushed rows, and include deleted ones. */

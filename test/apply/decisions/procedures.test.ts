@@ -9,7 +9,7 @@ import {
 } from "../../../src/apply/procedures/decisions.ts";
 import { findCopies as findVolumes } from "../../../src/apply/procedures/docker.ts";
 import { findCopies as findClaims } from "../../../src/apply/procedures/kubernetes.ts";
-import { countRows } from "../../../src/apply/procedures/rows.ts";
+import { countRows, explainMissingClient } from "../../../src/apply/procedures/rows.ts";
 import { secondApi } from "../../../src/doctor/collect/inside/rest-api.ts";
 
 const unfinished = (job, from, isOver = true) => ({
@@ -131,4 +131,13 @@ test("a count says which rows are estimated or missing", async () => {
     "3 collections with 520 rows; 1 collection answered no query, so statistics were used; " +
       "the rows of 1 collection were not counted: denied",
   );
+});
+
+test.each([
+  [{ request: { outcome: "login" } }, "needs a valid login"],
+  [{ request: { outcome: "failed" } }, "not healthy"],
+  [{ answer: { isGood: false } }, "not healthy"],
+  [{ answer: { isGood: true } }, "could not be asked"],
+])("a missing count has its own reason: %j", (milvus, reason) => {
+  expect(explainMissingClient([{}, milvus])).toContain(reason);
 });

@@ -1,7 +1,7 @@
 /** The tasks that a script hands over to `apply`. src/operations/shell/steps.sh lists them. */
 import type { Installer, Refusal } from "../../../apply/installer.ts";
 import type { Plan } from "../../../apply/plan.ts";
-import { countRows, countSeconds } from "../../../apply/procedures/rows.ts";
+import { countRows, countSeconds, explainMissingClient } from "../../../apply/procedures/rows.ts";
 import { HostError, UsageError } from "../../../host/host.ts";
 import { Failure } from "../../../running/tools.ts";
 import { writeFolders } from "../../build/folders.ts";
@@ -163,15 +163,15 @@ export async function describeRows({
   output.activity("counting the rows");
   const quiet = { onSubject: () => undefined, onProgress: () => undefined };
   const doctor = retyped(call, { operands: [], options: installer.doctorOptions });
-  const seen = await collect(doctor, environment.machine, quiet).catch((error: unknown) => {
+  const collected = await collect(doctor, environment.machine, quiet).catch((error: unknown) => {
     if (error instanceof UsageError || error instanceof HostError) return error;
     throw error;
   });
-  if (seen instanceof Error) return `not counted: ${seen.message}`;
+  if (collected instanceof Error) return `not counted: ${collected.message}`;
 
-  const { client, session } = seen;
+  const { client, session, seen } = collected;
   if (client === undefined)
-    return "not counted, because Milvus did not answer the doctor in time, or needs the login of --token-env NAME";
+    return `not counted, because ${explainMissingClient(seen.containers ?? [])}`;
 
   session.extend(4 * countSeconds);
   return await countRows(client);
