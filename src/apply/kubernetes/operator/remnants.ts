@@ -56,12 +56,11 @@ export async function planRemnants(
   const ingresses = hasIngress ? [] : owned.filter(({ kind }) => kind === "Ingress");
   const { prunes } = namespace.tools.environment;
 
-  const steps = [
-    ...deletionSteps(namespace, prunes ? ingresses : []),
-    ...edits.map(({ verb, kind, names, options }) =>
-      stepOf(namespace.tools, namespace.kubectl(verb, kind.toLowerCase(), ...names, ...options)),
-    ),
-  ];
+  const deletions = deletionSteps(namespace, prunes ? ingresses : []);
+  const patches = edits.map(({ verb, kind, names, options }) => ({
+    ...stepOf(namespace.tools, namespace.kubectl(verb, kind.toLowerCase(), ...names, ...options)),
+    restsOnOldResource: true,
+  }));
   return {
     fields: edits.flatMap(({ kind, names, what }) =>
       names.map((name) => `${kind} ${name}: loses ${what}`),
@@ -71,12 +70,26 @@ export async function planRemnants(
     unchecked: forbidden.map(
       (resource) => `what the operator has left: you may not list ${resource}`,
     ),
-    steps: steps.map((step) => afterOperator(namespace, live, step)),
+    steps: [...deletions, ...patches].map((step) => afterOperator(namespace, live, step)),
     isSettled: ({ code, object }) =>
       code === "left-in-place" &&
       forbidden.length === 0 &&
       remnants.some(({ what }) => what === object),
   };
+}
+
+/**
+ * Returns the steps that only the earlier plan can know, and then the current ones. Once a script has applied the new
+ * resource, nothing tells what has left it.
+ */
+export function withEarlierRemnants(
+  earlier: readonly Step[],
+  current: readonly Step[],
+): readonly Step[] {
+  const forgotten = earlier.filter(
+    (step) => "restsOnOldResource" in step && !current.some(({ text }) => text === step.text),
+  );
+  return [...forgotten, ...current];
 }
 
 /** Returns whether Kubernetes deletes the object together with `owner`. */
@@ -90,7 +103,10 @@ function afterOperator(namespace: Namespace, resource: KubeObject, step: Step): 
     await waitForNone(namespace, "not yet seen by the operator", async () =>
       (await namespace.find([resource])).filter((current) => !isObserved(current)),
     );
-    await step.run();
+
+    // A rollback creates the resource anew, and nothing is left in that one.
+    const [current] = await namespace.find([resource]);
+    if (current?.metadata.uid === resource.metadata.uid) await step.run();
   };
   return { ...step, run };
 }

@@ -1,5 +1,6 @@
 /** The tasks that a script hands over to `apply`. src/operations/shell/steps.sh lists them. */
 import type { Installer, Refusal } from "../../../apply/installer.ts";
+import { withEarlierRemnants } from "../../../apply/kubernetes/operator/remnants.ts";
 import type { Plan } from "../../../apply/plan.ts";
 import { countRows, countSeconds, explainMissingClient } from "../../../apply/procedures/rows.ts";
 import { HostError, UsageError } from "../../../host/host.ts";
@@ -27,6 +28,8 @@ export class Tasks {
   readonly #cluster: Cluster;
   readonly #procedure: Procedure;
   readonly #shown: Plan | undefined;
+  /** The plan from before the script has applied anything. */
+  #firstPlan: Plan | undefined;
   /** The ID with which the script holds the lock. */
   #run: string | undefined;
   #hasWritten = false;
@@ -37,6 +40,7 @@ export class Tasks {
     this.#cluster = cluster;
     this.#procedure = procedure;
     this.#shown = shown;
+    this.#firstPlan = shown;
   }
 
   /** Whether the script is starting Milvus. Its own commands do not say why a pod waits. */
@@ -115,7 +119,7 @@ export class Tasks {
 
   async #write(): Promise<void> {
     // The stores were stopped when this run began, so the program is compared with them only now.
-    if (this.#shown === undefined) await this.#readAcceptedPlan();
+    this.#firstPlan ??= await this.#readAcceptedPlan();
     this.writeFiles();
     this.#startedAt = this.#cluster.environment.machine.now();
   }
@@ -138,7 +142,7 @@ export class Tasks {
       progress: () => installer.progress(),
     };
     const run = createRun({ ...this.#cluster, installer: underScript });
-    await run.carryOut(steps);
+    await run.carryOut(withEarlierRemnants(this.#firstPlan?.steps ?? [], steps));
 
     // A Compose that was killed can leave a half-made container. That shows only once it runs.
     if (state.lock?.procedure.isUnfinished)
