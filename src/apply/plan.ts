@@ -9,7 +9,13 @@ import { unreadOnBothSides } from "../changes/unread-parts.ts";
 import type { YamlFile } from "../read/node.ts";
 import { Failure } from "../running/tools.ts";
 import type { Built, Findings, Installed } from "./installer.ts";
-import { confirmableCodes, downgradeCodes, joinRefusals, refuseChanges } from "./refusals.ts";
+import {
+  confirmableCodes,
+  downgradeCodes,
+  joinRefusals,
+  refuseChanges,
+  seriesCodes,
+} from "./refusals.ts";
 
 type Lists = "fields" | "notes" | "removed" | "kept" | "unchecked" | "refusals" | "steps";
 
@@ -38,7 +44,8 @@ export async function planOf(built: Built, installed: Installed): Promise<Plan> 
   const compared = before && (await compareSides(snapshot, before, after));
   const changes = [...(compared?.changes ?? []), ...installed.changes]
     .filter(({ code }) => !replacedCodes.includes(code))
-    .flatMap((change) => (isSettled(change) ? settle(change) : confirm(change, built)));
+    .flatMap((change) => (isSettled(change) ? settle(change) : confirm(change, built)))
+    .map(dropVersionHelp);
   const difference: Difference = {
     cluster: snapshot.cluster,
     target: snapshot.target,
@@ -105,6 +112,12 @@ function settle(change: Change): readonly Change[] {
 
   const why = "The object is created again with the new fields.";
   return [{ ...rest, code: "updated-in-place", rank: "restart", message: "created again", why }];
+}
+
+/** The help of `diff` leads to the plain commands, and the refusal to the options of `apply`. */
+function dropVersionHelp(change: Change): Change {
+  const { help: _, helpForProgram: __, ...rest } = change;
+  return [...downgradeCodes, ...seriesCodes].includes(change.code) ? rest : change;
 }
 
 function confirm(change: Change, { resolved }: Built): Change {

@@ -73,13 +73,19 @@ function refuseVersion(changes: readonly Change[]): readonly Refusal[] {
 }
 
 function refuseSeries({ code, object, message }: Change): Refusal {
+  const reason = `the program has another release series than the cluster (${object}: ${message})`;
+  if (code !== "other-milvus-line") {
+    const advice = "Milvus needs another edit first. This command shows it:";
+    return { code, reason, remedy: [advice, "  milvusc apply --upgrade copy --dry-run"] };
+  }
+
   return {
     code,
-    reason: `the program has another release series than the cluster (${object}: ${message})`,
+    reason,
     remedy: [
       "Choose how to upgrade (`milvusc explain upgrades`):",
       "  milvusc apply --upgrade copy      # stops Milvus, and copies its data for a rollback",
-      "  milvusc apply --upgrade rolling   # replaces the roles while Milvus runs, where Milvus supports that",
+      "  milvusc apply --upgrade rolling   # replaces the roles one by one: only on Kubernetes, and not for each series",
       "  milvusc apply --upgrade in-place  # makes no copy, for data that you can make again",
     ],
   };

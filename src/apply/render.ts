@@ -28,7 +28,7 @@ export function renderPlan(plan: Plan, folder: string, style: PrettyStyle): stri
 export function listSections(plan: Plan, folder: string): readonly Section[] {
   return [
     ["From what is installed to the files:", plan.fields],
-    ["No longer in the program, and removed:", plan.removed],
+    ["Not in the program, and removed:", plan.removed],
     ["Not in the program, and kept:", plan.kept],
     ["Not checked:", plan.unchecked],
     [`Steps, in ${folderText(folder)}:`, listSteps(plan)],

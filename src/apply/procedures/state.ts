@@ -93,6 +93,6 @@ export function mentionCopies(copies: readonly Copy[]): readonly string[] {
   if (copies.length === 0) return [];
   return [
     `The cluster still has ${listed(copies.map(describeCopy))}. ` +
-      "To free that room, run `milvusc apply --delete-copy`.",
+      "Once you need no way back, run `milvusc apply --delete-copy`.",
   ];
 }

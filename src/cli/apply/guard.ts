@@ -65,7 +65,7 @@ export function warnOfEarlierOutput(session: Session, plan: Plan): readonly stri
   if (!hasEarlierOutput || plan.refusals.length > 0) return [];
   return [
     `earlier output exists, but nothing is installed in ${session.installer.subject}. ` +
-      "If the cluster runs elsewhere, name its `context` in the target block.",
+      "That is normal after `destroy`. If the cluster runs elsewhere, name its `context` in the target block.",
   ];
 }
 
