@@ -1,8 +1,10 @@
 /** A computer with a program, on which `apply` runs against tools in memory. Time passes only while it waits. */
 import { posix } from "node:path";
 import { applyProgram } from "../../src/cli/apply/apply.ts";
+import { destroyProgram } from "../../src/cli/apply/destroy.ts";
 import { parseArguments } from "../../src/cli/arguments.ts";
 import { apply } from "../../src/cli/commands/apply.ts";
+import { destroy } from "../../src/cli/commands/destroy.ts";
 import { createMemoryHost } from "../support/memory-host.ts";
 import { Docker } from "./docker.ts";
 import { Helm } from "./helm.ts";
@@ -70,7 +72,15 @@ export class World {
   }
 
   /** `answer` is what the user types, or a function that returns it. Without it, there is no terminal. */
-  async apply(words = ["--yes"], answer = undefined) {
+  apply(words = ["--yes"], answer = undefined) {
+    return this.#run(apply, applyProgram, words, answer);
+  }
+
+  destroy(words) {
+    return this.#run(destroy, destroyProgram, words, undefined);
+  }
+
+  async #run(command, carryOut, words, answer) {
     const controller = new AbortController();
     const processId = ++this.#processId;
     const user = {
@@ -84,8 +94,8 @@ export class World {
     [this.calls, this.changed] = [[], []];
     Object.assign(this.host.written, { output: "", errors: "" });
 
-    const call = parseArguments(apply, words, this.host);
-    const exit = await applyProgram(call, this.#machine(controller), user);
+    const call = parseArguments(command, words, this.host);
+    const exit = await carryOut(call, this.#machine(controller), user);
     const { output, errors } = this.host.written;
     const changed = this.changed.filter((name) => !name.includes("milvusc-lock"));
     const steps = output.match(/(?<=^\+ ).*/gm) ?? [];

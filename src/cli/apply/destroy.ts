@@ -7,6 +7,7 @@ import type { User } from "../../host/user.ts";
 import { Failure } from "../../running/tools.ts";
 import type { Call } from "../command.ts";
 import { createRun } from "./finding.ts";
+import { withKeptCopies } from "./procedures/notes.ts";
 import {
   isAgreed,
   refuse,
@@ -27,7 +28,7 @@ async function destroyCluster(session: Session): Promise<Outcome> {
   const locked = await installer.lock.refusal();
   if (locked) return refuse(session, [locked]);
 
-  const plan = await installer.readDestruction();
+  const plan = await withKeptCopies(session, await installer.readDestruction());
   output.print(`${cluster}, ${target}: ${chooseHeading(plan)}\n`);
   output.print(renderDestruction(plan, output.style));
   if (plan.refusals.length > 0) return refuse(session, plan.refusals);

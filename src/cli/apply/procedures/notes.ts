@@ -1,6 +1,8 @@
-/** What the plan of a plain `apply` says about upgrades and their copies. */
+/** What the plans of a plain `apply` and of `destroy` say about upgrades and their copies. */
+
+import type { Destruction } from "../../../apply/installer.ts";
 import { type Plan, withFindings } from "../../../apply/plan.ts";
-import { mentionCopies } from "../../../apply/procedures/state.ts";
+import { describeCopy, mentionCopies } from "../../../apply/procedures/state.ts";
 import { compareVersions } from "../../../catalog/version.ts";
 import { Failure } from "../../../running/tools.ts";
 import type { Session } from "../session.ts";
@@ -17,6 +19,18 @@ export async function withUpgradeNotes(session: Session, plan: Plan): Promise<Pl
     const unchecked = [`the copies of upgrades and moves: ${error.message}`];
     return withFindings({ ...plan, notes }, { unchecked });
   }
+}
+
+/** Returns the plan of `destroy` with the copies, which it keeps. */
+export async function withKeptCopies(session: Session, plan: Destruction): Promise<Destruction> {
+  const copies = await (await openReader(session)).readCopies();
+  if (copies.length === 0) return plan;
+
+  const kept = copies.map((copy) => `${copy.objects.join(", ")}: ${describeCopy(copy)}`);
+  const warning =
+    "the copies of upgrades and moves stay, and the commands below do not delete them. " +
+    "`milvusc apply --delete-copy` does, but only while Milvus runs.";
+  return { ...plan, kept: [...plan.kept, ...kept], warnings: [...plan.warnings, warning] };
 }
 
 function warnOfUpgrade({ built }: Session, { installedView, refusals }: Plan): readonly string[] {
