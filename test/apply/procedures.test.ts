@@ -41,6 +41,7 @@ describe.each(targets)("%s", (target) => {
 
     const { exit, said } = await world.apply(["--upgrade", "in-place", "--yes"]);
     expect([exit, said]).toEqual([0, expect.stringContaining("no way back to 2.5.27")]);
+    expect(said).toMatch(/^Before: .+\nAfter: {2}.+$/m);
   });
 
   test("a patch says that there is no way back", async () => {
@@ -50,6 +51,11 @@ describe.each(targets)("%s", (target) => {
 
   test("each choice shows the edit to a version in between", async () => {
     const world = await upgraded(target, "2.5.27", "3.0.6");
+    const { said } = await world.apply();
+    expect(said.match(/milvusc (?:apply|upgrade).*/g)).toEqual([
+      "milvusc apply --upgrade copy --dry-run",
+    ]);
+
     for (const method of ["copy", "rolling", "in-place"])
       await expectNoChange(
         world,
@@ -102,4 +108,20 @@ test.each([
 ])("%s: --move to `%s` without earlier output", async (target, statement, code, pattern) => {
   const world = await edited(program(target), program(target, statement));
   await expectNoChange(world, "--move --dry-run", code, pattern);
+});
+
+test("destroy names the copy that it keeps", async () => {
+  const world = await edited(program("k8s"), program("k8s"));
+  world.kubernetes.put({
+    kind: "ConfigMap",
+    metadata: {
+      name: "milvusc-upgrade-shop-2-6-26",
+      labels: { "milvusc/instance": "shop" },
+    },
+    data: { methods: "data-etcd-0 pvc" },
+  });
+
+  const { exit, said } = await world.destroy(["--dry-run"]);
+  expect(said).toMatch(/--delete-copy.*Kept:.*data-etcd-0-2-6-26: the copy of Milvus 2.6.26/s);
+  expect(exit).toBe(0);
 });

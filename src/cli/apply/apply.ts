@@ -22,6 +22,7 @@ import {
 } from "./guard.ts";
 import { withUpgradeNotes } from "./procedures/notes.ts";
 import { chooseProcedure } from "./procedures/options.ts";
+import { describeRows, reportRows } from "./procedures/rows.ts";
 import {
   catchFailure,
   isAgreed,
@@ -101,6 +102,7 @@ async function changeCluster(session: Session, shown: Plan): Promise<Outcome> {
   if (!(await isAgreed(session, `Apply this to ${installer.subject}?`))) return "declined";
   output.print("\n");
 
+  const rowsBefore = call.value("upgrade") === "in-place" ? await describeRows(session) : undefined;
   const { refusals, failure } = await withLock(session, async () => {
     const plan = await readPlan(session);
     requireSamePlan(summarizePlan(shown), summarizePlan(plan));
@@ -114,7 +116,10 @@ async function changeCluster(session: Session, shown: Plan): Promise<Outcome> {
   });
 
   if (refusals.length > 0) return refuse(session, refusals);
-  return await conclude(session, "applied", failure);
+
+  const outcome = await conclude(session, "applied", failure);
+  if (rowsBefore !== undefined) await reportRows(session, rowsBefore);
+  return outcome;
 }
 
 async function tryOut({ installer, output, report }: Session): Promise<readonly Refusal[]> {

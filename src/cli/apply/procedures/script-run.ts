@@ -12,7 +12,8 @@ import { Failure, Interruption, Tools } from "../../../running/tools.ts";
 import { conclude } from "../finding.ts";
 import { catchFailure } from "../session.ts";
 import type { Cluster, Procedure } from "./cluster.ts";
-import { Declined, describeRows, Refused, Tasks } from "./tasks.ts";
+import { reportRows } from "./rows.ts";
+import { Declined, Refused, Tasks } from "./tasks.ts";
 
 const pollSeconds = 3;
 /** What kubectl and Compose print for each object. A terminal shows these lines only while they are new. */
@@ -107,11 +108,8 @@ async function finish(
   // The data has been upgraded or moved, so a plain undo of the edit would be refused.
   const advice = ["Remove the cause, and run `milvusc apply`."];
   const outcome = await conclude(cluster, "applied", undefined, advice);
-  const rows = [`Before: ${tasks.rowsBefore}`, `After:  ${await describeRows(cluster)}`];
-  cluster.output.print(`\n${[...rows, ...procedure.afterwards].join("\n")}\n`);
-
-  const { report } = cluster;
-  if (report.plan) report.plan = { ...report.plan, notes: [...report.plan.notes, ...rows] };
+  await reportRows(cluster, tasks.rowsBefore);
+  for (const line of procedure.afterwards) cluster.output.print(`${line}\n`);
   return outcome;
 }
 

@@ -2,15 +2,12 @@
 import type { Installer, Refusal } from "../../../apply/installer.ts";
 import { withEarlierRemnants } from "../../../apply/kubernetes/operator/remnants.ts";
 import type { Plan } from "../../../apply/plan.ts";
-import { countRows, countSeconds, explainMissingClient } from "../../../apply/procedures/rows.ts";
-import { HostError, UsageError } from "../../../host/host.ts";
 import { Failure } from "../../../running/tools.ts";
 import { writeFolders } from "../../build/folders.ts";
-import { retyped } from "../../command.ts";
-import { collect } from "../../doctor/observe.ts";
 import { createRun } from "../finding.ts";
-import { catchFailure, isAgreed, requireSamePlan, type Session } from "../session.ts";
+import { catchFailure, isAgreed, requireSamePlan } from "../session.ts";
 import { type Cluster, type Procedure, readSettledPlan } from "./cluster.ts";
+import { describeRows } from "./rows.ts";
 
 export class Declined extends Error {}
 
@@ -155,28 +152,4 @@ export class Tasks {
     if (plan.refusals.length > 0) throw new Refused(plan.refusals);
     return plan;
   }
-}
-
-/** Returns the numbers of collections and rows as a phrase, or why they are unknown. */
-export async function describeRows({
-  call,
-  environment,
-  installer,
-  output,
-}: Session): Promise<string> {
-  output.activity("counting the rows");
-  const quiet = { onSubject: () => undefined, onProgress: () => undefined };
-  const doctor = retyped(call, { operands: [], options: installer.doctorOptions });
-  const collected = await collect(doctor, environment.machine, quiet).catch((error: unknown) => {
-    if (error instanceof UsageError || error instanceof HostError) return error;
-    throw error;
-  });
-  if (collected instanceof Error) return `not counted: ${collected.message}`;
-
-  const { client, session, seen } = collected;
-  if (client === undefined)
-    return `not counted, because ${explainMissingClient(seen.containers ?? [])}`;
-
-  session.extend(4 * countSeconds);
-  return await countRows(client);
 }

@@ -1,0 +1,39 @@
+/** Counts the rows before and after an upgrade or a move. */
+import { countRows, countSeconds, explainMissingClient } from "../../../apply/procedures/rows.ts";
+import { HostError, UsageError } from "../../../host/host.ts";
+import { retyped } from "../../command.ts";
+import { collect } from "../../doctor/observe.ts";
+import type { Session } from "../session.ts";
+
+/** Returns the numbers of collections and rows as a phrase, or why they are unknown. */
+export async function describeRows({
+  call,
+  environment,
+  installer,
+  output,
+}: Session): Promise<string> {
+  output.activity("counting the rows");
+  const quiet = { onSubject: () => undefined, onProgress: () => undefined };
+  const doctor = retyped(call, { operands: [], options: installer.doctorOptions });
+  const collected = await collect(doctor, environment.machine, quiet).catch((error: unknown) => {
+    if (error instanceof UsageError || error instanceof HostError) return error;
+    throw error;
+  });
+  if (collected instanceof Error) return `not counted: ${collected.message}`;
+
+  const { client, session, seen } = collected;
+  if (client === undefined)
+    return `not counted, because ${explainMissingClient(seen.containers ?? [])}`;
+
+  session.extend(4 * countSeconds);
+  return await countRows(client);
+}
+
+/** Counts the rows again, and adds both counts to the output and to the report. */
+export async function reportRows(session: Session, before: string): Promise<void> {
+  const { output, report } = session;
+  const lines = [`Before: ${before}`, `After:  ${await describeRows(session)}`];
+
+  output.print(`\n${lines.join("\n")}\n`);
+  if (report.plan) report.plan = { ...report.plan, notes: [...report.plan.notes, ...lines] };
+}
