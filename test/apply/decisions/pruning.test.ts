@@ -214,3 +214,25 @@ describe("destroy", () => {
     expect(refuseOwnedClaims([claim("2")], [owner])).toEqual([]);
   });
 });
+
+test.each([
+  ["shop", "doubtful"],
+  ["shop-kafka", "doubtful"],
+  ["shopping", "foreign"],
+])(
+  "an unmarked alias beside the operator's resource that selects %s is %s",
+  (instance, expected) => {
+    const alias = {
+      kind: "Service",
+      metadata: { name: "queue", labels: { "app.kubernetes.io/managed-by": "milvusc" } },
+      spec: { selector: { "app.kubernetes.io/instance": instance } },
+    };
+    const resource = {
+      target: "operator",
+      namespace: "shop",
+      instance: "shop",
+      fullName: "shop-milvus",
+    };
+    expect(decideOwnership(alias, resource)).toBe(expected);
+  },
+);

@@ -54,6 +54,8 @@ export function createIdleImage() {
     writeFileSync(join(root, path), idleScript, { mode: 0o755 });
   }
 
+  writeFileSync(join(root, "bin/chown"), "#!/real/sh\n", { mode: 0o755 });
+
   run("tar", ["-C", root, "-cf", `${root}.tar`, "."]);
   docker("import", "--change", 'ENTRYPOINT ["idle"]', `${root}.tar`, idleImage);
   for (const path of [root, `${root}.tar`]) rmSync(path, { recursive: true });

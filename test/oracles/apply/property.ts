@@ -54,7 +54,7 @@ async function tryPair({ platform, cluster, checkout, pair, number }) {
   };
 
   await use(first);
-  await install(cluster, checkout, number);
+  const isFromLastRelease = await install(cluster, checkout, number);
   await cluster.addCopies();
 
   // Under another name, only the earlier output knows of the cluster.
@@ -89,6 +89,12 @@ async function tryPair({ platform, cluster, checkout, pair, number }) {
   ]);
   expect(await cluster.read()).toEqual(after);
 
+  // The last release set no marks, so a Service with a name of the user's choice is only named.
+  const doubtful = report.kept
+    .flatMap((line) => /^Service \S+(?=: .* somebody's copy$)/.exec(line) ?? [])
+    .filter((title) => isFromLastRelease && !after[title].isCopy);
+  for (const title of doubtful) after[title].isCopy = true;
+
   if (number % 3 === 0) await expectDestroyed(cluster, checkout, after);
 
   await cluster.empty();
@@ -97,15 +103,15 @@ async function tryPair({ platform, cluster, checkout, pair, number }) {
   const fresh = await checkout.apply();
   expect(fresh.exit, fresh.errors).toBe(0);
   expect(listContents(after), errors).toEqual(listContents(await cluster.read()));
-  return report.outcome;
+  return doubtful.length > 0 ? "applied, but kept a doubtful Service" : report.outcome;
 }
 
-/** A comes from `apply`, from the plain commands, or from the last release, in turn. */
+/** A comes from `apply`, from the plain commands, or from the last release, in turn. Returns true for the third. */
 async function install(cluster, checkout, number) {
   if (number % 3 === 1) {
     const { exit, errors } = await checkout.apply();
     expect(exit, errors).toBe(0);
-    return;
+    return false;
   }
 
   // The last release rejects the statements that are newer.
@@ -122,6 +128,7 @@ async function install(cluster, checkout, number) {
   });
   expect(ran.status, ran.stderr).toBe(0);
   await cluster.reconcile?.();
+  return isBuilt;
 }
 
 function expectAnnounced(before, after, report, errors) {

@@ -34,10 +34,11 @@ export function decideOwnership(object: KubeObject, owner: Owner): Ownership {
   const mark = annotations[ownerKey];
   if (mark !== undefined) return mark === markObject(object.kind, name, owner) ? "own" : "foreign";
 
-  // Most objects beside the operator's resource have no label for the instance.
+  // Most objects beside the operator's resource have no label for the instance. An alias shows it in its selector.
+  const hints = [name, ...Object.values(fieldsOf(object.spec?.selector))];
   const hasOurLabels =
     owner.target === "operator" && labels[instanceLabel] === undefined
-      ? name.startsWith(`${owner.instance}-`)
+      ? hints.some((hint) => `${hint}-`.startsWith(`${owner.instance}-`))
       : labels[instanceLabel] === owner.instance;
   if (!hasOurLabels) return "foreign";
 
