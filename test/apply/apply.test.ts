@@ -473,3 +473,22 @@ describe("a first installation that never started", () => {
     expect(exit).toBe(1);
   });
 });
+
+describe("the objects beside a release", () => {
+  test("none takes the name of an object of the chart", async () => {
+    const world = await installed(program("helm"));
+    world.edit(program("helm", "storage minio { alias shop-milvus }"));
+    await expectRefusal(world, /both the chart and the file .* Service shop-milvus/);
+  });
+
+  test("a route without a mark goes, also if the same edit renames the chart's objects", async () => {
+    const block = 'gateway "a.example.com" { parent edge }';
+    const world = await installed(program("helm", "", { block }));
+    const [route] = world.kubernetes.ofKind("GRPCRoute");
+    route.metadata.annotations = {};
+
+    world.edit(program("helm", "", { block: "fullname-override renamed" }));
+    const { output } = await world.apply(["--dry-run", "--format=json"]);
+    expect(JSON.parse(output).removed).toContain("GRPCRoute shop-milvus-grpc");
+  });
+});

@@ -19,7 +19,7 @@ import {
 import { objectsOf, readApplied } from "../kubernetes/applied.ts";
 import { createPreflight, type Preflight } from "../kubernetes/checks/preflight.ts";
 import { NamespaceLock } from "../kubernetes/lock.ts";
-import { type Namespace, openNamespace } from "../kubernetes/namespace.ts";
+import { type Namespace, nameChartObjects, openNamespace } from "../kubernetes/namespace.ts";
 import { checkSecrets } from "../kubernetes/refusals.ts";
 import { progressOf, readRunning } from "../kubernetes/rollout.ts";
 import { checkSharedData } from "../kubernetes/shared-data.ts";
@@ -82,14 +82,18 @@ class Helm implements Installer {
     if (obstacles.length > 0) return { ...nothingInstalled, refusals: obstacles };
 
     const beside = objectsOf(built.view.files.slice(1));
-    const [seen, applied, ...findings] = await Promise.all([
+    const [seen, ...findings] = await Promise.all([
       lookAtRelease(namespace),
-      readApplied(namespace, beside),
       checkSecrets(built, namespace),
       checkSharedData(built, namespace),
     ]);
     const ofOwner = refuseRelease(seen, namespace, this.lock.followsKilledRun);
     if (ofOwner.length > 0) return { ...nothingInstalled, refusals: ofOwner };
+
+    // Objects without a mark have their names from the installed values, which this edit may change.
+    const fullName = seen.release && nameChartObjects(seen.release.values, namespace.instance);
+    const owner = { ...namespace.owner, ...(fullName && { fullName }) };
+    const applied = await readApplied(namespace, beside, { owner });
 
     const plan = await planRelease({ built, namespace, layout, values, beside, seen, applied });
     this.#plan = plan;

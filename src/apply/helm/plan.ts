@@ -13,7 +13,7 @@ import { applyFile } from "../../emit/steps.ts";
 import { fieldsOf, isSame } from "../../read/fields.ts";
 import { findSame, type KubeObject, titleOf } from "../../running/kubernetes/objects.ts";
 import { changedFields } from "../fields.ts";
-import { type Built, type Installed, type Step, stepOf } from "../installer.ts";
+import { type Built, type Installed, type Refusal, type Step, stepOf } from "../installer.ts";
 import { type Applied, wakeAutoscaled } from "../kubernetes/applied.ts";
 import { refuseOwnedClaims } from "../kubernetes/destruction.ts";
 import { readDowngrade } from "../kubernetes/downgrade.ts";
@@ -114,6 +114,7 @@ export async function planRelease(situation: Situation): Promise<ReleasePlan> {
     refusals: [
       ...(rendering?.refusals ?? []),
       ...rejections,
+      ...beside.filter((object) => findSame(rendered, object)).map(refuseNamesake),
       ...leftovers.refusals,
       ...refuseOwnedClaims(running, leftovers.going),
       ...applied.refusals,
@@ -129,6 +130,15 @@ export async function planRelease(situation: Situation): Promise<ReleasePlan> {
         : change.code === "dropped-replicas" ||
           isStatefulSetDeleted(change, seen) ||
           applied.isSettled(change),
+  };
+}
+
+/** Helm and kubectl would overwrite each other's object in each run. */
+function refuseNamesake(object: KubeObject): Refusal {
+  return {
+    code: "foreign-object",
+    reason: `both the chart and the file beside its values have a ${titleOf(object)}`,
+    remedy: ["Change the `alias` or the value that gives it this name."],
   };
 }
 

@@ -1,4 +1,5 @@
 /** Plans what `kubectl apply` installs: all manifests, the operator's resource, or those beside a release. */
+
 import type { Change } from "../../changes/kind.ts";
 import { fieldsOf, listOf } from "../../read/fields.ts";
 import type { YamlFile } from "../../read/node.ts";
@@ -18,6 +19,7 @@ import {
   readRole,
   sortLeftovers,
 } from "./pruning/leftovers.ts";
+import type { Owner } from "./pruning/ownership.ts";
 import { foreignRefusals, managedRefusals } from "./refusals.ts";
 import { deletionSteps, referTo, replacementStep, stopSteps } from "./removal.ts";
 import { forgetCount, planUpdate, type Update } from "./updates.ts";
@@ -58,9 +60,12 @@ export function objectsOf(files: readonly YamlFile[]): readonly KubeObject[] {
 export async function readApplied(
   namespace: Namespace,
   wanted: readonly KubeObject[],
-  passwords?: unknown,
+  {
+    passwords,
+    owner = namespace.owner,
+  }: { readonly passwords?: unknown; readonly owner?: Owner } = {},
 ): Promise<Applied> {
-  const { tools, name, owner } = namespace;
+  const { tools, name } = namespace;
   const [live, candidates] = await Promise.all([
     findLive(namespace, wanted),
     listCandidates(namespace),

@@ -4,7 +4,7 @@ import { fullName } from "../../../targets/helm/names.ts";
 import { subjectOf } from "../../doctor/analyse.ts";
 import { containersOf } from "../../doctor/collect/pods.ts";
 import { identityOf } from "../../doctor/system.ts";
-import { fieldsOf } from "../../read/fields.ts";
+import { type Fields, fieldsOf } from "../../read/fields.ts";
 import { textAt } from "../../read/node.ts";
 import type { View } from "../../read/view.ts";
 import { kubeconfig, type Pod } from "../../running/kubernetes/kinds.ts";
@@ -127,10 +127,18 @@ export class Namespace {
 }
 
 function readFullName({ target, root }: View, instance: string): string {
-  if (target !== "helm") return `${instance}-milvus`;
-  return (
-    textAt(root, "fullnameOverride") ||
-    fullName(instance, textAt(root, "nameOverride") || undefined)
+  return target === "helm"
+    ? nameChartObjects(fieldsOf(root.value), instance)
+    : `${instance}-milvus`;
+}
+
+/** Returns what the names of the chart's objects start with under these values. */
+export function nameChartObjects(
+  { fullnameOverride, nameOverride }: Fields,
+  release: string,
+): string {
+  return String(
+    fullnameOverride || fullName(release, nameOverride ? String(nameOverride) : undefined),
   );
 }
 

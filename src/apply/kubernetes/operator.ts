@@ -67,7 +67,7 @@ async function readOperator(
   const beside = built.view.files.slice(1);
   const [live, applied, running, secrets, sharing] = await Promise.all([
     findResource(namespace, resource),
-    readApplied(namespace, [resource, ...objectsOf(beside)], passwords),
+    readApplied(namespace, [resource, ...objectsOf(beside)], { passwords }),
     namespace.list(runningKinds),
     checkSecrets(built, namespace),
     checkSharedData(built, namespace),

@@ -29,9 +29,9 @@ const programs = [
   "node",
   "idle",
 ];
-/** The main process waits, also below an init. A health check has no parent in the container, and passes. */
+/** The main process waits, also below an init. A health check has no parent in the container, and passes, as does `sh -c :`. */
 const idleScript =
-  '#!/real/sh\n[ $$ = 1 ] || [ $PPID = 1 ] || exit 0\ntrap "exit 0" TERM USR1; /real/sleep 1800 & wait\n';
+  '#!/real/sh\n[ "$2" != : ] || exit 0\n[ $$ = 1 ] || [ $PPID = 1 ] || exit 0\ntrap "exit 0" TERM USR1; /real/sleep 1800 & wait\n';
 const tagged = new Set([idleImage]);
 
 function docker(...words) {

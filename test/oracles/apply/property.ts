@@ -44,9 +44,12 @@ export function testPairs(platform) {
 }
 
 async function tryPair({ platform, cluster, checkout, pair, number }) {
-  // The chart makes a Secret p-minio itself.
+  // The chart makes a Secret p-minio itself, and a Service with its full name, which an alias must not have.
   const [first, second] = pair.texts.map((text) =>
-    text.replaceAll(place, cluster.name).replaceAll("secret p-minio", "secret dump-keys"),
+    text
+      .replaceAll(place, cluster.name)
+      .replaceAll("secret p-minio", "secret dump-keys")
+      .replace("fullname-override other", "fullname-override renamed"),
   );
   const use = async (text) => {
     checkout.write("cluster.mvs", text);
