@@ -30,21 +30,13 @@ import { applyResource } from "./names.ts";
 const installer = {
   programs: [],
   render: renderObjects,
-  start: (before: View, after: View) => [
-    ...applyOthers(after),
-    applyResource("milvus.yaml", after.passwords),
-    `${on(after, "annotate")} milvus.io/pause-reconcile-`,
-    // A Milvus that is still stopped counts as updated.
-    `${on(after, "wait")} --for=condition=milvusready --timeout=1h`,
-    `${on(after, "wait")} --for=condition=milvusupdated --timeout=1h`,
-    ...deleteGone(before, after),
-  ],
+  start: (before: View, after: View) => startResource(before, after, ["await_operator"]),
 } satisfies Installer;
 
 export const platform: Platform = {
   name: "the Milvus operator",
   keepPlace: (view) => placeSettings(view, "name"),
-  start: installer.start,
+  start: (before, after) => startResource(before, after, []),
   removalAdvice: () => "Nothing to do: it is removed with the update.",
   leftovers: (before, after) => [
     ...leftObjects(before, after),
@@ -102,6 +94,19 @@ export const platform: Platform = {
     ],
   },
 };
+
+/** `awaitPods` is for a Milvus that the script has stopped, which still counts as ready and updated. */
+function startResource(before: View, after: View, awaitPods: Commands): Commands {
+  return [
+    ...applyOthers(after),
+    applyResource("milvus.yaml", after.passwords),
+    `${on(after, "annotate")} milvus.io/pause-reconcile-`,
+    ...awaitPods,
+    `${on(after, "wait")} --for=condition=milvusready --timeout=1h`,
+    `${on(after, "wait")} --for=condition=milvusupdated --timeout=1h`,
+    ...deleteGone(before, after),
+  ];
+}
 
 /**
  * Before it upgrades a release whose name contains "etcd", the operator fails unless the StatefulSet of that name

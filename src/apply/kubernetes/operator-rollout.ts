@@ -5,7 +5,7 @@ import { conditionOf, isWorkload, type KubeObject } from "../../running/kubernet
 import { Failure } from "../../running/tools.ts";
 import type { Progress } from "../installer.ts";
 import { freeRollout } from "./checks/operator-pairs.ts";
-import { listRoles, selectDeployments } from "./checks/operator-workloads.ts";
+import { listRoles, type Role, selectDeployments } from "./checks/operator-workloads.ts";
 import { parsePodSpec } from "./checks/pods.ts";
 import type { Namespace } from "./namespace.ts";
 import { isObserved, progressOf, readRunning } from "./rollout.ts";
@@ -78,8 +78,11 @@ export async function judgeResource(
       !Object.keys(live.metadata.labels ?? {}).some((key) => key.endsWith("-rolling-id"))
     : conditionOf(live, "MilvusUpdated")?.status === "True";
   const isMoving = roles.some((role) => selectDeployments(role, inUse).length > 1);
+  // The operator calls a Milvus ready and updated that it has not yet touched, also one without pods.
+  const isUntouched = waitsForStore(live) || roles.some((role) => isStillStopped(role, running));
   const isDone =
     !isMoving &&
+    !isUntouched &&
     isObserved(live) &&
     isUpdated &&
     conditionOf(live, "MilvusReady")?.status === "True";
@@ -101,6 +104,21 @@ export async function judgeResource(
     ],
     steps: [...parts.steps, ...pairs.flatMap(({ steps = [] }) => steps)],
   };
+}
+
+/** Until it reaches all stores, the operator changes no role: IsDependencyReady in its pkg/controllers. */
+function waitsForStore(resource: KubeObject): boolean {
+  return ["EtcdReady", "StorageReady", "MsgStreamReady"].some(
+    (type) => conditionOf(resource, type)?.status === "False",
+  );
+}
+
+function isStillStopped(role: Role, running: readonly KubeObject[]): boolean {
+  const deployments = selectDeployments(role, running);
+  const wantsPods = role.fields.replicas !== 0 && !role.fields.enableManualMode;
+  return (
+    wantsPods && deployments.length > 0 && deployments.every(({ spec }) => spec?.replicas === 0)
+  );
 }
 
 /** In a rolling upgrade, the operator takes a role with its own image for one that is not yet upgraded. */

@@ -108,8 +108,7 @@ step_delete() {
   delete_trial_snapshots
   # The record goes last, so that a later run finds what is left. check_copies refuses a half-deleted copy.
   forget_copies
-  names=$(milvus_workloads)
-  for name in $names; do patch_object "$name" "{milvusc/replicas: null, milvusc/stopped-for: null}"; done
+  forget_stop
 }
 
 # delete_copy_of SUFFIX

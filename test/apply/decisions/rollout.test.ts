@@ -191,6 +191,17 @@ describe("the operator", () => {
     );
   });
 
+  test.each([
+    ["True", ["ready"], []],
+    ["True", [], ["milvus/shop"]],
+    ["False", ["ready"], ["milvus/shop"]],
+  ])("calls it ready, with StorageReady %s and the pods %j", async (status, pods, waiting) => {
+    const live = resource("0", undefined, { status: "True" });
+    live.status.conditions.push({ type: "StorageReady", status });
+    const running = [...deployment(0, pods), ...deployment(1, [])];
+    expect((await judgeResource(namespace, live, running)).waiting).toEqual(waiting);
+  });
+
   test("says which store it cannot use", async () => {
     const live = resource("0");
     live.status.conditions.push({ type: "StorageReady", status: "False", message: "no bucket" });

@@ -78,3 +78,26 @@ test("of the operator's cluster, only what its resource owns is stopped", long, 
   await team.succeed(folder, "sh copy.sh");
   expect([...team.cluster.stopped].sort()).toEqual(["a-etcd", "a-milvus-standalone", "a-minio"]);
 });
+
+test("an upgrade waits for an operator that calls the stopped Milvus ready", long, async () => {
+  const text = program().replace("target helm", "target operator");
+  const team = await Team.withOperator(text);
+  const { cluster } = team;
+  const folder = await team.upgrade(text);
+  await team.succeed(folder, "sh copy.sh");
+
+  const { reconcile } = cluster;
+  cluster.reconcile = () => undefined;
+  let [isResumed, looks] = [false, 0];
+  const { output } = await team.succeed(folder, "sh next.sh", (request) => {
+    isResumed ||= request.includes("pause-reconcile-");
+    if (isResumed && request.startsWith("get pods") && ++looks === 2) {
+      cluster.reconcile = reconcile;
+      cluster.settle();
+    }
+  });
+
+  expect(output).toContain("Milvus runs.");
+  const { annotations } = cluster.get("deployment/a-milvus-standalone").metadata;
+  expect(annotations).not.toHaveProperty(["milvusc/stopped-for"]);
+});

@@ -108,5 +108,23 @@ start_milvus() {
   await_milvus
 }
 
+# Waits until the operator has started Milvus. It first waits for the stores, and calls a stopped Milvus ready.
+await_operator() (
+  deadline=$(($(date +%s) + 3600))
+  while :; do
+    state=$(milvus_state)
+    [ "$state" != runs ] || break
+    [ "$(date +%s)" -lt "$deadline" ] || fail "the operator has not started Milvus within an hour."
+    sleep 2
+  done
+  # The operator keeps a second Deployment without pods for some roles, which must not look stopped.
+  forget_stop
+)
+
+forget_stop() (
+  names=$(milvus_workloads)
+  for name in $names; do patch_object "$name" "{milvusc/replicas: null, milvusc/stopped-for: null}"; done
+)
+
 # pause_operator VALUE: with 'true', the operator leaves this Milvus alone.
 pause_operator() { [ -z "$operator" ] || patch_object "milvus/$operator" "{milvus.io/pause-reconcile: $1}"; }
