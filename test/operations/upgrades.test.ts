@@ -6,7 +6,7 @@ import { build, program, run } from "./machine.ts";
 import { upgradeScript, withoutCluster } from "./upgrade-scripts.ts";
 
 const requests = [
-  ...["kubectl", "helm", "try_objects", "stop_milvus"],
+  ...["kubectl", "helm", "try_objects", "stop_milvus", "await_operator"],
   ...["step_keep", "step_verify", "step_finish", "step_delete"],
 ];
 
