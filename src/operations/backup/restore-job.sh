@@ -10,6 +10,7 @@ export KUBERC=off
 namespace=@namespace@
 instance=@instance@
 cronjob=@cronjob@
+context=''
 
 usage() {
   echo "usage: sh $0 CLUSTER/BACKUP [COLLECTION]" >&2

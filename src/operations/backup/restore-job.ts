@@ -47,7 +47,7 @@ function withContext(job: string, context: string | undefined): string {
     'kubectl() { command kubectl --context "$context" "$@"; }',
   ];
   return job
-    .replace("@cronjob@", (mark) => [mark, ...lines].join("\n"))
+    .replace("context=''", () => lines.join("\n"))
     .replace("$(kubectl config current-context 2>/dev/null)", () => "$context");
 }
 
