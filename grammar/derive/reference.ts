@@ -58,7 +58,8 @@ export function deriveReference(): string {
     "An entry describes one of these only where it means something else.",
     [...commonArguments].map(([name, type]) => `* \`${name}\`: ${type}.`).join("\n"),
     "## Changing passwords, keys and certificates",
-    "See the recipes for [passwords](../operate/passwords.md) and [certificates](../configure/security.md#renew-a-certificate). These commands print the steps for each setting:",
+    "See the recipes for [passwords](../operate/passwords.md) and " +
+      "[certificates](../configure/security.md#renew-a-certificate). These commands print the steps for each setting:",
     changeablePaths(all, "")
       .map((path) => `* \`milvusc explain ${path}\``)
       .join("\n"),

@@ -85,7 +85,7 @@ function refuseSeries({ code, object, message }: Change): Refusal {
     remedy: [
       "Choose how to upgrade (`milvusc explain upgrades`):",
       "  milvusc apply --upgrade copy      # stops Milvus, and copies its data for a rollback",
-      "  milvusc apply --upgrade rolling   # replaces the roles one by one: only on Kubernetes, and not for each series",
+      "  milvusc apply --upgrade rolling   # replaces the roles one by one, on Kubernetes and for some series",
       "  milvusc apply --upgrade in-place  # makes no copy, for data that you can make again",
     ],
   };

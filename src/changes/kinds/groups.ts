@@ -39,7 +39,7 @@ function loadGroupsOf(view: View): string {
   return currentText(loadDefault(view, "load")).split(",").sort().join(", ");
 }
 
-/** Returns why removing the query nodes of a resource group is an outage. Empty for other components, or without groups. */
+/** Returns why removing the query nodes of a resource group is an outage. Empty for all other components. */
 export function explainLostGroup(
   component: string,
   before: View,

@@ -29,9 +29,12 @@ const programs = [
   "node",
   "idle",
 ];
-/** The main process waits, also below an init. A health check has no parent in the container, and passes, as does `sh -c :`. */
-const idleScript =
-  '#!/real/sh\n[ "$2" != : ] || exit 0\n[ $$ = 1 ] || [ $PPID = 1 ] || exit 0\ntrap "exit 0" TERM USR1; /real/sleep 1800 & wait\n';
+/** The main process waits, also below an init. A health check has no parent in the container, and passes. */
+const idleScript = `#!/real/sh
+[ "$2" != : ] || exit 0 # the trial of a port
+[ $$ = 1 ] || [ $PPID = 1 ] || exit 0
+trap "exit 0" TERM USR1; /real/sleep 1800 & wait
+`;
 const tagged = new Set([idleImage]);
 
 function docker(...words) {
