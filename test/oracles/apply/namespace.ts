@@ -57,6 +57,7 @@ export class TestNamespace {
       if (scaled.includes(metadata.name)) delete content.spec?.replicas;
 
       if (this.chart) forgetEtcdState(content);
+      if (kind === "Milvus") forgetRestart(content, metadata);
 
       const title = `${kind} ${metadata.name}`;
       const holdsData =
@@ -118,6 +119,15 @@ function isOfOneRevision({ type, kind, metadata }) {
 function forgetEtcdState({ spec }) {
   for (const variable of spec?.template?.spec.containers[0].env ?? [])
     if (variable.name === "ETCD_INITIAL_CLUSTER_STATE") delete variable.value;
+}
+
+/** With `defaults chart`, the file has no checksum of the configuration, so a patch adds one to restart the pods. */
+function forgetRestart({ spec: { components } }, { annotations }) {
+  const file = annotations["kubectl.kubernetes.io/last-applied-configuration"];
+  if (file.includes("milvusc/config") || components.podAnnotations === undefined) return;
+
+  delete components.podAnnotations["milvusc/config"];
+  if (Object.keys(components.podAnnotations).length === 0) delete components.podAnnotations;
 }
 
 /** Returns the object without what the server, kubectl or a chart assigns anew for each installation. */
