@@ -22,9 +22,12 @@ export function checkMainApplication(
   if (reading === undefined || view === undefined || amended !== undefined) return [];
   const { reader, given } = reading;
 
-  const [main] = (reader.mainFiles ?? []).flatMap(
-    (name) => fileBeside(source, name, given.load) ?? [],
-  );
+  // Most often the file is the main one itself, and need not be parsed again.
+  const names = reader.mainFiles ?? [];
+  const position = names.indexOf(source.name.replace(/.*[\\/]/, ""));
+  const preferred = position === -1 ? names : names.slice(0, position);
+  const [main] = preferred.flatMap((name) => fileBeside(source, name, given.load) ?? []);
+
   const ownSources = [...view.files.map((file) => file.source), ...(view.included ?? [])];
   const isPiped = source.name === "-";
   if (main === undefined || isPiped || ownSources.some(({ name }) => name === main.source.name))
