@@ -68,7 +68,9 @@ describe.each(programs)("$name of $release", ({ release, files }) => {
     expect(volumes).not.toEqual([]);
     expect(volumesIn(ran.files, target)).toEqual(expect.arrayContaining(volumes));
     if (
-      ["1e4f7375", "fc084d80", "9e1165eb", "1f385eb2", "325127f1", "c4feb8fb"].includes(release)
+      ["1e4f7375", "fc084d80", "9e1165eb", "1f385eb2", "325127f1", "c4feb8fb", "f40a8ce0"].includes(
+        release,
+      )
     ) {
       const stores = storesIn(files, target);
       for (const name of [/etcd/, /minio|storage/, /pulsar/])
