@@ -1,6 +1,6 @@
 /**
  * The grammar, as parser rules. They only describe valid programs, because `derive/` also generates the EBNF and the
- * editor grammars from them. src/syntax/recover.ts corrects invalid tokens before parsing.
+ * editor grammars from them. src/compiler/syntax/recover.ts corrects invalid tokens before parsing.
  */
 import { CstParser } from "chevrotain";
 import {

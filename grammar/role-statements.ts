@@ -3,7 +3,7 @@ import { common, mount, sizes } from "./component-settings.ts";
 import { entry } from "./entry.ts";
 
 /**
- * The statement for each Milvus role, such as `querynode x2 { memory 8Gi }`. src/catalog/milvus/roles.ts lists the
+ * The statement for each Milvus role, such as `querynode x2 { memory 8Gi }`. src/compiler/catalog/milvus/roles.ts lists the
  * roles.
  */
 export const roleStatement = entry(

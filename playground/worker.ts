@@ -2,13 +2,13 @@
  * The compiler in a web worker, so that typing does not wait for it. Its answers are plain data, with positions as
  * offsets.
  */
-import type { Diagnostic, Edit } from "../src/diagnostics/diagnostic.ts";
-import { highlights } from "../src/service/highlight.ts";
-import type { Facts } from "../src/service/pasted.ts";
-import { clusterSummaries, filesFor, pictureFor, statementOf } from "../src/service/preview.ts";
-import { type Analysis, Program } from "../src/service/program.ts";
-import { positionAt } from "../src/text/lines.ts";
-import type { SourceFile, Span } from "../src/text/source.ts";
+import type { Diagnostic, Edit } from "../src/base/diagnostics/diagnostic.ts";
+import { positionAt } from "../src/base/text/lines.ts";
+import type { SourceFile, Span } from "../src/base/text/source.ts";
+import { highlights } from "../src/editor/highlight.ts";
+import type { Facts } from "../src/editor/pasted.ts";
+import { clusterSummaries, filesFor, pictureFor, statementOf } from "../src/editor/preview.ts";
+import { type Analysis, Program } from "../src/editor/program.ts";
 import { targetEntries } from "../targets/index.ts";
 
 const noFile = { problem: "missing", text: "the playground has only one file" } as const;
@@ -51,7 +51,7 @@ const answers = {
 
   /** The readers are loaded only when somebody pastes YAML. */
   async yaml(text: string, facts: Facts) {
-    const { previewYaml } = await import("../src/service/pasted.ts");
+    const { previewYaml } = await import("../src/editor/pasted.ts");
     const source = { name: "pasted.yaml", text };
     const { diagnostics, ...shown } = await previewYaml(source, facts);
     return { ...shown, problems: diagnostics.map(problemOf) };
@@ -72,14 +72,14 @@ const answers = {
   /** Completion and hover describe all codes, so they are loaded only when somebody asks. */
   complete: (text: string, offset: number) =>
     ask(text, async (analysis) => {
-      const { complete } = await import("../src/service/completion.ts");
+      const { complete } = await import("../src/editor/completion.ts");
       const { span, suggestions } = complete(analysis, offset);
       return { ...rangeOf(span), suggestions };
     }),
 
   hover: (text: string, offset: number) =>
     ask(text, async (analysis) => {
-      const { hover } = await import("../src/service/hover.ts");
+      const { hover } = await import("../src/editor/hover.ts");
       const found = hover(analysis, offset);
       return found && { ...rangeOf(found.span), text: found.text };
     }),

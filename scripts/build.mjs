@@ -46,7 +46,7 @@ const { metafile } = await build({
   // In a script, names at the top level would be globals, which are slow.
   banner: { js: "(() => {" },
   footer: { js: "})();" },
-  // Short names save a tenth of each `check`. After a crash, src/host/stack.ts finds those of the source in the map.
+  // Short names save a tenth of each `check`. After a crash, src/base/host/stack.ts finds those of the source in the map.
   // The wheel has no map, so it keeps them.
   minify: !process.argv.includes("--keep-names"),
   minifySyntax: true,

@@ -1,5 +1,5 @@
 /**
- * Updates one series in src/catalog/configuration-keys.json from the Milvus sources. Adds new keys, and records
+ * Updates one series in src/compiler/catalog/configuration-keys.json from the Milvus sources. Adds new keys, and records
  * for each key the patch releases that read it, its defaults, and its duration unit or format (size, list, JSON).
  * Other fields, such as `replacedBy`, are left unchanged.
  *

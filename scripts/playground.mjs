@@ -80,7 +80,7 @@ const { metafile } = await build({
 });
 const pasted = await build({
   ...page,
-  entryPoints: ["src/service/pasted.ts"],
+  entryPoints: ["src/editor/pasted.ts"],
   plugins: plugins,
 });
 copyFileSync("playground/index.html", `${folder}/index.html`);

@@ -3,7 +3,10 @@
  * be repeated for every mutant.
  */
 export const config = {
-  test: { include: ["test/rules/{alone,suggested,rendered,silent}.test.ts"], isolate: false },
+  test: {
+    include: ["test/compiler/rules/{alone,suggested,rendered,silent}.test.ts"],
+    isolate: false,
+  },
 };
 // biome-ignore lint/style/noDefaultExport: the test runner needs one
 export default config;

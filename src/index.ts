@@ -4,24 +4,6 @@
  */
 import packageJson from "../package.json" with { type: "json" };
 import { targetEntries } from "../targets/index.ts";
-import { loaderOf } from "./bind/loader.ts";
-import type { TargetEntry } from "./changes/platform.ts";
-import type {
-  Diffed,
-  DiffOptions,
-  Rank,
-  ReportedChange,
-  ReportedDifference,
-} from "./changes/reported.ts";
-import { isIr } from "./compat/diagnostics.ts";
-import {
-  bind,
-  type Checked,
-  check as checkAll,
-  deployAll,
-  type Resolution,
-  resolve,
-} from "./compile.ts";
 import {
   type Diagnostic,
   type Edit,
@@ -30,26 +12,44 @@ import {
   inFiles,
   type Label,
   type Severity,
-} from "./diagnostics/diagnostic.ts";
-import { type Fixed, fixAttempts } from "./diagnostics/fix.ts";
-import { mergeSimilar } from "./diagnostics/merge.ts";
-import type { PrettyStyle } from "./diagnostics/render/style.ts";
-import type { Diagnosis } from "./doctor/diagnosis.ts";
-import type { OutputFile } from "./emit/artifact.ts";
-import type { Output } from "./emit/produce.ts";
-import type { Target, TargetSummary } from "./emit/target.ts";
-import type { Imported, ServiceOptions } from "./import/imported.ts";
-import { isYaml } from "./lint/diagnostics.ts";
-import type { Resolved } from "./model/origins.ts";
-import type { Deployment } from "./model/schema.ts";
-import { outOf } from "./model/target-settings.ts";
-import { allParts, loadCodes, loadMergedCheck, partsFor } from "./on-demand.ts";
-import { phaseOf } from "./program-codes.ts";
-import { rules } from "./rules/index.ts";
-import type { Document } from "./syntax/ast.ts";
-import { parse as parseSource } from "./syntax/parse.ts";
-import { print } from "./syntax/print.ts";
-import type { Load, LoadProblem, SourceFile, Span } from "./text/source.ts";
+} from "./base/diagnostics/diagnostic.ts";
+import { type Fixed, fixAttempts } from "./base/diagnostics/fix.ts";
+import { mergeSimilar } from "./base/diagnostics/merge.ts";
+import type { PrettyStyle } from "./base/diagnostics/render/style.ts";
+import type { Load, LoadProblem, SourceFile, Span } from "./base/text/source.ts";
+import { loaderOf } from "./compiler/bind/loader.ts";
+import { isIr } from "./compiler/compat/diagnostics.ts";
+import {
+  bind,
+  type Checked,
+  check as checkAll,
+  deployAll,
+  type Resolution,
+  resolve,
+} from "./compiler/compile.ts";
+import type { OutputFile } from "./compiler/emit/artifact.ts";
+import type { Output } from "./compiler/emit/produce.ts";
+import type { Target, TargetSummary } from "./compiler/emit/target.ts";
+import type { Resolved } from "./compiler/model/origins.ts";
+import type { Deployment } from "./compiler/model/schema.ts";
+import { outOf } from "./compiler/model/target-settings.ts";
+import { rules } from "./compiler/rules/index.ts";
+import type { Document } from "./compiler/syntax/ast.ts";
+import { parse as parseSource } from "./compiler/syntax/parse.ts";
+import { print } from "./compiler/syntax/print.ts";
+import type { Diagnosis } from "./operate/doctor/diagnosis.ts";
+import type { TargetEntry } from "./review/changes/platform.ts";
+import type {
+  Diffed,
+  DiffOptions,
+  Rank,
+  ReportedChange,
+  ReportedDifference,
+} from "./review/changes/reported.ts";
+import type { Imported, ServiceOptions } from "./review/import/imported.ts";
+import { isYaml } from "./review/lint/diagnostics.ts";
+import { allParts, loadCodes, loadMergedCheck, partsFor } from "./review/on-demand.ts";
+import { phaseOf } from "./review/program-codes.ts";
 
 export type {
   Diagnosis,
@@ -172,7 +172,7 @@ function readIrs(sources: readonly SourceFile[]): Promise<Resolution[]> {
   return Promise.all(
     sources
       .filter(isIr)
-      .map(async (source) => (await import("./compat/read-ir.ts")).readIr(source)),
+      .map(async (source) => (await import("./compiler/compat/read-ir.ts")).readIr(source)),
   );
 }
 
@@ -182,7 +182,7 @@ async function checkYaml(
 ): Promise<readonly Diagnostic[]> {
   const files = sources.filter((source) => !isIr(source) && isYaml(source));
   if (files.length === 0) return [];
-  const { lint } = await import("./lint/lint.ts");
+  const { lint } = await import("./review/lint/lint.ts");
   const { environment, milvus, chart, merge } = options;
   const load = loaderOf(files, options.files);
   return lint(files, {
@@ -239,7 +239,7 @@ export async function build(sources: readonly SourceFile[], options: BuildOption
   const entries = targetEntries.filter(({ name }) => options.targets.includes(name));
   if (hasErrors(diagnostics) || entries.length === 0)
     return { files: [], outputs: [], diagnostics, resolved };
-  const { produceAll } = await import("./emit/produce.ts");
+  const { produceAll } = await import("./compiler/emit/produce.ts");
   const chosen = resolved.filter(({ deployment: { name } }) => name === (cluster ?? name));
   const plan = { toolVersion: version, form, sourceOf };
   const outputs = produceAll(chosen, await loadTargets(entries), plan);
@@ -257,7 +257,7 @@ export async function diff(
 ): Promise<Diffed> {
   const { files = {}, oldFiles = files, targets = [] } = options;
   requireTargets(targets);
-  const { diffInputs } = await import("./changes/api.ts");
+  const { diffInputs } = await import("./review/changes/api.ts");
   const input = (sources: readonly SourceFile[], load: Load, phases: number) => ({
     sources,
     yaml: sources.filter((source) => !isIr(source) && isYaml(source)),
@@ -282,9 +282,9 @@ export async function diff(
  * Throws a RangeError for any other text.
  */
 export async function doctor(saved: string): Promise<Diagnosis> {
-  const seen = (await import("./doctor/observations.ts")).parseObservations(saved);
+  const seen = (await import("./operate/doctor/observations.ts")).parseObservations(saved);
   if (typeof seen === "string") throw new RangeError(`cannot read the observations: ${seen}`);
-  return await (await import("./doctor/analyse.ts")).analyse(seen);
+  return await (await import("./operate/doctor/analyse.ts")).analyse(seen);
 }
 
 export type ImportOptions = Omit<DiffOptions, "oldFiles" | "targets" | "cluster"> & ServiceOptions;
@@ -296,7 +296,7 @@ export async function importDeployment(
 ): Promise<Imported> {
   const { files, milvus, chart, external, scriptSets = {}, ...place } = options;
   const scripts = new Map(Object.entries(scriptSets));
-  const { importFiles } = await import("./import/import.ts");
+  const { importFiles } = await import("./review/import/import.ts");
   const given = { load: loaderOf(sources, files), milvus, chart, place, external, scripts };
   const check = () => checkYaml(sources, { ...options, merge: true });
   return await importFiles(sources, { entries: targetEntries, toolVersion: version, given, check });
@@ -310,14 +310,14 @@ export async function render(
 ): Promise<string> {
   switch (as) {
     case "pretty":
-      return (await import("./diagnostics/render/pretty.ts")).renderPretty(diagnostics, style);
+      return (await import("./base/diagnostics/render/pretty.ts")).renderPretty(diagnostics, style);
     case "json":
-      return (await import("./diagnostics/render/json.ts")).renderJson(diagnostics);
+      return (await import("./base/diagnostics/render/json.ts")).renderJson(diagnostics);
     case "github":
-      return (await import("./diagnostics/render/github.ts")).renderGithub(diagnostics);
+      return (await import("./base/diagnostics/render/github.ts")).renderGithub(diagnostics);
     case "sarif": {
-      const { renderSarif } = await import("./diagnostics/render/sarif.ts");
-      return renderSarif(diagnostics, (await import("./codes.ts")).allCodes(), version);
+      const { renderSarif } = await import("./base/diagnostics/render/sarif.ts");
+      return renderSarif(diagnostics, (await import("./review/codes.ts")).allCodes(), version);
     }
   }
 }

@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join, posix, relative, sep } from "node:path";
 import { expect, test } from "vitest";
-import { roles } from "../src/catalog/milvus/roles.ts";
-import { products } from "../src/catalog/products.ts";
+import { roles } from "../src/compiler/catalog/milvus/roles.ts";
+import { products } from "../src/compiler/catalog/products.ts";
 import { targetEntries } from "../targets/index.ts";
 
 const root = join(import.meta.dirname, "..");
@@ -13,10 +13,10 @@ interface Allowed {
   readonly packages?: readonly string[];
 }
 
-const base = ["src/text", "src/diagnostics", "src/model"];
+const base = ["src/base/text", "src/base/diagnostics", "src/compiler/model"];
 const podFields = "grammar/pod-fields.ts";
-const reading = [...base, "src/catalog", "src/read"];
-const finding = [...reading, "src/read/find"];
+const reading = [...base, "src/compiler/catalog", "src/compiler/read"];
+const finding = [...reading, "src/compiler/read/find"];
 
 /** The parts of a target that know about components. Its emitter does not. */
 const targetPart = /^targets\/[^/]+\/(read|platform|import)\b/;
@@ -24,122 +24,179 @@ const targetPart = /^targets\/[^/]+\/(read|platform|import)\b/;
 /** What each module may import. A module is a folder or a file. */
 const modules: Readonly<Record<string, Allowed>> = {
   grammar: { modules: [], packages: ["chevrotain"] },
-  "src/text": { modules: [] },
-  "src/diagnostics": { modules: ["src/text"], packages: ["get-east-asian-width"] },
-  "src/syntax": { modules: ["src/text", "src/diagnostics", "grammar"], packages: ["chevrotain"] },
-  "src/model": { modules: ["src/text", "src/diagnostics"], packages: ["zod/mini"] },
-  "src/catalog": { modules: ["src/text", "src/model"] },
-  "src/catalog/charts": { modules: ["src/model", "src/catalog"] },
-  "src/catalog/outbound.ts": { modules: ["src/model", "src/catalog"] },
-  "src/bind": {
-    modules: ["src/text", "src/diagnostics", "src/syntax", "src/model", "src/catalog", "grammar"],
+  "src/base/text": { modules: [] },
+  "src/base/diagnostics": { modules: ["src/base/text"], packages: ["get-east-asian-width"] },
+  "src/compiler/syntax": {
+    modules: ["src/base/text", "src/base/diagnostics", "grammar"],
+    packages: ["chevrotain"],
   },
-  "src/deploy": { modules: [...base, "src/syntax", "src/catalog", "src/bind", "grammar"] },
-  "src/rules": { modules: [...reading, "src/syntax", "src/catalog/charts"] },
-  "src/rules/order/stages.ts": { modules: base },
-  "src/graph": { modules: [...base, "src/catalog", "src/rules/order/stages.ts"] },
-  "src/read": {
-    modules: [...base, "src/catalog"],
-    packages: ["yaml"],
-  },
-  "src/read/find": { modules: reading },
-  "src/compat": {
-    modules: [...reading, "grammar", "src/rules/order/stages.ts"],
+  "src/compiler/model": {
+    modules: ["src/base/text", "src/base/diagnostics"],
     packages: ["zod/mini"],
   },
-  "src/emit": {
-    modules: [...base, "src/catalog/charts", "src/catalog/outbound.ts", "src/read", podFields],
+  "src/compiler/catalog": { modules: ["src/base/text", "src/compiler/model"] },
+  "src/compiler/catalog/charts": { modules: ["src/compiler/model", "src/compiler/catalog"] },
+  "src/compiler/catalog/outbound.ts": { modules: ["src/compiler/model", "src/compiler/catalog"] },
+  "src/compiler/bind": {
+    modules: [
+      "src/base/text",
+      "src/base/diagnostics",
+      "src/compiler/syntax",
+      "src/compiler/model",
+      "src/compiler/catalog",
+      "grammar",
+    ],
+  },
+  "src/compiler/resolve": {
+    modules: [
+      ...base,
+      "src/compiler/syntax",
+      "src/compiler/catalog",
+      "src/compiler/bind",
+      "grammar",
+    ],
+  },
+  "src/compiler/rules": {
+    modules: [...reading, "src/compiler/syntax", "src/compiler/catalog/charts"],
+  },
+  "src/compiler/rules/order/stages.ts": { modules: base },
+  "src/compiler/graph": {
+    modules: [...base, "src/compiler/catalog", "src/compiler/rules/order/stages.ts"],
+  },
+  "src/compiler/read": {
+    modules: [...base, "src/compiler/catalog"],
+    packages: ["yaml"],
+  },
+  "src/compiler/read/find": { modules: reading },
+  "src/compiler/compat": {
+    modules: [...reading, "grammar", "src/compiler/rules/order/stages.ts"],
+    packages: ["zod/mini"],
+  },
+  "src/compiler/emit": {
+    modules: [
+      ...base,
+      "src/compiler/catalog/charts",
+      "src/compiler/catalog/outbound.ts",
+      "src/compiler/read",
+      podFields,
+    ],
     packages: ["ejs"],
   },
-  "src/changes": {
-    modules: [...finding, "src/syntax", "src/rules", "src/emit", podFields],
-  },
-  "src/operations": {
-    modules: [...reading, "src/syntax", "src/rules", "src/emit", "src/changes", podFields],
-    packages: ["@noble/hashes/sha2.js", "@noble/hashes/utils.js"],
-  },
-  "src/import": {
+  "src/review/changes": {
     modules: [
       ...finding,
-      "src/syntax",
-      "src/rules",
-      "src/emit",
-      "src/changes",
-      "src/compile.ts",
+      "src/compiler/syntax",
+      "src/compiler/rules",
+      "src/compiler/emit",
       podFields,
     ],
   },
-  "src/lint": {
-    modules: [...finding, "src/rules", "src/changes", "src/import", "src/compile.ts", "grammar"],
-    packages: ["ignore"],
-  },
-  "src/merged": {
+  "src/operate/scripts": {
     modules: [
       ...reading,
-      "src/catalog/charts",
-      "src/rules",
-      "src/emit",
-      "src/changes",
-      "src/lint",
-      "src/compile.ts",
+      "src/compiler/syntax",
+      "src/compiler/rules",
+      "src/compiler/emit",
+      "src/review/changes",
+      podFields,
+    ],
+    packages: ["@noble/hashes/sha2.js", "@noble/hashes/utils.js"],
+  },
+  "src/review/import": {
+    modules: [
+      ...finding,
+      "src/compiler/syntax",
+      "src/compiler/rules",
+      "src/compiler/emit",
+      "src/review/changes",
+      "src/compiler/compile.ts",
+      podFields,
+    ],
+  },
+  "src/review/lint": {
+    modules: [
+      ...finding,
+      "src/compiler/rules",
+      "src/review/changes",
+      "src/review/import",
+      "src/compiler/compile.ts",
+      "grammar",
+    ],
+    packages: ["ignore"],
+  },
+  "src/review/merged": {
+    modules: [
+      ...reading,
+      "src/compiler/catalog/charts",
+      "src/compiler/rules",
+      "src/compiler/emit",
+      "src/review/changes",
+      "src/review/lint",
+      "src/compiler/compile.ts",
     ],
   },
   targets: {
     modules: [
       ...base,
-      "src/rules/order/stages.ts",
-      "src/emit",
-      "src/catalog/charts",
-      "src/catalog/outbound.ts",
-      "src/operations",
+      "src/compiler/rules/order/stages.ts",
+      "src/compiler/emit",
+      "src/compiler/catalog/charts",
+      "src/compiler/catalog/outbound.ts",
+      "src/operate/scripts",
       podFields,
     ],
   },
-  "targets/*/read": { modules: [...finding, "src/catalog/charts"] },
+  "targets/*/read": { modules: [...finding, "src/compiler/catalog/charts"] },
   "targets/*/platform": {
     modules: [
       ...reading,
-      "src/syntax",
-      "src/catalog/charts",
-      "src/changes",
-      "src/operations",
+      "src/compiler/syntax",
+      "src/compiler/catalog/charts",
+      "src/review/changes",
+      "src/operate/scripts",
       "targets",
     ],
   },
   "targets/*/import": {
     modules: [
       ...reading,
-      "src/catalog/charts",
-      "src/emit",
-      "src/changes",
-      "src/import",
-      "src/operations",
+      "src/compiler/catalog/charts",
+      "src/compiler/emit",
+      "src/review/changes",
+      "src/review/import",
+      "src/operate/scripts",
       "targets",
       "targets/*/read",
     ],
   },
   "targets/index.ts": { modules: ["*"] },
   "targets/all.ts": { modules: ["*"] },
-  "src/service": {
+  "src/editor": {
     modules: [
-      "src/text",
-      "src/diagnostics",
-      "src/syntax",
-      "src/model",
-      "src/catalog",
-      "src/bind",
-      "src/graph",
-      "src/read",
-      "src/import",
+      "src/base/text",
+      "src/base/diagnostics",
+      "src/compiler/syntax",
+      "src/compiler/model",
+      "src/compiler/catalog",
+      "src/compiler/bind",
+      "src/compiler/graph",
+      "src/compiler/read",
+      "src/review/import",
       "targets/index.ts",
-      "src/codes.ts",
+      "src/review/codes.ts",
       "src/index.ts",
       "grammar",
     ],
     packages: ["chevrotain"],
   },
   playground: {
-    modules: ["src/text", "src/diagnostics", "src/service", "src/index.ts", "targets/index.ts"],
+    modules: [
+      "src/base/text",
+      "src/base/diagnostics",
+      "src/editor",
+      "src/index.ts",
+      "targets/index.ts",
+    ],
     packages: [
       "@codemirror/autocomplete",
       "@codemirror/commands",
@@ -151,104 +208,110 @@ const modules: Readonly<Record<string, Allowed>> = {
     ],
   },
   "editors/vscode": {
-    modules: ["src/cli", "src/host", "src/host/host.ts", "playground"],
+    modules: ["src/cli", "src/base/host", "src/base/host/host.ts", "playground"],
     packages: ["vscode", "vscode-languageclient/node"],
   },
-  "src/running": {
-    modules: [...reading, "src/host", "src/host/host.ts"],
+  "src/operate/running": {
+    modules: [...reading, "src/base/host", "src/base/host/host.ts"],
     packages: ["zod/mini"],
   },
-  "src/doctor": {
+  "src/operate/doctor": {
     modules: [
       ...reading,
-      "src/running",
-      "src/rules",
-      "src/emit",
-      "src/changes",
-      "src/lint",
+      "src/operate/running",
+      "src/compiler/rules",
+      "src/compiler/emit",
+      "src/review/changes",
+      "src/review/lint",
       "targets/index.ts",
       "targets/*/read",
       "targets/*/platform",
     ],
     packages: ["zod/mini"],
   },
-  "src/repository": {
+  "src/review/repository": {
     modules: [
       ...finding,
-      "src/catalog/charts",
-      "src/bind",
-      "src/syntax",
-      "src/rules",
-      "src/emit",
-      "src/changes",
-      "src/compat",
-      "src/lint",
-      "src/host/host.ts",
-      "src/codes.ts",
-      "src/program-codes.ts",
+      "src/compiler/catalog/charts",
+      "src/compiler/bind",
+      "src/compiler/syntax",
+      "src/compiler/rules",
+      "src/compiler/emit",
+      "src/review/changes",
+      "src/compiler/compat",
+      "src/review/lint",
+      "src/base/host/host.ts",
+      "src/review/codes.ts",
+      "src/review/program-codes.ts",
       "src/index.ts",
       "targets/index.ts",
     ],
     packages: ["ignore"],
   },
-  "src/guard": {
+  "src/review/guard": {
     modules: [
       ...reading,
-      "src/rules",
-      "src/emit",
-      "src/changes",
-      "src/lint",
-      "src/merged",
-      "src/repository",
-      "src/host",
-      "src/host/host.ts",
+      "src/compiler/rules",
+      "src/compiler/emit",
+      "src/review/changes",
+      "src/review/lint",
+      "src/review/merged",
+      "src/review/repository",
+      "src/base/host",
+      "src/base/host/host.ts",
       "src/index.ts",
       "targets/index.ts",
       "targets",
       "targets/*/read",
     ],
   },
-  "src/apply": {
+  "src/operate/apply": {
     modules: [
       ...reading,
-      "src/catalog/charts",
-      "src/emit",
-      "src/changes",
-      "src/repository",
-      "src/operations",
-      "src/running",
-      "src/doctor",
-      "src/doctor/collect",
-      "src/host",
-      "src/host/host.ts",
+      "src/compiler/catalog/charts",
+      "src/compiler/emit",
+      "src/review/changes",
+      "src/review/repository",
+      "src/operate/scripts",
+      "src/operate/running",
+      "src/operate/doctor",
+      "src/operate/doctor/collect",
+      "src/base/host",
+      "src/base/host/host.ts",
       "targets",
       "targets/*/read",
     ],
     packages: ["zod/mini"],
   },
-  "src/doctor/collect": {
-    modules: [...reading, "src/running", "src/doctor", "src/host", "src/host/host.ts"],
+  "src/operate/doctor/collect": {
+    modules: [
+      ...reading,
+      "src/operate/running",
+      "src/operate/doctor",
+      "src/base/host",
+      "src/base/host/host.ts",
+    ],
     packages: ["zod/mini"],
   },
-  "src/host/host.ts": { modules: [] },
-  "src/host": { modules: ["src/text", "src/host/host.ts"], packages: ["node:"] },
-  "src/compile.ts": {
+  "src/base/host/host.ts": { modules: [] },
+  "src/base/host": { modules: ["src/base/text", "src/base/host/host.ts"], packages: ["node:"] },
+  "src/compiler/compile.ts": {
     modules: [
-      "src/text",
-      "src/diagnostics",
-      "src/syntax",
-      "src/model",
-      "src/bind",
-      "src/deploy",
-      "src/compat",
-      "src/rules",
-      "src/emit",
-      "src/changes",
+      "src/base/text",
+      "src/base/diagnostics",
+      "src/compiler/syntax",
+      "src/compiler/model",
+      "src/compiler/bind",
+      "src/compiler/resolve",
+      "src/compiler/compat",
+      "src/compiler/rules",
+      "src/compiler/emit",
+      "src/review/changes",
     ],
   },
-  "src/on-demand.ts": { modules: ["*"] },
-  "src/codes.ts": { modules: ["*"] },
-  "src/program-codes.ts": { modules: ["*"] },
+  "src/review/on-demand.ts": { modules: ["*"] },
+  "src/review/codes.ts": { modules: ["*"] },
+  "src/review/program-codes.ts": { modules: ["*"] },
   "src/index.ts": { modules: ["*"] },
   "src/cli": {
     modules: ["*"],
@@ -263,9 +326,9 @@ const modules: Readonly<Record<string, Allowed>> = {
 };
 
 const bans: readonly { pattern: RegExp; instead: string; except?: RegExp }[] = [
-  { pattern: /(?<!-)\bconsole\./, instead: "write through src/host" },
-  { pattern: /\bprocess\.\w/, instead: "ask src/host", except: /^src\/(?:host|cli)\// },
-  { pattern: /\bDate\.now\b|\bnew Date\b/, instead: "ask src/host", except: /^src\/host\// },
+  { pattern: /(?<!-)\bconsole\./, instead: "write through src/base/host" },
+  { pattern: /\bprocess\.\w/, instead: "ask src/base/host", except: /^src\/(?:host|cli)\// },
+  { pattern: /\bDate\.now\b|\bnew Date\b/, instead: "ask src/base/host", except: /^src\/host\// },
   { pattern: /\bMath\.random\b/, instead: "nothing: output is deterministic" },
   { pattern: /^export default\b/m, instead: "a named export" },
   { pattern: /^(?:export )?(?:const )?enum\b/m, instead: "a union of literals" },
@@ -353,8 +416,8 @@ test("no files import each other in a cycle", () => {
 test("only one file imports yaml, and only one imports ejs", () => {
   const users = (name: string) =>
     product.filter((source) => importsOf(source).includes(name)).map(({ path }) => path);
-  expect(users("ejs")).toEqual(["src/emit/template.ts"]);
-  expect(users("yaml")).toEqual(["src/read/yaml.ts"]);
+  expect(users("ejs")).toEqual(["src/compiler/emit/template.ts"]);
+  expect(users("yaml")).toEqual(["src/compiler/read/yaml.ts"]);
 });
 
 // The formatter limits code to 100 columns. Comments may have 120.
@@ -413,8 +476,8 @@ test("comparing, upgrading and importing name no target", () => {
 
 test("each product, Milvus line, command and target is in its registry once", () => {
   const registries: readonly [folder: string, registry: string, pattern: RegExp][] = [
-    ["src/catalog/components", "src/catalog/products.ts", /\.ts$/],
-    ["src/catalog/versions", "src/catalog/version.ts", /\.ts$/],
+    ["src/compiler/catalog/components", "src/compiler/catalog/products.ts", /\.ts$/],
+    ["src/compiler/catalog/versions", "src/compiler/catalog/version.ts", /\.ts$/],
     ["src/cli/commands", "src/cli/commands/index.ts", /^(?!index).*\.ts$/],
   ];
   for (const [folder, registry, pattern] of registries) {

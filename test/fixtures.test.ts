@@ -4,9 +4,9 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { invariant } from "../src/diagnostics/diagnostic.ts";
-import { renderPretty } from "../src/diagnostics/render/pretty.ts";
-import { Workspace } from "../src/model/schema.ts";
+import { invariant } from "../src/base/diagnostics/diagnostic.ts";
+import { renderPretty } from "../src/base/diagnostics/render/pretty.ts";
+import { Workspace } from "../src/compiler/model/schema.ts";
 import { targets } from "../targets/all.ts";
 import { k8s } from "../targets/k8s/target.ts";
 import { described } from "./support/compile.ts";

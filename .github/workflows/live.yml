@@ -86,7 +86,7 @@ jobs:
       - run: pip install "pymilvus==$SERIES.*" 'setuptools<81' 'marshmallow<4' 'environs<10'
       - run: npm ci
       - name: Take the newest patch of the series from the catalog
-        run: sed -n 's/^  newest. "\(.*\)",$/MILVUSC_LIVE_MILVUS=\1/p' "src/catalog/versions/$SERIES.ts" >>"$GITHUB_ENV"
+        run: sed -n 's/^  newest. "\(.*\)",$/MILVUSC_LIVE_MILVUS=\1/p' "src/compiler/catalog/versions/$SERIES.ts" >>"$GITHUB_ENV"
       - run: npm run test:live -- --exclude '**/releases.test.ts' --exclude '**/recipes*.test.ts'
       # The recipes start from the program of `init`, and need pymilvus 2.5 or newer.
       - if: ${{ !cancelled() && matrix.series == '2.6' }}

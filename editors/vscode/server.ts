@@ -1,5 +1,6 @@
 /** The language server inside the extension: the same as `milvusc lsp`. */
+
+import { createNodeHost } from "../../src/base/host/node.ts";
 import { serve } from "../../src/cli/lsp/server.ts";
-import { createNodeHost } from "../../src/host/node.ts";
 
 void serve(createNodeHost());

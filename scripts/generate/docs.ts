@@ -1,6 +1,6 @@
 /** The pages that are made from commands, rules and facts, and the published schema of the IR. */
 import * as z from "zod/mini";
-import { Workspace } from "../../src/model/schema.ts";
+import { Workspace } from "../../src/compiler/model/schema.ts";
 import { dictionaryPage } from "./dictionary.ts";
 import { factsPage } from "./facts.ts";
 import { commandsPage, rulesPage } from "./pages.ts";
@@ -16,7 +16,7 @@ export function generate(): Record<string, string> {
     "docs/reference/commands.md": commandsPage(),
     "docs/reference/rules.md": rulesPage(),
     "docs/troubleshoot/troubleshooting.md": troubleshootingPage(),
-    "src/catalog/checked.md": factsPage(),
+    "src/compiler/catalog/checked.md": factsPage(),
     "ir.schema.json": `${JSON.stringify(schema, null, 2)}\n`,
   };
 }

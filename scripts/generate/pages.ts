@@ -1,10 +1,11 @@
 /** Generates the manual's pages on commands and rules. `npm run generate` writes them. */
+
+import { removedCodes, renamedCodes } from "../../src/base/diagnostics/former-codes.ts";
+import { groupBy, uniqueBy } from "../../src/base/text/lists.ts";
 import type { Command } from "../../src/cli/command.ts";
 import { commands as registry } from "../../src/cli/commands/index.ts";
 import { allChanges } from "../../src/cli/explain/topic.ts";
-import { allCodes, type Code } from "../../src/codes.ts";
-import { removedCodes, renamedCodes } from "../../src/diagnostics/former-codes.ts";
-import { groupBy, uniqueBy } from "../../src/text/lists.ts";
+import { allCodes, type Code } from "../../src/review/codes.ts";
 
 const commands: readonly Command[] = await Promise.all(
   Object.values(registry).map((load) => load()),

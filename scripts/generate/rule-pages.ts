@@ -1,11 +1,11 @@
 /** The site's page for each code of `check` and each kind of change of `diff`, made from the rule itself. */
 import { environments } from "../../grammar/vocabulary.ts";
-import type { ChangeKind } from "../../src/changes/kind.ts";
+import { renderPretty } from "../../src/base/diagnostics/render/pretty.ts";
 import { allChanges } from "../../src/cli/explain/topic.ts";
-import { allCodes, type Code } from "../../src/codes.ts";
-import { renderPretty } from "../../src/diagnostics/render/pretty.ts";
+import { fileRules } from "../../src/compiler/rules/file-rules.ts";
 import { check } from "../../src/index.ts";
-import { fileRules } from "../../src/rules/file-rules.ts";
+import type { ChangeKind } from "../../src/review/changes/kind.ts";
+import { allCodes, type Code } from "../../src/review/codes.ts";
 import { escaped, fenced, page } from "./pages.ts";
 
 export async function rulePages(): Promise<Record<string, string>> {

@@ -1,14 +1,14 @@
 /** The compact forms of the catalog's large tables. The compiler parses them only if a program needs them. */
 import { readFileSync } from "node:fs";
-import { keyTypes, units } from "../../src/catalog/configuration.ts";
-import { lines } from "../../src/catalog/version.ts";
+import { keyTypes, units } from "../../src/compiler/catalog/configuration.ts";
+import { lines } from "../../src/compiler/catalog/version.ts";
 import { readKeyTable } from "../key-table.mjs";
 
 export function generate(): Record<string, string> {
   return {
-    "src/catalog/generated/configuration-table.ts": configurationTable(),
-    "src/catalog/generated/chart-table.ts": chartTable(),
-    "src/catalog/generated/field-tables.ts": fieldTables(),
+    "src/compiler/catalog/generated/configuration-table.ts": configurationTable(),
+    "src/compiler/catalog/generated/chart-table.ts": chartTable(),
+    "src/compiler/catalog/generated/field-tables.ts": fieldTables(),
   };
 }
 
@@ -50,7 +50,9 @@ function shorten(entry: unknown[]): unknown[] {
 }
 
 function chartTable(): string {
-  const { charts, dependencies, keys, parts } = readJson("src/catalog/charts/milvus-helm.json");
+  const { charts, dependencies, keys, parts } = readJson(
+    "src/compiler/catalog/charts/milvus-helm.json",
+  );
   const trees = Object.entries({ milvus: keys, ...(parts as object) }).map(
     ([name, tree]) => `  "${name}": ${literal(JSON.stringify(tree))},`,
   );
@@ -68,7 +70,7 @@ ${trees.join("\n")}
 
 function fieldTables(): string {
   const tables = ["compose", "kubernetes", "operator"].map((name) => {
-    const table = readJson(`src/catalog/generated/${name}-fields.json`);
+    const table = readJson(`src/compiler/catalog/generated/${name}-fields.json`);
     return `// biome-ignore format: one line, as it is generated
 export const ${name}Table = ${literal(JSON.stringify(table))};
 `;

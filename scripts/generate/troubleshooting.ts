@@ -1,8 +1,9 @@
 /** Generates docs/troubleshoot/troubleshooting.md from the doctor's rules and signatures. `npm run generate` writes it. */
-import { type Signature, signatures } from "../../src/catalog/signatures.ts";
-import type { SystemRule } from "../../src/doctor/rule.ts";
-import { systemRules } from "../../src/doctor/rules/index.ts";
-import { groupBy } from "../../src/text/lists.ts";
+
+import { groupBy } from "../../src/base/text/lists.ts";
+import { type Signature, signatures } from "../../src/compiler/catalog/signatures.ts";
+import type { SystemRule } from "../../src/operate/doctor/rule.ts";
+import { systemRules } from "../../src/operate/doctor/rules/index.ts";
 import { escaped, page, table } from "./pages.ts";
 
 const introduction = `# Troubleshooting

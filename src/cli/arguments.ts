@@ -1,7 +1,7 @@
 /** Parses the command line. Errors for unknown names suggest the nearest one. */
 import { parseArgs } from "node:util";
-import { suggest } from "../diagnostics/suggest.ts";
-import type { Host } from "../host/host.ts";
+import { suggest } from "../base/diagnostics/suggest.ts";
+import type { Host } from "../base/host/host.ts";
 import { type Call, type Choices, type Command, type Option, UsageError } from "./command.ts";
 
 /** Returns undefined if the arguments include `--help` or `-h`. */

@@ -1,5 +1,5 @@
 /** Reports an exception that nothing expected. */
-import type { Host } from "../host/host.ts";
+import type { Host } from "../base/host/host.ts";
 import { version } from "../index.ts";
 import { exitCodes } from "./command.ts";
 
@@ -13,7 +13,7 @@ export async function reportBug(error: unknown, host: Host): Promise<number> {
   );
 
   if (error instanceof Error && error.stack) {
-    const { sourceStack } = await import("../host/stack.ts");
+    const { sourceStack } = await import("../base/host/stack.ts");
     host.writeError(`${sourceStack(error.stack)}\n`);
   }
   return exitCodes.bug;

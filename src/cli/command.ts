@@ -1,6 +1,6 @@
 /** Types and shared options of commands. Argument parsing, help and completion all read the same `Command` objects. */
 import { environments } from "../../grammar/vocabulary.ts";
-import { type Host, UsageError } from "../host/host.ts";
+import { type Host, UsageError } from "../base/host/host.ts";
 
 export { UsageError };
 

@@ -1,12 +1,12 @@
 /** Glue between the commands and the public API: converts options and prints diagnostics. */
 import { targetEntries } from "../../targets/index.ts";
-import type { TargetEntry } from "../changes/platform.ts";
-import type { Diagnostic } from "../diagnostics/diagnostic.ts";
-import type { PrettyStyle } from "../diagnostics/render/style.ts";
-import type { Host, Terminal } from "../host/host.ts";
+import type { Diagnostic } from "../base/diagnostics/diagnostic.ts";
+import type { PrettyStyle } from "../base/diagnostics/render/style.ts";
+import type { Host, Terminal } from "../base/host/host.ts";
+import type { Resolved } from "../compiler/model/origins.ts";
 import { build, type CheckOptions, render } from "../index.ts";
-import type { Resolved } from "../model/origins.ts";
-import { Sources } from "../repository/files/sources.ts";
+import type { TargetEntry } from "../review/changes/platform.ts";
+import { Sources } from "../review/repository/files/sources.ts";
 import { unknownName } from "./arguments.ts";
 import { type Call, exitCodes, UsageError } from "./command.ts";
 

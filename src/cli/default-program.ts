@@ -1,6 +1,6 @@
 /** The program that a command takes if the user names none. */
-import type { Host } from "../host/host.ts";
-import { pathWord } from "../text/shell.ts";
+import type { Host } from "../base/host/host.ts";
+import { pathWord } from "../base/text/shell.ts";
 import { type Call, retyped, UsageError } from "./command.ts";
 
 export const defaultName = "cluster.mvs";

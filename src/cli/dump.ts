@@ -1,10 +1,10 @@
 /** Output of `--emit` for each phase. */
 import type { CstElement, CstNode, IToken } from "chevrotain";
-import type { Resolved } from "../model/origins.ts";
-import type { Workspace } from "../model/schema.ts";
-import type { Document } from "../syntax/ast.ts";
-import { parseSyntax } from "../syntax/parse.ts";
-import type { SourceFile, Span } from "../text/source.ts";
+import type { SourceFile, Span } from "../base/text/source.ts";
+import type { Resolved } from "../compiler/model/origins.ts";
+import type { Workspace } from "../compiler/model/schema.ts";
+import type { Document } from "../compiler/syntax/ast.ts";
+import { parseSyntax } from "../compiler/syntax/parse.ts";
 
 export const phases = ["tokens", "cst", "ast", "ir"] as const;
 export type Phase = (typeof phases)[number];

@@ -1,6 +1,6 @@
 /** Generates help texts from the command objects. Also has layout helpers for other terminal output. */
 import { targetEntries } from "../../targets/index.ts";
-import { wrap } from "../diagnostics/render/style.ts";
+import { wrap } from "../base/diagnostics/render/style.ts";
 import type { Command } from "./command.ts";
 
 export function commandHelp({ name, summary, usage, about, options, examples }: Command): string {

@@ -1,5 +1,5 @@
 /** Entry point: runs the command line with the real file system and terminal. */
-import { createNodeHost } from "../host/node.ts";
+import { createNodeHost } from "../base/host/node.ts";
 import { reportBug } from "./bug.ts";
 import { run } from "./run.ts";
 

@@ -1,6 +1,6 @@
 /** The Compose project that `init` writes. Two folders with one project would share their containers and volumes. */
-import type { Host } from "../host/host.ts";
-import { contentHash } from "../text/hash.ts";
+import type { Host } from "../base/host/host.ts";
+import { contentHash } from "../base/text/hash.ts";
 
 /** Words in the names of folders that many applications have, such as `milvus`, `deploy` or `vector-db`. */
 const commonWords = new Set(

@@ -1,5 +1,5 @@
 /** Runs a command line, handles all exceptions and returns the exit code. */
-import { type Host, HostError } from "../host/host.ts";
+import { type Host, HostError } from "../base/host/host.ts";
 import { version } from "../index.ts";
 import { parseArguments, unknownName } from "./arguments.ts";
 import { reportBug } from "./bug.ts";

@@ -1,16 +1,21 @@
 /** `--script FILE`: writes commands into a file, and tells a terminal about that in place of printing them. */
-import type { Difference } from "../changes/difference.ts";
-import { type ClusterMove, joinMoves } from "../changes/procedures/joined.ts";
-import { reasonToKeep, type Script, type ScriptPlace } from "../changes/procedures/script.ts";
-import { produce } from "../emit/produce.ts";
-import { readStamp } from "../emit/stamp.ts";
-import { realFolder } from "../guard/destinations.ts";
-import { type Host, HostError, type Terminal } from "../host/host.ts";
+
+import { type Host, HostError, type Terminal } from "../base/host/host.ts";
+import { pathWord } from "../base/text/shell.ts";
+import { produce } from "../compiler/emit/produce.ts";
+import { readStamp } from "../compiler/emit/stamp.ts";
 import { version } from "../index.ts";
-import { renderScript } from "../operations/scripts.ts";
-import { sourceFrom } from "../repository/files/folders.ts";
-import { contentOf } from "../repository/files/sources.ts";
-import { pathWord } from "../text/shell.ts";
+import { renderScript } from "../operate/scripts/scripts.ts";
+import type { Difference } from "../review/changes/difference.ts";
+import { type ClusterMove, joinMoves } from "../review/changes/procedures/joined.ts";
+import {
+  reasonToKeep,
+  type Script,
+  type ScriptPlace,
+} from "../review/changes/procedures/script.ts";
+import { realFolder } from "../review/guard/destinations.ts";
+import { sourceFrom } from "../review/repository/files/folders.ts";
+import { contentOf } from "../review/repository/files/sources.ts";
 import { type Call, UsageError } from "./command.ts";
 import { type FileWrite, writeAll } from "./write.ts";
 

@@ -1,7 +1,7 @@
 /** Writes files atomically, by renaming temporary files. Even a killed process leaves no half-written file. */
 
-import { type Host, HostError } from "../host/host.ts";
-import { contentOf } from "../repository/files/sources.ts";
+import { type Host, HostError } from "../base/host/host.ts";
+import { contentOf } from "../review/repository/files/sources.ts";
 
 export interface FileWrite {
   readonly path: string;

@@ -4,27 +4,27 @@
  * other networks, the load balancer stands in for it.
  */
 
-import { takeName } from "../../src/emit/target.ts";
+import { takeName } from "../../src/compiler/emit/target.ts";
 import {
   componentsByName,
   isBalanced,
   isMilvus,
   publishedEndpoint,
-} from "../../src/model/queries.ts";
-import { isReplicator, replicatorOf } from "../../src/model/replication.ts";
+} from "../../src/compiler/model/queries.ts";
+import { isReplicator, replicatorOf } from "../../src/compiler/model/replication.ts";
 import type {
   Component,
   Deployment,
   Endpoint,
   Network,
   Publication,
-} from "../../src/model/schema.ts";
+} from "../../src/compiler/model/schema.ts";
 import {
   type DockerNetwork,
   dockerEgressOf,
   dockerNetworksOf,
   isForeignNetwork,
-} from "../../src/model/target-settings.ts";
+} from "../../src/compiler/model/target-settings.ts";
 import { dockerHost, isDockerName } from "./names.ts";
 
 /** A network that is shared with applications, by a `join` or `network` setting of `target compose`. */

@@ -1,12 +1,12 @@
 /** HAProxy, a load balancer for published ports. It finds replicas through Docker's DNS and checks their health. */
 
-import { invariant } from "../../src/diagnostics/diagnostic.ts";
-import { nonEmpty } from "../../src/emit/artifact.ts";
-import { takeName } from "../../src/emit/target.ts";
-import { renderTemplate } from "../../src/emit/template.ts";
-import { wgetCheck } from "../../src/model/hosts.ts";
-import type { Check, Component } from "../../src/model/schema.ts";
-import { restartOf } from "../../src/model/target-settings.ts";
+import { invariant } from "../../src/base/diagnostics/diagnostic.ts";
+import { nonEmpty } from "../../src/compiler/emit/artifact.ts";
+import { takeName } from "../../src/compiler/emit/target.ts";
+import { renderTemplate } from "../../src/compiler/emit/template.ts";
+import { wgetCheck } from "../../src/compiler/model/hosts.ts";
+import type { Check, Component } from "../../src/compiler/model/schema.ts";
+import { restartOf } from "../../src/compiler/model/target-settings.ts";
 import type { Served } from "./attachment.ts";
 import { list, logging, privileges, waitFor, writtenLabels } from "./container.ts";
 import type { Layout } from "./layout.ts";

@@ -1,7 +1,7 @@
 /** Builds the Compose file. */
-import { nonEmpty, noted, type Yaml } from "../../src/emit/artifact.ts";
-import type { Component, Deployment, Job } from "../../src/model/schema.ts";
-import { projectOf } from "../../src/model/target-settings.ts";
+import { nonEmpty, noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
+import type { Component, Deployment, Job } from "../../src/compiler/model/schema.ts";
+import { projectOf } from "../../src/compiler/model/target-settings.ts";
 import { balancer } from "./balancer.ts";
 import { withDataCheck } from "./data-check.ts";
 import type { Layout } from "./layout.ts";

@@ -4,19 +4,19 @@
  * in compose.yaml once, under a YAML anchor, or in a mounted file. A further service lets the user run the check alone.
  */
 
-import { type Artifact, Noted, noted, type Yaml } from "../../src/emit/artifact.ts";
-import { checkScript } from "../../src/emit/data-check/script.ts";
+import { contentHash } from "../../src/base/text/hash.ts";
+import { once } from "../../src/base/text/once.ts";
+import { type Artifact, Noted, noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
+import { checkScript } from "../../src/compiler/emit/data-check/script.ts";
 import {
   checkPrefix,
   checkVariables,
   dataCheckModeOf,
   isChecked,
-} from "../../src/model/data-check.ts";
-import { storedValues } from "../../src/model/data-line.ts";
-import type { Component, Variable } from "../../src/model/schema.ts";
-import { selinuxOf } from "../../src/model/target-settings.ts";
-import { contentHash } from "../../src/text/hash.ts";
-import { once } from "../../src/text/once.ts";
+} from "../../src/compiler/model/data-check.ts";
+import { storedValues } from "../../src/compiler/model/data-line.ts";
+import type { Component, Variable } from "../../src/compiler/model/schema.ts";
+import { selinuxOf } from "../../src/compiler/model/target-settings.ts";
 import { printRun } from "./backup.ts";
 import { list, privileges } from "./container.ts";
 import type { Layout } from "./layout.ts";

@@ -9,15 +9,15 @@ import {
   isMilvus,
   partsOf,
   templateParts,
-} from "../../src/model/queries.ts";
+} from "../../src/compiler/model/queries.ts";
 import type {
   Component,
   Data,
   Deployment,
   Template,
   TemplatePart,
-} from "../../src/model/schema.ts";
-import { projectOf } from "../../src/model/target-settings.ts";
+} from "../../src/compiler/model/schema.ts";
+import { projectOf } from "../../src/compiler/model/target-settings.ts";
 import { type Attachments, isOnForeignNetwork } from "./attachment.ts";
 import { ownHost, serviceNames } from "./names.ts";
 

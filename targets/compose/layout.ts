@@ -1,8 +1,8 @@
 /** Values that all services of a deployment need, computed once. */
-import type { Form } from "../../src/emit/target.ts";
-import { componentsByName } from "../../src/model/queries.ts";
-import type { Deployment } from "../../src/model/schema.ts";
-import { dockerAliasesOf, wantsCheckFile } from "../../src/model/target-settings.ts";
+import type { Form } from "../../src/compiler/emit/target.ts";
+import { componentsByName } from "../../src/compiler/model/queries.ts";
+import type { Deployment } from "../../src/compiler/model/schema.ts";
+import { dockerAliasesOf, wantsCheckFile } from "../../src/compiler/model/target-settings.ts";
 import { type Attachments, attach } from "./attachment.ts";
 import { nameHosts } from "./hosts.ts";
 import { nameSecretVariables, type TextContext } from "./text.ts";

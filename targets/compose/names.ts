@@ -1,8 +1,8 @@
 /** Names in the Compose file, derived from names in the IR. */
 
-import { takeName } from "../../src/emit/target.ts";
-import type { Component, Deployment } from "../../src/model/schema.ts";
-import { once } from "../../src/text/once.ts";
+import { once } from "../../src/base/text/once.ts";
+import { takeName } from "../../src/compiler/emit/target.ts";
+import type { Component, Deployment } from "../../src/compiler/model/schema.ts";
 
 /** Whether the component gets one service per member (`etcd-0`, `etcd-1`, …). Replicas share a single service. */
 export function isSplit(component: Component): boolean {

@@ -1,7 +1,7 @@
 /** Top-level networks, per-service networks and published ports. */
-import { nonEmpty, noted, type Yaml } from "../../src/emit/artifact.ts";
-import { accessRole, isMilvus, publishedEndpoint } from "../../src/model/queries.ts";
-import type { Component, Deployment, Publication } from "../../src/model/schema.ts";
+import { nonEmpty, noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
+import { accessRole, isMilvus, publishedEndpoint } from "../../src/compiler/model/queries.ts";
+import type { Component, Deployment, Publication } from "../../src/compiler/model/schema.ts";
 import { type Attachments, dialsDockerHost } from "./attachment.ts";
 import { projectAlias } from "./hosts.ts";
 import type { Layout } from "./layout.ts";

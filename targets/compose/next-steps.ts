@@ -1,14 +1,14 @@
 /** What a user does after a build: set variables, start, connect. */
 
-import { clientsText, loginText, outboundText } from "../../src/emit/reach/lines.ts";
-import { composeUp, printAction } from "../../src/emit/steps.ts";
-import type { Written } from "../../src/emit/target.ts";
-import type { Resolved } from "../../src/model/origins.ts";
-import { accessRole, isMilvus, publishedEndpoint } from "../../src/model/queries.ts";
-import { entrancesTo, type ReachTable } from "../../src/model/reach.ts";
-import type { Component, Deployment, Publication } from "../../src/model/schema.ts";
-import { contextOf } from "../../src/model/target-settings.ts";
-import { pathWord } from "../../src/text/shell.ts";
+import { pathWord } from "../../src/base/text/shell.ts";
+import { clientsText, loginText, outboundText } from "../../src/compiler/emit/reach/lines.ts";
+import { composeUp, printAction } from "../../src/compiler/emit/steps.ts";
+import type { Written } from "../../src/compiler/emit/target.ts";
+import type { Resolved } from "../../src/compiler/model/origins.ts";
+import { accessRole, isMilvus, publishedEndpoint } from "../../src/compiler/model/queries.ts";
+import { entrancesTo, type ReachTable } from "../../src/compiler/model/reach.ts";
+import type { Component, Deployment, Publication } from "../../src/compiler/model/schema.ts";
+import { contextOf } from "../../src/compiler/model/target-settings.ts";
 import { sharedName } from "./hosts.ts";
 import { type Layout, layOut } from "./layout.ts";
 import { hostPathOf } from "./mounts.ts";

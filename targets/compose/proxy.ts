@@ -2,8 +2,8 @@
  * Docker gives every container the HTTP proxy of its client's settings, and Podman that of the shell. A proxy cannot
  * reach the containers, so each service names what it reaches directly.
  */
-import { noted, type Yaml } from "../../src/emit/artifact.ts";
-import type { Component } from "../../src/model/schema.ts";
+import { noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
+import type { Component } from "../../src/compiler/model/schema.ts";
 import type { Layout } from "./layout.ts";
 import { serviceNames } from "./names.ts";
 

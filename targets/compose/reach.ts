@@ -1,12 +1,14 @@
 /** Who reaches what on Compose. Docker filters nothing inside a network, and an internal network has no way out. */
-import { unknownServices } from "../../src/catalog/outbound.ts";
-import { publicationPath } from "../../src/model/origins.ts";
+
+import { groupBy } from "../../src/base/text/lists.ts";
+import { unknownServices } from "../../src/compiler/catalog/outbound.ts";
+import { publicationPath } from "../../src/compiler/model/origins.ts";
 import {
   accessRole,
   allowedConnections,
   isLoopback,
   publishedEndpoint,
-} from "../../src/model/queries.ts";
+} from "../../src/compiler/model/queries.ts";
 import {
   anybody,
   type DeployedNetwork,
@@ -18,8 +20,7 @@ import {
   type Reach,
   type ReachTable,
   tcp,
-} from "../../src/model/reach.ts";
-import { groupBy } from "../../src/text/lists.ts";
+} from "../../src/compiler/model/reach.ts";
 import type { Layout } from "./layout.ts";
 
 export function reachOf(layout: Layout, project?: MergedProject): ReachTable {

@@ -1,8 +1,8 @@
 /** The setting `selinux`: a label for every bind mount, without which SELinux denies the container access. */
-import { Noted, noted, plain, type Yaml } from "../../src/emit/artifact.ts";
-import { unwrap } from "../../src/emit/yaml.ts";
-import type { Deployment } from "../../src/model/schema.ts";
-import { selinuxOf } from "../../src/model/target-settings.ts";
+import { Noted, noted, plain, type Yaml } from "../../src/compiler/emit/artifact.ts";
+import { unwrap } from "../../src/compiler/emit/yaml.ts";
+import type { Deployment } from "../../src/compiler/model/schema.ts";
+import { selinuxOf } from "../../src/compiler/model/target-settings.ts";
 import type { Service } from "./shared.ts";
 
 interface LongMount {

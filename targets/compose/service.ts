@@ -1,9 +1,11 @@
 /** Builds the Compose services for components, jobs and one-off helpers. */
-import { nonEmpty, noted, type Yaml } from "../../src/emit/artifact.ts";
-import { settingsText } from "../../src/emit/settings-file.ts";
-import { isChecked, isCheckedStore } from "../../src/model/data-check.ts";
-import { formatDuration } from "../../src/model/quantity.ts";
-import { isMilvus, storeComponents } from "../../src/model/queries.ts";
+
+import { contentHash } from "../../src/base/text/hash.ts";
+import { nonEmpty, noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
+import { settingsText } from "../../src/compiler/emit/settings-file.ts";
+import { isChecked, isCheckedStore } from "../../src/compiler/model/data-check.ts";
+import { formatDuration } from "../../src/compiler/model/quantity.ts";
+import { isMilvus, storeComponents } from "../../src/compiler/model/queries.ts";
 import type {
   Component,
   Job,
@@ -11,9 +13,8 @@ import type {
   StartDependency,
   Template,
   Variable,
-} from "../../src/model/schema.ts";
-import { restartOf } from "../../src/model/target-settings.ts";
-import { contentHash } from "../../src/text/hash.ts";
+} from "../../src/compiler/model/schema.ts";
+import { restartOf } from "../../src/compiler/model/target-settings.ts";
 import { isOnForeignNetwork } from "./attachment.ts";
 import { backupVariables } from "./backup.ts";
 import {

@@ -2,10 +2,10 @@
  * Settings files are inline `configs`, which podman-compose ignores without a word. So Milvus and HAProxy also get
  * theirs in a variable, and write it if it is missing. The monitors, whose images we cannot write to, refuse to start.
  */
-import { noted, type Yaml } from "../../src/emit/artifact.ts";
-import { nestSettings } from "../../src/emit/settings-file.ts";
-import { printYaml } from "../../src/emit/yaml.ts";
-import type { Component, Deployment } from "../../src/model/schema.ts";
+import { noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
+import { nestSettings } from "../../src/compiler/emit/settings-file.ts";
+import { printYaml } from "../../src/compiler/emit/yaml.ts";
+import type { Component, Deployment } from "../../src/compiler/model/schema.ts";
 import { configName, variableName } from "./names.ts";
 import { literal } from "./text.ts";
 

@@ -1,6 +1,6 @@
 /** The target's name and diagnostics. Kept separate, so that they are available without loading the target. */
-import { defineCodes, message } from "../../src/diagnostics/define.ts";
-import type { TargetSummary } from "../../src/emit/target.ts";
+import { defineCodes, message } from "../../src/base/diagnostics/define.ts";
+import type { TargetSummary } from "../../src/compiler/emit/target.ts";
 
 const codes = defineCodes({
   "unsupported-by-compose": {

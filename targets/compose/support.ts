@@ -1,10 +1,15 @@
 /** Reports settings that Compose does not support. */
-import type { Diagnostic } from "../../src/diagnostics/diagnostic.ts";
-import { createLimits, environmentUses, type Limits } from "../../src/emit/support.ts";
-import type { ComponentValue, Resolved } from "../../src/model/origins.ts";
-import { accessRole, allowedConnections, isKubernetes, isMilvus } from "../../src/model/queries.ts";
-import { manual } from "../../src/model/schedule.ts";
-import type { Component } from "../../src/model/schema.ts";
+import type { Diagnostic } from "../../src/base/diagnostics/diagnostic.ts";
+import { createLimits, environmentUses, type Limits } from "../../src/compiler/emit/support.ts";
+import type { ComponentValue, Resolved } from "../../src/compiler/model/origins.ts";
+import {
+  accessRole,
+  allowedConnections,
+  isKubernetes,
+  isMilvus,
+} from "../../src/compiler/model/queries.ts";
+import { manual } from "../../src/compiler/model/schedule.ts";
+import type { Component } from "../../src/compiler/model/schema.ts";
 import {
   dataPlacesOf,
   dataSettingsOf,
@@ -12,7 +17,7 @@ import {
   dockerLabelsOf,
   dockerNetworksOf,
   wantsCheckFile,
-} from "../../src/model/target-settings.ts";
+} from "../../src/compiler/model/target-settings.ts";
 import { anyAddress, rolesOutside } from "./attachment.ts";
 import type { Layout } from "./layout.ts";
 import { hostPathOf } from "./mounts.ts";
@@ -301,7 +306,7 @@ function checkSchedule({ deployment }: Layout, { ignored }: ComposeLimits): void
   );
 }
 
-/** `capabilities` has an origin only if `image` took them from a component: see src/deploy/overlay.ts. */
+/** `capabilities` has an origin only if `image` took them from a component: see src/compiler/resolve/overlay.ts. */
 function checkOwnImages({ deployment }: Layout, { ignored, isWritten }: ComposeLimits): void {
   const pathOf = ({ name }: Component) => ["components", name, "capabilities"] as const;
   const found = deployment.components.filter((one) => isWritten(pathOf(one)));

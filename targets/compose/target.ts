@@ -1,20 +1,20 @@
 /** Docker Compose: writes compose.yaml, and the scripts and .env.example that go with it. */
 
-import { type Artifact, yamlFile } from "../../src/emit/artifact.ts";
-import { allowedLines, contextLines, noticeLines } from "../../src/emit/header.ts";
-import { checkReach } from "../../src/emit/reach/check.ts";
-import { standbyScript } from "../../src/emit/standby/script.ts";
-import { composeUp, printAction } from "../../src/emit/steps.ts";
-import type { Target } from "../../src/emit/target.ts";
-import { renderTemplate } from "../../src/emit/template.ts";
-import type { Resolved } from "../../src/model/origins.ts";
-import { formatAmount } from "../../src/model/quantity.ts";
-import { isMilvus } from "../../src/model/queries.ts";
-import type { Deployment } from "../../src/model/schema.ts";
-import { sizeOf } from "../../src/model/size.ts";
-import { contextOf } from "../../src/model/target-settings.ts";
-import { groupBy } from "../../src/text/lists.ts";
-import { toolText } from "../../src/text/shell.ts";
+import { groupBy } from "../../src/base/text/lists.ts";
+import { toolText } from "../../src/base/text/shell.ts";
+import { type Artifact, yamlFile } from "../../src/compiler/emit/artifact.ts";
+import { allowedLines, contextLines, noticeLines } from "../../src/compiler/emit/header.ts";
+import { checkReach } from "../../src/compiler/emit/reach/check.ts";
+import { standbyScript } from "../../src/compiler/emit/standby/script.ts";
+import { composeUp, printAction } from "../../src/compiler/emit/steps.ts";
+import type { Target } from "../../src/compiler/emit/target.ts";
+import { renderTemplate } from "../../src/compiler/emit/template.ts";
+import type { Resolved } from "../../src/compiler/model/origins.ts";
+import { formatAmount } from "../../src/compiler/model/quantity.ts";
+import { isMilvus } from "../../src/compiler/model/queries.ts";
+import type { Deployment } from "../../src/compiler/model/schema.ts";
+import { sizeOf } from "../../src/compiler/model/size.ts";
+import { contextOf } from "../../src/compiler/model/target-settings.ts";
 import { attach } from "./attachment.ts";
 import { backupLines, backupScript } from "./backup.ts";
 import { composeFile } from "./compose-file.ts";

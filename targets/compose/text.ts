@@ -1,17 +1,22 @@
 /** Renders IR templates for Compose: inserts host names, escapes `$`, and refers to secrets in `.env` or files. */
 
-import { invariant } from "../../src/diagnostics/diagnostic.ts";
-import { nonEmpty, type Yaml } from "../../src/emit/artifact.ts";
-import { repeatedText, takeName } from "../../src/emit/target.ts";
-import { loginHints } from "../../src/model/login-hints.ts";
-import { clientLogin, partsOf, templateParts } from "../../src/model/queries.ts";
-import type { Component, Deployment, Template, TemplatePart } from "../../src/model/schema.ts";
+import { invariant } from "../../src/base/diagnostics/diagnostic.ts";
+import { nonEmpty, type Yaml } from "../../src/compiler/emit/artifact.ts";
+import { repeatedText, takeName } from "../../src/compiler/emit/target.ts";
+import { loginHints } from "../../src/compiler/model/login-hints.ts";
+import { clientLogin, partsOf, templateParts } from "../../src/compiler/model/queries.ts";
+import type {
+  Component,
+  Deployment,
+  Template,
+  TemplatePart,
+} from "../../src/compiler/model/schema.ts";
 import {
   dataSettingsOf,
   dockerNetworksOf,
   type Place,
   projectOf,
-} from "../../src/model/target-settings.ts";
+} from "../../src/compiler/model/target-settings.ts";
 import { type Hosts, partsInSettings } from "./hosts.ts";
 import { ellipsisName, serviceName, variableName } from "./names.ts";
 

@@ -1,15 +1,15 @@
 /** Data volumes: named volumes by default, or the folders and volumes given in `data` settings. */
-import { nonEmpty, noted, type Yaml } from "../../src/emit/artifact.ts";
-import { dataCheckModeOf, isChecked } from "../../src/model/data-check.ts";
-import { isLogFolder, isMilvus } from "../../src/model/queries.ts";
-import type { Component } from "../../src/model/schema.ts";
+import { nonEmpty, noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
+import { dataCheckModeOf, isChecked } from "../../src/compiler/model/data-check.ts";
+import { isLogFolder, isMilvus } from "../../src/compiler/model/queries.ts";
+import type { Component } from "../../src/compiler/model/schema.ts";
 import {
   type DataPlace,
   type DataSource,
   dataPlacesOf,
   dataSettingsOf,
   within,
-} from "../../src/model/target-settings.ts";
+} from "../../src/compiler/model/target-settings.ts";
 import type { Layout } from "./layout.ts";
 import { dataCheckName, ownName } from "./names.ts";
 import { literal, renderPlace } from "./text.ts";

@@ -1,15 +1,19 @@
 /** The chart's Service and Ingress for clients. */
 
-import { noted, type Yaml } from "../../src/emit/artifact.ts";
-import { serviceMetadata } from "../../src/emit/charts/access.ts";
-import type { Installation } from "../../src/emit/charts/installation.ts";
-import type { Labels } from "../../src/emit/kubernetes/layout.ts";
-import { ingressAnnotations, ingressTls, nginx } from "../../src/emit/kubernetes/routes.ts";
-import { metadataOf } from "../../src/emit/kubernetes/settings.ts";
-import type { ProgramValues } from "../../src/emit/own-values/leaves.ts";
-import { ownValuesIn } from "../../src/emit/own-values/merge.ts";
-import type { OwnSwitches } from "../../src/emit/reach/own-switches.ts";
-import { valueAt } from "../../src/model/value-keys.ts";
+import { noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
+import { serviceMetadata } from "../../src/compiler/emit/charts/access.ts";
+import type { Installation } from "../../src/compiler/emit/charts/installation.ts";
+import type { Labels } from "../../src/compiler/emit/kubernetes/layout.ts";
+import {
+  ingressAnnotations,
+  ingressTls,
+  nginx,
+} from "../../src/compiler/emit/kubernetes/routes.ts";
+import { metadataOf } from "../../src/compiler/emit/kubernetes/settings.ts";
+import type { ProgramValues } from "../../src/compiler/emit/own-values/leaves.ts";
+import { ownValuesIn } from "../../src/compiler/emit/own-values/merge.ts";
+import type { OwnSwitches } from "../../src/compiler/emit/reach/own-switches.ts";
+import { valueAt } from "../../src/compiler/model/value-keys.ts";
 
 export function access(layout: Installation): Yaml {
   const {

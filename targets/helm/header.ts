@@ -1,17 +1,22 @@
 /** The commands at the top of values.yaml. `milvusc apply` runs the same ones. */
 
-import { chartName, chartRepository } from "../../src/catalog/charts/index.ts";
-import { deploymentOf } from "../../src/emit/charts/groups.ts";
-import { claimSteps, nameLines } from "../../src/emit/charts/header.ts";
-import { type Installation, slotsOf } from "../../src/emit/charts/installation.ts";
-import { contextLines } from "../../src/emit/header.ts";
-import { changeLine, instructions } from "../../src/emit/kubernetes/header.ts";
-import { passwordLines, passwordSteps } from "../../src/emit/own-values/passwords.ts";
-import { applyFile, type InstallStep, printAction, printSteps } from "../../src/emit/steps.ts";
-import type { Form } from "../../src/emit/target.ts";
-import { passwordsOf } from "../../src/model/own-values.ts";
-import { groupBy } from "../../src/text/lists.ts";
-import { shellWord } from "../../src/text/shell.ts";
+import { groupBy } from "../../src/base/text/lists.ts";
+import { shellWord } from "../../src/base/text/shell.ts";
+import { chartName, chartRepository } from "../../src/compiler/catalog/charts/index.ts";
+import { deploymentOf } from "../../src/compiler/emit/charts/groups.ts";
+import { claimSteps, nameLines } from "../../src/compiler/emit/charts/header.ts";
+import { type Installation, slotsOf } from "../../src/compiler/emit/charts/installation.ts";
+import { contextLines } from "../../src/compiler/emit/header.ts";
+import { changeLine, instructions } from "../../src/compiler/emit/kubernetes/header.ts";
+import { passwordLines, passwordSteps } from "../../src/compiler/emit/own-values/passwords.ts";
+import {
+  applyFile,
+  type InstallStep,
+  printAction,
+  printSteps,
+} from "../../src/compiler/emit/steps.ts";
+import type { Form } from "../../src/compiler/emit/target.ts";
+import { passwordsOf } from "../../src/compiler/model/own-values.ts";
 import { withRepeatedLogin } from "./stores.ts";
 
 export const valuesFile = "values.yaml";

@@ -1,6 +1,6 @@
 /** Names in the chart: sections of the values, objects and labels. */
 
-import type { Chart } from "../../src/catalog/charts/index.ts";
+import type { Chart } from "../../src/compiler/catalog/charts/index.ts";
 import {
   isPulsar,
   type PulsarSection,
@@ -8,8 +8,8 @@ import {
   pulsarSections,
   roleFields,
   roleSection,
-} from "../../src/emit/charts/slots.ts";
-import type { Component } from "../../src/model/schema.ts";
+} from "../../src/compiler/emit/charts/slots.ts";
+import type { Component } from "../../src/compiler/model/schema.ts";
 
 /** Sections of Milvus roles, switched on by `enabled` or `streaming.enabled`. */
 export const roleSections: readonly string[] = Object.keys(roleFields).map(roleSection);

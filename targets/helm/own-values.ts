@@ -1,9 +1,9 @@
 /** The values of the chart as leaves, for `values`, `defaults chart` and `omit`. */
-import { locatesData } from "../../src/catalog/charts/data-values.ts";
-import { isKnownChart } from "../../src/catalog/charts/index.ts";
-import { settingId } from "../../src/catalog/charts/stated-settings.ts";
-import type { Yaml } from "../../src/emit/artifact.ts";
-import { type Installation, slotsOf } from "../../src/emit/charts/installation.ts";
+import { locatesData } from "../../src/compiler/catalog/charts/data-values.ts";
+import { isKnownChart } from "../../src/compiler/catalog/charts/index.ts";
+import { settingId } from "../../src/compiler/catalog/charts/stated-settings.ts";
+import type { Yaml } from "../../src/compiler/emit/artifact.ts";
+import { type Installation, slotsOf } from "../../src/compiler/emit/charts/installation.ts";
 import {
   assumedIf,
   isSameValue,
@@ -13,19 +13,19 @@ import {
   type ProgramValues,
   textOfLeaf,
   variablesIn,
-} from "../../src/emit/own-values/leaves.ts";
-import { ownValuesIn } from "../../src/emit/own-values/merge.ts";
+} from "../../src/compiler/emit/own-values/leaves.ts";
+import { ownValuesIn } from "../../src/compiler/emit/own-values/merge.ts";
 import {
   imageLeaf,
   roleLeaf,
   type Subject,
   statedFor,
   storeLeaf,
-} from "../../src/emit/own-values/opinions.ts";
-import { userFilePath } from "../../src/model/own-values.ts";
-import { dependencyOf } from "../../src/model/queries.ts";
-import type { OwnValues } from "../../src/model/schema.ts";
-import { isSamePath, valueAt, valueEntries } from "../../src/model/value-keys.ts";
+} from "../../src/compiler/emit/own-values/opinions.ts";
+import { userFilePath } from "../../src/compiler/model/own-values.ts";
+import { dependencyOf } from "../../src/compiler/model/queries.ts";
+import type { OwnValues } from "../../src/compiler/model/schema.ts";
+import { isSamePath, valueAt, valueEntries } from "../../src/compiler/model/value-keys.ts";
 import { reachingMilvus } from "./given-user-file.ts";
 import { withImplication } from "./implied.ts";
 import { imageOwner } from "./milvus.ts";

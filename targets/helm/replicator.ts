@@ -1,9 +1,10 @@
 /** The chart's Deployment for cdc, which takes no variables (templates/cdc-deployment.yaml @5.0.19). */
-import { type Installation, slotsOf } from "../../src/emit/charts/installation.ts";
-import type { Limits } from "../../src/emit/support.ts";
-import { isReplicator, replicatorOf } from "../../src/model/replication.ts";
-import type { Configuration } from "../../src/model/schema.ts";
-import { compareText } from "../../src/text/lists.ts";
+
+import { compareText } from "../../src/base/text/lists.ts";
+import { type Installation, slotsOf } from "../../src/compiler/emit/charts/installation.ts";
+import type { Limits } from "../../src/compiler/emit/support.ts";
+import { isReplicator, replicatorOf } from "../../src/compiler/model/replication.ts";
+import type { Configuration } from "../../src/compiler/model/schema.ts";
 import type { summary } from "./summary.ts";
 
 /** The program's settings, and the prefixes that the other roles get as variables. */

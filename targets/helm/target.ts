@@ -1,30 +1,34 @@
 /** Helm: values for the official chart, and objects that the chart does not support. */
 
-import { leavesReplicas } from "../../src/catalog/charts/index.ts";
-import { type Artifact, yamlFile } from "../../src/emit/artifact.ts";
-import { accessObjects, clientServiceName } from "../../src/emit/charts/access.ts";
-import { contentsOf } from "../../src/emit/charts/header.ts";
-import type { Installation } from "../../src/emit/charts/installation.ts";
-import { installedNetwork, monitoring, networkPolicies } from "../../src/emit/charts/network.ts";
-import { autoscalers, budgets } from "../../src/emit/charts/scaling.ts";
-import { installationQuota, installationSize } from "../../src/emit/charts/size.ts";
-import { kubernetesSteps } from "../../src/emit/kubernetes/next-steps.ts";
+import { once } from "../../src/base/text/once.ts";
+import { leavesReplicas } from "../../src/compiler/catalog/charts/index.ts";
+import { type Artifact, yamlFile } from "../../src/compiler/emit/artifact.ts";
+import { accessObjects, clientServiceName } from "../../src/compiler/emit/charts/access.ts";
+import { contentsOf } from "../../src/compiler/emit/charts/header.ts";
+import type { Installation } from "../../src/compiler/emit/charts/installation.ts";
+import {
+  installedNetwork,
+  monitoring,
+  networkPolicies,
+} from "../../src/compiler/emit/charts/network.ts";
+import { autoscalers, budgets } from "../../src/compiler/emit/charts/scaling.ts";
+import { installationQuota, installationSize } from "../../src/compiler/emit/charts/size.ts";
+import { kubernetesSteps } from "../../src/compiler/emit/kubernetes/next-steps.ts";
 import {
   type KubernetesObject,
   withMetadata,
   withOwnerMarks,
-} from "../../src/emit/kubernetes/objects.ts";
-import { checkShared } from "../../src/emit/kubernetes/support.ts";
-import { releaseWaits } from "../../src/emit/kubernetes/waiting.ts";
-import { checkOwnValues } from "../../src/emit/own-values/check.ts";
-import { ownValuesIn, splitValues } from "../../src/emit/own-values/merge.ts";
-import { standbyScript } from "../../src/emit/standby/script.ts";
-import { applyFile, printAction } from "../../src/emit/steps.ts";
-import type { Form, Target } from "../../src/emit/target.ts";
-import type { Resolved } from "../../src/model/origins.ts";
-import { hasOwnSettings } from "../../src/model/own-values.ts";
-import { restoreScript } from "../../src/operations/backup/restore-job.ts";
-import { once } from "../../src/text/once.ts";
+} from "../../src/compiler/emit/kubernetes/objects.ts";
+import { checkShared } from "../../src/compiler/emit/kubernetes/support.ts";
+import { releaseWaits } from "../../src/compiler/emit/kubernetes/waiting.ts";
+import { checkOwnValues } from "../../src/compiler/emit/own-values/check.ts";
+import { ownValuesIn, splitValues } from "../../src/compiler/emit/own-values/merge.ts";
+import { restoreScript } from "../../src/compiler/emit/scripts/backup/restore-job.ts";
+import { standbyScript } from "../../src/compiler/emit/standby/script.ts";
+import { applyFile, printAction } from "../../src/compiler/emit/steps.ts";
+import type { Form, Target } from "../../src/compiler/emit/target.ts";
+import type { Resolved } from "../../src/compiler/model/origins.ts";
+import { hasOwnSettings } from "../../src/compiler/model/own-values.ts";
 import { ownSwitches, redirection } from "./access.ts";
 import { leftOut, listSteps, objectsFile, valuesFile, valuesHeader } from "./header.ts";
 import { layOutRelease } from "./layout.ts";

@@ -1,16 +1,20 @@
 /** Assembles values.yaml in reading order: `enabled` flags, then Milvus, then dependencies. */
 
-import { Noted, noted, type Yaml } from "../../src/emit/artifact.ts";
-import { type Entry, entriesOf, valuesOf } from "../../src/emit/charts/entries.ts";
-import type { Installation } from "../../src/emit/charts/installation.ts";
-import { accountMetadata, metadataEntries, storePaths } from "../../src/emit/charts/metadata.ts";
-import { logClaim } from "../../src/emit/kubernetes/log-files.ts";
-import { neverPruned } from "../../src/emit/kubernetes/objects.ts";
-import { mergedValues } from "../../src/emit/own-values/merge.ts";
-import { hasOwnSettings } from "../../src/model/own-values.ts";
-import { dependencyOf } from "../../src/model/queries.ts";
-import { isValueMap } from "../../src/model/value-keys.ts";
-import { once } from "../../src/text/once.ts";
+import { once } from "../../src/base/text/once.ts";
+import { Noted, noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
+import { type Entry, entriesOf, valuesOf } from "../../src/compiler/emit/charts/entries.ts";
+import type { Installation } from "../../src/compiler/emit/charts/installation.ts";
+import {
+  accountMetadata,
+  metadataEntries,
+  storePaths,
+} from "../../src/compiler/emit/charts/metadata.ts";
+import { logClaim } from "../../src/compiler/emit/kubernetes/log-files.ts";
+import { neverPruned } from "../../src/compiler/emit/kubernetes/objects.ts";
+import { mergedValues } from "../../src/compiler/emit/own-values/merge.ts";
+import { hasOwnSettings } from "../../src/compiler/model/own-values.ts";
+import { dependencyOf } from "../../src/compiler/model/queries.ts";
+import { isValueMap } from "../../src/compiler/model/value-keys.ts";
 import { access } from "./access.ts";
 import { externals } from "./external.ts";
 import { milvus, rolePaths } from "./milvus.ts";

@@ -1,18 +1,22 @@
 /** The data check on Kubernetes: its script and its record are ConfigMaps. */
-import { noted, type Yaml } from "../../src/emit/artifact.ts";
-import { checkScript } from "../../src/emit/data-check/script.ts";
-import type { Layout } from "../../src/emit/kubernetes/layout.ts";
-import { type KubernetesObject, neverPruned, object } from "../../src/emit/kubernetes/objects.ts";
-import { literal } from "../../src/emit/kubernetes/text.ts";
+import { noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
+import { checkScript } from "../../src/compiler/emit/data-check/script.ts";
+import type { Layout } from "../../src/compiler/emit/kubernetes/layout.ts";
+import {
+  type KubernetesObject,
+  neverPruned,
+  object,
+} from "../../src/compiler/emit/kubernetes/objects.ts";
+import { literal } from "../../src/compiler/emit/kubernetes/text.ts";
 import {
   checkPrefix,
   checkVariables,
   dataCheckModeOf,
   isChecked,
   storeParts,
-} from "../../src/model/data-check.ts";
-import { hasOwnData, storedData } from "../../src/model/data-line.ts";
-import type { Component, Deployment, Variable } from "../../src/model/schema.ts";
+} from "../../src/compiler/model/data-check.ts";
+import { hasOwnData, storedData } from "../../src/compiler/model/data-line.ts";
+import type { Component, Deployment, Variable } from "../../src/compiler/model/schema.ts";
 
 const recordName = "data-check";
 const scriptName = "data-check-script";

@@ -1,10 +1,10 @@
 /** Init containers: they wait for dependencies. */
-import { nonEmpty, noted, type Yaml } from "../../src/emit/artifact.ts";
-import type { Layout } from "../../src/emit/kubernetes/layout.ts";
-import { container } from "../../src/emit/kubernetes/pod.ts";
-import { renderTexts } from "../../src/emit/kubernetes/text.ts";
-import type { NamedFolder } from "../../src/emit/kubernetes/volumes.ts";
-import type { Component, Endpoint, Job, StartDependency } from "../../src/model/schema.ts";
+import { nonEmpty, noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
+import type { Layout } from "../../src/compiler/emit/kubernetes/layout.ts";
+import { container } from "../../src/compiler/emit/kubernetes/pod.ts";
+import { renderTexts } from "../../src/compiler/emit/kubernetes/text.ts";
+import type { NamedFolder } from "../../src/compiler/emit/kubernetes/volumes.ts";
+import type { Component, Endpoint, Job, StartDependency } from "../../src/compiler/model/schema.ts";
 import { listAwaitedNames, waitForNames } from "./after.ts";
 import { ownerOf, partRenderer } from "./names.ts";
 

@@ -1,9 +1,9 @@
 /** The namespace: who else may run in it, and what we may therefore do to it. */
 
-import type { Layout } from "../../src/emit/kubernetes/layout.ts";
-import { type KubernetesObject, neverPruned } from "../../src/emit/kubernetes/objects.ts";
-import { applyFolder, type InstallStep, printAction } from "../../src/emit/steps.ts";
-import { toolText } from "../../src/text/shell.ts";
+import { toolText } from "../../src/base/text/shell.ts";
+import type { Layout } from "../../src/compiler/emit/kubernetes/layout.ts";
+import { type KubernetesObject, neverPruned } from "../../src/compiler/emit/kubernetes/objects.ts";
+import { applyFolder, type InstallStep, printAction } from "../../src/compiler/emit/steps.ts";
 
 /** The program says that nothing else runs in the namespace. */
 export function isDedicated({ options }: Layout): boolean {

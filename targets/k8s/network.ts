@@ -1,21 +1,22 @@
 /** NetworkPolicies: deny everything to the pods of this cluster, then allow what the table allows. */
-import { noted, type Yaml } from "../../src/emit/artifact.ts";
-import type { Layout } from "../../src/emit/kubernetes/layout.ts";
-import { type KubernetesObject, object } from "../../src/emit/kubernetes/objects.ts";
+
+import { compareText } from "../../src/base/text/lists.ts";
+import { once } from "../../src/base/text/once.ts";
+import { noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
+import type { Layout } from "../../src/compiler/emit/kubernetes/layout.ts";
+import { type KubernetesObject, object } from "../../src/compiler/emit/kubernetes/objects.ts";
 import {
   dnsEgress,
   egressRules,
   ingressRules,
   policyRows,
   policySpec,
-} from "../../src/emit/kubernetes/policy.ts";
-import { kubernetesReach } from "../../src/emit/reach/kubernetes.ts";
-import type { PodSet } from "../../src/emit/reach/pods.ts";
-import { takeName } from "../../src/emit/target.ts";
-import { neededRow, own, type Reach, type ReachTable } from "../../src/model/reach.ts";
-import type { Component } from "../../src/model/schema.ts";
-import { compareText } from "../../src/text/lists.ts";
-import { once } from "../../src/text/once.ts";
+} from "../../src/compiler/emit/kubernetes/policy.ts";
+import { kubernetesReach } from "../../src/compiler/emit/reach/kubernetes.ts";
+import type { PodSet } from "../../src/compiler/emit/reach/pods.ts";
+import { takeName } from "../../src/compiler/emit/target.ts";
+import { neededRow, own, type Reach, type ReachTable } from "../../src/compiler/model/reach.ts";
+import type { Component } from "../../src/compiler/model/schema.ts";
 import { labelsOf, ownerOf, selector } from "./names.ts";
 import { isDedicated, isShared } from "./namespace.ts";
 

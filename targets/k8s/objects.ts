@@ -1,24 +1,24 @@
 /** All objects, in the order in which they must be applied. */
 
-import { nonEmpty, noted, type Yaml } from "../../src/emit/artifact.ts";
-import type { Layout } from "../../src/emit/kubernetes/layout.ts";
-import { logClaimObjects } from "../../src/emit/kubernetes/log-files.ts";
-import { monitoringObjects } from "../../src/emit/kubernetes/monitoring.ts";
-import { type KubernetesObject, object } from "../../src/emit/kubernetes/objects.ts";
+import { once } from "../../src/base/text/once.ts";
+import { nonEmpty, noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
+import type { Layout } from "../../src/compiler/emit/kubernetes/layout.ts";
+import { logClaimObjects } from "../../src/compiler/emit/kubernetes/log-files.ts";
+import { monitoringObjects } from "../../src/compiler/emit/kubernetes/monitoring.ts";
+import { type KubernetesObject, object } from "../../src/compiler/emit/kubernetes/objects.ts";
 import {
   exemptionAnnotations,
   exemptions,
   fullPoolStrategy,
   progressDeadline,
-} from "../../src/emit/kubernetes/pod.ts";
-import { autoscaler, disruptionBudget } from "../../src/emit/kubernetes/scaling.ts";
-import { cronJob, serviceAccount } from "../../src/emit/kubernetes/scheduled.ts";
-import { configMapName, isStateful } from "../../src/emit/kubernetes/volumes.ts";
-import { nestSettings } from "../../src/emit/settings-file.ts";
-import { printYaml } from "../../src/emit/yaml.ts";
-import { isMilvus } from "../../src/model/queries.ts";
-import type { Component, Job } from "../../src/model/schema.ts";
-import { once } from "../../src/text/once.ts";
+} from "../../src/compiler/emit/kubernetes/pod.ts";
+import { autoscaler, disruptionBudget } from "../../src/compiler/emit/kubernetes/scaling.ts";
+import { cronJob, serviceAccount } from "../../src/compiler/emit/kubernetes/scheduled.ts";
+import { configMapName, isStateful } from "../../src/compiler/emit/kubernetes/volumes.ts";
+import { nestSettings } from "../../src/compiler/emit/settings-file.ts";
+import { printYaml } from "../../src/compiler/emit/yaml.ts";
+import { isMilvus } from "../../src/compiler/model/queries.ts";
+import type { Component, Job } from "../../src/compiler/model/schema.ts";
 import { dataCheckObjects } from "./data-check.ts";
 import { firstOrdinal, headlessName, labelsOf, ownerOf, partRenderer, selector } from "./names.ts";
 import { networkPolicies } from "./network.ts";

@@ -1,25 +1,34 @@
 /** Services, headless Services, and the Ingresses and Gateway routes for external clients. */
-import type { Yaml } from "../../src/emit/artifact.ts";
-import { type Layout, restEndpoint, routedEndpoints } from "../../src/emit/kubernetes/layout.ts";
-import { type KubernetesObject, object, truncateName } from "../../src/emit/kubernetes/objects.ts";
+
+import { uniqueBy } from "../../src/base/text/lists.ts";
+import { once } from "../../src/base/text/once.ts";
+import type { Yaml } from "../../src/compiler/emit/artifact.ts";
+import {
+  type Layout,
+  restEndpoint,
+  routedEndpoints,
+} from "../../src/compiler/emit/kubernetes/layout.ts";
+import {
+  type KubernetesObject,
+  object,
+  truncateName,
+} from "../../src/compiler/emit/kubernetes/objects.ts";
 import {
   backendTlsPolicies,
   gatewayRoute,
   ingressObject,
   type Route,
   serviceAnnotations,
-} from "../../src/emit/kubernetes/routes.ts";
+} from "../../src/compiler/emit/kubernetes/routes.ts";
 import {
   ownAliases,
   publishedPorts,
   type ServicePort,
   servicePorts,
-} from "../../src/emit/kubernetes/services.ts";
-import { isStateful } from "../../src/emit/kubernetes/volumes.ts";
-import { templateParts } from "../../src/model/queries.ts";
-import type { Component, Deployment, Template } from "../../src/model/schema.ts";
-import { uniqueBy } from "../../src/text/lists.ts";
-import { once } from "../../src/text/once.ts";
+} from "../../src/compiler/emit/kubernetes/services.ts";
+import { isStateful } from "../../src/compiler/emit/kubernetes/volumes.ts";
+import { templateParts } from "../../src/compiler/model/queries.ts";
+import type { Component, Deployment, Template } from "../../src/compiler/model/schema.ts";
 import { readyServices } from "./after.ts";
 import { waitedEndpoints } from "./init-containers.ts";
 import { headlessName, labelsOf, selector } from "./names.ts";

@@ -1,28 +1,28 @@
 /** Kubernetes: plain manifests, as one stream or as a folder for kustomize. */
 
-import type { Diagnostic } from "../../src/diagnostics/diagnostic.ts";
-import { type Artifact, type Yaml, yamlFile } from "../../src/emit/artifact.ts";
-import { contextLines } from "../../src/emit/header.ts";
-import { certificateLines, instructions } from "../../src/emit/kubernetes/header.ts";
-import { type Layout, layOut } from "../../src/emit/kubernetes/layout.ts";
-import { kubernetesSteps } from "../../src/emit/kubernetes/next-steps.ts";
+import type { Diagnostic } from "../../src/base/diagnostics/diagnostic.ts";
+import { once } from "../../src/base/text/once.ts";
+import { pathWord } from "../../src/base/text/shell.ts";
+import { type Artifact, type Yaml, yamlFile } from "../../src/compiler/emit/artifact.ts";
+import { contextLines } from "../../src/compiler/emit/header.ts";
+import { certificateLines, instructions } from "../../src/compiler/emit/kubernetes/header.ts";
+import { type Layout, layOut } from "../../src/compiler/emit/kubernetes/layout.ts";
+import { kubernetesSteps } from "../../src/compiler/emit/kubernetes/next-steps.ts";
 import {
   type KubernetesObject,
   withMetadata,
   withOwnerMarks,
-} from "../../src/emit/kubernetes/objects.ts";
-import { checkShared } from "../../src/emit/kubernetes/support.ts";
-import { isStateful } from "../../src/emit/kubernetes/volumes.ts";
-import { manifestPods, quotaLines } from "../../src/emit/quota.ts";
-import { standbyScript } from "../../src/emit/standby/script.ts";
-import { applyFile, printAction, printSteps } from "../../src/emit/steps.ts";
-import { createLimits } from "../../src/emit/support.ts";
-import type { Form, Target } from "../../src/emit/target.ts";
-import { type Resolved, waitPath } from "../../src/model/origins.ts";
-import type { Deployment } from "../../src/model/schema.ts";
-import { restoreScript } from "../../src/operations/backup/restore-job.ts";
-import { once } from "../../src/text/once.ts";
-import { pathWord } from "../../src/text/shell.ts";
+} from "../../src/compiler/emit/kubernetes/objects.ts";
+import { checkShared } from "../../src/compiler/emit/kubernetes/support.ts";
+import { isStateful } from "../../src/compiler/emit/kubernetes/volumes.ts";
+import { manifestPods, quotaLines } from "../../src/compiler/emit/quota.ts";
+import { restoreScript } from "../../src/compiler/emit/scripts/backup/restore-job.ts";
+import { standbyScript } from "../../src/compiler/emit/standby/script.ts";
+import { applyFile, printAction, printSteps } from "../../src/compiler/emit/steps.ts";
+import { createLimits } from "../../src/compiler/emit/support.ts";
+import type { Form, Target } from "../../src/compiler/emit/target.ts";
+import { type Resolved, waitPath } from "../../src/compiler/model/origins.ts";
+import type { Deployment } from "../../src/compiler/model/schema.ts";
 import { creationLines, listSteps, namespaceObjects } from "./namespace.ts";
 import { policyPrefix, reachOf } from "./network.ts";
 import { objects } from "./objects.ts";

@@ -1,9 +1,9 @@
 /** The fields with which own values change who connects to Milvus, and what it connects to. */
 
-import type { ProgramValues } from "../../src/emit/own-values/leaves.ts";
-import { ownValuesIn } from "../../src/emit/own-values/merge.ts";
-import type { OwnSwitches } from "../../src/emit/reach/own-switches.ts";
-import { valueAt } from "../../src/model/value-keys.ts";
+import type { ProgramValues } from "../../src/compiler/emit/own-values/leaves.ts";
+import { ownValuesIn } from "../../src/compiler/emit/own-values/merge.ts";
+import type { OwnSwitches } from "../../src/compiler/emit/reach/own-switches.ts";
+import { valueAt } from "../../src/compiler/model/value-keys.ts";
 import { fieldOf } from "./names.ts";
 
 export function ownSwitches({ layout, settingsIn }: ProgramValues): OwnSwitches {

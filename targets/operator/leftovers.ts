@@ -2,10 +2,11 @@
  * What stays when it is removed from the resource. The operator only adds to the variables, volumes, init containers,
  * labels and annotations of its objects, and never deletes its Ingress (pkg/controllers @1.3.8).
  */
-import { roleFields } from "../../src/emit/charts/slots.ts";
-import { valueAt, valueEntries } from "../../src/model/value-keys.ts";
-import { contentHash } from "../../src/text/hash.ts";
-import { pathWord } from "../../src/text/shell.ts";
+
+import { contentHash } from "../../src/base/text/hash.ts";
+import { pathWord } from "../../src/base/text/shell.ts";
+import { roleFields } from "../../src/compiler/emit/charts/slots.ts";
+import { valueAt, valueEntries } from "../../src/compiler/model/value-keys.ts";
 import { dependencyFields, deploymentSuffixes, loginVariables, unsetSource } from "./names.ts";
 
 /** What stays, and the words of `kubectl VERB KIND NAMES OPTIONS` that remove it. */

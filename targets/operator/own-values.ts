@@ -1,8 +1,8 @@
 /** The resource as leaves, for `values`, `defaults chart` and `omit`. Defaults are from milvus_webhook.go @1.3.8. */
 
-import { settingId } from "../../src/catalog/charts/stated-settings.ts";
-import type { Yaml } from "../../src/emit/artifact.ts";
-import { type Installation, slotsOf } from "../../src/emit/charts/installation.ts";
+import { settingId } from "../../src/compiler/catalog/charts/stated-settings.ts";
+import type { Yaml } from "../../src/compiler/emit/artifact.ts";
+import { type Installation, slotsOf } from "../../src/compiler/emit/charts/installation.ts";
 import {
   assumedIf,
   type Leaf,
@@ -11,8 +11,8 @@ import {
   type ProgramValues,
   textOfLeaf,
   variablesIn,
-} from "../../src/emit/own-values/leaves.ts";
-import { ownValuesIn } from "../../src/emit/own-values/merge.ts";
+} from "../../src/compiler/emit/own-values/leaves.ts";
+import { ownValuesIn } from "../../src/compiler/emit/own-values/merge.ts";
 import {
   imageLeaf,
   roleLeaf,
@@ -20,9 +20,14 @@ import {
   sizeLeaf,
   statedFor,
   storeLeaf,
-} from "../../src/emit/own-values/opinions.ts";
-import { dependencyOf } from "../../src/model/queries.ts";
-import { isWithin, type KeyPath, valueAt, valueEntries } from "../../src/model/value-keys.ts";
+} from "../../src/compiler/emit/own-values/opinions.ts";
+import { dependencyOf } from "../../src/compiler/model/queries.ts";
+import {
+  isWithin,
+  type KeyPath,
+  valueAt,
+  valueEntries,
+} from "../../src/compiler/model/value-keys.ts";
 import { dependencyFields, fieldOf, singleMode, unsetSource, usualQueue } from "./names.ts";
 
 const configPath = ["spec", "config"];

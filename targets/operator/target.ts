@@ -1,34 +1,47 @@
 /** The Milvus operator: a custom resource, and objects that the operator does not support. */
 
-import { type Artifact, type Yaml, yamlFile } from "../../src/emit/artifact.ts";
-import { accessObjects, clientServiceName } from "../../src/emit/charts/access.ts";
-import { claimSteps, contentsOf, nameLines } from "../../src/emit/charts/header.ts";
-import type { Installation } from "../../src/emit/charts/installation.ts";
-import { installedNetwork, monitoring, networkPolicies } from "../../src/emit/charts/network.ts";
-import { autoscalers, budgets } from "../../src/emit/charts/scaling.ts";
-import { installationQuota, installationSize } from "../../src/emit/charts/size.ts";
-import { contextLines } from "../../src/emit/header.ts";
-import { changeLine, instructions } from "../../src/emit/kubernetes/header.ts";
-import { logClaimObjects } from "../../src/emit/kubernetes/log-files.ts";
-import { kubernetesSteps } from "../../src/emit/kubernetes/next-steps.ts";
+import { once } from "../../src/base/text/once.ts";
+import { type Artifact, type Yaml, yamlFile } from "../../src/compiler/emit/artifact.ts";
+import { accessObjects, clientServiceName } from "../../src/compiler/emit/charts/access.ts";
+import { claimSteps, contentsOf, nameLines } from "../../src/compiler/emit/charts/header.ts";
+import type { Installation } from "../../src/compiler/emit/charts/installation.ts";
+import {
+  installedNetwork,
+  monitoring,
+  networkPolicies,
+} from "../../src/compiler/emit/charts/network.ts";
+import { autoscalers, budgets } from "../../src/compiler/emit/charts/scaling.ts";
+import { installationQuota, installationSize } from "../../src/compiler/emit/charts/size.ts";
+import { contextLines } from "../../src/compiler/emit/header.ts";
+import { changeLine, instructions } from "../../src/compiler/emit/kubernetes/header.ts";
+import { logClaimObjects } from "../../src/compiler/emit/kubernetes/log-files.ts";
+import { kubernetesSteps } from "../../src/compiler/emit/kubernetes/next-steps.ts";
 import {
   type KubernetesObject,
   withMetadata,
   withOwnerMarks,
-} from "../../src/emit/kubernetes/objects.ts";
-import { checkShared } from "../../src/emit/kubernetes/support.ts";
-import { checkOwnValues } from "../../src/emit/own-values/check.ts";
-import { mergedValues, ownValuesIn, splitValues } from "../../src/emit/own-values/merge.ts";
-import { passwordLines, passwordSteps } from "../../src/emit/own-values/passwords.ts";
-import { standbyScript } from "../../src/emit/standby/script.ts";
-import { applyFile, type InstallStep, printAction, printSteps } from "../../src/emit/steps.ts";
-import type { Form, Target } from "../../src/emit/target.ts";
-import { hasGroups } from "../../src/model/groups.ts";
-import type { Resolved } from "../../src/model/origins.ts";
-import { hasOwnSettings, passwordsOf } from "../../src/model/own-values.ts";
-import { externalOf } from "../../src/model/queries.ts";
-import { restoreScript } from "../../src/operations/backup/restore-job.ts";
-import { once } from "../../src/text/once.ts";
+} from "../../src/compiler/emit/kubernetes/objects.ts";
+import { checkShared } from "../../src/compiler/emit/kubernetes/support.ts";
+import { checkOwnValues } from "../../src/compiler/emit/own-values/check.ts";
+import {
+  mergedValues,
+  ownValuesIn,
+  splitValues,
+} from "../../src/compiler/emit/own-values/merge.ts";
+import { passwordLines, passwordSteps } from "../../src/compiler/emit/own-values/passwords.ts";
+import { restoreScript } from "../../src/compiler/emit/scripts/backup/restore-job.ts";
+import { standbyScript } from "../../src/compiler/emit/standby/script.ts";
+import {
+  applyFile,
+  type InstallStep,
+  printAction,
+  printSteps,
+} from "../../src/compiler/emit/steps.ts";
+import type { Form, Target } from "../../src/compiler/emit/target.ts";
+import { hasGroups } from "../../src/compiler/model/groups.ts";
+import type { Resolved } from "../../src/compiler/model/origins.ts";
+import { hasOwnSettings, passwordsOf } from "../../src/compiler/model/own-values.ts";
+import { externalOf } from "../../src/compiler/model/queries.ts";
 import { ownSwitches } from "./access.ts";
 import { accounts, components } from "./components.ts";
 import { config } from "./config.ts";

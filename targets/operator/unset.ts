@@ -3,10 +3,15 @@
  * (pkg/controllers/deployment_updater.go). So the resource overwrites those that an earlier statement may have left.
  */
 
-import { nonEmpty, noted, type Yaml } from "../../src/emit/artifact.ts";
-import type { Installation } from "../../src/emit/charts/installation.ts";
-import { isMilvus } from "../../src/model/queries.ts";
-import type { Component, Dependency, Deployment, Variable } from "../../src/model/schema.ts";
+import { nonEmpty, noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
+import type { Installation } from "../../src/compiler/emit/charts/installation.ts";
+import { isMilvus } from "../../src/compiler/model/queries.ts";
+import type {
+  Component,
+  Dependency,
+  Deployment,
+  Variable,
+} from "../../src/compiler/model/schema.ts";
 import { secretOf } from "./dependencies.ts";
 import { dependencyFields, unsetSource } from "./names.ts";
 

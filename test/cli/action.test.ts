@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, onTestFinished, test } from "vitest";
 import { parse } from "yaml";
-import { handWritten } from "../changes/support.ts";
+import { handWritten } from "../review/changes/support.ts";
 import { program } from "../support/built.ts";
 
 const root = join(import.meta.dirname, "../..");

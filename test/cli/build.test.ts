@@ -1,6 +1,6 @@
 /** `milvusc build`: standard output, folders, existing files, and `--emit`. */
 import { describe, expect, test } from "vitest";
-import { reformatted } from "../changes/support.ts";
+import { reformatted } from "../review/changes/support.ts";
 import { milvusc, milvuscOn } from "../support/command-line.ts";
 import { createMemoryHost } from "../support/memory-host.ts";
 

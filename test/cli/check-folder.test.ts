@@ -3,9 +3,9 @@ import * as fs from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
+import { createNodeHost } from "../../src/base/host/node.ts";
 import { run } from "../../src/cli/run.ts";
-import { createNodeHost } from "../../src/host/node.ts";
-import { manifests, object, values, yamlOf } from "../../src/rules/yaml-examples.ts";
+import { manifests, object, values, yamlOf } from "../../src/compiler/rules/yaml-examples.ts";
 import { milvusc } from "../support/command-line.ts";
 
 const fixture = join(import.meta.dirname, "../../fixtures/repository");

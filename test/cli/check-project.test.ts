@@ -1,6 +1,6 @@
 /** The project file, `.milvusc.yaml`. */
 import { describe, expect, test } from "vitest";
-import { values, yamlOf } from "../../src/rules/yaml-examples.ts";
+import { values, yamlOf } from "../../src/compiler/rules/yaml-examples.ts";
 import { milvusc } from "../support/command-line.ts";
 
 const open = yamlOf({ standalone: "ports: [9091:9091]" });

@@ -1,6 +1,6 @@
 /** `context` in a target block: each printed command names it, and each tool that milvusc starts gets it. */
 import { describe, expect, test } from "vitest";
-import { program, targets, World } from "../apply/world.ts";
+import { program, targets, World } from "../operate/apply/world.ts";
 import { milvusc } from "../support/command-line.ts";
 
 const block = 'context "admin@prod"';

@@ -1,8 +1,8 @@
 /** The examples in `explain`: the wrong one causes its code and no other, the right one has no diagnostics. */
 import { rmSync } from "node:fs";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { allCodes } from "../../src/codes.ts";
-import { fileRules } from "../../src/rules/file-rules.ts";
+import { fileRules } from "../../src/compiler/rules/file-rules.ts";
+import { allCodes } from "../../src/review/codes.ts";
 import { milvusc, milvuscOn } from "../support/command-line.ts";
 import { createMemoryHost } from "../support/memory-host.ts";
 import { createRepository } from "../support/repository.ts";
@@ -71,7 +71,7 @@ describe.each(allCodes().map((code) => [code.code, code] as const))("%s", (code,
     expect(about.summary).toMatch(/^[^\n]+[^.\n]$/);
   });
 
-  // test/rules/yaml.test.ts runs these examples, some of them as production.
+  // test/compiler/rules/yaml.test.ts runs these examples, some of them as production.
   if (fileRules.some((rule) => rule.code === code)) return;
 
   test("wrong", async () => {

@@ -1,8 +1,8 @@
 /** The starters of `milvusc init`. */
 import { describe, expect, test } from "vitest";
 import { starter, starterModes } from "../../src/cli/starters.ts";
-import { parse } from "../../src/syntax/parse.ts";
-import { print } from "../../src/syntax/print.ts";
+import { parse } from "../../src/compiler/syntax/parse.ts";
+import { print } from "../../src/compiler/syntax/print.ts";
 import { milvusc } from "../support/command-line.ts";
 
 const starters = ["compose", "k8s", "helm", "operator"].flatMap((target) =>

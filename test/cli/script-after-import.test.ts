@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { compose } from "../repository/support.ts";
+import { compose } from "../review/repository/support.ts";
 import { milvusc } from "../support/command-line.ts";
 
 test("a move before the switch to an imported program is told to switch first", async () => {

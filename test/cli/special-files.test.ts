@@ -4,8 +4,8 @@ import * as fs from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { createNodeHost } from "../../src/base/host/node.ts";
 import { run } from "../../src/cli/run.ts";
-import { createNodeHost } from "../../src/host/node.ts";
 
 function folderWith(files: Readonly<Record<string, string>>): string {
   const folder = fs.mkdtempSync(join(tmpdir(), "milvusc-special-"));

@@ -80,8 +80,8 @@ describe("the stack of a crash", () => {
     expect(stack).not.toContain("program.js");
     expect(stack).toContain("at async dispatch (src/cli/run.ts:");
 
-    const [, line] = /at parseParts \(src\/syntax\/parse\.ts:(\d+):/.exec(stack);
-    expect(readFileSync("src/syntax/parse.ts", "utf8").split("\n")[line - 1]).toContain(
+    const [, line] = /at parseParts \(src\/compiler\/syntax\/parse\.ts:(\d+):/.exec(stack);
+    expect(readFileSync("src/compiler/syntax/parse.ts", "utf8").split("\n")[line - 1]).toContain(
       "parsePart(",
     );
   });

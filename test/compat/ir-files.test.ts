@@ -1,8 +1,8 @@
 /** `check FILE.json` takes the IR of every release. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { textOfSpan } from "../../src/base/text/source.ts";
 import { check } from "../../src/index.ts";
-import { textOfSpan } from "../../src/text/source.ts";
 import { runs } from "../generator/runs.ts";
 import { milvusc } from "../support/command-line.ts";
 import { frozenText, programs, releases } from "./releases.ts";

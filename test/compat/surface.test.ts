@@ -2,8 +2,8 @@
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { files, surfaceOf } from "../../scripts/surface.mjs";
-import { systemRules } from "../../src/doctor/rules/index.ts";
 import { check } from "../../src/index.ts";
+import { systemRules } from "../../src/operate/doctor/rules/index.ts";
 import { milvusc } from "../support/command-line.ts";
 import { firstRelease, frozenText, releases } from "./releases.ts";
 

@@ -1,8 +1,8 @@
 /** The page on the three passes shows what `check` prints first. `UPDATE=1` rewrites that output. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { yamlOf } from "../../src/compiler/rules/yaml-examples.ts";
 import { check } from "../../src/index.ts";
-import { yamlOf } from "../../src/rules/yaml-examples.ts";
 
 const path = "docs/configure/passes.md";
 const unordered = {

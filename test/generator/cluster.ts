@@ -1,8 +1,12 @@
 /** One valid cluster: its head, and statements that its version, mode and environment support. */
 import fc from "fast-check";
-import type { RoleName } from "../../src/catalog/lines.ts";
-import { roles as allRoles, autoscalingRoles, isIdle } from "../../src/catalog/milvus/roles.ts";
-import { hasFeature } from "../../src/catalog/version.ts";
+import type { RoleName } from "../../src/compiler/catalog/lines.ts";
+import {
+  roles as allRoles,
+  autoscalingRoles,
+  isIdle,
+} from "../../src/compiler/catalog/milvus/roles.ts";
+import { hasFeature } from "../../src/compiler/catalog/version.ts";
 import { type Dependencies, dependencies } from "./dependencies.ts";
 import { all, type Choice, type Draw, type Head, headOf, maybe, rarely } from "./facts.ts";
 import {

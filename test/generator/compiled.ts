@@ -1,14 +1,15 @@
 /** Compiles generated programs in the same way as the commands `check` and `build`. */
-import { knownCodes } from "../../src/codes.ts";
-import { type Checked, check, resolve } from "../../src/compile.ts";
-import type { OutputFile } from "../../src/emit/artifact.ts";
-import { produce } from "../../src/emit/produce.ts";
-import type { Target } from "../../src/emit/target.ts";
-import type { Resolved } from "../../src/model/origins.ts";
-import type { Deployment } from "../../src/model/schema.ts";
-import { readYamlKeys } from "../../src/read/config-keys.ts";
-import { readOwnValues } from "../../src/read/own-values.ts";
-import { rules } from "../../src/rules/index.ts";
+
+import { type Checked, check, resolve } from "../../src/compiler/compile.ts";
+import type { OutputFile } from "../../src/compiler/emit/artifact.ts";
+import { produce } from "../../src/compiler/emit/produce.ts";
+import type { Target } from "../../src/compiler/emit/target.ts";
+import type { Resolved } from "../../src/compiler/model/origins.ts";
+import type { Deployment } from "../../src/compiler/model/schema.ts";
+import { readYamlKeys } from "../../src/compiler/read/config-keys.ts";
+import { readOwnValues } from "../../src/compiler/read/own-values.ts";
+import { rules } from "../../src/compiler/rules/index.ts";
+import { knownCodes } from "../../src/review/codes.ts";
 import { targets } from "../../targets/all.ts";
 import { type Cluster, printProgram } from "./tree.ts";
 

@@ -1,7 +1,7 @@
 /** An emitted Compose file with its variables replaced in all values, as Compose does it. */
 
 import { parse } from "yaml";
-import type { Resolved } from "../../src/model/origins.ts";
+import type { Resolved } from "../../src/compiler/model/origins.ts";
 import { compose } from "../../targets/compose/target.ts";
 import { emitted } from "./compiled.ts";
 

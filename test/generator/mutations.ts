@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import fc from "fast-check";
-import { otherStyles } from "../syntax/other-styles.ts";
+import { otherStyles } from "../compiler/syntax/other-styles.ts";
 
 export type Files = Readonly<Record<string, string>>;
 

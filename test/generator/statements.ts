@@ -1,6 +1,6 @@
 /** Statements other than roles and dependencies, such as `tls`, `host`, `config` and `allow`. */
 import fc from "fast-check";
-import type { ClusterContext } from "../../src/catalog/catalog.ts";
+import type { ClusterContext } from "../../src/compiler/catalog/catalog.ts";
 import {
   type ConfigurationKey,
   durationForm,
@@ -8,12 +8,12 @@ import {
   keysOf,
   managedKeysOf,
   normalizeKey,
-} from "../../src/catalog/configuration.ts";
-import { choices, relations } from "../../src/catalog/keys/checks.ts";
-import { products } from "../../src/catalog/products.ts";
-import { indexKinds } from "../../src/catalog/sizing/indexes.ts";
-import { hasFeature, lineNamed } from "../../src/catalog/version.ts";
-import { rules } from "../../src/rules/index.ts";
+} from "../../src/compiler/catalog/configuration.ts";
+import { choices, relations } from "../../src/compiler/catalog/keys/checks.ts";
+import { products } from "../../src/compiler/catalog/products.ts";
+import { indexKinds } from "../../src/compiler/catalog/sizing/indexes.ts";
+import { hasFeature, lineNamed } from "../../src/compiler/catalog/version.ts";
+import { rules } from "../../src/compiler/rules/index.ts";
 import { type Choice, die, type Head, pick, variableOf } from "./facts.ts";
 import { plainText } from "./texts.ts";
 import { type Entry, entry, listed, quoted, withBlock } from "./tree.ts";

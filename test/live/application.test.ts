@@ -1,7 +1,7 @@
 /** An application with data adds Milvus by each recipe of docs/deploy/application.md, and then moves Milvus' data. */
 import { readFileSync } from "node:fs";
 import { afterEach, expect, test } from "vitest";
-import { imageOf } from "../../src/catalog/images.ts";
+import { imageOf } from "../../src/compiler/catalog/images.ts";
 import { Cluster } from "./cluster.ts";
 import { milvusVersion, smoke, withClusters } from "./smoke.ts";
 

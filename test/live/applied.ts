@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
-import { stableVersion } from "../../src/catalog/version.ts";
+import { stableVersion } from "../../src/compiler/catalog/version.ts";
 import { command, lastOf } from "../support/command.ts";
 import { milvusVersion, smoke, usualQueue } from "./smoke.ts";
 import { nextPatch } from "./upgraded.ts";

@@ -6,7 +6,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import type { Component, Deployment } from "../../src/model/schema.ts";
+import type { Component, Deployment } from "../../src/compiler/model/schema.ts";
 import { type Availability, withOracle } from "../oracles/support.ts";
 import { command, lastOf } from "../support/command.ts";
 import {

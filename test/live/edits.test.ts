@@ -3,7 +3,7 @@
  * the old files bring it back. README.md says what this needs.
  */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { lineOf } from "../../src/catalog/version.ts";
+import { lineOf } from "../../src/compiler/catalog/version.ts";
 import { lastOf } from "../support/command.ts";
 import { Cluster, type Difference } from "./cluster.ts";
 import { milvusVersion, smoke, trySmoke, withClusters } from "./smoke.ts";

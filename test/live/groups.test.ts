@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { hasFeature } from "../../src/catalog/version.ts";
+import { hasFeature } from "../../src/compiler/catalog/version.ts";
 import { withOracle } from "../oracles/support.ts";
 import { command, lastOf } from "../support/command.ts";
 import { emit, resolveText } from "../targets/k8s/manifests.ts";

@@ -1,6 +1,6 @@
 /** Takes over a running release of the chart, edits the program, and takes it over again after `helm rollback`. */
 import { expect, test } from "vitest";
-import { chartFor } from "../../src/catalog/charts/index.ts";
+import { chartFor } from "../../src/compiler/catalog/charts/index.ts";
 import { expectOneEdit, importAndCompare, start, undisturbed } from "./adopted.ts";
 import { milvusVersion } from "./smoke.ts";
 import { Upgraded, withNode } from "./upgraded.ts";

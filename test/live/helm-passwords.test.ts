@@ -1,7 +1,7 @@
 /** An imported release has the password of root in user.yaml. No later edit may open Milvus, or lock its owner out. */
 import { expect, test } from "vitest";
-import { chartFor } from "../../src/catalog/charts/index.ts";
-import { hasFeature } from "../../src/catalog/version.ts";
+import { chartFor } from "../../src/compiler/catalog/charts/index.ts";
+import { hasFeature } from "../../src/compiler/catalog/version.ts";
 import { start } from "./adopted.ts";
 import { commandsIn } from "./cluster.ts";
 import { milvusVersion, python, smoke, trySmoke } from "./smoke.ts";

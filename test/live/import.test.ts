@@ -1,6 +1,6 @@
 /** Imports a running, hand-written standalone, and pastes the commands to switch and to go back. */
 import { expect, test } from "vitest";
-import { inVolumes, standalone } from "../import/files.ts";
+import { inVolumes, standalone } from "../review/import/files.ts";
 import { Cluster, commandsIn } from "./cluster.ts";
 import { milvusVersion, smoke, withClusters } from "./smoke.ts";
 

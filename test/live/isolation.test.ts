@@ -1,6 +1,6 @@
 /** Connects from each network of a project to each port of its containers, and compares that with `milvusc graph`. */
 import { afterEach, expect, test } from "vitest";
-import type { Graph } from "../../src/graph/graph.ts";
+import type { Graph } from "../../src/compiler/graph/graph.ts";
 import { commandOrThrow } from "../support/command.ts";
 import { Cluster, production, productionValues } from "./cluster.ts";
 import { milvusVersion, withClusters } from "./smoke.ts";

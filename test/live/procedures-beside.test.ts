@@ -1,6 +1,6 @@
 /** The scripts for Compose, in a project that also has an application, and with hotfixes. */
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
-import { lineOf, lines } from "../../src/catalog/version.ts";
+import { lineOf, lines } from "../../src/compiler/catalog/version.ts";
 import { Cluster } from "./cluster.ts";
 import { milvusVersion, smoke, usualQueue, withClusters } from "./smoke.ts";
 

@@ -1,7 +1,7 @@
 /** Pastes the commands that `build` and `upgrade` print. One production cluster goes through all changes in turn. */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { lineOf, lines } from "../../src/catalog/version.ts";
-import { shellWord } from "../../src/text/shell.ts";
+import { shellWord } from "../../src/base/text/shell.ts";
+import { lineOf, lines } from "../../src/compiler/catalog/version.ts";
 import { Cluster, production, productionValues } from "./cluster.ts";
 import { milvusVersion, smoke, usualQueue, withClusters } from "./smoke.ts";
 

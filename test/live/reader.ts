@@ -1,6 +1,6 @@
 /** A reader of the manual, who pastes the blocks of a recipe into a terminal in the folder of a running cluster. */
 import { expect } from "vitest";
-import { stableVersion } from "../../src/catalog/version.ts";
+import { stableVersion } from "../../src/compiler/catalog/version.ts";
 import { type Block, edited, recipe, withVariables } from "../docs/recipes.ts";
 import { Cluster } from "./cluster.ts";
 import { milvusVersion, python, smoke, usualQueue } from "./smoke.ts";

@@ -1,6 +1,6 @@
 /** Takes each recipe from the manual, and follows it on a Compose cluster with rows. */
 import { expect, onTestFinished, test, vi } from "vitest";
-import { isAtLeast, lineOf, lines } from "../../src/catalog/version.ts";
+import { isAtLeast, lineOf, lines } from "../../src/compiler/catalog/version.ts";
 import { recipe } from "../docs/recipes.ts";
 import { Cluster } from "./cluster.ts";
 import { Reader } from "./reader.ts";

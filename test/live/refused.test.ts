@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { acceptedAtUp, fileWith, refusedAtUp } from "../lint/refused-at-up.ts";
+import { acceptedAtUp, fileWith, refusedAtUp } from "../review/lint/refused-at-up.ts";
 import { command, commandOrThrow } from "../support/command.ts";
 import { withClusters } from "./smoke.ts";
 

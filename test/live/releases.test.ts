@@ -5,7 +5,7 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, expect, test } from "vitest";
-import { shellWord } from "../../src/text/shell.ts";
+import { shellWord } from "../../src/base/text/shell.ts";
 import { Cluster } from "./cluster.ts";
 import { smoke, withClusters } from "./smoke.ts";
 import { withNode } from "./upgraded.ts";

@@ -1,6 +1,6 @@
 /** A client inserts without retries while the printed plan of `upgrade --rolling` runs, is interrupted, and runs again. */
 import { expect, test } from "vitest";
-import { chartFor } from "../../src/catalog/charts/index.ts";
+import { chartFor } from "../../src/compiler/catalog/charts/index.ts";
 import { withOracle } from "../oracles/support.ts";
 import { Cluster } from "./cluster.ts";
 import { countInserts, startInserts } from "./inserts.ts";

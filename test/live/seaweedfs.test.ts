@@ -1,6 +1,6 @@
 /** `storage seaweedfs` on Compose: it keeps what it acknowledges, admits nobody without credentials, and takes over from MinIO. */
 import { describe, expect, test } from "vitest";
-import { imageOf, releaseOf } from "../../src/catalog/images.ts";
+import { imageOf, releaseOf } from "../../src/compiler/catalog/images.ts";
 import { recipe } from "../docs/recipes.ts";
 import { Checked, down, seconds, slow, up } from "./checked.ts";
 import { countInserts, startInserts } from "./inserts.ts";

@@ -1,7 +1,7 @@
 /** Milvus on a network that it shares with an application's MinIO and etcd, or with another Milvus. */
 import { afterEach, expect, test } from "vitest";
-import { imageOf } from "../../src/catalog/images.ts";
-import { lineName } from "../../src/catalog/version.ts";
+import { imageOf } from "../../src/compiler/catalog/images.ts";
+import { lineName } from "../../src/compiler/catalog/version.ts";
 import { Cluster } from "./cluster.ts";
 import { milvusVersion, smoke, usualQueue, withClusters } from "./smoke.ts";
 

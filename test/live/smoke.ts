@@ -1,7 +1,7 @@
 /** The client that tests a running Milvus. It is an external command, because milvusc has no Milvus client. */
 import { join } from "node:path";
 import { test } from "vitest";
-import { stableVersion } from "../../src/catalog/version.ts";
+import { stableVersion } from "../../src/compiler/catalog/version.ts";
 import { withOracle } from "../oracles/support.ts";
 import { command, type Ended, lastOf } from "../support/command.ts";
 

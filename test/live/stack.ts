@@ -1,5 +1,5 @@
 /** A running deployment: an emitted Compose project and its Docker engine. */
-import type { Component, Deployment } from "../../src/model/schema.ts";
+import type { Component, Deployment } from "../../src/compiler/model/schema.ts";
 import { command, commandOrThrow, type Ended, lastOf } from "../support/command.ts";
 import type { ComposeProject } from "../support/compose-project.ts";
 

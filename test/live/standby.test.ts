@@ -1,7 +1,7 @@
 /** Two standalones on Compose, paired, switched and failed over by the emitted standby.py. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { firstWithStandby } from "../../src/catalog/milvus/replication.ts";
-import { isAtLeast } from "../../src/catalog/version.ts";
+import { firstWithStandby } from "../../src/compiler/catalog/milvus/replication.ts";
+import { isAtLeast } from "../../src/compiler/catalog/version.ts";
 import { Cluster } from "./cluster.ts";
 import { milvusVersion, python, withClusters } from "./smoke.ts";
 

@@ -4,8 +4,8 @@
  */
 import { existsSync } from "node:fs";
 import { expect, test } from "vitest";
-import { emittedFor } from "../../src/emit/emitted.ts";
-import type { Resolved } from "../../src/model/origins.ts";
+import { emittedFor } from "../../src/compiler/emit/emitted.ts";
+import type { Resolved } from "../../src/compiler/model/origins.ts";
 import { compose } from "../../targets/compose/target.ts";
 import { compileText } from "../support/compile.ts";
 import { type Availability, run, withOracle } from "./support.ts";

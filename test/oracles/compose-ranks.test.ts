@@ -2,8 +2,8 @@
 import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { rankedEdits, rankOn } from "../changes/ranked-edits.ts";
-import { diffOn } from "../changes/support.ts";
+import { rankedEdits, rankOn } from "../review/changes/ranked-edits.ts";
+import { diffOn } from "../review/changes/support.ts";
 import { commandOrThrow } from "../support/command.ts";
 import { compileText } from "../support/compile.ts";
 import { composeFiles } from "../support/compose-project.ts";

@@ -1,6 +1,6 @@
 /** Compares an emitted Compose file with what Docker Compose reads in it. */
 import { resolve } from "node:path";
-import type { Deployment } from "../../src/model/schema.ts";
+import type { Deployment } from "../../src/compiler/model/schema.ts";
 import { serviceNames } from "../../targets/compose/names.ts";
 import type { ComposeProject } from "../support/compose-project.ts";
 

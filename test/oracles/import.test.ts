@@ -1,7 +1,7 @@
 /** Compose reads a hand-written file and the one that its program emits. Both must lead to the same data. */
 import { expect, test } from "vitest";
 import { build, type ImportOptions, importDeployment } from "../../src/index.ts";
-import { composeFiles } from "../import/files.ts";
+import { composeFiles } from "../review/import/files.ts";
 import { findCompose } from "./compose-tool.ts";
 import { dataMounts } from "./import/data-facts.ts";
 import { run, withOracle } from "./support.ts";

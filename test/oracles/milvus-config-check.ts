@@ -7,10 +7,10 @@ import {
   keyNames,
   keyOfVariable,
   normalizeKey,
-} from "../../src/catalog/configuration.ts";
-import { lineName } from "../../src/catalog/version.ts";
-import type { Resolved } from "../../src/model/origins.ts";
-import { flattened } from "../equivalence/graph.ts";
+} from "../../src/compiler/catalog/configuration.ts";
+import { lineName } from "../../src/compiler/catalog/version.ts";
+import type { Resolved } from "../../src/compiler/model/origins.ts";
+import { flattened } from "../targets/equivalence/graph.ts";
 import {
   type Answer,
   type Container,

@@ -11,7 +11,7 @@ import {
 } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { compose } from "../read/support.ts";
+import { compose } from "../compiler/read/support.ts";
 import { command, commandOrThrow, lastOf } from "../support/command.ts";
 import { type Availability, isThere, lastLines, oracleFolder, run, withOracle } from "./support.ts";
 

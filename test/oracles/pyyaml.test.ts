@@ -4,7 +4,7 @@ import { join } from "node:path";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { parseAllDocuments } from "yaml";
-import type { Checked } from "../../src/compile.ts";
+import type { Checked } from "../../src/compiler/compile.ts";
 import { compose } from "../../targets/compose/target.ts";
 import { program } from "../generator/program.ts";
 import { runs } from "../generator/runs.ts";

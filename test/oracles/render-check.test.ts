@@ -1,6 +1,6 @@
 /** `check FOLDER` with the real Helm and Kustomize. Nothing here names a remote. */
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { chart, workload } from "../repository/own-chart.ts";
+import { chart, workload } from "../review/repository/own-chart.ts";
 import { createRepository } from "../support/repository.ts";
 import { findRenderers } from "./renderers.ts";
 import { withOracle } from "./support.ts";

@@ -2,7 +2,7 @@
 import { readdirSync } from "node:fs";
 import { afterAll, describe, expect, test, vi } from "vitest";
 import { parseAllDocuments } from "yaml";
-import { editsOf, filesOf, type Texts } from "../repository/every-edit/edits.ts";
+import { editsOf, filesOf, type Texts } from "../review/repository/every-edit/edits.ts";
 import { createRepository } from "../support/repository.ts";
 import { findRenderers } from "./renderers.ts";
 import { run, withOracle } from "./support.ts";

@@ -1,7 +1,7 @@
 /** An edit that moves data fails with the renderers as it does without them, wherever the other inputs come from. */
 import { afterEach, expect, test, vi } from "vitest";
-import { argo, chart, flux } from "../repository/own-chart.ts";
-import { applied, release, resource, values } from "../repository/support.ts";
+import { argo, chart, flux } from "../review/repository/own-chart.ts";
+import { applied, release, resource, values } from "../review/repository/support.ts";
 import { createRepository } from "../support/repository.ts";
 import { findRenderers } from "./renderers.ts";
 import { withOracle } from "./support.ts";

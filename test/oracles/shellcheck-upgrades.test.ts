@@ -1,7 +1,7 @@
 /** ShellCheck reads the scripts of `milvusc upgrade`. */
 import { expect, test } from "vitest";
-import { jobOf } from "../operations/shell-text.ts";
-import { upgradeScript } from "../operations/upgrade-scripts.ts";
+import { jobOf } from "../operate/scripts/shell-text.ts";
+import { upgradeScript } from "../operate/scripts/upgrade-scripts.ts";
 import { milvusc } from "../support/command-line.ts";
 import { isThere, run, withOracle } from "./support.ts";
 

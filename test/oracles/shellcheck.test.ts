@@ -1,10 +1,10 @@
 /** ShellCheck reads the scripts of the data check, which together have every part of its source, and those of `--script`. */
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { sources } from "../../src/emit/data-check/script.ts";
-import { kubernetesMoves, scriptedPlainly } from "../operations/kubernetes-scripts.ts";
-import { importWith, moves, scripted, switches } from "../operations/scripts.ts";
-import { jobOf } from "../operations/shell-text.ts";
+import { sources } from "../../src/compiler/emit/data-check/script.ts";
+import { kubernetesMoves, scriptedPlainly } from "../operate/scripts/kubernetes-scripts.ts";
+import { importWith, moves, scripted, switches } from "../operate/scripts/scripts.ts";
+import { jobOf } from "../operate/scripts/shell-text.ts";
 import { containerOf } from "../support/data-check.ts";
 import { isThere, run, withOracle } from "./support.ts";
 
@@ -28,12 +28,12 @@ const programs = [
 ];
 
 const shellFiles = [
-  "src/operations/kubernetes",
-  "src/operations/kubernetes/upgrade",
-  "src/operations/kubernetes/copy",
-  "src/operations/kubernetes/move",
-  "src/operations/docker",
-  "src/operations/shell",
+  "src/operate/scripts/kubernetes",
+  "src/operate/scripts/kubernetes/upgrade",
+  "src/operate/scripts/kubernetes/copy",
+  "src/operate/scripts/kubernetes/move",
+  "src/operate/scripts/docker",
+  "src/operate/scripts/shell",
 ].flatMap((folder) =>
   readdirSync(folder).flatMap((name) => (name.endsWith(".sh") ? `${folder}/${name}` : [])),
 );

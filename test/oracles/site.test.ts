@@ -5,7 +5,7 @@ import { extname, join } from "node:path";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { pagePaths } from "../../scripts/manual-layout.ts";
-import { knownCodes } from "../../src/codes.ts";
+import { knownCodes } from "../../src/review/codes.ts";
 import { listFiles } from "../support/fixture.ts";
 import { findBrowser, startBrowser } from "./browser.ts";
 import { lastLines, oracleFolder, run, withOracle } from "./support.ts";

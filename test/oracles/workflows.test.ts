@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { lines } from "../../src/catalog/version.ts";
+import { lines } from "../../src/compiler/catalog/version.ts";
 import { isThere, run, withOracle } from "./support.ts";
 
 const find = () =>

@@ -1,22 +1,22 @@
 /** `build` and `diff` agree, and what they find depends on the body of the old files alone. */
 import fc from "fast-check";
 import { beforeAll, expect, test } from "vitest";
-import { ranks } from "../../src/changes/kind.ts";
-import { emittedFor } from "../../src/emit/emitted.ts";
+import { emittedFor } from "../../src/compiler/emit/emitted.ts";
+import { isSame } from "../../src/compiler/read/fields.ts";
 import { diff } from "../../src/index.ts";
-import { isSame } from "../../src/read/fields.ts";
+import { ranks } from "../../src/review/changes/kind.ts";
 import { targets } from "../../targets/all.ts";
+import { compileProgram, emitted, isAccepted, isSupported } from "../generator/compiled.ts";
+import { soleCluster } from "../generator/program.ts";
+import { runs } from "../generator/runs.ts";
+import { printProgram } from "../generator/tree.ts";
 import {
   diffOn,
   distributed,
   reformatted,
   standalone,
   withoutComments,
-} from "../changes/support.ts";
-import { compileProgram, emitted, isAccepted, isSupported } from "../generator/compiled.ts";
-import { soleCluster } from "../generator/program.ts";
-import { runs } from "../generator/runs.ts";
-import { printProgram } from "../generator/tree.ts";
+} from "../review/changes/support.ts";
 import { milvusc, milvuscOn } from "../support/command-line.ts";
 import { createMemoryHost } from "../support/memory-host.ts";
 

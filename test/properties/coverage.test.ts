@@ -1,8 +1,8 @@
 /** The smallest sample that a property gets has both modes, each queue and each statement, whatever the seed. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { products } from "../../src/catalog/products.ts";
-import { dependencyOf } from "../../src/model/queries.ts";
+import { products } from "../../src/compiler/catalog/products.ts";
+import { dependencyOf } from "../../src/compiler/model/queries.ts";
 import { compileProgram, errorsOf } from "../generator/compiled.ts";
 import { resolved } from "../generator/deployment.ts";
 import { oneCluster, program } from "../generator/program.ts";

@@ -1,17 +1,17 @@
 /** `--fix` on a valid program with one mistake gives the IR of that program, or leaves the file alone. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { applyFixes } from "../../src/diagnostics/fix.ts";
-import { phaseOf } from "../../src/program-codes.ts";
-import { rules } from "../../src/rules/index.ts";
-import { parse } from "../../src/syntax/parse.ts";
-import { print } from "../../src/syntax/print.ts";
+import { applyFixes } from "../../src/base/diagnostics/fix.ts";
+import { rules } from "../../src/compiler/rules/index.ts";
+import { parse } from "../../src/compiler/syntax/parse.ts";
+import { print } from "../../src/compiler/syntax/print.ts";
+import { phaseOf } from "../../src/review/program-codes.ts";
+import { casesOf } from "../compiler/rules/cases.ts";
 import { compileAnew } from "../generator/compiled.ts";
 import { mistakes } from "../generator/mistakes.ts";
 import { oneCluster } from "../generator/program.ts";
 import { patience, runs } from "../generator/runs.ts";
 import { printProgram } from "../generator/tree.ts";
-import { casesOf } from "../rules/cases.ts";
 import { compileSources } from "../support/compile.ts";
 
 const plan = {

@@ -3,15 +3,15 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { allCodes } from "../../src/codes.ts";
-import type { Diagnostic } from "../../src/diagnostics/diagnostic.ts";
-import { applyEdits, applyFixes } from "../../src/diagnostics/fix.ts";
-import { phaseOf } from "../../src/program-codes.ts";
-import { readYamlKeys } from "../../src/read/config-keys.ts";
-import { parse } from "../../src/syntax/parse.ts";
-import type { SourceFile } from "../../src/text/source.ts";
-import { faults } from "../faults/index.ts";
-import { subjectsOf } from "../faults/inject.ts";
+import type { Diagnostic } from "../../src/base/diagnostics/diagnostic.ts";
+import { applyEdits, applyFixes } from "../../src/base/diagnostics/fix.ts";
+import type { SourceFile } from "../../src/base/text/source.ts";
+import { readYamlKeys } from "../../src/compiler/read/config-keys.ts";
+import { parse } from "../../src/compiler/syntax/parse.ts";
+import { allCodes } from "../../src/review/codes.ts";
+import { phaseOf } from "../../src/review/program-codes.ts";
+import { faults } from "../compiler/faults/index.ts";
+import { subjectsOf } from "../compiler/faults/inject.ts";
 import { compileProgram } from "../generator/compiled.ts";
 import { layOut, layout } from "../generator/layout.ts";
 import { oneCluster } from "../generator/program.ts";
@@ -114,7 +114,7 @@ const invalid = join(import.meta.dirname, "..", "..", "fixtures", "invalid");
 const fixtures = readdirSync(invalid).map((name) =>
   readFileSync(join(invalid, name, "main.mvs"), "utf8"),
 );
-/** Invalid programs. test/rules/examples.test.ts checks the fixes of rules in the same way. */
+/** Invalid programs. test/compiler/rules/examples.test.ts checks the fixes of rules in the same way. */
 const examples = [
   ...fixtures,
   ...allCodes().flatMap(({ wrong, code }) => (phaseOf(code) < 2 ? (wrong ?? []) : [])),

@@ -1,9 +1,9 @@
 /** CRI-O refuses an image without a registry. test/oracles/helm.test.ts asks the same of the rendered chart. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { imagesOf } from "../../src/emit/emitted.ts";
-import { isKubernetes } from "../../src/model/queries.ts";
-import { withRegistry } from "../../src/model/registry.ts";
+import { imagesOf } from "../../src/compiler/emit/emitted.ts";
+import { isKubernetes } from "../../src/compiler/model/queries.ts";
+import { withRegistry } from "../../src/compiler/model/registry.ts";
 import { targets } from "../../targets/all.ts";
 import { compileProgram, isSupported } from "../generator/compiled.ts";
 import { resolved } from "../generator/deployment.ts";

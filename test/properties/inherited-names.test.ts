@@ -4,7 +4,7 @@
  */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import type { Diagnostic } from "../../src/diagnostics/diagnostic.ts";
+import type { Diagnostic } from "../../src/base/diagnostics/diagnostic.ts";
 import { compileProgram, isAccepted, outputOf } from "../generator/compiled.ts";
 import { program } from "../generator/program.ts";
 import { patience, runs } from "../generator/runs.ts";

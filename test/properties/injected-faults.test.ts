@@ -4,12 +4,12 @@
  */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import type { Edit } from "../../src/diagnostics/diagnostic.ts";
-import { applyEdits } from "../../src/diagnostics/fix.ts";
-import { parse } from "../../src/syntax/parse.ts";
-import { spanOf } from "../../src/text/source.ts";
-import { faults } from "../faults/index.ts";
-import { findingsOf, missed, subjectsOf } from "../faults/inject.ts";
+import type { Edit } from "../../src/base/diagnostics/diagnostic.ts";
+import { applyEdits } from "../../src/base/diagnostics/fix.ts";
+import { spanOf } from "../../src/base/text/source.ts";
+import { parse } from "../../src/compiler/syntax/parse.ts";
+import { faults } from "../compiler/faults/index.ts";
+import { findingsOf, missed, subjectsOf } from "../compiler/faults/inject.ts";
 import { compileAnew, compileProgram } from "../generator/compiled.ts";
 import { oneCluster } from "../generator/program.ts";
 import { patience, runs } from "../generator/runs.ts";

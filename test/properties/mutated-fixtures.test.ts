@@ -5,8 +5,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { run } from "../../src/cli/run.ts";
-import { parse } from "../../src/syntax/parse.ts";
-import { print } from "../../src/syntax/print.ts";
+import { parse } from "../../src/compiler/syntax/parse.ts";
+import { print } from "../../src/compiler/syntax/print.ts";
 import { change, changed, type Files, main, partsOf, programs } from "../generator/mutations.ts";
 import { runs } from "../generator/runs.ts";
 import { createMemoryHost } from "../support/memory-host.ts";

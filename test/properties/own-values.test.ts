@@ -11,7 +11,7 @@ import {
   runningFacts,
   statedFacts,
   travel,
-} from "../merged/journeys.ts";
+} from "../review/merged/journeys.ts";
 
 const samples = fc.sample(journeys, { ...runs(20), unbiased: true });
 

@@ -1,8 +1,8 @@
 /** The formatter does not change the meaning: a formatted program has the same IR. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { parse } from "../../src/syntax/parse.ts";
-import { print } from "../../src/syntax/print.ts";
+import { parse } from "../../src/compiler/syntax/parse.ts";
+import { print } from "../../src/compiler/syntax/print.ts";
 import { compileProgram } from "../generator/compiled.ts";
 import { layOut, layout } from "../generator/layout.ts";
 import { program } from "../generator/program.ts";

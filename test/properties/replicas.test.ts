@@ -1,8 +1,8 @@
 /** More replicas remove no connection. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { reachablePairs } from "../../src/model/queries.ts";
-import type { Deployment } from "../../src/model/schema.ts";
+import { reachablePairs } from "../../src/compiler/model/queries.ts";
+import type { Deployment } from "../../src/compiler/model/schema.ts";
 import { deployedFrom } from "../generator/compiled.ts";
 import { die, pick } from "../generator/facts.ts";
 import { soleCluster } from "../generator/program.ts";

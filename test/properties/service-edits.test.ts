@@ -1,9 +1,9 @@
 /** After each edit, also of an imported file, the service reports what the compiler reports for the whole text. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import type { Checked } from "../../src/compile.ts";
+import type { Checked } from "../../src/compiler/compile.ts";
+import { Program } from "../../src/editor/program.ts";
 import { compile, type Diagnostic, type SourceFile, type Span } from "../../src/index.ts";
-import { Program } from "../../src/service/program.ts";
 import { change, changed, type Files, fixtures, main, partsOf } from "../generator/mutations.ts";
 import { patience, runs } from "../generator/runs.ts";
 

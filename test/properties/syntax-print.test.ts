@@ -1,9 +1,9 @@
 /** The formatter changes only the layout, and formatting twice changes nothing. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import type { Document } from "../../src/syntax/ast.ts";
-import { parse } from "../../src/syntax/parse.ts";
-import { print } from "../../src/syntax/print.ts";
+import type { Document } from "../../src/compiler/syntax/ast.ts";
+import { parse } from "../../src/compiler/syntax/parse.ts";
+import { print } from "../../src/compiler/syntax/print.ts";
 import { runs } from "../generator/runs.ts";
 import { plainText, programText } from "../support/programs.ts";
 import { withoutSpans } from "../support/trees.ts";

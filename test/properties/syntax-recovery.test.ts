@@ -2,9 +2,9 @@
 /** Any text parses, each diagnostic has a place, and safe fixes are safe. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import type { Diagnostic } from "../../src/diagnostics/diagnostic.ts";
-import { parse } from "../../src/syntax/parse.ts";
-import { print } from "../../src/syntax/print.ts";
+import type { Diagnostic } from "../../src/base/diagnostics/diagnostic.ts";
+import { parse } from "../../src/compiler/syntax/parse.ts";
+import { print } from "../../src/compiler/syntax/print.ts";
 import { runs } from "../generator/runs.ts";
 import { applyFix, safeFixOf } from "../support/fixes.ts";
 import { programTokens } from "../support/programs.ts";

@@ -1,11 +1,12 @@
 /** Compiles texts like `check`, with all rules and no targets. */
-import { knownCodes } from "../../src/codes.ts";
-import { type Checked, check, type Resolution, resolve } from "../../src/compile.ts";
-import type { Diagnostic } from "../../src/diagnostics/diagnostic.ts";
-import { readOwnValues } from "../../src/read/own-values.ts";
-import { rules } from "../../src/rules/index.ts";
-import type { Environment, Rule } from "../../src/rules/rule.ts";
-import type { FileKeysReader, Load, SourceFile } from "../../src/text/source.ts";
+
+import type { Diagnostic } from "../../src/base/diagnostics/diagnostic.ts";
+import type { FileKeysReader, Load, SourceFile } from "../../src/base/text/source.ts";
+import { type Checked, check, type Resolution, resolve } from "../../src/compiler/compile.ts";
+import { readOwnValues } from "../../src/compiler/read/own-values.ts";
+import { rules } from "../../src/compiler/rules/index.ts";
+import type { Environment, Rule } from "../../src/compiler/rules/rule.ts";
+import { knownCodes } from "../../src/review/codes.ts";
 
 export interface CompileOptions {
   /** Further files, by the name under which they are imported. */

@@ -3,9 +3,9 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { parse } from "yaml";
-import type { OutputFile } from "../../src/emit/artifact.ts";
-import { produce } from "../../src/emit/produce.ts";
-import type { Resolved } from "../../src/model/origins.ts";
+import type { OutputFile } from "../../src/compiler/emit/artifact.ts";
+import { produce } from "../../src/compiler/emit/produce.ts";
+import type { Resolved } from "../../src/compiler/model/origins.ts";
 import { compose } from "../../targets/compose/target.ts";
 
 export interface ComposeProject {

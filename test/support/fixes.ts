@@ -1,6 +1,6 @@
 /** Applies fixes to a text, as `--fix` does. */
-import type { Diagnostic, Fix } from "../../src/diagnostics/diagnostic.ts";
-import type { SourceFile } from "../../src/text/source.ts";
+import type { Diagnostic, Fix } from "../../src/base/diagnostics/diagnostic.ts";
+import type { SourceFile } from "../../src/base/text/source.ts";
 
 export function applyFix({ text }: SourceFile, { edits }: Fix): string {
   const fromTheEnd = [...edits].sort((a, b) => b.span.start - a.span.start);

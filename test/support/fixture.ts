@@ -2,17 +2,17 @@
 
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, relative, sep } from "node:path";
-import { knownCodes } from "../../src/codes.ts";
-import { type Checked, check, type Resolution, resolve } from "../../src/compile.ts";
-import type { OutputFile } from "../../src/emit/artifact.ts";
-import { produce } from "../../src/emit/produce.ts";
-import type { Form, Target } from "../../src/emit/target.ts";
-import type { Resolved } from "../../src/model/origins.ts";
-import { loadMergedCheck } from "../../src/on-demand.ts";
-import { readYamlKeys } from "../../src/read/config-keys.ts";
-import { readOwnValues } from "../../src/read/own-values.ts";
-import { rules } from "../../src/rules/index.ts";
-import type { Environment, Rule } from "../../src/rules/rule.ts";
+import { type Checked, check, type Resolution, resolve } from "../../src/compiler/compile.ts";
+import type { OutputFile } from "../../src/compiler/emit/artifact.ts";
+import { produce } from "../../src/compiler/emit/produce.ts";
+import type { Form, Target } from "../../src/compiler/emit/target.ts";
+import type { Resolved } from "../../src/compiler/model/origins.ts";
+import { readYamlKeys } from "../../src/compiler/read/config-keys.ts";
+import { readOwnValues } from "../../src/compiler/read/own-values.ts";
+import { rules } from "../../src/compiler/rules/index.ts";
+import type { Environment, Rule } from "../../src/compiler/rules/rule.ts";
+import { knownCodes } from "../../src/review/codes.ts";
+import { loadMergedCheck } from "../../src/review/on-demand.ts";
 import { targets } from "../../targets/all.ts";
 
 /** Replaces the version of milvusc, so that a release does not change the goldens. */

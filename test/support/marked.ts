@@ -1,5 +1,5 @@
 /** Spans that are marked in the text of a test: `marked("port = «9091»")`. */
-import { type SourceFile, type Span, spanOf } from "../../src/text/source.ts";
+import { type SourceFile, type Span, spanOf } from "../../src/base/text/source.ts";
 
 export interface Marked {
   readonly source: SourceFile;

@@ -6,8 +6,8 @@ import {
   type Host,
   HostError,
   type Reading,
-} from "../../src/host/host.ts";
-import { forTerminal } from "../../src/host/node.ts";
+} from "../../src/base/host/host.ts";
+import { forTerminal } from "../../src/base/host/node.ts";
 
 export interface MemoryOptions {
   /** Texts by path. Relative paths start at the current folder. */

@@ -1,7 +1,8 @@
 /** Asks for one render in a real repository, as the pipeline of `diff . --against main` does. */
+
+import { createGitTree } from "../../src/base/host/git.ts";
+import { createNodeHost } from "../../src/base/host/node.ts";
 import { sessionOf } from "../../src/cli/diff/plan.ts";
-import { createGitTree } from "../../src/host/git.ts";
-import { createNodeHost } from "../../src/host/node.ts";
 
 /** Returns the clause that says why there is no render, or else the changes as `RANK CODE`. */
 export async function renderIn(

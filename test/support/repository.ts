@@ -4,8 +4,8 @@ import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSy
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect } from "vitest";
+import { createNodeHost } from "../../src/base/host/node.ts";
 import { run } from "../../src/cli/run.ts";
-import { createNodeHost } from "../../src/host/node.ts";
 
 export function createRepository() {
   const top = realpathSync(mkdtempSync(join(tmpdir(), "milvusc-repository-")));

@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "no
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished } from "vitest";
-import { emittedFor } from "../../src/emit/emitted.ts";
+import { emittedFor } from "../../src/compiler/emit/emitted.ts";
 import { targets } from "../../targets/all.ts";
 import { compileText } from "../support/compile.ts";
 

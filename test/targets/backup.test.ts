@@ -1,9 +1,9 @@
 /** The emitted job of backups, and the new cluster for a restore. The rules of `keep` are in retention.test.ts. */
 import { describe, expect, test } from "vitest";
-import { hasErrors } from "../../src/diagnostics/diagnostic.ts";
-import { emittedFor } from "../../src/emit/emitted.ts";
-import type { Target } from "../../src/emit/target.ts";
-import type { Resolved } from "../../src/model/origins.ts";
+import { hasErrors } from "../../src/base/diagnostics/diagnostic.ts";
+import { emittedFor } from "../../src/compiler/emit/emitted.ts";
+import type { Target } from "../../src/compiler/emit/target.ts";
+import type { Resolved } from "../../src/compiler/model/origins.ts";
 import { targets } from "../../targets/all.ts";
 import { compileText } from "../support/compile.ts";
 import { info, printed, program, runJob } from "./backup-job.ts";

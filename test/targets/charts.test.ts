@@ -1,7 +1,7 @@
 /** What Helm and the operator get for real platforms. test/oracles/charts checks the same on what they install. */
 import { describe, expect, test } from "vitest";
-import { produce } from "../../src/emit/produce.ts";
-import type { Form, Target } from "../../src/emit/target.ts";
+import { produce } from "../../src/compiler/emit/produce.ts";
+import type { Form, Target } from "../../src/compiler/emit/target.ts";
 import { helm } from "../../targets/helm/target.ts";
 import { leftovers } from "../../targets/operator/leftovers.ts";
 import { operator } from "../../targets/operator/target.ts";

@@ -2,9 +2,9 @@
 
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { plain } from "../../src/emit/artifact.ts";
+import { plain } from "../../src/compiler/emit/artifact.ts";
 import { targets } from "../../targets/all.ts";
-import { built, edited } from "../changes/support.ts";
+import { built, edited } from "../review/changes/support.ts";
 import { milvuscOn } from "../support/command-line.ts";
 import { compileText } from "../support/compile.ts";
 

@@ -5,7 +5,7 @@ import { parse } from "yaml";
 import { compose } from "../../targets/compose/target.ts";
 import { operator } from "../../targets/operator/target.ts";
 import { emitted } from "../generator/compiled.ts";
-import { imported, installed } from "../import/support.ts";
+import { imported, installed } from "../review/import/support.ts";
 import { find, manifests, podOf, resolveText } from "./k8s/manifests.ts";
 
 const cluster = (settings: string) =>

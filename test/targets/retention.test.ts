@@ -2,7 +2,7 @@
 import { mkdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { machine, write } from "../operations/backup/backup-machine.ts";
+import { machine, write } from "../operate/scripts/backup/backup-machine.ts";
 import { info, printed, runJob } from "./backup-job.ts";
 
 /**

@@ -2,11 +2,11 @@
 
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
+import { dataCheckModeOf, storeParts } from "../../src/compiler/model/data-check.ts";
 import { check, diff } from "../../src/index.ts";
-import { dataCheckModeOf, storeParts } from "../../src/model/data-check.ts";
-import { changeNotes } from "../../src/operations/upgrade/notes.ts";
+import { platform } from "../../src/operate/platforms/compose/platform.ts";
+import { changeNotes } from "../../src/operate/scripts/upgrade/notes.ts";
 import { targets } from "../../targets/all.ts";
-import { platform } from "../../targets/compose/platform/platform.ts";
 import { emitted } from "../generator/compiled.ts";
 import { compileText, described } from "../support/compile.ts";
 

@@ -1,12 +1,13 @@
 /** The procedure of `milvusc apply`: read, check, show, ask, lock, try, run, wait, and ask the doctor. */
-import type { Refusal } from "../../apply/installer.ts";
-import { type Plan, planOf, reachesRank, withFindings } from "../../apply/plan.ts";
-import { settledCodes, settlePlan } from "../../apply/procedures/decisions.ts";
-import { renderPlan } from "../../apply/render.ts";
-import type { Outcome } from "../../apply/report.ts";
-import { ranks } from "../../changes/kind.ts";
-import type { Machine } from "../../host/machine.ts";
-import type { User } from "../../host/user.ts";
+
+import type { Machine } from "../../base/host/machine.ts";
+import type { User } from "../../base/host/user.ts";
+import type { Refusal } from "../../operate/apply/installer.ts";
+import { type Plan, planOf, reachesRank, withFindings } from "../../operate/apply/plan.ts";
+import { settledCodes, settlePlan } from "../../operate/apply/procedures/decisions.ts";
+import { renderPlan } from "../../operate/apply/render.ts";
+import type { Outcome } from "../../operate/apply/report.ts";
+import { ranks } from "../../review/changes/kind.ts";
 import { isChange } from "../build/files.ts";
 import { writeFolders } from "../build/folders.ts";
 import type { Call } from "../command.ts";

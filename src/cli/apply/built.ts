@@ -1,17 +1,17 @@
 /** Makes the one cluster that `apply` works on out of a build, and opens the installer of its target. */
 import { targetEntries } from "../../../targets/index.ts";
-import type { Built, Installer } from "../../apply/installer.ts";
-import { generated, sideOf, type YamlFolder } from "../../changes/files/snapshot.ts";
-import type { TargetEntry } from "../../changes/platform.ts";
-import type { Files } from "../../doctor/observations.ts";
-import { realFolder } from "../../guard/destinations.ts";
-import type { NewFiles } from "../../guard/file-states.ts";
-import { HostError } from "../../host/host.ts";
-import { readFolder } from "../../repository/files/folders.ts";
-import { contentOf } from "../../repository/files/sources.ts";
-import type { Environment } from "../../running/tools.ts";
-import { listed } from "../../text/lists.ts";
-import type { Load, SourceFile } from "../../text/source.ts";
+import { HostError } from "../../base/host/host.ts";
+import { listed } from "../../base/text/lists.ts";
+import type { Load, SourceFile } from "../../base/text/source.ts";
+import type { Built, Installer } from "../../operate/apply/installer.ts";
+import type { Files } from "../../operate/doctor/observations.ts";
+import type { Environment } from "../../operate/running/tools.ts";
+import { generated, sideOf, type YamlFolder } from "../../review/changes/files/snapshot.ts";
+import type { TargetEntry } from "../../review/changes/platform.ts";
+import { realFolder } from "../../review/guard/destinations.ts";
+import type { NewFiles } from "../../review/guard/file-states.ts";
+import { readFolder } from "../../review/repository/files/folders.ts";
+import { contentOf } from "../../review/repository/files/sources.ts";
 import type { PlannedBuild } from "../build/folders.ts";
 import { type Call, UsageError } from "../command.ts";
 import { type Deployment, readDeployment } from "../doctor/deployment.ts";
@@ -117,7 +117,7 @@ async function openInstaller(
   files: Files | undefined,
 ): Promise<Installer> {
   if (files !== undefined) {
-    const { openCompose } = await import("../../apply/compose/installer.ts");
+    const { openCompose } = await import("../../operate/apply/compose/installer.ts");
     const paths = { ...host.paths, resolve: host.paths.resolve.bind(null, host.cwd) };
     return await openCompose(built, environment, { files, engine: value("engine"), paths });
   }
@@ -125,15 +125,15 @@ async function openInstaller(
 
   switch (built.view.target) {
     case "helm":
-      return (await import("../../apply/helm/installer.ts")).openHelm(built, environment);
+      return (await import("../../operate/apply/helm/installer.ts")).openHelm(built, environment);
     case "operator":
-      return (await import("../../apply/kubernetes/operator.ts")).openOperator(
+      return (await import("../../operate/apply/kubernetes/operator.ts")).openOperator(
         built,
         environment,
         host,
       );
     default:
-      return (await import("../../apply/kubernetes/manifests.ts")).openManifests(
+      return (await import("../../operate/apply/kubernetes/manifests.ts")).openManifests(
         built,
         environment,
         host,

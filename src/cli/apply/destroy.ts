@@ -1,10 +1,11 @@
 /** The procedure of `milvusc destroy`: read, show, ask, lock, remove, and look again. */
-import type { Destruction } from "../../apply/installer.ts";
-import { renderDestruction, renderSections } from "../../apply/render.ts";
-import type { Outcome } from "../../apply/report.ts";
-import type { Machine } from "../../host/machine.ts";
-import type { User } from "../../host/user.ts";
-import { Failure } from "../../running/tools.ts";
+
+import type { Machine } from "../../base/host/machine.ts";
+import type { User } from "../../base/host/user.ts";
+import type { Destruction } from "../../operate/apply/installer.ts";
+import { renderDestruction, renderSections } from "../../operate/apply/render.ts";
+import type { Outcome } from "../../operate/apply/report.ts";
+import { Failure } from "../../operate/running/tools.ts";
 import type { Call } from "../command.ts";
 import { createRun } from "./finding.ts";
 import { withKeptCopies } from "./procedures/notes.ts";

@@ -1,5 +1,5 @@
 /** The options that `apply` and `destroy` share. */
-import { parseDuration } from "../../model/quantity.ts";
+import { parseDuration } from "../../compiler/model/quantity.ts";
 import { type Call, type Option, targetOption, UsageError } from "../command.ts";
 
 export const clusterOptions: readonly Option[] = [

@@ -1,12 +1,13 @@
 /** All that `apply` prints. It passes through the finder of secrets, because tools quote the values that they get. */
-import type { Cause, Progress, Refusal } from "../../apply/installer.ts";
-import { renderRefusal } from "../../apply/render.ts";
-import { printable } from "../../diagnostics/render/cells.ts";
-import type { PrettyStyle } from "../../diagnostics/render/style.ts";
-import { hideSecrets } from "../../diagnostics/secrets/hide.ts";
-import type { Host } from "../../host/host.ts";
-import { Failure } from "../../running/tools.ts";
-import type { SourceFile } from "../../text/source.ts";
+
+import { printable } from "../../base/diagnostics/render/cells.ts";
+import type { PrettyStyle } from "../../base/diagnostics/render/style.ts";
+import { hideSecrets } from "../../base/diagnostics/secrets/hide.ts";
+import type { Host } from "../../base/host/host.ts";
+import type { SourceFile } from "../../base/text/source.ts";
+import type { Cause, Progress, Refusal } from "../../operate/apply/installer.ts";
+import { renderRefusal } from "../../operate/apply/render.ts";
+import { Failure } from "../../operate/running/tools.ts";
 import { styleOf } from "../compiler.ts";
 
 const mostNames = 4;

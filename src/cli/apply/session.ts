@@ -1,14 +1,15 @@
 /** What each command that changes a cluster does: open it, refuse, ask, hold the lock, and report how it ended. */
-import type { Built, Installer, Refusal } from "../../apply/installer.ts";
+
+import type { Machine } from "../../base/host/machine.ts";
+import type { User } from "../../base/host/user.ts";
+import type { Built, Installer, Refusal } from "../../operate/apply/installer.ts";
 import {
   type Outcome,
   type Report,
   renderJsonReport,
   renderMarkdownReport,
-} from "../../apply/report.ts";
-import type { Machine } from "../../host/machine.ts";
-import type { User } from "../../host/user.ts";
-import { type Environment, Failure, Interruption } from "../../running/tools.ts";
+} from "../../operate/apply/report.ts";
+import { type Environment, Failure, Interruption } from "../../operate/running/tools.ts";
 import { type PlannedBuild, planFolders } from "../build/folders.ts";
 import { printErrors } from "../build/report.ts";
 import { type Call, exitCodes } from "../command.ts";

@@ -1,11 +1,11 @@
 /** Writes the files of a build, or shows how they differ from those in the folder. */
-import { masked } from "../../diagnostics/secrets/hide.ts";
-import { readStamp } from "../../emit/stamp.ts";
-import { editedReason, type FileState } from "../../guard/file-states.ts";
-import { type Host, HostError } from "../../host/host.ts";
-import { folderText, isYamlName } from "../../repository/files/folders.ts";
-import { isInside } from "../../repository/files/sources.ts";
-import { counted, groupBy, uniqueBy } from "../../text/lists.ts";
+import { masked } from "../../base/diagnostics/secrets/hide.ts";
+import { type Host, HostError } from "../../base/host/host.ts";
+import { counted, groupBy, uniqueBy } from "../../base/text/lists.ts";
+import { readStamp } from "../../compiler/emit/stamp.ts";
+import { editedReason, type FileState } from "../../review/guard/file-states.ts";
+import { folderText, isYamlName } from "../../review/repository/files/folders.ts";
+import { isInside } from "../../review/repository/files/sources.ts";
 import { isInHook } from "../command.ts";
 import { unifiedDifference } from "../unified-diff.ts";
 import { writeAll } from "../write.ts";

@@ -1,12 +1,13 @@
 /** Finds the pins that `build` needs over output of the first release, and writes them with `--fix`. */
-import type { YamlFolder } from "../../changes/files/snapshot.ts";
-import { migrate } from "../../changes/migration/migrate.ts";
-import type { Checked } from "../../compile.ts";
-import { hasErrors, invariant } from "../../diagnostics/diagnostic.ts";
+
+import { hasErrors, invariant } from "../../base/diagnostics/diagnostic.ts";
+import type { SourceFile } from "../../base/text/source.ts";
+import type { Checked } from "../../compiler/compile.ts";
 import { createCompiler } from "../../index.ts";
-import { phaseOf } from "../../program-codes.ts";
-import type { Sources } from "../../repository/files/sources.ts";
-import type { SourceFile } from "../../text/source.ts";
+import type { YamlFolder } from "../../review/changes/files/snapshot.ts";
+import { migrate } from "../../review/changes/migration/migrate.ts";
+import { phaseOf } from "../../review/program-codes.ts";
+import type { Sources } from "../../review/repository/files/sources.ts";
 import type { Call } from "../command.ts";
 import { optionsOf, report } from "../compiler.ts";
 import { writeAll } from "../write.ts";

@@ -1,14 +1,14 @@
 /** Prints the guard's plan for `build`: the findings, the changes, what they were compared with, and a refusal. */
 
-import type { Diagnostic } from "../../diagnostics/diagnostic.ts";
-import { doubtText } from "../../guard/compare.ts";
-import type { FolderPlan } from "../../guard/folder-plan.ts";
-import type { RemovedCluster } from "../../guard/out/removal.ts";
-import type { BuildPlan } from "../../guard/plan.ts";
-import type { FolderVerdict } from "../../guard/verdict.ts";
-import type { Host } from "../../host/host.ts";
-import { folderText } from "../../repository/files/folders.ts";
-import { groupBy, listed } from "../../text/lists.ts";
+import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
+import type { Host } from "../../base/host/host.ts";
+import { groupBy, listed } from "../../base/text/lists.ts";
+import { doubtText } from "../../review/guard/compare.ts";
+import type { FolderPlan } from "../../review/guard/folder-plan.ts";
+import type { RemovedCluster } from "../../review/guard/out/removal.ts";
+import type { BuildPlan } from "../../review/guard/plan.ts";
+import type { FolderVerdict } from "../../review/guard/verdict.ts";
+import { folderText } from "../../review/repository/files/folders.ts";
 import { type Call, exitCodes } from "../command.ts";
 import { report } from "../compiler.ts";
 import { reportRefused } from "./files.ts";
@@ -71,7 +71,7 @@ async function changeLines(
   { differences, moves, isUnsafe }: FolderVerdict,
   hasOtherFolders: boolean,
 ): Promise<readonly string[]> {
-  const { summarize } = await import("../../changes/kind.ts");
+  const { summarize } = await import("../../review/changes/kind.ts");
   const { withShownMove } = await import("../script.ts");
   return differences.flatMap((difference) => {
     const { cluster, target, changes, warnings, consents = [] } = difference;

@@ -1,5 +1,5 @@
 /** `build` without `--out`: one file to standard output. */
-import type { Host } from "../../host/host.ts";
+import type { Host } from "../../base/host/host.ts";
 import type { Built } from "../../index.ts";
 import { exitCodes, UsageError } from "../command.ts";
 

@@ -1,9 +1,9 @@
 /** A quick look for the user's Compose files near a program. Most have none, and `check` then loads nothing more. */
-import type { Diagnostic } from "../../diagnostics/diagnostic.ts";
-import { readStamp } from "../../emit/stamp.ts";
-import type { Host } from "../../host/host.ts";
-import type { Resolved } from "../../model/origins.ts";
-import { dockerNetworksOf, outOf } from "../../model/target-settings.ts";
+import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
+import type { Host } from "../../base/host/host.ts";
+import { readStamp } from "../../compiler/emit/stamp.ts";
+import type { Resolved } from "../../compiler/model/origins.ts";
+import { dockerNetworksOf, outOf } from "../../compiler/model/target-settings.ts";
 import type { Call } from "../command.ts";
 
 const mainNames = ["compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml"];

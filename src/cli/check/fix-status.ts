@@ -1,8 +1,8 @@
 /** Tells for each fix whether `check --fix` applies it. The fixes are tried in memory, so that the answer is true. */
-import type { Diagnostic, Fix } from "../../diagnostics/diagnostic.ts";
-import { type FixStatus, optionsFor, untriedStatus } from "../../diagnostics/render/fixes.ts";
+import type { Diagnostic, Fix } from "../../base/diagnostics/diagnostic.ts";
+import { type FixStatus, optionsFor, untriedStatus } from "../../base/diagnostics/render/fixes.ts";
+import type { SourceFile } from "../../base/text/source.ts";
 import { type CheckOptions, fix as fixSources } from "../../index.ts";
-import type { SourceFile } from "../../text/source.ts";
 
 /** A trial compiles the files several times. With more characters than this, `check` promises nothing. */
 const trialLimit = 100_000;

@@ -1,7 +1,7 @@
 /** Which findings a folder and a hook show in one line. People turn off a hook that prints pages at each commit. */
-import { type Diagnostic, isError } from "../../diagnostics/diagnostic.ts";
-import { exposedMetrics, exposedStore } from "../../rules/ports/index.ts";
-import * as security from "../../rules/security/index.ts";
+import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
+import { exposedMetrics, exposedStore } from "../../compiler/rules/ports/index.ts";
+import * as security from "../../compiler/rules/security/index.ts";
 
 /**
  * The rules about security whose findings open nothing. Any other of them counts as opening the cluster. A

@@ -1,20 +1,20 @@
 /** Checks what Helm or Kustomize makes of a folder, and leads each finding back to a file that the user can edit. */
 import { targetEntries } from "../../../targets/index.ts";
-import { knownCodes } from "../../codes.ts";
-import { type Diagnostic, isError } from "../../diagnostics/diagnostic.ts";
-import { coversCode } from "../../diagnostics/former-codes.ts";
-import { createRenderer } from "../../host/render.ts";
-import { lintGroups } from "../../lint/lint.ts";
-import { allowsInText, isFor } from "../../read/allow.ts";
-import type { YamlNode } from "../../read/node.ts";
-import type { View } from "../../read/view.ts";
-import { fileOptionsOf } from "../../repository/deployments/options.ts";
-import type { Tree } from "../../repository/files/tree.ts";
-import type { Root } from "../../repository/inputs/input.ts";
-import { kustomizationIn } from "../../repository/inputs/neighbourhood.ts";
-import { findInManifests } from "../../repository/render/origin.ts";
-import { renderOne } from "../../repository/render/render.ts";
-import { type SourceFile, type Span, spanOf } from "../../text/source.ts";
+import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
+import { coversCode } from "../../base/diagnostics/former-codes.ts";
+import { createRenderer } from "../../base/host/render.ts";
+import { type SourceFile, type Span, spanOf } from "../../base/text/source.ts";
+import { allowsInText, isFor } from "../../compiler/read/allow.ts";
+import type { YamlNode } from "../../compiler/read/node.ts";
+import type { View } from "../../compiler/read/view.ts";
+import { knownCodes } from "../../review/codes.ts";
+import { lintGroups } from "../../review/lint/lint.ts";
+import { fileOptionsOf } from "../../review/repository/deployments/options.ts";
+import type { Tree } from "../../review/repository/files/tree.ts";
+import type { Root } from "../../review/repository/inputs/input.ts";
+import { kustomizationIn } from "../../review/repository/inputs/neighbourhood.ts";
+import { findInManifests } from "../../review/repository/render/origin.ts";
+import { renderOne } from "../../review/repository/render/render.ts";
 import type { YamlRun } from "./run.ts";
 
 interface AnyRender {

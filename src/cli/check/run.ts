@@ -1,8 +1,8 @@
 /** What all steps of a `check` of YAML files share. */
-import type { Host } from "../../host/host.ts";
-import type { FileChoice } from "../../repository/deployments/options.ts";
-import type { Projects } from "../../repository/files/projects.ts";
-import type { Sources } from "../../repository/files/sources.ts";
+import type { Host } from "../../base/host/host.ts";
+import type { FileChoice } from "../../review/repository/deployments/options.ts";
+import type { Projects } from "../../review/repository/files/projects.ts";
+import type { Sources } from "../../review/repository/files/sources.ts";
 
 export interface YamlRun extends FileChoice {
   readonly host: Host;

@@ -1,8 +1,8 @@
 /** Checks the YAML files of a folder, or those that are named. The code for YAML is loaded only if there are any. */
 
-import { topOf } from "../../repository/files/sources.ts";
-import { programsIn } from "../../repository/files/walk.ts";
-import type { SourceFile } from "../../text/source.ts";
+import type { SourceFile } from "../../base/text/source.ts";
+import { topOf } from "../../review/repository/files/sources.ts";
+import { programsIn } from "../../review/repository/files/walk.ts";
 import { type Call, isInHook, UsageError } from "../command.ts";
 import type { YamlRun } from "./run.ts";
 import { isUnevaluated, type SelectedFolder } from "./select.ts";
@@ -48,9 +48,9 @@ async function search(
   if (listing.folders.length + listing.templates.length + listing.closed.length === 0)
     return undefined;
 
-  const { discover } = await import("../../repository/deployments/discover.ts");
+  const { discover } = await import("../../review/repository/deployments/discover.ts");
   const { addLandmark, addLandmarksIn, needsTools, noLandmarks } = await import(
-    "../../repository/deployments/landmarks.ts"
+    "../../review/repository/deployments/landmarks.ts"
   );
   // Deployments that are only counted start no tool.
   const landmarks = noLandmarks();

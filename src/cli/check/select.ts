@@ -1,13 +1,18 @@
 /** Turns the operands of `check` into the programs and the YAML files to check. */
 
-import { isIr } from "../../compat/diagnostics.ts";
-import { trackedBelow } from "../../host/git.ts";
-import { isProjectFile, isYaml } from "../../lint/diagnostics.ts";
-import { programsAbove, usersOfOwnFiles } from "../../repository/files/own-files.ts";
-import type { Projects } from "../../repository/files/projects.ts";
-import { type Sources, standardInput } from "../../repository/files/sources.ts";
-import { type FileListing, isTemplateName, programsIn, walk } from "../../repository/files/walk.ts";
-import type { SourceFile } from "../../text/source.ts";
+import { trackedBelow } from "../../base/host/git.ts";
+import type { SourceFile } from "../../base/text/source.ts";
+import { isIr } from "../../compiler/compat/diagnostics.ts";
+import { isProjectFile, isYaml } from "../../review/lint/diagnostics.ts";
+import { programsAbove, usersOfOwnFiles } from "../../review/repository/files/own-files.ts";
+import type { Projects } from "../../review/repository/files/projects.ts";
+import { type Sources, standardInput } from "../../review/repository/files/sources.ts";
+import {
+  type FileListing,
+  isTemplateName,
+  programsIn,
+  walk,
+} from "../../review/repository/files/walk.ts";
 import type { Call } from "../command.ts";
 
 export interface SelectedFolder {

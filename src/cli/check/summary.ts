@@ -1,7 +1,7 @@
 /** The last line of `check`: what was checked, what was found, and what could not be checked. */
-import type { Diagnostic } from "../../diagnostics/diagnostic.ts";
-import { summaryText } from "../../diagnostics/render/limit.ts";
-import { counted } from "../../text/lists.ts";
+import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
+import { summaryText } from "../../base/diagnostics/render/limit.ts";
+import { counted } from "../../base/text/lists.ts";
 
 export interface Tally {
   /** IR files count as programs. */

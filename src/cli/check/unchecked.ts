@@ -1,11 +1,11 @@
 /** To be a template, or to use another chart, is no mistake. Unless the user named such files, they share notes. */
-import type { Diagnostic } from "../../diagnostics/diagnostic.ts";
-import type { Host } from "../../host/host.ts";
-import type { LintResult } from "../../lint/lint.ts";
-import { uncheckedNote } from "../../lint/unread.ts";
-import { folderOf } from "../../read/find/units.ts";
-import { groupBy } from "../../text/lists.ts";
-import { type SourceFile, spanOf } from "../../text/source.ts";
+import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
+import type { Host } from "../../base/host/host.ts";
+import { groupBy } from "../../base/text/lists.ts";
+import { type SourceFile, spanOf } from "../../base/text/source.ts";
+import { folderOf } from "../../compiler/read/find/units.ts";
+import type { LintResult } from "../../review/lint/lint.ts";
+import { uncheckedNote } from "../../review/lint/unread.ts";
 
 /** Leaves one note for each chart, and one for the templates of each other folder. */
 export function withSharedNotes(results: readonly LintResult[], host: Host): readonly LintResult[] {

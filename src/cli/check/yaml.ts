@@ -1,20 +1,24 @@
 /** `check` of YAML files: runs the rules, and decides what to say about files that have no Milvus or cannot be read. */
 
 import { targetEntries } from "../../../targets/index.ts";
-import { loaderOf } from "../../bind/loader.ts";
-import { knownCodes } from "../../codes.ts";
-import { type Diagnostic, sortDiagnostics, withoutRepeats } from "../../diagnostics/diagnostic.ts";
-import { type Host, HostError } from "../../host/host.ts";
-import { mergeRepeats } from "../../lint/clusters.ts";
-import { type LintResult, lintGroups, noMilvus } from "../../lint/lint.ts";
-import { uncheckedNote } from "../../lint/unread.ts";
-import { isFor } from "../../read/allow.ts";
-import { deploysMilvus, mentionsMilvus } from "../../read/find/signs.ts";
-import type { SearchedFolder } from "../../repository/deployments/indirect.ts";
-import { fileOptionsOf } from "../../repository/deployments/options.ts";
-import type { FileListing } from "../../repository/files/walk.ts";
-import { uniqueBy } from "../../text/lists.ts";
-import { type SourceFile, spanOf } from "../../text/source.ts";
+import {
+  type Diagnostic,
+  sortDiagnostics,
+  withoutRepeats,
+} from "../../base/diagnostics/diagnostic.ts";
+import { type Host, HostError } from "../../base/host/host.ts";
+import { uniqueBy } from "../../base/text/lists.ts";
+import { type SourceFile, spanOf } from "../../base/text/source.ts";
+import { loaderOf } from "../../compiler/bind/loader.ts";
+import { isFor } from "../../compiler/read/allow.ts";
+import { deploysMilvus, mentionsMilvus } from "../../compiler/read/find/signs.ts";
+import { knownCodes } from "../../review/codes.ts";
+import { mergeRepeats } from "../../review/lint/clusters.ts";
+import { type LintResult, lintGroups, noMilvus } from "../../review/lint/lint.ts";
+import { uncheckedNote } from "../../review/lint/unread.ts";
+import type { SearchedFolder } from "../../review/repository/deployments/indirect.ts";
+import { fileOptionsOf } from "../../review/repository/deployments/options.ts";
+import type { FileListing } from "../../review/repository/files/walk.ts";
 import { isMinor } from "./minor.ts";
 import type { YamlRun } from "./run.ts";
 import type { Tally } from "./summary.ts";

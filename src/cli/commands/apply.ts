@@ -1,5 +1,5 @@
 /** `milvusc apply`: builds, compares with what is installed, asks, installs, and waits until Milvus serves. */
-import { createMachine } from "../../host/machine.ts";
+import { createMachine } from "../../base/host/machine.ts";
 import { clusterOptions } from "../apply/options.ts";
 import { procedureOptions } from "../apply/procedures/options.ts";
 import { type Command, environmentOption, formatOption, rootOption } from "../command.ts";
@@ -45,7 +45,7 @@ export const apply: Command = {
   },
   run: async (call) => {
     const { applyProgram } = await import("../apply/apply.ts");
-    const { createUser } = await import("../../host/user.ts");
+    const { createUser } = await import("../../base/host/user.ts");
     return await applyProgram(call, createMachine(call.host.variable("PATH") ?? ""), createUser());
   },
 };

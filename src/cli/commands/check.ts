@@ -1,15 +1,15 @@
 /** `milvusc check`: reports problems and fixes them with `--fix`. */
-import { type Diagnostic, hasErrors } from "../../diagnostics/diagnostic.ts";
-import type { FixStatus } from "../../diagnostics/render/fixes.ts";
-import { checkPasswordsOf } from "../../guard/passwords.ts";
-import type { Host } from "../../host/host.ts";
+import { type Diagnostic, hasErrors } from "../../base/diagnostics/diagnostic.ts";
+import type { FixStatus } from "../../base/diagnostics/render/fixes.ts";
+import type { Host } from "../../base/host/host.ts";
+import { counted } from "../../base/text/lists.ts";
+import type { SourceFile } from "../../base/text/source.ts";
+import type { Resolved } from "../../compiler/model/origins.ts";
 import { check as checkSources, type Fixed, fix } from "../../index.ts";
-import type { Resolved } from "../../model/origins.ts";
-import { refuseEmptyPipes } from "../../repository/files/pipes.ts";
-import { Projects } from "../../repository/files/projects.ts";
-import { Sources } from "../../repository/files/sources.ts";
-import { counted } from "../../text/lists.ts";
-import type { SourceFile } from "../../text/source.ts";
+import { checkPasswordsOf } from "../../review/guard/passwords.ts";
+import { refuseEmptyPipes } from "../../review/repository/files/pipes.ts";
+import { Projects } from "../../review/repository/files/projects.ts";
+import { Sources } from "../../review/repository/files/sources.ts";
 import { checkWithComposeFiles } from "../check/compose-files.ts";
 import { checkFolder, checkNamed } from "../check/search.ts";
 import { isHandWritten, select } from "../check/select.ts";
@@ -205,7 +205,7 @@ async function finish(
   if (format !== "pretty") await report(host, diagnostics, format);
   const shown = format === "pretty" ? diagnostics : [];
   if (shown.length > 0 || host.errors.isTerminal || tally.skipped > 0) {
-    const { renderReport } = await import("../../diagnostics/render/pretty.ts");
+    const { renderReport } = await import("../../base/diagnostics/render/pretty.ts");
     const folded = new Set(format === "pretty" ? minor.filter((one) => mayFold(call, one)) : []);
     const inFull = shown.filter((one) => !folded.has(one));
     const [style, summary] = [styleOf(host, host.errors), summaryOf(tally, diagnostics)];

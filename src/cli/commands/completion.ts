@@ -1,6 +1,6 @@
 /** `milvusc completion`: completion scripts, generated from the command objects. */
 import { targetEntries } from "../../../targets/index.ts";
-import { shellWord } from "../../text/shell.ts";
+import { shellWord } from "../../base/text/shell.ts";
 import { type Call, type Choices, type Command, exitCodes } from "../command.ts";
 import { topicNames } from "../explain/topic.ts";
 

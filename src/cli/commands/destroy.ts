@@ -1,5 +1,5 @@
 /** `milvusc destroy`: removes what `apply` has installed, and keeps the data. */
-import { createMachine } from "../../host/machine.ts";
+import { createMachine } from "../../base/host/machine.ts";
 import { clusterOptions } from "../apply/options.ts";
 import { type Command, environmentOption, rootOption } from "../command.ts";
 
@@ -28,7 +28,7 @@ export const destroy: Command = {
   },
   run: async (call) => {
     const { destroyProgram } = await import("../apply/destroy.ts");
-    const { createUser } = await import("../../host/user.ts");
+    const { createUser } = await import("../../base/host/user.ts");
     const searched = call.host.variable("PATH") ?? "";
     return await destroyProgram(call, createMachine(searched), createUser());
   },

@@ -1,6 +1,7 @@
 /** `milvusc diff`: shows what a change would do to a running cluster. */
 
-import { isAtLeastRank, type Rank } from "../../changes/kind.ts";
+import { escaped } from "../../base/text/markdown.ts";
+import { isAtLeastRank, type Rank } from "../../review/changes/kind.ts";
 import {
   acceptanceLine,
   noteOf,
@@ -12,9 +13,8 @@ import {
   titleOfUnchanged,
   withCode,
   withoutUnchanged,
-} from "../../changes/render.ts";
-import type { Outcome } from "../../repository/pipeline.ts";
-import { escaped } from "../../text/markdown.ts";
+} from "../../review/changes/render.ts";
+import type { Outcome } from "../../review/repository/pipeline.ts";
 import {
   type Call,
   type Command,

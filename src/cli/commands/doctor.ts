@@ -1,14 +1,15 @@
 /** `milvusc doctor`: tells why a cluster does not start, and whether what runs is what its files say. */
-import { analyse, subjectOf } from "../../doctor/analyse.ts";
-import type { Diagnosis } from "../../doctor/diagnosis.ts";
+
+import { createMachine } from "../../base/host/machine.ts";
+import { analyse, subjectOf } from "../../operate/doctor/analyse.ts";
+import type { Diagnosis } from "../../operate/doctor/diagnosis.ts";
 import {
   type Observations,
   parseObservations,
   printObservations,
-} from "../../doctor/observations.ts";
-import { headline, renderReport, renderReportJson } from "../../doctor/report.ts";
-import { createMachine } from "../../host/machine.ts";
-import { contentOf } from "../../repository/files/sources.ts";
+} from "../../operate/doctor/observations.ts";
+import { headline, renderReport, renderReportJson } from "../../operate/doctor/report.ts";
+import { contentOf } from "../../review/repository/files/sources.ts";
 import {
   type Call,
   type Command,

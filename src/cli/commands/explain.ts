@@ -1,5 +1,5 @@
 /** `milvusc explain`: describes statements, diagnostic codes and the origins of values, and prints the manual. */
-import { productNames } from "../../catalog/products.ts";
+import { productNames } from "../../compiler/catalog/products.ts";
 import { unknownName } from "../arguments.ts";
 import { type Call, type Command, exitCodes, rootOption, UsageError } from "../command.ts";
 import { clustersOf } from "../compiler.ts";

@@ -1,13 +1,13 @@
 /** `milvusc graph`: shows components, their connections and their start order. */
-import type { Target } from "../../emit/target.ts";
-import { graphDot } from "../../graph/dot.ts";
-import { type Deployed, type Graph, graphOf } from "../../graph/graph.ts";
-import { graphMermaid } from "../../graph/mermaid.ts";
-import { pictureOf } from "../../graph/picture/picture.ts";
-import { pictureSvg } from "../../graph/picture/svg.ts";
-import { graphText } from "../../graph/text.ts";
-import type { Resolved } from "../../model/origins.ts";
-import { deployedBy, isKubernetes } from "../../model/queries.ts";
+import type { Target } from "../../compiler/emit/target.ts";
+import { graphDot } from "../../compiler/graph/dot.ts";
+import { type Deployed, type Graph, graphOf } from "../../compiler/graph/graph.ts";
+import { graphMermaid } from "../../compiler/graph/mermaid.ts";
+import { pictureOf } from "../../compiler/graph/picture/picture.ts";
+import { pictureSvg } from "../../compiler/graph/picture/svg.ts";
+import { graphText } from "../../compiler/graph/text.ts";
+import type { Resolved } from "../../compiler/model/origins.ts";
+import { deployedBy, isKubernetes } from "../../compiler/model/queries.ts";
 import {
   type Call,
   type Command,
@@ -81,7 +81,7 @@ async function deployedOn(
   if (!isValid || isKubernetes(target.name)) return { table: target.reach(cluster), startsInstead };
 
   const { outputsBesideApplications } = await import("../check/applications.ts");
-  const { mergedProjectOf } = await import("../../guard/merged-project.ts");
+  const { mergedProjectOf } = await import("../../review/guard/merged-project.ts");
   const [output] = await outputsBesideApplications(call.host, cluster, call.value("root"));
   const project = output && (await mergedProjectOf(output));
   return { table: target.reach(cluster, "files", project), startsInstead };

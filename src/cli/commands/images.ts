@@ -1,18 +1,23 @@
 /** `milvusc images`: lists the container images of clusters. */
 import { targetEntries } from "../../../targets/index.ts";
-import { hasErrors, isError } from "../../diagnostics/diagnostic.ts";
-import type { Yaml } from "../../emit/artifact.ts";
-import { imagesOf } from "../../emit/emitted.ts";
-import type { Target } from "../../emit/target.ts";
-import { printYaml } from "../../emit/yaml.ts";
+import { hasErrors, isError } from "../../base/diagnostics/diagnostic.ts";
+import { compareText, groupBy, listed, uniqueBy } from "../../base/text/lists.ts";
+import type { Yaml } from "../../compiler/emit/artifact.ts";
+import { imagesOf } from "../../compiler/emit/emitted.ts";
+import type { Target } from "../../compiler/emit/target.ts";
+import { printYaml } from "../../compiler/emit/yaml.ts";
+import type { Resolved } from "../../compiler/model/origins.ts";
+import { hasOwnSettings } from "../../compiler/model/own-values.ts";
+import {
+  dockerHub,
+  redirected,
+  splitRegistry,
+  withRegistry,
+} from "../../compiler/model/registry.ts";
+import type { Deployment } from "../../compiler/model/schema.ts";
 import { type Built, build, loadTargets } from "../../index.ts";
-import type { OwnImages } from "../../merged/images.ts";
-import type { Resolved } from "../../model/origins.ts";
-import { hasOwnSettings } from "../../model/own-values.ts";
-import { dockerHub, redirected, splitRegistry, withRegistry } from "../../model/registry.ts";
-import type { Deployment } from "../../model/schema.ts";
-import { Sources } from "../../repository/files/sources.ts";
-import { compareText, groupBy, listed, uniqueBy } from "../../text/lists.ts";
+import type { OwnImages } from "../../review/merged/images.ts";
+import { Sources } from "../../review/repository/files/sources.ts";
 import {
   type Call,
   type Command,
@@ -127,7 +132,7 @@ async function ownImagesOf(cluster: Resolved, target: Target): Promise<OwnImages
   const entry = targetEntries.find(({ name }) => name === target.name);
   if (entry === undefined || !hasOwnSettings(cluster.deployment, target.name))
     return { images: [], openKeys: [] };
-  const { ownImages } = await import("../../merged/images.ts");
+  const { ownImages } = await import("../../review/merged/images.ts");
   return ownImages(cluster, target, await entry.reader());
 }
 

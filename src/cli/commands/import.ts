@@ -1,13 +1,13 @@
 /** `milvusc import`: writes the program for a hand-written deployment. */
 import { targetEntries } from "../../../targets/index.ts";
-import { outValue, realFolder } from "../../guard/destinations.ts";
-import type { Host } from "../../host/host.ts";
+import type { Host } from "../../base/host/host.ts";
+import { pathWord } from "../../base/text/shell.ts";
+import type { SourceFile } from "../../base/text/source.ts";
+import type { Given } from "../../compiler/read/view.ts";
 import { version } from "../../index.ts";
-import type { Given } from "../../read/view.ts";
-import { folderWith } from "../../repository/files/folders.ts";
-import { contentOf, Sources } from "../../repository/files/sources.ts";
-import { pathWord } from "../../text/shell.ts";
-import type { SourceFile } from "../../text/source.ts";
+import { outValue, realFolder } from "../../review/guard/destinations.ts";
+import { folderWith } from "../../review/repository/files/folders.ts";
+import { contentOf, Sources } from "../../review/repository/files/sources.ts";
 import {
   type Call,
   type Command,
@@ -100,7 +100,7 @@ async function run(call: Call): Promise<number> {
     );
   const root = call.value("root");
   const sources = new Sources(host, root);
-  const { startedTogether } = await import("../../repository/deployments/variants.ts");
+  const { startedTogether } = await import("../../review/repository/deployments/variants.ts");
   const { files, unnamed } = await startedTogether(host, sources, sources.open(operands));
   const [main] = files;
   if (main === undefined || sources.diagnostics.length > 0) {
@@ -122,7 +122,7 @@ async function run(call: Call): Promise<number> {
 
   const { loadAbove, foldersIn } = folderWith(host, folder, [], root, {});
   const ownFile = out?.replace(/\.mvs$/, ".values.yaml");
-  const { importFiles } = await import("../../import/import.ts");
+  const { importFiles } = await import("../../review/import/import.ts");
   const imported = await importFiles(files, {
     entries: targetEntries,
     toolVersion: version,
@@ -136,7 +136,7 @@ async function run(call: Call): Promise<number> {
         }
       : undefined,
     async check() {
-      const { lint } = await import("../../lint/lint.ts");
+      const { lint } = await import("../../review/lint/lint.ts");
       const { milvus, chart } = givenOf(call);
       const optionsOf = () => ({ milvus, chart, isValues: chart !== undefined });
       const { load } = sources;
@@ -182,7 +182,7 @@ async function checkProgram(
   given: Given,
 ): Promise<number> {
   const sources = new Sources(host, undefined);
-  const { compiled } = await import("../../repository/deployments/side.ts");
+  const { compiled } = await import("../../review/repository/deployments/side.ts");
   const { side } = await compiled(sources.open([program]), sources, false);
   if ("errors" in side) {
     await report(host, side.errors);
@@ -193,7 +193,7 @@ async function checkProgram(
   if (cluster === undefined || another !== undefined)
     throw new UsageError(`${program} must have exactly one cluster until the switch is done`);
 
-  const { recheckProgram } = await import("../../import/recheck.ts");
+  const { recheckProgram } = await import("../../review/import/recheck.ts");
   const plan = { entries: targetEntries, toolVersion: version, given };
   const recheck = await recheckProgram(oldFiles, cluster, plan);
   await report(host, recheck.errors);

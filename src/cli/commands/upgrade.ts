@@ -1,20 +1,31 @@
 /** `milvusc upgrade`: prints the steps for upgrading to another Milvus version. */
 import { targetEntries } from "../../../targets/index.ts";
-import { compareVersions, lineName, lineNamed, lines, readVersion } from "../../catalog/version.ts";
-import type { OutputLocation, TargetEntry } from "../../changes/platform.ts";
-import { type Diagnostic, isError } from "../../diagnostics/diagnostic.ts";
-import { isWrittenAt, readStamp } from "../../emit/stamp.ts";
-import { destinationsOf } from "../../guard/destinations.ts";
+import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
+import { createCache } from "../../base/text/once.ts";
+import { pathWord } from "../../base/text/shell.ts";
+import { type Load, type SourceFile, textOfSpan } from "../../base/text/source.ts";
+import {
+  compareVersions,
+  lineName,
+  lineNamed,
+  lines,
+  readVersion,
+} from "../../compiler/catalog/version.ts";
+import { isWrittenAt, readStamp } from "../../compiler/emit/stamp.ts";
+import type { Resolved } from "../../compiler/model/origins.ts";
 import { createCompiler } from "../../index.ts";
-import type { Resolved } from "../../model/origins.ts";
-import { scriptName } from "../../operations/upgrade/commands.ts";
-import { loadTarget, type Plan, planUpgrade, type Refusal } from "../../operations/upgrade/plan.ts";
-import { renderJson, renderMarkdown, renderPretty } from "../../operations/upgrade/render.ts";
-import type { Compile } from "../../operations/upgrade/rewrite.ts";
-import { contentOf, Sources, standardInput } from "../../repository/files/sources.ts";
-import { createCache } from "../../text/once.ts";
-import { pathWord } from "../../text/shell.ts";
-import { type Load, type SourceFile, textOfSpan } from "../../text/source.ts";
+import { scriptName } from "../../operate/scripts/upgrade/commands.ts";
+import {
+  loadTarget,
+  type Plan,
+  planUpgrade,
+  type Refusal,
+} from "../../operate/scripts/upgrade/plan.ts";
+import { renderJson, renderMarkdown, renderPretty } from "../../operate/scripts/upgrade/render.ts";
+import type { Compile } from "../../operate/scripts/upgrade/rewrite.ts";
+import type { OutputLocation, TargetEntry } from "../../review/changes/platform.ts";
+import { destinationsOf } from "../../review/guard/destinations.ts";
+import { contentOf, Sources, standardInput } from "../../review/repository/files/sources.ts";
 import {
   type Call,
   type Command,
@@ -88,7 +99,7 @@ export const upgrade: Command = {
 async function writeScript(call: Call, plan?: Plan): Promise<number> {
   const { checkScriptFile, locateScript, writtenLine } = await import("../script.ts");
   const { renderSavedPlanScript, renderUpgradeScript } = await import(
-    "../../operations/scripts.ts"
+    "../../operate/scripts/scripts.ts"
   );
   const path = call.value("script") ?? scriptName;
   const isCompose = namedTargets(call).some(({ name }) => name === "compose");

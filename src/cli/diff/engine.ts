@@ -1,6 +1,6 @@
 /** Chooses how `diff` compares its operands. Each engine is loaded only when it is needed. */
-import { differenceWithoutSecrets } from "../../changes/secrets.ts";
-import type { Outcome } from "../../repository/pipeline.ts";
+import { differenceWithoutSecrets } from "../../review/changes/secrets.ts";
+import type { Outcome } from "../../review/repository/pipeline.ts";
 import { type Call, UsageError } from "../command.ts";
 import type { FolderSearch } from "./folders.ts";
 import type { OutputRequest } from "./output.ts";

@@ -1,6 +1,6 @@
 /** The option `--fail-on` of `diff` and `apply`. */
-import { ranks } from "../../changes/kind.ts";
-import { titles, titleWithoutRestart } from "../../changes/render.ts";
+import { ranks } from "../../review/changes/kind.ts";
+import { titles, titleWithoutRestart } from "../../review/changes/render.ts";
 import type { Option } from "../command.ts";
 
 /** The ranks that `--fail-on` accepts. */

@@ -1,16 +1,16 @@
 /** `diff DIR --against REF` and `diff DIR DIR`: compares each deployment that either side has. */
 
-import type { Difference } from "../../changes/difference.ts";
-import { originalsIn, snapshotsIn } from "../../changes/files/folder.ts";
-import { sideOf } from "../../changes/files/snapshot.ts";
-import { createGitTree } from "../../host/git.ts";
-import type { ListedCommit } from "../../host/host.ts";
-import { mentionsMilvus } from "../../read/find/signs.ts";
-import type { Inventory } from "../../repository/deployments/inventory.ts";
-import { folderText, readFolder } from "../../repository/files/folders.ts";
-import { type Compared, compare } from "../../repository/pairs/compare.ts";
-import { compareAll, findAll, type Outcome } from "../../repository/pipeline.ts";
-import type { Session } from "../../repository/session.ts";
+import { createGitTree } from "../../base/host/git.ts";
+import type { ListedCommit } from "../../base/host/host.ts";
+import { mentionsMilvus } from "../../compiler/read/find/signs.ts";
+import type { Difference } from "../../review/changes/difference.ts";
+import { originalsIn, snapshotsIn } from "../../review/changes/files/folder.ts";
+import { sideOf } from "../../review/changes/files/snapshot.ts";
+import type { Inventory } from "../../review/repository/deployments/inventory.ts";
+import { folderText, readFolder } from "../../review/repository/files/folders.ts";
+import { type Compared, compare } from "../../review/repository/pairs/compare.ts";
+import { compareAll, findAll, type Outcome } from "../../review/repository/pipeline.ts";
+import type { Session } from "../../review/repository/session.ts";
 import type { Call } from "../command.ts";
 import { selectClusters } from "../compiler.ts";
 import { type Base, baseOf, noDeployment, readAgainst, withUncomparedFiles } from "./operands.ts";

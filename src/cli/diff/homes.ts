@@ -1,12 +1,13 @@
 /** For `diff` of two programs: finds the folder of their Compose output, whose `.env` and override file count. */
-import type { YamlFolder } from "../../changes/files/snapshot.ts";
-import { readStamp } from "../../emit/stamp.ts";
-import type { GitHost } from "../../host/git.ts";
-import type { Files } from "../../host/host.ts";
-import type { Resolved } from "../../model/origins.ts";
-import { folderWith, readFolder } from "../../repository/files/folders.ts";
-import { contentOf } from "../../repository/files/sources.ts";
-import { liveFile } from "../../repository/pairs/history.ts";
+
+import type { GitHost } from "../../base/host/git.ts";
+import type { Files } from "../../base/host/host.ts";
+import { readStamp } from "../../compiler/emit/stamp.ts";
+import type { Resolved } from "../../compiler/model/origins.ts";
+import type { YamlFolder } from "../../review/changes/files/snapshot.ts";
+import { folderWith, readFolder } from "../../review/repository/files/folders.ts";
+import { contentOf } from "../../review/repository/files/sources.ts";
+import { liveFile } from "../../review/repository/pairs/history.ts";
 import type { Call } from "../command.ts";
 
 const main = "compose.yaml";

@@ -1,9 +1,6 @@
 /** `diff OLD NEW` and `diff FILE --against REF`: decides which files the operands stand for, and compares them. */
 
-import type { Difference } from "../../changes/difference.ts";
-import { snapshotsIn } from "../../changes/files/folder.ts";
-import { readErrors } from "../../changes/files/versions.ts";
-import type { Diagnostic } from "../../diagnostics/diagnostic.ts";
+import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import {
   commitBeforeEdit,
   createGitHost,
@@ -11,20 +8,22 @@ import {
   forkOf,
   type GitHost,
   isShallow,
-} from "../../host/git.ts";
-
-import { GitError } from "../../host/host.ts";
-import { type Broken, readSide } from "../../repository/deployments/side.ts";
-import { compare } from "../../repository/pairs/compare.ts";
+} from "../../base/host/git.ts";
+import { GitError } from "../../base/host/host.ts";
+import { pathWord, shellWord } from "../../base/text/shell.ts";
+import type { Difference } from "../../review/changes/difference.ts";
+import { snapshotsIn } from "../../review/changes/files/folder.ts";
+import { readErrors } from "../../review/changes/files/versions.ts";
+import { type Broken, readSide } from "../../review/repository/deployments/side.ts";
+import { compare } from "../../review/repository/pairs/compare.ts";
 import {
   formerNames,
   liveFile,
   movedClusters,
   uncomparedFiles,
-} from "../../repository/pairs/history.ts";
-import type { Outcome } from "../../repository/pipeline.ts";
-import type { Session, Versions } from "../../repository/session.ts";
-import { pathWord, shellWord } from "../../text/shell.ts";
+} from "../../review/repository/pairs/history.ts";
+import type { Outcome } from "../../review/repository/pipeline.ts";
+import type { Session, Versions } from "../../review/repository/session.ts";
 import { type Call, UsageError } from "../command.ts";
 import { selectClusters } from "../compiler.ts";
 import { sessionOf } from "./plan.ts";
@@ -61,7 +60,7 @@ export async function compareOperands(
   if (base === undefined && (await isOldEmpty(versions, value))) throw noDeployment(old);
   if (value.length === 0) throw noDeployment(now);
   if (base === undefined) return { differences: value, errors, warnings };
-  const { judgeChangedFilesOfNamed } = await import("../../repository/pipeline.ts");
+  const { judgeChangedFilesOfNamed } = await import("../../review/repository/pipeline.ts");
   const commit = createGitTree(call.host, base.commit);
   const differences = await withUncomparedFiles(session, base, value);
   const whole = sessionOf(call, commit);

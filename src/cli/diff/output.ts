@@ -1,18 +1,19 @@
 /** A plain `diff` shows the guard's plan for a plain `build`: a program against the files in its `out` folders. */
-import type { Difference } from "../../changes/difference.ts";
-import { type Diagnostic, isError } from "../../diagnostics/diagnostic.ts";
-import { doubtText, type FolderComparison } from "../../guard/compare.ts";
-import { destinationsOf, isSameFolder } from "../../guard/destinations.ts";
-import { folderErrors } from "../../guard/out/errors.ts";
-import { leftFolders } from "../../guard/out/left-folders.ts";
-import type { RemovedCluster } from "../../guard/out/removal.ts";
-import { planBuild } from "../../guard/plan.ts";
-import { type BuildRequest, folderBuildsOf } from "../../guard/request.ts";
-import { HostError } from "../../host/host.ts";
-import { compiled } from "../../repository/deployments/side.ts";
-import { folderText } from "../../repository/files/folders.ts";
-import { Sources } from "../../repository/files/sources.ts";
-import type { Outcome } from "../../repository/pipeline.ts";
+
+import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
+import { HostError } from "../../base/host/host.ts";
+import type { Difference } from "../../review/changes/difference.ts";
+import { doubtText, type FolderComparison } from "../../review/guard/compare.ts";
+import { destinationsOf, isSameFolder } from "../../review/guard/destinations.ts";
+import { folderErrors } from "../../review/guard/out/errors.ts";
+import { leftFolders } from "../../review/guard/out/left-folders.ts";
+import type { RemovedCluster } from "../../review/guard/out/removal.ts";
+import { planBuild } from "../../review/guard/plan.ts";
+import { type BuildRequest, folderBuildsOf } from "../../review/guard/request.ts";
+import { compiled } from "../../review/repository/deployments/side.ts";
+import { folderText } from "../../review/repository/files/folders.ts";
+import { Sources } from "../../review/repository/files/sources.ts";
+import type { Outcome } from "../../review/repository/pipeline.ts";
 import { type Call, UsageError } from "../command.ts";
 import { namedTargets, selectClusters } from "../compiler.ts";
 import { defaultPrograms, withDefaultProgram } from "../default-program.ts";

@@ -1,14 +1,14 @@
 /** Decides from which folder each side of `diff` counts its relative data folders. */
 
-import type { OutputPlacement } from "../../changes/files/versions.ts";
-import { destinationsOf, fileOf, fromHere } from "../../guard/destinations.ts";
-import type { GitHost } from "../../host/git.ts";
-import type { Files } from "../../host/host.ts";
-import type { Resolved } from "../../model/origins.ts";
-import { outOf } from "../../model/target-settings.ts";
-import { folderWith } from "../../repository/files/folders.ts";
-import { anchorDataFolders } from "../../repository/pairs/compare.ts";
-import type { OutputLocations } from "../../repository/session.ts";
+import type { GitHost } from "../../base/host/git.ts";
+import type { Files } from "../../base/host/host.ts";
+import type { Resolved } from "../../compiler/model/origins.ts";
+import { outOf } from "../../compiler/model/target-settings.ts";
+import type { OutputPlacement } from "../../review/changes/files/versions.ts";
+import { destinationsOf, fileOf, fromHere } from "../../review/guard/destinations.ts";
+import { folderWith } from "../../review/repository/files/folders.ts";
+import { anchorDataFolders } from "../../review/repository/pairs/compare.ts";
+import type { OutputLocations } from "../../review/repository/session.ts";
 import { type Call, retyped } from "../command.ts";
 import { namedTargets } from "../compiler.ts";
 import { homesOf } from "./homes.ts";

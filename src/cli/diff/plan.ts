@@ -1,6 +1,6 @@
 /** Turns the command line of `diff` into the plan of a comparison. */
-import { type GitHost, trackedBelow } from "../../host/git.ts";
-import { createSession, type DiffPlan, type Session } from "../../repository/session.ts";
+import { type GitHost, trackedBelow } from "../../base/host/git.ts";
+import { createSession, type DiffPlan, type Session } from "../../review/repository/session.ts";
 import type { Call } from "../command.ts";
 import { namedTargets } from "../compiler.ts";
 import { givenOf } from "../given.ts";

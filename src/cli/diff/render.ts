@@ -1,11 +1,11 @@
 /** Gives the comparison the real Kustomize and Helm, unless the project file says no. */
-import type { GitHost } from "../../host/git.ts";
-import type { Renderer } from "../../host/host.ts";
-import { createRenderer } from "../../host/render.ts";
-import { Projects } from "../../repository/files/projects.ts";
-import { topOf } from "../../repository/files/sources.ts";
-import { renderBoth } from "../../repository/render/render.ts";
-import type { DiffPlan, Rendered, RenderRoot } from "../../repository/session.ts";
+import type { GitHost } from "../../base/host/git.ts";
+import type { Renderer } from "../../base/host/host.ts";
+import { createRenderer } from "../../base/host/render.ts";
+import { Projects } from "../../review/repository/files/projects.ts";
+import { topOf } from "../../review/repository/files/sources.ts";
+import { renderBoth } from "../../review/repository/render/render.ts";
+import type { DiffPlan, Rendered, RenderRoot } from "../../review/repository/session.ts";
 import type { Call } from "../command.ts";
 
 /** One for each run, because its limit on time is that of the run. */

@@ -1,11 +1,12 @@
 /** The two flags with which `doctor` does more than an anonymous reader: `--token-env` and `--write`. */
-import { analyse, obstacleToWrite } from "../../doctor/analyse.ts";
-import type { Collected } from "../../doctor/collect/inside/inside.ts";
-import { tryWrite } from "../../doctor/collect/inside/try-write.ts";
-import type { Observations, Write } from "../../doctor/observations.ts";
-import { identityOf } from "../../doctor/system.ts";
-import type { View } from "../../read/view.ts";
-import { listed } from "../../text/lists.ts";
+
+import { listed } from "../../base/text/lists.ts";
+import type { View } from "../../compiler/read/view.ts";
+import { analyse, obstacleToWrite } from "../../operate/doctor/analyse.ts";
+import type { Collected } from "../../operate/doctor/collect/inside/inside.ts";
+import { tryWrite } from "../../operate/doctor/collect/inside/try-write.ts";
+import type { Observations, Write } from "../../operate/doctor/observations.ts";
+import { identityOf } from "../../operate/doctor/system.ts";
 import { type Call, UsageError } from "../command.ts";
 
 /** No message repeats the value of the flag: somebody may have put the token itself there. */

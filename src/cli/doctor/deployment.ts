@@ -1,22 +1,22 @@
 /** Finds the files of the deployment that `doctor` is to look at, and reads all that they refer to. */
 
 import { targetEntries } from "../../../targets/index.ts";
-import { snapshotsIn } from "../../changes/files/folder.ts";
-import { sourcesOf } from "../../changes/files/snapshot.ts";
-import { assignment, givenOf, readFileView, referencesIn } from "../../doctor/files.ts";
-import type { Files } from "../../doctor/observations.ts";
-import { readStamp } from "../../emit/stamp.ts";
-import { destinationsOf, isSameFolder } from "../../guard/destinations.ts";
+import { listed, uniqueBy } from "../../base/text/lists.ts";
+import type { Load, SourceFile } from "../../base/text/source.ts";
+import { readStamp } from "../../compiler/emit/stamp.ts";
+import { contextOf } from "../../compiler/model/target-settings.ts";
+import { readContext } from "../../compiler/read/node.ts";
+import { formatOf } from "../../compiler/read/read.ts";
+import type { View } from "../../compiler/read/view.ts";
+import { loadYaml } from "../../compiler/read/yaml.ts";
 import { build } from "../../index.ts";
-import { contextOf } from "../../model/target-settings.ts";
-import { readContext } from "../../read/node.ts";
-import { formatOf } from "../../read/read.ts";
-import type { View } from "../../read/view.ts";
-import { loadYaml } from "../../read/yaml.ts";
-import { folderWith, readFolder } from "../../repository/files/folders.ts";
-import { Sources } from "../../repository/files/sources.ts";
-import { listed, uniqueBy } from "../../text/lists.ts";
-import type { Load, SourceFile } from "../../text/source.ts";
+import { assignment, givenOf, readFileView, referencesIn } from "../../operate/doctor/files.ts";
+import type { Files } from "../../operate/doctor/observations.ts";
+import { snapshotsIn } from "../../review/changes/files/folder.ts";
+import { sourcesOf } from "../../review/changes/files/snapshot.ts";
+import { destinationsOf, isSameFolder } from "../../review/guard/destinations.ts";
+import { folderWith, readFolder } from "../../review/repository/files/folders.ts";
+import { Sources } from "../../review/repository/files/sources.ts";
 import { type Call, UsageError } from "../command.ts";
 import { report } from "../compiler.ts";
 import { defaultPrograms } from "../default-program.ts";

@@ -1,12 +1,18 @@
 /** Chooses the deployment, the engine or the context that `doctor` looks at, and collects its observations. */
 
-import { subjectOf } from "../../doctor/analyse.ts";
-import { observeEngine } from "../../doctor/collect/engine.ts";
-import type { Collected } from "../../doctor/collect/inside/inside.ts";
-import { hostPath } from "../../doctor/collect/inspect.ts";
-import { currentContext, observeKubernetes } from "../../doctor/collect/kubernetes.ts";
-import { observeRelease } from "../../doctor/collect/release.ts";
-import { createSessions } from "../../doctor/collect/session.ts";
+import type { Machine } from "../../base/host/machine.ts";
+import { listed } from "../../base/text/lists.ts";
+import type { SourceFile } from "../../base/text/source.ts";
+import { readStamp } from "../../compiler/emit/stamp.ts";
+import { resolvedOf } from "../../compiler/read/value.ts";
+import type { View } from "../../compiler/read/view.ts";
+import { subjectOf } from "../../operate/doctor/analyse.ts";
+import { observeEngine } from "../../operate/doctor/collect/engine.ts";
+import type { Collected } from "../../operate/doctor/collect/inside/inside.ts";
+import { hostPath } from "../../operate/doctor/collect/inspect.ts";
+import { currentContext, observeKubernetes } from "../../operate/doctor/collect/kubernetes.ts";
+import { observeRelease } from "../../operate/doctor/collect/release.ts";
+import { createSessions } from "../../operate/doctor/collect/session.ts";
 import {
   isMilvus,
   type Picked,
@@ -14,18 +20,12 @@ import {
   projectOrContainerName,
   type Survey,
   surveyEngine,
-} from "../../doctor/collect/survey.ts";
-import type { Observations } from "../../doctor/observations.ts";
-import { redact } from "../../doctor/redact.ts";
-import { readStamp } from "../../emit/stamp.ts";
-import type { Machine } from "../../host/machine.ts";
-import { resolvedOf } from "../../read/value.ts";
-import type { View } from "../../read/view.ts";
-import { contentOf } from "../../repository/files/sources.ts";
-import { type Inspected, labelOf } from "../../running/docker/objects.ts";
-import { isFromCheckout } from "../../running/docker/origin.ts";
-import { listed } from "../../text/lists.ts";
-import type { SourceFile } from "../../text/source.ts";
+} from "../../operate/doctor/collect/survey.ts";
+import type { Observations } from "../../operate/doctor/observations.ts";
+import { redact } from "../../operate/doctor/redact.ts";
+import { type Inspected, labelOf } from "../../operate/running/docker/objects.ts";
+import { isFromCheckout } from "../../operate/running/docker/origin.ts";
+import { contentOf } from "../../review/repository/files/sources.ts";
 import { type Call, UsageError } from "../command.ts";
 import { tokenOf, writeIfSafe } from "./client.ts";
 import { ambiguity, type Deployment, findDeployments, readDeployment } from "./deployment.ts";

@@ -1,10 +1,11 @@
 /** Leads from emitted files back to their program, so that a remedy can be `milvusc apply`. */
-import type { Files } from "../../doctor/observations.ts";
-import { readStamp } from "../../emit/stamp.ts";
-import { destinationsOf, fromHere, isSameFolder } from "../../guard/destinations.ts";
+
+import { readStamp } from "../../compiler/emit/stamp.ts";
+import type { Resolved } from "../../compiler/model/origins.ts";
 import { build } from "../../index.ts";
-import type { Resolved } from "../../model/origins.ts";
-import { Sources } from "../../repository/files/sources.ts";
+import type { Files } from "../../operate/doctor/observations.ts";
+import { destinationsOf, fromHere, isSameFolder } from "../../review/guard/destinations.ts";
+import { Sources } from "../../review/repository/files/sources.ts";
 import { type Call, UsageError } from "../command.ts";
 import { defaultPrograms } from "../default-program.ts";
 

@@ -1,6 +1,6 @@
 /** Output of `milvusc explain` for the pages of the manual. */
 import { own } from "../../../grammar/entry.ts";
-import { wrap } from "../../diagnostics/render/style.ts";
+import { wrap } from "../../base/diagnostics/render/style.ts";
 import { pages, parts } from "../generated/pages.ts";
 import { block, page, table } from "../help.ts";
 import { keywordsComment } from "./manual-sections.ts";

@@ -1,15 +1,15 @@
 /** Output of `milvusc explain` for the values of a cluster, with their origins. */
 import { own } from "../../../grammar/entry.ts";
 import { statements } from "../../../grammar/vocabulary.ts";
-import { lineOf } from "../../catalog/version.ts";
-import { excerpt, gutterOf } from "../../diagnostics/render/excerpt.ts";
-import type { PrettyStyle } from "../../diagnostics/render/style.ts";
-import type { IrPath, Resolved } from "../../model/origins.ts";
-import type { Deployment } from "../../model/schema.ts";
-import { phaseOf } from "../../program-codes.ts";
-import { allValues, componentValues, type NamedValue, valuesAt } from "../../service/values.ts";
-import { uniqueBy } from "../../text/lists.ts";
-import { type Span, textOfSpan } from "../../text/source.ts";
+import { excerpt, gutterOf } from "../../base/diagnostics/render/excerpt.ts";
+import type { PrettyStyle } from "../../base/diagnostics/render/style.ts";
+import { uniqueBy } from "../../base/text/lists.ts";
+import { type Span, textOfSpan } from "../../base/text/source.ts";
+import { lineOf } from "../../compiler/catalog/version.ts";
+import type { IrPath, Resolved } from "../../compiler/model/origins.ts";
+import type { Deployment } from "../../compiler/model/schema.ts";
+import { allValues, componentValues, type NamedValue, valuesAt } from "../../editor/values.ts";
+import { phaseOf } from "../../review/program-codes.ts";
 import { unknownName } from "../arguments.ts";
 import { type Call, exitCodes, UsageError } from "../command.ts";
 import { clustersOf, selectClusters, styleOf } from "../compiler.ts";

@@ -1,4 +1,4 @@
-/** Converts the answers of src/service to the types of the Language Server Protocol. */
+/** Converts the answers of src/editor to the types of the Language Server Protocol. */
 import {
   CompletionItemKind,
   type DocumentSymbol,
@@ -9,12 +9,12 @@ import {
   type SignatureHelp,
   SymbolKind,
 } from "vscode-languageserver/node";
-import { complete, type Suggestion } from "../../service/completion.ts";
-import { highlights, type Meaning } from "../../service/highlight.ts";
-import { hints } from "../../service/hints.ts";
-import { folds, type Outlined, outline } from "../../service/outline.ts";
-import type { Analysis } from "../../service/program.ts";
-import { signatures } from "../../service/signature.ts";
+import { complete, type Suggestion } from "../../editor/completion.ts";
+import { highlights, type Meaning } from "../../editor/highlight.ts";
+import { hints } from "../../editor/hints.ts";
+import { folds, type Outlined, outline } from "../../editor/outline.ts";
+import type { Analysis } from "../../editor/program.ts";
+import { signatures } from "../../editor/signature.ts";
 import { rangeOf } from "./files.ts";
 
 const itemKinds = {

@@ -1,12 +1,12 @@
 /** The programs that are open in an editor, and the files that they import. */
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { TextDocument } from "vscode-languageserver-textdocument";
-import type { Host } from "../../host/host.ts";
-import { Projects } from "../../repository/files/projects.ts";
-import { Sources } from "../../repository/files/sources.ts";
-import { type Analysis, Program } from "../../service/program.ts";
-import { once } from "../../text/once.ts";
-import type { SourceFile, Span } from "../../text/source.ts";
+import type { Host } from "../../base/host/host.ts";
+import { once } from "../../base/text/once.ts";
+import type { SourceFile, Span } from "../../base/text/source.ts";
+import { type Analysis, Program } from "../../editor/program.ts";
+import { Projects } from "../../review/repository/files/projects.ts";
+import { Sources } from "../../review/repository/files/sources.ts";
 import { UsageError } from "../command.ts";
 
 interface Opened {

@@ -1,4 +1,4 @@
-/** The language server: exposes src/service through the Language Server Protocol (LSP). */
+/** The language server: exposes src/editor through the Language Server Protocol (LSP). */
 import { fileURLToPath } from "node:url";
 import {
   type CodeAction,
@@ -18,18 +18,18 @@ import {
   type WorkspaceEdit,
 } from "vscode-languageserver/node";
 import { TextDocument } from "vscode-languageserver-textdocument";
-import type { Diagnostic, Edit } from "../../diagnostics/diagnostic.ts";
-import { withoutRepeats } from "../../diagnostics/diagnostic.ts";
-import type { Host } from "../../host/host.ts";
+import type { Diagnostic, Edit } from "../../base/diagnostics/diagnostic.ts";
+import { withoutRepeats } from "../../base/diagnostics/diagnostic.ts";
+import type { Host } from "../../base/host/host.ts";
+import { groupBy } from "../../base/text/lists.ts";
+import { type SourceFile, type Span, textOfSpan } from "../../base/text/source.ts";
+import { actionsAt, formatting } from "../../editor/edits.ts";
+import { hover } from "../../editor/hover.ts";
+import { definition, links, nameAt, references, rename } from "../../editor/names.ts";
+import { clustersIn } from "../../editor/outline.ts";
+import { statementOf } from "../../editor/preview.ts";
+import type { Analysis } from "../../editor/program.ts";
 import { version } from "../../index.ts";
-import { actionsAt, formatting } from "../../service/edits.ts";
-import { hover } from "../../service/hover.ts";
-import { definition, links, nameAt, references, rename } from "../../service/names.ts";
-import { clustersIn } from "../../service/outline.ts";
-import { statementOf } from "../../service/preview.ts";
-import type { Analysis } from "../../service/program.ts";
-import { groupBy } from "../../text/lists.ts";
-import { type SourceFile, type Span, textOfSpan } from "../../text/source.ts";
 import {
   completionList,
   foldingRanges,

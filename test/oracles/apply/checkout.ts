@@ -2,15 +2,15 @@
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { createMachine } from "../../../src/base/host/machine.ts";
+import { createNodeHost } from "../../../src/base/host/node.ts";
+import { createUser } from "../../../src/base/host/user.ts";
 import { applyProgram } from "../../../src/cli/apply/apply.ts";
 import { destroyProgram } from "../../../src/cli/apply/destroy.ts";
 import { parseArguments } from "../../../src/cli/arguments.ts";
 import { apply } from "../../../src/cli/commands/apply.ts";
 import { destroy } from "../../../src/cli/commands/destroy.ts";
 import { run } from "../../../src/cli/run.ts";
-import { createMachine } from "../../../src/host/machine.ts";
-import { createNodeHost } from "../../../src/host/node.ts";
-import { createUser } from "../../../src/host/user.ts";
 import { oracleFolder } from "../support.ts";
 
 const user = createUser();

@@ -1,6 +1,6 @@
 /** A namespace on an API server without controllers. No pod runs: `reconcile` declares each workload ready. */
 import { readFileSync } from "node:fs";
-import { layOut } from "../../../src/emit/kubernetes/layout.ts";
+import { layOut } from "../../../src/compiler/emit/kubernetes/layout.ts";
 
 const mainFiles = { k8s: "kustomization.yaml", helm: "values.yaml", operator: "milvus.yaml" };
 const copyPrefix = "copy-of-";

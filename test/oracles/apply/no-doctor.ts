@@ -2,7 +2,7 @@
 import { vi } from "vitest";
 
 vi.mock("../../../src/cli/doctor/observe.ts", () => ({ observe: () => undefined }));
-vi.mock("../../../src/doctor/analyse.ts", async (original) => ({
+vi.mock("../../../src/operate/doctor/analyse.ts", async (original) => ({
   ...(await original()),
   analyse: () => ({
     status: "running",

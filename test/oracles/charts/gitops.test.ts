@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { parse } from "yaml";
 import { helm } from "../../../targets/helm/target.ts";
-import { neededQuota, quotaPrograms, statedQuota } from "../../emit/quota.ts";
+import { neededQuota, quotaPrograms, statedQuota } from "../../compiler/emit/quota.ts";
 import { compileProgram, emitted } from "../../generator/compiled.ts";
 import { find } from "../../targets/k8s/manifests.ts";
 import { run, withOracle } from "../support.ts";

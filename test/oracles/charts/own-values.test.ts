@@ -1,7 +1,7 @@
 /** The real chart judges whether an edit has an effect, after an import and under `defaults chart`. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { uniqueBy } from "../../../src/text/lists.ts";
+import { uniqueBy } from "../../../src/base/text/lists.ts";
 import { helm } from "../../../targets/helm/target.ts";
 import { emitted } from "../../generator/compiled.ts";
 import { runs } from "../../generator/runs.ts";
@@ -12,7 +12,7 @@ import {
   runningFacts,
   statedFacts,
   travel,
-} from "../../merged/journeys.ts";
+} from "../../review/merged/journeys.ts";
 import {
   changedKeys,
   editsFor,

@@ -5,10 +5,10 @@ import {
   placement,
   readSettings,
   storageClassOf,
-} from "../../../src/emit/kubernetes/settings.ts";
-import { isMilvus } from "../../../src/model/queries.ts";
-import type { Deployment } from "../../../src/model/schema.ts";
-import { matches } from "../../equivalence/from-kubernetes.ts";
+} from "../../../src/compiler/emit/kubernetes/settings.ts";
+import { isMilvus } from "../../../src/compiler/model/queries.ts";
+import type { Deployment } from "../../../src/compiler/model/schema.ts";
+import { matches } from "../../targets/equivalence/from-kubernetes.ts";
 import type { Tree } from "../../targets/k8s/manifests.ts";
 
 interface Input {

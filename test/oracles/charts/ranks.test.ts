@@ -2,11 +2,11 @@
 import { isDeepStrictEqual } from "node:util";
 import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
+import { parseBytes } from "../../../src/compiler/model/quantity.ts";
 import { diff } from "../../../src/index.ts";
-import { parseBytes } from "../../../src/model/quantity.ts";
 import { targets } from "../../../targets/all.ts";
-import { rankedEdits, rankOn } from "../../changes/ranked-edits.ts";
 import { compileProgram, emitted } from "../../generator/compiled.ts";
+import { rankedEdits, rankOn } from "../../review/changes/ranked-edits.ts";
 import type { Tree } from "../../targets/k8s/manifests.ts";
 import { withOracle } from "../support.ts";
 import { findHelms, merged, renderRelease } from "./render.ts";

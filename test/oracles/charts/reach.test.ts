@@ -1,16 +1,16 @@
-/** The property of test/networks, judged by the rendered chart. With UPDATE=1, it writes the record for that test. */
+/** The property of test/compiler/networks, judged by the rendered chart. With UPDATE=1, it writes the record for that test. */
 import { writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { claimsOf } from "../../networks/claims.ts";
+import { claimsOf } from "../../compiler/networks/claims.ts";
 import {
   problemsOnKubernetes,
   readRecord,
   recordedSamples,
   recordFile,
-} from "../../networks/kubernetes.ts";
-import { operatorObjects } from "../../networks/operator.ts";
-import { samplesFor } from "../../networks/programs.ts";
-import { workloadsOf } from "../../networks/workloads.ts";
+} from "../../compiler/networks/kubernetes.ts";
+import { operatorObjects } from "../../compiler/networks/operator.ts";
+import { samplesFor } from "../../compiler/networks/programs.ts";
+import { workloadsOf } from "../../compiler/networks/workloads.ts";
 import { withOracle } from "../support.ts";
 import { findHelms, objectsIn, renderDependencies, renderRelease } from "./render.ts";
 

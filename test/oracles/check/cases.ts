@@ -2,10 +2,10 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import fc from "fast-check";
-import { fileRules } from "../../../src/rules/file-rules.ts";
-import { yamlOf } from "../../../src/rules/yaml-examples.ts";
+import { fileRules } from "../../../src/compiler/rules/file-rules.ts";
+import { yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
+import { right, wrong } from "../../compiler/rules/yaml-cases.ts";
 import { runs } from "../../generator/runs.ts";
-import { right, wrong } from "../../rules/yaml-cases.ts";
 import { findingsOf, saysRefused } from "./compare.ts";
 import { edits } from "./edits.ts";
 import { mutationsOf } from "./mutations.ts";

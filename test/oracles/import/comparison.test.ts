@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { basename, join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { needPasswords } from "../../../src/operations/kubernetes/passwords.ts";
+import { needPasswords } from "../../../src/review/changes/procedures/passwords.ts";
 import { Cluster, commandsIn } from "../../live/cluster.ts";
 import { findApiServer, newest } from "../api-server.ts";
 import { findHelms } from "../charts/render.ts";

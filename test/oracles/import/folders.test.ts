@@ -15,9 +15,9 @@ import {
 import { dirname, join, relative } from "node:path";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { shellWord } from "../../../src/text/shell.ts";
-import { standalone, variable } from "../../import/files.ts";
+import { shellWord } from "../../../src/base/text/shell.ts";
 import { commandsIn } from "../../live/cluster.ts";
+import { standalone, variable } from "../../review/import/files.ts";
 import { program as milvusc } from "../../support/built.ts";
 import { findCompose } from "../compose-tool.ts";
 import { oracleFolder, run, withOracle } from "../support.ts";

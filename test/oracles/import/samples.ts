@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
 import { parse } from "yaml";
-import { composeFiles, resource } from "../../import/files.ts";
+import { composeFiles, resource } from "../../review/import/files.ts";
 import { leaves } from "./mutations.ts";
 
 /** `MILVUSC_FILES` names another folder of deployments. */

@@ -5,9 +5,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { runningView } from "../../../src/doctor/running.ts";
-import { loadYaml } from "../../../src/read/yaml.ts";
-import { reader } from "../../../targets/compose/read/reader.ts";
+import { loadYaml } from "../../../src/compiler/read/yaml.ts";
+import { runningView } from "../../../src/operate/doctor/running.ts";
+import { reader } from "../../../src/review/readers/compose/reader.ts";
 import { milvusc } from "../../support/command-line.ts";
 
 const setting = "data-check-script file";

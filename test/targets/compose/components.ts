@@ -7,7 +7,7 @@ import type {
   TemplatePart,
   Variable,
   Volume,
-} from "../../../src/model/schema.ts";
+} from "../../../src/compiler/model/schema.ts";
 
 export const gibi = 2 ** 30;
 

@@ -1,6 +1,6 @@
 /** `label` in `target compose`, and the notes about what a Compose file leaves to the user. */
 import { describe, expect, test } from "vitest";
-import { imported } from "../../import/support.ts";
+import { imported } from "../../review/import/support.ts";
 import { milvusc } from "../../support/command-line.ts";
 import { compiled } from "./support.ts";
 

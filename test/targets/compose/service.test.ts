@@ -1,9 +1,14 @@
 /** Parts of services: resources, volumes, health, ports, configuration, names. */
 import { describe, expect, test } from "vitest";
-import { plain } from "../../../src/emit/artifact.ts";
-import { nestSettings } from "../../../src/emit/settings-file.ts";
-import { takeName } from "../../../src/emit/target.ts";
-import type { Check, Component, Deployment, TargetSetting } from "../../../src/model/schema.ts";
+import { plain } from "../../../src/compiler/emit/artifact.ts";
+import { nestSettings } from "../../../src/compiler/emit/settings-file.ts";
+import { takeName } from "../../../src/compiler/emit/target.ts";
+import type {
+  Check,
+  Component,
+  Deployment,
+  TargetSetting,
+} from "../../../src/compiler/model/schema.ts";
 import {
   composeBytes,
   composeCpus,

@@ -1,8 +1,8 @@
 /** Shared settings of services are written once, and no service gets settings of others. */
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { noted, plain, type Yaml } from "../../../src/emit/artifact.ts";
-import { printYaml } from "../../../src/emit/yaml.ts";
+import { noted, plain, type Yaml } from "../../../src/compiler/emit/artifact.ts";
+import { printYaml } from "../../../src/compiler/emit/yaml.ts";
 import { type Service, share } from "../../../targets/compose/shared.ts";
 
 function service(name: string, fields: Readonly<Record<string, Yaml>>, group = "all"): Service {

@@ -1,9 +1,10 @@
 /** Compiles deployments to a Compose file, as plain values and as text. */
-import { plain } from "../../../src/emit/artifact.ts";
-import { produce } from "../../../src/emit/produce.ts";
-import { type IrPath, Origins, type Resolved } from "../../../src/model/origins.ts";
-import type { Deployment } from "../../../src/model/schema.ts";
-import { spanOf } from "../../../src/text/source.ts";
+
+import { spanOf } from "../../../src/base/text/source.ts";
+import { plain } from "../../../src/compiler/emit/artifact.ts";
+import { produce } from "../../../src/compiler/emit/produce.ts";
+import { type IrPath, Origins, type Resolved } from "../../../src/compiler/model/origins.ts";
+import type { Deployment } from "../../../src/compiler/model/schema.ts";
 import { composeFile } from "../../../targets/compose/compose-file.ts";
 import { layOut } from "../../../targets/compose/layout.ts";
 import { compose } from "../../../targets/compose/target.ts";

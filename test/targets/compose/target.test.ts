@@ -1,8 +1,8 @@
 /** Whole files, read as YAML 1.1 and as YAML 1.2, with hostile texts at each place. */
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { readStamp } from "../../../src/emit/stamp.ts";
-import { type Component, Deployment } from "../../../src/model/schema.ts";
+import { readStamp } from "../../../src/compiler/emit/stamp.ts";
+import { type Component, Deployment } from "../../../src/compiler/model/schema.ts";
 import { compose } from "../../../targets/compose/target.ts";
 import { component, host, variables } from "./components.ts";
 import { distributed, standalone } from "./deployments.ts";

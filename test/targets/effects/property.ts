@@ -3,8 +3,8 @@
  * what is left out. test/oracles/charts/effects.test.ts renders the charts, and records what they leave out.
  */
 import { fileURLToPath } from "node:url";
-import { plain } from "../../../src/emit/artifact.ts";
-import { contentHash } from "../../../src/text/hash.ts";
+import { contentHash } from "../../../src/base/text/hash.ts";
+import { plain } from "../../../src/compiler/emit/artifact.ts";
 import { targets } from "../../../targets/all.ts";
 import { compileProgram, emitted } from "../../generator/compiled.ts";
 import { clusters, groups, meetings } from "./cases.ts";

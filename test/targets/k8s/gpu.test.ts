@@ -1,6 +1,6 @@
 /** A pool of GPUs: the classes of its pods, and how they are replaced. */
 import { expect, test } from "vitest";
-import { imported, installed } from "../../import/support.ts";
+import { imported, installed } from "../../review/import/support.ts";
 import { milvusc } from "../../support/command-line.ts";
 import { find, manifests, resolveText } from "./manifests.ts";
 

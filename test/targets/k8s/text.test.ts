@@ -1,9 +1,9 @@
 /** Processes receive values exactly as they were written. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { layOut } from "../../../src/emit/kubernetes/layout.ts";
-import { literal, renderTexts } from "../../../src/emit/kubernetes/text.ts";
-import type { Component, Template, TemplatePart } from "../../../src/model/schema.ts";
+import { layOut } from "../../../src/compiler/emit/kubernetes/layout.ts";
+import { literal, renderTexts } from "../../../src/compiler/emit/kubernetes/text.ts";
+import type { Component, Template, TemplatePart } from "../../../src/compiler/model/schema.ts";
 import { partRenderer } from "../../../targets/k8s/names.ts";
 import { runs } from "../../generator/runs.ts";
 import { resolveText } from "./manifests.ts";

@@ -1,8 +1,8 @@
 /** The file of own values is a part of its program, for each command. */
 import { rmSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
-import { links } from "../../../src/service/names.ts";
-import { Program } from "../../../src/service/program.ts";
+import { links } from "../../../src/editor/names.ts";
+import { Program } from "../../../src/editor/program.ts";
 import { createRepository } from "../../support/repository.ts";
 
 const release = `cluster p distributed <

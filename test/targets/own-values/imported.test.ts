@@ -1,8 +1,8 @@
 /** After an import, each edit of a statement changes the output, or is an error. An oracle also renders the chart. */
 import { expect, test } from "vitest";
-import { chartNamed } from "../../../src/catalog/charts/index.ts";
-import { emittedFor } from "../../../src/emit/emitted.ts";
-import { valueEntries } from "../../../src/model/value-keys.ts";
+import { chartNamed } from "../../../src/compiler/catalog/charts/index.ts";
+import { emittedFor } from "../../../src/compiler/emit/emitted.ts";
+import { valueEntries } from "../../../src/compiler/model/value-keys.ts";
 import { helm } from "../../../targets/helm/target.ts";
 import { operator } from "../../../targets/operator/target.ts";
 import { outcomesOfEdits, releases, resource } from "./imported.ts";

@@ -1,8 +1,8 @@
 /** `values`, `set`, `defaults chart`, `omit` and `passwords`, through the API. */
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
+import { inlineValues } from "../../../src/compiler/model/value-keys.ts";
 import { build } from "../../../src/index.ts";
-import { inlineValues } from "../../../src/model/value-keys.ts";
 import { described } from "../../support/compile.ts";
 
 async function built(statements, own, settings = "defaults chart", target = "helm") {

@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
 import { parse } from "yaml";
-import { withoutValues } from "../../../src/operations/kubernetes/passwords.ts";
+import { withoutValues } from "../../../src/review/changes/procedures/passwords.ts";
 import { milvusc } from "../../support/command-line.ts";
 import { createRepository } from "../../support/repository.ts";
 

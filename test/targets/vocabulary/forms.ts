@@ -4,12 +4,12 @@
  */
 import type { ArgumentType } from "../../../grammar/arguments.ts";
 import { describeForm, type Form } from "../../../grammar/entry.ts";
-import { bind } from "../../../src/bind/bind.ts";
-import type { Body, Bound } from "../../../src/bind/bound.ts";
-import { locate } from "../../../src/syntax/find.ts";
-import { documentOf } from "../../../src/syntax/parse.ts";
-import { groupBy, uniqueBy } from "../../../src/text/lists.ts";
-import type { Span } from "../../../src/text/source.ts";
+import { groupBy, uniqueBy } from "../../../src/base/text/lists.ts";
+import type { Span } from "../../../src/base/text/source.ts";
+import { bind } from "../../../src/compiler/bind/bind.ts";
+import type { Body, Bound } from "../../../src/compiler/bind/bound.ts";
+import { locate } from "../../../src/compiler/syntax/find.ts";
+import { documentOf } from "../../../src/compiler/syntax/parse.ts";
 import { argumentValues, type Sample, typeValues } from "./samples.ts";
 
 const marked = /«(?:([^|»]*)\|)?(.*?)»/;

@@ -3,12 +3,12 @@
  * That holds for each form of a statement, and with all its optional parts together.
  */
 import { expect, test } from "vitest";
-import type { Checked } from "../../../src/compile.ts";
-import { plain } from "../../../src/emit/artifact.ts";
-import type { Target } from "../../../src/emit/target.ts";
-import type { Resolved } from "../../../src/model/origins.ts";
-import { groupBy } from "../../../src/text/lists.ts";
-import { once } from "../../../src/text/once.ts";
+import { groupBy } from "../../../src/base/text/lists.ts";
+import { once } from "../../../src/base/text/once.ts";
+import type { Checked } from "../../../src/compiler/compile.ts";
+import { plain } from "../../../src/compiler/emit/artifact.ts";
+import type { Target } from "../../../src/compiler/emit/target.ts";
+import type { Resolved } from "../../../src/compiler/model/origins.ts";
 import { targets } from "../../../targets/all.ts";
 import { compileWith, errorsOf } from "../../generator/compiled.ts";
 import { derivedFrom, after as textAfter, before as textBefore } from "./forms.ts";

@@ -1,10 +1,15 @@
 /** What all procedures know of their cluster: its state, its copies, and the program's plan against it. */
-import type { Refusal } from "../../../apply/installer.ts";
-import { type Plan, planOf } from "../../../apply/plan.ts";
-import { settlePlan } from "../../../apply/procedures/decisions.ts";
-import type { Copy, ProcedureReader, ProcedureState } from "../../../apply/procedures/state.ts";
-import type { UpgradeContext } from "../../../changes/platform.ts";
-import { pathWord } from "../../../text/shell.ts";
+
+import { pathWord } from "../../../base/text/shell.ts";
+import type { Refusal } from "../../../operate/apply/installer.ts";
+import { type Plan, planOf } from "../../../operate/apply/plan.ts";
+import { settlePlan } from "../../../operate/apply/procedures/decisions.ts";
+import type {
+  Copy,
+  ProcedureReader,
+  ProcedureState,
+} from "../../../operate/apply/procedures/state.ts";
+import type { UpgradeContext } from "../../../review/changes/platform.ts";
 import type { Session } from "../session.ts";
 
 export interface Cluster extends Session {
@@ -48,13 +53,13 @@ export async function openReader(session: Session): Promise<ProcedureReader> {
   const { engine, context } = installer.doctorOptions;
 
   if (engine === "docker" || engine === "podman") {
-    const { Engine } = await import("../../../running/docker/engine.ts");
-    const { readOnDocker } = await import("../../../apply/procedures/docker.ts");
+    const { Engine } = await import("../../../operate/running/docker/engine.ts");
+    const { readOnDocker } = await import("../../../operate/apply/procedures/docker.ts");
     return readOnDocker(built, new Engine(engine, environment));
   }
 
-  const { Namespace } = await import("../../../apply/kubernetes/namespace.ts");
-  const { readOnKubernetes } = await import("../../../apply/procedures/kubernetes.ts");
+  const { Namespace } = await import("../../../operate/apply/kubernetes/namespace.ts");
+  const { readOnKubernetes } = await import("../../../operate/apply/procedures/kubernetes.ts");
   return readOnKubernetes(built.view, new Namespace(built.view, environment, context));
 }
 

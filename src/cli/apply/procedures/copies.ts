@@ -1,14 +1,15 @@
 /** `apply --rollback` and `apply --delete-copy`: the two uses of a copy. */
-import { refuseRollback, settledCodes } from "../../../apply/procedures/decisions.ts";
-import { createDeletionJob, withInstalledRoles } from "../../../apply/procedures/jobs.ts";
-import { describeCopy } from "../../../apply/procedures/state.ts";
-import type { Rolling } from "../../../changes/platform.ts";
-import { projectVariables } from "../../../operations/docker/variables.ts";
-import { createCopyingJob } from "../../../operations/upgrade/job.ts";
-import { externalStores } from "../../../operations/upgrade/notes.ts";
-import { createRollingJob } from "../../../operations/upgrade/rolling-job.ts";
-import type { View } from "../../../read/view.ts";
-import { listed } from "../../../text/lists.ts";
+
+import { listed } from "../../../base/text/lists.ts";
+import type { View } from "../../../compiler/read/view.ts";
+import { refuseRollback, settledCodes } from "../../../operate/apply/procedures/decisions.ts";
+import { createDeletionJob, withInstalledRoles } from "../../../operate/apply/procedures/jobs.ts";
+import { describeCopy } from "../../../operate/apply/procedures/state.ts";
+import { createCopyingJob } from "../../../operate/scripts/upgrade/job.ts";
+import { externalStores } from "../../../operate/scripts/upgrade/notes.ts";
+import { createRollingJob } from "../../../operate/scripts/upgrade/rolling-job.ts";
+import type { Rolling } from "../../../review/changes/platform.ts";
+import { projectVariables } from "../../../review/changes/procedures/compose-variables.ts";
 import { applyCommand, type Cluster, type Decision, type Procedure } from "./cluster.ts";
 import { renderJob } from "./script-run.ts";
 import { compileProgram } from "./versions.ts";

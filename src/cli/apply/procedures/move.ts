@@ -1,15 +1,16 @@
 /** `apply --move`: runs the script that `build --script` would write. */
-import type { Refusal } from "../../../apply/installer.ts";
-import { settledCodes } from "../../../apply/procedures/decisions.ts";
-import { createMoveEnding } from "../../../apply/procedures/jobs.ts";
-import { comparisonOf } from "../../../changes/pair.ts";
-import type { ProcedureObstacle } from "../../../changes/platform.ts";
-import { joinMoves } from "../../../changes/procedures/joined.ts";
-import { isStep, moveFor } from "../../../changes/procedures/procedure.ts";
-import type { Step } from "../../../changes/step.ts";
-import { readStamp } from "../../../emit/stamp.ts";
-import { planBuild } from "../../../guard/plan.ts";
-import { renderScript } from "../../../operations/scripts.ts";
+
+import { readStamp } from "../../../compiler/emit/stamp.ts";
+import type { Refusal } from "../../../operate/apply/installer.ts";
+import { settledCodes } from "../../../operate/apply/procedures/decisions.ts";
+import { createMoveEnding } from "../../../operate/apply/procedures/jobs.ts";
+import { renderScript } from "../../../operate/scripts/scripts.ts";
+import { comparisonOf } from "../../../review/changes/pair.ts";
+import type { ProcedureObstacle } from "../../../review/changes/platform.ts";
+import { joinMoves } from "../../../review/changes/procedures/joined.ts";
+import { isStep, moveFor } from "../../../review/changes/procedures/procedure.ts";
+import type { Step } from "../../../review/changes/step.ts";
+import { planBuild } from "../../../review/guard/plan.ts";
 import {
   applyCommand,
   type Cluster,

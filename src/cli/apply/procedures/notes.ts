@@ -1,10 +1,10 @@
 /** What the plans of a plain `apply` and of `destroy` say about upgrades and their copies. */
 
-import type { Destruction } from "../../../apply/installer.ts";
-import { type Plan, withFindings } from "../../../apply/plan.ts";
-import { describeCopy, mentionCopies } from "../../../apply/procedures/state.ts";
-import { compareVersions } from "../../../catalog/version.ts";
-import { Failure } from "../../../running/tools.ts";
+import { compareVersions } from "../../../compiler/catalog/version.ts";
+import type { Destruction } from "../../../operate/apply/installer.ts";
+import { type Plan, withFindings } from "../../../operate/apply/plan.ts";
+import { describeCopy, mentionCopies } from "../../../operate/apply/procedures/state.ts";
+import { Failure } from "../../../operate/running/tools.ts";
 import type { Session } from "../session.ts";
 import { openReader } from "./cluster.ts";
 

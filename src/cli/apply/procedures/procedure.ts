@@ -1,12 +1,12 @@
 /** Plans the procedure of an option such as `--upgrade copy`, shows it, asks, and has its script run. */
-import type { Refusal } from "../../../apply/installer.ts";
-import { nothingInstalled } from "../../../apply/installer.ts";
-import { type Plan, planOf, withFindings } from "../../../apply/plan.ts";
-import { refuseLocked } from "../../../apply/procedures/decisions.ts";
-import { mentionCopies } from "../../../apply/procedures/state.ts";
-import { renderPlan } from "../../../apply/render.ts";
-import type { Outcome } from "../../../apply/report.ts";
-import { loadTarget } from "../../../operations/upgrade/plan.ts";
+import type { Refusal } from "../../../operate/apply/installer.ts";
+import { nothingInstalled } from "../../../operate/apply/installer.ts";
+import { type Plan, planOf, withFindings } from "../../../operate/apply/plan.ts";
+import { refuseLocked } from "../../../operate/apply/procedures/decisions.ts";
+import { mentionCopies } from "../../../operate/apply/procedures/state.ts";
+import { renderPlan } from "../../../operate/apply/render.ts";
+import type { Outcome } from "../../../operate/apply/report.ts";
+import { loadTarget } from "../../../operate/scripts/upgrade/plan.ts";
 import { isAgreed, refuse, type Session } from "../session.ts";
 import {
   applyCommand,

@@ -1,6 +1,11 @@
 /** Counts the rows before and after an upgrade or a move. */
-import { countRows, countSeconds, explainMissingClient } from "../../../apply/procedures/rows.ts";
-import { HostError, UsageError } from "../../../host/host.ts";
+
+import { HostError, UsageError } from "../../../base/host/host.ts";
+import {
+  countRows,
+  countSeconds,
+  explainMissingClient,
+} from "../../../operate/apply/procedures/rows.ts";
 import { retyped } from "../../command.ts";
 import { collect } from "../../doctor/observe.ts";
 import type { Session } from "../session.ts";

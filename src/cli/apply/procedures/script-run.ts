@@ -1,14 +1,14 @@
 /** Runs the script of a procedure, and reports how it has ended. The script holds the lock throughout. */
 import { chartFile } from "../../../../targets/helm/header.ts";
 import { layOutRelease } from "../../../../targets/helm/layout.ts";
-import { planRepository } from "../../../apply/helm/chart.ts";
-import type { Plan } from "../../../apply/plan.ts";
-import type { Outcome } from "../../../apply/report.ts";
-import { type RunningScript, startScript } from "../../../host/script.ts";
-import { renderUpgradeScript } from "../../../operations/scripts.ts";
-import { scriptName } from "../../../operations/upgrade/commands.ts";
-import type { UpgradeJob } from "../../../operations/upgrade/job.ts";
-import { Failure, Interruption, Tools } from "../../../running/tools.ts";
+import { type RunningScript, startScript } from "../../../base/host/script.ts";
+import { planRepository } from "../../../operate/apply/helm/chart.ts";
+import type { Plan } from "../../../operate/apply/plan.ts";
+import type { Outcome } from "../../../operate/apply/report.ts";
+import { Failure, Interruption, Tools } from "../../../operate/running/tools.ts";
+import { renderUpgradeScript } from "../../../operate/scripts/scripts.ts";
+import { scriptName } from "../../../operate/scripts/upgrade/commands.ts";
+import type { UpgradeJob } from "../../../operate/scripts/upgrade/job.ts";
 import { conclude } from "../finding.ts";
 import { catchFailure } from "../session.ts";
 import type { Cluster, Procedure } from "./cluster.ts";

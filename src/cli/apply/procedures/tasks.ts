@@ -1,8 +1,8 @@
-/** The tasks that a script hands over to `apply`. src/operations/shell/steps.sh lists them. */
-import type { Installer, Refusal } from "../../../apply/installer.ts";
-import { withEarlierRemnants } from "../../../apply/kubernetes/operator/remnants.ts";
-import type { Plan } from "../../../apply/plan.ts";
-import { Failure } from "../../../running/tools.ts";
+/** The tasks that a script hands over to `apply`. src/operate/scripts/shell/steps.sh lists them. */
+import type { Installer, Refusal } from "../../../operate/apply/installer.ts";
+import { withEarlierRemnants } from "../../../operate/apply/kubernetes/operator/remnants.ts";
+import type { Plan } from "../../../operate/apply/plan.ts";
+import { Failure } from "../../../operate/running/tools.ts";
 import { writeFolders } from "../../build/folders.ts";
 import { createRun } from "../finding.ts";
 import { catchFailure, isAgreed, requireSamePlan } from "../session.ts";

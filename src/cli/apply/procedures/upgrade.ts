@@ -1,16 +1,17 @@
 /** `apply --upgrade`: the program has the new version, and the cluster tells the old one. */
-import type { Refusal } from "../../../apply/installer.ts";
-import { findOverlays } from "../../../apply/kubernetes/manifests/find-overlays.ts";
-import { chooseOldVersion, settledCodes } from "../../../apply/procedures/decisions.ts";
-import { withInstalledRoles } from "../../../apply/procedures/jobs.ts";
-import type { ProcedureObstacle } from "../../../changes/platform.ts";
-import { createCopyingJob } from "../../../operations/upgrade/job.ts";
-import { changeNotes, externalStores } from "../../../operations/upgrade/notes.ts";
-import { findDiskOff } from "../../../operations/upgrade/plan.ts";
-import { findBasicObstacle, findObstacle } from "../../../operations/upgrade/rolling.ts";
-import { createRollingJob, findBackup } from "../../../operations/upgrade/rolling-job.ts";
-import { restoreNotes, rollingNotes } from "../../../operations/upgrade/rolling-steps.ts";
-import { listed } from "../../../text/lists.ts";
+
+import { listed } from "../../../base/text/lists.ts";
+import type { Refusal } from "../../../operate/apply/installer.ts";
+import { findOverlays } from "../../../operate/apply/kubernetes/manifests/find-overlays.ts";
+import { chooseOldVersion, settledCodes } from "../../../operate/apply/procedures/decisions.ts";
+import { withInstalledRoles } from "../../../operate/apply/procedures/jobs.ts";
+import { createCopyingJob } from "../../../operate/scripts/upgrade/job.ts";
+import { changeNotes, externalStores } from "../../../operate/scripts/upgrade/notes.ts";
+import { findDiskOff } from "../../../operate/scripts/upgrade/plan.ts";
+import { findBasicObstacle, findObstacle } from "../../../operate/scripts/upgrade/rolling.ts";
+import { createRollingJob, findBackup } from "../../../operate/scripts/upgrade/rolling-job.ts";
+import { restoreNotes, rollingNotes } from "../../../operate/scripts/upgrade/rolling-steps.ts";
+import type { ProcedureObstacle } from "../../../review/changes/platform.ts";
 import { applyCommand, type Cluster, type Decision } from "./cluster.ts";
 import { renderJob } from "./script-run.ts";
 import { compileProgram, refuseLeap, withVersion } from "./versions.ts";

@@ -1,18 +1,19 @@
 /** Gives the edited program another version of Milvus, to learn what an upgrade needs in between. */
-import type { Refusal } from "../../../apply/installer.ts";
-import { findOldestVersion } from "../../../apply/procedures/state.ts";
-import type { RoleName } from "../../../catalog/lines.ts";
-import { lineName, lineNamed, lineOf } from "../../../catalog/version.ts";
+
+import { listed } from "../../../base/text/lists.ts";
+import type { RoleName } from "../../../compiler/catalog/lines.ts";
+import { lineName, lineNamed, lineOf } from "../../../compiler/catalog/version.ts";
+import type { Refusal } from "../../../operate/apply/installer.ts";
+import { findOldestVersion } from "../../../operate/apply/procedures/state.ts";
 import {
   loadTarget,
   planVersions,
   type UpgradeRequest,
   upgradePath,
-} from "../../../operations/upgrade/plan.ts";
-import { rewrite, sameClusterIn } from "../../../operations/upgrade/rewrite.ts";
-import { type ClusterVersion, successorsAt } from "../../../operations/upgrade/versions.ts";
-import { Sources } from "../../../repository/files/sources.ts";
-import { listed } from "../../../text/lists.ts";
+} from "../../../operate/scripts/upgrade/plan.ts";
+import { rewrite, sameClusterIn } from "../../../operate/scripts/upgrade/rewrite.ts";
+import { type ClusterVersion, successorsAt } from "../../../operate/scripts/upgrade/versions.ts";
+import { Sources } from "../../../review/repository/files/sources.ts";
 import { compilerFor, openProgram } from "../../commands/upgrade.ts";
 import { unifiedDifference } from "../../unified-diff.ts";
 import { applyCommand, type Cluster } from "./cluster.ts";

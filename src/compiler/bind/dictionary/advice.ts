@@ -1,0 +1,54 @@
+/** Puts the statements and notes of an answer into one help. */
+import { groupBy } from "../../../base/text/lists.ts";
+import { entryAt, sharedBlocks } from "./elsewhere.ts";
+import { headFrom, type Question } from "./question.ts";
+import type { StatementPath } from "./term.ts";
+
+export interface Answer {
+  readonly paths: readonly StatementPath[];
+  readonly notes: readonly string[];
+}
+
+export interface Translation {
+  readonly help: string;
+  /** Our statement, if it can be written in the place of the word. */
+  readonly inPlace?: string;
+}
+
+export function adviceFor(answer: Answer, question: Question): Translation {
+  const notes = new Set(answer.notes);
+  // A second `storage etcd` would be an error.
+  const needed = answer.paths.filter(
+    (path) => !question.stores.some((store) => path.join() === `storage ${store}`),
+  );
+  const paths = needed.length > 0 ? needed : answer.paths;
+  if (paths.length === 0) return { help: [...notes].join(" ") };
+  const shared = Math.min(...paths.map((path) => sharedBlocks(path, question)));
+  for (const path of shared === 0 ? paths : []) {
+    const { name, values } = headFrom(path[0] ?? "");
+    const store = values[0]?.text.text ?? "";
+    if (name === "storage" && question.stores.includes(store))
+      notes.add(`Merge it with the \`${store}\` that \`storage\` lists already.`);
+    if (isForAllTargets(path)) notes.add("Helm and the operator read `target k8s` too.");
+  }
+  const statement = merged(paths.map((path) => path.slice(shared)));
+  const rest = [`\`${statement}\`.`, ...notes].join(" ");
+  if (shared === question.around.length) return { help: `Write ${rest}`, inPlace: statement };
+  const block = shared === 0 ? "the cluster" : `\`${paths[0]?.[shared - 1]}\``;
+  return { help: `Directly in ${block}, write ${rest}` };
+}
+
+function isForAllTargets([block, setting = ""]: StatementPath): boolean {
+  if (block !== "target k8s" || /^out |^namespace \S+ dedicated$/.test(setting)) return false;
+  return ["target helm", "target operator"].every((other) => entryAt([other, setting]));
+}
+
+/** Statements with the same head share one block. */
+function merged(paths: readonly StatementPath[]): string {
+  return [...groupBy(paths, ([head]) => head)]
+    .map(([head, same]) => {
+      const inner = same.map((path) => path.slice(1)).filter((path) => path.length > 0);
+      return inner.length === 0 ? head : `${head} { ${merged(inner)} }`;
+    })
+    .join("; ");
+}

@@ -1,0 +1,73 @@
+/** Our own statements with arguments in the style of Kubernetes, such as `service LoadBalancer`. */
+import { type Entry, own } from "../../../../grammar/entry.ts";
+import type * as ast from "../../syntax/ast.ts";
+import { matchForms } from "../forms.ts";
+import {
+  authorizationSwitch,
+  everyEffect,
+  rootSecret,
+  serviceType,
+  spreadKind,
+  stopTimeout,
+  toleration,
+} from "./conversions.ts";
+import {
+  fieldOf,
+  ownValues,
+  plainWord,
+  type Question,
+  surroundingsIn,
+  valuesOf,
+  valueText,
+} from "./question.ts";
+import { asValue } from "./term.ts";
+
+/** Each returns undefined for arguments that it does not recognize. */
+const corrections: Readonly<Record<string, (question: Question) => string | undefined>> = {
+  authorization: (question) =>
+    /^(?:|true|false|enabled|disabled)$/.test(valuesOf(question).join())
+      ? authorizationSwitch(question)
+      : undefined,
+  "node-label": (question) => {
+    const pair = valuesOf(question);
+    return pair.length === 2 ? `node-label ${pair.map(asValue).join(" ")}` : undefined;
+  },
+  root: rootSecret,
+  service: (question) => {
+    const [type = ""] = ownValues(fieldOf(question.written, "type") ?? question.written);
+    return /^(?:loadbalancer|nodeport|clusterip)$/.test(plainWord(type))
+      ? serviceType(question)
+      : undefined;
+  },
+  spread: (question) =>
+    /node|host|zone/.test(valuesOf(question).join()) ? spreadKind(question) : undefined,
+  "stop-timeout": stopTimeout,
+  tolerate: toleration,
+};
+
+/** The user's statement under our name and without its block. Undefined if its arguments fit no form. */
+export function rightHead(name: string, entry: Entry, question: Question): string | undefined {
+  const corrected = own(corrections, name)?.(question);
+  if (corrected !== undefined) return corrected;
+  const items = question.written?.items.map(({ values }) => values) ?? [];
+  if (matchForms(entry, items.flat()).kind !== "fits") return undefined;
+  return `${name} ${items.map((values) => values.map(valueText).join(" ")).join(", ")}`.trim();
+}
+
+/** For a setting in its right block. */
+export function helpForArguments(written: ast.Entry): string | undefined {
+  const word = written.name.text;
+  const values = ownValues(written).join(" ");
+  if (word === "credentials" && /^env\b/.test(values))
+    return "Write `credentials { access-key env USER_VARIABLE; secret-key env PASSWORD_VARIABLE }`.";
+
+  const question = { ...surroundingsIn(undefined), word, written };
+  const isTaint = word === "tolerate" && /=|NoSchedule|NoExecute|Equal/.test(values);
+  const isLabel = word === "node-label" && /^\S+=\S+$/.test(values);
+  const isReference = word === "root" && /^secret \S+ key \S+$/.test(values);
+  const isTopology = word === "spread" && /^nodes?$|hostname|\/zone/.test(values);
+  const lacksPort = word === "service" && plainWord(values) === "nodeport";
+  const isKnown = isTaint || isLabel || isReference || isTopology || lacksPort;
+  const statement = isKnown ? corrections[word]?.(question) : undefined;
+  return statement && `Write \`${statement}\`.${isTaint ? ` ${everyEffect}` : ""}`;
+}

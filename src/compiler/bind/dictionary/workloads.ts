@@ -1,0 +1,187 @@
+/** The dictionary's words for pods and their workloads. */
+import { podSettings } from "../../../../grammar/pod-fields.ts";
+import { listed } from "../../../base/text/lists.ts";
+import {
+  cloudIdentity,
+  everyEffect,
+  placeHead,
+  probeTimes,
+  replicaCount,
+  replicaRange,
+  resourceRanges,
+  spreadKind,
+  stopTimeout,
+  storageClass,
+  toleration,
+} from "./conversions.ts";
+import type { Term } from "./term.ts";
+
+const place = "target TARGET > place COMPONENT";
+const placeKeywords = ["node-label", "tolerate", ...podSettings.map(({ keyword }) => keyword)];
+const components = "role storage attu backup";
+
+export const workloadTerms: readonly Term[] = [
+  {
+    words: "nodeSelector | nodeLabels nodePool nodeGroup",
+    write: `${place} > node-label $KEY $VALUE`,
+  },
+  {
+    words: "| place placement scheduling",
+    write: `${place} { … }`,
+    convert: placeHead,
+    keepsBlock: true,
+    note: `\`place\` takes ${listed(placeKeywords.map((keyword) => `\`${keyword}\``))}.`,
+  },
+  { words: "| label selector", in: "place", write: `${place} > node-label $KEY $VALUE` },
+  {
+    words: "tolerations | taints tolerate",
+    write: `${place} > tolerate KEY VALUE`,
+    convert: toleration,
+    note: everyEffect,
+  },
+  ...podSettings.map(({ field, otherWords, keyword, argument }) => ({
+    words: otherWords ? `${field} | ${otherWords}` : field,
+    write: `${place} > ${keyword} $${argument}`,
+  })),
+  {
+    words:
+      "topologySpreadConstraints podAntiAffinity | topologySpread topologyKey antiAffinity zones",
+    write: "ROLE > spread host",
+    convert: spreadKind,
+    note: "`spread` takes `host` or `zone`. It is strict: a pod stays pending rather than make the spread uneven.",
+  },
+  {
+    words: "resources | requests limits reservations",
+    write: "ROLE > cpu 1..2; memory 4Gi..8Gi",
+    convert: resourceRanges,
+    note: "A range is `REQUEST..LIMIT`.",
+  },
+  { words: "replicas | replicaCount", write: "querynode x3", convert: replicaCount },
+  {
+    words: "hpa | HorizontalPodAutoscaler autoscaling autoscale autoscaler minReplicas maxReplicas",
+    write: "querynode x2..8",
+    convert: replicaRange,
+  },
+  {
+    words: "env extraEnv | extraEnvVars envVars environment",
+    write: 'ROLE > variables > $NAME "$VALUE"',
+  },
+  {
+    words: "envFrom | secretKeyRef valueFrom",
+    write: 'ROLE > variables > VARIABLE secret $SECRET "$KEY"',
+    fields: { SECRET: "name secret" },
+    note: "Name each variable.",
+  },
+  {
+    words: "volumeMounts | volumes extraVolumes extraVolumeMounts",
+    in: "role target cluster",
+    write: 'ROLE > mount "$PATH" { configmap NAME }',
+    fields: { PATH: "mountPath path" },
+    note: "That mounts a ConfigMap. For data, set `disk`.",
+  },
+  {
+    words: "persistence | size storage pvc volumeClaimTemplates persistentVolumeClaim",
+    in: components,
+    write: "ROLE > disk $SIZE",
+    fields: { SIZE: "size storage" },
+    separateField: "storageClass storageClassName",
+    note: "`disk off` keeps no data.",
+  },
+  {
+    words: "| disk persistence pvc",
+    in: "cluster target",
+    write: "storage minio > disk $SIZE",
+    separateField: "storageClass storageClassName",
+    note: "Each store and each role has a `disk` of its own.",
+  },
+  {
+    words: "storageClassName | storageClass",
+    write: "target TARGET > storage-class COMPONENT CLASS",
+    convert: storageClass,
+  },
+  {
+    words: "| existingClaim",
+    write: "target helm > claims > existing COMPONENT $CLAIM",
+  },
+  {
+    words: "livenessProbe | readinessProbe startupProbe probes",
+    write: "ROLE > healthcheck > interval 30s; start 90s",
+    convert: probeTimes,
+  },
+  {
+    words: "terminationGracePeriodSeconds | terminationGracePeriod gracePeriod stop_grace_period",
+    write: "ROLE > stop-timeout 60s",
+    convert: stopTimeout,
+  },
+  {
+    words: "imagePullSecrets | pullSecrets registrySecret",
+    write: "target TARGET > pull-secret $NAME",
+  },
+  {
+    words: "imageRegistry | mirror registryMirror repository",
+    write: 'registry "$REGISTRY"',
+  },
+  { words: "| tag imageTag version", in: "role cluster", write: "milvus $VERSION" },
+  {
+    words: "serviceAccount IRSA | serviceAccountName iam iamRole roleArn useIAM workloadIdentity",
+    write: 'target TARGET > identity aws "ROLE_ARN"',
+    convert: cloudIdentity,
+    note:
+      "`identity` also takes `gcp` and `azure`, and applies to stores without `credentials`. milvusc chooses the " +
+      "names of the ServiceAccounts. `annotate serviceaccount roles KEY VALUE` annotates them.",
+  },
+  { words: "podLabels", write: "target TARGET > label pod COMPONENT $KEY $VALUE" },
+  { words: "podAnnotations", write: "target TARGET > annotate pod COMPONENT $KEY $VALUE" },
+  {
+    words: "labels | commonLabels additionalLabels extraLabels",
+    write: "target TARGET > label object COMPONENT $KEY $VALUE",
+    note: "In place of `object`, you can name one kind, such as `pod` or `service`.",
+  },
+  {
+    words: "annotations | annotate commonAnnotations",
+    write: "target TARGET > annotate pod COMPONENT $KEY $VALUE",
+    note: "In place of `pod`, you can name another kind, such as `service`, or `object` for all kinds.",
+  },
+  {
+    words: "PodDisruptionBudget | pdb disruptionBudget minAvailable maxUnavailable",
+    note: "Each component with several pods gets a PodDisruptionBudget with `maxUnavailable: 1`.",
+  },
+  {
+    words: "ResourceQuota | quota LimitRange",
+    note: "Write this object yourself, from the line `Quota:` in the output's header: see `milvusc explain sizes`.",
+  },
+  {
+    words: "| activeStandby",
+    write: "mixcoord x2",
+    note: "The second coordinator is a standby.",
+  },
+  {
+    words: "| enabled",
+    note: "Remove it. A statement turns its feature on, and the mode of the cluster decides which roles run.",
+  },
+  { words: "| openshift scc", write: "target TARGET > user-ids assigned" },
+  {
+    words: "| podSecurity",
+    write: "target k8s > namespace NAMESPACE dedicated",
+    note: "That enforces the level `restricted`. The pods of the chart meet only `baseline`.",
+  },
+  { words: "| ephemeral-storage emptyDir", in: "role", write: "ROLE > disk $SIZE" },
+  {
+    words: "| class",
+    in: "disk storage",
+    write: "target TARGET > storage-class COMPONENT CLASS",
+    convert: storageClass,
+  },
+  {
+    words: "| role",
+    in: "external to",
+    write: 'target TARGET > identity aws "ROLE_ARN"',
+    convert: cloudIdentity,
+  },
+  {
+    words: "| name",
+    in: "role storage target service ingress",
+    note: "milvusc names objects after their components, with Helm's `release` in front. `alias` adds a host name.",
+  },
+  { words: "| restartPolicy", note: "Remove it. Kubernetes always restarts these pods." },
+];

@@ -1,0 +1,257 @@
+/** Reports wrong values and arguments, with a fix where the intention is clear. */
+import { argumentTypes } from "../../../grammar/arguments.ts";
+import { argumentsOf } from "../../../grammar/describe.ts";
+import type { Argument, Entry } from "../../../grammar/entry.ts";
+import { statements } from "../../../grammar/vocabulary.ts";
+import { nearestFix, unsafeFix, writeFix } from "../../base/diagnostics/define.ts";
+import type { Fix } from "../../base/diagnostics/diagnostic.ts";
+import { suggest } from "../../base/diagnostics/suggest.ts";
+import { joinSpans, type Span, spanOf, textOfSpan } from "../../base/text/source.ts";
+import { roleNames } from "../catalog/products.ts";
+import type * as ast from "../syntax/ast.ts";
+import { asciiOf } from "../syntax/full-width.ts";
+import { quoted } from "../syntax/tokens.ts";
+import { type Bound, productName } from "./bound.ts";
+import type { BindReport } from "./diagnostics.ts";
+import { helpForArguments } from "./dictionary/arguments.ts";
+import { zeroReplicas } from "./dictionary/topics/sizes.ts";
+import { isName, types } from "./evaluate.ts";
+import { describeForms, describeUsages, type matchForms } from "./forms.ts";
+import { literalKafkaUser } from "./hints.ts";
+
+/** The arguments and block of one statement, such as `minio(4) { … }` in `storage etcd, minio(4) { … }`. */
+export interface Group {
+  readonly values: readonly ast.Value[];
+  readonly block?: ast.Block | undefined;
+  readonly span: Span;
+}
+
+/** The argument that a statement expects at this position. */
+export interface ExpectedArgument {
+  readonly argument: Argument;
+  /** The name of the statement or setting, as written in the program. */
+  readonly name: string;
+  readonly written: ast.Entry;
+}
+
+export function reportWrongValue(
+  report: BindReport,
+  { argument, name, written: statement }: ExpectedArgument,
+  value: ast.Value,
+): void {
+  const { text } = value.text;
+  const at = value.span;
+  const type = types[argument.type];
+  const ascii = asciiOf(text);
+  if (ascii !== text && type.read(ascii, value) !== undefined) {
+    const index = [...text].findIndex((character, place) => character !== ascii[place]);
+    report("invalid-value", "wide", {
+      at,
+      params: { found: text[index] ?? "", meant: ascii[index] ?? "" },
+      fixes: [writeFix(value.text.span, asciiOf(textOfSpan(value.text.span)))],
+    });
+    return;
+  }
+  const meant = type.meant?.(text);
+  const fixes: Fix[] = [];
+  // A product keeps its number of members.
+  const replaced = argument.type === "product" ? value.text.span : at;
+  if (meant !== undefined && type.read(meant, value) !== undefined) {
+    const isQuoted = ["cidr", "endpoint", "url", "container-path"].includes(argument.type);
+    const written = gapBefore(at) + (isQuoted ? quoted(meant) : meant);
+    const safe = type.isAmbiguous?.(text) !== true;
+    fixes.push({ title: `write \`${meant}\``, safe, edits: [{ span: replaced, text: written }] });
+  }
+  if (argument.type === "memory-range" && /^\d+m$/.test(text) && meant !== undefined)
+    report("invalid-value", "unit", { at, params: { found: text, meant }, fixes });
+  else if (/^(?:memory-range|quantity)$/.test(argument.type) && /^\d+$/.test(text))
+    report("invalid-value", "bytes", {
+      at,
+      params: { found: text, meant: `${text}Gi` },
+      fixes: [unsafeFix(`write \`${text}Gi\``, { span: at, text: `${text}Gi` })],
+    });
+  else if (argument.type === "host-port" && meant !== undefined)
+    report("invalid-value", "inside", { at, params: { found: text }, fixes });
+  else if (argument.type === "replicas" && meant !== undefined)
+    report("invalid-value", "count", { at, params: { count: meant.slice(1) }, fixes });
+  else if (argument.type === "replicas" && /^x0(?:\.\.\d+)?$/.test(text))
+    report("invalid-value", "zero", { at, params: { name }, help: zeroReplicas });
+  else if (argument.type === "name" && text !== text.toLowerCase())
+    reportUpperCase(report, value.text);
+  else if (value.members !== undefined && type.read(text, value) !== undefined) {
+    const end = spanOf(at.source, value.text.span.end, at.end);
+    const fixes = [unsafeFix("remove the number", { span: end, text: "" })];
+    report("invalid-value", "parentheses", { at, params: { name }, fixes });
+  } else
+    report("invalid-value", "wrong", {
+      at,
+      params: { found: text, expected: argumentTypes[argument.type] },
+      help: helpForArguments(statement),
+      fixes,
+    });
+}
+
+/** Returns a space if a replacement would touch the previous word, as in `querynode(4)` → `querynode x4`. */
+function gapBefore({ source, start }: Span): string {
+  return /[\w"]/.test(source.text[start - 1] ?? "") ? " " : "";
+}
+
+export function reportUpperCase(report: BindReport, { text, span }: ast.Text): void {
+  const lower = text.toLowerCase();
+  const fixes = isName(lower) ? [writeFix(span, lower)] : [];
+  report("invalid-name", "upper", { at: span, params: { found: text }, fixes });
+}
+
+export function reportWrongArguments(
+  report: BindReport,
+  written: ast.Entry,
+  entry: Entry,
+  group: Group,
+  match: Exclude<ReturnType<typeof matchForms>, { kind: "fits" }>,
+): void {
+  const name = written.name.text;
+  const usages = describeUsages(name, entry);
+  if (match.kind === "missing") {
+    const last = group.values.at(-1)?.span ?? written.name.span;
+    report("invalid-arguments", "missing", {
+      at: joinSpans(written.name.span, last),
+      params: { name, usages },
+      help: helpForArguments(written) ?? exampleOf(entry) ?? describeArguments(entry),
+    });
+    return;
+  }
+  const value = group.values[match.index] as ast.Value;
+  const found = value.text.text;
+  if (match.kind === "word") {
+    // The nearest spelling can mean something else: `spread node` is not `spread zone`.
+    const help = helpForArguments(written);
+    report("invalid-arguments", "word", {
+      at: value.span,
+      params: {
+        found,
+        words:
+          match.index === 0 && entry.forms.length < 10
+            ? describeForms(entry)
+            : match.words.join(" or "),
+      },
+      help,
+      fixes: help ? [] : nearestFix(value.span, suggest(found, match.words)),
+    });
+    return;
+  }
+  // A longer number without `x` is more likely a port.
+  const members = /^(?:x|(?=\d\d?$))([1-9]\d*)$/.exec(found)?.[1];
+  const product = group.values[match.index - 1];
+  if (entry === statements.storage && members !== undefined && product && !product.members) {
+    const example = `${product.text.text}(${members})`;
+    const span = joinSpans(product.span, value.span);
+    report("invalid-value", "members", {
+      at: span,
+      params: { example },
+      fixes: [writeFix(span, example)],
+    });
+    return;
+  }
+  const [word, count] = group.values;
+  if (
+    word?.text.text === "replicas" &&
+    roleNames.includes(name) &&
+    /^\d+$/.test(count?.text.text ?? "")
+  ) {
+    const at = joinSpans(word.span, (count as ast.Value).span);
+    const text = `x${count?.text.text}`;
+    const fixes = [writeFix(at, text)];
+    report("unknown-statement", "replicas", { at, params: { example: `${name} ${text}` }, fixes });
+    return;
+  }
+  const outside = settingsOutside(entry, group, match.index);
+  report("invalid-arguments", "surplus", {
+    at: outside?.at ?? value.span,
+    params: { found: outside?.name ?? found, usages },
+    help: helpForArguments(written) ?? surplusHelp(name, entry, group),
+    fixes: outside?.fixes ?? [],
+  });
+}
+
+function surplusHelp(name: string, entry: Entry, { values }: Group): string | undefined {
+  if (entry === statements.network) return "List the members in a block, e.g. `{ members all }`.";
+  if (/^(?:access|secret)-key$/.test(name) && values[0]?.text.text === "secret")
+    return `Put user and password into one Secret, and write \`credentials secret NAME\`. ${literalKafkaUser}`;
+  return exampleOf(entry);
+}
+
+/** Detects settings without braces, as in `querynode x2 memory 8Gi`, and returns a fix that adds the braces. */
+function settingsOutside(
+  entry: Entry,
+  { values, block }: Group,
+  misfit: number,
+): { readonly at: Span; readonly name: string; readonly fixes: readonly Fix[] } | undefined {
+  const isSetting = ({ text }: ast.Value) =>
+    !text.quoted && Object.hasOwn(entry.settings ?? {}, text.text);
+  const start = values.findIndex(isSetting);
+  const first = values[start];
+  if (first === undefined || start > misfit || block !== undefined) return undefined;
+  const words = values.slice(start).map((value, index) => {
+    const lead = index === 0 ? "" : isSetting(value) ? "; " : " ";
+    return lead + textOfSpan(value.span);
+  });
+  const span = joinSpans(first.span, (values.at(-1) as ast.Value).span);
+  const text = `{ ${words.join("")} }`;
+  const fixes = [writeFix(span, text, false)];
+  return { at: first.span, name: first.text.text, fixes };
+}
+
+/** Returns a help sentence such as "REASON is a string." */
+function describeArguments(entry: Entry): string | undefined {
+  const descriptions = argumentsOf(entry).map(([name, description]) => `${name} is ${description}`);
+  return descriptions.length === 0 ? undefined : `${descriptions.join(", ")}.`;
+}
+
+function exampleOf({ example }: Entry): string | undefined {
+  return example && `Example: \`${example}\`.`;
+}
+
+const kindNames: Readonly<Record<string, string>> = {
+  metadata: "metadata store",
+  objects: "object store",
+  queue: "message queue",
+};
+
+/** Reports a second statement with the same key in one body. */
+export function reportTwice(report: BindReport, earlier: Bound, later: Bound): void {
+  const at = later.words;
+  const see = [{ span: earlier.words, message: "first here" }];
+  const [group = "", kind = ""] = later.key.split(":");
+  if (group === "dependency") {
+    const isElsewhere = earlier.keyword !== later.keyword;
+    const [first, second] = [earlier, later].map((one) =>
+      isElsewhere ? `${one.keyword} ${productName(one)}` : productName(one),
+    ) as [string, string];
+    report("duplicate-statement", "kind", {
+      at,
+      see,
+      params: { kind: kindNames[kind] ?? "message queue", first, second },
+      help: "Remove one of them. If the cluster has data, see `milvusc explain moving-data` first.",
+    });
+    return;
+  }
+  const label = "and again here";
+  if (later.keyword === "expose")
+    report("duplicate-statement", "endpoint", {
+      at,
+      see,
+      label,
+      params: { name: later.key.slice("expose:".length) },
+      help: "Remove one of them. An endpoint can have only one host port.",
+    });
+  else {
+    const hasSettings = earlier.settings.size + later.settings.size > 0;
+    report("duplicate-statement", "twice", {
+      at,
+      see,
+      label,
+      params: { name: later.name },
+      help: hasSettings ? "Merge them into one block." : "Remove one of them.",
+    });
+  }
+}

@@ -1,0 +1,168 @@
+/**
+ * The compiler pipeline: `bind` turns files into clusters, `deployAll` turns those into deployments, and `check` turns
+ * deployments into diagnostics. Output files are created in src/compiler/emit/produce.ts, so that checking does not load the
+ * code that prints files.
+ */
+
+import {
+  createCollector,
+  type Diagnostic,
+  inFiles,
+  type Result,
+  sortDiagnostics,
+  withoutRepeats,
+} from "../base/diagnostics/diagnostic.ts";
+import { withoutCovered, withoutGuesses } from "../base/diagnostics/guesses.ts";
+import { mergeSimilar } from "../base/diagnostics/merge.ts";
+import { groupBy } from "../base/text/lists.ts";
+import type { FileKeysReader, Load, SourceFile } from "../base/text/source.ts";
+import { changeCodes, unexplainedCode } from "../review/changes/diagnostics.ts";
+import { type FileCache, load } from "./bind/load.ts";
+import { type BodyCache, type BoundCluster, bindProgram } from "./bind/program.ts";
+import { adaptedToIr } from "./compat/diagnostics.ts";
+import { limitsOf } from "./emit/limits.ts";
+import { passwordFileCodes } from "./emit/own-values/codes.ts";
+import type { Target } from "./emit/target.ts";
+import type { Resolved } from "./model/origins.ts";
+import type { OwnValuesReader } from "./model/own-values.ts";
+import type { Deployment, Workspace } from "./model/schema.ts";
+import { deployOnce } from "./resolve/cached.ts";
+import { readConfigFiles } from "./resolve/config/config-files.ts";
+import { withOwnValues } from "./resolve/own-values.ts";
+import { findPairs, joinPairs } from "./resolve/pairs.ts";
+import { type Finding, type Rule, type TargetsOf, targetsWithBlocks } from "./rules/rule.ts";
+import { type MergedFindings, runRules } from "./rules/run.ts";
+import { syntaxCodes } from "./syntax/diagnostics.ts";
+
+/** Inputs of `resolve`. The compiler does not access files itself. */
+export interface ResolvePlan {
+  readonly load: Load;
+  /** All diagnostic codes, for validating `allow CODE` statements. */
+  readonly knownCodes: readonly string[];
+  /** Reads the keys of a Milvus configuration file. Only needed for programs with `config file`. */
+  readonly readKeys?: FileKeysReader | undefined;
+  /** Only needed for programs with `values` or `set`. */
+  readonly readValues?: OwnValuesReader | undefined;
+  /** Ignores `registry` statements, so that images keep their original registry. */
+  readonly withoutRegistry?: boolean | undefined;
+  /** Called with the number of finished files. */
+  readonly onProgress?: ((done: number) => void) | undefined;
+}
+
+export interface Resolution {
+  /** Successfully resolved deployments, in the order of files and clusters. */
+  readonly resolved: readonly Resolved[];
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+/** The clusters of one program, with its imports and parents merged. */
+export type BoundProgram = Result<readonly BoundCluster[]>;
+
+export function resolve(sources: readonly SourceFile[], plan: ResolvePlan): Resolution {
+  return deployAll(bind(sources, plan), plan);
+}
+
+/** Parses the files, and gives each word its meaning. Shared imports are parsed only once. */
+export function bind(
+  sources: readonly SourceFile[],
+  plan: Pick<ResolvePlan, "load" | "onProgress">,
+): readonly BoundProgram[] {
+  const files: FileCache = new Map();
+  const bodies: BodyCache = new Map();
+  const programs = groupBy(sources, (source) => source.within?.file ?? source).values();
+
+  return [...programs].map((parts, index) => {
+    plan.onProgress?.(index);
+    const log = createCollector();
+    const clusters = log.take(bindProgram(log.take(load(parts, plan.load, files)), bodies));
+    return { value: clusters, diagnostics: withoutCovered(log.diagnostics) };
+  });
+}
+
+export function deployAll(programs: readonly BoundProgram[], plan: ResolvePlan): Resolution {
+  const { knownCodes, withoutRegistry } = plan;
+  const log = createCollector();
+
+  const resolved = programs.flatMap((program) => {
+    const clusters = log.take(program);
+    const pairs = log.take(findPairs(clusters));
+    const deployed = new Map<BoundCluster, Resolved>();
+    for (const cluster of clusters) {
+      const fileKeys = log.take(readConfigFiles(cluster, plan.load, plan.readKeys));
+      const { statement, standby } = pairs.get(cluster) ?? {};
+      const pair = statement && { statement, isStandby: standby === cluster };
+      const stated = log.take(
+        deployOnce({ ...cluster, pair }, { knownCodes, fileKeys, withoutRegistry }),
+      );
+      if (stated === undefined) continue;
+      deployed.set(
+        cluster,
+        log.take(withOwnValues(stated, cluster.body, plan.load, plan.readValues)),
+      );
+    }
+    return joinPairs(deployed, pairs);
+  });
+  return { resolved, diagnostics: log.diagnostics };
+}
+
+/** Reads the merged output of a program with own values back, and compares it with the IR: src/review/merged/. */
+export type CheckMerged = (resolved: Resolved, targets: readonly Target[]) => MergedFindings;
+
+export interface CheckPlan {
+  readonly rules: readonly Rule[];
+  /** Returns the targets that must support a deployment, from its `target` blocks or the command line. */
+  readonly targets: (deployment: Deployment) => readonly Target[];
+  /** The targets of the command line. If there are any, they decide which rules run, and not the blocks. */
+  readonly namedTargets?: TargetsOf | undefined;
+  /** Checks every cluster as if it had this `environment`. */
+  readonly checkAs?: Deployment["environment"] | undefined;
+  /** Only needed for programs with own values. */
+  readonly checkMerged?: CheckMerged | undefined;
+}
+
+export interface Checked {
+  readonly resolved: readonly Resolved[];
+  readonly workspace: Workspace;
+  /** Sorted, without diagnostics that `allow` suppresses. */
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+/** Checks all deployments together, because some rules compare clusters. */
+export function check({ resolved, diagnostics }: Resolution, plan: CheckPlan): Checked {
+  const limits = resolved.flatMap((about): Finding[] =>
+    plan
+      .targets(about.deployment)
+      .flatMap((target) => limitsOf(target, about))
+      .map((diagnostic) => ({ diagnostic, about })),
+  );
+
+  const merged = new Map<Resolved, MergedFindings>();
+  for (const about of resolved)
+    if (about.deployment.ownValues && plan.checkMerged)
+      merged.set(about, plan.checkMerged(about, plan.targets(about.deployment)));
+
+  const targetsOf: TargetsOf = (deployment) => {
+    const named =
+      plan.namedTargets?.(deployment) ?? plan.targets(deployment).map(({ name }) => name);
+    return named.length > 0 ? named : targetsWithBlocks(deployment);
+  };
+  const otherCodes = [
+    ...Object.keys({ ...changeCodes, ...passwordFileCodes }),
+    unexplainedCode,
+    "ambiguous-host",
+  ];
+  const checked = runRules(resolved, diagnostics, {
+    ...plan,
+    targetsOf,
+    limits,
+    merged,
+    otherCodes,
+  });
+
+  const sorted = withoutRepeats(sortDiagnostics(inFiles(checked).flatMap(adaptedToIr)));
+  return {
+    resolved,
+    workspace: { irVersion: 1, deployments: resolved.map(({ deployment }) => deployment) },
+    diagnostics: mergeSimilar(withoutGuesses(sorted, (code) => Object.hasOwn(syntaxCodes, code))),
+  };
+}

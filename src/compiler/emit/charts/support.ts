@@ -1,0 +1,174 @@
+/** Reports what is written and does not reach the subcharts, or the objects of an installer. */
+
+import { podSettings } from "../../../../grammar/pod-fields.ts";
+import { groupBy, uniqueBy } from "../../../base/text/lists.ts";
+import type { IrPath } from "../../model/origins.ts";
+import type { Component } from "../../model/schema.ts";
+import { podValues } from "../kubernetes/settings.ts";
+import type { Entry } from "./entries.ts";
+import { hasBitnamiScripts } from "./images.ts";
+import { type Installation, type Placed, settingPath, slotsOf } from "./installation.ts";
+import { checkMetadata, type MetadataOutput, type Reporter } from "./support-metadata.ts";
+import { passedVariables } from "./variables.ts";
+
+interface Output extends MetadataOutput {
+  /** All values, also those that the chart does not read. */
+  readonly entries: readonly Entry[];
+  /** Whether the installer has this field of a pod for a Milvus role. */
+  readonly hasRoleField: (field: string, section: string) => boolean;
+}
+
+export function checkSubcharts(layout: Installation, output: Output, limits: Reporter): void {
+  for (const placed of layout.slots) checkStore(placed, limits);
+  for (const placed of layout.slots) checkStop(placed, layout, limits);
+  checkPlacement(layout, output, limits);
+  checkPodSettings(layout, output, limits);
+  checkClaims(layout, limits);
+  checkAfter(layout, limits);
+  if (layout.deployment.dataCheck === "on") {
+    const help = "Remove `data-check on`, or use `--target k8s`.";
+    limits.dropped("dataCheck", ["dataCheck"], { target: layout.target }, help);
+  }
+  checkMetadata(layout, output, limits);
+}
+
+function checkStore(placed: Placed, { unsupported, dropped, isWritten }: Reporter): void {
+  const { component, slot } = placed;
+  const { name, image, variables } = component;
+  const needsScripts = slot.kind === "metadata" || slot.kind === "brokers";
+  if (needsScripts && !hasBitnamiScripts(component) && isWritten(["components", name, "image"])) {
+    const help = "Remove `image`, or use `--target k8s`.";
+    unsupported("image", ["components", name, "image"], { component: name, image }, help);
+  }
+  const identity = ["components", component.group, "identity"] as const;
+  if (isWritten(identity))
+    dropped(
+      "identity",
+      identity,
+      {},
+      "Keep the old name with `release` or `name` in the `target` block.",
+    );
+  const passed = new Set(passedVariables(placed));
+  for (const variable of variables) {
+    const at = ["components", name, "variables", variable.name] as const;
+    if (passed.has(variable) || !isWritten(at)) continue;
+    const help = "Remove it, or use `--target k8s`.";
+    dropped("variable", at, { component: component.group, variable: variable.name }, help);
+  }
+}
+
+function checkStop({ component, slot }: Placed, layout: Installation, limits: Reporter): void {
+  const { target, chart } = layout;
+  const at = ["components", component.name, "stopSeconds"] as const;
+  if (!limits.isWritten(at) || slot.kind === "messages") return;
+  if (chart.reads(slot.section, "terminationGracePeriodSeconds")) return;
+  // The operator's standalone gets the time as Milvus' own timeout.
+  if (target === "operator" && component.role === "standalone") return;
+  const forRoles =
+    target === "helm"
+      ? "Run the `kubectl patch` at the top of values.yaml, which sets it, and `allow` this."
+      : "The operator waits up to a month. Remove it, and set `gracefulStopTimeout` in `config`.";
+  const help = slot.kind === "role" ? forRoles : "Remove it, or use `--target k8s`.";
+  const name = slot.kind === "role" ? "Milvus" : component.group;
+  limits.dropped("stop", at, { target, component: name }, help);
+}
+
+function checkAfter({ deployment, target }: Installation, { dropped, isWritten }: Reporter): void {
+  const help = "Remove `after`, or use `--target k8s`. Milvus' roles find each other in any order.";
+  for (const { name } of deployment.components)
+    if (isWritten(["startDependencies", name]))
+      dropped("after", ["startDependencies", name], { target }, help);
+}
+
+/** Keys that older charts lack, and the setting that needs them. */
+const placementKeys: Readonly<Record<string, string>> = {
+  nodeSelector: "place",
+  tolerations: "place",
+  anti_affinity_topology_key: "spread",
+};
+
+function checkPlacement(layout: Installation, { entries }: Output, { dropped }: Reporter): void {
+  const { chart, slots } = layout;
+  const lost = entries.flatMap(({ path }) => {
+    const setting = placementKeys[path.at(-1) ?? ""];
+    return setting === undefined || chart.reads(...path) ? [] : [{ path, setting }];
+  });
+  for (const { path, setting } of uniqueBy(lost, (one) => `${one.path[0]} ${one.setting}`)) {
+    const placed = slots.find(
+      ({ slot }) => ("section" in slot ? slot.section : layout.pulsar) === path[0],
+    );
+    const { name = "", group = "" } = placed?.component ?? {};
+    const at = settingPath(
+      layout,
+      ...[name, group, "roles", "all"].map((word) => `${setting}:${word}`),
+    );
+    const component = path[1] === "pulsar_metadata" ? `the Jobs of ${group}` : group;
+    dropped(
+      "lost",
+      at ?? ["components", name, "spread"],
+      { setting: `"${setting}"`, component, chart: chart.version, key: path.join(".") },
+      "Use a newer chart for a new cluster, or `--target k8s`.",
+    );
+  }
+}
+
+function checkPodSettings(
+  layout: Installation,
+  output: Output,
+  { dropped, isWritten }: Reporter,
+): void {
+  const { chart, slots, options, target } = layout;
+  for (const { field, keyword: setting } of podSettings) {
+    const missed = slots.filter(({ component, slot }) => {
+      if (podValues(component, options)[field] === undefined) return false;
+      if (slot.kind === "role") return !output.hasRoleField(field, slot.section);
+      return slot.kind === "messages" || !chart.reads(slot.section, field);
+    });
+    const pathOfSetting = ({ component: { name, group } }: Placed): IrPath =>
+      [name, group, "roles", "all"]
+        .flatMap((word) =>
+          [target, "k8s"].map((block) => ["targets", block, `place:${word}`, setting] as const),
+        )
+        .find(isWritten) ?? ["targets"];
+    for (const same of groupBy(missed, (one) => pathOfSetting(one).join()).values()) {
+      const components = [...new Set(same.map(({ component }) => component.group))].join(", ");
+      const help = "Let an admission policy add it to the pods, or use `--target k8s`.";
+      dropped("class", pathOfSetting(same[0] as Placed), { target, setting, components }, help);
+    }
+  }
+}
+
+function checkClaims(layout: Installation, { unsupported, dropped }: Reporter): void {
+  const { claims, target, slots } = layout;
+  for (const setting of ["journal", "ledgers", "zookeeper", "zookeepers"] as const) {
+    const isKeeper = setting.startsWith("zookeeper");
+    const users = isKeeper ? slotsOf(layout, "messages", "brokers") : slotsOf(layout, "messages");
+    if (claims[setting] === undefined || users.length > 0) continue;
+    const at: IrPath =
+      setting === "zookeepers"
+        ? ["targets", target, setting]
+        : ["targets", target, "claims", setting];
+    dropped("unused", at, { setting, what: isKeeper ? "ZooKeeper" : "Pulsar" }, "Remove it.");
+  }
+  for (const [name, claim] of claims.existing) {
+    const { component, slot } = slots.find((one) => one.component.name === name) ?? {};
+    const hasKey = slot?.kind === "role" || slot?.kind === "objects" || slot?.kind === "brokers";
+    if (hasKey && component?.count === 1 && component.volumes.some(({ persistent }) => persistent))
+      continue;
+    const help =
+      "Only a standalone, one MinIO and one Kafka can, if they have a disk. Others find their PVCs by name.";
+    const at = ["targets", target, "claims", `existing:${name}`] as const;
+    unsupported("claim", at, { component: component?.group ?? name, claim }, help);
+  }
+}
+
+/** How to use an object store that an installer cannot deploy. Undefined for other components. */
+export function helpForUndeployedStore({
+  product,
+  login,
+  endpoints: [api],
+}: Component): string | undefined {
+  if (login === undefined || api === undefined) return undefined;
+  const line = `external s3 "HOST:${api.port}" { bucket BUCKET; credentials secret s3 }`;
+  return `Use \`--target k8s\`. Or run ${product} yourself, and write \`${line}\`.`;
+}

@@ -1,0 +1,167 @@
+/** Reports statements that do less than they read as. Their output is released, so it stays as it is. */
+import type { Diagnostic } from "../../../../base/diagnostics/diagnostic.ts";
+import { groupBy } from "../../../../base/text/lists.ts";
+import type { IrPath, Resolved } from "../../../model/origins.ts";
+import { isMilvus } from "../../../model/queries.ts";
+import { createLimits, type Limits } from "../../support.ts";
+import type { Layout } from "../layout.ts";
+import { type AddedMetadata, anyKind, isMistakenForAllKinds, statementOf } from "../metadata.ts";
+import { isAbout, type KubernetesObject } from "../objects.ts";
+import { metadataOf } from "../settings.ts";
+import { hasClaims } from "../volumes.ts";
+import { partialEffectCodes } from "./codes.ts";
+import { checkOtherBlocks } from "./other-blocks.ts";
+import { checkOverrides } from "./overrides.ts";
+
+export type PartialEffects = Limits<typeof partialEffectCodes>;
+
+/** `emitted` is given if the target writes all objects itself. */
+export function checkPartialEffects(
+  input: Resolved,
+  layout: Layout,
+  emitted?: () => readonly KubernetesObject[],
+): readonly Diagnostic[] {
+  const limits = createLimits(partialEffectCodes, input);
+  checkOtherBlocks(layout, limits);
+  if (layout.options.serviceType === "LoadBalancer") checkSourceRanges(layout, limits);
+  else checkUnusedRanges(input, layout, limits);
+  checkTolerations(layout, limits);
+  checkMissingKinds(layout, limits);
+  checkOverrides(layout, limits);
+  if (emitted !== undefined) checkLeftOut(layout, emitted, limits);
+  return limits.diagnostics;
+}
+
+/** Kubernetes reads this annotation only if the Service has no `loadBalancerSourceRanges`. */
+const rangesAnnotation = "service.beta.kubernetes.io/load-balancer-source-ranges";
+
+/** Whether the user's own values for the chart limit its Service. */
+function hasOwnRanges({ deployment, target }: Layout): boolean {
+  const ranges = Object(deployment.ownValues?.[target]?.values.service).loadBalancerSourceRanges;
+  return Array.isArray(ranges) && ranges.length > 0 && !ranges.includes("0.0.0.0/0");
+}
+
+function checkSourceRanges(layout: Layout, limits: PartialEffects): void {
+  const { options, client, target } = layout;
+  const { sourceRanges, clients, pathOf } = options;
+  if (sourceRanges !== undefined || hasOwnRanges(layout)) return;
+  const helpFor = (ranges: readonly string[]): string =>
+    `Write \`service load-balancer { source-ranges ${ranges.map((one) => `"${one.trim()}"`).join(", ")} }\`.`;
+  const annotated = metadataOf(client.component, options, "service", "annotations")?.get(
+    rangesAnnotation,
+  );
+  if (annotated !== undefined) {
+    if (target === "helm")
+      limits.dropped("annotatedRanges", pathOf("service"), {}, helpFor(annotated.split(",")));
+  } else if (clients?.ranges.length) {
+    const why = "Behind many load balancers, a NetworkPolicy sees only the address of a node.";
+    const help = `${helpFor(clients.ranges)} ${why}`;
+    limits.dropped("openBalancer", [pathOf("clients"), pathOf("service")], {}, help);
+  }
+}
+
+function checkUnusedRanges(
+  { origins }: Resolved,
+  { options, target }: Layout,
+  limits: PartialEffects,
+): void {
+  const { serviceType, clients, pathOf } = options;
+  const at = [target, "k8s"]
+    .map((block): IrPath => ["targets", block, "service", "source-ranges"])
+    .find(limits.isWritten);
+  if (at === undefined) return;
+  const [service, ranges] = [origins.placeOf(pathOf("service")), origins.placeOf(at)];
+  const between =
+    service.source === ranges.source ? service.source.text.slice(service.end, ranges.start) : "";
+  const isInherited = !/^\s*\{[^}]*$/.test(between);
+  // A child cannot remove the ranges that it inherits. That is harmless, unless it opens a node port to everybody.
+  if (isInherited && (serviceType === "ClusterIP" || clients !== undefined)) return;
+  const help =
+    'Write `service load-balancer`, or use `clients { address "RANGE" }` in place of `source-ranges`.';
+  limits.dropped("noBalancer", at, { type: serviceType }, help);
+}
+
+function checkTolerations({ options }: Layout, { dropped, isWritten }: PartialEffects): void {
+  for (const { tolerations, at } of options.placements)
+    for (const { key, value = "" } of tolerations) {
+      const [, rest, effect] =
+        /^(?:(.*):)?((?:Prefer)?NoSchedule|NoExecute|Exists)$/.exec(value) ?? [];
+      if (effect === undefined) continue;
+      const help = `Write \`tolerate "${key}"${rest ? ` "${rest}"` : ""}\`, which tolerates each effect.`;
+      const place = at.map((path): IrPath => [...path, `tolerate:${key}`]).find(isWritten);
+      dropped("effect", place ?? ["targets"], { value }, help);
+    }
+}
+
+function checkMissingKinds({ options, deployment, client }: Layout, limits: PartialEffects): void {
+  // The other roles have no Service, which is reported as an object that does not exist.
+  const served = deployment.components.filter((one) => one === client.component || !isMilvus(one));
+  for (const added of options.metadata.filter(isMistakenForAllKinds)) {
+    if (!served.some(({ name }) => added.components.includes(name))) continue;
+    const { keyword, subject, at } = statementOf(added, limits.isWritten);
+    const pair = [added.key, added.value].map((text) => JSON.stringify(text)).join(" ");
+    const [kind, other] =
+      keyword === "label"
+        ? [anyKind, "`pod` for the pods alone"]
+        : ["pod", "`object` for all objects"];
+    const help =
+      `Write \`${keyword} ${kind} ${subject} ${pair}\`. In place of \`${kind}\`, write ${other}, ` +
+      "or `service` to keep the output as it is.";
+    limits.dropped("onlyServices", at, { statement: `${keyword} ${subject}` }, help);
+  }
+}
+
+/** Only notes: no statement reaches these objects, or leaving them out is what most users want. */
+function checkLeftOut(
+  layout: Layout,
+  emitted: () => readonly KubernetesObject[],
+  { ignored, isWritten }: PartialEffects,
+): void {
+  const { metadata } = layout.options;
+  const services = metadata.some(({ kind }) => kind === "service")
+    ? emitted().filter(({ kind }) => kind === "Service")
+    : [];
+  for (const [objects, same] of groupBy(metadata, (one) => leftOutBy(one, services, layout))) {
+    if (objects === "") continue;
+    const keys = [...new Set(same.map(({ key }) => `"${key}"`))].join(", ");
+    const help =
+      same[0]?.kind === anyKind
+        ? "A StatefulSet cannot change its PVC templates. Use `kubectl label pvc` or `kubectl annotate pvc`."
+        : "To reach them too, write `object` as the kind.";
+    ignored(
+      "leftOut",
+      same.map((one) => statementOf(one, isWritten).at),
+      { keys, objects },
+      help,
+    );
+  }
+}
+
+function leftOutBy(
+  added: AddedMetadata,
+  services: readonly KubernetesObject[],
+  layout: Layout,
+): string {
+  const { components, jobs } = layout.deployment;
+  const listed = (kind: string, all: readonly { readonly name: string }[]): string =>
+    all.length === 0 ? "" : `the ${kind} ${all.map(({ name }) => name).join(", ")}`;
+  if (added.kind === anyKind)
+    return listed(
+      "PVCs of",
+      components.filter((one) => added.components.includes(one.name) && hasClaims(one)),
+    );
+  if (added.kind === "pod")
+    return listed(
+      "pods of the Job",
+      jobs.filter((job) => added.components.includes(job.component)),
+    );
+  // For one component, the statement means the Service with its name.
+  if (added.kind !== "service" || !added.hasKind || added.components.length === 1) return "";
+  const others = services.filter(
+    (one) => isAbout({ ...added, kind: anyKind }, one, layout) && !isAbout(added, one, layout),
+  );
+  return listed(
+    "Services",
+    others.map(({ metadata }) => metadata),
+  );
+}

@@ -1,0 +1,54 @@
+/** `mount` on Kubernetes: a volume for each ConfigMap or Secret, which the user creates. */
+
+import { contentHash } from "../../../base/text/hash.ts";
+import type { Deployment, Mount } from "../../model/schema.ts";
+import type { Yaml } from "../artifact.ts";
+import type { SharedLimits } from "./codes.ts";
+
+/** The volumes are named after their paths, so that the chart can join a role's own list with that of all roles. */
+export function mountVolumes(all: readonly Mount[] = []): { volumes: Yaml[]; mounts: Yaml[] } {
+  const named = all.flatMap(({ path, object }) =>
+    object === undefined ? [] : [{ name: `mount-${contentHash(path).slice(0, 8)}`, path, object }],
+  );
+  return {
+    volumes: named.map(({ name, object: { kind, name: source, key } }) => {
+      // With `items`, a missing key keeps the pod from starting. `subPath` alone would mount an empty folder.
+      const items = key === undefined ? undefined : [{ key, path: key }];
+      return kind === "secret"
+        ? { name, secret: { secretName: source, items } }
+        : { name, configMap: { name: source, items } };
+    }),
+    mounts: named.map(({ name, path, object }) => ({
+      name,
+      mountPath: path,
+      subPath: object.key,
+      readOnly: true,
+    })),
+  };
+}
+
+/** What the chart and the operator mount into each pod of Milvus. */
+const installerFolders: Readonly<Record<string, readonly string[]>> = {
+  helm: ["/milvus/tools"],
+  operator: ["/milvus/tools", "/milvus/configs/operator"],
+};
+
+export function checkMounts(
+  { components }: Deployment,
+  target: string,
+  { unsupported }: SharedLimits,
+): void {
+  const help = "Add `configmap NAME` or `secret NAME` to the block of `mount`.";
+  for (const { name, mounts = [] } of components)
+    for (const { path, object } of mounts) {
+      const at = ["components", name, "mounts", path] as const;
+      if (object === undefined) unsupported("mount", at, { path }, help);
+      else if (installerFolders[target]?.includes(path))
+        unsupported(
+          "mounted",
+          at,
+          { path },
+          'Mount it at a path of its own, such as "/milvus/dicts".',
+        );
+    }
+}

@@ -1,0 +1,119 @@
+/** What a user does after a build for Kubernetes. The steps are those in the header of the main file. */
+
+import { pathWord } from "../../../base/text/shell.ts";
+import { entrancesTo, type ReachTable } from "../../model/reach.ts";
+import { clientsText, loginText, outboundText } from "../reach/lines.ts";
+import { type InstallStep, printAction, printSteps } from "../steps.ts";
+import type { Written } from "../target.ts";
+import { lookLine } from "./header.ts";
+import { type Layout, printKubectl } from "./layout.ts";
+import { listRequiredObjects } from "./requirements.ts";
+import { waitLines } from "./waiting.ts";
+
+interface Installation {
+  readonly mainFile: string;
+  readonly steps: readonly InstallStep[];
+  /** The Service that applications connect to. */
+  readonly service: string;
+  /** The words of kubectl commands that return when Milvus is ready. A port forward fails before that. */
+  readonly waits: readonly string[];
+  /** What `kubectl get` shows the state with, if not the pods. */
+  readonly status?: string;
+  readonly table: ReachTable;
+}
+
+/** Returns the lines below `Next:`: what only the user can do, `milvusc apply`, and its steps as plain commands. */
+export function kubernetesSteps(
+  written: Written,
+  layout: Layout,
+  installation: Installation,
+): readonly string[] {
+  const { isFirst, isSetUpKnown } = written;
+  const { mainFile, steps, waits, status, table } = installation;
+  if (!isFirst) return printChoices(selectChangeSteps(steps, written, layout), written, layout);
+
+  const required = listRequiredObjects(layout).map(({ title }) => title);
+  const creation =
+    required.length === 0
+      ? []
+      : [`Create: ${required.join(", ")}. The commands are at the top of ${mainFile}.`];
+  const connect = connectLines(layout, installation);
+  if (isSetUpKnown)
+    return [
+      ...creation,
+      ...printChoices(withoutSetUp(installation), written, layout),
+      ...connect.slice(0, 1),
+    ];
+
+  const outbound = outboundText(table, layout.deployment);
+  return [
+    ...creation,
+    ...printChoices(steps, written, layout, waitLines(layout, waits)),
+    ...connect,
+    ...(outbound === undefined ? [] : [`Note:   ${outbound}`]),
+    lookLine(layout, status),
+  ];
+}
+
+function printChoices(
+  steps: readonly InstallStep[],
+  { folder, applyCommand }: Written,
+  { context }: Layout,
+  waits: readonly string[] = [],
+): readonly string[] {
+  const enter = folder === "." || steps.length === 0 ? [] : [`First:  cd ${pathWord(folder)}`];
+  if (applyCommand === undefined) return [...enter, ...printSteps(steps, context), ...waits];
+
+  const manual = steps.filter(({ isManual }) => isManual);
+  const commands = steps.filter(({ isManual }) => !isManual);
+  const lines = [...printSteps(manual, context), `Run:    ${applyCommand}`];
+  if (!commands.some(({ label }) => label === "Start")) return lines;
+
+  const plain = [...enter, ...printSteps(commands, context), ...waits];
+  return [...lines, "Or by hand:", ...plain.map((line) => `  ${line}`)];
+}
+
+function withoutSetUp({ steps, mainFile }: Installation): readonly InstallStep[] {
+  const own = steps.filter(({ label, isShared }) => !isShared && label !== "Then");
+  if (!steps.some(({ label }) => label === "Then")) return own;
+  return [
+    ...own,
+    { label: "Then", action: `run each \`kubectl patch\` at the top of ${mainFile}.` },
+  ];
+}
+
+/** The commands that apply the changed files, and each one-time step that the earlier header did not have. */
+function selectChangeSteps(
+  steps: readonly InstallStep[],
+  { isRoutineChange, changedFiles, earlierText }: Written,
+  { context }: Layout,
+): readonly InstallStep[] {
+  if (earlierText === undefined) return [];
+  return steps.filter(({ label, action, file }) => {
+    if (label === "Start") return isRoutineChange;
+    if (file !== undefined) return isRoutineChange && changedFiles.includes(file);
+    return !earlierText.includes(printAction(action, context));
+  });
+}
+
+function connectLines(layout: Layout, { service, table }: Installation): readonly string[] {
+  const { deployment, namespace, client } = layout;
+  const clients = clientsText(table);
+  const expose = `write \`expose client ${client.port}\``;
+  if (clients === undefined) return [`Connect: no port is exposed. For clients, ${expose}.`];
+
+  const access = `${clients}, ${loginText(deployment)}`;
+  if (service === "") return [`Connect: at a pod's address, ${access}. For a Service, ${expose}.`];
+
+  const address = `${deployment.tls === "off" ? "http" : "https"}://${service}.${namespace}:${client.port}`;
+  const isOnlyNamespace = entrancesTo(table, table.client.name, table.client.port).every(
+    ({ from }) => from.kind === "pods" && from.isOwnNamespace,
+  );
+  return [
+    `Connect: ${address}, ${access}`,
+    ...(isOnlyNamespace
+      ? [`         To let other namespaces in, ${expose}, without an address.`]
+      : []),
+    `         From your computer: ${printKubectl(layout)} port-forward service/${service} ${client.port}`,
+  ];
+}

@@ -1,0 +1,88 @@
+/** The Secrets and ConfigMaps that the user creates, with the commands for that. Their values are in no file. */
+
+import { uniqueBy } from "../../../base/text/lists.ts";
+import { shellWord } from "../../../base/text/shell.ts";
+import type { Component, Deployment } from "../../model/schema.ts";
+import { type Layout, printKubectl } from "./layout.ts";
+
+export interface RequiredObject {
+  /** Such as `Secret root`. */
+  readonly title: string;
+  /** What follows the title: the purpose, and what to do with the lines. */
+  readonly explanation: string;
+  /** The command that creates the object, and what the user types into it. */
+  readonly lines: readonly string[];
+}
+
+/** Returns the objects that must exist before the pods can start. */
+export function listRequiredObjects(layout: Layout): readonly RequiredObject[] {
+  const { deployment, options } = layout;
+  const create = `${printKubectl(layout)} create`;
+  return [
+    ...options.pullSecrets.map((name) => describePullSecret(name, create)),
+    ...deployment.secrets.map((secret) => describeSecret(secret, create)),
+    ...describeMountedObjects(deployment.components, create),
+  ];
+}
+
+/** It reuses `docker login`, to keep the password out of the command. */
+function describePullSecret(name: string, create: string): RequiredObject {
+  return {
+    title: `Secret ${name}`,
+    explanation: "(credentials for the registry). Run `docker login` for the registry, then:",
+    lines: [
+      `${create} secret generic ${name} ` +
+        "--type=kubernetes.io/dockerconfigjson --from-file=.dockerconfigjson=$HOME/.docker/config.json",
+    ],
+  };
+}
+
+/** Passwords are read from the terminal, because arguments would be saved in the shell history. */
+function describeSecret(
+  { name, purpose, keys }: Deployment["secrets"][number],
+  create: string,
+): RequiredObject {
+  const title = `Secret ${name}`;
+  const command = `${create} secret generic ${name}`;
+  if (keys.some(({ file }) => file)) {
+    const files = keys.map(({ key }) => `--from-file=${key}=${key}`);
+    return { title, explanation: `(${purpose}):`, lines: [[command, ...files].join(" ")] };
+  }
+
+  return {
+    title,
+    explanation: `(${purpose}). Run this, enter the lines below it, then press Ctrl-D:`,
+    lines: [
+      `${command} --from-env-file=/dev/stdin`,
+      ...keys.map(({ key, hint }) => `${key}=<${hint}>`),
+    ],
+  };
+}
+
+function describeMountedObjects(
+  components: readonly Component[],
+  create: string,
+): readonly RequiredObject[] {
+  const all = uniqueBy(
+    components.flatMap(({ mounts = [] }) => mounts),
+    ({ path, object }) => JSON.stringify([path, object]),
+  );
+  const objects = uniqueBy(
+    all.flatMap(({ object }) => object ?? []),
+    ({ kind, name }) => `${kind} ${name}`,
+  );
+
+  return objects.map(({ kind, name }) => {
+    const own = all.filter(({ object }) => object?.kind === kind && object.name === name);
+    const files = own.map(({ from, object }) => {
+      const key = object?.key;
+      return `--from-file=${key === undefined ? "" : `${key}=`}${shellWord(from ?? key ?? "FOLDER")}`;
+    });
+    const [title, words] = kind === "secret" ? ["Secret", "secret generic"] : ["ConfigMap", kind];
+    return {
+      title: `${title} ${name}`,
+      explanation: `(mounted at ${own.map(({ path }) => path).join(", ")}):`,
+      lines: [`${create} ${words} ${name} ${[...new Set(files)].join(" ")}`],
+    };
+  });
+}

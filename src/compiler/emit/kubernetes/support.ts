@@ -1,0 +1,218 @@
+/** Reports settings that Kubernetes does not support. Shared by the k8s, Helm and operator targets. */
+
+import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
+import type { IrPath, Resolved } from "../../model/origins.ts";
+import { componentsByName, isLoopback } from "../../model/queries.ts";
+import type { ReachTable } from "../../model/reach.ts";
+import type { Deployment } from "../../model/schema.ts";
+import { dockerNetworksOf } from "../../model/target-settings.ts";
+import { checkReach } from "../reach/check.ts";
+import { checkScraping } from "../reach/scraping.ts";
+import { createLimits, environmentUses } from "../support.ts";
+import { type SharedLimits, sharedCodes } from "./codes.ts";
+import { checkPartialEffects } from "./effects/partial-effects.ts";
+import type { Layout } from "./layout.ts";
+import { checkLogFiles } from "./log-files.ts";
+import { checkMounts } from "./mounts.ts";
+import { isAbout, type KubernetesObject } from "./objects.ts";
+import { isGpuNode } from "./pod.ts";
+import { isServiceName } from "./services.ts";
+import { checkAccess } from "./support-access.ts";
+import { hasClaims } from "./volumes.ts";
+
+/** Pass `emitted` if the target writes all objects itself, to check that `annotate` and `label` match one. */
+export function checkShared(
+  input: Resolved,
+  layout: Layout,
+  table: ReachTable,
+  emitted?: () => readonly KubernetesObject[],
+): readonly Diagnostic[] {
+  const { target, deployment } = layout;
+  const limits = createLimits(sharedCodes, input);
+  // In a program that is also built for Compose, these settings are no mistake.
+  const forCompose =
+    "compose" in deployment.targets ? { ...limits, dropped: limits.ignored } : limits;
+  checkMonitors(input.deployment, deployment, forCompose);
+  checkComponents(deployment, forCompose);
+  checkNetworks(deployment, forCompose);
+  checkDockerSettings(deployment, limits);
+  // Only Compose can read the user's environment variables.
+  const help = 'Write the value itself, or use `secret "NAME"` for a password or key.';
+  for (const { variable, at } of environmentUses(deployment, target, input))
+    limits.unsupported("environment", at, { variable }, help);
+  checkMounts(deployment, target, limits);
+  checkAccess(layout, table, limits);
+  checkStorageClasses(layout, limits);
+  checkLabels(layout, limits);
+  checkLogFiles(layout, limits, forCompose);
+  // Only a note: a child without GPUs cannot remove what it inherits.
+  if (layout.options.choiceOf("spare-gpu") === "on" && !deployment.components.some(isGpuNode))
+    limits.ignored("noGpu", layout.options.pathOf("spare-gpu"), {}, "Remove it.");
+  if (emitted !== undefined) checkMetadata(layout, emitted, limits);
+  return [
+    ...limits.diagnostics,
+    ...checkReach(input, table),
+    ...checkScraping(input, layout, table),
+    ...checkPartialEffects(input, layout, emitted),
+  ];
+}
+
+function checkStorageClasses({ deployment, target }: Layout, limits: SharedLimits): void {
+  for (const block of new Set(["k8s", target]))
+    for (const { name, arguments: given } of deployment.targets[block] ?? []) {
+      const names = [given.component].flat();
+      const named = deployment.components.filter((one) => names.includes(one.name));
+      if (name !== "storage-class" || named.some(hasClaims)) continue;
+      for (const component of named.flatMap((one) => [one.name, one.group])) {
+        const at = ["targets", block, `storage-class:${component}`] as const;
+        const help = `Set \`disk\` for ${component}, such as \`disk 100Gi\`, or remove this setting.`;
+        if (limits.isWritten(at)) limits.dropped("noClaim", at, { component }, help);
+      }
+    }
+}
+
+function checkLabels({ options }: Layout, { unsupported, isWritten }: SharedLimits): void {
+  const help = "Use another key, e.g. one with your own domain.";
+  for (const { field, key, at } of options.metadata)
+    if (field === "labels" && key.startsWith("app.kubernetes.io/"))
+      unsupported("label", at.find(isWritten) ?? ["targets"], { key }, help);
+}
+
+/** Objects that a smaller child loses. It cannot remove the annotations that it inherits, so they are no error. */
+const optionalKinds: Readonly<Record<string, string>> = {
+  cronjob: "`backup`",
+  horizontalpodautoscaler: "a range of replicas",
+  poddisruptionbudget: "more than one pod",
+  podmonitor: "`monitor`",
+  prometheusrule: "`monitor`",
+};
+
+/** Reports `annotate` and `label` settings that match no object. */
+function checkMetadata(
+  layout: Layout,
+  emitted: () => readonly KubernetesObject[],
+  limits: SharedLimits,
+): void {
+  const { unsupported, dropped, isWritten } = limits;
+  const { target, options } = layout;
+  const { metadata } = options;
+  const objects = metadata.length === 0 ? [] : emitted();
+  for (const added of metadata) {
+    const { components, kind, at } = added;
+    const place = at.find(isWritten) ?? ["targets"];
+    const all = layout.deployment.components.filter(({ name }) => components.includes(name));
+    const isKnown = kind === "pod" || objects.some((object) => isAbout(added, object, layout));
+    if (isKnown || all.length === 0) continue;
+    const groups = [...new Set(all.map(({ group }) => group))];
+    const owner =
+      all.length === layout.deployment.components.length ? "" : ` for ${groups.join(", ")}`;
+    const right = ["deployment", "statefulset"].find((one) =>
+      objects.some((object) => isAbout({ ...added, kind: one }, object, layout)),
+    );
+    const help =
+      right !== undefined
+        ? `Write \`${right}\` or \`pod\` instead.`
+        : "Name another kind of object, e.g. `pod`.";
+    const needed = optionalKinds[kind];
+    if (needed === undefined) unsupported("object", place, { target, kind, owner }, help);
+    else dropped("object", place, { target, kind, owner }, `It exists only with ${needed}.`);
+  }
+}
+
+function checkComponents({ components }: Deployment, { unsupported, dropped }: SharedLimits): void {
+  for (const { name, aliases, requirements, logging, schedule = "" } of components) {
+    if (/[\s,-]0*7\S*\s*$/.test(schedule))
+      unsupported("sunday", ["components", name, "schedule"], {}, "Write 0 or `sun` for Sunday.");
+    for (const alias of aliases.filter((one) => !isServiceName(one))) {
+      const help = "Use only lower-case letters, digits and `-`, with a letter first.";
+      unsupported("alias", ["components", name, "aliases"], { alias }, help);
+    }
+    if (requirements.gpu !== undefined && "devices" in requirements.gpu) {
+      const help = "Write the number of GPUs, e.g. `gpu 1`.";
+      const at = ["components", name, "requirements", "gpu"] as const;
+      unsupported("devices", at, { component: name }, help);
+    }
+    if (logging.maxSize !== undefined || logging.maxFile !== undefined)
+      dropped(
+        "logging",
+        ["components", name, "logging"],
+        {},
+        "Set `containerLogMaxSize` of the kubelet instead.",
+      );
+  }
+}
+
+/** Without a `target` block, `check` assumes Compose, and would ask for the setting again. */
+const eitherPlatform =
+  "Then write `target k8s { }`. Or keep it for Compose, and write `target compose { }`.";
+
+/** Reports settings for the built-in monitoring stack, which is not deployed on Kubernetes. */
+function checkMonitors(
+  whole: Deployment,
+  deployed: Deployment,
+  { dropped, isWritten }: SharedLimits,
+): void {
+  for (const { name: component } of whole.components.filter(({ hostOnly }) => hostOnly)) {
+    const paths: readonly IrPath[] = [
+      ["components", component, "image"],
+      ["components", component, "requirements", "cpu"],
+      ["components", component, "requirements", "memory"],
+      ["components", component, "stopSeconds"],
+      ["startDependencies", component],
+    ];
+    const written = paths.filter(isWritten);
+    if (written.length > 0)
+      dropped("monitor", written, { component }, `Set this in the existing ${component}.`);
+  }
+  for (const { component, endpoint } of whole.publications)
+    if (!componentsByName(deployed).has(component))
+      dropped(
+        "monitor",
+        ["publications", `${component}.${endpoint}`],
+        { component },
+        `Remove this \`expose\`, and open the existing one. ${eitherPlatform}`,
+      );
+  for (const external of whole.externals)
+    if (!deployed.externals.includes(external))
+      dropped(
+        "alert",
+        ["externals", external.name],
+        {},
+        `Add a receiver to that Alertmanager instead. ${eitherPlatform}`,
+      );
+}
+
+function checkNetworks(
+  { publications, networks }: Deployment,
+  { unsupported, dropped }: SharedLimits,
+): void {
+  for (const { component, endpoint, address } of publications) {
+    if (address === undefined || isLoopback(address)) continue;
+    const name = `${component}.${endpoint}`;
+    const help = "Write only the port. `service` in `target k8s` decides who can reach it.";
+    unsupported("address", ["publications", name], { endpoint: name, address }, help);
+  }
+  for (const { name, mtuBytes } of networks)
+    if (mtuBytes !== undefined)
+      dropped(
+        "mtu",
+        ["networks", name, "mtuBytes"],
+        { network: name },
+        "Set it in the network plugin instead.",
+      );
+}
+
+/** Only Docker can join existing networks, and has one machine with a folder for backups. */
+function checkDockerSettings(deployment: Deployment, { unsupported }: SharedLimits): void {
+  const folder = deployment.folderBackup?.folder;
+  if (folder !== undefined) {
+    const help =
+      "Write `to s3 ENDPOINT { bucket BUCKET }`, or build this cluster only with `--target compose`.";
+    unsupported("folder", ["folderBackup", "folder"], { folder }, help);
+  }
+  const help = "Remove `join`, or build this cluster only with `--target compose`.";
+  for (const { path, key, name } of dockerNetworksOf(deployment)) {
+    const network = typeof name === "object" ? name.variable : String(name);
+    if (key === undefined) unsupported("join", path, { network }, help);
+  }
+}

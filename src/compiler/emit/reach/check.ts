@@ -1,0 +1,86 @@
+/** Reports the rows that are needed but not allowed, and those that let more in than the statements say. */
+import { createReport, type Report } from "../../../base/diagnostics/define.ts";
+import { createCollector, type Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
+import { groupBy, listed, uniqueBy } from "../../../base/text/lists.ts";
+import type { Resolved } from "../../model/origins.ts";
+import { isLoopback, publishedEndpoint } from "../../model/queries.ts";
+import {
+  endText,
+  entrancesTo,
+  isOwn,
+  placeOfRow,
+  portsText,
+  type Reach,
+  type ReachTable,
+} from "../../model/reach.ts";
+import { reachCodes } from "./codes.ts";
+
+type ReachReport = Report<typeof reachCodes>;
+
+export function checkReach(input: Resolved, table: ReachTable): readonly Diagnostic[] {
+  const log = createCollector();
+  const report = createReport(reachCodes, log.add);
+
+  checkBlocked(input, table, report);
+  checkRoutes(input, table, report);
+  checkMonitors(input, table, report);
+
+  // Several roles need the same connection.
+  return uniqueBy(log.diagnostics, ({ message, primary }) => `${message} ${primary.start}`);
+}
+
+function checkBlocked(input: Resolved, table: ReachTable, report: ReachReport): void {
+  const filter = table.platform === "docker" ? "the internal network" : "the network policies";
+  for (const row of table.rows) {
+    const { allowed, remedy: help, through: door, to } = row;
+    if (allowed || help === undefined) continue;
+
+    const at = placeOfRow(input, table, row);
+    if (door === undefined)
+      report("blocked-traffic", "outbound", { at, help, params: { filter, service: endText(to) } });
+    else report("blocked-traffic", "inbound", { at, help, params: { door, name: endText(to) } });
+  }
+}
+
+function checkRoutes(input: Resolved, table: ReachTable, report: ReachReport): void {
+  const { deployment } = input;
+  for (const row of table.rows) {
+    if (row.origin.kind !== "route" || row.through === undefined) continue;
+
+    const publication = deployment.publications.find(
+      (candidate) =>
+        isOwn(row.to, candidate.component) &&
+        publishedEndpoint(deployment, candidate).port === row.ports[0]?.port,
+    );
+    const { address = "", component: name = "" } = publication ?? {};
+    const isOpenToAll = entrancesTo(table, name, row.ports[0]?.port ?? 0).some(
+      ({ from, origin }) => from.kind === "anybody" && origin.kind === "expose",
+    );
+    if (isLoopback(address) && isOpenToAll)
+      report("widened-access", "route", {
+        at: placeOfRow(input, table, row),
+        params: { door: row.through, name, address },
+        help: "To let only its controller in, write `clients namespace NAME` with the controller's namespace.",
+      });
+  }
+}
+
+function checkMonitors(input: Resolved, table: ReachTable, report: ReachReport): void {
+  const isUnfiltered = table.rows.some(
+    ({ origin, to }) => origin.kind === "unfiltered" && isOwn(to, table.client.name),
+  );
+  const wide = table.rows.filter(
+    ({ origin, from }) => origin.kind === "monitor" && from.kind === "pods" && !from.namespace,
+  );
+  if (isUnfiltered) return;
+
+  for (const [at, rows] of groupBy(wide, (row) => placeOfRow(input, table, row)))
+    report("widened-access", "monitor", {
+      at,
+      params: {
+        ports: portsText(rows[0] as Reach),
+        names: listed(rows.map(({ to }) => endText(to))),
+      },
+      help: "To let only one namespace in, write `monitor { from NAMESPACE }`. That brings monitors of its own.",
+    });
+}

@@ -1,0 +1,48 @@
+/** The steps that install a cluster, as data. Headers and `Next:` print them, and `apply` runs their commands. */
+import { inContext, shellWord } from "../../base/text/shell.ts";
+
+export interface InstallStep {
+  readonly label: "Needs" | "Once" | "Before" | "Start" | "Also" | "Then";
+  /** The words of a command, without the context. A string is printed as it is. */
+  readonly action: readonly string[] | string;
+  readonly why?: string;
+  /** Further lines below the step. */
+  readonly notes?: readonly string[];
+  /** Only the user can do this. `milvusc apply` takes care of all other steps. */
+  readonly isManual?: boolean;
+  /** Once done, it serves all clusters of this target. */
+  readonly isShared?: boolean;
+  /** After a change, the step is needed only if this file has changed. */
+  readonly file?: string;
+}
+
+export const composeUp = ["docker", "compose", "up", "-d", "--wait"] as const;
+
+export const applyFolder = ["kubectl", "apply", "-k", "."] as const;
+
+/** Returns the command that applies one file of manifests. */
+export function applyFile(name: string): readonly string[] {
+  return ["kubectl", "apply", "-f", name];
+}
+
+/** Returns an action as the user types or reads it. */
+export function printAction(action: InstallStep["action"], context: string | undefined): string {
+  return typeof action === "string" ? action : inContext(action, context).map(shellWord).join(" ");
+}
+
+const labelWidth = 8;
+
+/** Returns lines such as `Start:  kubectl apply -k .`. */
+export function printSteps(
+  steps: readonly InstallStep[],
+  context: string | undefined,
+): readonly string[] {
+  return steps.flatMap(({ label, action, why, notes = [] }) => {
+    const start = label === "Needs" ? "Needs " : `${label}:`.padEnd(labelWidth);
+    const comment = why === undefined ? "" : `  # ${why}`;
+    return [
+      start + printAction(action, context) + comment,
+      ...notes.map((note) => " ".repeat(labelWidth) + note),
+    ];
+  });
+}

@@ -1,0 +1,96 @@
+/** Two clusters side by side: sizes, failures, ports, versions and configuration. */
+
+import { namesSecret } from "../../base/diagnostics/secrets/names.ts";
+import { compareText } from "../../base/text/lists.ts";
+import { releaseOf } from "../catalog/images.ts";
+import { defaultShape, type Shape, vectorsThatFit } from "../catalog/sizing/capacity.ts";
+import { indexKindOf } from "../catalog/sizing/indexes.ts";
+import type { Dependency, Deployment, Publication } from "../model/schema.ts";
+import { type ClusterSize, sizeOf } from "../model/size.ts";
+import { type Loss, lossOf, type Unit } from "./losses.ts";
+
+export interface Summary {
+  /** The cluster name. If both names are the same, the CLI argument is used instead, such as `old.mvs#prod`. */
+  readonly name: string;
+  readonly mode: Deployment["mode"];
+  readonly milvusVersion: string;
+  readonly size: ClusterSize;
+  readonly hasOwnValues?: true;
+  /** How many vectors fit. Null if the cluster has no memory limit. */
+  readonly vectors: number | null;
+  /** Docker Compose runs everything on one machine. */
+  readonly machines: "one" | "several";
+  readonly losses: Readonly<Record<Unit, Loss>>;
+  readonly ports: readonly Publication[];
+  readonly dependencies: readonly (Dependency & { readonly version?: string })[];
+}
+
+export interface Comparison {
+  /** The dimensions and index type assumed when calculating how many vectors fit. */
+  readonly shape: Shape;
+  readonly clusters: readonly [Summary, Summary];
+  /** The configuration keys that differ. A value is undefined if that cluster does not set the key. */
+  readonly configuration: readonly {
+    readonly key: string;
+    readonly values: readonly [string | undefined, string | undefined];
+  }[];
+}
+
+export interface Side {
+  readonly name: string;
+  readonly deployment: Deployment;
+  readonly machines: Summary["machines"];
+}
+
+export function compareSides(one: Side, other: Side): Comparison {
+  const workloads = [one.deployment.workload, other.deployment.workload];
+  const workload = workloads.find((written) => written && indexKindOf(written.index.name));
+  const { dimensions, index, scalarBytes } = workload ?? defaultShape;
+  const shape = { dimensions, index, scalarBytes };
+  return {
+    shape,
+    clusters: [summaryOf(one, shape), summaryOf(other, shape)],
+    configuration: differentKeys(one.deployment, other.deployment),
+  };
+}
+
+function summaryOf({ name, deployment, machines }: Side, shape: Shape): Summary {
+  const { mode, milvusVersion, publications, dependencies } = deployment;
+  return {
+    name,
+    mode,
+    milvusVersion,
+    size: sizeOf(deployment),
+    ...(deployment.ownValues && { hasOwnValues: true }),
+    vectors: vectorsThatFit(deployment, shape) ?? null,
+    machines,
+    losses: {
+      process: lossOf(deployment, "process"),
+      machine: lossOf(deployment, "machine"),
+      zone: lossOf(deployment, "zone"),
+    },
+    ports: publications,
+    dependencies: dependencies.map((dependency) => {
+      const deployed = deployment.components.find(({ product }) => product === dependency.product);
+      return deployed === undefined
+        ? dependency
+        : { ...dependency, version: releaseOf(deployed.image) };
+    }),
+  };
+}
+
+function differentKeys(one: Deployment, other: Deployment): Comparison["configuration"] {
+  const [first, second] = [one, other].map(
+    ({ configuration }) => new Map(configuration.settings.map(({ key, value }) => [key, value])),
+  );
+  const keys = [...new Set([...(first?.keys() ?? []), ...(second?.keys() ?? [])])];
+  return keys.sort(compareText).flatMap((key) => {
+    const values = [first?.get(key), second?.get(key)].map((value) =>
+      typeof value === "string" || value === undefined ? value : JSON.stringify(value),
+    );
+    if (values[0] === values[1]) return [];
+    const shown = (value: string | undefined) =>
+      value !== undefined && namesSecret(key) ? "(secret)" : value;
+    return [{ key, values: [shown(values[0]), shown(values[1])] as const }];
+  });
+}

@@ -1,0 +1,189 @@
+/**
+ * Who reaches what on one target. Network policies, the warnings about blocked and open ports, the `Connect:` lines
+ * and `graph` all read this table.
+ */
+import type { Span } from "../../base/text/source.ts";
+import type { IrPath, Resolved } from "./origins.ts";
+import { placeOfKey } from "./own-values.ts";
+import type { Endpoint, Network } from "./schema.ts";
+import type { KeyPath } from "./value-keys.ts";
+
+export type Port = Pick<Endpoint, "port" | "protocol">;
+
+/** One end of a connection. */
+export type End =
+  /** A component, a job, or pods that a chart adds. */
+  | { readonly kind: "own"; readonly name: string }
+  /** Other pods. Without `namespace`, those of every namespace. */
+  | {
+      readonly kind: "pods";
+      readonly namespace?: string | undefined;
+      readonly isOwnNamespace?: boolean | undefined;
+      readonly labels?: Readonly<Record<string, string>> | undefined;
+    }
+  | { readonly kind: "range"; readonly cidr: string }
+  /** An external service, by host name or IP address. */
+  | { readonly kind: "host"; readonly name: string; readonly host: string }
+  /** Every container on a Docker network. */
+  | { readonly kind: "network"; readonly name: string }
+  /** The programs of the machine that runs the containers. */
+  | { readonly kind: "machine" }
+  | { readonly kind: "anybody" }
+  /** A service whose address the configuration does not tell. */
+  | { readonly kind: "unknown"; readonly name: string };
+
+export interface ReachOrigin {
+  /**
+   * - `connection`: the components need it. `addition`: something that own values turn on needs it.
+   * - `service`: a load balancer or a node port. `route`: an Ingress or a Gateway.
+   * - `unfiltered`: the target has no means to close it.
+   */
+  readonly kind:
+    | "connection"
+    | "addition"
+    | "expose"
+    | "service"
+    | "route"
+    | "monitor"
+    | "installer"
+    | "proxy"
+    | "egress"
+    | "unfiltered";
+  readonly why: string;
+  /** The statement that it comes from. */
+  readonly at?: IrPath | undefined;
+  /** The key of the own values that it comes from. */
+  readonly key?: KeyPath | undefined;
+}
+
+export interface Reach {
+  readonly from: End;
+  readonly to: End;
+  /** As the receiving process sees them. Empty for all ports, or if the port is not known. */
+  readonly ports: readonly Port[];
+  readonly needed: boolean;
+  readonly allowed: boolean;
+  readonly origin: ReachOrigin;
+  /** What forwards the connection from outside Kubernetes, such as `the Ingress`. */
+  readonly through?: string | undefined;
+  /** What to write, if the connection is needed but not allowed. */
+  readonly remedy?: string | undefined;
+}
+
+export interface DeployedNetwork extends Network {
+  /** Whether containers of others can be on it. */
+  readonly isShared?: boolean | undefined;
+  /** The services of an application that its Compose files put there. */
+  readonly neighbours?: readonly string[] | undefined;
+}
+
+/** The Compose project that runs, if the user's own files add to the emitted one. Names are those of components. */
+export interface MergedProject {
+  readonly networks: readonly DeployedNetwork[];
+  readonly hostPorts: readonly {
+    readonly component: string;
+    readonly address: string;
+    readonly published: string;
+    readonly target: number;
+  }[];
+}
+
+export interface ReachTable {
+  readonly target: string;
+  readonly platform: "docker" | "kubernetes";
+  readonly rows: readonly Reach[];
+  /** Kubernetes has no networks. There, `internal` says that the policies keep the outside away from the members. */
+  readonly networks: readonly DeployedNetwork[];
+  /** A chart has other names for its pods than the program has for their components. */
+  readonly componentOf?: ReadonlyMap<string, string> | undefined;
+  /** Where applications connect. */
+  readonly client: { readonly name: string; readonly port: number };
+  /** A namespace whose other pods may connect to nothing, unless a policy of the user lets them. */
+  readonly closedNamespace?: string | undefined;
+}
+
+export const anybody: End = { kind: "anybody" };
+
+export function own(name: string): End {
+  return { kind: "own", name };
+}
+
+export function isOwn(end: End, name: string): boolean {
+  return end.kind === "own" && end.name === name;
+}
+
+export function tcp(...ports: readonly number[]): readonly Port[] {
+  return ports.map((port) => ({ port, protocol: "tcp" }));
+}
+
+/** A row for a connection that is both needed and allowed. */
+export function neededRow(from: End, to: End, ports: readonly Port[], origin: ReachOrigin): Reach {
+  return { from, to, ports, needed: true, allowed: true, origin };
+}
+
+/** A row for a connection that is allowed although nothing is known to need it. */
+export function openRow(from: End, to: End, ports: readonly Port[], origin: ReachOrigin): Reach {
+  return { from, to, ports, needed: false, allowed: true, origin };
+}
+
+export function hasPort({ ports }: Reach, wanted: number): boolean {
+  return ports.length === 0 || ports.some(({ port }) => port === wanted);
+}
+
+/** Whether an end stands for somebody who is not part of the cluster. */
+export function isStranger(end: End, { networks }: Pick<ReachTable, "networks">): boolean {
+  if (end.kind !== "network") return end.kind !== "own";
+  return networks.some(({ name, isShared }) => name === end.name && isShared);
+}
+
+/** The rows that let others connect to a port of the cluster. */
+export function entrancesTo(table: ReachTable, name: string, port: number): readonly Reach[] {
+  return table.rows.filter(
+    (row) =>
+      row.allowed && isOwn(row.to, name) && hasPort(row, port) && isStranger(row.from, table),
+  );
+}
+
+/** Where the statement or the own value is written that a row comes from. */
+export function placeOfRow(
+  { origins, ownPlaces }: Pick<Resolved, "origins" | "ownPlaces">,
+  { target }: ReachTable,
+  { origin: { at, key } }: Reach,
+): Span {
+  const places = ownPlaces?.get(target);
+  if (key !== undefined && places !== undefined) return placeOfKey(places, key);
+
+  // A key of `config` whose value is a Secret becomes a variable.
+  const origin = at && origins.get(at);
+  const written = origin?.kind === "derived" ? origin.from[0] : at;
+  return origins.placeOf(written ?? (key === undefined ? [] : ["targets", target]));
+}
+
+/** An end in the words of a message: `pods with app=shop in the namespace apps`. */
+export function endText(end: End): string {
+  switch (end.kind) {
+    case "pods": {
+      const place =
+        end.namespace === undefined ? "any namespace" : `the namespace ${end.namespace}`;
+      const labels = Object.entries(end.labels ?? {}).map((pair) => pair.join("="));
+      return labels.length === 0 ? place : `pods with ${labels.join(",")} in ${place}`;
+    }
+    case "range":
+      return end.cidr;
+    case "host":
+      return `${end.name} (${end.host})`;
+    case "network":
+      return `containers on the network ${end.name}`;
+    case "machine":
+      return "this machine";
+    case "anybody":
+      return "any address";
+    default:
+      return end.name;
+  }
+}
+
+export function portsText({ ports }: Pick<Reach, "ports">): string {
+  if (ports.length === 0) return "all ports";
+  return `${ports.length === 1 ? "port" : "ports"} ${ports.map(({ port }) => port).join(", ")}`;
+}

@@ -1,0 +1,70 @@
+/** Keys in the block of `config file "FILE" { … }`. They override the files, and `config { … }` overrides them. */
+
+import { unsafeFix } from "../../../base/diagnostics/define.ts";
+import type { Span } from "../../../base/text/source.ts";
+import type { Bound } from "../../bind/bound.ts";
+import type { ConfigurationKey } from "../../catalog/configuration.ts";
+import { isDataKey } from "../../catalog/data-names.ts";
+import { componentNames } from "../../catalog/products.ts";
+import type { Component, Configuration, Template } from "../../model/schema.ts";
+import { removal } from "../../syntax/remove.ts";
+import type { DeployContext } from "../context.ts";
+
+export interface WrittenKey {
+  readonly key: ConfigurationKey;
+  readonly value: Configuration["settings"][number]["value"] | Template;
+  readonly span: Span;
+  /** Undefined for a key in a configuration file. */
+  readonly bound?: Bound;
+  /** The file to mount at the path in `value`. */
+  readonly file?: Component["secretFiles"][number] | undefined;
+}
+
+interface Layers {
+  readonly inFiles: readonly WrittenKey[];
+  readonly afterFiles: readonly WrittenKey[];
+  readonly inConfig: readonly WrittenKey[];
+}
+
+/**
+ * The keys of `afterFiles` that take effect. A cluster that runs from the output of an earlier release never got them,
+ * so a key that would move its data is an error.
+ */
+export function keysAfterFiles(
+  { report }: DeployContext,
+  { inFiles, afterFiles, inConfig }: Layers,
+): readonly WrittenKey[] {
+  return afterFiles.filter((written, index) => {
+    const { key, span: at } = written;
+    const lastIn = (keys: readonly WrittenKey[]): WrittenKey | undefined =>
+      keys.findLast((one) => one.key.name === key.name);
+    const isOther = (value: unknown): boolean => comparable(value) !== comparable(written.value);
+    const found = {
+      at,
+      params: { key: key.name },
+      fixes: [unsafeFix("remove the key", ...removal(at, componentNames))],
+    };
+    if (isDataKey(key.name) && isOther(lastIn([...inFiles, ...inConfig])?.value ?? key.default)) {
+      report("invalid-config", "data", {
+        ...found,
+        why:
+          "milvusc 0.2 to 0.4 ignored this block. A cluster that runs from their output keeps its data under " +
+          "another name, and would no longer find it.",
+        help: "If such a cluster runs, remove the key. Otherwise, move it into a `config { … }` of its own.",
+      });
+      return false;
+    }
+    const winner = lastIn([...afterFiles.slice(index + 1), ...inConfig]);
+    if (winner !== undefined && isOther(winner.value))
+      report("unused-setting", "overridden", {
+        ...found,
+        see: [{ span: winner.span, message: "set here" }],
+        help: "Set the key in one place only.",
+      });
+    return winner === undefined;
+  });
+}
+
+function comparable(value: unknown): string {
+  return typeof value === "object" ? JSON.stringify(value) : String(value);
+}

@@ -1,0 +1,130 @@
+/** Looks up the keys that a program writes in `config`. Reports an unknown key, and suggests a similar one. */
+
+import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
+import { nearestFix } from "../../../base/diagnostics/define.ts";
+import { resembling, type Suggestion, suggest } from "../../../base/diagnostics/suggest.ts";
+import { groupBy } from "../../../base/text/lists.ts";
+import type { Span } from "../../../base/text/source.ts";
+import type { Bound } from "../../bind/bound.ts";
+import { type ConfigurationKey, findKey, keyNames } from "../../catalog/configuration.ts";
+import { choosesDataPlace } from "../../catalog/data-names.ts";
+import { lines, mayHaveNewKeys } from "../../catalog/version.ts";
+import type { DeployContext } from "../context.ts";
+
+/**
+ * The definition of a key. An unknown key is an error, and the result is undefined. But if the release is newer than
+ * the table of keys, it may have that key: the key gets a warning, and is passed on to Milvus as it is written.
+ * `setting` is missing for a key from a YAML file, which gets no fix.
+ */
+export function knownKey(
+  { line, milvusVersion, report }: DeployContext,
+  written: string,
+  at: Span,
+  setting?: Bound,
+): ConfigurationKey | undefined {
+  const found = findKey(milvusVersion, written);
+  if (found !== undefined) return found.isWithin ? { name: written, type: "string" } : found.key;
+  const index = keyIndex(line.name);
+  const similar = misspeltKey(written, index) ?? keyWithSameLastPart(written, index);
+  const isSection = index.sections.has(written);
+  const mayBeNew = !isSection && mayHaveNewKeys(milvusVersion);
+  // New keys often resemble old ones, as `proxy.http.enableV1` resembles `proxy.http.enabled`.
+  const suggestion = similar && { ...similar, only: similar.only && !mayBeNew };
+  const params = { line: line.name, key: written };
+  const fixes = setting === undefined ? [] : nearestFix(at, suggestion);
+  const dataWarning =
+    similar && choosesDataPlace(similar.name) ? dataWarnings.takesEffect : undefined;
+  if (!mayBeNew) {
+    const help = isSection
+      ? sectionHelp(written, line.name)
+      : unknownKeyHelp(written, similar?.name);
+    report("invalid-config", "key", { at, params, fixes, dataWarning, help });
+    return undefined;
+  }
+  report("invalid-config", "newer", {
+    at,
+    params,
+    fixes,
+    dataWarning,
+    severity: "warning",
+    why: `milvusc knows all keys only up to Milvus ${line.keysKnownUpTo}. Milvus ignores a key that it does not know.`,
+    help: 'Compare it with the milvus.yaml of your release. If it is there, add `allow invalid-config "REASON"`.',
+  });
+  // This type accepts any value.
+  return { name: written, type: "string-list" };
+}
+
+function sectionHelp(section: string, line: string): string {
+  const within = keyNames(line).filter((name) => name.startsWith(`${section}.`));
+  const shown = within.slice(0, 3).map((name) => `\`${name}\``);
+  return `This is a group of keys. Set one of them: ${shown.join(", ")}${within.length > 3 ? ", …" : "."}`;
+}
+
+/** Names the release series that have the key, or else a similar key. */
+function unknownKeyHelp(written: string, similar: string | undefined): string {
+  const linesWithKey = lines.filter(({ name }) => findKey(name, written)?.isWithin === false);
+  const names = linesWithKey.map(({ name }) => name);
+  if (names.length > 0) return `The key exists only in Milvus ${names.join(", ")}.`;
+  if (similar !== undefined) return `Write \`${similar}\` instead.`;
+  return "Write the key as in the milvus.yaml of this Milvus version, with dots between the sections.";
+}
+
+interface KeyIndex {
+  /** Prefixes of keys, such as `proxy.http`. */
+  readonly sections: Set<string>;
+  /** Keys split into segments and grouped by the first: `proxy` → `[["proxy", "http", "port"], …]`. */
+  readonly bySection: Map<string, string[][]>;
+  /** `port` → `["proxy.port", "proxy.http.port", …]`. */
+  readonly byLastPart: Map<string, string[]>;
+}
+
+const indexByLine = new Map<string, KeyIndex>();
+
+/** Cached per Milvus release line, because a configuration file may have thousands of unknown keys. */
+function keyIndex(line: string): KeyIndex {
+  const known = indexByLine.get(line);
+  if (known !== undefined) return known;
+  const names = keyNames(line);
+  const index = {
+    sections: new Set<string>(),
+    bySection: groupBy(
+      names.map((name) => name.split(".")),
+      ([section]) => section as string,
+    ),
+    byLastPart: groupBy(names, lastPart),
+  };
+  indexByLine.set(line, index);
+  for (const name of names)
+    for (let end = name.indexOf("."); end !== -1; end = name.indexOf(".", end + 1))
+      index.sections.add(name.slice(0, end));
+  return index;
+}
+
+function lastPart(name: string): string {
+  return name.slice(name.lastIndexOf(".") + 1).toLowerCase();
+}
+
+/** The closest known key. Segments are compared one by one, or all keys of a long section would count as similar. */
+function misspeltKey(written: string, { bySection }: KeyIndex): Suggestion | undefined {
+  const segments = written.split(".");
+  const tests = segments.map(resembling);
+  const resemblesSegmentAt = (known: string, index: number): boolean =>
+    known === segments[index] || tests[index]?.(known) === true;
+  const [section = ""] = segments;
+  const sections = bySection.has(section)
+    ? [section]
+    : [...bySection.keys()].filter((known) => resemblesSegmentAt(known, 0));
+  const isSimilar = (known: readonly string[]): boolean =>
+    known.length === segments.length && known.every(resemblesSegmentAt);
+  // Filtered first, because `flatMap` is slow with the hundreds of keys in a section.
+  const candidates = sections
+    .flatMap((known) => bySection.get(known)?.filter(isSimilar) ?? [])
+    .map((known) => known.join("."));
+  return suggest(written, candidates);
+}
+
+/** For a key in the wrong section: the key that ends in the same segment, if exactly one does. */
+function keyWithSameLastPart(written: string, { byLastPart }: KeyIndex): Suggestion | undefined {
+  const [same, other] = byLastPart.get(lastPart(written)) ?? [];
+  return same === undefined || other !== undefined ? undefined : { name: same, only: false };
+}

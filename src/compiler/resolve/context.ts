@@ -1,0 +1,147 @@
+/** Shared by all steps that turn one cluster into a deployment. */
+import { describeForm } from "../../../grammar/entry.ts";
+import { createReport, type Report, writeFix } from "../../base/diagnostics/define.ts";
+import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
+import { compareText } from "../../base/text/lists.ts";
+import { argumentOf, type Bound, entriesOf, lacks, textArgument, wordOf } from "../bind/bound.ts";
+import { bindCodes } from "../bind/diagnostics.ts";
+import type { BoundCluster } from "../bind/program.ts";
+import type { DependencyKind, SelectedDependency } from "../catalog/catalog.ts";
+import type { MilvusLine, Mode } from "../catalog/lines.ts";
+import {
+  isNewerThanCatalog,
+  lineName,
+  lineNamed,
+  lineOf,
+  lines,
+  readVersion,
+  stableVersion,
+} from "../catalog/version.ts";
+import { Origins } from "../model/origins.ts";
+import type { Deployment, Secret } from "../model/schema.ts";
+
+export interface DeployContext {
+  readonly cluster: BoundCluster;
+  readonly report: Report<typeof bindCodes>;
+  readonly record: Origins;
+  /** The Secrets referenced so far, by name. */
+  readonly secrets: Map<string, Secret>;
+  readonly mode: Mode;
+  /** `environment` decides how strict the rules are. Nothing that is deployed may depend on it. */
+  readonly environment: Deployment["environment"];
+  readonly milvusVersion: string;
+  readonly line: MilvusLine;
+  /** Sorted by `upstream`, so the catch-all registry comes first. */
+  readonly registries: Deployment["registries"];
+}
+
+export interface BoundDependency {
+  readonly kind: DependencyKind;
+  readonly selected: SelectedDependency;
+  /** The statement for this dependency. Undefined if the program has none and the default is used. */
+  readonly bound: Bound | undefined;
+}
+
+export function createContext(
+  cluster: BoundCluster,
+  mode: Mode,
+  add: (diagnostic: Diagnostic) => void,
+): DeployContext {
+  const { body, nameSpan, modeSpan } = cluster;
+  const report = createReport(bindCodes, add);
+  const record = new Origins();
+  record.written([], nameSpan);
+  record.written(["mode"], modeSpan);
+  const version = body.get("milvus");
+  record.writtenOr(
+    ["milvusVersion"],
+    body.invalid?.get("milvus") ?? version?.words,
+    `${stableVersion} is the newest stable release`,
+  );
+  const environment = body.get("environment");
+  record.writtenOr(
+    ["environment"],
+    environment?.words,
+    "`development`, because the cluster has no `environment`",
+  );
+  const milvusVersion = readMilvusVersion(report, version);
+  return {
+    cluster,
+    report,
+    record,
+    secrets: new Map(),
+    mode,
+    environment: (wordOf(environment) ?? "development") as Deployment["environment"],
+    milvusVersion,
+    line: lineOf(milvusVersion),
+    registries: registriesOf(cluster, record),
+  };
+}
+
+/** Returns the version in the `milvus` statement, or the default. Reports and replaces an invalid version. */
+function readMilvusVersion(report: DeployContext["report"], bound: Bound | undefined): string {
+  const written = argumentOf(bound, "version");
+  if (written === undefined) return stableVersion;
+  const { text: found, span: at } = written;
+  const { kind, releases } = readVersion(found);
+  const known = releases.filter((release) => lineNamed(lineName(release)) !== undefined);
+  const [version = stableVersion] = known;
+  const isNewSeries =
+    /^v?\d+\.\d+$/.test(found) && isNewerThanCatalog(`${found.replace("v", "")}.0`);
+
+  if (kind !== "version")
+    report("invalid-version", kind, {
+      at,
+      params: { found },
+      ...(isNewSeries && {
+        help: "Update milvusc, which does not know this series. Then name an exact release.",
+      }),
+      fixes: known.map((text) => writeFix(at, text, kind === "prefix")),
+    });
+  else if (known.length === 0)
+    report("invalid-version", "line", {
+      at,
+      params: { line: lineName(found), known: lines.map(({ name }) => name).join(", ") },
+      help: isNewerThanCatalog(found)
+        ? "Update milvusc, or use one of the listed versions."
+        : "Use one of the listed versions.",
+    });
+  return version;
+}
+
+function registriesOf({ body }: BoundCluster, record: Origins): Deployment["registries"] {
+  const written = entriesOf(body, "registry");
+  return written
+    .map((bound) => {
+      const upstream = textArgument(bound, "upstream");
+      record.written(["registries", upstream ?? ""], bound.words);
+      return { upstream, registry: textArgument(bound, "registry") ?? "" };
+    })
+    .sort((a, b) => compareText(a.upstream ?? "", b.upstream ?? ""));
+}
+
+/**
+ * Reports a required setting that is missing from a block. Stays silent if the setting is present but invalid, or if
+ * the block has an unknown setting (possibly a typo). Both cases already have an error.
+ */
+export function requireSetting(
+  { report }: DeployContext,
+  { settings, entry, words, name: statement }: Bound,
+  setting: string,
+  name = statement,
+): void {
+  const known = entry.settings ?? {};
+  const isUnknown = (attempted: string) => !Object.hasOwn(known, attempted);
+  const attempted = [...(settings.invalid?.keys() ?? [])];
+  if (!lacks(settings, setting) || attempted.some(isUnknown)) return;
+  const missing = known[setting];
+  const form = missing?.forms.findLast((one) => one.length > 0) ?? [];
+  const written = words.source.text.slice(words.start, words.end);
+  report("invalid-arguments", "setting", {
+    at: words,
+    params: { name, setting },
+    ...(missing && {
+      help: `Write \`${written} { ${setting} ${describeForm(form)} }\`.`,
+    }),
+  });
+}

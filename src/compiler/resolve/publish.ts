@@ -1,0 +1,139 @@
+/** `expose`: published endpoints and their ports. */
+
+import { nearestFix, writeFix } from "../../base/diagnostics/define.ts";
+import { suggest } from "../../base/diagnostics/suggest.ts";
+import { argumentOf, type Bound, entriesOf, hasWord, kindOf, textArgument } from "../bind/bound.ts";
+import { isHostName } from "../bind/evaluate.ts";
+import { webUiHint, webUiName } from "../bind/hints.ts";
+import type { PlannedComponent } from "../catalog/catalog.ts";
+import { clientPort } from "../catalog/milvus/roles.ts";
+import { exposableEndpoints, productOf } from "../catalog/products.ts";
+import { publicationPath } from "../model/origins.ts";
+import { isMilvus } from "../model/queries.ts";
+import type { Component, Publication } from "../model/schema.ts";
+import type { DeployContext } from "./context.ts";
+import { reportUnknownComponent } from "./networks.ts";
+
+/**
+ * Makes an exposed broker advertise an address that clients outside the cluster can reach. Uses the address in
+ * `expose`, falling back to the `host` statement and then to 127.0.0.1.
+ */
+export function advertise(
+  { cluster: { body } }: DeployContext,
+  component: PlannedComponent,
+): PlannedComponent {
+  const product = productOf(component.product);
+  const bound = body.get(`expose:${component.group}.${product?.exposable?.[0]}`);
+  const outside = kindOf("host-port", argumentOf(bound, "port"));
+  if (product?.advertise === undefined || outside === undefined) return component;
+  const { address = "0.0.0.0", port } = outside;
+  // The `host` statement accepts any text, so use it only if it is a valid host name.
+  const name = textArgument(body.get("host"), "host") ?? "";
+  const own = isHostName(name) ? name : "127.0.0.1";
+  const host = /^(?:0\.0\.0\.0|\[::\])$/.test(address) ? own : address;
+  return product.advertise(component, { host, port });
+}
+
+/** Publications, sorted by component and endpoint. The client endpoint is published by default. */
+export function publish(context: DeployContext, components: readonly Component[]): Publication[] {
+  const { cluster, record } = context;
+  const { body } = cluster;
+  const attempt = body.invalid?.get("expose");
+  record.written(["publications"], attempt);
+  // The component that applications connect to.
+  const client = components.find((one) => isMilvus(one) && serves(one, "client"));
+  const publications = entriesOf(body, "expose").flatMap((bound) =>
+    readExpose(context, components, client, bound),
+  );
+  if (!body.has("expose:client") && client !== undefined) {
+    const publication = { component: client.name, endpoint: "client", port: clientPort };
+    const source = "`expose client 19530`, because the cluster has no other `expose client`";
+    record.writtenOr(publicationPath(publication), undefined, source);
+    publications.unshift(publication);
+  }
+  return publications.sort((a, b) => (publicationPath(a) < publicationPath(b) ? -1 : 1));
+}
+
+function serves({ endpoints }: Component, endpoint: string | undefined): boolean {
+  return endpoints.some(({ name }) => name === endpoint);
+}
+
+/** Listener that `advertise` adds for clients outside the cluster. */
+const outsideEndpoint = "outside";
+
+function readExpose(
+  context: DeployContext,
+  components: readonly Component[],
+  client: Component | undefined,
+  bound: Bound,
+): Publication[] {
+  const written = argumentOf(bound, "what");
+  const what = kindOf("endpoint-name", written);
+  if (what === undefined || written === undefined) return [];
+  const { component: name } = what;
+  const at = written.span;
+  if (client !== undefined && webUiName.test(what.endpoint ?? name)) {
+    const help = webUiHint(client.group);
+    context.report("unknown-component", "unknown", { at, params: { name: written.text }, help });
+    return [];
+  }
+  const isClient = bound.key === "expose:client";
+  const group = components.filter((one) => (isClient ? one === client : one.group === name));
+  const owner = [client ?? [], components]
+    .flat()
+    .find((one) => exposableEndpoints(one.group).includes(name) && name !== "client");
+  if (group.length === 0 && owner !== undefined) {
+    const meant = `${owner.group}.${name}`;
+    const help = `Name the endpoint with its component: \`${meant}\`.`;
+    context.report("unknown-component", "unknown", {
+      at,
+      params: { name },
+      help,
+      fixes: [writeFix(at, meant, false)],
+    });
+    return [];
+  }
+  if (group.length === 0) {
+    const span = { ...at, end: at.start + name.length };
+    reportUnknownComponent(context, components, { ...written, text: name }, "client", span);
+    return [];
+  }
+  const known = isClient ? ["client"] : exposableEndpoints(name);
+  const [usual] = known;
+  const asked = isClient ? usual : (what.endpoint ?? usual);
+  if (asked === undefined) {
+    context.report("unknown-component", "none", { at, params: { component: name } });
+    return [];
+  }
+  const isAdvertised = asked === usual && group.some((one) => serves(one, outsideEndpoint));
+  const endpoint = isAdvertised ? outsideEndpoint : asked;
+  const component = group.find((one) => serves(one, endpoint));
+  if (known.includes(asked) && asked === "rest" && component === undefined) {
+    // A child with `tls off` can take back the `expose` of its parent.
+    if (!hasWord(bound, "off"))
+      context.report("unknown-component", "rest", {
+        at,
+        params: { component: name },
+        help:
+          hasWord(context.cluster.body.get("tls"), "off") || !context.cluster.body.has("tls")
+            ? "Remove this statement: without `tls`, the client port also serves REST."
+            : "Remove this statement, or use a newer Milvus: this one serves REST on the metrics port.",
+      });
+    return [];
+  }
+  if (!known.includes(asked) || component === undefined) {
+    const present = known.filter((one) => group.some((member) => serves(member, one)));
+    const near = suggest(asked, present);
+    context.report("unknown-component", "endpoint", {
+      at,
+      params: { component: name, name: asked, known: present.join(", ") },
+      fixes: nearestFix(at, near && { ...near, name: `${name}.${near.name}` }),
+    });
+    return [];
+  }
+  const outside = kindOf("host-port", argumentOf(bound, "port"));
+  // Recorded for `off` too, so that a rule can tell a closed port from a forgotten one.
+  context.record.written(publicationPath({ component: component.name, endpoint }), bound.words);
+  if (hasWord(bound, "off") || outside === undefined) return [];
+  return [{ component: component.name, endpoint, port: outside.port, address: outside.address }];
+}

@@ -1,0 +1,200 @@
+import { textOfSpan } from "../../../base/text/source.ts";
+import { originOf } from "../../catalog/image-traits.ts";
+import { roles } from "../../catalog/milvus/roles.ts";
+import { flagOf } from "../../read/cluster/commands.ts";
+import { lacksS3 } from "../../read/cluster/seaweedfs.ts";
+import { hostOf } from "../../read/cluster/stores.ts";
+import { titleOf } from "../../read/kubernetes/objects.ts";
+import { get, itemsAt, spanOfNode, textAt } from "../../read/node.ts";
+import { currentText, variableNamesOf } from "../../read/value.ts";
+import { storeOf, type View, type Workload } from "../../read/view.ts";
+import { writtenAddress } from "../dialled.ts";
+import { listeningOf, portsToDial, targetOf } from "../listening.ts";
+import { podOf, servicesOf } from "../pods.ts";
+import { defineFileRule, message } from "../rule.ts";
+import { isSettled, serversOf } from "../view-queries.ts";
+import type { LintContext } from "../yaml.ts";
+
+export const wrongPort = defineFileRule({
+  code: "wrong-port",
+  severity: "warning",
+  harm: "start",
+  summary: "a connection goes to a port where the server does not listen",
+  why: "The connection is refused. If it is one to a store, Milvus exits.",
+  help: "Use the port in the container.",
+  source: "milvus-io/milvus#43240, #45688",
+  messages: {
+    absent: message`Milvus connects to port ${"port"} of ${"name"}, which starts no S3 API`,
+    dialled: message`Milvus connects to port ${"port"} of ${"host"}, but ${"name"} accepts it on port ${"right"}`,
+    forwarded: message`this entry leads to port ${"port"}, but ${"name"} accepts clients on port ${"right"}`,
+    empty: message`this entry has no port, because the variable ${"variable"} is empty`,
+    dead: message`this entry leads to port ${"port"}, where ${"name"} does not listen`,
+    discarded: message`${"name"} is in the network of the host, so Docker ignores its ports`,
+    closed: message`${"service"} has no port for the clients of ${"name"}`,
+  },
+  examples: {
+    wrong: { standalone: "MINIO_ADDRESS: minio:9001" },
+    right: {},
+  },
+  check(context) {
+    const { view, servers, report } = context;
+    for (const store of context.stores) {
+      const address = writtenAddress(view, store);
+      const server = serversOf(context, store).find(({ hosts }) =>
+        hosts.includes(hostOf(address?.host ?? "")),
+      );
+      if (!address || !server || !isSettled(context, address.key) || Number.isNaN(address.port))
+        continue;
+      const { host, port, at } = address;
+      if (lacksS3(server)) {
+        report("absent", {
+          at: server.command[0]?.at ?? server.at,
+          component: server.component,
+          params: { port, name: server.name },
+          severity: "warning",
+          help: "Add `-s3` to its command.",
+        });
+        continue;
+      }
+      const open = portsToDial(context, server, host);
+      const [right] = open;
+      if (right === undefined || open.includes(port)) continue;
+      report("dialled", {
+        at,
+        component: server.component,
+        params: { port, host, name: server.name, right },
+        severity: address.value.kind === "known" && context.hasSettings ? "error" : "warning",
+        help: `Connect to ${host}:${right}.`,
+      });
+    }
+    for (const server of servers) {
+      const { name, component } = server;
+      const [port] = server.ports;
+      const empty = server.ports.find(({ emptyTarget }) => emptyTarget);
+      if (empty) {
+        const variable = variableNamesOf(empty.emptyTarget).join(" and ");
+        report("empty", {
+          at: empty.at,
+          component,
+          params: { variable },
+          why: "Compose refuses the file, unless your shell sets the variable.",
+          help: `Set ${variable} in .env, or write the port in its place.`,
+        });
+        continue;
+      }
+      if (port && server.networks[0]?.key === "host" && !podOf(server)) {
+        const isMoved = server.ports.some(
+          ({ published, target }) => published && currentText(published) !== String(target),
+        );
+        report("discarded", {
+          at: port.at,
+          component,
+          params: { name },
+          why: "It listens on its own ports, on all addresses of the host.",
+          help: "Remove `ports`, or `network_mode`.",
+          ...(!isMoved && { harm: "none" as const }),
+        });
+        continue;
+      }
+      const { client = [], other = [] } = listeningOf(context, server) ?? {};
+      const [right] = client;
+      // In a shared network, a port may be that of another container.
+      if (right === undefined || isShared(view, server)) continue;
+      const entries = podOf(server)
+        ? servicesOf(view, server)
+            .flatMap((one) => itemsAt(one, "spec", "ports"))
+            .map((one) => ({
+              target: targetOf(server, one),
+              at: (get(one, "targetPort") ?? get(one, "port") ?? one).at,
+            }))
+        : server.ports;
+      const dead = entries.filter(({ target }) => isDead(context, server, target));
+      if (
+        entries.some(({ target }) => client.includes(target)) ||
+        (!podOf(server) && server.product === "minio" && dead.length > 0)
+      ) {
+        for (const { target: port, at } of dead)
+          report("dead", {
+            at,
+            component,
+            params: { port, name },
+            harm: "none",
+            why: "Connections to it are refused.",
+            help: helpForDead(server, port),
+          });
+        continue;
+      }
+      const stray = entries.find(({ target }) => !other.includes(target));
+      const [service] = servicesOf(view, server);
+      if (stray)
+        report("forwarded", {
+          at: stray.at,
+          component,
+          params: {
+            port: Number.isNaN(stray.target) ? textOfSpan(stray.at) : stray.target,
+            name,
+            right,
+          },
+          help: podOf(server)
+            ? `Write \`targetPort: ${right}\`.`
+            : helpForEntry(server, stray.target, right),
+        });
+      else if (service && textAt(service, "spec", "clusterIP") !== "None")
+        report("closed", {
+          at: spanOfNode(get(service, "spec", "ports") ?? service),
+          component,
+          params: { service: titleOf(service), name },
+          help: `Add port ${right}.`,
+        });
+    }
+  },
+});
+
+function isShared({ workloads, neighbours }: View, server: Workload): boolean {
+  return (
+    itemsAt(podOf(server), "containers").length > 1 ||
+    [...workloads, ...neighbours].some(
+      ({ networks }) => networks[0]?.key === `service:${server.name}`,
+    )
+  );
+}
+
+function isDead(context: LintContext, server: Workload, port: number): boolean {
+  const { client = [], other = [] } = listeningOf(context, server) ?? {};
+  const origin = originOf(currentText(server.image));
+  if (client.includes(port) || Number.isNaN(port)) return false;
+  // Without an address, MinIO picks any free port for its console.
+  if (
+    origin === "minio" &&
+    !flagOf(server, "console-address") &&
+    !server.variables.has("MINIO_CONSOLE_ADDRESS")
+  )
+    return port === 9001 || port === 9090;
+  if (other.includes(port)) return false;
+  if (server.product === "pulsar") return port === 80;
+  if (origin !== "milvus") return origin === "minio" && port >= 9000 && port < 10000;
+  const isEmbedded = storeOf(context.view, "metadata")?.product === "embedded-etcd";
+  // Old releases served REST on 8080. The other two are those of the root coordinator.
+  const isKnown = roles.some((role) => role.port === port) || [8080, 22125, 53100].includes(port);
+  const isSet = [...context.view.settings.values()].some(
+    ({ value }) => value.text === String(port),
+  );
+  return context.hasSettings && !isKnown && !isSet && !(isEmbedded && port >= 2379 && port <= 2380);
+}
+
+/** Keeps the address of the entry, and its host port unless the two ports were swapped. */
+function helpForEntry({ ports }: Workload, target: number, right: number): string {
+  const { address, published } = ports.find((port) => port.target === target) ?? {};
+  const isSwapped = published === undefined || currentText(published) === String(right);
+  const host = address?.text.replace(/^[\da-f]*:.*/, "[$&]");
+  const entry = [...(host ? [host] : []), isSwapped ? target : published.text, right].join(":");
+  return `Write \`${entry}\`: the host's port comes first.`;
+}
+
+function helpForDead({ product }: Workload, port: number): string {
+  if (product === "minio")
+    return `For the web UI, start MinIO with \`--console-address :${port}\`.`;
+  return port === 19121
+    ? "Remove it: that was a port of Milvus 1."
+    : "Remove it, or correct the port.";
+}

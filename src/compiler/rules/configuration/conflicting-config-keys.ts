@@ -1,0 +1,77 @@
+import { surelyNamesSecret } from "../../../base/diagnostics/secrets/names.ts";
+import { once } from "../../../base/text/once.ts";
+import { keyOfVariable, normalizeKey } from "../../catalog/configuration.ts";
+import { valuesByKey } from "../../catalog/data-names.ts";
+import { ranges, relations } from "../../catalog/keys/checks.ts";
+import { type KeyValues, keyValues } from "../../catalog/keys/values.ts";
+import type { IrPath, Resolved } from "../../model/origins.ts";
+import type { Deployment } from "../../model/schema.ts";
+import { milvusComponents } from "../queries.ts";
+import { defineRule, message } from "../rule.ts";
+
+export const keyValuesOf = once(
+  (deployment: Deployment): KeyValues =>
+    keyValues(deployment.milvusVersion, valuesByKey(deployment)),
+);
+
+/** Where a key is set: in a written variable, or else in `config`. */
+export function keyPath({ deployment, origins }: Resolved, key: string): IrPath {
+  const variables = milvusComponents(deployment).flatMap(({ name, variables }) =>
+    variables
+      .filter((one) => keyOfVariable(one.name, deployment.milvusVersion) === normalizeKey(key))
+      .map((one): IrPath => ["components", name, "variables", one.name]),
+  );
+  return variables.find((path) => origins.spanOf(path)) ?? ["configuration", key];
+}
+
+/** Milvus replaces most such values, and `config-value-out-of-range` reports them. */
+function isOutOfRange(key: string, value: number): boolean {
+  return ranges.some(
+    ({ keys, least, most }) => keys.includes(key) && (value < least || value > most),
+  );
+}
+
+export const conflictingConfigKeys = defineRule({
+  code: "conflicting-config-keys",
+  severity: "error",
+  summary: "configuration keys contradict each other or their defaults",
+  why: "Milvus checks them when it starts or loads a collection.",
+  help: "Change one of these values.",
+  source:
+    "milvus-io/milvus internal/util/initcore/init_core.go, pkg/util/paramtable; milvus-io/milvus#53053",
+  messages: { conflict: message`${"demand"}: ${"values"}` },
+  examples: {
+    wrong: "config { queryNode.maxDiskUsagePercentage 50 }",
+    right: "config { queryNode.maxDiskUsagePercentage 85 }",
+  },
+  check(context) {
+    const { has, get } = keyValuesOf(context.deployment);
+    const shown = (key: string) => {
+      const value = get(key) === "" ? "empty" : surelyNamesSecret(key) ? "set" : get(key);
+      return `"${key}" is ${value}${has(key) ? "" : " by default"}`;
+    };
+    for (const { keys, when = [], holds, demand, why, isTolerated } of relations) {
+      const [first, ...others] = keys.filter(has);
+      if (first === undefined || when.some(([key, value]) => get(key) !== value)) continue;
+      const values = keys.flatMap((key) => get(key) ?? []);
+      if (values.length < keys.length || holds(...values)) continue;
+      if (keys.some((key) => isOutOfRange(key, Number(get(key))))) continue;
+      context.report("conflict", {
+        at: keyPath(context, first),
+        params: { demand, values: keys.map(shown).join(", and ") },
+        see: others.map((key) => ({ at: keyPath(context, key), message: "and here" })),
+        why,
+        ...(isTolerated && { severity: "warning" }),
+      });
+    }
+  },
+  yaml: {
+    via: "program",
+    needs: ["version", "settings"],
+    isTolerated: true,
+    examples: {
+      wrong: { standalone: "QUERY_NODE_MAX_DISK_USAGE_PERCENTAGE: 50" },
+      right: { standalone: "QUERY_NODE_MAX_DISK_USAGE_PERCENTAGE: 85" },
+    },
+  },
+});

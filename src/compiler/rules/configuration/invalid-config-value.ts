@@ -1,0 +1,77 @@
+import { suggest } from "../../../base/diagnostics/suggest.ts";
+import { findKey } from "../../catalog/configuration.ts";
+import { choices } from "../../catalog/keys/checks.ts";
+import { isUnknownPatch } from "../../catalog/version.ts";
+import { catalogVersion } from "../../read/cluster/cluster.ts";
+import { resolvedOf } from "../../read/value.ts";
+import { write } from "../fixes.ts";
+import { readSettings } from "../queries.ts";
+import { defineRule, message } from "../rule.ts";
+
+export const invalidConfigValue = defineRule({
+  code: "invalid-config-value",
+  severity: "error",
+  summary: "a configuration key has a value that Milvus does not know",
+  why: "Milvus exits at startup or falls back to another value.",
+  help: "Use one of the listed values.",
+  source: "milvus-io/milvus configs/milvus.yaml",
+  messages: {
+    unknown: message`"${"key"}" must be ${"words"}, not "${"value"}"`,
+    newer: message`"${"key"}" must be ${"words"}, unless "${"value"}" is newer than the values that milvusc knows`,
+  },
+  examples: {
+    wrong: "config { log.level warning }",
+    right: "config { log.level warn }",
+  },
+  check({ deployment, report }) {
+    for (const { key, value } of readSettings(deployment)) {
+      const { words: known, isTolerated } = choices.find(({ keys }) => keys.includes(key)) ?? {};
+      if (known === undefined || typeof value !== "string" || value === "") continue;
+      if (known.some((word) => word.toLowerCase() === value.toLowerCase())) continue;
+      const near = suggest(value, known);
+      const mayBeNew = isUnknownPatch(deployment.milvusVersion);
+      report(mayBeNew ? "newer" : "unknown", {
+        at: ["configuration", key],
+        params: { key, words: `${known.slice(0, -1).join(", ")} or ${known.at(-1)}`, value },
+        ...((isTolerated || mayBeNew) && { severity: "warning" }),
+        fixes:
+          near === undefined
+            ? []
+            : [write(`${key} ${near.name}`, near.only && !mayBeNew ? "safe" : "unsafe")],
+      });
+    }
+  },
+  yaml: {
+    via: "program",
+    isLocal: true,
+    isTolerated: true,
+    examples: {
+      wrong: { standalone: "LOG_LEVEL: verbose" },
+      right: { standalone: "LOG_LEVEL: debug" },
+    },
+    // A program has statements for the storage type, and true and false for switches.
+    check({ view, report }) {
+      for (const { key, value, from } of view.settings.values()) {
+        const [text, at] = [resolvedOf(value), value.at];
+        if (!text || !at) continue;
+        if (key === "common.storageType" && !/^(?:local|remote|minio|opendal)$/.test(text))
+          report("unknown", {
+            at,
+            params: { key, words: "remote or local", value: text },
+            severity: "warning",
+            harm: "start",
+          });
+        const isSwitch =
+          from === "variable" && findKey(catalogVersion(view.milvus), key)?.key.type === "bool";
+        // Go's strconv.ParseBool.
+        if (isSwitch && !/^(?:[01tTfF]|true|false|True|False|TRUE|FALSE)$/.test(text))
+          report("unknown", {
+            at,
+            params: { key, words: "true or false", value: text },
+            severity: "warning",
+            why: "Milvus takes any other word for false.",
+          });
+      }
+    },
+  },
+});

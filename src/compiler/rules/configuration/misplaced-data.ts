@@ -1,0 +1,68 @@
+import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
+import { absolutePath } from "../../catalog/keys/needs.ts";
+import { productOf } from "../../catalog/products.ts";
+import type { Component } from "../../model/schema.ts";
+import { atVariable } from "../fixes.ts";
+import { literalOf } from "../queries.ts";
+import { defineRule, message } from "../rule.ts";
+import { keyPath, keyValuesOf } from "./conflicting-config-keys.ts";
+
+/** The key with the folder of each store that runs inside a standalone. */
+const folderKeys: Readonly<Record<string, string>> = {
+  "embedded-etcd": "etcd.data.dir",
+  local: "localStorage.path",
+  rocksmq: "rocksmq.path",
+  natsmq: "natsmq.server.storeDir",
+};
+
+/** The first of the folders that is outside the component's volumes, if it has persistent ones. */
+function outside(
+  { volumes, product }: Component,
+  folders = "",
+): { folder: string; volume: string } | undefined {
+  const kept = volumes.filter(({ persistent }) => persistent).map(({ path }) => path);
+  // Milvus and Pulsar, whose folders are often relative, run in /milvus and /pulsar.
+  const isKept = (one: string) =>
+    kept.some((path) => `${absolutePath(one.trim(), `/${product}`)}/`.startsWith(`${path}/`));
+  const folder = folders.split(",").find((one) => !isKept(one));
+  return folder && kept[0] ? { folder, volume: kept[0] } : undefined;
+}
+
+export const misplacedData = defineRule({
+  code: "misplaced-data",
+  severity: "error",
+  summary: "an environment variable moves the data of a store out of its volume",
+  why: "The store does not find the data that it has, and loses new data when its container is replaced.",
+  help: "Remove it. `disk` and the `target` block decide where the volume is.",
+  dataWarning: dataWarnings.otherDisk,
+  source:
+    "etcd.io/docs/v3.5/op-guide/configuration (wal-dir); kafka.apache.org/documentation (log.dirs)",
+  messages: {
+    outside: message`${"name"} puts data into "${"folder"}", outside the volume at ${"volume"}`,
+  },
+  examples: {
+    wrong: 'storage etcd { variables { ETCD_WAL_DIR "/wal" } }',
+    right: 'storage etcd { variables { ETCD_MAX_WALS "8" } }',
+  },
+  check(context) {
+    const { deployment, report } = context;
+    for (const component of deployment.components) {
+      const names = productOf(component.product)?.variables?.folders ?? [];
+      for (const { name, value } of component.variables) {
+        const found = names.includes(name) && outside(component, literalOf(value));
+        if (found)
+          report("outside", { ...atVariable(component.name, name), params: { name, ...found } });
+      }
+    }
+    const standalone = deployment.components.find(({ name }) => name === "standalone");
+    for (const { product } of deployment.dependencies) {
+      const name = folderKeys[product];
+      if (name === undefined || standalone === undefined) continue;
+      const at = keyPath(context, name);
+      const found = context.written(at) && outside(standalone, keyValuesOf(deployment).get(name));
+      // Only a warning: mounting such a folder with an override file is usual for a standalone.
+      if (found) report("outside", { at, params: { name, ...found }, severity: "warning" });
+    }
+  },
+  yaml: { via: "never", reason: "`unmounted-data` reports this mistake in YAML files." },
+});

@@ -1,0 +1,188 @@
+import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
+import { uniqueBy } from "../../../base/text/lists.ts";
+import { keyNames, keyOfVariable, keysOf, normalizeKey } from "../../catalog/configuration.ts";
+import { choosesDataPlace } from "../../catalog/data-names.ts";
+import { hasFeature, lineName, lineOf, lines, mayHaveNewKeys } from "../../catalog/version.ts";
+import { get } from "../../read/node.ts";
+import { currentText, type Value } from "../../read/value.ts";
+import { settingOf, storeOf, type View } from "../../read/view.ts";
+import { atVariable } from "../fixes.ts";
+import { defineRule, message } from "../rule.ts";
+import { likelyVersion } from "../view-queries.ts";
+import type { LintContext } from "../yaml.ts";
+import {
+  type IgnoredVariable,
+  renaming,
+  unreadByMilvus,
+  unreadByOther,
+} from "./unread-variables.ts";
+
+export const unknownVariable = defineRule({
+  code: "unknown-variable",
+  severity: "warning",
+  summary: "an environment variable of Milvus, a store or Attu has no effect",
+  why: "The process starts without this setting.",
+  help: "Remove the variable.",
+  source:
+    "milvus-io/milvus pkg/config/env_source.go; milvus-io/milvus-docs#2251; milvus-io/milvus#22177",
+  messages: {
+    unread: message`${"variable"} has no effect: ${"because"}`,
+    newer: message`${"variable"} has no effect, unless it sets a key that is newer than those that milvusc knows`,
+  },
+  examples: {
+    wrong: 'standalone { variables { MINIO_ACCESS_KEY "me" } }',
+    right: 'standalone { variables { GOGC "200" } }',
+  },
+  check({ deployment, written, report }) {
+    const { components, milvusVersion } = deployment;
+    for (const { name: component, product, image, variables } of components)
+      for (const { name: variable } of variables) {
+        if (written(["components", component, "variables", variable]) === undefined) continue;
+        const found =
+          product === "milvus"
+            ? unreadInProgram(variable, milvusVersion)
+            : unreadByOther(variable, image);
+        if (found === undefined) continue;
+        report(found.mayBeNew ? "newer" : "unread", {
+          // Any other variable may be a setting with a wrong name, which its removal would hide.
+          ...atVariable(component, variable, isCoordinatorAddress(variable) ? "safe" : "unsafe"),
+          params: { variable, because: found.because },
+          help: found.help,
+          dataWarning: found.dataWarning,
+        });
+      }
+  },
+  yaml: {
+    via: "view",
+    isLocal: true,
+    examples: {
+      wrong: { standalone: "MINIO_BUCKET: vectors" },
+      right: { standalone: "MINIO_BUCKET_NAME: vectors" },
+    },
+    check(context) {
+      const { view, servers, unread, report } = context;
+      // A built image or a script in another file can read anything.
+      const plain = servers.filter(
+        ({ name, node, command }) =>
+          !get(node, "build") &&
+          !unread.some(({ workload, cause }) => workload === name && cause?.kind === "field") &&
+          !runsOtherFile(command),
+      );
+      const all = plain.flatMap((server) =>
+        [...server.variables].map(([name, one]) => ({ name, server, ...one })),
+      );
+      for (const { name, at, isShared, server } of uniqueBy(
+        all,
+        (one) => `${one.server.product} ${one.name}`,
+      )) {
+        const { product, component, image, command } = server;
+        if (isShared && (product !== "milvus" || isForOthers(view, name))) continue;
+        const found =
+          product === "milvus"
+            ? unreadInFile(name, context)
+            : unreadByOther(name, currentText(image));
+        const isUsed =
+          command.some(({ text }) => text.includes(name)) || at.source.text.includes(`$(${name})`);
+        if (found === undefined || isUsed) continue;
+        report(found.mayBeNew ? "newer" : "unread", {
+          at,
+          component,
+          params: { variable: name, because: found.because },
+          help: found.help,
+          dataWarning: found.dataWarning,
+        });
+      }
+    },
+  },
+});
+
+/** What a script in the command itself reads, it names. */
+function runsOtherFile(command: readonly Value[]): boolean {
+  const text = command.map(currentText).join(" ");
+  const isServer = /milvus"? +run |etcd\b|server /.test(text);
+  return (
+    text !== "" &&
+    (!isServer || /\.(?:sh|py)\b(?<!\/milvus\/tools\/[\w-]+\.sh)|envsubst|\bsource /.test(text))
+  );
+}
+
+function unreadInFile(variable: string, context: LintContext): IgnoredVariable | undefined {
+  const { view, version, hasSettings } = context;
+  const usesKeys =
+    hasSettings &&
+    /^(?:s3|minio)$/.test(storeOf(view, "objects")?.product ?? "") &&
+    currentText(settingOf(view, "minio.useIAM")) !== "true";
+  if (usesKeys && /^AWS_(?:ACCESS_KEY_ID|SECRET_ACCESS_KEY)$/.test(variable))
+    return {
+      because: "Milvus reads it only with minio.useIAM",
+      help: `Rename it to ${variable.replace("AWS", "MINIO")}.`,
+    };
+  const found = unreadByMilvus(variable, likelyVersion(context));
+  const because = `Milvus${version ? ` ${version}` : ""} does not read it`;
+  if (found === undefined) return undefined;
+  if (found.meant) return { because, ...renaming(found.meant) };
+  return { because, ...(version && ifMayBeNew(variable, version)) };
+}
+
+function unreadInProgram(variable: string, version: string): IgnoredVariable | undefined {
+  const because =
+    reasonFor(variable, version) ??
+    (unreadByMilvus(variable, version) && `Milvus ${version} does not read it`);
+  if (because === undefined) return undefined;
+  const key = keysOf(lineName(version))?.get(normalizeKey(variable.replace(prefixed, "$2")));
+  if (key === undefined) return { because, ...ifMayBeNew(variable, version) };
+  return {
+    because,
+    help: `Replace it with \`config { ${key.name} VALUE }\`.`,
+    dataWarning: choosesDataPlace(key.name) ? dataWarnings.takesEffect : undefined,
+  };
+}
+
+/** Only a name that starts with a section of milvus.yaml can be the variable of a new key. */
+function ifMayBeNew(variable: string, version: string): Partial<IgnoredVariable> | undefined {
+  if (!mayHaveNewKeys(version) || reasonFor(variable, version) !== undefined) return undefined;
+  if (unreadByMilvus(variable, version)?.meant !== undefined) return undefined;
+  const name = keyOfVariable(variable, version);
+  const sections = keyNames(lineName(version)).map((key) => key.replace(/\..*/, "").toLowerCase());
+  if (!sections.some((section) => name.startsWith(section))) return undefined;
+  return {
+    mayBeNew: true,
+    help: "Remove the variable, unless the milvus.yaml of your release has its key.",
+  };
+}
+
+/** The reasons that say more than "Milvus does not read it". */
+function reasonFor(variable: string, version: string): string | undefined {
+  const isKey = (name: string) => keysOf(lineName(version))?.has(normalizeKey(name)) === true;
+  if (minioServerVariables.includes(variable))
+    return "Milvus gets its access keys for MinIO from `credentials`";
+  // `isKey` exempts Milvus 2.2, which still has configuration keys for the coordinator addresses.
+  if (isCoordinatorAddress(variable) && !isKey(variable))
+    return "roles find each other through etcd since 2.2";
+  const reader = lines.find(({ ownVariables }) => ownVariables.includes(variable));
+  if (reader !== undefined && reader !== lineOf(version))
+    return `only Milvus ${reader.name} reads it`;
+  const [, hasConfPrefix, name] = prefixed.exec(variable) ?? [];
+  if (name === undefined || !isKey(name)) return undefined;
+  if (hasConfPrefix === undefined) return `Milvus reads ${name}, without "MILVUS_"`;
+  return hasFeature(version, "prefixedVariables")
+    ? undefined
+    : `before 2.6, Milvus reads ${name}, without "MILVUS_CONF_"`;
+}
+
+const prefixed = /^MILVUS_(CONF_)?(.+)/;
+
+/** Read by the MinIO server and the Woodpecker service, but not by Milvus. */
+export const minioServerVariables = ["MINIO_ACCESS_KEY", "MINIO_SECRET_KEY"];
+
+function isCoordinatorAddress(variable: string): boolean {
+  return /^(?:ROOT|DATA|QUERY|INDEX)COORDADDRESS$/.test(variable.replaceAll("_", ""));
+}
+
+/** An env_file also feeds Compose and the application. A ConfigMap is for the workloads that take it. */
+function isForOthers({ target, workloads, neighbours }: View, name: string): boolean {
+  const takes = [...workloads, ...neighbours].some(
+    ({ product, variables }) => product !== "milvus" && variables.has(name),
+  );
+  return target === "compose" || takes || /^MILVUS_/.test(name);
+}

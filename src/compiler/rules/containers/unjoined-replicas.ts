@@ -1,0 +1,86 @@
+import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
+import { originOf } from "../../catalog/image-traits.ts";
+import { etcdOption, programOf } from "../../read/cluster/commands.ts";
+import { titleOf } from "../../read/kubernetes/objects.ts";
+import { flagAt, get, textAt, type YamlNode } from "../../read/node.ts";
+import { currentText } from "../../read/value.ts";
+import type { View, Workload } from "../../read/view.ts";
+import { containerOf, objectNamed } from "../pods.ts";
+import { defineFileRule, message } from "../rule.ts";
+import { serversOf } from "../view-queries.ts";
+
+export const unjoinedReplicas = defineFileRule({
+  code: "unjoined-replicas",
+  severity: "warning",
+  harm: "data",
+  summary: "replicas of a store do not form a cluster",
+  why: "Each replica keeps its own data, and Milvus reaches another one from request to request.",
+  help: "Run one replica, or tell the replicas about each other.",
+  source: "etcd.io/docs/v3.5/op-guide/clustering; minio/minio docs/distributed",
+  messages: {
+    apart: message`the ${"count"} replicas of ${"name"} do not know each other`,
+    hidden: message`the replicas of ${"name"} cannot find each other: ${"service"} lists only pods that are ready`,
+  },
+  examples: {
+    wrong: { etcd: "deploy: { replicas: 3 }" },
+    right: {},
+  },
+  check(context) {
+    for (const server of context.stores.flatMap((store) => serversOf(context, store))) {
+      const { name, component, count, command, isInstalled } = server;
+      const origin = originOf(currentText(server.image));
+      const place = { at: server.countAt ?? server.at, component, params: { count, name } };
+      if (
+        count > 1 &&
+        !isInstalled &&
+        /\bpulsar standalone\b/.test(command.map(currentText).join(" "))
+      )
+        context.report("apart", { ...place, dataWarning: dataWarnings.otherMembers });
+      if (count < 2 || isInstalled || (origin !== "etcd" && origin !== "minio")) continue;
+      const texts = [...command, ...[...server.variables.values()].map(({ value }) => value)]
+        .map(currentText)
+        .join(" ");
+      const isJoined =
+        origin === "etcd"
+          ? ["initial-cluster", "discovery", "discovery-srv", "config-file"].some((flag) =>
+              etcdOption(server, flag),
+            )
+          : /https?:\/\/\S+\/\S/.test(texts);
+      const service = hidingService(context.view, server);
+      // A script may tell the members about each other.
+      if (!isJoined && !programOf(command).script)
+        context.report("apart", { ...place, dataWarning: dataWarnings.otherMembers });
+      else if (
+        isJoined &&
+        textAt(server.node, "kind") === "Deployment" &&
+        /\{\d+\.\.\.\d+\}\./.test(texts)
+      )
+        context.report("apart", {
+          dataWarning: dataWarnings.otherMembers,
+          ...place,
+          harm: "start",
+          why: "Only the pods of a StatefulSet have numbered names.",
+          help: "Use a StatefulSet with a headless Service.",
+        });
+      else if (isJoined && service)
+        context.report("hidden", {
+          at: get(service, "metadata", "name")?.at ?? service.at,
+          component,
+          params: { name, service: titleOf(service) },
+          harm: "start",
+          why: "A replica becomes ready only after it has reached the others by their names.",
+          help: "Write `publishNotReadyAddresses: true` in the Service, and `podManagementPolicy: Parallel`.",
+        });
+    }
+  },
+});
+
+/** The Service that gives the members their names, if it waits for a probe that needs a quorum. */
+function hidingService(view: View, server: Workload): YamlNode | undefined {
+  const service = objectNamed(view, "Service", textAt(server.node, "spec", "serviceName") ?? "");
+  const probe = get(containerOf(server), "readinessProbe");
+  const isListed =
+    flagAt(service, "spec", "publishNotReadyAddresses") ||
+    /tolerate-unready/.test(JSON.stringify(service?.value ?? ""));
+  return probe && !get(probe, "tcpSocket") && !isListed ? service : undefined;
+}

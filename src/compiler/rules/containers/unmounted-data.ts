@@ -1,0 +1,154 @@
+/**
+ * Finds data that is lost with its container. The view lists, for each store, the folders in which it keeps data
+ * (`Disk`), and the mount that holds each folder. A disk of the kind `none` has no lasting mount.
+ */
+
+import { listed, uniqueBy } from "../../../base/text/lists.ts";
+import { isLasting } from "../../read/cluster/disks.ts";
+import { currentText } from "../../read/value.ts";
+import {
+  type Disk,
+  type Mount,
+  type Store,
+  storeOf,
+  type Unread,
+  type View,
+  type Workload,
+} from "../../read/view.ts";
+import { defineFileRule, message } from "../rule.ts";
+import type { LintContext, SpanReport } from "../yaml.ts";
+
+const contents = { metadata: "the metadata", objects: "the objects", queue: "the messages" };
+
+const messages = {
+  lost: message`${"name"} keeps ${"what"}, without a persistent volume`,
+  likely: message`${"name"} keeps ${"what"} unless an unread file moves them, and has no persistent volume`,
+  temporary: message`${"name"} keeps its data in ${"folder"}, a temporary folder of the host`,
+};
+
+type Context = LintContext & { readonly report: SpanReport<typeof messages> };
+
+interface LostData {
+  readonly store: Store;
+  readonly disk: Disk;
+}
+
+export const unmountedData = defineFileRule({
+  code: "unmounted-data",
+  severity: "warning",
+  harm: "data",
+  summary: "a store keeps its data outside any volume",
+  why: "The data is lost when the container is removed, for example by `docker compose down` or a new pod.",
+  help: "Copy the data out of the running container, then mount a volume there.",
+  dataWarning: "Put the copy into the volume before the container starts again.",
+  source: "docs.docker.com/engine/storage",
+  messages,
+  examples: {
+    wrong: { etcd: "volumes: [./etcd:/data]" },
+    right: {},
+  },
+  check(context) {
+    const stores = context.view.stores
+      .filter((store) => volumeCanHelp(context.view, store))
+      .filter((store) => isFullyRead(context, store) || isLostWhateverIsUnread(context, store));
+    reportTemporaryFolders(context, stores);
+    for (const server of context.servers) reportLostData(context, server, stores);
+  },
+});
+
+function reportTemporaryFolders({ report }: Context, stores: readonly Store[]): void {
+  const disks = stores.flatMap((store) => store.disks);
+  for (const { workload: name, kind, source } of uniqueBy(disks, ({ workload }) => workload)) {
+    const folder = currentText(source);
+    if (kind !== "folder" || !source.at || !/^\/(?:tmp|dev\/shm)\//.test(folder)) continue;
+    report("temporary", {
+      at: source.at,
+      params: { name, folder },
+      why: "Most systems empty that folder at a reboot, or delete its older files.",
+      help: "Stop the container, move the folder to a lasting location, and mount that.",
+    });
+  }
+}
+
+/** A server gets one finding, although a standalone may hold all three stores. */
+function reportLostData(context: Context, server: Workload, stores: readonly Store[]): void {
+  const lost = stores.flatMap((store): LostData[] => {
+    const disk = store.disks.find(
+      ({ workload, kind }) => workload === server.name && kind === "none",
+    );
+    return disk === undefined ? [] : [{ store, disk }];
+  });
+  const [first] = lost;
+  if (first === undefined) return;
+  const what = listed(lost.map(({ store, disk }) => `${contents[store.kind]} in ${disk.path}`));
+  // Settings that were not read may still choose another queue.
+  const isCertain = isFullyRead(context, first.store) || first.store.kind !== "queue";
+  // An embedded etcd needs a remedy of its own. It comes last, because it refers to the volume of the others.
+  const toRemedy = first.store.placement === "inside" ? lost.toReversed() : [first];
+  const remedies = new Set(toRemedy.map((one) => remedyFor(context, server, one)));
+  context.report(isCertain ? "lost" : "likely", {
+    at: first.disk.source.at ?? server.at,
+    component: server.component,
+    params: { name: server.name, what },
+    help: `Copy the data out of the running container first. Then ${[...remedies].join(", and ")}.`,
+    severity: context.environment === "production" && isCertain ? "error" : undefined,
+  });
+}
+
+/**
+ * No volume helps a distributed cluster with a store inside Milvus. `unsupported-metadata-store`,
+ * `unsupported-object-store` and `unsupported-queue` report those.
+ */
+function volumeCanHelp({ mode }: View, { placement }: Store): boolean {
+  return mode === "standalone" || placement !== "inside";
+}
+
+function isFullyRead({ stores }: LintContext, store: Store): boolean {
+  return stores.includes(store);
+}
+
+/** If Milvus has no mount that could hold data, a store inside it is lost, whatever the unread parts say. */
+function isLostWhateverIsUnread(
+  { unread, roles }: LintContext,
+  { kind, placement }: Store,
+): boolean {
+  const mounts = roles.flatMap((role) => role.mounts);
+  if (placement !== "inside" || mounts.some(mayHoldData)) return false;
+  // The files have chosen an embedded etcd or local objects themselves, so only a hidden mount could save them.
+  if (kind !== "queue") return unread.every(hidesNoMount);
+  // The queue is only the default, and an unread variable could choose another one.
+  const isUnreadMountedFile = ({ at, cause }: Unread): boolean =>
+    cause === undefined && mounts.some(({ source }) => source.at === at);
+  return unread.every(isUnreadMountedFile);
+}
+
+function mayHoldData(mount: Mount): boolean {
+  const isPathUnknown = !mount.path.startsWith("/");
+  const isConfiguration = /^\/milvus\/configs(?:\/|$)|\.ya?ml$/.test(mount.path);
+  return isPathUnknown || (isLasting(mount) && !isConfiguration);
+}
+
+/** Settings, a start script and an image that is built can move the data, but cannot mount anything. */
+function hidesNoMount({ hides, cause }: Unread): boolean {
+  return hides === "settings" || cause?.kind === "script" || cause?.subject === "build";
+}
+
+/** The part of the help that follows "Then". */
+function remedyFor(
+  { spell, view }: LintContext,
+  server: Workload,
+  { store, disk: { path } }: LostData,
+): string {
+  if (path.endsWith("default.etcd"))
+    return "set the variable ETCD_DATA_DIR to a folder in a volume";
+  // The format's field for a disk. In Helm values, its path has the name of the queue.
+  const field = spell("disk", server)?.replace("QUEUE", storeOf(view, "queue")?.product ?? "");
+  if (!server.isInstalled) {
+    const isInMilvusFolder = store.placement === "inside" && path.startsWith("/var/lib/milvus/");
+    return `mount a volume at ${isInMilvusFolder ? "/var/lib/milvus" : path} in \`${field}\``;
+  }
+  const hasPvc = server.product === "milvus" && server.mounts.some(({ kind }) => kind === "claim");
+  if (hasPvc && path.startsWith("/var/lib/milvus/data"))
+    return "set `standalone.disk.enabled: false`: its temporary folder hides the volume";
+  return `turn on \`${field}\``;
+}

@@ -1,0 +1,78 @@
+import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
+import { productOf } from "../../catalog/products.ts";
+import type { External } from "../../model/schema.ts";
+import { fixAt, writeWithin } from "../fixes.ts";
+import { defineRule, message } from "../rule.ts";
+
+function usualPorts(name: string): { readonly plain: number; readonly tls: number } {
+  return productOf(name)?.external?.ports ?? { plain: 80, tls: 443 };
+}
+
+export const tlsPortMismatch = defineRule({
+  code: "tls-port-mismatch",
+  severity: "error",
+  summary: "the `tls` setting of an external service does not match its port",
+  why: "The connection fails with a timeout or another misleading error.",
+  help: "Change the port or `tls` so that they match.",
+  dataWarning: dataWarnings.otherAddress,
+  source: "milvus-io/milvus#24864, zilliztech/milvus-helm#99",
+  messages: {
+    plain: message`port ${"port"} of ${"external"} requires TLS, but Milvus connects without it`,
+    encrypted: message`port ${"port"} of ${"external"} does not use TLS, but Milvus connects with TLS`,
+  },
+  examples: {
+    wrong:
+      'external s3 "s3.eu-central-1.amazonaws.com:443" { bucket "data"; region ' +
+      '"eu-central-1"; tls off }',
+    right:
+      'external s3 "s3.eu-central-1.amazonaws.com:443" { bucket "data"; region "eu-central-1" }',
+  },
+  check({ deployment, written, report }) {
+    for (const external of deployment.externals) {
+      const { name, tls } = external;
+      const wrong = mismatchedPort(external);
+      if (wrong === undefined) continue;
+      const right = usualPorts(name)[tls ? "tls" : "plain"];
+      const [is, other] = tls ? ["on", "off"] : ["off", "on"];
+      const replacePort = writeWithin(`write port ${right}`, `:${wrong}`, `:${right}`);
+      report(tls ? "encrypted" : "plain", {
+        at: ["externals", name, "tls"],
+        params: { port: wrong, external: name },
+        fixes: [
+          writeWithin(`write \`tls ${other}\``, is, other),
+          ...fixAt(written(["externals", name]), replacePort),
+        ],
+      });
+    }
+  },
+  yaml: {
+    via: "program",
+    harm: "start",
+    needs: ["settings"],
+    isTolerated: true,
+    help: "Change the port or the TLS setting so that they match.",
+    examples: {
+      wrong: {
+        minio: [],
+        standalone: [
+          "depends_on: { etcd: { condition: service_healthy } }",
+          "MINIO_ADDRESS: s3.example.com:443",
+        ],
+      },
+      right: {
+        minio: [],
+        standalone: [
+          "depends_on: { etcd: { condition: service_healthy } }",
+          "MINIO_ADDRESS: s3.example.com:443",
+          'MINIO_USE_SSL: "true"',
+        ],
+      },
+    },
+  },
+});
+
+/** The port that does not match `tls`, if any. */
+export function mismatchedPort({ name, tls, addresses }: External): number | undefined {
+  const wrong = usualPorts(name)[tls ? "plain" : "tls"];
+  return addresses.find(({ port }) => port === wrong)?.port;
+}

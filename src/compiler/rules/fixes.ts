@@ -1,0 +1,177 @@
+/** Builds the source edits that rules suggest as fixes. */
+
+import { unsafeFix } from "../../base/diagnostics/define.ts";
+import type { Edit, Fix } from "../../base/diagnostics/diagnostic.ts";
+import { type Span, spanOf, textOfSpan } from "../../base/text/source.ts";
+import { releaseOf } from "../catalog/images.ts";
+import { componentNames } from "../catalog/products.ts";
+import { compareVersions } from "../catalog/version.ts";
+import type { IrPath } from "../model/origins.ts";
+import type { Deployment, Publication } from "../model/schema.ts";
+import { withSetting, withStatements } from "../syntax/edit.ts";
+import { isWithin, locate, withBlock } from "../syntax/find.ts";
+import { removal, removalOfAll } from "../syntax/remove.ts";
+import { inGroup } from "./queries.ts";
+
+export { isWithin, withBlock, withSetting, withStatements };
+
+/** Builds fixes from the span that a diagnostic points at. */
+export type FixMaker = (words: Span) => readonly Fix[];
+
+type Safety = "safe" | "unsafe";
+
+/** For a fix that holds only for this Milvus. If `milvus` is missing or misspelt, the version is just the default. */
+export function safeIfPinned(
+  { milvusVersion }: Deployment,
+  written: (path: IrPath) => Span | undefined,
+): Safety {
+  return within(written(["milvusVersion"]), milvusVersion) === undefined ? "unsafe" : "safe";
+}
+
+/** Builds fixes for a span other than the reported one. Returns none if the span is undefined. */
+export function fixAt(words: Span | undefined, make: FixMaker): readonly Fix[] {
+  return words === undefined ? [] : make(words);
+}
+
+export function edit(
+  title: string,
+  edits: (words: Span) => readonly Edit[],
+  safety: Safety = "unsafe",
+): FixMaker {
+  return (words) => {
+    const changes = edits(words);
+    return changes.length === 0 ? [] : [{ title, safe: safety === "safe", edits: changes }];
+  };
+}
+
+/** Removes the statement or setting. */
+export function remove(what: string, safety?: Safety): FixMaker {
+  return edit(`remove ${what}`, removed, safety);
+}
+
+/** Replaces the reported span with `text`. */
+export function write(text: string, safety?: Safety): FixMaker {
+  return edit(`write \`${text}\``, (words) => replaced(words, text), safety);
+}
+
+/** Replaces the statement's name and keeps its arguments. */
+export function rename(name: string, safety?: Safety): FixMaker {
+  return edit(`write \`${name}\``, (words) => renamed(words, name), safety);
+}
+
+/** Replaces the last occurrence of `text` in the reported span. */
+export function writeWithin(title: string, text: string, by: string, safety?: Safety): FixMaker {
+  const edits = (words: Span) => {
+    const span = within(words, text);
+    return span === undefined ? [] : replaced(span, by);
+  };
+  return edit(title, edits, safety);
+}
+
+/** Adds statements to a cluster. The reported span must be the cluster's name. */
+export function addStatements(...statements: readonly string[]): FixMaker {
+  return edit(`write \`${statements.join("; ")}\``, (name) => withStatements(name, ...statements));
+}
+
+export function append(title: string, text: string): FixMaker {
+  return edit(title, (words) => [{ span: { ...words, start: words.end }, text }]);
+}
+
+export function replaced(span: Span, text: string): Edit[] {
+  return [{ span, text }];
+}
+
+/** Inserts `text` before the span. */
+export function prefixed(words: Span, text: string): Edit[] {
+  return [{ span: { ...words, end: words.start }, text }];
+}
+
+/** Replaces the statement's name and keeps its arguments. */
+export function renamed(words: Span, name: string): Edit[] {
+  const { entry, item } = locate(words) ?? {};
+  const texts = [entry?.name, ...(item?.values ?? []).map(({ text }) => text)];
+  const first = texts.find((text) => text?.span.start === words.start);
+  return first === undefined ? [] : replaced(first.span, name);
+}
+
+/** Removes a statement or setting, including its block and `;`. An enclosing block left empty is removed too. */
+export function removed(words: Span): Edit[] {
+  return removal(words, componentNames);
+}
+
+/** Removes several statements; adjacent ones are removed as one range. */
+export function removedTogether(words: readonly Span[]): Edit[] {
+  return removalOfAll(words, componentNames);
+}
+
+/** A setting to add to a role or dependency. */
+export interface ComponentSetting {
+  /** The statement to write if this cluster has none yet, such as `querynode` or `storage minio(4)`. */
+  readonly statement: string;
+  /** The existing statement, if any. It may be in a parent cluster. */
+  readonly words: Span | undefined;
+  readonly setting: string;
+  /** The resource group that holds the statement. */
+  readonly group?: string | undefined;
+}
+
+/** Adds each setting to its component's statement. Creates the statement if it is missing or inherited. */
+export function withSettings(name: Span, settings: readonly ComponentSetting[]): Edit[] {
+  const isOwn = ({ words }: ComponentSetting) => words !== undefined && isWithin(words, name);
+  const further = settings.filter((one) => !isOwn(one));
+  const statements = further.map(({ statement, setting, group }) =>
+    inGroup(group, `${statement} { ${setting} }`),
+  );
+  return [
+    ...settings.filter(isOwn).flatMap(({ words, setting }) => withSetting(words as Span, setting)),
+    ...(statements.length === 0 ? [] : withStatements(name, ...statements)),
+  ];
+}
+
+/** The last occurrence of a text within a span: `3000` in `expose attu 127.0.0.1:3000`. */
+export function within(words: Span | undefined, text: string): Span | undefined {
+  if (words === undefined || text === "") return undefined;
+  const at = textOfSpan(words).lastIndexOf(text);
+  return at === -1
+    ? undefined
+    : spanOf(words.source, words.start + at, words.start + at + text.length);
+}
+
+/**
+ * Suggests upgrading to `version`, in the `milvus` statement and in image tags. Never suggests a downgrade, because an
+ * older Milvus cannot read the data.
+ */
+export function onVersion(
+  { milvusVersion, components }: Deployment,
+  written: (path: IrPath) => Span | undefined,
+  version: string,
+): Fix[] {
+  const at = within(written(["milvusVersion"]), milvusVersion);
+  if (at === undefined || compareVersions(version, milvusVersion) <= 0) return [];
+  const images = components
+    .filter(
+      ({ product, image }) => product === "milvus" && releaseOf(image).includes(milvusVersion),
+    )
+    .flatMap(({ name }) => within(written(["components", name, "image"]), milvusVersion) ?? []);
+  const edits = [at, ...images].map((span) => ({ span, text: version }));
+  return [unsafeFix(`write \`milvus ${version}\``, ...edits)];
+}
+
+/** Publishes on the loopback address, which other machines cannot reach. */
+export function onLoopback({ address, port }: Publication): FixMaker {
+  const title = "publish it on 127.0.0.1";
+  return address === undefined
+    ? writeWithin(title, String(port), `127.0.0.1:${port}`)
+    : writeWithin(title, address, "127.0.0.1");
+}
+
+/** The place for a diagnostic about a variable, with a fix that removes the variable. */
+export function atVariable(component: string, variable: string, safety?: Safety) {
+  const at = ["components", component, "variables", variable] as const;
+  return { at, fixes: [remove(`\`${variable}\``, safety)] };
+}
+
+/** The place for a diagnostic about a key in `config`, with a fix that removes the key. */
+export function atKey(key: string) {
+  return { at: ["configuration", key] as const, fixes: [remove("the key")] };
+}

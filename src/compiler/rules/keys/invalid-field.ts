@@ -1,0 +1,139 @@
+import { listed } from "../../../base/text/lists.ts";
+import { type Span, textOfSpan } from "../../../base/text/source.ts";
+import { get, spanOfNode, textAt, type YamlNode } from "../../read/node.ts";
+import { defineFileRule, message } from "../rule.ts";
+import { didYouMean, quoteHelp } from "../view-queries.ts";
+import type { LintContext } from "../yaml.ts";
+import { composeProblems } from "./compose-problems.ts";
+import { isForeign, type Walked, walked } from "./fields.ts";
+import { objectProblems } from "./object-problems.ts";
+import { isPatched } from "./omissions.ts";
+import type { Problem, Wording } from "./problems.ts";
+
+export const invalidField = defineFileRule({
+  code: "invalid-field",
+  severity: "error",
+  harm: "start",
+  isLocal: true,
+  summary: "a field is missing, or has a value that Compose, Docker or Kubernetes refuses",
+  why: "The file is refused, so nothing starts.",
+  help: "Correct the value.",
+  source:
+    "compose-spec/compose-go loader/validate.go; kubernetes/kubernetes pkg/apis/core/validation",
+  messages: {
+    other: message`"${"key"}" ${"problem"}`,
+  },
+  examples: {
+    wrong: { standalone: "restart: unless_stopped" },
+    right: {},
+  },
+  check(context) {
+    const { view, report } = context;
+    const seen = new Set<Span>();
+    for (const one of [
+      ...(view.target === "compose" ? composeProblems(context) : objectProblems(view)),
+      ...walked(view).mistyped.map((wrong) => ({ ...wrong, ...typeWording(wrong, context) })),
+      ...missingFields(context),
+    ]) {
+      const { part, key, node, problem, help, isLate, isUncertain } = one;
+      if (seen.has(node.at)) continue;
+      seen.add(node.at);
+      const isOthers = isForeign(view, part);
+      report("other", {
+        at: spanOfNode(node),
+        params: { key, problem },
+        help,
+        why: one.why ?? (isLate ? lateWhy : undefined),
+        severity:
+          isUncertain || isOthers || placeholder.test(textAt(node) ?? "") ? "warning" : "error",
+        harm: isOthers ? "none" : undefined,
+      });
+    }
+    // The reader of Compose files rejects these.
+    for (const at of view.target === "helm" ? [] : view.files.flatMap((one) => one.repeatedKeys))
+      report("other", {
+        at,
+        params: { key: textOfSpan(at), problem: "is written twice" },
+        why: "kubectl drops the first value without a warning.",
+        help: "Join the two, or remove one.",
+        severity: "warning",
+        harm: "none",
+      });
+  },
+});
+
+/** A script or the reader is meant to replace it. */
+const placeholder = /<.*>|[A-Z]{4}|#\{|%\w+%|your|change.?me/;
+
+const lateWhy = "The file is accepted, but the container cannot be created.";
+
+/** By the start of a type: what it is called, and how to write it. */
+const expected: Readonly<Record<string, readonly [name: string, help: string]>> = {
+  "[]": ["a list", "Start each entry with `- `."],
+  "{}": ["a map", "Write lines of `key: value`, without `- `."],
+  text: ["text", quoteHelp],
+  integer: ["a whole number", "Write digits, without quotes or a unit."],
+  number: ["a number", "Write digits, without quotes or a unit."],
+  boolean: ["true or false", "Write `true` or `false`, without quotes."],
+  quantity: ["a quantity", "Write sizes as `8Gi`, and cores as `2` or `500m`."],
+  base64: ["Base64", "Encode the value, or move it to `stringData`."],
+};
+
+function typeWording(wrong: Walked["mistyped"][number], { isMain }: LintContext): Wording {
+  const { part, key, node, types, parent } = wrong;
+  const isItem = parent?.node.fields?.get(key)?.items?.includes(node);
+  if (node.value === null)
+    return {
+      problem: isItem ? "has an empty entry" : "is empty",
+      help: "Remove it, or indent what belongs to it.",
+      // Compose fills it in from an earlier file of `-f`, and Kubernetes accepts a few empty entries.
+      isUncertain: !isMain || part.tool !== "Compose",
+    };
+  const words = types.filter((one) => one.startsWith("=")).map((one) => one.slice(1));
+  if (words.length > 0) {
+    const value = textAt(node);
+    return {
+      problem: value === undefined ? "must be one word" : `cannot be "${value}"`,
+      help: didYouMean(value ?? "", words) ?? `Use one of ${listed(words)}.`,
+      // The operator's definition does not have the words of Kubernetes' own types.
+      isLate: part.tool === "the operator" && !parent?.type.startsWith("Milvus"),
+      ...(part.tool === "the chart" && {
+        isUncertain: true,
+        why: "The chart does not refuse it, and deploys something else or fails later.",
+      }),
+    };
+  }
+  const all = [
+    ...new Set(
+      types.map((one) => expected[one.replace(/^[A-Z].*/, "{}").replace(/(?<=^\W\W).*/, "")]),
+    ),
+  ];
+  const choices = all.filter((one) => one !== undefined);
+  const names = choices.map(([name]) => name).join(" or ");
+  const isNested = typeof node.value === "object" && !/^[[{A-Z]/.test(types[0] ?? "");
+  return {
+    problem: isItem ? `has an entry that is not ${names}` : `must be ${names}`,
+    help: isNested
+      ? "Write one value. Put it in double quotes if it has `: `."
+      : (choices[0]?.[1] ?? ""),
+  };
+}
+
+function missingFields({ view, isMain }: LintContext): readonly Problem[] {
+  const isCompose = view.target === "compose";
+  return (isCompose || !isPatched(view) ? walked(view).maps : []).flatMap((map) => {
+    const lacks = (node: YamlNode | undefined) =>
+      node === undefined || (map.part.tool === "Kubernetes" && node.items?.length === 0);
+    const names: string[] = [];
+    map.fields.forEach(({ isRequired }, name) => {
+      if (isRequired && !map.isBroken && lacks(get(map.node, name))) names.push(name);
+    });
+    if (names.length === 0) return [];
+    return {
+      ...map,
+      problem: `lacks ${listed(names.map((name) => `"${name}"`))}`,
+      help: `Add ${listed(names.map((name) => `\`${name}\``))}.`,
+      isUncertain: isCompose && !isMain,
+    };
+  });
+}

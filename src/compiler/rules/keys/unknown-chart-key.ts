@@ -1,0 +1,39 @@
+import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
+import { isDataField } from "../../catalog/charts/data-fields.ts";
+import { lastKnownChartBefore } from "../../catalog/charts/index.ts";
+import { defineFileRule, message } from "../rule.ts";
+import { values } from "../yaml-examples.ts";
+
+/** zilliztech/milvus-operator docs/design/nonroot-dynamic-config.md. */
+const mayBeSilo =
+  "MinIO's chart ignores the key. Operators after 1.3.8 may install a new store with Silo's chart, " +
+  "whose keys milvusc does not know.";
+
+export const unknownChartKey = defineFileRule({
+  code: "unknown-chart-key",
+  severity: "warning",
+  isLocal: true,
+  summary: "the chart does not read a key of the values",
+  why: "Helm ignores the key without a warning.",
+  help: 'See `helm show values milvus/milvus`. Keys of milvus.yaml belong in `extraConfigFiles."user.yaml"`.',
+  source: "zilliztech/milvus-helm charts/milvus/templates",
+  messages: {
+    unread: message`the chart does not read "${"key"}"`,
+    newer: message`"${"key"}" is ignored, or newer than chart ${"known"}, the newest that milvusc knows`,
+  },
+  examples: {
+    wrong: values("queryNode: { replicaCount: 2 }"),
+    right: values("queryNode: { replicas: 2 }"),
+  },
+  check({ view, report }) {
+    const known = view.chart && lastKnownChartBefore(view.chart.text);
+    for (const { path, at, meant } of view.ignored)
+      report(known === undefined ? "unread" : "newer", {
+        why: !view.chart && path[0] === "storage" ? mayBeSilo : undefined,
+        at,
+        params: { key: path.join("."), known: known ?? "" },
+        help: meant && `Did you mean \`${meant}\`?`,
+        dataWarning: meant && isDataField(meant) ? dataWarnings.takesEffect : undefined,
+      });
+  },
+});

@@ -1,0 +1,245 @@
+import { unsafeFix } from "../../../base/diagnostics/define.ts";
+import type { Fix } from "../../../base/diagnostics/diagnostic.ts";
+import { type Span, textOfSpan } from "../../../base/text/source.ts";
+import type { IrPath } from "../../model/origins.ts";
+import { isLoopback } from "../../model/queries.ts";
+import type { Connection, Deployment } from "../../model/schema.ts";
+import { etcdOption, flagOf } from "../../read/cluster/commands.ts";
+import { splitAddresses } from "../../read/cluster/dialled.ts";
+import { seaweedPorts } from "../../read/cluster/seaweedfs.ts";
+import { hostOf } from "../../read/cluster/stores.ts";
+import { get } from "../../read/node.ts";
+import { currentText } from "../../read/value.ts";
+import type { Store, Workload } from "../../read/view.ts";
+import { writtenAddress } from "../dialled.ts";
+import { append } from "../fixes.ts";
+import { podOf } from "../pods.ts";
+import { blockedConnections, counted, listed, networksOf, portsOf } from "../queries.ts";
+import { type DeploymentContext, defineRule, message } from "../rule.ts";
+import { areConnected, serversOf, sharesLoopback } from "../view-queries.ts";
+import type { LintContext } from "../yaml.ts";
+
+const messages = {
+  cut: message`${"from"} cannot reach ${"to"} on port ${"port"}: ${"fromNetworks"}, ${"toNetworks"}`,
+  several: message`${"component"} shares no network with ${"others"}`,
+};
+
+export const blockedConnection = defineRule({
+  code: "blocked-connection",
+  severity: "error",
+  summary: "two components that must connect share no network",
+  why: "A component that cannot connect keeps retrying or restarting.",
+  help: "Put both on one network, e.g. `members all`.",
+  source: "milvus-io/milvus internal/distributed/*/service.go: which role connects to which",
+  messages: {
+    ...messages,
+    unnamed: message`${"role"} cannot resolve "${"host"}": ${"outsider"} has a \`network_mode\``,
+    apart: message`${"role"} shares no network with ${"server"}`,
+    deaf: message`${"role"} cannot reach ${"server"}, which listens only on ${"host"}`,
+  },
+  examples: {
+    wrong:
+      "distributed < network front { members proxy }; network back internal { members all " +
+      "except proxy } >",
+    right: "distributed < network one { members all } >",
+  },
+  check(context) {
+    let cut = blockedConnections(context.deployment);
+    // One misplaced component breaks many connections: report it once.
+    while (cut.length > 0) {
+      const center = mostBlocked(cut, context);
+      const own = cut.filter(({ from, to }) => from === center || to === center);
+      reportBlocked(context, center, own);
+      cut = cut.filter((connection) => !own.includes(connection));
+    }
+  },
+  yaml: {
+    via: "view",
+    harm: "start",
+    examples: {
+      wrong: { etcd: "command: etcd --data-dir /etcd" },
+      right: {},
+    },
+    check(context) {
+      const { roles, report } = context;
+      const [role] = roles;
+      if (role === undefined) return;
+      for (const store of context.stores) {
+        const members =
+          store.placement === "external" ? neighboursAt(context, store) : serversOf(context, store);
+        const [server] = members;
+        if (server === undefined) continue;
+        const apart = roles.filter((one) => !members.some((member) => areConnected(one, member)));
+        // Every role connects to etcd, but not every role to the other stores.
+        const [blocked] = store.kind === "metadata" || apart.length === roles.length ? apart : [];
+        if (blocked && [blocked, server].every(hasOwnNetworks))
+          report("apart", {
+            at: blocked.at,
+            params: { role: blocked.name, server: server.name },
+            help: `Add \`${server.networks[0]?.key}\` to the \`networks\` of ${blocked.name}.`,
+          });
+        const { host = "", at = role.at } = writtenAddress(context.view, store) ?? {};
+        const outsider = [role, server].find(({ networks }) =>
+          networks.some(({ key }) => key === "host" || key === "bridge"),
+        );
+        if (
+          outsider &&
+          !podOf(role) &&
+          server.hosts.includes(host) &&
+          !/^\d/.test(host) &&
+          !get(role.node, "extra_hosts") &&
+          !get(role.node, "links")
+        )
+          report("unnamed", {
+            at,
+            params: { role: role.name, host, outsider: outsider.name },
+            why: "Names of services exist only in the networks of a project.",
+            help: "Remove `network_mode`, or connect to a port of the host.",
+          });
+        if (sharesLoopback(role)) continue;
+        const bound = server.product === "minio" ? flagOf(server, "address") : undefined;
+        if (bound?.at && /^(?:localhost|127\.0\.0\.1):/.test(bound.text))
+          report("deaf", {
+            at: bound.at,
+            params: { role: role.name, server: server.name, host: hostOf(bound.text) },
+            help: "Leave the host out of `--address`.",
+          });
+        const s3 = server.product === "seaweedfs" ? seaweedPorts(server) : [];
+        const { loopback } = s3.find(({ part }) => part === "s3") ?? {};
+        if (loopback?.at)
+          report("deaf", {
+            at: loopback.at,
+            params: { role: role.name, server: server.name, host: currentText(loopback) },
+            help: "Start it with `-s3.ip.bind=0.0.0.0`, or for `weed s3`, with `-ip.bind=0.0.0.0`.",
+          });
+        if (store.product !== "etcd" || store.placement === "external") continue;
+        for (const member of members) {
+          const urls = etcdOption(member, "listen-client-urls");
+          const hosts = splitAddresses(currentText(urls) || "localhost").map(hostOf);
+          if (
+            !isPlainEtcd(member) ||
+            hosts.some((host) => host !== "localhost" && !isLoopback(host))
+          )
+            continue;
+          const own = `http://${member.hosts[0]}:2379`;
+          report("deaf", {
+            at: urls?.at ?? member.at,
+            params: { role: role.name, server: member.name, host: hosts[0] ?? "" },
+            why: "Milvus exits if it cannot connect to etcd.",
+            help: `Start it with \`--listen-client-urls http://0.0.0.0:2379 --advertise-client-urls ${own}\`.`,
+          });
+        }
+      }
+    },
+  },
+});
+
+/**
+ * Returns the component with the most blocked connections. Ties go to the component with the fewest neighbours, then to
+ * the one whose network is declared last.
+ */
+function mostBlocked(
+  cut: readonly Connection[],
+  { deployment, written }: DeploymentContext<typeof messages>,
+): string {
+  const counts = new Map<string, number>();
+  for (const { from, to } of cut)
+    for (const name of new Set([from, to])) counts.set(name, (counts.get(name) ?? 0) + 1);
+  const networks = (name: string) =>
+    deployment.networks.filter(({ members }) => members.includes(name));
+  const neighbourCount = (name: string) =>
+    networks(name).reduce((sum, { members }) => sum + members.length, 0);
+  const start = (name: string) => written(["networks", networks(name)[0]?.name ?? ""])?.start ?? 0;
+  const ranked = [...counts].sort(
+    ([a, misses], [b, others]) =>
+      others - misses || neighbourCount(a) - neighbourCount(b) || start(b) - start(a),
+  );
+  return ranked[0]?.[0] ?? "";
+}
+
+function reportBlocked(
+  { deployment, written, report }: DeploymentContext<typeof messages>,
+  center: string,
+  cut: readonly Connection[],
+): void {
+  const [first] = cut;
+  if (first === undefined) return;
+  const networks = (name: string) => networksOf(deployment).get(name) ?? [];
+  const other = (connection: Connection) =>
+    connection.from === center ? connection.to : connection.from;
+  const others = [...new Set(cut.map(other))];
+  const [own = ""] = networks(center);
+  const [theirs = ""] = networks(other(first));
+  const place = {
+    at: ["networks", own, "members"] as const,
+    see: [{ at: ["networks", theirs] as const, message: `${other(first)} is here` }],
+    component: center,
+    fixes: joining(deployment, written, center, others),
+    help: `Put them on one network. ${reasons(deployment, cut)}`,
+  };
+  const on = (name: string) =>
+    `${name} is on network${networks(name).length > 1 ? "s" : ""} ${listed(networks(name).map((n) => `"${n}"`))}`;
+  const { from, to } = first;
+  const port = portsOf(deployment, first).join();
+  if (others.length === 1)
+    report("cut", {
+      ...place,
+      params: { from, to, port, fromNetworks: on(from), toNetworks: on(to) },
+    });
+  else report("several", { ...place, params: { component: center, others: listed(others) } });
+}
+
+/** Explains why the connections are needed. Lists at most three, to keep the message short. */
+function reasons(deployment: Deployment, cut: readonly Connection[]): string {
+  const shown = cut
+    .slice(0, 3)
+    .map((one) => `${one.from} → ${one.to}:${portsOf(deployment, one).join()} (${one.why})`);
+  const rest = cut.length - shown.length;
+  const more = rest === 0 ? "" : `; and ${counted(rest, "more connection")}`;
+  return `Blocked: ${shown.join("; ")}${more}.`;
+}
+
+const except = /\s+except\s+/;
+const comma = /\s*,\s*/;
+
+/** Suggests adding `center` to a network that contains all of `peers`, with one fix per such network. */
+function joining(
+  { networks }: Deployment,
+  written: (path: IrPath) => Span | undefined,
+  center: string,
+  peers: readonly string[],
+): Fix[] {
+  return networks.flatMap(({ name, members }) => {
+    const words = written(["networks", name, "members"]);
+    if (words === undefined || peers.some((peer) => !members.includes(peer))) return [];
+    const title = `add ${center} to network ${name}`;
+    const [list = "", left] = textOfSpan(words).split(except);
+    if (left === undefined) return append(title, `, ${center}`)(words);
+    const others = left.split(comma);
+    if (!others.includes(center)) return [];
+    const kept = others.filter((one) => one !== center).join(", ");
+    const text = kept === "" ? list : `${list} except ${kept}`;
+    return [unsafeFix(title, { span: words, text })];
+  });
+}
+
+/** The services of the same files at the address of a store whose product is not known, such as Garage. */
+function neighboursAt({ view }: LintContext, { addresses }: Store): readonly Workload[] {
+  const dialled = addresses.map((address) => hostOf(currentText(address)));
+  return view.neighbours.filter(
+    ({ count, hosts }) => count > 0 && hosts.some((host) => dialled.includes(host)),
+  );
+}
+
+function hasOwnNetworks({ networks }: Workload): boolean {
+  return networks.length > 0 && !networks.some(({ key }) => /:|^(?:host|bridge)$/.test(key));
+}
+
+/** Without `--listen-client-urls`, etcd listens on localhost. Bitnami's start script sets it. */
+function isPlainEtcd(server: Workload): boolean {
+  return (
+    /coreos\/etcd/.test(currentText(server.image)) &&
+    !server.isInstalled &&
+    !etcdOption(server, "config-file")
+  );
+}

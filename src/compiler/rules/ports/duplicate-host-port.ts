@@ -1,0 +1,151 @@
+import type { Fix } from "../../../base/diagnostics/diagnostic.ts";
+import { publicationPath, type Resolved } from "../../model/origins.ts";
+import type { Publication } from "../../model/schema.ts";
+import { currentText } from "../../read/value.ts";
+import { addStatements, writeWithin } from "../fixes.ts";
+import { isEveryAddress, isForCompose } from "../queries.ts";
+import { defineWorkspaceRule, message, type RuleReport } from "../rule.ts";
+import { hostPorts } from "../view-queries.ts";
+
+interface Published {
+  readonly one: Resolved;
+  readonly publication: Publication;
+}
+
+const messages = {
+  twice: message`host port ${"port"} is published twice`,
+  clusters: message`two clusters publish port ${"port"} on host "${"host"}"`,
+  perhaps: message`clusters "${"first"}" and "${"second"}" cannot share a host: both publish port ${"port"}`,
+};
+
+export const duplicateHostPort = defineWorkspaceRule({
+  code: "duplicate-host-port",
+  severity: "error",
+  summary: "a host port is published twice",
+  why: 'The second container fails to start with "port is already allocated".',
+  help: "Publish one of them on another port.",
+  source: "milvus-io/milvus#29469",
+  messages: {
+    ...messages,
+    inFile: message`${"one"} and ${"other"} both publish host port ${"port"}`,
+  },
+  examples: {
+    wrong: "attu; expose attu 127.0.0.1:19530",
+    right: "attu; expose attu 127.0.0.1:3000",
+  },
+  check({ resolved, targetsOf, report }) {
+    const byHost = new Map<string, Published[]>();
+    // Emit one note per pair of clusters, and one per port, however many clusters publish it.
+    const perhaps = new Set<string>();
+    for (const [index, one] of resolved.entries()) {
+      // On Kubernetes, each Service has its own address, so the ports of two clusters cannot conflict.
+      const isOnDocker = isForCompose(targetsOf(one.deployment));
+      const machine = isOnDocker ? (one.deployment.host ?? machineOf(one)) : undefined;
+      const host = machine ?? `\n${index}`;
+      for (const publication of one.deployment.publications) {
+        const earlier = byHost.get(`${host}\n${publication.port}`) ?? [];
+        const clashes = earlier.filter((other) => addressesOverlap(other.publication, publication));
+        const clash = clashes.find((other) => other.one === one) ?? clashes[0];
+        const pair = `${clash?.one.deployment.name} ${one.deployment.name}`;
+        const port = `${host}\n${publication.port}`;
+        const isGuess = clash?.one !== one && one.deployment.host === undefined;
+        if (clash !== undefined && !(isGuess && (perhaps.has(pair) || perhaps.has(port)))) {
+          reportClash(inOrder(clash, { one, publication }), report);
+          if (isGuess) perhaps.add(pair).add(port);
+        }
+        byHost.set(`${host}\n${publication.port}`, [...earlier, { one, publication }]);
+      }
+    }
+  },
+  yaml: {
+    via: "view",
+    harm: "start",
+    examples: {
+      wrong: { standalone: "ports: [19530:19530]", minio: "ports: [127.0.0.1:19530:9000]" },
+      right: { standalone: "ports: [19530:19530]" },
+    },
+    check(context) {
+      for (const { workload, port, rival } of hostPorts(context)) {
+        if (rival === undefined) continue;
+        context.report("inFile", {
+          at: rival.port.at,
+          params: {
+            one: workload.name,
+            other: rival.workload.name,
+            port: currentText(port.published),
+          },
+          see: [{ span: port.at, message: "also published here" }],
+          // The shell may give a variable another value.
+          severity: [port, rival.port].every((one) => one.published?.kind === "known")
+            ? "error"
+            : "warning",
+        });
+      }
+    },
+  },
+});
+
+function reportClash(
+  [first, second]: readonly [Published, Published],
+  report: RuleReport<typeof messages>,
+): void {
+  const { name, host = "" } = second.one.deployment;
+  const { port } = second.publication;
+  const message = isWritten(first) ? "first published here" : "published here by default";
+  const place = {
+    at: publicationPath(second.publication),
+    in: second.one,
+    params: { port, host, first: first.one.deployment.name, second: name },
+    label: isWritten(second) ? "also published here" : "published here by default",
+    see: [{ at: publicationPath(first.publication), in: first.one, message }],
+    fixes: onAnotherPort(second),
+  };
+  const help =
+    "Publish one of them on another port, or name their hosts with `host` if they run apart.";
+  if (first.one === second.one) report("twice", place);
+  // No fix: one note stands for all clusters on this port, and they may run on different machines.
+  else if (host === "") report("perhaps", { ...place, severity: "note", help, fixes: [] });
+  else report("clusters", place);
+}
+
+/**
+ * Identifies the machine of a cluster that has no `host`. Clusters in the same file are assumed to share a machine,
+ * so this returns the file name. The line break keeps it apart from the name of a host.
+ */
+function machineOf({ origins }: Resolved): string | undefined {
+  // An invalid `expose` is already reported, and may be meant to change the port.
+  const isKnown = origins.get(["publications"]) === undefined;
+  return isKnown ? `\n${origins.placeOf([]).source.name}` : undefined;
+}
+
+function addressesOverlap(a: Publication, b: Publication): boolean {
+  return isEveryAddress(a) || isEveryAddress(b) || a.address === b.address;
+}
+
+/** Sorts two publications by source position, if they are in the same file. */
+function inOrder(a: Published, b: Published): readonly [Published, Published] {
+  const [left, right] = [a, b].map(({ one, publication }) =>
+    one.origins.placeOf(publicationPath(publication)),
+  );
+  if (left === undefined || right === undefined || left.source !== right.source) return [a, b];
+  return left.start <= right.start ? [a, b] : [b, a];
+}
+
+/** Whether the port is published by an explicit `expose` rather than by default. */
+function isWritten({ one, publication }: Published): boolean {
+  return one.origins.get(publicationPath(publication))?.kind === "written";
+}
+
+/** Suggests the next higher port that this cluster does not publish yet. */
+function onAnotherPort({ one: { deployment, origins }, publication }: Published): readonly Fix[] {
+  const origin = origins.get(publicationPath(publication));
+  const taken = new Set(deployment.publications.map(({ port }) => port));
+  let next = publication.port + 1;
+  while (taken.has(next)) next += 1;
+  if (next > 65535 || origin === undefined) return [];
+  const [port, other] = [String(publication.port), String(next)];
+  const title = `publish port ${other}`;
+  if (origin.kind === "written") return writeWithin(title, port, other)(origin.span);
+  // The client port is published by default: there is no `expose` to change.
+  return addStatements(`expose client ${other}`)(origins.placeOf([]));
+}

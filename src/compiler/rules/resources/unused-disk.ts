@@ -1,0 +1,34 @@
+import { textOfSpan } from "../../../base/text/source.ts";
+import { roleNamed } from "../../catalog/milvus/roles.ts";
+import { remove } from "../fixes.ts";
+import { isRole, milvusComponents } from "../queries.ts";
+import { defineRule, message } from "../rule.ts";
+
+function hasSize(words: string): boolean {
+  return /^disk\s+"?\d/.test(words.replace(/\/\*.*?\*\/|\/\/.*?\n/gs, " "));
+}
+
+export const unusedDisk = defineRule({
+  code: "unused-disk",
+  severity: "warning",
+  summary: "a role that keeps no files has a `disk`",
+  why: "Proxies and coordinators get no volume, so the size is ignored.",
+  help: "Remove it, or move it to `querynode` or to a store.",
+  source: "milvus-io/milvus configs/milvus.yaml (localStorage.path)",
+  messages: { idle: message`${"role"} does not use a disk` },
+  examples: {
+    wrong: "distributed < proxy { disk 100Gi } >",
+    right: "distributed < querynode { disk 100Gi } >",
+  },
+  check({ deployment, written, report }) {
+    for (const { name, role } of milvusComponents(deployment)) {
+      const at = ["components", name, "volumes"] as const;
+      const words = written(at);
+      // The IR is the same with any size and with `disk off`, which is true of these roles.
+      if (words === undefined || !hasSize(textOfSpan(words))) continue;
+      if (isRole(role) && ["access", "coordinator"].includes(roleNamed(role).kind))
+        report("idle", { at, params: { role }, fixes: [remove("`disk`", "safe")] });
+    }
+  },
+  yaml: { via: "never", reason: "A volume in a YAML file may hold logs or other files." },
+});

@@ -1,0 +1,76 @@
+/** The ways to the client port, and to Attu, that need a login most. */
+
+import { uniqueBy } from "../../../base/text/lists.ts";
+import type { Span } from "../../../base/text/source.ts";
+import { clientPort } from "../../catalog/milvus/roles.ts";
+import { type IrPath, publicationPath } from "../../model/origins.ts";
+import { accessRole } from "../../model/queries.ts";
+import type { Publication } from "../../model/schema.ts";
+import type { Port, Workload } from "../../read/view.ts";
+import { isOpen } from "../queries.ts";
+import { routesOf } from "../routes.ts";
+import type { DeploymentContext } from "../rule.ts";
+import { openingsOf } from "../view-queries.ts";
+import type { LintContext } from "../yaml.ts";
+
+/**
+ * Whoever closes a side port should not think that the cluster is closed. Only one finding gets this label: that of
+ * the metrics port, or else the first.
+ */
+export function clientPortLabels(
+  { deployment, written }: Pick<DeploymentContext<never>, "deployment" | "written">,
+  sidePort: Publication,
+): readonly { at: IrPath; message: string }[] {
+  const open = deployment.publications.filter(isOpen);
+  const client = open.find(
+    ({ component, endpoint }) => component === accessRole(deployment) && endpoint === "client",
+  );
+  const others = open.filter(({ component }) => component !== client?.component);
+  const metrics = open.find(
+    ({ component, endpoint }) => component === client?.component && endpoint === "metrics",
+  );
+  if (client === undefined || sidePort !== (metrics ?? others[0])) return [];
+
+  const at = publicationPath(client);
+  const isGuarded = deployment.authorization || deployment.tls === "mutual";
+  const message = `port ${client.port} is open too: without authentication, it gives everybody all collections`;
+  return isGuarded || written(at) === undefined ? [] : [{ at, message }];
+}
+
+interface Door {
+  /** Such as `the load balancer`. */
+  readonly door: string;
+  readonly at: Span;
+}
+
+/** The load balancers, node ports and routes in YAML files that lead to Milvus or to Attu. */
+export function doorsIn(context: LintContext): readonly Door[] {
+  const isEntry = ({ product }: Workload, { target }: Port) =>
+    product === "attu" || (product === "milvus" && target === clientPort);
+  const services = openingsOf(context, isEntry).map(({ at, params }) => ({
+    door: `the ${params.service}`,
+    at,
+  }));
+  const routes = routesOf(context)
+    .filter(({ port, isGuarded }) => port === clientPort && !isGuarded)
+    .map(({ title, at }) => ({ door: title, at }));
+
+  return uniqueBy([...services, ...routes, ...installedRoutes(context)], ({ at }) => at);
+}
+
+/** The Ingresses that the chart or the operator creates. */
+function installedRoutes({ view: { values, chart }, servers }: LintContext): readonly Door[] {
+  if (values === undefined) return [];
+
+  const hasAttu = servers.some(({ product }) => product === "attu");
+  const sections = chart
+    ? [values, ...(hasAttu ? [values.part("attu")] : [])]
+    : servers.map(({ name }) => values.part("components", name));
+  return sections.flatMap((section) =>
+    (["ingress", "route"] as const).flatMap((key) => {
+      const isOn = chart ? section.isOn(key, "enabled") : section.take(key)?.fields !== undefined;
+      const at = section.take(key, "enabled")?.keyAt ?? section.part(key).at;
+      return isOn ? { door: key === "route" ? "the Route" : "the Ingress", at } : [];
+    }),
+  );
+}

@@ -1,0 +1,185 @@
+import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
+import type { Fix } from "../../../base/diagnostics/diagnostic.ts";
+import { type Span, textOfSpan } from "../../../base/text/source.ts";
+import type { IrPath, Resolved } from "../../model/origins.ts";
+import type { Deployment } from "../../model/schema.ts";
+import { namespaceOf, releaseOf, resourceNameOf } from "../../model/target-settings.ts";
+import { addStatements, write } from "../fixes.ts";
+import { bothNames } from "../queries.ts";
+import { defineWorkspaceRule, message } from "../rule.ts";
+import { isSamePlace } from "./sharing.ts";
+
+/** A name that a cluster uses and that must be unique within its namespace. */
+interface ClaimedName {
+  readonly one: Resolved;
+  readonly variant: "namespace" | "release" | "resource" | "alias" | "backup";
+  readonly namespace: string;
+  readonly name: string;
+  readonly setting?: string;
+  /** Where the name may be written, the most specific place first. */
+  readonly paths: readonly IrPath[];
+}
+
+const words = {
+  release: "release name or namespace",
+  resource: "`name` or namespace",
+  alias: "alias or namespace",
+  backup: "namespace",
+};
+
+export const conflictingObjects = defineWorkspaceRule({
+  code: "conflicting-objects",
+  // Only a warning: the two Milvus clusters may be deployed to different Kubernetes clusters.
+  severity: "warning",
+  summary: "two clusters generate the same Kubernetes objects",
+  why: "Applying one cluster overwrites the other's workloads and Services, and takes over its data.",
+  help: helpFor("namespace"),
+  dataWarning: dataWarnings.otherDisk,
+  source:
+    "kubernetes/website concepts/overview/working-with-objects/names.md; " +
+    "helm/helm-www faq/changes_since_helm2.md (a release's name is its namespace's)",
+  messages: {
+    namespace: message`clusters ${"names"} both use the namespace "${"namespace"}"`,
+    release: message`clusters ${"names"} both use the release name "${"name"}" in namespace "${"namespace"}"`,
+    resource: message`clusters ${"names"} both use the Milvus resource "${"name"}" in namespace "${"namespace"}"`,
+    backup: message`clusters ${"names"} both define the CronJob "${"name"}" in namespace "${"namespace"}"`,
+    alias: message`clusters ${"names"} both define the Service "${"name"}" in namespace "${"namespace"}"`,
+  },
+  examples: {
+    wrong: `cluster a standalone < milvus 2.6.27; target k8s { namespace team } >
+cluster b standalone < milvus 2.6.27; target k8s { namespace team } >`,
+    right: `cluster a standalone < milvus 2.6.27; target k8s { namespace a-vectors } >
+cluster b standalone < milvus 2.6.27; target k8s { namespace b-vectors } >`,
+  },
+  check({ resolved, targetsOf, report }) {
+    const owners = new Map<string, ClaimedName[]>();
+    for (const one of resolved) {
+      const reported = new Set<Resolved>();
+      for (const later of namesClaimedBy(one, targetsOf(one.deployment))) {
+        const earlier = takenBefore(owners, later);
+        // Report each pair of clusters once.
+        if (earlier === undefined || reported.has(earlier.one)) continue;
+        reported.add(earlier.one);
+        const [place, other] = [placeOfName(later), placeOfName(earlier)];
+        const isShared = isSamePlace(place, other);
+        report(later.variant, {
+          at: isShared ? [] : place,
+          in: one,
+          params: {
+            names: bothNames(one, earlier.one),
+            namespace: later.namespace,
+            name: later.name,
+          },
+          see: [{ at: other, message: isShared ? "shared by both" : "also here" }],
+          fixes: ownName(later, isShared ? [] : [later, earlier]),
+          ...(later.variant === "namespace" ? {} : { help: helpFor(words[later.variant]) }),
+          ...(later.variant === "backup" && {
+            why: "Applying one cluster stops the backups of the other.",
+          }),
+          ...(later.variant === "alias" && {
+            why: "Clients that use this name may reach the wrong cluster.",
+          }),
+        });
+      }
+    }
+  },
+  yaml: {
+    via: "never",
+    reason: "Two YAML files are often two versions of one deployment, so they are not compared.",
+  },
+});
+
+function helpFor(what: string): string {
+  return (
+    `Use a different ${what} for each. If they run on different Kubernetes clusters, name these with ` +
+    '`host "NAME"` in each.'
+  );
+}
+
+/** The names that a deployment uses in each of its Kubernetes formats. */
+function namesClaimedBy(one: Resolved, targets: readonly string[]): readonly ClaimedName[] {
+  const { components } = one.deployment;
+  return formats.flatMap(({ format, variant, setting, nameOf }): ClaimedName[] => {
+    if (!targets.includes(format)) return [];
+    const namespace = namespaceOf(one.deployment, format);
+    const aliases = components.flatMap((component) =>
+      component.aliases.map((alias) => ({
+        one,
+        variant: "alias" as const,
+        namespace,
+        name: alias,
+        paths: [["components", component.name, "aliases", alias] as const],
+      })),
+    );
+    // Unlike the other objects of a release or resource, the CronJob does not carry its name.
+    const backups = components
+      .filter(({ schedule }) => schedule !== undefined)
+      .map(
+        (component): ClaimedName => ({
+          one,
+          variant: "backup",
+          namespace,
+          name: component.name,
+          paths: [["components", component.name]],
+        }),
+      );
+    const name = nameOf(one.deployment, format);
+    const paths = [setting, "namespace"].map((each) => ["targets", format, each] as const);
+    const inherited = ["targets", "k8s", "namespace"] as const;
+    return [
+      { one, variant, namespace, name, setting, paths: [...paths, inherited] },
+      ...aliases,
+      ...backups,
+    ];
+  });
+}
+
+/** Kubernetes formats, with the setting that names their objects. */
+const formats = [
+  { format: "k8s", variant: "namespace", setting: "namespace", nameOf: namespaceOf },
+  { format: "helm", variant: "release", setting: "release", nameOf: releaseOf },
+  { format: "operator", variant: "resource", setting: "name", nameOf: resourceNameOf },
+] as const;
+
+/** Records `later` in `owners`, and returns the first earlier claim that conflicts with it. */
+function takenBefore(
+  owners: Map<string, ClaimedName[]>,
+  later: ClaimedName,
+): ClaimedName | undefined {
+  const key = `${later.variant}\n${later.namespace}\n${later.name}`;
+  const known = owners.get(key) ?? [];
+  owners.set(key, known);
+  known.push(later);
+  return known.find(({ one }) => mayShareKubernetes(one.deployment, later.one.deployment));
+}
+
+/**
+ * Whether two deployments might run on the same Kubernetes cluster. Deployments with the same name are treated as
+ * variants for different sites, which never run together.
+ */
+function mayShareKubernetes(one: Deployment, other: Deployment): boolean {
+  if (one.name === other.name) return false;
+  return one.host === undefined || other.host === undefined || one.host === other.host;
+}
+
+/** The span that sets the name. Falls back to the span of the cluster's name. */
+function placeOfName({ one, paths }: ClaimedName): Span {
+  return one.origins.placeOf(paths.find((path) => one.origins.spanOf(path)) ?? []);
+}
+
+/**
+ * Suggests replacing the conflicting name with the cluster's own name. An inherited namespace is overridden in the
+ * cluster's body.
+ */
+function ownName(later: ClaimedName, candidates: readonly ClaimedName[]): readonly Fix[] {
+  const { variant, name: taken, setting, one } = later;
+  for (const owned of candidates) {
+    const { name } = owned.one.deployment;
+    const words = placeOfName(owned);
+    if (name === taken || !textOfSpan(words).startsWith(`${setting} `)) continue;
+    return write(`${setting} ${name}`)(words);
+  }
+  const { name } = one.deployment;
+  if (variant !== "namespace" || name === taken) return [];
+  return addStatements(`target k8s { namespace ${name} }`)(one.origins.placeOf([]));
+}

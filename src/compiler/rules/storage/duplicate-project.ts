@@ -1,0 +1,83 @@
+import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
+import type { Resolved } from "../../model/origins.ts";
+import type { Deployment } from "../../model/schema.ts";
+import { outOf, projectOf } from "../../model/target-settings.ts";
+import { bothNames, isForCompose } from "../queries.ts";
+import { defineWorkspaceRule, message } from "../rule.ts";
+import { isSamePlace } from "./sharing.ts";
+
+export const duplicateProject = defineWorkspaceRule({
+  code: "duplicate-project",
+  severity: "error",
+  summary: "two clusters on one host use the same Compose project",
+  why:
+    "Containers and volumes are named after the project: starting one cluster replaces the other " +
+    "and uses its data.",
+  help: "Give each cluster its own `project` in `target compose`.",
+  dataWarning: dataWarnings.otherDisk,
+  source: "compose-spec/compose-spec 04-version-and-name.md",
+  messages: {
+    same: message`clusters ${"names"} both use the Compose project "${"project"}" on host "${"host"}"`,
+    perhaps: message`clusters ${"names"} both use the Compose project "${"project"}"`,
+  },
+  examples: {
+    wrong: `cluster a standalone < milvus 2.6.27; host "one"; target compose { project x } >
+cluster b standalone < milvus 2.6.27; host "one"; expose client 19531; target compose { project x } >`,
+    right: `cluster a standalone < milvus 2.6.27; host "one"; target compose { project x } >
+cluster b standalone < milvus 2.6.27; host "one"; expose client 19531; target compose { project y } >`,
+  },
+  check({ resolved, targetsOf, report }) {
+    const byProject = new Map<string, Resolved[]>();
+    for (const one of resolved) {
+      if (!isBuiltWithCompose(one.deployment, targetsOf(one.deployment))) continue;
+      const { host } = one.deployment;
+      const named = projectOf(one.deployment);
+      // Each cluster has its own `.env`, so of an environment variable only the default is known.
+      const project = typeof named === "string" ? named : named.default;
+      if (project === undefined) continue;
+      const others = byProject.get(project) ?? [];
+      byProject.set(project, [...others, one]);
+      const certain = others.find((other) => isCertain(one.deployment, other.deployment));
+      const earlier = certain ?? others.find((other) => mayMeet(one.deployment, other.deployment));
+      if (earlier === undefined) continue;
+      const path = ["targets", "compose", "project"] as const;
+      const isInherited = isSamePlace(one.origins.placeOf(path), earlier.origins.placeOf(path));
+      const place = {
+        at: isInherited ? ([] as const) : path,
+        in: one,
+        params: { names: bothNames(one, earlier), project, host: host ?? "" },
+        see: [{ at: path, in: earlier, message: isInherited ? "shared by both" : "also here" }],
+      };
+      if (certain !== undefined) report("same", place);
+      else
+        report("perhaps", {
+          ...place,
+          severity: "warning",
+          help: uncertainHelp,
+        });
+    }
+  },
+  yaml: {
+    via: "never",
+    reason: "Two YAML files are often two versions of one deployment, so they are not compared.",
+  },
+});
+
+const uncertainHelp =
+  "Give each cluster its own `project` in `target compose`. If they run on different hosts, name those with `host`.";
+
+function isCertain(one: Deployment, other: Deployment): boolean {
+  const isFixed = [one, other].every((each) => typeof projectOf(each) === "string");
+  return isFixed && one.host !== undefined && one.host === other.host;
+}
+
+/** Clusters of one name in two programs are variants for different sites, unless both name the same host. */
+function mayMeet(one: Deployment, other: Deployment): boolean {
+  return one.name !== other.name && (one.host ?? other.host) === (other.host ?? one.host);
+}
+
+/** A child inherits the block of its parent, also if its `out` is for another target. */
+function isBuiltWithCompose(deployment: Deployment, targets: readonly string[]): boolean {
+  const withOut = targets.filter((target) => outOf(deployment, target) !== undefined);
+  return isForCompose(withOut.length > 0 ? withOut : targets);
+}

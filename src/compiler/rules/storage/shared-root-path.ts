@@ -1,0 +1,49 @@
+import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
+import { currentText } from "../../read/value.ts";
+import { defineWorkspaceRule, message } from "../rule.ts";
+import { hasSameNames, sharersOf, twoStandalones } from "./shared-place.ts";
+import { haveSameRootPath, metadataPrefix, placeOfSharing, sharedServices } from "./sharing.ts";
+
+export const sharedRootPath = defineWorkspaceRule({
+  code: "shared-root-path",
+  severity: "error",
+  summary: "two clusters use the same root path in one etcd",
+  why: "Each cluster overwrites and deletes the other's metadata.",
+  help: 'Set a different `root-path "…"` for each cluster before they store data.',
+  dataWarning: dataWarnings.otherName,
+  source: "milvus-io/milvus#6363, #7905; configs/milvus.yaml (etcd.rootPath)",
+  messages: {
+    same: message`clusters ${"names"} share the root path "${"prefix"}" in etcd ${"address"}`,
+  },
+  examples: {
+    wrong: `cluster one standalone < milvus 2.5.27; external etcd "etcd.lan:2379" >
+cluster two standalone < milvus 2.5.27; expose client 19531; external etcd "etcd.lan:2379" >`,
+    right: `cluster one standalone < milvus 2.5.27; external etcd "etcd.lan:2379" { root-path "one" } >
+cluster two standalone < milvus 2.5.27; expose client 19531; external etcd "etcd.lan:2379" { root-path "two" } >`,
+  },
+  check({ resolved, report }) {
+    const clashes = sharedServices(resolved, "metadata", haveSameRootPath);
+    for (const shared of clashes) {
+      const { names, later, address } = shared;
+      report("same", {
+        ...placeOfSharing(shared, "root-path"),
+        params: { names, prefix: metadataPrefix(later.deployment), address },
+      });
+    }
+  },
+  yaml: {
+    via: "view",
+    help: "Give each cluster its own `etcd.rootPath` before it stores data.",
+    examples: {
+      wrong: twoStandalones([]),
+      right: twoStandalones([], "ETCD_ROOT_PATH: second"),
+    },
+    check(context) {
+      for (const one of sharersOf(context, "metadata").filter(hasSameNames))
+        context.report("same", {
+          ...one,
+          params: { ...one.params, prefix: currentText(one.store.names.prefix) },
+        });
+    },
+  },
+});

@@ -1,0 +1,178 @@
+import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
+import { nameKeys } from "../../catalog/data-names.ts";
+import { plainText } from "../../catalog/variables.ts";
+import { hasFeature, lineName, lineNamed } from "../../catalog/version.ts";
+import type { Deployment } from "../../model/schema.ts";
+import type { Value } from "../../read/value.ts";
+import { storeOf, type View } from "../../read/view.ts";
+import { dependencyOf, externalOf } from "../queries.ts";
+import { defineWorkspaceRule, message } from "../rule.ts";
+import { hasSameNames, sharersOf, twoStandalones } from "./shared-place.ts";
+import { haveSameRootPath, metadataPrefix, placeOfSharing, sharedServices } from "./sharing.ts";
+
+const one =
+  'cluster one standalone < milvus 2.6.27; storage woodpecker; external etcd "etcd.lan:2379" { root-path "one" } >';
+const two = `cluster two standalone < milvus 2.6.27; expose client 19531;
+  storage woodpecker; external etcd "etcd.lan:2379" { root-path "two" }`;
+
+const mixed = {
+  severity: "warning",
+  why:
+    "The older Milvus writes Woodpecker's keys below `woodpecker/`. Milvus 3.0 switches to that prefix at its next " +
+    "start. If it ran in this etcd before the older one, it then no longer finds its own log.",
+  help:
+    "Give the cluster that has no data yet an etcd of its own, or the same release series. The mix is safe only if " +
+    "the older Milvus wrote to this etcd before Milvus 3.0 first started.",
+} as const;
+
+export const sharedWoodpeckerEtcd = defineWorkspaceRule({
+  code: "shared-woodpecker-etcd",
+  severity: "error",
+  summary: "two Milvus 2.6 clusters with Woodpecker use the same channel names in one etcd",
+  why:
+    "Before Milvus 3.0, Woodpecker names its keys in etcd after the channels, and ignores `root-path` and " +
+    "`woodpecker.meta.prefix`. Two clusters with the same channel prefix take over each other's log, and writes hang.",
+  help:
+    'Before the newer cluster stores data, write `config { msgChannel.chanNamePrefix.cluster "NAME" }` into it, ' +
+    "with a name that no other cluster has. Or give it an etcd of its own.",
+  dataWarning: dataWarnings.otherName,
+  source:
+    "zilliztech/woodpecker#165, meta/constant.go (v0.1.13), meta/metadata_etcd.go (v0.1.33); " +
+    " milvus-io/milvus PR #50201",
+  messages: {
+    same: message`clusters ${"names"} use the same Woodpecker channels in etcd ${"address"}`,
+    mixed: message`clusters ${"names"} mix Milvus 3.0 with an older one in etcd ${"address"}, both with Woodpecker`,
+    alone: message`the root path "${"path"}" does not separate Woodpecker's metadata from that of other clusters`,
+  },
+  examples: {
+    wrong: `${one}\n${two} >`,
+    right: `${one}\n${two}\n  config { msgChannel.chanNamePrefix.cluster "two" } >`,
+  },
+  check({ resolved, report }) {
+    const clashes = sharedServices(resolved, "metadata", (a, b) => {
+      // An identical root path is the more serious mistake, and `shared-root-path` reports it.
+      if (haveSameRootPath(a, b) || channelsOf(a) !== channelsOf(b)) return false;
+      // Milvus 3.0 also uses the shared keys, once a cluster of 2.6 has created them.
+      return [a, b].every(usesWoodpecker) && [a, b].some(ignoresRootPath);
+    });
+    for (const shared of clashes) {
+      const { names, address } = shared;
+      // No fix: both clusters have root paths, so they may have data, and a new channel prefix would hide their log.
+      report("same", { ...placeOfSharing(shared), params: { names, address }, fixes: [] });
+    }
+    const mixes = sharedServices(resolved, "metadata", (a, b) => {
+      // The same root path or the same channels are errors already.
+      if (haveSameRootPath(a, b) || channelsOf(a) === channelsOf(b)) return false;
+      return [a, b].every(usesWoodpecker) && ignoresRootPath(a) !== ignoresRootPath(b);
+    });
+    for (const shared of mixes) {
+      const { names, address } = shared;
+      report("mixed", {
+        ...placeOfSharing(shared),
+        ...mixed,
+        params: { names, address },
+        fixes: [],
+      });
+    }
+    // A root path says that the etcd is shared, perhaps with a cluster that is not in these files.
+    const compared = sharedServices(resolved, "metadata", () => true).flatMap(
+      ({ earlier, later }) => [earlier, later],
+    );
+    for (const cluster of resolved) {
+      const { deployment } = cluster;
+      const external = externalOf(deployment, "metadata");
+      if (external === undefined || compared.includes(cluster) || !reliesOnRootPath(deployment))
+        continue;
+      report("alone", {
+        at: ["externals", external.name, "root-path"],
+        in: cluster,
+        severity: "warning",
+        params: { path: metadataPrefix(deployment) },
+        help:
+          'If this cluster has no data yet, write `config { msgChannel.chanNamePrefix.cluster "NAME" }`, with a ' +
+          "name that no other cluster has. If it has data, make sure that the others in this etcd have such a prefix.",
+      });
+    }
+  },
+  yaml: {
+    via: "view",
+    help: "Give the newer cluster its own `msgChannel.chanNamePrefix.cluster` before it stores data, or its own etcd.",
+    examples: {
+      wrong: twoStandalones(["MQ_TYPE: woodpecker"], "ETCD_ROOT_PATH: second"),
+      right: twoStandalones(
+        ["MQ_TYPE: woodpecker"],
+        "ETCD_ROOT_PATH: second",
+        "MINIO_ROOT_PATH: second",
+        "MSG_CHANNEL_CHAN_NAME_PREFIX_CLUSTER: second",
+      ),
+    },
+    check(context) {
+      const { view, version } = context;
+      const channels = woodpeckerChannels(view);
+      if (version === undefined || channels === undefined) return;
+      const isOld = !hasFeature(version, "woodpeckerRootPath");
+      const rootPath = ownRootPathOf(view);
+      const isAlone = (view.clusters ?? 1) === 1 && channels === nameKeys.channelPrefix.standard;
+      if (isOld && isAlone && rootPath?.at)
+        context.report("alone", {
+          at: rootPath.at,
+          severity: "warning",
+          params: { path: rootPath.text },
+          help:
+            "If this cluster has no data yet, give it its own `msgChannel.chanNamePrefix.cluster`. If it has data, " +
+            "make sure that the others in this etcd have such a prefix.",
+        });
+      for (const shared of sharersOf(context, "metadata")) {
+        const otherChannels = woodpeckerChannels(shared.other);
+        // `shared-root-path` reports the same names.
+        if (hasSameNames(shared) || otherChannels === undefined) continue;
+        const otherVersion = versionOf(shared.other);
+        const isMixed =
+          otherVersion !== undefined && hasFeature(otherVersion, "woodpeckerRootPath") === isOld;
+        if (otherChannels === channels && (isOld || isMixed)) context.report("same", shared);
+        else if (isMixed) context.report("mixed", { ...shared, ...mixed });
+      }
+    },
+  },
+});
+
+/** `unsupported-queue` reports Woodpecker with a Milvus that lacks it. */
+function usesWoodpecker(deployment: Deployment): boolean {
+  const isChosen = dependencyOf(deployment, "queue").product === "woodpecker";
+  return isChosen && hasFeature(deployment.milvusVersion, "woodpecker");
+}
+
+function ignoresRootPath({ milvusVersion }: Deployment): boolean {
+  return !hasFeature(milvusVersion, "woodpeckerRootPath");
+}
+
+function channelsOf({ dataNames }: Deployment): string {
+  return plainText(dataNames.channelPrefix);
+}
+
+function reliesOnRootPath(deployment: Deployment): boolean {
+  return (
+    usesWoodpecker(deployment) &&
+    ignoresRootPath(deployment) &&
+    metadataPrefix(deployment) !== nameKeys.metadataPrefix.standard &&
+    channelsOf(deployment) === nameKeys.channelPrefix.standard
+  );
+}
+
+/** A root path in an external etcd, which says that the etcd is shared. */
+function ownRootPathOf(view: View): Value | undefined {
+  const { placement, names } = storeOf(view, "metadata") ?? {};
+  if (placement !== "external" || names?.prefix?.kind !== "known") return undefined;
+  return names.prefix.text === nameKeys.metadataPrefix.standard ? undefined : names.prefix;
+}
+
+function versionOf({ milvus }: View): string | undefined {
+  return lineNamed(lineName(milvus.text)) && milvus.text;
+}
+
+/** Undefined for another queue, and for a prefix that cannot be read. */
+function woodpeckerChannels({ stores }: View): string | undefined {
+  const queue = stores.find(({ product }) => product === "woodpecker");
+  const prefix = queue?.names.channels;
+  return prefix?.kind === "unknown" ? undefined : prefix?.text;
+}

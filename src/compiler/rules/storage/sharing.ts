@@ -1,0 +1,136 @@
+/** Finds clusters that use the same external service. */
+
+import type { Fix } from "../../../base/diagnostics/diagnostic.ts";
+import type { Span } from "../../../base/text/source.ts";
+import { plainText } from "../../catalog/variables.ts";
+import type { Resolved } from "../../model/origins.ts";
+import type { Dependency, Deployment } from "../../model/schema.ts";
+import { addStatements, isWithin } from "../fixes.ts";
+import { addressText, bothNames, externalOf, valueOfKey } from "../queries.ts";
+import type { RulePlace } from "../rule.ts";
+
+export interface Shared {
+  readonly earlier: Resolved;
+  readonly later: Resolved;
+  /** The names of both clusters, for messages. */
+  readonly names: string;
+  /** An address that both use. */
+  readonly address: string;
+  /** The product of the external service in the later cluster, such as `s3`. */
+  readonly kind: string;
+}
+
+/** Pairs each cluster with the first earlier cluster that uses the same service address and `clashes` with it. */
+export function sharedServices(
+  resolved: readonly Resolved[],
+  purpose: Dependency["kind"],
+  clashes: (earlier: Deployment, later: Deployment) => boolean,
+): readonly Shared[] {
+  const byAddress = new Map<string, Resolved[]>();
+  return resolved.flatMap((later) => {
+    const external = externalOf(later.deployment, purpose);
+    if (external === undefined) return [];
+    const kind = external.name;
+    const addresses = external.addresses.map(addressText);
+    const found = addresses.flatMap((address) =>
+      (byAddress.get(address) ?? [])
+        .filter((earlier) => clashes(earlier.deployment, later.deployment))
+        .map((earlier) => ({ earlier, later, names: bothNames(later, earlier), address, kind })),
+    );
+    for (const address of addresses)
+      byAddress.set(address, [...(byAddress.get(address) ?? []), later]);
+    return found.slice(0, 1);
+  });
+}
+
+/**
+ * Returns where to report a shared service, with a fix that adds a distinct `root-path`. Points at the first of
+ * `settings` that is set. If both clusters inherit that setting, points at the later cluster's name instead.
+ */
+export function placeOfSharing(
+  { earlier, later, kind }: Shared,
+  ...settings: readonly string[]
+): Required<Pick<RulePlace, "at" | "in" | "see" | "fixes" | "help">> {
+  const service = ["externals", kind] as const;
+  const placeIn = (one: Resolved) => {
+    const paths = settings.map((setting) => ["externals", kind, setting] as const);
+    return one.origins.placeOf(paths.find((path) => one.origins.get(path)) ?? service);
+  };
+  const [place, other] = [placeIn(later), placeIn(earlier)];
+  const isShared = isSamePlace(place, other);
+  return {
+    at: isShared ? later.origins.placeOf([]) : place,
+    in: later,
+    see: [{ at: other, message: isShared ? "shared by both" : "also here" }],
+    fixes: ownRootPath(later, earlier, kind),
+    help: settings.length > 0 ? helpForKeys(later.deployment) : undefined,
+  };
+}
+
+/** The keys of `config` that `root-path` would conflict with. Import writes them. */
+function prefixKeysOf({ configuration }: Deployment): readonly string[] {
+  return configuration.settings
+    .map(({ key }) => key)
+    .filter((key) => /^(?:etcd|minio)\.rootPath$|\.chanNamePrefix\.cluster$/.test(key));
+}
+
+function helpForKeys(deployment: Deployment): string | undefined {
+  if (prefixKeysOf(deployment).length === 0) return undefined;
+  const keys = deployment.dependencies
+    .filter(({ placement }) => placement === "external")
+    .map(({ kind }) => `${prefixKeys[kind]} "${deployment.name}"`);
+  return `Before "${deployment.name}" stores data, write \`config { ${keys.join("; ")} }\` into it.`;
+}
+
+const prefixKeys = {
+  metadata: "etcd.rootPath",
+  objects: "minio.rootPath",
+  queue: "msgChannel.chanNamePrefix.cluster",
+};
+
+/** Never a safe fix: the files do not tell which of the two clusters has the data. */
+function ownRootPath(
+  { deployment, origins }: Resolved,
+  earlier: Resolved,
+  store: string,
+): readonly Fix[] {
+  const { name } = deployment;
+  const cluster = origins.placeOf([]);
+  // Topics follow the root path in etcd.
+  const deciding = externalOf(deployment, "queue")?.name === store ? [store, "etcd"] : [store];
+  const hasOwn = deciding.some((one) => {
+    const words = origins.spanOf(["externals", one, "root-path"]);
+    return words !== undefined && isWithin(words, cluster);
+  });
+  if (hasOwn || prefixKeysOf(deployment).length > 0) return [];
+  const warning =
+    `with \`root-path ${name}\`, cluster "${name}" starts empty, and "${earlier.deployment.name}" keeps the shared ` +
+    `prefixes. If "${name}" already has data, give the other cluster a root path instead`;
+  return addStatements(`root-path ${name}`)(cluster).map((fix) => ({ ...fix, warning }));
+}
+
+export function isSamePlace(one: Span, other: Span): boolean {
+  return one.source === other.source && one.start === other.start;
+}
+
+export function metadataPrefix({ dataNames }: Deployment): string {
+  return plainText(dataNames.metadataPrefix);
+}
+
+export function bucketOf({ dataNames }: Deployment): string {
+  return plainText(dataNames.bucket);
+}
+
+export function objectPrefix({ dataNames }: Deployment): string {
+  return plainText(dataNames.objectPrefix);
+}
+
+export function channelPrefix(deployment: Deployment): string {
+  const tenant = valueOfKey(deployment, "pulsar.tenant") ?? "public";
+  const namespace = valueOfKey(deployment, "pulsar.namespace") ?? "default";
+  return `${tenant}/${namespace}/${plainText(deployment.dataNames.channelPrefix)}`;
+}
+
+export function haveSameRootPath(one: Deployment, other: Deployment): boolean {
+  return metadataPrefix(one) === metadataPrefix(other);
+}

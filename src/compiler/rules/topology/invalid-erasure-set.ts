@@ -1,0 +1,74 @@
+import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
+import { productOf } from "../../catalog/products.ts";
+import { write } from "../fixes.ts";
+import { dependencyOf } from "../queries.ts";
+import { defineRule, message } from "../rule.ts";
+import { values } from "../yaml-examples.ts";
+
+const whySmall = "Writes need more than half of the replicas, and reads at least half.";
+
+export const invalidErasureSet = defineRule({
+  code: "invalid-erasure-set",
+  severity: "error",
+  summary: "the number of object store replicas is invalid or too small",
+  why: "The object store does not start with this number of replicas.",
+  help: "Use 1, 4, 6, 8, 12 or 16 replicas.",
+  dataWarning: dataWarnings.otherMembers,
+  source:
+    "minio/minio cmd/endpoint-ellipses.go, docs/distributed/README.md; measured with " +
+    "RELEASE.2025-01-20",
+  messages: {
+    uneven: message`${"count"} replicas of ${"product"} cannot form equal erasure sets of 2 to 16`,
+    few: message`${"product"} needs 1 replica or at least 4, not ${"count"}`,
+    single: message`${"product"} runs as one server, not as ${"count"}`,
+    two: message`with 2 replicas, ${"product"} cannot write data while one of them is down`,
+    three: message`with 3 replicas, ${"product"} loses all data if 2 disks fail`,
+  },
+  examples: {
+    wrong: "distributed < storage minio(17) >",
+    right: "distributed < storage minio(4) >",
+  },
+  check({ deployment, report }) {
+    const objects = dependencyOf(deployment, "objects");
+    if (objects.members < 2) return;
+    const { product: name, members: count } = objects;
+    const { milvusVersion: version, mode } = deployment;
+    const product = productOf(name);
+    if (product?.members.most === 1) {
+      report("single", {
+        at: ["dependencies", "objects"],
+        component: name,
+        params: { count, product: name },
+        why: "Each server would have its own objects.",
+        help: "Use one server. To survive its loss, use `minio(4)`, `silo(4)` or `external s3`.",
+        fixes: [write(name)],
+      });
+      return;
+    }
+    const supports = (number: number) =>
+      product?.supports({ version, mode, count: number }) !== false;
+    const isUneven = !supports(count);
+    const isFew = count < 4;
+    if (!isUneven && !isFew) return;
+    const better = isFew ? [4] : [count - 1, count + 1];
+    const small = count === 2 ? "two" : "three";
+    report(!isUneven ? small : isFew ? "few" : "uneven", {
+      at: ["dependencies", "objects"],
+      component: name,
+      params: { count, product: name },
+      help: `Use ${better.join(" or ")} replicas.`,
+      ...(!isUneven && { severity: "warning", why: whySmall }),
+      // The suggested member counts are even, so they divide into erasure sets of equal size.
+      fixes: better.map((number) => write(`${name}(${number})`)),
+    });
+  },
+  yaml: {
+    via: "program",
+    harm: "start",
+    isTolerated: true,
+    examples: {
+      wrong: values("minio: { mode: distributed, replicas: 17 }"),
+      right: values("minio: { mode: distributed, replicas: 4 }"),
+    },
+  },
+});

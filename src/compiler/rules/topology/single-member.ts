@@ -1,0 +1,87 @@
+import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
+import { textOfSpan } from "../../../base/text/source.ts";
+import { safeMembers } from "../../catalog/catalog.ts";
+import { productOf } from "../../catalog/products.ts";
+import type { Dependency } from "../../model/schema.ts";
+import { distributed } from "../examples.ts";
+import { addStatements, edit, replaced } from "../fixes.ts";
+import { mayHaveReplicas } from "../ports/shared-host-port.ts";
+import { firstComponent, listed } from "../queries.ts";
+import { defineRule, message } from "../rule.ts";
+import { values } from "../yaml-examples.ts";
+
+export const singleMember = defineRule({
+  code: "single-member",
+  severity: { development: "off", test: "off", production: "warning" },
+  summary: "a dependency in production has only one replica",
+  why: "No other replica can take over during a restart or disk failure.",
+  help: "Add replicas, or use an `external` service.",
+  dataWarning: dataWarnings.otherMembers,
+  source: "milvus-io/milvus.io src/utils/sizingTool.ts",
+  messages: {
+    metadata: message`if the only ${"product"} fails, all Milvus processes lose their session and exit`,
+    objects: message`if the only ${"product"} fails, flushing, loading and index builds stop`,
+    several: message`${"products"} have only one replica each: if one fails, the cluster stops`,
+    queue: message`if the only ${"product"} fails, inserts, deletes and new searches stop`,
+  },
+  examples: {
+    wrong: `${distributed}; storage woodpecker, etcd(1), minio(4) { credentials secret "minio" } >`,
+    right: `${distributed}; storage woodpecker, etcd(3), minio(4) { credentials secret "minio" } >`,
+  },
+  check({ deployment, origins, report }) {
+    const unwritten: Dependency[] = [];
+    for (const dependency of deployment.dependencies) {
+      const { kind, product, members } = dependency;
+      if (members !== 1) continue;
+      // A standalone is a single point of failure anyway, so a single etcd or MinIO is fine. A separate queue is still
+      // checked, because by default the queue runs inside Milvus.
+      if (deployment.mode === "standalone" && kind !== "queue") continue;
+      const at = ["dependencies", kind] as const;
+      if (origins.get(at)?.kind === "default") {
+        unwritten.push(dependency);
+        continue;
+      }
+      if (productOf(product)?.members.most === 1) {
+        const help = "Use a product that can have several replicas, or an `external` service.";
+        report(kind, {
+          at,
+          component: firstComponent(deployment, dependency),
+          params: { product },
+          help,
+        });
+        continue;
+      }
+      const more = `${product}(${safeMembers[kind]})`;
+      // If the statement has an error, `words` may be the whole statement, which must not be replaced.
+      const replace = edit(`write \`${more}\``, (words) =>
+        textOfSpan(words).startsWith(product) ? replaced(words, more) : [],
+      );
+      report(kind, {
+        at,
+        component: firstComponent(deployment, dependency),
+        params: { product },
+        fixes: mayHaveReplicas(deployment, product) ? [replace] : [],
+      });
+    }
+    const [first, other] = unwritten;
+    if (first === undefined) return;
+    const items = unwritten.map(({ kind, product }) => `${product}(${safeMembers[kind]})`);
+    const statement = `storage ${items.join(", ")}`;
+    const isFree = unwritten.every(({ product }) => mayHaveReplicas(deployment, product));
+    report(other === undefined ? first.kind : "several", {
+      at: [],
+      params: { product: first.product, products: listed(unwritten.map(({ product }) => product)) },
+      help: `Write \`${statement}\`.`,
+      fixes: isFree ? [addStatements(statement)] : [],
+    });
+  },
+  yaml: {
+    via: "program",
+    needs: ["settings"],
+    help: "Use several replicas or a managed service.",
+    examples: {
+      wrong: values("etcd: { replicaCount: 1 }"),
+      right: values("etcd: { replicaCount: 3 }"),
+    },
+  },
+});

@@ -1,0 +1,59 @@
+import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
+import { firstWithCdc, firstWithStandby } from "../../catalog/milvus/replication.ts";
+import { isAtLeast } from "../../catalog/version.ts";
+import { replicatorOf } from "../../model/replication.ts";
+import { defineRule, message } from "../rule.ts";
+
+const replacements: Readonly<Record<string, string>> = {
+  "embedded-etcd": "etcd",
+  local: "minio",
+  rocksmq: "woodpecker",
+};
+
+export const unsupportedCdc = defineRule({
+  code: "unsupported-cdc",
+  severity: "error",
+  summary: "the role `cdc`, which copies data to a standby, cannot work in this cluster",
+  why: "Milvus accepts the pairing, but nothing is copied.",
+  help: "Use Milvus 2.6.17 or later, one `cdc`, and no store that is a folder of the standalone.",
+  source:
+    "milvus-io/milvus internal/util/streamingutil/util/wal_selector.go, pkg/util/paramtable/service_param.go " +
+    "@3.0.0; #49533; zilliztech/milvus-helm values.yaml (cdc.replicas)",
+  messages: {
+    version: message`${"what"} needs Milvus ${"first"} or later, not ${"version"}`,
+    replicas: message`cdc cannot have more than one replica`,
+    inside: message`cdc is a process of its own, and does not start with "storage ${"product"}"`,
+  },
+  examples: { wrong: "storage rocksmq; cdc", right: "storage woodpecker; cdc" },
+  check({ deployment, report }) {
+    const cdc = replicatorOf(deployment);
+    if (cdc === undefined) return;
+    const { milvusVersion: version, replication, dependencies } = deployment;
+    const [what, first] = replication ? ["a standby", firstWithStandby] : ["cdc", firstWithCdc];
+    const see = [{ at: ["components", cdc.name] as const, message: "cdc is added here" }];
+    if (!isAtLeast(version, first)) {
+      const help = `Upgrade the cluster first: \`milvusc upgrade\`.`;
+      report("version", { at: ["milvusVersion"], params: { what, first, version }, see, help });
+      return;
+    }
+    if (cdc.count > 1)
+      report("replicas", {
+        at: ["components", cdc.name, "count"],
+        why: "Each replica would copy all channels.",
+        help: "Remove the number.",
+      });
+    for (const { kind, product } of dependencies) {
+      const other = replacements[product];
+      if (other === undefined) continue;
+      const help = `Use \`storage ${other}\`.`;
+      report("inside", {
+        at: ["dependencies", kind],
+        params: { product },
+        see,
+        help,
+        dataWarning: dataWarnings.otherStore,
+      });
+    }
+  },
+  yaml: { via: "never", reason: "The files of one cluster do not show whether it has a standby." },
+});

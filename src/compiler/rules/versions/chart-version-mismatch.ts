@@ -1,0 +1,101 @@
+import { atRisk } from "../../../base/diagnostics/data-warnings.ts";
+import { compareVersions, hasFeature, lineOf, readVersion } from "../../catalog/version.ts";
+import { writtenChartOf } from "../../model/target-settings.ts";
+import { write } from "../fixes.ts";
+import { defineRule, message } from "../rule.ts";
+import { values } from "../yaml-examples.ts";
+
+/** Older charts cannot start streaming nodes and mixcoord. */
+const firstWithStreaming = "5.0.0";
+
+const dataWarning = atRisk("another chart can give a store new PVCs. Compare with `milvusc diff`.");
+
+export const chartVersionMismatch = defineRule({
+  code: "chart-version-mismatch",
+  severity: "error",
+  summary: "the Helm chart does not support this Milvus version",
+  why: "A chart made for another Milvus version may not start the right roles.",
+  help: "Change `chart` in `target helm`.",
+  source: "zilliztech/milvus-helm gh-pages:index.yaml; milvus-io/milvus#50217",
+  messages: {
+    form: message`"${"chart"}" is not a chart version`,
+    old: message`chart ${"chart"} does not support Milvus ${"line"}: use a version from ${"first"} to ${"last"}`,
+    unpinned: message`Milvus ${"line"} needs a chart from ${"first"} to ${"last"}, and the files name none`,
+    other: message`chart ${"chart"} is not made for Milvus ${"line"}: use a version from ${"first"} to ${"last"}`,
+  },
+  examples: {
+    wrong: "distributed < target helm { chart 4.2.58 } >",
+    right: "distributed < target helm { chart 5.0.19 } >",
+  },
+  check({ deployment, report }) {
+    const at = ["targets", "helm", "chart"] as const;
+    const chart = writtenChartOf(deployment);
+    if (chart === undefined) return;
+    const { kind, releases } = readVersion(chart);
+    if (kind !== "version") {
+      const [release = ""] = releases;
+      const fixes = kind === "prefix" ? [write(`chart ${release}`, "safe")] : [];
+      report("form", {
+        at,
+        params: { chart },
+        fixes,
+        why: "The names of the values differ between charts, so milvusc must know the exact version.",
+        help: `Write three numbers, e.g. \`chart ${lineOf(deployment.milvusVersion).charts.used}\`.`,
+      });
+      return;
+    }
+    const { name: line, charts } = lineOf(deployment.milvusVersion);
+    const params = { chart, line, first: charts.first, last: charts.last };
+    const fixes = [write(`chart ${charts.last}`)];
+    const variant = mismatchOf(chart, deployment.milvusVersion);
+    if (variant)
+      report(variant, {
+        at,
+        params,
+        fixes,
+        dataWarning,
+        ...(variant === "other" && { severity: "warning" }),
+      });
+  },
+  yaml: {
+    via: "view",
+    help: "Install that chart with `helm upgrade --version`.",
+    examples: {
+      wrong: values("# milvusc:place chart=4.2.58"),
+      right: values("# milvusc:place chart=5.0.19"),
+    },
+    check({ view: { chart, milvus, isChartAssumed }, version, report }) {
+      const at = chart?.at ?? milvus.at;
+      if (!version || !chart || !at || readVersion(chart.text).kind !== "version") return;
+      const { name: line, charts } = lineOf(version);
+      const params = { chart: chart.text, line, first: charts.first, last: charts.last };
+      const variant = isChartAssumed ? undefined : mismatchOf(chart.text, version);
+      // Many run an old Milvus on a later chart of the same kind. From 4.2.0 on, charts only mount user.yaml.
+      const fails =
+        variant === "old" ||
+        compareVersions(
+          chart.text,
+          hasFeature(version, "settingsFile") ? firstWithStreaming : "4.2.0",
+        ) >= 0;
+      if (variant && fails) report(variant, { at, params, dataWarning, severity: "warning" });
+      else if (variant && compareVersions(chart.text, charts.first) < 0)
+        report(variant, { at, params, dataWarning, severity: "note" });
+      else if (isChartAssumed && compareVersions(charts.last, firstWithStreaming) < 0)
+        report("unpinned", {
+          at,
+          params,
+          severity: "note",
+          why: "Without `--version`, Helm installs the newest chart, whose roles and queue are those of Milvus 2.6.",
+          help: `Install with \`--version ${charts.used}\`, and name your chart with --chart.`,
+        });
+    },
+  },
+});
+
+function mismatchOf(chart: string, version: string): "old" | "other" | undefined {
+  const { charts, roles } = lineOf(version);
+  const hasStreaming = roles.distributed.includes("streamingnode");
+  if (hasStreaming && compareVersions(chart, firstWithStreaming) < 0) return "old";
+  const isNew = !charts.supportsNewerCharts && compareVersions(chart, charts.last) > 0;
+  return isNew || compareVersions(chart, charts.first) < 0 ? "other" : undefined;
+}

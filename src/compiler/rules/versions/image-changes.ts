@@ -1,0 +1,24 @@
+/** Advice to give a store another image, which must be able to read the store's disks. */
+
+import { atRisk } from "../../../base/diagnostics/data-warnings.ts";
+import { productOf } from "../../catalog/products.ts";
+import { riskOfImageChange } from "../../catalog/stores/store-releases.ts";
+import type { Component } from "../../model/schema.ts";
+import type { FixMaker } from "../fixes.ts";
+import type { RulePlace } from "../rule.ts";
+
+/** Offers the fix if the image `to` can follow the present one. Otherwise, the help says what to do instead. */
+export function adviceForImage(
+  { product, count, image }: Component,
+  to: string,
+  fix: FixMaker,
+): Pick<RulePlace, "fixes" | "dataWarning"> {
+  const risk = riskOfImageChange({ product, members: count, from: image, to });
+  return risk ? { dataWarning: atRisk(`${risk.why} ${risk.help}`) } : { fixes: [fix] };
+}
+
+/** Whether the product has disks that a later image must read. */
+export function isStore(product: string): boolean {
+  const { kind = "console" } = productOf(product) ?? {};
+  return kind !== "console";
+}

@@ -1,0 +1,129 @@
+import { uniqueBy } from "../../../base/text/lists.ts";
+import { imageOf, isDefaultImage, isReleaseAtLeast, releaseOf } from "../../catalog/images.ts";
+import {
+  etcdBugOf,
+  seaweedForSeparateServers,
+  seaweedLossOf,
+  seaweedReleaseOf,
+} from "../../catalog/stores/store-releases.ts";
+import { currentText } from "../../read/value.ts";
+import type { View, Workload } from "../../read/view.ts";
+import { write } from "../fixes.ts";
+import { defineRule, message } from "../rule.ts";
+import type { YamlExample } from "../yaml-examples.ts";
+
+/** Keeps the registry and the variant, because SeaweedFS' `large_disk` has another index format. Drops a digest. */
+function withRelease(image: string, release: string): string {
+  return image.replace(/@.*/, "").replace(/(?<=:v?)\d(?:\.\d+)+(?=[^:/]*$)/, release);
+}
+
+interface Advisory {
+  readonly finding: {
+    readonly params: { readonly release: string; readonly loss: string };
+    readonly help: string;
+    readonly why?: string;
+    readonly severity?: "note";
+  };
+  readonly fixedImage: string;
+}
+
+function advisory(image: string, release: string, loss: string, fixedRelease: string): Advisory {
+  const fixedImage = withRelease(image, fixedRelease);
+  const help = `Make a backup, and change to ${fixedImage}.`;
+  return { finding: { params: { release, loss }, help }, fixedImage };
+}
+
+function seaweedAdvisory(image: string, runsApart: boolean): Advisory | undefined {
+  const release = seaweedReleaseOf(image);
+  if (release === undefined) return undefined;
+
+  const fixedRelease = runsApart ? seaweedForSeparateServers : releaseOf(imageOf("seaweedfs", ""));
+  const hasGatewayBug = runsApart && !isReleaseAtLeast(release, seaweedForSeparateServers);
+  const gatewayLoss = hasGatewayBug
+    ? "can lose an object that is written while a filer restarts"
+    : undefined;
+
+  const loss = seaweedLossOf(image) ?? gatewayLoss;
+  return loss === undefined ? undefined : advisory(image, release, loss, fixedRelease);
+}
+
+function etcdAdvisory(image: string, members: number): Advisory | undefined {
+  // Milvus is released with the default images. The manual lists their bugs.
+  if (isDefaultImage(image)) return undefined;
+
+  const bug = etcdBugOf(image, members);
+  if (bug === undefined) return undefined;
+
+  const { finding, fixedImage } = advisory(image, releaseOf(image), bug.effect, bug.firstGood);
+  if (bug.losesData) return { finding, fixedImage };
+
+  const why = "The bug is rare, and the other members keep the data.";
+  return { finding: { ...finding, why, severity: "note" }, fixedImage };
+}
+
+function serversOf(view: View, product: string): readonly Workload[] {
+  const holders = view.stores.flatMap(({ disks }) => disks.map(({ workload }) => workload));
+  const neighbours = view.neighbours.filter(({ name }) => holders.includes(name));
+  return [...view.workloads, ...neighbours].filter((workload) => workload.product === product);
+}
+
+const membersIn = (servers: readonly Workload[]): number =>
+  servers.reduce((sum, { count }) => sum + count, 0);
+
+const exampleWith = (release: string): YamlExample => ({
+  minio: [
+    `image: chrislusf/seaweedfs:${release}`,
+    "command: server -s3 -s3.port=9000",
+    "healthcheck: { test: curl -f localhost:9000/healthz }",
+  ],
+});
+
+export const knownDataLoss = defineRule({
+  code: "known-data-loss",
+  severity: "warning",
+  summary: "the release of a store has a bug that loses data",
+  why: "The store stays healthy, so the loss shows only when Milvus cannot load a collection.",
+  help: "Make a backup, and change to a release with the fix.",
+  source:
+    "seaweedfs/seaweedfs#9382, #9944, #10783, #10799, #11376, #11389; etcd-io/etcd#20653, #20418, #22340",
+  messages: {
+    seaweedfs: message`SeaweedFS ${"release"} ${"loss"}`,
+    etcd: message`etcd ${"release"} ${"loss"}`,
+  },
+  examples: {
+    wrong: 'storage seaweedfs { image "chrislusf/seaweedfs:4.18" }',
+    right: 'storage seaweedfs { image "chrislusf/seaweedfs:4.44" }',
+  },
+  check({ deployment, written, report }) {
+    for (const { name, product, image, count } of deployment.components) {
+      if (product !== "seaweedfs" && product !== "etcd") continue;
+
+      // Helm and the operator replace the default etcd by their own, so there is no advice that suits each target.
+      const at = ["components", name, "image"] as const;
+      if (product === "etcd" && written(at) === undefined) continue;
+
+      const known = product === "etcd" ? etcdAdvisory(image, count) : seaweedAdvisory(image, false);
+      if (known)
+        report(product, { ...known.finding, at, fixes: [write(`image "${known.fixedImage}"`)] });
+    }
+  },
+  yaml: {
+    // A program cannot describe a SeaweedFS whose servers run apart.
+    via: "view",
+    harm: "data",
+    examples: { wrong: exampleWith("4.18"), right: exampleWith("4.44") },
+    check({ view, report }) {
+      for (const product of ["seaweedfs", "etcd"] as const) {
+        const servers = serversOf(view, product);
+        const members = membersIn(servers);
+
+        for (const { image, at, component } of uniqueBy(servers, (server) => server.image?.text)) {
+          const text = currentText(image);
+          const known =
+            product === "etcd" ? etcdAdvisory(text, members) : seaweedAdvisory(text, members > 1);
+          if (known) report(product, { ...known.finding, at: image?.at ?? at, component });
+        }
+      }
+    },
+  },
+});

@@ -1,0 +1,35 @@
+import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
+import { rename } from "../fixes.ts";
+import { dependencyOf } from "../queries.ts";
+import { defineRule, message } from "../rule.ts";
+import { userYaml, values } from "../yaml-examples.ts";
+
+export const unsupportedMetadataStore = defineRule({
+  code: "unsupported-metadata-store",
+  severity: "error",
+  summary: "a distributed cluster uses the etcd inside Milvus",
+  why: 'Milvus panics with "embedded etcd can not be used under distributed mode".',
+  help: "Use `etcd`, or an external one.",
+  dataWarning: dataWarnings.otherStore,
+  source: "milvus-io/milvus pkg/util/paramtable (etcd.use.embed)",
+  messages: { mode: message`the etcd inside Milvus does not support a distributed cluster` },
+  examples: {
+    wrong: "distributed < storage embedded-etcd >",
+    right: "storage embedded-etcd",
+  },
+  check({ deployment, report }) {
+    const metadata = dependencyOf(deployment, "metadata");
+    if (metadata.product !== "embedded-etcd" || deployment.mode === "standalone") return;
+    report("mode", { at: ["dependencies", "metadata"], fixes: [rename("etcd")] });
+  },
+  yaml: {
+    via: "program",
+    harm: "start",
+    needs: ["settings"],
+    help: "Run etcd in a container of its own.",
+    examples: {
+      wrong: values(userYaml("etcd: { use: { embed: true } }")),
+      right: values(),
+    },
+  },
+});

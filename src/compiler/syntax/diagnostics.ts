@@ -1,0 +1,197 @@
+/** Syntax errors. */
+import { defineCodes, message, type Report } from "../../base/diagnostics/define.ts";
+import type { SourceFile } from "../../base/text/source.ts";
+
+export interface Reporter {
+  readonly source: SourceFile;
+  readonly report: Report<typeof syntaxCodes>;
+}
+
+export const errorLimit = 10_000;
+
+export const syntaxCodes = defineCodes({
+  "invalid-encoding": {
+    severity: "error",
+    summary: "a file is not UTF-8 text",
+    why: "Text in another encoding cannot be read reliably, and `--fix` would damage it.",
+    help: "Save the file as UTF-8.",
+    messages: {
+      bytes: message`this file is not UTF-8 text`,
+      name: message`the name of this file is not UTF-8, skipped the file`,
+      folder: message`the name of this folder is not UTF-8, skipped the folder`,
+    },
+    examples: {
+      wrong: "// le nuage, l\ufffd\ncluster a standalone < milvus 2.6.27 >",
+      right: "// le nuage, là\ncluster a standalone < milvus 2.6.27 >",
+    },
+  },
+  "file-too-large": {
+    severity: "error",
+    summary:
+      "a file has more than 4 MiB, 500,000 tokens, 64 levels of blocks or 10,000 syntax errors",
+    why: "Compiling the rest would take too much time and memory.",
+    help: "Split the file and use `import`.",
+    messages: {
+      bytes: message`this file has ${"count"} bytes, more than 4 MiB`,
+      tokens: message`this file has ${"count"} tokens, more than 500,000`,
+      depth: message`blocks are nested more than 64 levels deep`,
+      errors: message`this file has more than 10,000 syntax errors`,
+    },
+    examples: {
+      wrong: `cluster a standalone < ${"a { ".repeat(64)}${"} ".repeat(64)}>`,
+      right: "cluster a standalone < milvus 2.6.27 >",
+    },
+  },
+  "unclosed-bracket": {
+    severity: "error",
+    summary: "a bracket or comment is not closed, or closed by the wrong bracket",
+    background: "The following statements would belong to the wrong cluster or block.",
+    messages: {
+      body: message`the body of this cluster is not closed`,
+      block: message`this block is not closed`,
+      comment: message`this comment is not closed`,
+      surplus: message`${"found"} has no matching opening bracket`,
+      wrong: message`use ">" to close the body of a cluster, not "${"found"}"`,
+      wrongBlock: message`use "}" to close a block, not ">"`,
+      nested: message`use "{" to open a block, not "<"`,
+    },
+    examples: {
+      wrong: "cluster a standalone < milvus 2.6.27; tls off",
+      right: "cluster a standalone < milvus 2.6.27; tls off >",
+    },
+  },
+  "invalid-body": {
+    severity: "error",
+    summary: "the body of a cluster is missing or not in `< >`",
+    background: "`< >` marks the body of a cluster, `{ }` the settings of one statement.",
+    help: "Write the statements of the cluster between `<` and `>`.",
+    messages: {
+      braces: message`use < > for the body of a cluster, not { }`,
+      missing: message`this cluster has no body`,
+    },
+    examples: {
+      wrong: "cluster a standalone { milvus 2.6.27; tls off }",
+      right: "cluster a standalone < milvus 2.6.27; tls off >",
+    },
+  },
+  "unexpected-declaration": {
+    severity: "error",
+    summary: "something other than an import or a cluster is at the top level of a file",
+    background: "A statement outside a cluster has no effect.",
+    messages: {
+      stray: message`expected "cluster" or "import", found ${"found"}`,
+      misspelt: message`expected "${"name"}", found "${"found"}"`,
+      import: message`"import" needs a file name`,
+      inside: message`"import" is not allowed in a cluster`,
+    },
+    examples: {
+      wrong: "clustr a standalone < milvus 2.6.27 >",
+      right: "cluster a standalone < milvus 2.6.27 >",
+    },
+  },
+  "invalid-cluster-head": {
+    severity: "error",
+    summary: "a cluster does not start with `cluster NAME [MODE] [extends NAME]`",
+    background: "Volumes and objects are named after the cluster; its mode decides its components.",
+    help: "Write `cluster NAME standalone` or `cluster NAME distributed`, then optionally `extends PARENT`.",
+    messages: {
+      name: message`this cluster has no name`,
+      word: message`unexpected "${"found"}" before the body of a cluster`,
+      misspelt: message`expected "${"name"}", found "${"found"}"`,
+      parent: message`"extends" needs the name of a cluster`,
+      order: message`write the mode before "extends"`,
+      mode: message`missing cluster name before the mode "${"mode"}"`,
+    },
+    examples: {
+      wrong: "cluster a standalon < milvus 2.6.27 >",
+      right: "cluster a standalone < milvus 2.6.27 >",
+    },
+  },
+  "unexpected-sign": {
+    severity: "error",
+    summary:
+      "a name and its values, or list items, are separated by an unexpected character such as `=`",
+    background: "A statement is a name and its values. Only list items are separated, by `,`.",
+    messages: {
+      sign: message`unexpected "${"sign"}" between "${"name"}" and its value`,
+      list: message`write lists without brackets`,
+      item: message`separate list items with ",", not "-"`,
+      lines: message`missing ${"brackets"} around the indented lines`,
+      comma: message`unexpected ","`,
+    },
+    examples: {
+      wrong: "cluster a standalone < milvus: 2.6.27 >",
+      right: "cluster a standalone < milvus 2.6.27 >",
+    },
+  },
+  "unquoted-text": {
+    severity: "error",
+    summary: "a text with spaces or special characters is not in double quotes",
+    background:
+      "Text needs double quotes if it has characters other than ASCII letters, digits, `.`, `_` and `-`.",
+    messages: {
+      bare: message`${"found"} must be quoted`,
+      quotes: message`use double quotes`,
+      range: message`write the range ${"found"} with ".."`,
+      variable: message`use "env ${"name"}" to read an environment variable`,
+      open: message`missing closing quote`,
+      escape: message`invalid escape sequence "\\${"found"}"`,
+      localhost: message`"localhost" is not an IP address`,
+      reserved: message`"${"found"}" is a reserved word and must be quoted`,
+    },
+    examples: {
+      wrong: "cluster a standalone < milvus 2.6.27; registry 'mirror' >",
+      right: 'cluster a standalone < milvus 2.6.27; registry "mirror" >',
+    },
+  },
+  "full-width-character": {
+    severity: "error",
+    summary: "punctuation, a digit, a letter or a space is full-width instead of ASCII",
+    background:
+      "Chinese and Japanese input methods type these characters. Texts in quotes and comments may contain them.",
+    messages: {
+      characters: message`use "${"ascii"}", not the full-width "${"found"}"`,
+      space: message`use an ASCII space, not the full-width space U+3000`,
+    },
+    examples: {
+      wrong: "cluster a standalone < milvus 2.6.27; storage etcd，minio >",
+      right: "cluster a standalone < milvus 2.6.27; storage etcd, minio >",
+    },
+  },
+  "wrapped-statement": {
+    severity: "note",
+    summary: "a statement goes on with a word in the next line",
+    background:
+      "A line break usually ends a statement, so the word looks like the name of the next one.",
+    messages: { word: message`"${"found"}" continues the statement above` },
+    examples: {
+      wrong: "cluster a standalone <\n  milvus\n    2.6.27\n>",
+      right: "cluster a standalone <\n  milvus 2.6.27\n>",
+    },
+  },
+  "invalid-comment": {
+    severity: "error",
+    summary: "a comment starts with `#`",
+    background: "Comments are written as `// …` or `/* … */`.",
+    messages: { hash: message`use "//" for comments, not "#"` },
+    examples: {
+      wrong: "cluster a standalone <\n  milvus 2.6.27 # the newest\n>",
+      right: "cluster a standalone <\n  milvus 2.6.27 // the newest\n>",
+    },
+  },
+  "unexpected-punctuation": {
+    severity: "error",
+    summary: "parentheses, a block or other punctuation is in the wrong place",
+    background: "A name is probably missing before them.",
+    messages: {
+      members: message`parentheses must contain one number and follow a name, as in "minio(4)"`,
+      block: message`missing name before this block`,
+      second: message`a statement can have only one block`,
+      unexpected: message`unexpected ${"found"}`,
+    },
+    examples: {
+      wrong: "cluster a standalone < milvus 2.6.27; storage minio() >",
+      right: "cluster a standalone < milvus 2.6.27; storage minio >",
+    },
+  },
+});

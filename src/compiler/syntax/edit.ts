@@ -1,0 +1,137 @@
+/** Edits that add and replace statements. They follow the layout of the file, and leave all other text as it is. */
+import type { Edit } from "../../base/diagnostics/diagnostic.ts";
+import { applyEdits } from "../../base/diagnostics/fix.ts";
+import { type SourceFile, type Span, spanOf } from "../../base/text/source.ts";
+import type * as ast from "./ast.ts";
+import { bracketsOf, clusterAt, locate, semicolonIn } from "./find.ts";
+import { documentOf } from "./parse.ts";
+
+type Scope = ast.Cluster | ast.Block;
+
+/**
+ * A statement: the words that identify it, and the text that follows them, such as `["data etcd", '"./etcd"']` or
+ * `["storage etcd", "(3)"]`. Without `rest`, an existing statement keeps its arguments.
+ */
+export type Level = readonly [words: string, rest?: string];
+
+/** Inserts statements at the top of a cluster, but after a leading `milvus`. `name` is the span of its name. */
+export function withStatements(name: Span, ...statements: readonly string[]): Edit[] {
+  const cluster = clusterAt(name);
+  return cluster === undefined ? [] : insert(cluster, statements);
+}
+
+/** Adds a setting to a statement's block, creating the block if needed. Replaces a setting of the same name. */
+export function withSetting(words: Span, setting: string): Edit[] {
+  const found = locate(words);
+  if (found === undefined) return [];
+  const block = found.item?.block;
+  if (block === undefined) return [newBlock(found.item ?? found.entry, setting)];
+  const present = block.entries.find(({ name }) => name.text === setting.split(" ")[0]);
+  return present === undefined ? insert(block, [setting]) : [{ span: present.span, text: setting }];
+}
+
+/**
+ * Sets a nested statement in the own body of a cluster. `path` leads from the outermost statement inwards. What is
+ * missing is created, and other settings of the blocks stay.
+ */
+export function setStatement(source: SourceFile, cluster: string, path: readonly Level[]): Edit[] {
+  const found = documentOf(source).clusters.find(({ name }) => name?.text === cluster);
+  return found === undefined ? [] : setIn(found, path);
+}
+
+/** Sets the statements one after the other, because a later one may belong in a block that an earlier one creates. */
+export function setStatements(
+  source: SourceFile,
+  cluster: string,
+  paths: readonly (readonly Level[])[],
+): SourceFile {
+  return paths.reduce(
+    (file, path) => ({
+      name: file.name,
+      text: applyEdits(file.text, setStatement(file, cluster, path)),
+    }),
+    source,
+  );
+}
+
+function setIn(scope: Scope, path: readonly Level[]): Edit[] {
+  const [level, ...inner] = path;
+  if (level === undefined) return [];
+  const [words, rest] = level;
+  const found = findStatement(scope, words, inner);
+  if (found === undefined) return insert(scope, [printPath(path)]);
+  const { block, rest: span } = found;
+  const edits = rest === undefined ? [] : [{ span, text: spaced(rest) }];
+  if (inner.length === 0) return edits;
+  return [...edits, ...(block ? setIn(block, inner) : [newBlock({ span }, printPath(inner))])];
+}
+
+interface Statement {
+  /** The arguments after the identifying words. */
+  readonly rest: Span;
+  readonly block: ast.Block | undefined;
+}
+
+/** A statement such as `config` can be written several times. Prefers the one that has the inner setting. */
+function findStatement(
+  scope: Scope,
+  words: string,
+  inner: readonly Level[],
+): Statement | undefined {
+  const [name, ...keys] = words.split(" ");
+  const all = scope.entries
+    .filter((entry) => entry.name.text === name)
+    .flatMap((entry) => statementsIn(entry, keys))
+    // The block of `config file "milvus.yaml"` does not take every key, so keys go into a `config` of their own.
+    .filter(({ block, rest }) => words !== "config" || (block && rest.start === rest.end));
+  const [next, ...others] = inner;
+  return all.find(({ block }) => block && next && findStatement(block, next[0], others)) ?? all[0];
+}
+
+function statementsIn({ name, items }: ast.Entry, keys: readonly string[]): readonly Statement[] {
+  const after = ({ source, end }: Span, item: ast.Item | undefined): Statement => ({
+    rest: spanOf(source, end, item?.values.at(-1)?.span.end ?? end),
+    block: item?.block,
+  });
+  if (keys.length === 0) return [after(name.span, items.at(-1))];
+  return items
+    .filter(({ values }) => keys.every((key, at) => values[at]?.text.text === key))
+    .map((item) => after((item.values[keys.length - 1] as ast.Value).text.span, item));
+}
+
+export function printPath(path: readonly Level[]): string {
+  return path
+    .map(([words, rest = ""]) => words + spaced(rest))
+    .reduceRight((inner, outer) => `${outer} { ${inner} }`);
+}
+
+function spaced(rest: string): string {
+  return rest === "" || rest.startsWith("(") ? rest : ` ${rest}`;
+}
+
+function newBlock({ span }: { readonly span: Span }, setting: string): Edit {
+  return { span: { ...span, start: span.end }, text: ` { ${setting} }` };
+}
+
+/** Where the existing statements have their own lines, each new one gets a line too. */
+function insert(scope: Scope, statements: readonly string[]): Edit[] {
+  const { source, start, end } = bracketsOf(scope);
+  const { text } = source;
+  // Recovery invents a bracket that is missing.
+  if (text[start] !== "<" && text[start] !== "{") return [];
+  const write = (at: number, added: string): Edit[] => [
+    { span: spanOf(source, at, at), text: added },
+  ];
+  const [first, second] = scope.entries;
+  const version = scope.kind === "cluster" && first?.name.text === "milvus" ? first : undefined;
+  const next = version === undefined ? first : second;
+  const limit = next?.span.start ?? end;
+  const mark = version === undefined ? start : semicolonIn(source, version.span.end, limit);
+  const at = mark === undefined ? (version as ast.Entry).span.end : mark + 1;
+  const [, lineRest = "", newline, indent] =
+    /^([ \t]*(?:\/\/[^\r\n]*)?)(\r?\n)(?:\s*\n)?([ \t]*)/.exec(text.slice(at, limit)) ?? [];
+  if (newline === undefined)
+    return write(at, `${mark === undefined ? ";" : ""} ${statements.join("; ")}${next ? ";" : ""}`);
+  const lines = statements.map((one) => `${newline}${indent}${next ? "" : "  "}${one}`);
+  return write(at + lineRest.length, lines.join(""));
+}

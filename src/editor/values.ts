@@ -1,0 +1,280 @@
+/** Lists the values of a deployment under their names in the language, with their paths in the IR. */
+
+import { findKey } from "../compiler/catalog/configuration.ts";
+import { withoutGroup } from "../compiler/catalog/milvus/groups.ts";
+import { lineOf } from "../compiler/catalog/version.ts";
+import { type ComponentValue, type IrPath, publicationPath } from "../compiler/model/origins.ts";
+import { formatBytes, formatCpu, formatDuration } from "../compiler/model/quantity.ts";
+import { listAfter } from "../compiler/model/queries.ts";
+import type { Component, Deployment, Template, TemplatePart } from "../compiler/model/schema.ts";
+
+export interface NamedValue {
+  /** Without the cluster: `querynode.memory`. */
+  readonly name: string;
+  readonly path: IrPath;
+  /** The value in `.mvs` syntax. */
+  readonly text: string;
+  /** Where the value comes from if it is not in the IR, such as a default of milvus.yaml. */
+  readonly source?: string;
+}
+
+/** `text` is undefined if the deployment has no such value. */
+type Row = readonly [name: string, path: IrPath, text: string | undefined];
+
+function fromRows(rows: readonly Row[]): NamedValue[] {
+  return rows.flatMap(([name, path, text]) => (text === undefined ? [] : [{ name, path, text }]));
+}
+
+export function clusterValues(deployment: Deployment): NamedValue[] {
+  const { mode, milvusVersion, environment, registries, host, authorization, tls, workload } =
+    deployment;
+  const { folderBackup: backup, logFiles: logs } = deployment;
+  return fromRows([
+    ["mode", ["mode"], mode],
+    ["milvus", ["milvusVersion"], milvusVersion],
+    ["environment", ["environment"], environment],
+    ...registries.map(({ upstream, registry }): Row => {
+      const name = upstream === undefined ? "registry" : `registry.${upstream}`;
+      return [name, ["registries", upstream ?? ""], registry];
+    }),
+    ["host", ["host"], host],
+    ...deployment.dependencies.map(({ kind, product, members }): Row => {
+      const count = members > 1 ? `(${members})` : "";
+      return [`storage.${kind}`, ["dependencies", kind], product + count];
+    }),
+    ...rootPaths(deployment),
+    ...deployment.publications.map(({ component, endpoint, port, address }): Row => {
+      const text = address === undefined ? String(port) : `${address}:${port}`;
+      return [`expose.${component}.${endpoint}`, publicationPath({ component, endpoint }), text];
+    }),
+    ...deployment.networks.map(({ name, internal, members }): Row => {
+      const text = `${internal ? "internal " : ""}{ members ${members.join(", ")} }`;
+      return [`network.${name}`, ["networks", name], text];
+    }),
+    ["authorization", ["authorization"], authorization ? "on" : "off"],
+    ["tls", ["tls"], tls],
+    ...standbyValues(deployment),
+    ["data-check", ["dataCheck"], deployment.dataCheck],
+    ["workload", ["workload"], workload && workloadText(workload)],
+    ["log-files.folder", ["logFiles", "folder"], logs?.folder && JSON.stringify(logs.folder)],
+    [
+      "log-files.disk",
+      ["logFiles", "disk"],
+      logs && !logs.claim ? formatBytes(logs.sizeBytes) : undefined,
+    ],
+    ["log-files.storage-class", ["logFiles", "storage-class"], logs?.storageClass],
+    ["log-files.claim", ["logFiles", "claim"], logs?.claim],
+    ["backup.to", ["folderBackup", "folder"], backup && JSON.stringify(backup.folder)],
+    ["backup.schedule", ["folderBackup", "schedule"], backup?.schedule],
+    ["backup.keep", ["folderBackup", "keep"], backup && String(backup.keep ?? "all")],
+    [
+      "backup.deadline",
+      ["folderBackup", "deadlineSeconds"],
+      backup && formatDuration(backup.deadlineSeconds),
+    ],
+  ]);
+}
+
+function standbyValues({ name, replication }: Deployment): readonly Row[] {
+  if (replication === undefined) return [];
+  const { primary, standby } = replication;
+  return [
+    name === standby.name
+      ? ["standby-of", ["replication"], primary.name]
+      : ["standby", ["replication"], standby.name],
+    ...[primary, standby].map(
+      (site): Row => [
+        `standby-of.address.${site.name}`,
+        ["replication", `address ${site.name}`],
+        site.url && JSON.stringify(site.url),
+      ],
+    ),
+  ];
+}
+
+/** The prefix of the cluster's data in each external store. */
+function rootPaths({ dependencies, dataNames }: Deployment): readonly Row[] {
+  const { metadataPrefix: metadata, objectPrefix: objects, channelPrefix: queue } = dataNames;
+  return dependencies
+    .filter(({ placement }) => placement === "external")
+    .map(({ kind, product }) => [
+      `root-path.${product}`,
+      ["externals", product, "root-path"],
+      quotedTemplate({ metadata, objects, queue }[kind]),
+    ]);
+}
+
+export function componentValues(component: Component, deployment: Deployment): NamedValue[] {
+  const { name, group, requirements, health, logging, endpoints, identity, schedule } = component;
+  const { deadlineSeconds } = component;
+  const runsAlways = schedule === undefined;
+  const row = (setting: string, text: string | undefined, ...path: ComponentValue): Row => {
+    // All components of a product share their size settings, so the origin is recorded under the group's name.
+    const owner = path[0] === "requirements" || path[0] === "volumes" ? group : name;
+    return [`${name}.${setting}`, ["components", owner, ...path], text];
+  };
+  const disks = component.volumes
+    .filter(({ persistent }) => persistent)
+    .map(({ sizeBytes, path }) => `${formatBytes(sizeBytes)} at ${path}`);
+  const countName = identity === "replicas" ? "replicas" : "members";
+  return fromRows([
+    [
+      `${name}.${countName}`,
+      countPath(component, deployment),
+      [component.count, component.maxCount ?? []].flat().join(".."),
+    ],
+    row("group", component.resourceGroup, "resourceGroup"),
+    row("image", component.image, "image"),
+    row("cpu", rangeText(requirements.cpu, formatCpu), "requirements", "cpu"),
+    row("memory", rangeText(requirements.memory, formatBytes), "requirements", "memory"),
+    row("gpu", gpuText(requirements.gpu), "requirements", "gpu"),
+    row("disk", listText(disks) ?? "off", "volumes"),
+    row("spread", component.spread, "spread"),
+    row("alias", listText(component.aliases), "aliases"),
+    ...(component.mounts ?? []).map(({ path, from, object }) =>
+      row(
+        `mount.${path}`,
+        listText([from ?? [], object ? `${object.kind} ${object.name}` : []].flat()),
+        "mounts",
+        path,
+      ),
+    ),
+    row("schedule", schedule, "schedule"),
+    row(
+      "deadline",
+      deadlineSeconds === undefined ? undefined : formatDuration(deadlineSeconds),
+      "deadlineSeconds",
+    ),
+    row("healthcheck", runsAlways ? healthText(health) : undefined, "health"),
+    row("logging", loggingText(logging), "logging"),
+    row("stop-timeout", formatDuration(component.stopSeconds), "stopSeconds"),
+    [`${name}.after`, ["startDependencies", name], listText(listAfter(deployment, name))],
+    row("ports", listText(endpoints.map((one) => `${one.name} ${one.port}`)), "endpoints"),
+    row("restart", runsAlways ? component.restart : undefined, "restart"),
+    ...component.variables.map((variable) =>
+      row(`variables.${variable.name}`, quotedTemplate(variable.value), "variables", variable.name),
+    ),
+  ]);
+}
+
+/** Returns the IR path for the origin of a count. For a product such as etcd, the path is under `dependencies`. */
+function countPath({ name, group }: Component, { dependencies }: Deployment): IrPath {
+  const dependency = dependencies.find(({ product }) => product === group);
+  return dependency === undefined
+    ? ["components", name, "count"]
+    : ["dependencies", dependency.kind, "members"];
+}
+
+/**
+ * Returns the configuration values set at or below `key`. If there are none, returns the key's default from
+ * milvus.yaml, or an empty list for an unknown key.
+ */
+function configurationValues(deployment: Deployment, key: string): NamedValue[] {
+  const { settings } = deployment.configuration;
+  const named = settings.map(
+    (setting): NamedValue => ({
+      name: `config.${setting.key}`,
+      path: ["configuration", setting.key],
+      text: JSON.stringify(setting.value),
+    }),
+  );
+  const below = named.filter(
+    ({ name }) => key === "" || name === `config.${key}` || name.startsWith(`config.${key}.`),
+  );
+  if (below.length > 0 || key === "") return below;
+  const found = findKey(deployment.milvusVersion, key);
+  if (found === undefined) return [];
+  const text =
+    found.key.default === undefined ? "(no default in milvus.yaml)" : String(found.key.default);
+  const line = lineOf(deployment.milvusVersion).name;
+  const source = `default in milvus-io/milvus configs/milvus.yaml, Milvus ${line}`;
+  return [{ name: `config.${key}`, path: ["configuration", key], text, source }];
+}
+
+/** The value at a path such as `querynode.memory`, or all values below it. Empty if there are none. */
+export function valuesAt(
+  deployment: Deployment,
+  [first, ...rest]: readonly string[],
+): NamedValue[] {
+  if (first === "config") return configurationValues(deployment, rest.join("."));
+  const all = allValues(deployment);
+  if (first === undefined) return all;
+  const members = deployment.components.filter(({ group }) =>
+    [group, withoutGroup(group)].includes(first),
+  );
+  // `pulsar.memory` means the memory of every Pulsar component.
+  for (const heads of [[first], members.map(({ name }) => name)]) {
+    const names = heads.map((head) => [head, ...rest].join("."));
+    const found = all.filter((value) =>
+      names.some((name) => `${value.name}.`.startsWith(`${name}.`)),
+    );
+    if (found.length > 0) return found;
+  }
+  return [];
+}
+
+export function allValues(deployment: Deployment): NamedValue[] {
+  const components = deployment.components.flatMap((one) => componentValues(one, deployment));
+  return [...clusterValues(deployment), ...components];
+}
+
+function rangeText(
+  { request, limit }: { request?: number | undefined; limit?: number | undefined },
+  format: (amount: number) => string,
+): string {
+  if (request === undefined && limit === undefined) return "no request, no limit";
+  if (request === limit) return format(limit as number);
+  const text = (amount: number | undefined) => (amount === undefined ? "" : format(amount));
+  return `${text(request)}..${text(limit)}`;
+}
+
+function gpuText(gpu: Component["requirements"]["gpu"]): string | undefined {
+  if (gpu === undefined) return undefined;
+  return "count" in gpu ? String(gpu.count) : `devices ${gpu.devices.join(", ")}`;
+}
+
+function healthText(health: Component["health"]): string {
+  const [interval, timeout, start] = [
+    health.intervalSeconds,
+    health.timeoutSeconds,
+    health.startSeconds,
+  ].map(formatDuration);
+  return `{ interval ${interval}; timeout ${timeout}; retries ${health.retries}; start ${start} }`;
+}
+
+function loggingText({ maxSize, maxFile }: Component["logging"]): string | undefined {
+  const parts = [maxSize && `max-size ${maxSize}`, maxFile && `max-file ${maxFile}`];
+  const written = parts.filter((part) => part !== undefined);
+  return written.length === 0 ? undefined : `{ ${written.join("; ")} }`;
+}
+
+function workloadText(workload: NonNullable<Deployment["workload"]>): string {
+  const { vectors, dimensions, index } = workload;
+  return `{ vectors ${vectors}; dim ${dimensions}; index ${index.name} }`;
+}
+
+function listText(list: readonly string[]): string | undefined {
+  return list.length === 0 ? undefined : list.join(", ");
+}
+
+function quotedTemplate(text: Template): string {
+  if (typeof text === "string") return JSON.stringify(text);
+  return text.map((part) => (typeof part === "string" ? part : partText(part))).join("");
+}
+
+/** Returns a placeholder, such as `<members of etcd>`, for a value that depends on where the component runs. */
+function partText(part: TemplatePart): string {
+  switch (part.kind) {
+    case "self":
+      return `<own ${part.what}>`;
+    case "host":
+    case "ellipsis":
+      return `<${part.component}>`;
+    case "each":
+      return `<members of ${part.component}>`;
+    case "secret":
+      return `<secret ${part.secret}: ${part.key}>`;
+    case "environment":
+      return `<variable ${part.variable}>`;
+  }
+}

@@ -1,0 +1,121 @@
+/** Tells another checkout of this cluster from another cluster with the same project name. */
+import { checkFileName } from "../../../../targets/compose/names.ts";
+import { listed } from "../../../base/text/lists.ts";
+import { readStamp } from "../../../compiler/emit/stamp.ts";
+import { isCheckFile } from "../../../compiler/read/cluster/data-check.ts";
+import { isWithin } from "../../../compiler/read/paths.ts";
+import { hostPath } from "../../doctor/collect/inspect.ts";
+import { hasLostFiles, isMilvus } from "../../doctor/collect/survey.ts";
+import { labelOf } from "../../running/docker/objects.ts";
+import { isFromCheckout, listComposeFiles } from "../../running/docker/origin.ts";
+import type { Refusal } from "../installer.ts";
+import { type EngineContainer, type Inventory, nameServices, type Project } from "./project.ts";
+
+function isFromHere(container: EngineContainer, project: Project): boolean {
+  const { built, engine, paths, main } = project;
+  const { machine } = engine.tools.environment;
+  const own = [main.path, built.view.includer ?? main.path].map((path) =>
+    machine.realPath(paths.resolve(path)),
+  );
+  return listComposeFiles(container.raw, paths).some((file) =>
+    own.includes(machine.realPath(file)),
+  );
+}
+
+/** Whether milvusc has written the container's Compose file, or the one that it includes, for a cluster of our name. */
+function isFromThisCluster(container: EngineContainer, project: Project): boolean {
+  const { built, paths, main } = project;
+  const isOurs = (text: string): boolean =>
+    readStamp(text)?.cluster === built.resolved.deployment.name;
+  return isFromCheckout(
+    container.raw,
+    paths.resolve(main.path),
+    paths,
+    (path) => built.read(path)?.text,
+    isOurs,
+  );
+}
+
+/** Returns a refusal if the project is somebody else's, or if these files run under another project name. */
+export function refuseOtherProject(
+  project: Project,
+  { containers, outsiders }: Inventory,
+): readonly Refusal[] {
+  const { name, emitted, engine } = project;
+  const affected = containers.filter(
+    ({ raw, service }) => isMilvus(raw) || emitted.includes(service),
+  );
+
+  const renamed = outsiders.find(
+    (other) => other.project !== name && isMilvus(other.raw) && isFromHere(other, project),
+  );
+  if (affected.length === 0 && renamed !== undefined)
+    return [
+      {
+        code: "other-project",
+        reason: `these files run as the project ${renamed.project}, and ${name} would start without its data`,
+        remedy: [`Write \`target compose { project "${renamed.project}" }\`.`],
+      },
+    ];
+
+  // Compose knows containers only by their project, so it would replace those of a namesake.
+  const foreign = affected.find(({ raw }) => !hasLostFiles(raw, engine.tools.environment.machine));
+  const isOurs = affected.some(
+    (container) => isFromHere(container, project) || isFromThisCluster(container, project),
+  );
+  if (foreign === undefined || isOurs) return [];
+  return [
+    {
+      code: "foreign-project",
+      reason: `the project ${name} was started from ${labelOf(foreign.raw, "project.config_files")}`,
+      remedy: [
+        "If that is another cluster, give this one another `project` in `target compose`.",
+        "If it is this one, apply it there. After `milvusc import`, follow the steps that it has printed.",
+      ],
+    },
+  ];
+}
+
+/** Returns the notes of a plan about containers that another checkout has started, and about what they mount there. */
+export function describeTakeOver(
+  project: Project,
+  containers: readonly EngineContainer[],
+  replaced: readonly string[],
+): readonly string[] {
+  const elsewhere = containers.filter((container) => !isFromHere(container, project));
+  const folder = elsewhere[0]?.folder;
+  const isFirstChange = folder !== undefined && elsewhere.length === containers.length;
+  const notes = isFirstChange
+    ? [`The project was started from ${folder}. This checkout takes it over.`]
+    : [];
+
+  const mounts = elsewhere
+    .filter(({ service }) => replaced.includes(service))
+    .flatMap((container) =>
+      (container.raw.Mounts ?? []).flatMap(({ Type, Source, Destination }) =>
+        Type === "bind" &&
+        Source &&
+        container.folder &&
+        isWithin(hostPath(Source), container.folder)
+          ? { container, source: hostPath(Source), isScript: isCheckFile(Destination) }
+          : [],
+      ),
+    );
+  if (mounts.length === 0) return notes;
+
+  const services = listed(nameServices(mounts.map(({ container }) => container)));
+  const sources = listed([...new Set(mounts.map(({ source }) => source))].sort());
+  const lines = [
+    `The containers of ${services} mount ${sources} of another checkout.`,
+    "They cannot start once that checkout is gone, so they are replaced.",
+  ];
+  if (project.built.files.some(({ path }) => path === checkFileName))
+    lines.push(
+      "So that a new checkout restarts nothing, remove `data-check-script file` from the program.",
+    );
+  if (mounts.some(({ isScript }) => !isScript))
+    lines.push(
+      "Keep mounted files outside the checkout, with an absolute path, or always use the same folder.",
+    );
+  return [...notes, lines.join("\n")];
+}

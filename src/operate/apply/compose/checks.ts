@@ -1,0 +1,271 @@
+/** Finds what would stop `up` halfway, from what the engine and this machine tell. It pulls and creates nothing. */
+
+import { listed, uniqueBy } from "../../../base/text/lists.ts";
+import { formatBytes } from "../../../compiler/model/quantity.ts";
+import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
+import { currentText } from "../../../compiler/read/value.ts";
+import type { Workload } from "../../../compiler/read/view.ts";
+import { isPodman, isSnap, runsOn } from "../../running/docker/info.ts";
+import type { Findings, Refusal } from "../installer.ts";
+import type { Comparison } from "./comparison.ts";
+import { isShortName, listImages, shortNameRemedy } from "./images.ts";
+import { forbidsNewPrivileges, isNoNewPrivileges } from "./leftovers.ts";
+import { isStarted } from "./progress.ts";
+import {
+  type EngineContainer,
+  isActive,
+  listServices,
+  type Project,
+  readServices,
+} from "./project.ts";
+
+export interface HostPort {
+  readonly port: number;
+  /** Undefined for all addresses. */
+  readonly address: string | undefined;
+}
+
+export const portRemedy = "Stop what has the port, or change the port of `expose`.";
+
+export const remoteMountRemedy =
+  "Remove `data-check-script file` from the program. " +
+  "Copy other files to the engine's host, and write their absolute paths.";
+
+/** Returns the services for which the steps create or start a container. */
+export function findStarting({ services, containers, replaced }: Comparison): readonly Workload[] {
+  return services.filter(
+    (service) => replaced.includes(service.name) || !isStarted(service, containers),
+  );
+}
+
+/** Returns what speaks against the steps of a comparison. */
+export async function checkHost(project: Project, comparison: Comparison): Promise<Findings> {
+  const starting = findStarting(comparison);
+  const [missingImages, missingObjects] = await Promise.all([
+    project.engine.findMissingImages(listImages(starting)),
+    refuseMissingObjects(project, comparison),
+  ]);
+  const { machine } = project.engine.tools.environment;
+  const listeners = runsOn(project.info, machine.name) ? machine.listeners() : undefined;
+
+  const shortNames = isPodman(project.info) ? missingImages.filter(isShortName) : [];
+  const mounted = findRemoteMounts(project, starting);
+  return {
+    refusals: [
+      ...refuseTakenPorts(comparison, listeners ?? []),
+      ...missingObjects,
+      ...refuseProcessors(project, starting),
+      ...refuseSnap(project, comparison),
+    ],
+    warnings: [
+      ...warnOfMemory(project, starting),
+      ...(shortNames.length > 0
+        ? [`Podman may not know the registry of ${listed(shortNames)}. ${shortNameRemedy}`]
+        : []),
+      ...(mounted.length > 0
+        ? [
+            "The engine runs on another host or in a virtual machine, " +
+              `and may not see ${listed(mounted)}. ${remoteMountRemedy}`,
+          ]
+        : []),
+    ],
+    unchecked:
+      missingImages.length > 0
+        ? [`whether ${listed(missingImages)} can be pulled: that is tried before the first step`]
+        : [],
+  };
+}
+
+function overlaps(first: HostPort, second: HostPort): boolean {
+  const isAny = ({ address }: HostPort): boolean =>
+    address === undefined || address === "0.0.0.0" || address === "::";
+  return (
+    first.port === second.port &&
+    (isAny(first) || isAny(second) || first.address === second.address)
+  );
+}
+
+function publishes(container: EngineContainer, wanted: HostPort): boolean {
+  const ports = isActive(container) ? (container.boundPorts ?? container.ports) : [];
+  return ports.some(
+    ({ published: port, address }) => port !== undefined && overlaps({ port, address }, wanted),
+  );
+}
+
+function listWantedPorts(comparison: Comparison): readonly HostPort[] {
+  const ports = findStarting(comparison)
+    .flatMap((service) => service.ports)
+    .map(({ published, address }) => ({
+      port: Number(currentText(published)),
+      address: currentText(address).replace(/^\[|\]$/g, "") || undefined,
+    }));
+  return ports.filter(({ port }) => port > 0);
+}
+
+/** These containers keep their ports, or give them up before the new ones start. */
+function listOwnHolders({ containers, leftovers }: Comparison): readonly EngineContainer[] {
+  return [...containers, ...leftovers.removedFirst, ...leftovers.stopped];
+}
+
+/** Returns the host ports that the steps publish, and that no container of ours has at present. */
+export function findNewPorts(comparison: Comparison): readonly HostPort[] {
+  return listWantedPorts(comparison).filter(
+    (port) => !listOwnHolders(comparison).some((container) => publishes(container, port)),
+  );
+}
+
+function refuseTakenPorts(
+  comparison: Comparison,
+  listeners: readonly HostPort[],
+): readonly Refusal[] {
+  const { containers, outsiders } = comparison.inventory;
+  const own = listOwnHolders(comparison);
+  const others = [...containers, ...outsiders].filter((container) => !own.includes(container));
+  // The kernel's table does not spell an IPv6 address as the engine does, so those are left to the trial.
+  const programs = listeners.filter(
+    (listener) =>
+      !listener.address?.startsWith("[") &&
+      !own.some((container) => publishes(container, listener)),
+  );
+
+  return listWantedPorts(comparison).flatMap((wanted) => {
+    const holder = others.find((container) => publishes(container, wanted));
+    if (holder === undefined && !programs.some((listener) => overlaps(listener, wanted))) return [];
+
+    const user = holder
+      ? `the container ${holder.name} publishes it`
+      : "a program on this host listens on it";
+    return {
+      code: "occupied-host-port",
+      reason: `host port ${wanted.port} is in use: ${user}`,
+      remedy: [portRemedy],
+    };
+  });
+}
+
+async function refuseMissingObjects(
+  { engine }: Project,
+  comparison: Comparison,
+): Promise<readonly Refusal[]> {
+  const starting = findStarting(comparison);
+  const networks = starting
+    .flatMap((service) => service.networks)
+    .filter(({ isExternal }) => isExternal)
+    .map(({ name }) => currentText(name))
+    .filter(
+      (name) =>
+        name !== "host" && !comparison.inventory.networks.some((network) => network.name === name),
+    );
+
+  const wanted = starting
+    .flatMap(({ mounts }) => mounts)
+    .filter(({ kind, isExternal }) => kind === "volume" && isExternal);
+  const existing = wanted.length > 0 ? await engine.volumeNames() : [];
+  const volumes = wanted
+    .map(({ source }) => currentText(source))
+    .filter((name) => !existing.includes(name));
+
+  const refusals = [
+    ...networks.map((name) => ({
+      code: "missing-network",
+      reason: `the network ${name} does not exist`,
+      remedy: ["Start the project that creates it, or correct the name in `join`."],
+    })),
+    ...volumes.map((name) => ({
+      code: "missing-volume",
+      reason: `the volume ${name} does not exist`,
+      remedy: ["Create it, or correct the name in `data`."],
+    })),
+  ];
+  return uniqueBy(refusals, ({ reason }) => reason);
+}
+
+/** Docker creates no container with a limit above its number of processors. */
+function refuseProcessors(
+  { info: { NCPU: most } }: Project,
+  services: readonly Workload[],
+): readonly Refusal[] {
+  return services
+    .filter(({ limits }) => most && Number(limits.cpu?.text) > most)
+    .map(({ name, limits }) => ({
+      code: "too-few-processors",
+      reason: `${name} has a limit of ${limits.cpu?.text} CPUs, and the engine has ${most}`,
+      remedy: ["Lower `cpu`, or give the engine more processors."],
+    }));
+}
+
+function warnOfMemory({ info }: Project, services: readonly Workload[]): readonly string[] {
+  const total = info.MemTotal ?? info.host?.memTotal;
+  return services.flatMap(({ name, limits, requests }) => {
+    const bytes = Number((limits.memory ?? requests.memory)?.text);
+    if (!total || !(bytes > total)) return [];
+
+    const available = `${(total / 2 ** 30).toFixed(1)}Gi`;
+    return (
+      `${name} may use ${formatBytes(bytes)} of memory, and the engine has ${available}. ` +
+      "It starts, but may be killed under load."
+    );
+  });
+}
+
+/** The snap's AppArmor profile denies the first `exec` of such a container (bugs.launchpad.net/snapd/+bug/1908448). */
+function refuseSnap(project: Project, comparison: Comparison): readonly Refusal[] {
+  const listOptions = ({ node }: Workload): readonly unknown[] =>
+    listOf(fieldsOf(node?.value).security_opt);
+  const isAffected = (service: Workload): boolean => listOptions(service).some(isNoNewPrivileges);
+  const isKnownToWork = comparison.inventory.containers.some(
+    (container) => forbidsNewPrivileges(container) && container.health === "healthy",
+  );
+  if (!isSnap(project.info) || isKnownToWork || !findStarting(comparison).some(isAffected))
+    return [];
+
+  const affected = listServices(project.whole)
+    .filter(({ name }) => project.emitted.includes(name))
+    .filter(isAffected);
+  const overrides = affected.map((service) => {
+    const others = listOptions(service).filter((option) => !isNoNewPrivileges(option));
+    const init = fieldsOf(service.node?.value).init ? ", init: false" : "";
+    return `    ${service.name}: {security_opt: !override ${JSON.stringify(others)}${init}}`;
+  });
+  return [
+    {
+      code: "docker-snap",
+      reason: "Docker is installed as a snap, which starts no container that has no-new-privileges",
+      remedy: [
+        "Install Docker from a package: see docs.docker.com/engine/install/ubuntu.",
+        `Or do without that protection, and write into ${project.paths.join(project.folder, "compose.override.yaml")}:`,
+        "  services:",
+        ...overrides,
+      ],
+    },
+  ];
+}
+
+/** Returns the absolute paths of the files that these services mount from the checkout, if the engine is not here. */
+export function findRemoteMounts(
+  { info, engine, paths, built }: Project,
+  services: readonly Workload[],
+): readonly string[] {
+  const sharesFiles =
+    runsOn(info, engine.tools.environment.machine.name) ||
+    info.OperatingSystem === "Docker Desktop";
+  if (sharesFiles) return [];
+
+  const written = readServices(built.view.root.value);
+  const secrets = Object.values(fieldsOf(fieldsOf(built.view.root.value).secrets)).map(
+    (secret) => fieldsOf(secret).file,
+  );
+  const sources = services.flatMap(({ name }) => [
+    ...(listOf(written[name]?.secrets).length > 0 ? secrets : []),
+    // The engine creates a missing folder for data. A file that is only read must be there.
+    ...listOf(written[name]?.volumes).map((volume) =>
+      typeof volume === "string"
+        ? /^([^:]+):[^:]+:ro\b/.exec(volume)?.[1]
+        : fieldsOf(volume).read_only && fieldsOf(volume).source,
+    ),
+  ]);
+  const relative = sources.filter(
+    (source): source is string => typeof source === "string" && source.startsWith("."),
+  );
+  return [...new Set(relative.map((source) => paths.resolve(built.folder, source)))];
+}

@@ -1,0 +1,172 @@
+/** Plans `destroy` on Docker and Podman: our containers and networks go, and all data stays. */
+
+import { listed } from "../../../base/text/lists.ts";
+import { pathWord, shellWord, toolText } from "../../../base/text/shell.ts";
+import { textAt } from "../../../compiler/read/node.ts";
+import { isWithin } from "../../../compiler/read/paths.ts";
+import { currentText, resolvedOf } from "../../../compiler/read/value.ts";
+import type { View } from "../../../compiler/read/view.ts";
+import { absolutePath } from "../../doctor/running.ts";
+import type { Destruction, Refusal } from "../installer.ts";
+import { describeTakeOver, refuseOtherProject } from "./checkouts.ts";
+import { findOrphans, readRunning } from "./comparison.ts";
+import {
+  describeContainer,
+  findServicesWithoutDisk,
+  hasComposeName,
+  isProvablyOurs,
+  sortLeftovers,
+} from "./leftovers.ts";
+import { sortLeftoverNetworks } from "./networks.ts";
+import {
+  type EngineContainer,
+  type Inventory,
+  listServices,
+  nameServices,
+  type Project,
+  takeInventory,
+} from "./project.ts";
+import { writeRunningFile } from "./running-file.ts";
+import { removeContainers, removeNetworks } from "./steps.ts";
+
+/** Returns what `destroy` removes, and what it leaves. */
+export async function planDestruction(project: Project): Promise<Destruction> {
+  const { name, whole, emitted, engine, built } = project;
+  const [inventory, volumeNames] = await Promise.all([
+    takeInventory(project),
+    engine.volumeNames(),
+  ]);
+  const orphans = findOrphans(project, inventory);
+  const named = inventory.containers.filter(({ service }) => emitted.includes(service));
+  const hasWrittenName = (container: EngineContainer): boolean =>
+    textAt(whole.root, "services", container.service, "container_name") === container.name;
+  const ours = [
+    ...named.filter((container) => hasComposeName(container) || hasWrittenName(container)),
+    ...orphans.filter(isProvablyOurs),
+  ];
+  const doubtful = [...named, ...orphans].filter((container) => !ours.includes(container));
+
+  const application = listServices(whole).filter((service) => !emitted.includes(service.name));
+  const networks = sortLeftoverNetworks(name, inventory, ours, application, true);
+  const { view: running } = await readRunning(
+    project,
+    writeRunningFile(project, built.view, ours, inventory.networks),
+  );
+  const volumes = findVolumes(project, inventory, ours).filter((volume) =>
+    volumeNames.includes(volume),
+  );
+  const folders = findFolders(project, inventory, ours, running);
+
+  const dependents = application.filter(({ waitsFor }) =>
+    waitsFor?.some(({ workload }) => nameServices(ours).includes(workload)),
+  );
+  const ofProject = refuseOtherProject(project, inventory);
+  const program = toolText(engine.program, engine.tools.environment.context);
+  return {
+    refusals: [...ofProject, ...refuseDataLoss(running, ours)],
+    warnings: [
+      ...(ofProject.length > 0 ? [] : describeTakeOver(project, ours, [])),
+      ...dependents.map(
+        (service) =>
+          `${service.name} depends on Milvus, and stays. Its next \`up\` starts Milvus again.`,
+      ),
+    ],
+    unchecked: [],
+    removed: [
+      ...ours.map(describeContainer),
+      ...networks.removed.map((network) => `Network ${network.name}`),
+    ],
+    kept: [
+      ...volumes.map((volume) => `Volume ${volume}: holds data`),
+      ...folders.map((folder) => `Folder ${folder}: holds data`),
+      ...sortLeftovers(doubtful, { prunes: true, mode: undefined, withoutDisk: [] }).kept,
+      ...networks.kept,
+    ],
+    steps: [...removeContainers(project, ours), ...removeNetworks(project, networks.removed)],
+    dataDeletions: [
+      ...(volumes.length > 0 ? [`${program} volume rm ${volumes.map(shellWord).join(" ")}`] : []),
+      ...(folders.length > 0
+        ? [`sudo rm -rf ${folders.map(pathWord).join(" ")}  # on the engine's host`]
+        : []),
+    ],
+  };
+}
+
+function refuseDataLoss(
+  running: View | undefined,
+  ours: readonly EngineContainer[],
+): readonly Refusal[] {
+  const withoutDisk = findServicesWithoutDisk(running, ours);
+  const services = nameServices(ours).filter((service) => withoutDisk.includes(service));
+  if (services.length === 0) return [];
+  return [
+    {
+      code: "unkept-data",
+      reason: `data would go with the containers of ${listed(services)}, because it is on no volume`,
+      remedy: [
+        "To keep the data, move it to a disk first: see `milvusc explain moving-data`.",
+        "To give it up, remove those containers yourself, and run this command again.",
+      ],
+    },
+  ];
+}
+
+function listForeignMounts(
+  { containers, outsiders }: Inventory,
+  ours: readonly EngineContainer[],
+): readonly string[] {
+  const others = [...containers, ...outsiders].filter((container) => !ours.includes(container));
+  return others.flatMap(({ mounts }) => mounts).map(({ source }) => source);
+}
+
+/** A volume that the user has brought, or that anything else mounts, is not ours to offer for deletion. */
+function findVolumes(
+  { whole, emitted, name }: Project,
+  inventory: Inventory,
+  ours: readonly EngineContainer[],
+): readonly string[] {
+  const written = listServices(whole).flatMap((service) =>
+    service.mounts
+      .filter(({ kind }) => kind === "volume")
+      .map(({ source, isExternal }) => ({
+        volume: currentText(source),
+        isOurs: emitted.includes(service.name) && !isExternal,
+      })),
+  );
+  const mounted = ours
+    .flatMap(({ mounts }) => mounts)
+    .filter(({ kind, source }) => kind === "volume" && source.startsWith(`${name}_`));
+  const foreign = [
+    ...listForeignMounts(inventory, ours),
+    ...written.filter(({ isOurs }) => !isOurs).map(({ volume }) => volume),
+  ];
+
+  const all = new Set([
+    ...written.map(({ volume }) => volume),
+    ...mounted.map(({ source }) => source),
+  ]);
+  return [...all].filter((volume) => !foreign.includes(volume)).sort();
+}
+
+/** Only the folders of the stores and of the data check count. Others may hold backups, or files of the user. */
+function findFolders(
+  { files }: Project,
+  inventory: Inventory,
+  ours: readonly EngineContainer[],
+  running: View | undefined,
+): readonly string[] {
+  const stored = (running?.stores ?? [])
+    .filter(({ placement }) => placement !== "external")
+    .flatMap(({ disks }) => disks)
+    .flatMap(({ kind, source }) => (kind === "folder" && resolvedOf(source)) || []);
+  const records = ours
+    .flatMap(({ mounts }) => mounts)
+    .filter(({ kind, path }) => kind === "folder" && path === "/data-check-names");
+  const needed = [files.folder, ...listForeignMounts(inventory, ours)];
+
+  const all = new Set([
+    ...stored.map((path) => absolutePath(path, files.folder)),
+    ...records.map(({ source }) => source),
+  ]);
+  return [...all].filter((folder) => !needed.some((path) => isWithin(path, folder))).sort();
+}

@@ -1,0 +1,60 @@
+/** Pulls the images that the engine lacks. An image that it has needs no registry. */
+import { get, textAt } from "../../../compiler/read/node.ts";
+import { currentText } from "../../../compiler/read/value.ts";
+import type { Workload } from "../../../compiler/read/view.ts";
+import type { Engine } from "../../running/docker/engine.ts";
+import { Failure } from "../../running/tools.ts";
+import type { Refusal } from "../installer.ts";
+
+/** Podman asks for the registry of a short name, and fails without a terminal (containers/podman#11530). */
+export const shortNameRemedy =
+  'Write `registry "docker.io" "docker.io"` into the cluster: see `milvusc explain podman`.';
+
+/** Returns whether the name of an image lacks its registry. */
+export function isShortName(image: string): boolean {
+  return !/^(?:localhost|[^/]*[.:][^/]*)\//.test(image);
+}
+
+/** Returns the images of these services, each once. Those that Compose builds are left out. */
+export function listImages(services: readonly Workload[]): readonly string[] {
+  const pulled = services.filter(({ node }) => get(node, "build") === undefined);
+  // A name that starts otherwise could be taken for an option.
+  return [...new Set(pulled.map(({ image }) => currentText(image)))].filter((name) =>
+    /^\w/.test(name),
+  );
+}
+
+/** Returns the refusal for an image that could not be pulled, with the engine's reason. */
+export function refuseImage(image: string, { details, message }: Failure): Refusal {
+  const errors = details.filter((line) => /error|denied|invalid/i.test(line));
+  const remedy = details.some((line) => line.includes("short-name"))
+    ? shortNameRemedy
+    : "Correct the version or `image`, log in to the registry, or load the image into the engine.";
+  return {
+    code: "unpullable-image",
+    reason: `the image ${image} cannot be pulled`,
+    remedy: [errors.at(-1) ?? details.at(-1) ?? message, remedy],
+  };
+}
+
+/** Returns a refusal for the first missing image that cannot be pulled. */
+export async function pullMissingImages(
+  engine: Engine,
+  services: readonly Workload[],
+): Promise<readonly Refusal[]> {
+  for (const image of await engine.findMissingImages(listImages(services))) {
+    const platform = textAt(
+      services.find((service) => currentText(service.image) === image)?.node,
+      "platform",
+    );
+    const options =
+      platform === undefined || platform.includes("$") ? [] : [`--platform=${platform}`];
+    try {
+      await engine.tools.change([engine.program, "pull", ...options, image]);
+    } catch (error) {
+      if (error instanceof Failure) return [refuseImage(image, error)];
+      throw error;
+    }
+  }
+  return [];
+}

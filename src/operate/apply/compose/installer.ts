@@ -1,0 +1,152 @@
+/** Installs a Compose project with `docker compose up`. */
+import { nextSteps } from "../../../../targets/compose/next-steps.ts";
+import { subjectOf } from "../../doctor/analyse.ts";
+import { containerOf } from "../../doctor/collect/inspect.ts";
+import { pickCrashLines, searchedLines } from "../../running/crash-log.ts";
+import { isOneOff, projectLabel } from "../../running/docker/objects.ts";
+import type { Environment } from "../../running/tools.ts";
+import {
+  type Built,
+  type Destruction,
+  type Findings,
+  type Installed,
+  type Installer,
+  nothingInstalled,
+  type Progress,
+  type Refusal,
+} from "../installer.ts";
+import { refuseOtherProject } from "./checkouts.ts";
+import { checkHost } from "./checks.ts";
+import { type Comparison, compareProject } from "./comparison.ts";
+import { planDestruction } from "./destruction.ts";
+import { listImages } from "./images.ts";
+import { ProjectLock } from "./lock.ts";
+import { planProject } from "./plan.ts";
+import { Watch } from "./progress.ts";
+import {
+  type ComposeRequest,
+  type EngineContainer,
+  isActive,
+  listStartedServices,
+  openProject,
+  type Project,
+  takeInventory,
+} from "./project.ts";
+import { tryOnEngine } from "./trials.ts";
+import { readWanted } from "./wanted.ts";
+
+const noFindings: Findings = { refusals: [], warnings: [], unchecked: [] };
+
+/** Returns the installer for the engine that has the project. */
+export async function openCompose(
+  built: Built,
+  environment: Environment,
+  request: ComposeRequest,
+): Promise<Installer> {
+  return new Compose(await openProject(built, environment, request));
+}
+
+class Compose implements Installer {
+  readonly subject: string;
+  readonly folder: string;
+  readonly doctorOptions: Installer["doctorOptions"];
+  readonly lock: ProjectLock;
+  readonly #project: Project;
+  /** From the last `read`. */
+  #comparison: Comparison | undefined;
+  #watch: Watch;
+
+  constructor(project: Project) {
+    const { name, engine, info, folder } = project;
+    const { context } = engine.tools.environment;
+    const platform = {
+      tool: engine.program,
+      context: context ?? (info.ClientInfo?.Context || undefined),
+    };
+    const services = listStartedServices(project);
+    const images = listImages([
+      ...services.filter(({ product }) => product === "milvus"),
+      ...services,
+    ]);
+
+    this.subject = subjectOf({ platform, place: name, files: undefined });
+    this.folder = folder;
+    this.doctorOptions = { engine: engine.program, project: name, ...(context && { context }) };
+    this.lock = new ProjectLock(engine, name, images);
+    this.#project = project;
+    this.#watch = this.#createWatch([]);
+  }
+
+  async read(): Promise<Installed> {
+    const project = this.#project;
+    const missing = refuseMissingInputs(project);
+    if (missing.length > 0) return { ...nothingInstalled, refusals: missing };
+
+    const [wanted, inventory] = await Promise.all([readWanted(project), takeInventory(project)]);
+    const comparison = await compareProject(project, wanted, inventory);
+    const { containers, replaced } = comparison;
+    this.#comparison = comparison;
+    this.#watch = this.#createWatch(
+      containers.filter(
+        (container) => replaced.includes(container.service) || !isActive(container),
+      ),
+    );
+
+    const installed = planProject(project, comparison);
+    const refusals = installed.steps.length === 0 ? [] : refuseOtherProject(project, inventory);
+    return refusals.length > 0 ? { ...installed, notes: [], refusals } : installed;
+  }
+
+  async check(): Promise<Findings> {
+    return this.#comparison ? await checkHost(this.#project, this.#comparison) : noFindings;
+  }
+
+  async tryOut(): Promise<Findings> {
+    return this.#comparison ? await tryOnEngine(this.#project, this.#comparison) : noFindings;
+  }
+
+  async progress(): Promise<Progress> {
+    const { engine, name } = this.#project;
+    const all = await engine.containers(`${projectLabel}=${name}`);
+    const containers = all
+      .filter((raw) => !isOneOff(raw))
+      .map((raw) => ({ ...containerOf(raw), raw }));
+    return this.#watch.assess(containers, engine.tools.environment.machine.now());
+  }
+
+  readDestruction(): Promise<Destruction> {
+    return planDestruction(this.#project);
+  }
+
+  #createWatch(earlier: readonly EngineContainer[]): Watch {
+    const { engine } = this.#project;
+    return new Watch(listStartedServices(this.#project), earlier, async (id) =>
+      pickCrashLines(await engine.readLog(id, searchedLines)),
+    );
+  }
+}
+
+/** The variables and files that `build` asks for. */
+function refuseMissingInputs({ built, files }: Project): readonly Refusal[] {
+  const { resolved, folder, exists } = built;
+  const steps = nextSteps(resolved, {
+    folder,
+    isFirst: false,
+    isSetUpKnown: true,
+    isRoutineChange: false,
+    earlierText: undefined,
+    changedFiles: [],
+    read: (path) => files.loaded[path]?.text,
+    exists,
+  });
+  if (steps.length === 0) return [];
+
+  const first = exists(".env.example") ? [] : ["Run `milvusc build`, which writes the files."];
+  return [
+    {
+      code: "missing-secret",
+      reason: "a secret or a file is missing",
+      remedy: [...first, ...steps],
+    },
+  ];
+}

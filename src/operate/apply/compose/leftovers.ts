@@ -1,0 +1,144 @@
+/**
+ * Decides which containers have left the program, and which of them may be removed. Containers have no mark of milvusc,
+ * because a new label would restart them. The proof is their name together with settings that milvusc emits.
+ */
+import { withoutGroup } from "../../../compiler/catalog/milvus/groups.ts";
+import { componentNames } from "../../../compiler/catalog/products.ts";
+import type { View } from "../../../compiler/read/view.ts";
+import { identityOf } from "../../doctor/system.ts";
+import { type EngineContainer, finalName, isActive } from "./project.ts";
+
+export interface Leftovers {
+  /** What must not run beside its successor, or is a way in. */
+  readonly removedFirst: readonly EngineContainer[];
+  /** The roles of Milvus that serve until the others are ready. */
+  readonly removedLast: readonly EngineContainer[];
+  /** What stays, but must not run beside its successor. */
+  readonly stopped: readonly EngineContainer[];
+  /** A line for each container that stays, with the reason. */
+  readonly kept: readonly string[];
+}
+
+interface Circumstances {
+  readonly prunes: boolean;
+  /** The mode of the program. */
+  readonly mode: View["mode"];
+  /** The services whose data would go with their containers. */
+  readonly withoutDisk: readonly string[];
+}
+
+const helperNames = ["balancer", "backup", "data-check", "prometheus", "grafana", "alertmanager"];
+
+/** Returns whether milvusc gives this name to a service of some program. */
+export function isEmittedName(service: string): boolean {
+  const component = withoutGroup(service)
+    .replace(/(?:-owner|-init)?(?:-\d+)?$/, "")
+    .replace(/^pulsar-(?:bookie|broker|zookeeper)$/, "pulsar");
+  return componentNames.includes(component) || helperNames.includes(component);
+}
+
+/** Returns whether a container has the name that Compose derives from its labels. A copy of the labels does not. */
+export function hasComposeName({ name, project, service }: EngineContainer): boolean {
+  const stem = finalName(name).replace(/\d+$/, "");
+  return stem === `${project}-${service}-` || stem === `${project}_${service}_`;
+}
+
+/** Returns whether a container of the project was provably made from a file of milvusc. */
+export function isProvablyOurs(container: EngineContainer): boolean {
+  const { service, variables, command, hasUnlimitedLog, networks } = container;
+  if (!hasComposeName(container) || !isEmittedName(service)) return false;
+
+  const { NO_PROXY: direct, no_proxy: lowerCase } = variables;
+  const isHardened = forbidsNewPrivileges(container) && !hasUnlimitedLog;
+  const hasOurHosts = direct?.includes(",10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,") === true;
+  const hasOurExceptions =
+    direct === lowerCase && (hasOurHosts || (direct === "*" && !hasUnlimitedLog));
+  const isRole = identityOf(container).role === "milvus";
+  const isOwnerTask = command[0] === "chown" && networks.every(({ name }) => name === "none");
+  const isBalancer = variables.HAPROXY_CFG !== undefined;
+  return hasOurExceptions || (isHardened && (isRole || isOwnerTask || isBalancer));
+}
+
+/** Returns whether a container was created with `no-new-privileges`. */
+export function forbidsNewPrivileges({ raw }: EngineContainer): boolean {
+  return raw.HostConfig?.SecurityOpt?.some(isNoNewPrivileges) === true;
+}
+
+/** Returns whether an entry of `security_opt` turns `no-new-privileges` on. */
+export function isNoNewPrivileges(option: unknown): boolean {
+  return /^no-new-privileges(?:[:=]true)?$/.test(String(option));
+}
+
+/** Returns what happens to the `orphans`: the containers of the project whose service is in none of its files. */
+export function sortLeftovers(
+  orphans: readonly EngineContainer[],
+  circumstances: Circumstances,
+): Leftovers {
+  const { prunes, mode, withoutDisk } = circumstances;
+  const explainStay = (container: EngineContainer): string | undefined => {
+    if (!isProvablyOurs(container)) return "nothing proves that milvusc made it";
+    if (withoutDisk.includes(container.service)) return "holds data, and has no volume";
+    return prunes ? undefined : "--no-prune";
+  };
+  const isRole = (container: EngineContainer): boolean => identityOf(container).role === "milvus";
+  const isSuperseded = (container: EngineContainer): boolean =>
+    isRole(container) &&
+    (mode === "standalone" || /^standalone$|coord$/.test(identityOf(container).component));
+  const mayServeOn = (container: EngineContainer): boolean =>
+    isRole(container) && !isSuperseded(container) && container.ports.length === 0;
+
+  const candidates = orphans.filter(
+    (container) => isEmittedName(container.service) || identityOf(container).product !== undefined,
+  );
+  const removed = candidates.filter((container) => explainStay(container) === undefined);
+  const kept = candidates.filter((container) => !removed.includes(container));
+  return {
+    removedFirst: removed.filter((container) => !mayServeOn(container)),
+    removedLast: removed.filter(mayServeOn),
+    stopped: kept.filter(isProvablyOurs).filter(isSuperseded).filter(isActive),
+    kept: kept.map((container) => `${describeContainer(container)}: ${explainStay(container)}`),
+  };
+}
+
+/**
+ * Returns the successors that an interrupted `up` has left beside the containers that they were to replace. They may
+ * lack a network or a file, and Compose would keep them.
+ */
+export function findHalfMade(containers: readonly EngineContainer[]): readonly EngineContainer[] {
+  return containers.filter(
+    ({ name, startedAt }) =>
+      startedAt === undefined &&
+      containers.some(({ raw }) => name.startsWith(`${raw.Id.slice(0, 12)}_`)),
+  );
+}
+
+/** Returns a container as a plan lists it. */
+export function describeContainer({ name, service }: EngineContainer): string {
+  return `Container ${name} of ${service}`;
+}
+
+/** Returns the services that keep data of Milvus in their containers, as after `disk off`. */
+export function findServicesWithoutDisk(
+  running: View | undefined,
+  containers: readonly EngineContainer[],
+): readonly string[] {
+  const stores = running?.stores ?? [];
+  const connected = stores.flatMap(({ workloads }) => workloads);
+  // The view has only the stores that Milvus connects to.
+  const isBareStore = (container: EngineContainer): boolean =>
+    isStore(container) &&
+    !connected.includes(container.service) &&
+    !/^(?:pulsar-broker|woodpecker)/.test(container.service) &&
+    container.mounts.every(({ kind, isReadOnly }) => kind === "none" || isReadOnly);
+
+  const disks = stores.flatMap((store) => store.disks).filter(({ kind }) => kind === "none");
+  return [
+    ...disks.map(({ workload }) => workload),
+    ...containers.filter(isBareStore).map(({ service }) => service),
+  ];
+}
+
+/** Returns whether a container runs etcd, an object store or a queue. */
+export function isStore(container: EngineContainer): boolean {
+  return ["metadata", "objects", "queue"].includes(identityOf(container).role);
+}

@@ -1,0 +1,215 @@
+/** Turns the comparison of a Compose project into the lines, refusals and steps of a plan. */
+
+import { listed } from "../../../base/text/lists.ts";
+import { toolText } from "../../../base/text/shell.ts";
+import { fieldsOf } from "../../../compiler/read/fields.ts";
+import { currentText } from "../../../compiler/read/value.ts";
+import { isMilvus } from "../../doctor/collect/survey.ts";
+import type { Network } from "../../running/docker/objects.ts";
+import { changedFields } from "../fields.ts";
+import { type Installed, objectChange, type Refusal, type Step } from "../installer.ts";
+import { describeTakeOver } from "./checkouts.ts";
+import type { Comparison } from "./comparison.ts";
+import { describeDifferences } from "./differences.ts";
+import { describeContainer } from "./leftovers.ts";
+import { findOtherUsers, isAttached, sortLeftoverNetworks } from "./networks.ts";
+import { isStarted } from "./progress.ts";
+import { type EngineContainer, listServices, type Project, readServices } from "./project.ts";
+import {
+  addDependents,
+  recreateServices,
+  removeContainers,
+  removeNetworks,
+  startServices,
+  stopContainers,
+} from "./steps.ts";
+
+/** Returns what is installed, and the steps that make it what the files say. */
+export function planProject(project: Project, comparison: Comparison): Installed {
+  const { wanted, inventory, containers, forecast, leftovers, running, replaced } = comparison;
+  const { prunes } = project.engine.tools.environment;
+  const removed = [...leftovers.removedFirst, ...leftovers.removedLast];
+  const ours = [...containers, ...removed];
+  const remaining = [project.whole, wanted.view].flatMap(listServices);
+  const networks = sortLeftoverNetworks(project.name, inventory, ours, remaining, prunes);
+
+  const steps = listSteps(project, comparison, networks.removed);
+  const documents = [running?.file, wanted.merged].flatMap((file) => file ?? []);
+  return {
+    isPartial: lacksContainers(comparison),
+    before: running && [running.file],
+    ...(wanted.merged && { after: [wanted.merged] }),
+    changes: findStopped(comparison).map((name) => ({
+      ...objectChange(name, "is started"),
+      why: "It does not run at present.",
+    })),
+    fields:
+      running === undefined || steps.length === 0
+        ? []
+        : [...describeServices(project, comparison), ...describeNetworks(comparison)],
+    notes: steps.length === 0 ? [] : describeTakeOver(project, containers, replaced),
+    refusals:
+      steps.length === 0
+        ? []
+        : [
+            ...refuseStrangers(project, comparison),
+            ...refuseSharedNetworks(project, comparison, ours),
+          ],
+    removed: [
+      ...removed.map(describeContainer),
+      ...networks.removed.map(({ name }) => `Network ${name}`),
+    ],
+    kept: [...leftovers.kept, ...networks.kept],
+    unchecked: forecast?.unchecked ?? [],
+    steps,
+    sources: documents.map(({ source, documents: [root] }) => ({
+      name: source.name,
+      text: JSON.stringify(root?.value, null, 1),
+    })),
+    isSettled: ({ code }) =>
+      code === "left-in-place" || (code === "older-patch" && !hasOtherMilvusRun(comparison)),
+  };
+}
+
+function listSteps(
+  project: Project,
+  comparison: Comparison,
+  leftoverNetworks: readonly Network[],
+): readonly Step[] {
+  const { services, containers, forecast, replaced, forced, networkChanges, leftovers } =
+    comparison;
+  const changedNetworks = networkChanges.map(({ network }) => network);
+  const isInTheWay = (container: EngineContainer): boolean =>
+    changedNetworks.some((network) => isAttached(container, network));
+  const isCurrent =
+    forecast?.isIdle === true &&
+    replaced.length + changedNetworks.length === 0 &&
+    services.every((service) => isStarted(service, containers));
+
+  const others = [...containers, ...leftovers.removedLast];
+  const first = addDependents([...leftovers.removedFirst, ...others.filter(isInTheWay)], others);
+  const last = [
+    ...removeContainers(
+      project,
+      leftovers.removedLast.filter((container) => !first.includes(container)),
+    ),
+    ...removeNetworks(project, leftoverNetworks),
+  ];
+  return [
+    ...stopContainers(project, leftovers.stopped),
+    ...removeContainers(project, first),
+    ...removeNetworks(project, changedNetworks),
+    ...recreateServices(project, forced),
+    ...(isCurrent ? [] : [startServices(project)]),
+    ...last.map((step, index): Step => (index === 0 ? { ...step, needsReadyCluster: true } : step)),
+  ];
+}
+
+/** Whether Milvus or a store has no container, so that the engine cannot show where its data is. */
+function lacksContainers({ running, inventory: { containers } }: Comparison): boolean {
+  const stores = running?.view?.stores.flatMap(({ workloads }) => workloads) ?? [];
+  return (
+    !containers.some(({ raw }) => isMilvus(raw)) ||
+    stores.some((name) => !containers.some(({ service }) => service === name))
+  );
+}
+
+/** The installed services that are only started. */
+function findStopped({ services, containers, replaced, running }: Comparison): readonly string[] {
+  return (running?.view?.workloads ?? [])
+    .filter(
+      ({ name }) => services.some((service) => service.name === name) && !replaced.includes(name),
+    )
+    .filter((service) => !isStarted(service, containers))
+    .map(({ name }) => name);
+}
+
+function describeServices(
+  { built }: Project,
+  { services, running, replaced, forecast }: Comparison,
+): readonly string[] {
+  const emitted = readServices(built.view.files[0]?.documents[0]?.value);
+  const installed = running?.view === undefined ? [] : listServices(running.view);
+
+  return services.flatMap((service) => {
+    const { name } = service;
+    const before = installed.find((other) => other.name === name);
+    if (before === undefined) return `${name}: new`;
+
+    const lines = describeDifferences(before, service, fieldsOf(emitted[name]));
+    if (replaced.includes(name)) return lines.length > 0 ? lines : `${name}: gets a new container`;
+    return forecast?.restarted.includes(name)
+      ? [...lines, `${name}: may restart with what it depends on`]
+      : lines;
+  });
+}
+
+function describeNetworks({ services, inventory, networkChanges }: Comparison): readonly string[] {
+  const wanted = services
+    .flatMap(({ networks }) => networks)
+    .filter(({ isExternal }) => !isExternal);
+  const added = [...new Set(wanted.map(({ name }) => currentText(name)))].filter(
+    (name) => !inventory.networks.some((network) => network.name === name),
+  );
+  const changed = networkChanges.flatMap(({ network: { name }, before, after }) => {
+    const lines = changedFields({ internal: false, ...before }, { internal: false, ...after });
+    return lines.length > 0
+      ? lines.map((line) => `Network ${name}, ${line}`)
+      : `Network ${name}: created anew`;
+  });
+  return [...added.map((name) => `Network ${name}: created`), ...changed];
+}
+
+/** Whether a container of Milvus with another image than that of the files has ever started. */
+function hasOtherMilvusRun({ services, inventory }: Comparison): boolean {
+  const images = services.map(({ image }) => currentText(image));
+  return inventory.containers.some(
+    ({ raw, image, startedAt }) =>
+      isMilvus(raw) && startedAt !== undefined && !images.some((wanted) => image.endsWith(wanted)),
+  );
+}
+
+function printCommand(
+  { engine }: Project,
+  verb: string,
+  containers: readonly EngineContainer[],
+): string {
+  const program = toolText(engine.program, engine.tools.environment.context);
+  return `  ${program} ${verb} ${containers.map(({ name }) => name).join(" ")}`;
+}
+
+function refuseStrangers(project: Project, { strangers }: Comparison): readonly Refusal[] {
+  if (strangers.length === 0) return [];
+  return [
+    {
+      code: "second-milvus",
+      reason: `the project has a Milvus that is not in its files (${listed(strangers.map(({ name }) => name))})`,
+      remedy: [
+        "Two of them on the same stores damage the data. If the program replaces it, stop it first:",
+        printCommand(project, "stop", strangers),
+      ],
+    },
+  ];
+}
+
+/** Compose would stop Milvus, and then fail to remove the network. */
+function refuseSharedNetworks(
+  project: Project,
+  { networkChanges, inventory }: Comparison,
+  ours: readonly EngineContainer[],
+): readonly Refusal[] {
+  return networkChanges.flatMap(({ network }) => {
+    const users = findOtherUsers(network, inventory, ours);
+    if (users.length === 0) return [];
+
+    const names = listed(users.map(({ name }) => name));
+    return {
+      code: "network-in-use",
+      reason: `the network ${network.name} must be created anew, and other containers are on it (${names})`,
+      remedy: [
+        "Undo the change, or disconnect them, apply, and create them anew:",
+        ...users.map((user) => printCommand(project, `network disconnect ${network.name}`, [user])),
+      ],
+    };
+  });
+}

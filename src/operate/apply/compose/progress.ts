@@ -1,0 +1,133 @@
+/** Tells which services are ready, and why the others wait. */
+
+import { listed } from "../../../base/text/lists.ts";
+import { formatBytes } from "../../../compiler/model/quantity.ts";
+import type { Workload } from "../../../compiler/read/view.ts";
+import { killedCode } from "../../doctor/system.ts";
+import type { Cause, Progress } from "../installer.ts";
+import { isStore } from "./leftovers.ts";
+import type { EngineContainer } from "./project.ts";
+
+/** A container is given up after so many restarts in so many seconds, in which all that it needs was ready. */
+const crashLoop = { restarts: 3, seconds: 90 } as const;
+
+/** Returns whether a service has all its containers, and they run or have done their task. */
+export function isStarted(
+  { name, count, isTask }: Workload,
+  containers: readonly EngineContainer[],
+): boolean {
+  // A container that crashes goes back and forth between two states, and the plan must be the same in both.
+  const started = containers.filter(
+    ({ service, state, exitCode }) =>
+      service === name &&
+      (isTask
+        ? state === "exited" && exitCode === 0
+        : state === "running" || state === "restarting"),
+  );
+  return started.length >= count;
+}
+
+function isWell({ state, health = "healthy" }: EngineContainer): boolean {
+  return state !== "restarting" && health === "healthy";
+}
+
+export class Watch {
+  readonly #services: readonly Workload[];
+  readonly #earlier: readonly EngineContainer[];
+  readonly #readLog: (id: string) => Promise<readonly string[]>;
+  /** By ID: why a container last ended. The engine forgets that at each restart. */
+  readonly #ends = new Map<string, string>();
+  /** By ID: since when a container fails although all that it needs is ready. */
+  readonly #failures = new Map<string, { readonly since: number; readonly restarts: number }>();
+
+  /** `earlier` are the containers that the steps replace or start. Their old faults are no news. */
+  constructor(
+    services: readonly Workload[],
+    earlier: readonly EngineContainer[],
+    readLog: (id: string) => Promise<readonly string[]>,
+  ) {
+    this.#services = services;
+    this.#earlier = earlier;
+    this.#readLog = readLog;
+  }
+
+  /** Returns the progress that these containers show at the time `now`, in seconds. */
+  assess(containers: readonly EngineContainer[], now: number): Progress {
+    const select = (name: string) => containers.filter(({ service }) => service === name);
+    const isReady = (service: Workload): boolean =>
+      isStarted(service, containers) && select(service.name).every(isWell);
+    const unready = this.#services.filter((service) => !isReady(service));
+    const waiting = unready.map(({ name }) => name);
+
+    const causes = unready.flatMap(({ name, waitsFor = [] }): readonly Cause[] => {
+      const own = select(name).filter((container) => !this.#isOld(container));
+      const awaited = waitsFor
+        .map(({ workload }) => workload)
+        .filter((other) => waiting.includes(other));
+      const lacksStore = !own.some(isStore) && waiting.flatMap(select).some(isStore);
+      const [fault] = own.flatMap(
+        (container) => this.#findFault(container, awaited.length > 0 || lacksStore, now) ?? [],
+      );
+      if (fault !== undefined) return [{ component: name, ...fault }];
+
+      if (own.some(({ health }) => health === "starting"))
+        return [{ component: name, reason: "is starting" }];
+      const needed = waitsFor.map(({ workload }) => workload);
+      return awaited.length > 0
+        ? [{ component: name, reason: `starts after ${listed(needed)}` }]
+        : [];
+    });
+    return {
+      ready: this.#services.filter(isReady).map(({ name }) => name),
+      waiting,
+      causes,
+      steps: [],
+    };
+  }
+
+  #isOld({ raw, startedAt }: EngineContainer): boolean {
+    const earlier = this.#earlier.find((container) => container.raw.Id === raw.Id);
+    const wasStopped = earlier?.state === "exited" || earlier?.state === "created";
+    return earlier !== undefined && (!wasStopped || earlier.startedAt === startedAt);
+  }
+
+  #findFault(
+    container: EngineContainer,
+    isBlocked: boolean,
+    now: number,
+  ): Omit<Cause, "component"> | undefined {
+    const { raw, state, error, health, restarts, exitCode, restartPolicy } = container;
+    const readLog = (): Promise<readonly string[]> => this.#readLog(raw.Id);
+    if (error !== undefined) return { reason: error, isPermanent: state !== "restarting" };
+    if (state === "paused") return { reason: "is paused", isPermanent: true };
+
+    // With a restart policy, `exited` means that Compose has stopped the container, and will start it again.
+    if (state === "exited")
+      return exitCode && restartPolicy === "no"
+        ? { reason: describeEnd(container), readLog }
+        : undefined;
+    if (state === "restarting") this.#ends.set(raw.Id, describeEnd(container));
+    if (isWell(container) || isBlocked) this.#failures.delete(raw.Id);
+    if (isWell(container)) return undefined;
+    if (restarts === 0 && state === "running")
+      return health === "unhealthy" ? { reason: "fails its health check", readLog } : undefined;
+
+    const failure = this.#failures.get(raw.Id) ?? { since: now, restarts };
+    this.#failures.set(raw.Id, failure);
+    const isPermanent =
+      now - failure.since >= crashLoop.seconds && restarts - failure.restarts >= crashLoop.restarts;
+    return {
+      reason: this.#ends.get(raw.Id) ?? "has crashed, and is starting again",
+      readLog,
+      isPermanent,
+    };
+  }
+}
+
+function describeEnd({ exitCode, wasOutOfMemory, memoryLimit }: EngineContainer): string {
+  const limit = memoryLimit === undefined ? "" : `, with a limit of ${formatBytes(memoryLimit)}`;
+  if (wasOutOfMemory) return `ran out of memory${limit}`;
+  return exitCode === killedCode
+    ? `was killed, probably for lack of memory${limit}`
+    : `exited with code ${exitCode}`;
+}

@@ -1,0 +1,153 @@
+/** Defines `Project`: the Compose files of one cluster, and the engine that runs them. */
+
+import type { Paths } from "../../../base/host/host.ts";
+import { compareText } from "../../../base/text/lists.ts";
+import { type Fields, fieldsOf } from "../../../compiler/read/fields.ts";
+import { currentText } from "../../../compiler/read/value.ts";
+import type { View, Workload } from "../../../compiler/read/view.ts";
+import { applicationAbove } from "../../../review/changes/files/above.ts";
+import { containerOf } from "../../doctor/collect/inspect.ts";
+import type { Container, Files } from "../../doctor/observations.ts";
+import { chooseEngine, type Engine } from "../../running/docker/engine.ts";
+import { type Info, isPodman } from "../../running/docker/info.ts";
+import {
+  findImage,
+  type Inspected,
+  isOneOff,
+  labelOf,
+  listImageIds,
+  type Network,
+} from "../../running/docker/objects.ts";
+import type { Environment } from "../../running/tools.ts";
+import type { Built } from "../installer.ts";
+
+export interface ComposeRequest {
+  /** The files with `.env` and the variables of the shell, as the doctor reads them. */
+  readonly files: Files;
+  readonly engine: string | undefined;
+  readonly paths: Paths;
+}
+
+export interface Project extends Omit<ComposeRequest, "engine"> {
+  readonly name: string;
+  readonly built: Built;
+  readonly engine: Engine;
+  readonly info: Info;
+  /** podman-compose has neither a dry run nor `--wait`. */
+  readonly hasDockerCompose: boolean;
+  /** Where Compose runs: the output folder, or that of the application which includes our file. */
+  readonly folder: string;
+  /** The emitted Compose file, which need not be on the disk yet. */
+  readonly main: { readonly path: string; readonly text: string };
+  /** All that Compose reads there, with the services of an application. */
+  readonly whole: View;
+  /** The names of the services in the emitted file. */
+  readonly emitted: readonly string[];
+}
+
+export interface EngineContainer extends Container {
+  readonly raw: Inspected;
+}
+
+/** What the engine has. */
+export interface Inventory {
+  /** The containers of the project's services, by name. */
+  readonly containers: readonly EngineContainer[];
+  /** All other containers. */
+  readonly outsiders: readonly EngineContainer[];
+  readonly networks: readonly Network[];
+}
+
+/** Returns the project of a build, on the engine that has it. */
+export async function openProject(
+  built: Built,
+  environment: Environment,
+  request: ComposeRequest,
+): Promise<Project> {
+  const {
+    view,
+    files: [file],
+  } = built;
+  const { paths } = request;
+  if (file === undefined) throw new Error("the build has no Compose file");
+
+  const name = currentText(view.place.project);
+  const engine = await chooseEngine(request.engine, name, environment);
+  const info = await engine.info();
+  const provider =
+    isPodman(info) && (await engine.tools.read([engine.program, "compose", "version"]));
+
+  const application =
+    view.includer === undefined ? undefined : await applicationAbove(built.snapshot);
+  return {
+    ...request,
+    name,
+    built,
+    engine,
+    info,
+    hasDockerCompose: provider === false || !provider.includes("podman-compose"),
+    folder: view.includer === undefined ? built.folder : paths.dirname(view.includer),
+    main: { path: paths.join(built.folder, file.path), text: file.text },
+    whole: application?.readWith(file.text) ?? view,
+    emitted: Object.keys(readServices(view.files[0]?.documents[0]?.value)),
+  };
+}
+
+/** Returns the containers and networks of the project's engine. */
+export async function takeInventory({ engine, name }: Project): Promise<Inventory> {
+  const [all, networks] = await Promise.all([engine.containers(), engine.networks()]);
+  const own = all.filter((raw) => labelOf(raw, "project") === name && !isOneOff(raw));
+  // Only its image tells which variables a container has from the file.
+  const images = await engine.images(listImageIds(own));
+
+  const containers = all.map((raw): EngineContainer => {
+    const image = findImage(raw, images);
+    return { ...containerOf(raw, image && (image.Config ?? {})), raw };
+  });
+  containers.sort((first, second) => compareText(first.name, second.name));
+  return {
+    containers: containers.filter(({ raw }) => own.includes(raw)),
+    outsiders: containers.filter(({ raw }) => !own.includes(raw)),
+    networks: networks.toSorted((first, second) => compareText(first.name, second.name)),
+  };
+}
+
+/** Returns the `services` of a Compose document. */
+export function readServices(document: unknown): Readonly<Record<string, Fields>> {
+  return fieldsOf(fieldsOf(document).services) as Record<string, Fields>;
+}
+
+/** Returns all services of a view, also those that are no part of the cluster. */
+export function listServices({ workloads, neighbours }: View): readonly Workload[] {
+  return [...workloads, ...neighbours];
+}
+
+/** Returns the emitted services that `up` starts. */
+export function listStartedServices(
+  { emitted, whole }: Project,
+  view: View = whole,
+): readonly Workload[] {
+  return listServices(view).filter(({ name, count }) => count > 0 && emitted.includes(name));
+}
+
+/** Returns the services to name in `up`. Without names, Compose would also start those of an application. */
+export function selectServices(project: Project): readonly string[] {
+  const { includer, files } = project.built.view;
+  const isShared = includer !== undefined || files.length > 1;
+  return isShared ? listStartedServices(project).map(({ name }) => name) : [];
+}
+
+/** Returns whether a container has a process, or is about to get one. */
+export function isActive({ state }: Container): boolean {
+  return state !== "exited" && state !== "created";
+}
+
+/** Returns the services of these containers, each once. */
+export function nameServices(containers: readonly Container[]): readonly string[] {
+  return [...new Set(containers.map(({ service }) => service))];
+}
+
+/** Returns the name of a container without the ID that Compose puts before it until its predecessor is gone. */
+export function finalName(name: string): string {
+  return name.replace(/^[\da-f]{12}_/, "");
+}

@@ -1,0 +1,189 @@
+/**
+ * Writes the Compose file that the containers of a project would have come from. Where a container agrees with the new
+ * files, it gets their spelling, so that only real differences remain.
+ */
+import { checksumLabel, configName, variableName } from "../../../../targets/compose/names.ts";
+import { expandRanges } from "../../../compiler/read/cluster/commands.ts";
+import { type Fields, fieldsOf, isSame, listOf, without } from "../../../compiler/read/fields.ts";
+import { currentText } from "../../../compiler/read/value.ts";
+import type { View, Workload } from "../../../compiler/read/view.ts";
+import { environmentOf, givenOf } from "../../doctor/files.ts";
+import { runningView } from "../../doctor/running.ts";
+import { identityOf } from "../../doctor/system.ts";
+import { type Network, projectLabel } from "../../running/docker/objects.ts";
+import { Failure } from "../../running/tools.ts";
+import {
+  type EngineContainer,
+  finalName,
+  listServices,
+  type Project,
+  readServices,
+} from "./project.ts";
+
+const settingsPath = "/milvus/configs/user.yaml";
+const settingsName = configName(settingsPath);
+const settingsVariable = variableName(settingsName);
+
+/** Returns the Compose document of these containers. `view` has the new files. */
+export function writeRunningFile(
+  project: Project,
+  view: View,
+  containers: readonly EngineContainer[],
+  existing: readonly Network[],
+): Fields {
+  const { files, name } = project;
+  const running = runningView({ containers: [...containers], files }, view, givenOf(files, name));
+  if (running === undefined) throw new Failure(`the containers of ${name} cannot be read`);
+
+  const document = fieldsOf(running.root.value);
+  const services = { ...readServices(document) };
+  const configs = { ...fieldsOf(document.configs) };
+  const { keys, networks } = declareNetworks(view, containers, existing);
+  for (const container of containers) {
+    const workload = listServices(view).find((service) => service.name === container.service);
+    const service = fieldsOf(services[container.service]);
+    services[container.service] = {
+      ...service,
+      ...readNetworks(container, workload, keys),
+      ...readSettingsFile(container, workload, configs),
+      ...readAddedVariables(container, service, project),
+    };
+  }
+
+  const absent = listServices(view).filter((service) => !Object.hasOwn(services, service.name));
+  for (const service of absent)
+    if (!project.emitted.includes(service.name) || hasLostContainer(service, view, containers))
+      services[service.name] = fieldsOf(service.node?.value);
+  return { ...document, services, configs, networks };
+}
+
+/** Whether a service without a container counts as installed. A lost store would otherwise count as external. */
+function hasLostContainer(
+  service: Workload,
+  view: View,
+  containers: readonly EngineContainer[],
+): boolean {
+  const siblings = containers.filter(
+    (container) => identityOf(container).product === service.product,
+  );
+  const hasMilvus = containers.some((container) => identityOf(container).role === "milvus");
+  if (service.product === "milvus") return !hasMilvus;
+  if (!view.stores.some(({ workloads }) => workloads.includes(service.name))) return false;
+  // Bookies register themselves, so no other container names them.
+  if (service.component === "pulsar-bookie") return siblings.length > 0 || !hasMilvus;
+  if (!hasMilvus && siblings.length === 0) return true;
+
+  const hosts =
+    siblings.length === 0
+      ? service.hosts
+      : service.hosts.filter((host) => host.startsWith(service.name));
+  const words = containers
+    .flatMap(({ command, variables }) => [...command, ...Object.values(variables)])
+    .flatMap(expandRanges)
+    .flatMap((text) => text.split(/[^\w.-]+/));
+  return [service.name, ...hosts].some((host) => words.includes(host));
+}
+
+/** Returns the top-level `networks`, with those that only the containers have, and the key of each by its name. */
+function declareNetworks(
+  view: View,
+  containers: readonly EngineContainer[],
+  existing: readonly Network[],
+): { readonly keys: ReadonlyMap<string, string>; readonly networks: Fields } {
+  const project = currentText(view.place.project);
+  const written = listServices(view).flatMap((service) => service.networks);
+  const keys = new Map(written.map(({ name, key }) => [currentText(name), key]));
+  const networks = { ...fieldsOf(fieldsOf(view.root.value).networks) };
+
+  for (const { name } of containers.flatMap((container) => container.networks)) {
+    if (keys.has(name) || name === "none") continue;
+    const network = existing.find((other) => other.name === name);
+    const ownKey = name.replace(`${project}_`, "");
+    const key = [...keys.values()].includes(ownKey) ? `running-${name}` : ownKey;
+
+    keys.set(name, key);
+    networks[key] =
+      network?.labels?.[projectLabel] === project
+        ? {
+            ...(name !== `${project}_${key}` && { name }),
+            ...(network.internal && { internal: true }),
+          }
+        : { name, external: true };
+  }
+  return { keys, networks };
+}
+
+/** Returns the `networks` of a container, with its aliases. */
+function readNetworks(
+  container: EngineContainer,
+  workload: Workload | undefined,
+  keys: ReadonlyMap<string, string>,
+): Fields {
+  const { name: containerName, service, raw, networks } = container;
+  const written = fieldsOf(workload?.node?.value);
+  const hasNoNetwork = networks.every(({ name }) => name === "none");
+  if (hasNoNetwork || written.network_mode !== undefined) return {};
+
+  const isImplicit = (alias: string): boolean =>
+    [service, raw.Config?.Hostname].includes(alias) ||
+    finalName(alias) === finalName(containerName);
+  const entries = networks.map(({ name, aliases }) => {
+    const key = keys.get(name) ?? name;
+    const options = fieldsOf(written.networks)[key] ?? null;
+    const wanted = listOf(fieldsOf(options).aliases)
+      .map(String)
+      .filter((alias) => !isImplicit(alias));
+    const actual = aliases.filter((alias) => !isImplicit(alias));
+    const isAsWritten =
+      actual.length === new Set(wanted).size &&
+      wanted.every((alias) => alias.includes("$") || actual.includes(alias));
+    return [key, isAsWritten ? options : { ...fieldsOf(options), aliases: actual }] as const;
+  });
+
+  const order = Object.keys(fieldsOf(written.networks));
+  entries.sort(([first], [second]) => order.indexOf(first) - order.indexOf(second));
+  const actual = Object.fromEntries(entries);
+  return isSame(actual, written.networks ?? { default: null }) ? {} : { networks: actual };
+}
+
+/**
+ * The engine does not show a file that Compose has copied into a container. But Milvus' settings, with its bucket and
+ * its prefixes, are also in a variable. Adds to `configs`.
+ */
+function readSettingsFile(
+  container: EngineContainer,
+  workload: Workload | undefined,
+  configs: Record<string, unknown>,
+): Fields {
+  const written = fieldsOf(workload?.node?.value);
+  const content = container.variables[settingsVariable]?.replaceAll("$", "$$$$");
+  const isAsWritten = content === fieldsOf(written.environment)[settingsVariable];
+  if (identityOf(container).role !== "milvus" || isAsWritten) return {};
+
+  const others = listOf(written.configs).filter((item) => fieldsOf(item).target !== settingsPath);
+  if (content === undefined)
+    return { configs: others, labels: without(fieldsOf(written.labels), checksumLabel) };
+
+  configs[settingsName] = { content };
+  return { configs: [...others, { source: settingsName, target: settingsPath }] };
+}
+
+/** The doctor's view does not compare the variables that milvusc adds, such as `NO_PROXY`. */
+function readAddedVariables(
+  { variables }: EngineContainer,
+  service: Fields,
+  { files }: Project,
+): Fields {
+  const own = currentText(environmentOf(files).get("NO_PROXY")?.value);
+  const environment = fieldsOf(service.environment);
+  const changed = Object.entries(variables).filter(([name, value]) => {
+    const [hosts, rest] = String(environment[name]).split(/\$\{NO_PROXY:-\}$/);
+    // podman-compose fills an unset variable in from the service itself.
+    return rest !== undefined && value !== hosts + own && value !== `${hosts}${own || hosts}`;
+  });
+  const absent = Object.keys(environment).filter(
+    (name) => environment[name] && !Object.hasOwn(variables, name),
+  );
+  if (changed.length + absent.length === 0) return {};
+  return { environment: { ...without(environment, ...absent), ...Object.fromEntries(changed) } };
+}

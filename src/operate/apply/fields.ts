@@ -1,0 +1,131 @@
+/** Words the values that change, so that the plan shows what a hotfix has set before it is undone. */
+
+import { holdsSecret } from "../../base/diagnostics/secrets/find.ts";
+import { placeholder } from "../../base/diagnostics/secrets/hide.ts";
+import { surelyNamesSecret } from "../../base/diagnostics/secrets/names.ts";
+import { formatBytes } from "../../compiler/model/quantity.ts";
+import { isWithin, type KeyPath } from "../../compiler/model/value-keys.ts";
+import { compareValues, isEmptyValue, type ValueChange } from "../../compiler/read/fields.ts";
+import { loadYaml } from "../../compiler/read/yaml.ts";
+
+const longestValue = 80;
+
+/** An upgrade changes these labels on each object and each pod. */
+const versionLabels = ["app.kubernetes.io/version", "helm.sh/chart"];
+
+/**
+ * Returns lines such as `limits.memory: 8Gi becomes 4Gi`. No value that `hidden` has a key for is shown. The lines are
+ * for display: `isSame` decides whether something changes.
+ */
+export function changedFields(before: unknown, after: unknown, hidden?: unknown): string[] {
+  const all = compareValues(before, after).flatMap(openSettingsFile);
+  const hiddenValues = compareValues(undefined, hidden).flatMap(openSettingsFile);
+  const isHidden = (change: ValueChange): boolean =>
+    hiddenValues.some(
+      ({ path, after: value }) =>
+        !isEmptyValue(value) && (isWithin(path, change.path) || value === change.after),
+    );
+
+  const telling = all.filter((change) => !isVersionLabel(change) && !repeatsKey(change, all));
+  const lines = (telling.length > 0 ? telling : all.slice(0, 1)).map((change) =>
+    describeChange(change, isHidden(change)),
+  );
+  return [...new Set(lines)];
+}
+
+/** Returns the lines of a plan, with one last line for all objects of which only a version label changes. */
+export function foldVersionLabels(lines: readonly string[]): readonly string[] {
+  const isAboutLabel = (line: string): boolean =>
+    versionLabels.some((label) => line.includes(`, metadata.labels.${label}: `));
+  const objects = lines.filter(isAboutLabel).map((line) => line.slice(0, line.indexOf(", ")));
+  if (objects.length < 2) return lines;
+
+  const others = lines.filter((line) => !isAboutLabel(line));
+  return [...others, `only the version label changes: ${objects.join(", ")}`];
+}
+
+function isVersionLabel({ path }: ValueChange): boolean {
+  return path.at(-2) === "labels" && versionLabels.some((label) => label === path.at(-1));
+}
+
+/** The path of a new item has its key already, as in `env.TZ.name: unset becomes TZ`. */
+function repeatsKey(change: ValueChange, all: readonly ValueChange[]): boolean {
+  const { path, before, after } = change;
+  const item = path.slice(0, -1);
+  const isKey = [before, after].includes(undefined) && String(before ?? after) === item.at(-1);
+  const isOtherField = (other: ValueChange): boolean =>
+    isWithin(other.path, item) && String(other.before ?? other.after) !== item.at(-1);
+  return isKey && all.some(isOtherField);
+}
+
+/** Returns the changed keys of a YAML file inside a string, or else the change itself. */
+function openSettingsFile(change: ValueChange): readonly ValueChange[] {
+  const { path, before, after } = change;
+  if (!/[._]ya?ml$/i.test(path.join("."))) return [change];
+
+  const [old, now] = [before, after].map((text) => {
+    if (typeof text !== "string") return text;
+    const documents = loadYaml({ name: "", text }).value?.documents;
+    if (documents?.every(({ value }) => isEmptyValue(value))) return {};
+    const settings = documents?.[0];
+    return settings?.fields ? settings.value : text;
+  });
+  const changes = compareValues(old, now, path);
+  return changes.length > 0 ? changes : [change];
+}
+
+function describeChange(change: ValueChange, isHidden: boolean): string {
+  const { before, after, isReordered } = change;
+  // The rules of a network policy have no key. The ranked changes say who gains and who loses access.
+  const [top, list] = change.path;
+  if (top === "spec" && (list === "ingress" || list === "egress"))
+    return `spec.${list}: the rules change`;
+
+  // `env.TZ.value` reads better as `env.TZ`, and the name of the variable tells whether it is a secret.
+  const path = change.path.at(-1) === "value" ? change.path.slice(0, -1) : change.path;
+  const key = path.join(".");
+  if (isReordered) return `${key}: the order changes`;
+  if (before === undefined && isEmptyValue(after) && !Array.isArray(after)) return `${key}: added`;
+  if (after === undefined && isEmptyValue(before)) return `${key}: removed`;
+
+  const texts = [before, after].map((value) => formatValue(value, path));
+  if (isHidden || texts.some((text) => isSecret(path, text)))
+    return `${key}: changes ${placeholder}`;
+  if ([before, after].some(isSection) || texts.some(isLong)) return `${key}: changes`;
+
+  // The number 1 and the string "1" differ for Helm.
+  const [from = "unset", to = "unset"] =
+    texts[0] === texts[1] ? [before, after].map((value) => JSON.stringify(value)) : texts;
+  return `${key}: ${from} becomes ${to}`;
+}
+
+function formatValue(value: unknown, path: KeyPath): string | undefined {
+  if (value === undefined) return undefined;
+  if (value === "" || isEmptyValue(value)) return JSON.stringify(value);
+  // The word after an option such as `--password` is a secret, so the words of a command stay together.
+  if (Array.isArray(value)) return value.join(" ");
+
+  // Docker has limits in bytes, and 0 for none.
+  const isBytes = path.at(-1) === "memory" && /^\d+$/.test(String(value));
+  if (isBytes) return Number(value) === 0 ? undefined : formatBytes(Number(value));
+  return String(value);
+}
+
+/** A section that replaces a scalar is not shown, because any of its keys may hold a secret. */
+function isSection(value: unknown): boolean {
+  if (Array.isArray(value)) return value.some(isSection);
+  return typeof value === "object" && !isEmptyValue(value);
+}
+
+function isLong(text: string | undefined): boolean {
+  return text !== undefined && (text.length > longestValue || text.includes("\n"));
+}
+
+function isSecret(path: KeyPath, text: string | undefined): boolean {
+  if (text === undefined) return false;
+  // Compose fills such a value in from `.env`.
+  const isFromEnvFile = text.includes("${");
+  return (
+    isFromEnvFile || path.slice(0, -1).some(surelyNamesSecret) || holdsSecret(path.join("."), text)
+  );
+}

@@ -1,0 +1,145 @@
+/** The steps around `helm upgrade` for the fields that Helm alone would get wrong. */
+import { compareValues, fieldsOf, without } from "../../../compiler/read/fields.ts";
+import type { Release } from "../../running/helm/release.ts";
+import {
+  findSame,
+  isWorkload,
+  type KubeObject,
+  lastAppliedKey,
+} from "../../running/kubernetes/objects.ts";
+import { hasSameRules } from "../../running/kubernetes/policies.ts";
+import { printObjects } from "../../running/kubernetes/reader.ts";
+import { commandText } from "../../running/tools.ts";
+import type { Step } from "../installer.ts";
+import type { Namespace } from "../kubernetes/namespace.ts";
+import { referTo, replacementStep } from "../kubernetes/removal.ts";
+import { selectChanged } from "./differences.ts";
+import { recordSteps } from "./record.ts";
+
+export interface Upgrade {
+  readonly namespace: Namespace;
+  readonly release: Release;
+  readonly rendered: readonly KubeObject[];
+  readonly live: readonly KubeObject[];
+  /** Whether Helm applies this upgrade on the server. */
+  readonly isServerSide: boolean;
+}
+
+/** Returns the steps that run before the upgrade. */
+export function prepareFields(upgrade: Upgrade): readonly Step[] {
+  const { namespace, rendered, live, isServerSide } = upgrade;
+  const replacements = rendered.flatMap((object) => {
+    const current = findSame(live, object);
+    if (current === undefined) return [];
+
+    // Helm keeps a rule that somebody has added.
+    if (object.kind === "NetworkPolicy" && !hasSameRules(current, object))
+      return replacementStep(namespace, current, "/spec", object.spec);
+
+    // The server keeps its default for `rollingUpdate`, and then rejects that field beside `Recreate`.
+    const strategy = fieldsOf(object.spec?.strategy);
+    const stopsRolling =
+      strategy.type === "Recreate" && fieldsOf(current.spec?.strategy).rollingUpdate;
+    return isServerSide && stopsRolling
+      ? replacementStep(namespace, current, "/spec/strategy", strategy)
+      : [];
+  });
+  return [...replacements, ...keepReplicas(upgrade)];
+}
+
+/** When a count becomes a range, Helm removes `replicas`, and the server would set it to 1. */
+function keepReplicas({
+  namespace,
+  release,
+  rendered,
+  live,
+  isServerSide,
+}: Upgrade): readonly Step[] {
+  const counted = release.objects.filter((object) => {
+    const now = findSame(rendered, object);
+    const losesCount =
+      object.spec?.replicas !== undefined && now && now.spec?.replicas === undefined;
+    return isWorkload(object) && losesCount && Number(findSame(live, object)?.spec?.replicas) > 1;
+  });
+  if (counted.length === 0) return [];
+  if (!isServerSide)
+    return recordSteps(
+      namespace,
+      release.base.revision,
+      counted.map(withoutCount),
+      "without `replicas`",
+    );
+
+  // A field stays as long as it has another owner: kubernetes.io/docs/reference/using-api/server-side-apply.
+  const counts = live
+    .filter((object) => findSame(counted, object))
+    .map(({ apiVersion, kind, metadata: { name }, spec }) => ({
+      apiVersion,
+      kind,
+      metadata: { name },
+      spec: { replicas: spec?.replicas },
+    }));
+  const command = [
+    "kubectl",
+    "apply",
+    "--server-side",
+    "--field-manager=milvusc",
+    "--validate=false",
+    "-f",
+    "-",
+  ];
+  const text = `${commandText(command)}  # keeps \`replicas\` of ${counts.map(referTo).join(", ")}`;
+  return [
+    {
+      text,
+      run: () => namespace.tools.change(command, { input: printObjects(counts, namespace.name) }),
+    },
+  ];
+}
+
+function withoutCount(object: KubeObject): KubeObject {
+  return isWorkload(object) ? { ...object, spec: without(object.spec ?? {}, "replicas") } : object;
+}
+
+/**
+ * Returns the steps that remove the fields of failed upgrades. Without server-side apply, Helm compares only with the
+ * last deployed revision, so it takes them for somebody else's. kubectl removes them if it gets the failed revision
+ * as its record.
+ */
+export function removeFailedFields({
+  namespace,
+  release,
+  rendered,
+  live,
+  isServerSide,
+}: Upgrade): readonly Step[] {
+  if (isServerSide) return [];
+  const { tools, name } = namespace;
+
+  const hasOtherField = (failed: KubeObject): boolean => {
+    const now = findSame(rendered, failed);
+    if (now === undefined || !findSame(live, failed) || ["Job", "Secret"].includes(failed.kind))
+      return false;
+    return compareValues(failed, now).some(({ after }) => after === undefined);
+  };
+
+  const attempts = release.attempts.filter(({ revision }) => revision > release.base.revision);
+  return attempts.flatMap(({ revision, objects }) => {
+    const failed = selectChanged(release.objects, objects).map(withoutCount).filter(hasOtherField);
+    if (failed.length === 0) return [];
+
+    const apply = ["kubectl", "apply", "-f", "-"];
+    const input = printObjects(
+      rendered.filter((object) => findSame(failed, object)),
+      name,
+    );
+    const run = async (): Promise<void> => {
+      const record = ["kubectl", "apply", "set-last-applied", "--create-annotation", "-f", "-"];
+      await tools.change(record, { input: printObjects(failed, name) });
+      await tools.change(apply, { input });
+      await tools.change(["kubectl", "annotate", "-f", "-", `${lastAppliedKey}-`], { input });
+    };
+    const purpose = `${failed.map(referTo).join(", ")} without the fields of revision ${revision}`;
+    return { text: `${commandText(apply)}  # ${purpose}`, run };
+  });
+}

@@ -1,0 +1,156 @@
+/** Plans `destroy` for a Helm release and the objects beside it. It goes by the release, not by the files. */
+
+import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
+import { sideOf } from "../../../review/changes/files/snapshot.ts";
+import { helmCommand, type Release } from "../../running/helm/release.ts";
+import {
+  findSame,
+  isWorkload,
+  type KubeObject,
+  titleOf,
+} from "../../running/kubernetes/objects.ts";
+import { Failure } from "../../running/tools.ts";
+import { type Built, type Destruction, type Refusal, type Step, stepOf } from "../installer.ts";
+import {
+  adviseDeletion,
+  readOwnObjects,
+  refuseDataInPods,
+  refuseOwnedClaims,
+  selectClaims,
+} from "../kubernetes/destruction.ts";
+import { viewObjects } from "../kubernetes/installed-side.ts";
+import type { Namespace } from "../kubernetes/namespace.ts";
+import { readRole } from "../kubernetes/pruning/leftovers.ts";
+import { deletionSteps } from "../kubernetes/removal.ts";
+import { asValuesFile, type Seen } from "./installed.ts";
+import {
+  hasKeepPolicy,
+  policyKey,
+  type ReleaseLeftovers,
+  sortReleaseLeftovers,
+} from "./leftovers.ts";
+import { recordSteps } from "./record.ts";
+
+/** Returns what `destroy` does. The caller has made sure that the release is ours. */
+export async function readReleaseDestruction(
+  built: Built,
+  namespace: Namespace,
+  seen: Seen,
+): Promise<Destruction> {
+  const { release, live, running, forbidden } = seen;
+  if (forbidden.length > 0) throw namespace.lackOfRights("get", forbidden);
+  const own = await readOwnObjects(namespace);
+
+  const files = release && [asValuesFile(release, namespace)];
+  const installed =
+    files && (await sideOf({ ...built.snapshot, files, counterpart: built.view.files })).value;
+  if (release && installed === undefined)
+    throw new Failure(
+      `the values of the release ${namespace.instance} do not show where its data is`,
+    );
+
+  // `helm uninstall` goes by the latest revision, and takes the policy from its record, not from the live object.
+  const latest =
+    release?.attempts.find(({ revision }) => revision === release.latest.revision) ?? release;
+  const doomed = (latest?.objects ?? []).filter((object) => !hasKeepPolicy(object));
+  const leftovers = sortReleaseLeftovers(live, doomed, [], namespace, true);
+  const spared = doomed.filter(
+    (object) => findSame(live, object) && !findSame(leftovers.going, object),
+  );
+
+  const views = [built.view, installed, viewObjects(live)].filter((view) => view !== undefined);
+  const claims = [
+    ...selectClaims(running, views).filter((claim) => !findSame(live, claim)),
+    ...live.filter(isClaim),
+  ];
+  const workloads = leftovers.going.filter(isWorkload);
+  return {
+    removed: [
+      ...(release ? [`Helm release ${namespace.instance}`] : []),
+      ...leftovers.going.map(titleOf),
+      ...own.removed,
+    ],
+    kept: [
+      ...new Set([
+        ...claims.map((claim) => `${titleOf(claim)}: holds data`),
+        ...leftovers.kept,
+        ...own.kept,
+      ]),
+    ],
+    unchecked: own.unchecked,
+    warnings: [],
+    refusals: [
+      ...own.refusals,
+      ...leftovers.refusals,
+      ...spared.filter(isClaim).map(refuseDoomedClaim),
+      ...refuseDataInPods(installed),
+      ...refuseOwnedClaims(running, live.filter(isWorkload)),
+      ...workloads.filter(dissolvesEtcd).map(refuseDissolution),
+    ],
+    steps: [
+      ...own.steps.first,
+      ...(release ? planUninstall(namespace, release, leftovers, spared) : []),
+      ...own.steps.last,
+    ],
+    dataDeletions: adviseDeletion(namespace, claims),
+  };
+}
+
+/** Milvus needs its stores to shut down. The release goes last, so that a second run knows what is left. */
+function planUninstall(
+  namespace: Namespace,
+  { latest }: Release,
+  { going, closed, forgotten }: ReleaseLeftovers,
+  spared: readonly KubeObject[],
+): readonly Step[] {
+  const protectedObjects = spared.map(({ metadata, ...object }) => ({
+    ...object,
+    metadata: { ...metadata, annotations: { ...metadata.annotations, [policyKey]: "keep" } },
+  }));
+  const roles = going.filter(readRole);
+  const others = going.filter(
+    (object) => !roles.includes(object) && (isWorkload(object) || forgotten.includes(object)),
+  );
+
+  return [
+    ...recordSteps(namespace, latest.revision, protectedObjects, `with \`${policyKey}: keep\``),
+    ...[closed, roles, others].flatMap((objects) => deletionSteps(namespace, objects)),
+    // A hook may delete anything.
+    stepOf(namespace.tools, [...helmCommand(namespace, "uninstall"), "--no-hooks"]),
+  ];
+}
+
+function isClaim({ kind }: KubeObject): boolean {
+  return kind === "PersistentVolumeClaim";
+}
+
+function refuseDoomedClaim(claim: KubeObject): Refusal {
+  return {
+    code: "deleted-claim",
+    reason: `Helm would delete ${titleOf(claim)} together with the release`,
+    remedy: [
+      `Give it the annotation \`${policyKey}: keep\` in the values, and run \`milvusc apply\` first.`,
+    ],
+  };
+}
+
+/** In Bitnami's own image, each member leaves etcd when its pod stops (bitnami/charts#5443). */
+function dissolvesEtcd({ spec }: KubeObject): boolean {
+  const { containers } = fieldsOf(fieldsOf(spec?.template).spec);
+  return listOf(containers)
+    .map(fieldsOf)
+    .some(
+      ({ image, lifecycle }) =>
+        /bitnami\w*\/etcd/.test(String(image)) && fieldsOf(lifecycle).preStop,
+    );
+}
+
+function refuseDissolution(workload: KubeObject): Refusal {
+  return {
+    code: "dissolved-etcd",
+    reason: `the members of ${titleOf(workload)} leave etcd when they stop, and would not start on their data again`,
+    remedy: [
+      "Write `set etcd.removeMemberOnContainerTermination false` in `target helm`, and run `milvusc apply` first.",
+    ],
+  };
+}

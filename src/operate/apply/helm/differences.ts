@@ -1,0 +1,120 @@
+/** Compares two renderings of the chart, and words the result for the plan. */
+
+import { changedPaths, fieldsOf, isSame, listOf } from "../../../compiler/read/fields.ts";
+import type { Change } from "../../../review/changes/kind.ts";
+import {
+  findSame,
+  isWorkload,
+  type KubeObject,
+  titleOf,
+} from "../../running/kubernetes/objects.ts";
+import { changedFields } from "../fields.ts";
+import { objectChange } from "../installer.ts";
+import { readRole } from "../kubernetes/pruning/leftovers.ts";
+
+const mostPaths = 3;
+
+/** Returns the objects of `now` that are new or changed. */
+export function selectChanged(
+  old: readonly KubeObject[],
+  now: readonly KubeObject[],
+): readonly KubeObject[] {
+  return now.filter((object) => !isSame(findSame(old, object), object));
+}
+
+/**
+ * Returns whether two renderings of equal values come from different templates. The same templates differ too: only an
+ * installation sets the stores up, and some subcharts draw the keys of their Secrets anew each time.
+ */
+export function hasOtherTemplates(old: readonly KubeObject[], now: readonly KubeObject[]): boolean {
+  const index = (objects: readonly KubeObject[]): unknown =>
+    Object.fromEntries(
+      objects
+        .filter(({ kind }) => kind !== "Job" && kind !== "Secret")
+        .map((object) => [titleOf(object), object]),
+    );
+  const isUnsteady = (key: string): boolean =>
+    key === "ETCD_INITIAL_CLUSTER_STATE" || key.startsWith("checksum/");
+
+  return changedPaths(index(old), index(now)).some((path) => !path.some(isUnsteady));
+}
+
+/** Returns one line for each changed object. It has no values, because a template may put a password anywhere. */
+export function describeObjects(
+  old: readonly KubeObject[],
+  now: readonly KubeObject[],
+): readonly string[] {
+  return selectChanged(old, now).flatMap((object) => {
+    const [title, earlier] = [titleOf(object), findSame(old, object)];
+    if (earlier === undefined) return `${title}: new`;
+
+    const isRelabelled = changedPaths(earlier, object).every(
+      ([top, key]) => top === "metadata" && key === "labels",
+    );
+    if (isRelabelled) return changedFields(earlier, object).map((line) => `${title}, ${line}`);
+    return `${title}: ${summarizeFields(earlier, object)}`;
+  });
+}
+
+function summarizeFields(old: unknown, now: unknown): string {
+  const all = changedPaths(old, now);
+  const telling = all.filter((path) => !path.includes("labels"));
+  const keys = [...new Set((telling.length > 0 ? telling : all).map(nameField))];
+  const more = keys.length > mostPaths ? ` and ${keys.length - mostPaths} more` : "";
+  return `${keys.slice(0, mostPaths).join(", ")}${more} changed`;
+}
+
+/** Such as `resources` or `env.TZ`, without the keys that lead to the container. */
+function nameField(path: readonly string[]): string {
+  const keys = path.filter((key) => !["spec", "template", "metadata"].includes(key));
+  const inner = keys[0] === "containers" && keys.length > 2 ? keys.slice(2) : keys;
+  return inner
+    .slice(0, ["env", "data", "annotations"].some((key) => key === inner[0]) ? 2 : 1)
+    .join(".");
+}
+
+/** Returns whether the change of a workload replaces its pods. */
+export function replacesPods(old: KubeObject, now: KubeObject): boolean {
+  return isWorkload(now) && changedPaths(old.spec?.template, now.spec?.template).length > 0;
+}
+
+/** Returns the restarts that only the rendering shows. `ranked` are the changes that the values show. */
+export function findOtherRestarts(
+  old: readonly KubeObject[],
+  now: readonly KubeObject[],
+  ranked: readonly Change[],
+): readonly Change[] {
+  const sections = ranked
+    .filter(({ code }) => code === "rolling-restart" || code === "replaced-together")
+    .flatMap(({ object }) => object.toLowerCase().replaceAll("coordinator", "coord").split(", "));
+  const isRanked = ({ metadata }: KubeObject): boolean =>
+    sections.some((section) => metadata.name.includes(`-${section.replace(/\W.*/, "")}`));
+
+  return now.flatMap((object) => {
+    const earlier = findSame(old, object);
+    if (earlier === undefined || !replacesPods(earlier, object) || isRanked(object)) return [];
+    return describeRestart(object, summarizeFields(earlier.spec?.template, object.spec?.template));
+  });
+}
+
+/** Returns the change for new pods of a workload. It is an outage if no old pod serves until a new one is ready. */
+export function describeRestart(workload: KubeObject, message: string): Change {
+  const { kind, spec = {} } = workload;
+  const { volumes } = fieldsOf(fieldsOf(spec.template).spec);
+  const role = readRole(workload);
+  const hasDisk =
+    kind === "StatefulSet" ||
+    listOf(volumes).some((volume) => fieldsOf(volume).persistentVolumeClaim);
+  const isLoneStore = role === undefined && hasDisk && (spec.replicas ?? 1) === 1;
+  const stopsFirst =
+    role === "standalone" || (role !== "cdc" && fieldsOf(spec.strategy).type === "Recreate");
+
+  if (isLoneStore || stopsFirst) return objectChange(titleOf(workload), message, "outage");
+  const why = "Its pods are replaced one after the other.";
+  return {
+    ...objectChange(titleOf(workload), message),
+    code: "rolling-restart",
+    why,
+    replacesContainers: true,
+  };
+}

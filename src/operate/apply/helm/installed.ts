@@ -1,0 +1,87 @@
+/** Reads the release with its live objects, and decides whether it is ours to change. */
+
+import { uniqueBy } from "../../../base/text/lists.ts";
+import type { Installation } from "../../../compiler/emit/charts/installation.ts";
+import type { YamlFile } from "../../../compiler/read/node.ts";
+import { isPending } from "../../running/helm/history.ts";
+import { helmCommand, type Release, readRelease } from "../../running/helm/release.ts";
+import { type KubeObject, titleOf } from "../../running/kubernetes/objects.ts";
+import type { Refusal } from "../installer.ts";
+import { installedFile } from "../kubernetes/installed-side.ts";
+import type { Namespace } from "../kubernetes/namespace.ts";
+import { managedRefusals, otherInstallerRefusals } from "../kubernetes/refusals.ts";
+import { runningKinds } from "../kubernetes/rollout.ts";
+
+export interface Seen {
+  readonly release: Release | undefined;
+  /** The live objects that the release or one of its failed revisions names. */
+  readonly live: readonly KubeObject[];
+  /** The resources among them that the user may not read, such as `roles`. */
+  readonly forbidden: readonly string[];
+  /** All workloads, pods and PVCs of the namespace. */
+  readonly running: readonly KubeObject[];
+}
+
+/** Returns the release, and what the namespace has. */
+export async function lookAtRelease(namespace: Namespace): Promise<Seen> {
+  const [release, running] = await Promise.all([
+    readRelease(namespace),
+    namespace.list(`${runningKinds},persistentvolumeclaims`),
+  ]);
+
+  const named = release ? [release, ...release.attempts].flatMap(({ objects }) => objects) : [];
+  const { objects, forbidden } = await namespace.tryFind(uniqueBy(named, titleOf));
+  return { release, running, live: objects, forbidden };
+}
+
+/** Returns the installed values as the file that they would have come from. */
+export function asValuesFile({ base, values }: Release, { name, instance }: Namespace): YamlFile {
+  const chart = base.chart.replace("milvus-", "");
+  return installedFile(
+    [values],
+    `# milvusc:place release=${instance} namespace=${name} chart=${chart}\n`,
+  );
+}
+
+/** Returns a refusal if Milvus is only a part of the release. `remedy` says what the user does instead. */
+export function refuseParent({ options }: Installation, remedy: string): readonly Refusal[] {
+  const parent = options.lastArgumentOf("parent");
+  if (parent === undefined) return [];
+
+  const reason = `Milvus is a part of the chart ${parent}, which only you can upgrade`;
+  return [{ code: "parent-chart", reason, remedy: [remedy] }];
+}
+
+/** Returns why this release is not ours to change. */
+export function refuseRelease(
+  { release, live, running }: Seen,
+  namespace: Namespace,
+  followsKilledRun: boolean,
+): readonly Refusal[] {
+  if (release === undefined) return otherInstallerRefusals(namespace, running);
+
+  const { latest, base } = release;
+  if (!/^milvus-\d/.test(latest.chart))
+    return [
+      {
+        code: "foreign-release",
+        reason: `the release ${namespace.instance} has the chart ${latest.chart}, whose objects would be deleted`,
+        remedy: [
+          "Name another `release` in `target helm`. If that chart includes Milvus, write `parent`.",
+        ],
+      },
+    ];
+
+  if (!isPending(latest) || followsKilledRun) return managedRefusals(live);
+  const undo =
+    base === latest
+      ? helmCommand(namespace, "uninstall")
+      : [...helmCommand(namespace, "rollback"), String(base.revision)];
+  return [
+    {
+      code: "pending-release",
+      reason: `another helm is changing the release ${namespace.instance} (${latest.status})`,
+      remedy: ["Wait for it. If it was killed, run:", `  ${namespace.advice(undo)}`],
+    },
+  ];
+}

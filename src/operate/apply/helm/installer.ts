@@ -1,0 +1,146 @@
+/** Installs the chart with `helm upgrade --install`, and the objects beside it. */
+
+import { layOutRelease } from "../../../../targets/helm/layout.ts";
+import type { Installation } from "../../../compiler/emit/charts/installation.ts";
+import { readManifest } from "../../running/helm/release.ts";
+import type { KubeObject } from "../../running/kubernetes/objects.ts";
+import type { Environment } from "../../running/tools.ts";
+import {
+  type Built,
+  type Destruction,
+  type Findings,
+  type Installed,
+  type Installer,
+  nothingInstalled,
+  type Progress,
+  type Refusal,
+  type Step,
+} from "../installer.ts";
+import { objectsOf, readApplied } from "../kubernetes/applied.ts";
+import { createPreflight, type Preflight } from "../kubernetes/checks/preflight.ts";
+import { NamespaceLock } from "../kubernetes/lock.ts";
+import { type Namespace, nameChartObjects, openNamespace } from "../kubernetes/namespace.ts";
+import { checkSecrets } from "../kubernetes/refusals.ts";
+import { progressOf, readRunning } from "../kubernetes/rollout.ts";
+import { checkSharedData } from "../kubernetes/shared-data.ts";
+import { withPasswords } from "../passwords.ts";
+import { refuseMissingChart } from "./chart.ts";
+import { readReleaseDestruction } from "./destruction.ts";
+import { lookAtRelease, refuseParent, refuseRelease } from "./installed.ts";
+import { planRelease, type ReleasePlan } from "./plan.ts";
+
+/** Returns the installer for the release that the files name. */
+export async function openHelm(built: Built, environment: Environment): Promise<Installer> {
+  return new Helm(built, await openNamespace(built.view, environment));
+}
+
+class Helm implements Installer {
+  readonly subject: string;
+  readonly doctorOptions: Installer["doctorOptions"];
+  readonly lock: NamespaceLock;
+  readonly #preflight: Preflight;
+  readonly #built: Built;
+  readonly #namespace: Namespace;
+  readonly #layout: Installation;
+  #plan: ReleasePlan | undefined;
+  /** The objects to wait for. Each step of a plan forgets them, because it may make a new revision. */
+  #awaited: readonly KubeObject[] | undefined;
+
+  constructor(built: Built, namespace: Namespace) {
+    this.subject = namespace.subject;
+    this.doctorOptions = namespace.doctorOptions;
+    this.lock = new NamespaceLock(namespace, true);
+    this.#preflight = createPreflight(namespace);
+    this.#built = built;
+    this.#namespace = namespace;
+    this.#layout = layOutRelease(built.resolved, built.view.target);
+  }
+
+  check(): Promise<Findings> {
+    return this.#preflight.check();
+  }
+
+  tryOut(): Promise<Findings> {
+    return this.#preflight.tryOut();
+  }
+
+  async progress(): Promise<Progress> {
+    this.#awaited ??= await readManifest(this.#namespace);
+    const running = await readRunning(this.#namespace);
+    return progressOf(this.#namespace, this.#awaited, running, this.#plan?.areStoresEmpty);
+  }
+
+  async read(): Promise<Installed> {
+    const [built, namespace, layout] = [this.#built, this.#namespace, this.#layout];
+    const values = withPasswords(built);
+    const ofParent = refuseParent(
+      layout,
+      "Run `milvusc build`, and upgrade that release as the top of values.yaml says.",
+    );
+    const obstacles =
+      ofParent.length > 0 ? ofParent : [...refuseMissingChart(built, layout), ...values.refusals];
+    if (obstacles.length > 0) return { ...nothingInstalled, refusals: obstacles };
+
+    const beside = objectsOf(built.view.files.slice(1));
+    const [seen, ...findings] = await Promise.all([
+      lookAtRelease(namespace),
+      checkSecrets(built, namespace),
+      checkSharedData(built, namespace),
+    ]);
+    const ofOwner = refuseRelease(seen, namespace, this.lock.followsKilledRun);
+    if (ofOwner.length > 0) return { ...nothingInstalled, refusals: ofOwner };
+
+    // Objects without a mark have their names from the installed values, which this edit may change.
+    const fullName = seen.release && nameChartObjects(seen.release.values, namespace.instance);
+    const owner = { ...namespace.owner, ...(fullName && { fullName }) };
+    const applied = await readApplied(namespace, beside, { owner });
+
+    const plan = await planRelease({ built, namespace, layout, values, beside, seen, applied });
+    this.#plan = plan;
+    this.#preflight.intend({
+      objects: plan.wanted,
+      removed: plan.removed ?? [],
+      writesSecrets: true,
+    });
+    this.#awaited = undefined;
+    return {
+      ...plan,
+      refusals: [plan, ...findings].flatMap(({ refusals }) => refusals),
+      unchecked: [plan, ...findings].flatMap(({ unchecked = [] }) => unchecked),
+      steps: plan.steps.map((step) => this.#forgetAwaited(step)),
+    };
+  }
+
+  async readDestruction(): Promise<Destruction> {
+    const ofParent = refuseParent(
+      this.#layout,
+      "Turn its dependency milvus off, and upgrade that release.",
+    );
+    if (ofParent.length > 0) return refuseDestruction(ofParent);
+
+    const seen = await lookAtRelease(this.#namespace);
+    const ofOwner = refuseRelease(seen, this.#namespace, this.lock.followsKilledRun);
+    if (ofOwner.length > 0) return refuseDestruction(ofOwner);
+    return await readReleaseDestruction(this.#built, this.#namespace, seen);
+  }
+
+  #forgetAwaited(step: Step): Step {
+    const run = (): Promise<void> => {
+      this.#awaited = undefined;
+      return step.run();
+    };
+    return { ...step, run };
+  }
+}
+
+function refuseDestruction(refusals: readonly Refusal[]): Destruction {
+  return {
+    refusals,
+    warnings: [],
+    unchecked: [],
+    removed: [],
+    kept: [],
+    steps: [],
+    dataDeletions: [],
+  };
+}

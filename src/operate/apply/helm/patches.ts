@@ -1,0 +1,119 @@
+/** Plans the fields that the chart has no value for: the patches that a Deployment lacks, and those that must go. */
+import {
+  chartSeconds,
+  drainFields,
+  graceFields,
+  type Patch,
+} from "../../../../targets/helm/header.ts";
+import { compareValues, type Fields, fieldsOf } from "../../../compiler/read/fields.ts";
+import type { Change } from "../../../review/changes/kind.ts";
+import { findSame, type KubeObject, titleOf } from "../../running/kubernetes/objects.ts";
+import { readRole } from "../kubernetes/pruning/leftovers.ts";
+import { describeRestart } from "./differences.ts";
+
+export interface PatchPlan {
+  readonly patches: readonly Patch[];
+  readonly changes: readonly Change[];
+  readonly fields: readonly string[];
+}
+
+const graceKey = "terminationGracePeriodSeconds";
+
+/** Returns the patches to run after the upgrade, each for only the Deployments that it changes. */
+export function planPatches(
+  wanted: readonly Patch[],
+  rendered: readonly KubeObject[],
+  live: readonly KubeObject[],
+): PatchPlan {
+  const deployments = rendered.filter(({ kind }) => kind === "Deployment");
+  const named = (name: string): KubeObject | undefined =>
+    deployments.find(({ metadata }) => metadata.name === name);
+  const lacks = (name: string, { fields }: Patch): boolean => {
+    const deployment = named(name);
+    return deployment !== undefined && !hasFields(findSame(live, deployment), fields);
+  };
+  const patches = [
+    ...wanted.map((patch) => ({
+      ...patch,
+      deployments: patch.deployments.filter((name) => lacks(name, patch)),
+    })),
+    ...planUndoing(wanted, deployments, live),
+  ].filter((patch) => patch.deployments.length > 0);
+
+  const effects = deployments.flatMap((deployment) => {
+    const current = findSame(live, deployment);
+    const own = patches.filter((patch) => patch.deployments.includes(deployment.metadata.name));
+    return current ? own.map((patch) => ({ deployment, current, patch })) : [];
+  });
+  return {
+    patches,
+    changes: effects.map(({ deployment, patch }) =>
+      describeRestart(deployment, `${patch.subject} changed`),
+    ),
+    fields: effects
+      .filter(({ patch }) => patch.subject === "stop timeout")
+      .map(({ current, patch }) => {
+        const [from, to] = [current, patch.fields].map(
+          (side) => readPod(side)[graceKey] ?? chartSeconds,
+        );
+        return `${titleOf(current)}, ${graceKey}: ${from} becomes ${to}`;
+      }),
+  };
+}
+
+/** Helm leaves a patched field alone, also when the program no longer has the patch. */
+function planUndoing(
+  wanted: readonly Patch[],
+  deployments: readonly KubeObject[],
+  live: readonly KubeObject[],
+): readonly Patch[] {
+  const select = (
+    subject: Patch["subject"],
+    isPatched: (object: KubeObject) => boolean,
+  ): readonly string[] =>
+    deployments
+      .filter((deployment) => {
+        const current = findSame(live, deployment);
+        return readRole(deployment) && current && isPatched(current);
+      })
+      .map(({ metadata }) => metadata.name)
+      .filter(
+        (name) =>
+          !wanted.some((patch) => patch.subject === subject && patch.deployments.includes(name)),
+      );
+
+  const hasGrace = (current: KubeObject): boolean =>
+    wasPatched(current, graceKey) && readPod(current)[graceKey] !== chartSeconds;
+  const hasDelay = (current: KubeObject): boolean =>
+    wasPatched(current, "preStop") && hasFields(current, drainFields("proxy"));
+
+  const why = "the program no longer has it";
+  return [
+    {
+      subject: "stop timeout",
+      deployments: select("stop timeout", hasGrace),
+      fields: graceFields(chartSeconds),
+      why,
+    },
+    {
+      subject: "delay before the stop",
+      deployments: select("delay before the stop", hasDelay),
+      fields: drainFields("proxy", null),
+      why,
+    },
+  ];
+}
+
+/** The server records who has set a field. One that a webhook or a copied chart has set is not ours to undo. */
+function wasPatched({ metadata: { managedFields = [] } }: KubeObject, key: string): boolean {
+  const managers = managedFields.filter((entry) => JSON.stringify(entry).includes(`"f:${key}"`));
+  return managers.length > 0 && managers.every(({ manager }) => manager === "kubectl-patch");
+}
+
+function hasFields(object: KubeObject | undefined, fields: object): boolean {
+  return compareValues(object, fields).every(({ after }) => after === undefined);
+}
+
+function readPod(workload: object): Fields {
+  return fieldsOf(fieldsOf(fieldsOf(fieldsOf(workload).spec).template).spec);
+}

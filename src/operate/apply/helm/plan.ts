@@ -1,0 +1,261 @@
+/** Decides what a release needs, from its whole values, the chart's rendering and the live objects. */
+import {
+  chartFile,
+  objectsFile,
+  patchCommand,
+  patchesOf,
+  type SetUpValue,
+  setUpValues,
+} from "../../../../targets/helm/header.ts";
+import { type Installation, subchartName } from "../../../compiler/emit/charts/installation.ts";
+import { applyFile } from "../../../compiler/emit/steps.ts";
+import { fieldsOf, isSame } from "../../../compiler/read/fields.ts";
+import type { Change } from "../../../review/changes/kind.ts";
+import { findSame, type KubeObject, titleOf } from "../../running/kubernetes/objects.ts";
+import { changedFields } from "../fields.ts";
+import { type Built, type Installed, type Refusal, type Step, stepOf } from "../installer.ts";
+import { type Applied, wakeAutoscaled } from "../kubernetes/applied.ts";
+import { refuseOwnedClaims } from "../kubernetes/destruction.ts";
+import { readDowngrade } from "../kubernetes/downgrade.ts";
+import { installedFile } from "../kubernetes/installed-side.ts";
+import type { Namespace } from "../kubernetes/namespace.ts";
+import { readRole } from "../kubernetes/pruning/leftovers.ts";
+import { deletionSteps, stopSteps } from "../kubernetes/removal.ts";
+import { progressOf } from "../kubernetes/rollout.ts";
+import type { WithPasswords } from "../passwords.ts";
+import { compareFiles } from "../plan.ts";
+import { downgradeCodes } from "../refusals.ts";
+import { type Rendering, renderChart } from "./chart.ts";
+import {
+  describeObjects,
+  findOtherRestarts,
+  hasOtherTemplates,
+  selectChanged,
+} from "./differences.ts";
+import { type Drift, readDrift, refuseRejectedObjects } from "./drift.ts";
+import { hasNeverServed, hasUnfinishedJob, isNewSubchart } from "./first-start.ts";
+import { asValuesFile, type Seen } from "./installed.ts";
+import { type ReleaseLeftovers, sortReleaseLeftovers } from "./leftovers.ts";
+import { type PatchPlan, planPatches } from "./patches.ts";
+import { noUpgrade, planUpgrade, upgradesOnServer } from "./steps.ts";
+
+export interface Situation {
+  readonly built: Built;
+  readonly namespace: Namespace;
+  readonly layout: Installation;
+  readonly values: WithPasswords;
+  readonly seen: Seen;
+  /** The objects of the second file, and the plan for them. */
+  readonly beside: readonly KubeObject[];
+  readonly applied: Applied;
+}
+
+export interface ReleasePlan extends Installed {
+  /** The objects of the chart and of the second file, after the steps. */
+  readonly wanted: readonly KubeObject[];
+  readonly areStoresEmpty: boolean;
+}
+
+interface Decision {
+  readonly drift: Drift;
+  /** Undefined if the release needs no upgrade. */
+  readonly rendering: Rendering | undefined;
+  readonly setUp: readonly SetUpValue[];
+  readonly areStoresEmpty: boolean;
+}
+
+/** Returns the plan for the release and the objects beside it. */
+export async function planRelease(situation: Situation): Promise<ReleasePlan> {
+  const { built, namespace, layout, values, seen, beside, applied } = situation;
+  const { release, live, running, forbidden } = seen;
+  const decision = await decideUpgrade(situation);
+  const { drift, rendering } = decision;
+
+  const recorded = release?.objects ?? [];
+  const rendered = rendering?.objects ?? recorded;
+  const leftovers = sortReleaseLeftovers(
+    live,
+    recorded,
+    rendered,
+    namespace,
+    namespace.tools.environment.prunes,
+  );
+  const patches = planPatches(patchesOf(layout), rendered, live);
+  const downgrade = await readDowngrade(built, namespace, live.filter(readRole), running);
+  // The server may also reject an unchanged object, such as a PVC that has grown since.
+  const doubtful = drift.unchecked.length > 0 ? rendered : selectChanged(recorded, rendered);
+  const [steps, rejections] = await Promise.all([
+    planSteps(situation, decision, rendered, leftovers, patches),
+    refuseRejectedObjects(namespace, doubtful, seen, upgradesOnServer(release, layout)),
+  ]);
+
+  const before = release && [asValuesFile(release, namespace), installedFile(applied.before)];
+  const after = [values.main, ...built.view.files.slice(1)];
+  const ranked = before && rendering ? await compareFiles(built.snapshot, before, after) : [];
+  const restarts = findOtherRestarts(recorded, rendered, ranked);
+  const drifted = drift.changes.filter(({ object }) => rendered.map(titleOf).includes(object));
+
+  return {
+    before,
+    after,
+    steps,
+    wanted: [...rendered, ...beside],
+    areStoresEmpty: decision.areStoresEmpty,
+    changes: release ? [...drifted, ...restarts, ...patches.changes, ...applied.changes] : [],
+    fields: [...describeUpgrade(situation, decision), ...patches.fields, ...applied.fields],
+    removed: [...leftovers.going.map(titleOf), ...applied.removed],
+    kept: [...leftovers.kept, ...applied.kept],
+    notes: describeState(seen, decision),
+    unchecked: [
+      ...forbidden.map((resource) => `the release's ${resource}: you may not get ${resource}`),
+      ...drift.unchecked,
+      ...applied.unchecked,
+    ],
+    refusals: [
+      ...(rendering?.refusals ?? []),
+      ...rejections,
+      ...beside.filter((object) => findSame(rendered, object)).map(refuseNamesake),
+      ...leftovers.refusals,
+      ...refuseOwnedClaims(running, leftovers.going),
+      ...applied.refusals,
+      ...downgrade.refusals,
+    ],
+    sources: [
+      ...values.sources,
+      { name: "values", text: JSON.stringify(release?.values ?? {}, null, 1) },
+    ],
+    isSettled: (change) =>
+      downgradeCodes.includes(change.code)
+        ? downgrade.isHarmless
+        : change.code === "dropped-replicas" ||
+          isStatefulSetDeleted(change, seen) ||
+          applied.isSettled(change),
+  };
+}
+
+/** Helm and kubectl would overwrite each other's object in each run. */
+function refuseNamesake(object: KubeObject): Refusal {
+  return {
+    code: "foreign-object",
+    reason: `both the chart and the file beside its values have a ${titleOf(object)}`,
+    remedy: ["Change the `alias` or the value that gives it this name."],
+  };
+}
+
+async function decideUpgrade(situation: Situation): Promise<Decision> {
+  const { built, namespace, layout, seen, beside } = situation;
+  const { release } = seen;
+  const values = situation.values.main.documents[0]?.value;
+  const render = (): Promise<Rendering> =>
+    renderChart(namespace.tools, built, layout, values, release);
+
+  // A published chart never changes, so for equal values the release has its rendering. A file can be replaced.
+  const isRenderingKnown = isSame(release?.values, values) && chartFile(layout) === undefined;
+  const [drift, early] = await Promise.all([
+    readDrift(namespace, seen, beside),
+    isRenderingKnown ? undefined : render(),
+  ]);
+
+  const isCurrent =
+    release?.latest.status === "deployed" &&
+    release.base.chart === `milvus-${layout.chart.version}` &&
+    isSame(release.values, early?.values ?? values) &&
+    (early === undefined ||
+      (early.objects !== undefined && !hasOtherTemplates(release.objects, early.objects))) &&
+    drift.changes.length + drift.unchecked.length === 0;
+  const { setUp, areStoresEmpty } = chooseSetUp(situation, isCurrent);
+
+  const rendering = isCurrent && setUp.length === 0 ? undefined : (early ?? (await render()));
+  return { drift, rendering, setUp, areStoresEmpty };
+}
+
+/** The values with which an upgrade sets up the stores that the first installation has not. */
+function chooseSetUp(
+  { built, namespace, layout, seen: { release, live, running } }: Situation,
+  isCurrent: boolean,
+): Pick<Decision, "setUp" | "areStoresEmpty"> {
+  // The first revision does it by itself, as long as no upgrade replaces it.
+  if (release === undefined || (isCurrent && release.latest.revision === 1))
+    return { setUp: [], areStoresEmpty: false };
+
+  const claims = running.filter(({ kind }) => kind === "PersistentVolumeClaim");
+  const areStoresEmpty = hasNeverServed(release, namespace.instance, live, claims);
+  // A proxy is ready without its queue, so Pulsar has evidence of its own.
+  const isQueueUnset = hasUnfinishedJob(release, live);
+
+  const own = fieldsOf(built.view.root.value);
+  const isAdded = (section: string): boolean =>
+    fieldsOf(release.values[section]).enabled === false &&
+    isNewSubchart(release, subchartName(section, layout), claims);
+  const setUp = setUpValues(layout)
+    .filter(
+      ({ store, path: [section] }) =>
+        areStoresEmpty || isAdded(section) || (store === "queue" && isQueueUnset),
+    )
+    .filter(({ path: [section, key] }) => fieldsOf(own[section])[key] === undefined);
+  return { setUp, areStoresEmpty };
+}
+
+async function planSteps(
+  { built: { folder }, namespace, layout, seen, beside, applied }: Situation,
+  { rendering, setUp }: Decision,
+  rendered: readonly KubeObject[],
+  { closed, stopped, forgotten, unprotected }: ReleaseLeftovers,
+  { patches }: PatchPlan,
+): Promise<readonly Step[]> {
+  const { tools } = namespace;
+  const { first, upgrade, last } = rendering
+    ? await planUpgrade(namespace, { layout, folder, seen, rendered, unprotected, setUp })
+    : noUpgrade;
+  // After an interrupted run, a role may have no replicas while its pods are still ending.
+  const running = stopped.filter(({ spec }) => rendering || spec?.replicas !== 0);
+
+  return [
+    ...(rendering?.steps ?? []),
+    ...first,
+    ...applied.steps.first,
+    ...deletionSteps(namespace, closed),
+    ...stopSteps(namespace, running),
+    ...upgrade,
+    ...(applied.differs ? [stepOf(tools, applyFile(objectsFile), folder)] : []),
+    ...patches.map((patch) => stepOf(tools, patchCommand(layout, patch))),
+    ...applied.steps.afterApply,
+    ...seen.live.flatMap((object) => wakeAutoscaled(namespace, object, [...rendered, ...beside])),
+    ...deletionSteps(namespace, forgotten),
+    ...(rendering ? [] : progressOf(namespace, rendered, seen.running).steps),
+    ...last,
+    ...applied.steps.last,
+  ];
+}
+
+function describeUpgrade(
+  { layout, values, seen: { release } }: Situation,
+  { rendering, drift }: Decision,
+): readonly string[] {
+  if (release === undefined || rendering === undefined) return [];
+
+  const [old, now] = [release.base.chart, `milvus-${layout.chart.version}`];
+  return [
+    ...(old === now ? [] : [`the chart: ${old} becomes ${now}`]),
+    ...changedFields(release.values, rendering.values, values.passwords),
+    ...drift.fields,
+    ...describeObjects(release.objects, rendering.objects ?? []),
+  ];
+}
+
+function describeState({ release }: Seen, { setUp }: Decision): readonly string[] {
+  const { revision, status = "deployed" } = release?.latest ?? {};
+  const failure = `Revision ${revision} of the release is ${status}.`;
+  const repair =
+    "A store has not been set up yet, so this upgrade does that: see `milvusc explain apply`.";
+  return [...(status === "deployed" ? [] : [failure]), ...(setUp.length > 0 ? [repair] : [])];
+}
+
+/** The help for a field that cannot change is to delete the StatefulSet, and to keep its pods. */
+function isStatefulSetDeleted({ code, object }: Change, { release, live }: Seen): boolean {
+  const isDeleted = (rendered: KubeObject): boolean =>
+    rendered.kind === "StatefulSet" &&
+    rendered.metadata.name.includes(object.toLowerCase()) &&
+    !findSame(live, rendered);
+  return code === "immutable-field" && (release?.objects.some(isDeleted) ?? false);
+}

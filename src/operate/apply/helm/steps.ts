@@ -1,0 +1,112 @@
+/** Puts the commands at the top of values.yaml in order with the other steps that a release needs. */
+import { type SetUpValue, upgradeCommand } from "../../../../targets/helm/header.ts";
+import { withRepeatedLogin } from "../../../../targets/helm/stores.ts";
+import type { Installation } from "../../../compiler/emit/charts/installation.ts";
+import { isPending } from "../../running/helm/history.ts";
+import type { Release } from "../../running/helm/release.ts";
+import type { KubeObject } from "../../running/kubernetes/objects.ts";
+import { printObjects } from "../../running/kubernetes/reader.ts";
+import { type Command, commandText, type Tools } from "../../running/tools.ts";
+import { type Step, stepOf } from "../installer.ts";
+import type { Namespace } from "../kubernetes/namespace.ts";
+import { deletionSteps, referTo } from "../kubernetes/removal.ts";
+import { prepareFields, removeFailedFields } from "./corrections.ts";
+import type { Seen } from "./installed.ts";
+import { policyKey } from "./leftovers.ts";
+import { nameRecord } from "./record.ts";
+
+export interface UpgradeRequest {
+  readonly layout: Installation;
+  readonly folder: string;
+  readonly seen: Seen;
+  readonly rendered: readonly KubeObject[];
+  /** The live objects that Helm must not delete. */
+  readonly unprotected: readonly KubeObject[];
+  readonly setUp: readonly SetUpValue[];
+}
+
+/** `first` stops no pod. The objects beside the release and the patches come between `upgrade` and `last`. */
+export type UpgradeSteps = Readonly<Record<"first" | "upgrade" | "last", readonly Step[]>>;
+
+export const noUpgrade: UpgradeSteps = { first: [], upgrade: [], last: [] };
+
+/** Returns `helm upgrade`, with what must run before and after it. */
+export async function planUpgrade(
+  namespace: Namespace,
+  request: UpgradeRequest,
+): Promise<UpgradeSteps> {
+  const { layout, folder, seen, rendered, unprotected, setUp } = request;
+  const { release, live } = seen;
+  const { tools } = namespace;
+
+  const isServerSide = upgradesOnServer(release, layout);
+  // The lock has created the namespace by then.
+  const command = [
+    ...upgradeCommand(layout, true),
+    ...(await chooseMethod(tools, layout, isServerSide)),
+  ];
+  const plain = stepOf(tools, command, folder);
+  if (release === undefined) return { ...noUpgrade, upgrade: [plain] };
+
+  const upgrade = { namespace, release, rendered, live, isServerSide };
+  const first = [
+    ...unblock(namespace, release),
+    ...protect(namespace, unprotected),
+    ...prepareFields(upgrade),
+  ];
+  const cleaning = removeFailedFields(upgrade);
+  if (setUp.length === 0) return { first, upgrade: [plain, ...cleaning], last: [] };
+
+  // The template of a Job cannot change.
+  const jobs = live.filter(({ kind }) => kind === "Job");
+  const options = setUp.flatMap(({ path, value }) => ["--set", `${path.join(".")}=${value}`]);
+  return {
+    first: [...first, ...deletionSteps(namespace, jobs)],
+    upgrade: [stepOf(tools, [...command, ...options], folder)],
+    // As permanent values, they would keep an etcd member with a new disk from joining.
+    last: [{ ...plain, needsReadyCluster: true }, ...cleaning],
+  };
+}
+
+/** Returns whether Helm uses server-side apply for the upgrade. The server rejects a variable that stands twice. */
+export function upgradesOnServer(release: Release | undefined, layout: Installation): boolean {
+  return release?.isServerSide === true && !withRepeatedLogin(layout);
+}
+
+async function chooseMethod(
+  tools: Tools,
+  layout: Installation,
+  isServerSide: boolean,
+): Promise<Command> {
+  // Helm 4 otherwise refuses each field that kubectl has set. The plan lists those.
+  if (isServerSide) return ["--force-conflicts"];
+  if (!withRepeatedLogin(layout)) return [];
+
+  const version = await tools.read(["helm", "version", "--short"]);
+  return version.startsWith("v3.") ? [] : ["--server-side=false"];
+}
+
+/** Helm does nothing while it has the record of a run that was killed. */
+function unblock(namespace: Namespace, { latest }: Release): readonly Step[] {
+  if (!isPending(latest)) return [];
+  const record = nameRecord(namespace, latest.revision);
+  return [
+    stepOf(namespace.tools, namespace.kubectl("delete", "secret", record, "--ignore-not-found")),
+  ];
+}
+
+/** An upgrade reads this annotation from the live object. */
+function protect(namespace: Namespace, objects: readonly KubeObject[]): readonly Step[] {
+  if (objects.length === 0) return [];
+
+  const annotation = ["--overwrite", `${policyKey}=keep`];
+  const text = commandText(namespace.kubectl("annotate", ...objects.map(referTo), ...annotation));
+  const input = printObjects(objects, namespace.name);
+  return [
+    {
+      text,
+      run: () =>
+        namespace.tools.change(["kubectl", "annotate", "-f", "-", ...annotation], { input }),
+    },
+  ];
+}

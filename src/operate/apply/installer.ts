@@ -1,0 +1,165 @@
+/** Defines `Installer`: how `apply` reads and changes the cluster of one target. */
+
+import type { SourceFile } from "../../base/text/source.ts";
+import type { OutputFile } from "../../compiler/emit/artifact.ts";
+import type { Resolved } from "../../compiler/model/origins.ts";
+import type { YamlFile } from "../../compiler/read/node.ts";
+import type { Snapshot } from "../../review/changes/files/snapshot.ts";
+import type { Change } from "../../review/changes/kind.ts";
+import type { ClusterView } from "../../review/changes/pair.ts";
+import { type Command, commandText, type Tools } from "../running/tools.ts";
+
+/** One cluster for one target, as this build makes it. The files need not be on the disk yet. */
+export interface Built {
+  readonly resolved: Resolved;
+  readonly snapshot: Snapshot;
+  readonly view: ClusterView;
+  /** The main file comes first. */
+  readonly files: readonly OutputFile[];
+  /** The output folder, as the user would type it. */
+  readonly folder: string;
+  /** Reads a file of the user by its path from that folder. */
+  read(path: string): SourceFile | undefined;
+  exists(path: string): boolean;
+}
+
+export interface Installer {
+  /** The namespace or the project, and the context, as a phrase. */
+  readonly subject: string;
+  /** Where the steps run, if not in the output folder. */
+  readonly folder?: string;
+  /** The options with which `milvusc doctor` looks at this cluster. */
+  readonly doctorOptions: Readonly<Record<string, string>>;
+  readonly lock: Lock;
+  read(): Promise<Installed>;
+  /** Looks for what would stop the steps of the last `read`, such as a taken port. It pulls and creates nothing. */
+  check(): Promise<Findings>;
+  /**
+   * Makes the checks that pull or create something, such as a trial of each new image. It runs under the lock, before
+   * the files are written and before the first step.
+   */
+  tryOut(): Promise<Findings>;
+  progress(): Promise<Progress>;
+  /** Reads what `destroy` would remove. */
+  readDestruction(): Promise<Destruction>;
+}
+
+export interface Findings {
+  readonly refusals: readonly Refusal[];
+  /** Sentences about what may go wrong. They stop nothing. */
+  readonly warnings: readonly string[];
+  /** What was not looked at, and why, such as `quotas: you may not list resourcequotas`. */
+  readonly unchecked: readonly string[];
+}
+
+export interface Destruction extends Findings {
+  /** What the steps remove, such as `Deployment proxy`. */
+  readonly removed: readonly string[];
+  /** What stays, and why, such as `PersistentVolumeClaim data-etcd-0: holds data`. */
+  readonly kept: readonly string[];
+  /** After the last step, the containers are gone. */
+  readonly steps: readonly Step[];
+  /** The commands with which the user can delete the data. */
+  readonly dataDeletions: readonly string[];
+}
+
+export interface Lock {
+  /** Whether an earlier run was cut off, so that a pending Helm release is its own, and nobody else's. */
+  followsKilledRun?: boolean;
+  /** Set if another job has the lock. */
+  refusal(): Promise<Refusal | undefined>;
+  /** Throws a `Failure` if somebody else was faster. */
+  take(): Promise<void>;
+  /** Throws a `Failure` if this run has lost the lock. */
+  check(): Promise<void>;
+  /** Does nothing unless this run holds the lock. */
+  release(): Promise<void>;
+}
+
+export interface Installed {
+  /** What is installed, as the files that it would have come from. Undefined if nothing is. */
+  readonly before: readonly YamlFile[] | undefined;
+  /** Milvus or a store is missing, so `before` takes from the new files where its data is. */
+  readonly isPartial?: boolean;
+  /** What is applied, if that is more than the emitted files. */
+  readonly after?: readonly YamlFile[];
+  /** The changes that a comparison of these files does not find. */
+  readonly changes: readonly Change[];
+  /** A line for each field that changes. */
+  readonly fields: readonly string[];
+  readonly notes: readonly string[];
+  readonly refusals: readonly Refusal[];
+  /** What has left the program, and is removed by the steps, such as `Ingress milvus`. */
+  readonly removed?: readonly string[];
+  /** What has left the program and stays, and why, such as `Ingress milvus: --no-prune`. */
+  readonly kept?: readonly string[];
+  readonly unchecked?: Findings["unchecked"];
+  /** Empty if the cluster is what the files say. */
+  readonly steps: readonly Step[];
+  /** Further texts with secrets that a tool or a message may quote. */
+  readonly sources?: readonly SourceFile[];
+  /** Whether the objection to a change no longer holds, because the user has done what its help says. */
+  isSettled?(change: Change): boolean;
+}
+
+export const nothingInstalled: Installed = {
+  before: undefined,
+  changes: [],
+  fields: [],
+  notes: [],
+  refusals: [],
+  steps: [],
+};
+
+export interface Refusal {
+  readonly code: string;
+  readonly reason: string;
+  /** Sentences, and indented commands. */
+  readonly remedy: readonly string[];
+}
+
+export interface Step {
+  /** The command as the user would type it. */
+  readonly text: string;
+  /** It runs only when the steps before it have brought the cluster up. */
+  readonly needsReadyCluster?: true;
+  /** It waits for containers itself, so their progress is shown while it runs. */
+  readonly isWatched?: true;
+  /** `signal` ends a watched step that waits for something which cannot heal. */
+  run(signal?: AbortSignal): Promise<void>;
+}
+
+export function stepOf(tools: Tools, command: Command, cwd?: string): Step {
+  return { text: commandText(command), run: (signal) => tools.change(command, { cwd, signal }) };
+}
+
+export interface Progress {
+  readonly ready: readonly string[];
+  readonly waiting: readonly string[];
+  /** Why components wait, as far as the platform knows. */
+  readonly causes?: readonly Cause[];
+  /** What the rollout needs to go on. */
+  readonly steps: readonly Step[];
+}
+
+export interface Cause {
+  /** One of `Progress.waiting`. */
+  readonly component: string;
+  /** One line. It has no counter and no time, because each new text is printed. */
+  readonly reason: string;
+  /** Set after a crash. Returns the last lines of the log. The caller hides the secrets that it knows. */
+  readLog?(): Promise<readonly string[]>;
+  /** Waiting cannot heal it, so the run ends. */
+  readonly isPermanent?: boolean;
+}
+
+/** A change that only the installed state shows. It has the code of the kind that `diff` would give it. */
+export function objectChange(
+  object: string,
+  message: string,
+  rank: "restart" | "outage" = "restart",
+): Change {
+  const why = "Requests may fail until the new containers are ready.";
+  const code = rank === "outage" ? "replaced-together" : "updated-in-place";
+  return { code, rank, object, message, why, source: "", causes: [] };
+}

@@ -1,0 +1,282 @@
+/** Plans what `kubectl apply` installs: all manifests, the operator's resource, or those beside a release. */
+
+import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
+import type { YamlFile } from "../../../compiler/read/node.ts";
+import type { Change } from "../../../review/changes/kind.ts";
+import { type DryRun, dryRunApply } from "../../running/kubernetes/dry-run.ts";
+import { findSame, type KubeObject, pluralize, titleOf } from "../../running/kubernetes/objects.ts";
+import { printObjects } from "../../running/kubernetes/reader.ts";
+import { commandText } from "../../running/tools.ts";
+import { changedFields } from "../fields.ts";
+import { objectChange, type Refusal, type Step, stepOf } from "../installer.ts";
+import { assembleInstalled } from "./installed-side.ts";
+import type { Namespace } from "./namespace.ts";
+import {
+  explainProtection,
+  isStore,
+  type Leftovers,
+  listCandidates,
+  readRole,
+  sortLeftovers,
+} from "./pruning/leftovers.ts";
+import type { Owner } from "./pruning/ownership.ts";
+import { foreignRefusals, managedRefusals } from "./refusals.ts";
+import { deletionSteps, referTo, replacementStep, stopSteps } from "./removal.ts";
+import { forgetCount, planUpdate, type Update } from "./updates.ts";
+
+export { installedFile } from "./installed-side.ts";
+
+export interface Applied {
+  /** The live objects that the files name. */
+  readonly live: readonly KubeObject[];
+  readonly leftovers: Leftovers;
+  /** What is installed, as files would have it. */
+  readonly before: readonly KubeObject[];
+  /** The objects of the files that must be applied. */
+  readonly outdated: readonly KubeObject[];
+  readonly differs: boolean;
+  /** Whether `before` takes Milvus or a store from the files, because it is missing. */
+  readonly isPartial: boolean;
+  /** A change for each missing object that `before` has all the same, and one for new marks. */
+  readonly changes: readonly Change[];
+  readonly fields: readonly string[];
+  readonly removed: readonly string[];
+  readonly kept: readonly string[];
+  readonly unchecked: readonly string[];
+  readonly refusals: readonly Refusal[];
+  /** The caller applies the files between `first` and `afterApply`. */
+  readonly steps: Readonly<Record<"first" | "afterApply" | "last", readonly Step[]>>;
+  /** Whether the steps do what the change asks the user to do. */
+  isSettled(change: Change): boolean;
+}
+
+export function objectsOf(files: readonly YamlFile[]): readonly KubeObject[] {
+  return files
+    .flatMap(({ documents }) => documents.map(({ value }) => value as KubeObject))
+    .filter(({ kind, metadata }) => kind !== undefined && metadata?.name !== undefined);
+}
+
+/** Returns what makes the namespace match `wanted`. No value is shown for which `passwords` has a key. */
+export async function readApplied(
+  namespace: Namespace,
+  wanted: readonly KubeObject[],
+  {
+    passwords,
+    owner = namespace.owner,
+  }: { readonly passwords?: unknown; readonly owner?: Owner } = {},
+): Promise<Applied> {
+  const { tools, name } = namespace;
+  const [live, candidates] = await Promise.all([
+    findLive(namespace, wanted),
+    listCandidates(namespace),
+  ]);
+  const dryRun = await dryRunApply(tools, name, wanted, live.objects);
+
+  const updates = wanted.flatMap((object) => {
+    const current = findSame(live.objects, object);
+    return current ? planUpdate(object, current, dryRun) : [];
+  });
+  const missing = wanted.filter(
+    (object) => !findSame(live.objects, object) && !live.unread.includes(object),
+  );
+  const outdated = [
+    ...updates.filter(({ outcome }) => outcome !== "same").map((update) => update.wanted),
+    // Kubernetes deletes a finished Job, and `kubectl apply` creates it again with the next change.
+    ...missing.filter(({ kind }) => kind !== "Job"),
+    ...live.unread,
+  ];
+  const created = outdated.length > 0 ? missing : [];
+
+  const leftovers = sortLeftovers(candidates.objects, wanted, owner, tools.environment.prunes);
+  const present = [...updates.map((update) => update.before), ...live.unread];
+  const before = assembleInstalled(present, missing, leftovers);
+  const owners = [...managedRefusals(live.objects), ...foreignRefusals(wanted, live.objects)];
+  const leftTitles = leftovers.own.map(titleOf);
+
+  return {
+    live: live.objects,
+    leftovers,
+    before,
+    outdated,
+    differs: outdated.length > 0,
+    isPartial: missing.some(
+      (object) => before.includes(object) && (isStore(object) || readRole(object)),
+    ),
+    changes: [
+      ...created.filter((object) => before.includes(object)).map(describeCreation),
+      ...describeMarks(updates),
+    ],
+    fields: [
+      ...created
+        .filter((object) => updates.length > 0 && !before.includes(object))
+        .map((object) => `${titleOf(object)}: new`),
+      ...describeUpdates(updates, passwords),
+    ],
+    removed: [...leftovers.closed, ...leftovers.lifted, ...leftovers.last].map(titleOf),
+    kept: leftovers.kept,
+    unchecked: [...describeUnanswered(dryRun), ...candidates.unchecked],
+    refusals: [
+      ...(owners.length > 0 ? owners : refuseRejected(dryRun, updates, leftovers)),
+      ...leftovers.stopped.flatMap(refuseProtectedRole),
+    ],
+    steps: planSteps(namespace, wanted, updates, leftovers, outdated.length > 0),
+    isSettled: ({ code, object }) =>
+      code === "left-in-place" && object.split(", ").every((title) => leftTitles.includes(title)),
+  };
+}
+
+/** `unread` are the objects that the user may not get. Without those that say where the data is, there is no plan. */
+async function findLive(
+  namespace: Namespace,
+  wanted: readonly KubeObject[],
+): Promise<Record<"objects" | "unread", readonly KubeObject[]>> {
+  const { objects, forbidden } = await namespace.tryFind(wanted);
+  const needed = forbidden.filter((resource) =>
+    /^(?:deployments|statefulsets|configmaps|milvuses)$/.test(resource),
+  );
+  if (needed.length > 0) throw namespace.lackOfRights("get", needed);
+
+  const unread = wanted.filter(
+    (object) => forbidden.includes(pluralize(object.kind)) && !findSame(objects, object),
+  );
+  return { objects, unread };
+}
+
+function describeCreation(object: KubeObject): Change {
+  return objectChange(titleOf(object), object.kind === "Job" ? "runs" : "new");
+}
+
+function describeMarks(updates: readonly Update[]): readonly Change[] {
+  if (!updates.some(({ outcome }) => outcome === "mark")) return [];
+  return [{ ...objectChange("annotations", "updated in place"), why: "No container is replaced." }];
+}
+
+function describeUpdates(updates: readonly Update[], passwords: unknown): readonly string[] {
+  const lines = updates
+    .filter(({ outcome }) => outcome === "changed")
+    .flatMap(({ wanted, sides, step }) => {
+      const hidden =
+        wanted.kind === "Secret"
+          ? { ...sides[0], ...sides[1], data: { ...sides[0].data, ...sides[1].data } }
+          : passwords;
+      const fields = changedFields(...sides, hidden).map((line) => `${titleOf(wanted)}, ${line}`);
+      if (step === "keep-replicas")
+        return [`${titleOf(wanted)}: keeps its replicas until the autoscaler acts`, ...fields];
+      return fields.length > 0 ? fields : [`${titleOf(wanted)}: changes`];
+    });
+
+  const marked = updates
+    .filter(({ outcome }) => outcome === "mark")
+    .map(({ live }) => titleOf(live));
+  const marking = `only the annotations of milvusc and kubectl change on ${marked.join(", ")}`;
+  return marked.length === 0 ? lines : [...lines, marking];
+}
+
+function describeUnanswered({ errors }: DryRun): readonly string[] {
+  const reasons = errors.filter(({ cause }) => cause !== "rejected").map(({ message }) => message);
+  if (reasons.length === 0) return [];
+
+  const isForbidden = errors.some(({ cause }) => cause === "forbidden");
+  const subject = `whether the server accepts the files${isForbidden ? ", and changes made by hand" : ""}`;
+  return [`${subject}: ${[...new Set(reasons)].join("; ")}`];
+}
+
+function refuseRejected(
+  { errors }: DryRun,
+  updates: readonly Update[],
+  { closed }: Leftovers,
+): readonly Refusal[] {
+  const recreated = updates
+    .filter(({ step }) => step === "recreate")
+    .map(({ live }) => titleOf(live));
+  // The first step frees the node ports and the host names of the old ways in.
+  const isFreed = (message: string): boolean =>
+    closed.some(({ kind, metadata, spec }) =>
+      kind === "Service"
+        ? listOf(spec?.ports).some((port) =>
+            message.includes(`: ${fieldsOf(port).nodePort}: provided port is already allocated`),
+          )
+        : message.endsWith(`already defined in ingress ${metadata.namespace}/${metadata.name}`),
+    );
+
+  return errors
+    .filter(({ cause, message }) => cause === "rejected" && !isFreed(message))
+    .filter(({ title }) => title === undefined || !recreated.includes(title))
+    .map(({ title = "an object of the files", message }) => ({
+      code: "rejected-object",
+      reason: `the server rejects ${title}: ${message}`,
+      remedy: ["Change the program, or ask the cluster's administrator about this rule."],
+    }));
+}
+
+function refuseProtectedRole(role: KubeObject): readonly Refusal[] {
+  const protection = explainProtection(role);
+  if (protection === undefined || role.spec?.replicas === 0) return [];
+
+  const reason = `${titleOf(role)} must stop before its successors start, but ${protection}`;
+  return [
+    {
+      code: "protected-role",
+      reason,
+      remedy: ["Remove it in a way that keeps its PVCs, and apply again."],
+    },
+  ];
+}
+
+function planSteps(
+  namespace: Namespace,
+  wanted: readonly KubeObject[],
+  updates: readonly Update[],
+  { closed, stopped, lifted, last }: Leftovers,
+  differs: boolean,
+): Applied["steps"] {
+  const select = (step: Update["step"]) => updates.filter((update) => update.step === step);
+  // After an interrupted run, a role may have no replicas while its pods are still ending.
+  const running = stopped.filter(({ spec }) => differs || spec?.replicas !== 0);
+
+  return {
+    first: [
+      ...deletionSteps(namespace, closed),
+      ...select("restore-rules").map((update) =>
+        replacementStep(namespace, update.live, "/spec", update.wanted.spec),
+      ),
+      ...stopSteps(namespace, running),
+      ...deletionSteps(
+        namespace,
+        select("recreate").map(({ live }) => live),
+      ),
+      ...keepReplicas(namespace, select("keep-replicas")),
+    ],
+    afterApply: [
+      ...deletionSteps(namespace, lifted),
+      ...updates.flatMap(({ live }) => wakeAutoscaled(namespace, live, wanted)),
+    ],
+    last: deletionSteps(namespace, last).map((step) => ({ ...step, needsReadyCluster: true })),
+  };
+}
+
+function keepReplicas({ tools, name }: Namespace, updates: readonly Update[]): readonly Step[] {
+  if (updates.length === 0) return [];
+
+  const records = updates.map(({ live }) => forgetCount(live));
+  const command = ["kubectl", "apply", "set-last-applied", "-f", "-"];
+  const text = `${commandText(command)}  # ${records.map(referTo).join(", ")} without \`replicas\``;
+  return [{ text, run: () => tools.change(command, { input: printObjects(records, name) }) }];
+}
+
+/** Returns the step that starts an autoscaled workload without replicas, which its autoscaler leaves alone. */
+export function wakeAutoscaled(
+  namespace: Namespace,
+  live: KubeObject,
+  wanted: readonly KubeObject[],
+): readonly Step[] {
+  if (live.spec?.replicas !== 0) return [];
+
+  return wanted
+    .filter(({ kind }) => kind === "HorizontalPodAutoscaler")
+    .filter(({ spec }) => fieldsOf(spec?.scaleTargetRef).name === live.metadata.name)
+    .map(({ spec }) =>
+      namespace.kubectl("scale", referTo(live), `--replicas=${spec?.minReplicas ?? 1}`),
+    )
+    .map((command) => stepOf(namespace.tools, command));
+}

@@ -1,0 +1,88 @@
+/** Whether the server knows each kind, and lets the user make each request. Dry runs of the requests tell. */
+
+import { groupBy, listed } from "../../../../base/text/lists.ts";
+import { type DryRunError, parseErrors } from "../../../running/kubernetes/dry-run.ts";
+import type { KubeObject } from "../../../running/kubernetes/objects.ts";
+import { printObjects } from "../../../running/kubernetes/reader.ts";
+import type { Command } from "../../../running/tools.ts";
+import type { Findings } from "../../installer.ts";
+import type { Namespace } from "../namespace.ts";
+import type { Situation } from "./situation.ts";
+
+const remediesByGroup: Readonly<Record<string, string>> = {
+  "monitoring.coreos.com": "Install the Prometheus operator, or remove `monitor` from the program.",
+  "gateway.networking.k8s.io":
+    "Install a release of the Gateway API that has them, or remove `gateway` from the program.",
+};
+
+/** Returns a refusal for each API group that the server lacks. */
+export function checkKinds({ objects, unknownKinds }: Situation): Partial<Findings> {
+  const unknown = objects.filter(({ kind }) => unknownKinds.includes(kind));
+  const refusals = [...groupBy(unknown, ({ apiVersion }) => apiVersion)].map(
+    ([apiVersion, same]) => ({
+      code: "missing-crd",
+      reason: `Kubernetes has no CRD for ${listed([...new Set(same.map(({ kind }) => kind))])} of ${apiVersion}`,
+      remedy: [
+        remediesByGroup[apiVersion.replace(/\/.*/, "")] ??
+          "Install the CRDs, or remove what needs them.",
+      ],
+    }),
+  );
+  return { refusals };
+}
+
+/** Returns a refusal that names the missing rights, because the steps would stop half-way. */
+export async function checkRights(
+  namespace: Namespace,
+  situation: Situation,
+): Promise<Partial<Findings>> {
+  const { removed, writesSecrets, errors } = situation;
+  const name = `milvusc-dry-run-${namespace.instance}`;
+  const records = ["ConfigMap", ...(writesSecrets ? ["Secret"] : [])].map(
+    (kind): KubeObject => ({ apiVersion: "v1", kind, metadata: { name } }),
+  );
+  const deleted = [`ConfigMap milvusc-lock-${namespace.instance}`, ...removed].map((title) =>
+    title.toLowerCase().replace(" ", "/"),
+  );
+
+  const ask = async (command: Command, input?: string): Promise<readonly DryRunError[]> => {
+    const ended = await namespace.tools.attempt(command, { input });
+    return ended.status === 0 ? [] : parseErrors(command, ended);
+  };
+  const [ofRecords, ofDeletions] = await Promise.all([
+    ask(
+      namespace.kubectl("create", "-f", "-", "--dry-run=server", "--validate=false"),
+      printObjects(records, namespace.name),
+    ),
+    ask(namespace.kubectl("delete", "--dry-run=server", "--ignore-not-found", ...deleted)),
+  ]);
+  return judgeRights([...ofRecords, ...errors, ...ofDeletions]);
+}
+
+/** Returns the findings for the server's answers. */
+export function judgeRights(errors: readonly DryRunError[]): Partial<Findings> {
+  const rights = [...new Set(errors.flatMap((error) => nameMissingRight(error) ?? []))];
+  if (rights.length === 0) return {};
+
+  // Whoever cannot take the lock changes nothing, and may still want the plan.
+  if (rights.includes("create configmaps"))
+    return { warnings: [`You can plan this, but not apply it: you may not ${rights.join(", ")}.`] };
+
+  const ofNamespace =
+    "If the namespace is not yours to manage, write `namespace NAME existing` in `target k8s`.";
+  const remedy = [
+    ...(rights.some((right) => right.endsWith(" namespaces")) ? [ofNamespace] : []),
+    "An administrator of Kubernetes can grant the rights.",
+  ];
+  return {
+    refusals: [{ code: "missing-right", reason: `you may not ${rights.join(", ")}`, remedy }],
+  };
+}
+
+/** Nobody may create a Role with more rights than they hold, and Pulsar's chart has a wide one. */
+function nameMissingRight({ cause, message }: DryRunError): string | undefined {
+  if (cause === "forbidden") return message.replace("you may not ", "");
+
+  const [, role] = /"([^"]+)" is forbidden: .*attempting to grant RBAC/.exec(message) ?? [];
+  return role && `grant the rights of the Role ${role} (escalate roles)`;
+}

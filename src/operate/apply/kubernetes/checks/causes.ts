@@ -1,0 +1,212 @@
+/** Says why a workload is not ready, in the words of Kubernetes. */
+
+import { uniqueBy } from "../../../../base/text/lists.ts";
+import { fieldsOf, listOf } from "../../../../compiler/read/fields.ts";
+import { pickCrashLines, searchedLines } from "../../../running/crash-log.ts";
+import { conditionOf, type KubeObject } from "../../../running/kubernetes/objects.ts";
+import type { Cause } from "../../installer.ts";
+import type { Namespace } from "../namespace.ts";
+import {
+  type ContainerStatus,
+  isCrashing,
+  isReady,
+  isTerminating,
+  lacksImage,
+  listContainers,
+  listStatuses,
+  parsePodSpec,
+  selectPods,
+} from "./pods.ts";
+
+type Reason = Omit<Cause, "component">;
+
+/** Only events tell of these. */
+const eventReasons = [
+  "FailedCreate",
+  "FailedMount",
+  "FailedAttachVolume",
+  "FailedCreatePodSandBox",
+  "ProvisioningFailed",
+];
+const recentSeconds = 30;
+const absentImage = /InvalidImageName|ErrImageNeverPull|code = NotFound|manifest unknown/;
+const shortestSecret = 4;
+
+/**
+ * Returns the distinct causes of a live workload. `live` may have the namespace's events. Only a fault of one of the
+ * `wantedImages` is permanent, because the others are on their way out.
+ */
+export function findCauses(
+  namespace: Namespace,
+  workload: KubeObject,
+  live: readonly KubeObject[],
+  wantedImages: readonly string[],
+): readonly Cause[] {
+  const pods = selectPods(workload, live);
+  const unready = pods.filter(
+    (pod) => !isReady(pod) && !isTerminating(pod) && pod.status?.phase !== "Succeeded",
+  );
+  const lacksPods = pods.length < Number(workload.spec?.replicas ?? 1);
+  const pending = unready.filter(({ status }) => status?.phase === "Pending");
+
+  const reasons = [
+    ...explainWorkload(namespace, workload),
+    ...unready.flatMap((pod) => explainPod(namespace, pod, wantedImages)),
+    ...explainEvents(
+      [...(lacksPods ? [workload] : []), ...pending],
+      live,
+      namespace.tools.environment.machine.now(),
+    ),
+    ...(pods.some(isTerminating) ? [{ reason: "an old pod is stopping" }] : []),
+  ];
+  return uniqueBy(reasons, ({ reason }) => reason).map((reason) => ({
+    component: workload.metadata.name,
+    ...reason,
+  }));
+}
+
+function explainWorkload(namespace: Namespace, workload: KubeObject): readonly Reason[] {
+  const { name } = workload.metadata;
+  const advise = (...words: readonly string[]): string =>
+    `Run \`${namespace.advice(namespace.kubectl(...words))}\``;
+  if (workload.spec?.paused === true)
+    return [
+      {
+        reason: `its rollout is paused. ${advise("rollout", "resume", `deployment/${name}`)}`,
+        isPermanent: true,
+      },
+    ];
+
+  const failed = conditionOf(workload, "Failed");
+  if (failed?.status === "True")
+    return [{ reason: `the Job has failed with ${failed.reason}`, isPermanent: true }];
+
+  const refusal = conditionOf(workload, "ReplicaFailure");
+  return refusal?.status === "True" ? [{ reason: shorten(refusal.message) }] : [];
+}
+
+function explainPod(
+  namespace: Namespace,
+  pod: KubeObject,
+  wantedImages: readonly string[],
+): readonly Reason[] {
+  const scheduling = conditionOf(pod, "PodScheduled");
+  if (/unbound immediate PersistentVolumeClaims/.test(String(scheduling?.message)))
+    return [{ reason: "waits for the volume of its PVC" }];
+  if (scheduling?.status === "False")
+    return [{ reason: `cannot be scheduled: ${shorten(scheduling.message)}` }];
+  if (pod.status?.reason)
+    return [{ reason: `${pod.status.reason}: ${shorten(pod.status.message)}` }];
+
+  const unready = listStatuses(pod).filter(({ ready }) => !ready);
+  return unready.flatMap((status): readonly Reason[] => {
+    const { waiting, running } = status.state ?? {};
+    const image = String(listContainers(pod).find(({ name }) => name === status.name)?.image);
+    if (lacksImage(status)) {
+      const isPermanent =
+        wantedImages.includes(image) && absentImage.test(`${waiting?.reason} ${waiting?.message}`);
+      return [
+        {
+          reason: `the image ${image} cannot be pulled: ${shorten(waiting?.message ?? waiting?.reason)}`,
+          isPermanent,
+        },
+      ];
+    }
+
+    if (isCrashing(status)) return [explainCrash(namespace, pod, status)];
+    if (waiting?.message) return [{ reason: `${waiting.reason}: ${shorten(waiting.message)}` }];
+    if (running === undefined) return [];
+
+    const isInit = parsePodSpec(pod).initContainers.some(({ name }) => name === status.name);
+    return [
+      { reason: isInit ? `runs the init container ${status.name}` : "runs, but is not ready yet" },
+    ];
+  });
+}
+
+function explainCrash(namespace: Namespace, pod: KubeObject, status: ContainerStatus): Reason {
+  const { exitCode, reason, message } =
+    status.state?.terminated ?? status.lastState?.terminated ?? {};
+  if (reason === "StartError")
+    return { reason: `the container ${status.name} cannot start: ${shorten(message)}` };
+
+  const event =
+    reason === "OOMKilled" ? "ran out of memory (OOMKilled)" : `exited with code ${exitCode}`;
+  return {
+    reason: `the container ${status.name} ${event}`,
+    readLog: () => readCrashLog(namespace, pod, status),
+  };
+}
+
+function explainEvents(
+  objects: readonly KubeObject[],
+  live: readonly KubeObject[],
+  now: number,
+): readonly Reason[] {
+  const uids = objects.map(({ metadata }) => metadata.uid);
+  const claims = objects
+    .flatMap(({ spec }) => listOf(spec?.volumes))
+    .map((volume) => fieldsOf(fieldsOf(volume).persistentVolumeClaim).claimName);
+
+  return live
+    .filter(({ kind }) => kind === "Event")
+    .map(fieldsOf)
+    .filter(({ reason, involvedObject, lastTimestamp }) => {
+      const { kind, name, uid } = fieldsOf(involvedObject);
+      const isRelated =
+        kind === "PersistentVolumeClaim" ? claims.includes(name) : uids.includes(String(uid));
+      const isRecent = now - Date.parse(String(lastTimestamp)) / 1000 < recentSeconds;
+      return isRelated && isRecent && eventReasons.includes(String(reason));
+    })
+    .map(({ message }) => ({ reason: shorten(message) }));
+}
+
+/** Without what differs from one attempt to the next. */
+function shorten(message: unknown): string {
+  return String(message)
+    .replace(/\s+/g, " ")
+    .replace(/^.*pods "[^"]+" is forbidden/, "its pod is refused")
+    .replace(/^Back-off pulling image "[^"]+": ErrImagePull: | "[\da-f]{64}"/, "")
+    .replace(/\.? (?:no new claims to deallocate|preemption:).*/, "");
+}
+
+async function readCrashLog(
+  namespace: Namespace,
+  pod: KubeObject,
+  { name, state }: ContainerStatus,
+): Promise<readonly string[]> {
+  const read = (...options: readonly string[]): Promise<string> =>
+    namespace.tools.read(
+      namespace.kubectl("logs", pod.metadata.name, `--container=${name}`, ...options),
+    );
+  const [log, secrets] = await Promise.all([
+    read(`--tail=${searchedLines}`, ...(state?.running ? ["--previous"] : [])),
+    readSecrets(namespace, pod),
+  ]);
+
+  return pickCrashLines(
+    secrets
+      .reduce((text, secret) => text.replaceAll(secret, "HIDDEN"), log)
+      .split("\n")
+      .filter((line) => line.trim() !== ""),
+  );
+}
+
+/** The values that the pod has in variables from Secrets. No file of the user has them. */
+async function readSecrets(namespace: Namespace, pod: KubeObject): Promise<readonly string[]> {
+  const names = listContainers(pod).flatMap(({ env, envFrom }) => [
+    ...env.flatMap(({ valueFrom }) => valueFrom?.secretKeyRef?.name ?? []),
+    ...envFrom.flatMap(({ secretRef }) => secretRef?.name ?? []),
+  ]);
+  const secrets = await namespace.find(
+    [...new Set(names)].map((name) => ({ apiVersion: "v1", kind: "Secret", metadata: { name } })),
+  );
+
+  return secrets
+    .flatMap(({ data }) => Object.values(data ?? {}))
+    .map((encoded) =>
+      new TextDecoder().decode(Uint8Array.from(atob(encoded), (byte) => byte.charCodeAt(0))).trim(),
+    )
+    .filter((value) => value.length >= shortestSecret)
+    .toSorted((a, b) => b.length - a.length);
+}

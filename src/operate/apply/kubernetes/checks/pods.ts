@@ -1,0 +1,179 @@
+/** The fields of pods and of their templates that the checks and the wait read. */
+import * as z from "zod/mini";
+import { type Fields, fieldsOf } from "../../../../compiler/read/fields.ts";
+import { quantityOf } from "../../../../compiler/read/kubernetes/resources.ts";
+import { conditionOf, type KubeObject, titleOf } from "../../../running/kubernetes/objects.ts";
+import { Failure } from "../../../running/tools.ts";
+
+// A chart renders `null` for what it leaves empty.
+const text = z.nullish(z.string());
+const map = z.nullish(z.record(z.string(), z.unknown()));
+const list = <T>(item: z.ZodMiniType<T>) =>
+  z.pipe(
+    z.nullish(z.array(item)),
+    z.transform((items) => items ?? []),
+  );
+
+const container = z.object({
+  name: z.string(),
+  image: z.string(),
+  imagePullPolicy: text,
+  restartPolicy: text,
+  resources: z.nullish(z.object({ requests: map, limits: map })),
+  env: list(
+    z.object({
+      valueFrom: z.nullish(z.object({ secretKeyRef: z.nullish(z.object({ name: text })) })),
+    }),
+  ),
+  envFrom: list(z.object({ secretRef: z.nullish(z.object({ name: text })) })),
+});
+
+const podSpec = z.object({
+  containers: list(container),
+  initContainers: list(container),
+  nodeSelector: map,
+  tolerations: list(
+    z.object({ key: text, operator: text, value: z.optional(z.unknown()), effect: text }),
+  ),
+  serviceAccountName: text,
+});
+
+const state = z.optional(
+  z.object({
+    waiting: z.optional(z.object({ reason: text, message: text })),
+    running: map,
+    terminated: z.optional(z.object({ exitCode: z.number(), reason: text, message: text })),
+  }),
+);
+
+const containerStatus = z.object({
+  name: z.string(),
+  ready: z.optional(z.boolean()),
+  started: z.optional(z.boolean()),
+  restartCount: z.number(),
+  state,
+  lastState: state,
+});
+
+const podStatus = z.object({
+  initContainerStatuses: list(containerStatus),
+  containerStatuses: list(containerStatus),
+});
+
+export type Container = z.infer<typeof container>;
+export type PodSpec = z.infer<typeof podSpec>;
+export type ContainerStatus = z.infer<typeof containerStatus>;
+
+function parse<T>(schema: z.ZodMiniType<T>, value: unknown, object: KubeObject): T {
+  const result = schema.safeParse(value ?? {});
+  if (result.success) return result.data;
+  throw new Failure(
+    `${titleOf(object)} has an invalid field: ${result.error.issues[0]?.path.join(".")}`,
+  );
+}
+
+/** Returns the pod template of a workload, a Job or a CronJob. */
+export function findTemplate({ spec }: KubeObject): Fields {
+  return fieldsOf(spec?.template ?? fieldsOf(fieldsOf(spec?.jobTemplate).spec).template);
+}
+
+/** Returns the `spec` of a pod, or that of the pods of a workload. */
+export function parsePodSpec(object: KubeObject): PodSpec {
+  return parse(podSpec, object.kind === "Pod" ? object.spec : findTemplate(object).spec, object);
+}
+
+/** Returns the containers of a pod or a workload, the init containers first. */
+export function listContainers(object: KubeObject): readonly Container[] {
+  const { initContainers, containers } = parsePodSpec(object);
+  return [...initContainers, ...containers];
+}
+
+/** Returns the states of a pod's containers, the init containers first. */
+export function listStatuses(pod: KubeObject): readonly ContainerStatus[] {
+  const { initContainerStatuses, containerStatuses } = parse(podStatus, pod.status, pod);
+  return [...initContainerStatuses, ...containerStatuses];
+}
+
+/** Returns the pods of a live workload. It goes by owners, because labels get copied. */
+export function selectPods(
+  workload: KubeObject,
+  live: readonly KubeObject[],
+): readonly KubeObject[] {
+  const { name, uid } = workload.metadata;
+  const isOwner = (owner: { kind: string; name: string; uid?: string }): boolean =>
+    owner.kind === "ReplicaSet"
+      ? workload.kind === "Deployment" && owner.name.replace(/-[^-]+$/, "") === name
+      : owner.uid === uid;
+  return live.filter(
+    ({ kind, metadata }) => kind === "Pod" && metadata.ownerReferences?.some(isOwner),
+  );
+}
+
+export function isReady(pod: KubeObject): boolean {
+  return conditionOf(pod, "Ready")?.status === "True";
+}
+
+export function isTerminating({ metadata }: KubeObject): boolean {
+  return metadata.deletionTimestamp !== undefined;
+}
+
+export function hasEnded({ status }: KubeObject): boolean {
+  return status?.phase === "Succeeded" || status?.phase === "Failed";
+}
+
+/** Returns whether the container has exited, and has not come up since. A finished init container counts as ready. */
+export function isCrashing({ ready, started, state, lastState }: ContainerStatus): boolean {
+  const isUp = ready === true || (state?.running !== undefined && started !== false);
+  return !isUp && (state?.terminated ?? lastState?.terminated) !== undefined;
+}
+
+/** Returns whether no process of the pod serves: it has not started, or it crashes. */
+export function isBroken(pod: KubeObject): boolean {
+  return !isReady(pod) && (pod.status?.phase === "Pending" || listStatuses(pod).some(isCrashing));
+}
+
+/** Returns whether the container waits because its node cannot get the image. */
+export function lacksImage({ state }: ContainerStatus): boolean {
+  return /^(?:ErrImage|ImagePull|InvalidImageName|RegistryUnavailable)/.test(
+    String(state?.waiting?.reason),
+  );
+}
+
+/** By keys such as `requests.memory`, in bytes, cores or pieces. */
+export type Amounts = ReadonlyMap<string, number>;
+
+/** Returns what the scheduler and a quota count for a pod. Init containers run in turn, unless they are sidecars. */
+export function sumResources({ containers, initContainers }: PodSpec): Amounts {
+  const sidecars = initContainers.filter(({ restartPolicy }) => restartPolicy === "Always");
+  const sums = new Map<string, number>();
+  for (const [key, amount] of [...containers, ...sidecars].flatMap(listResources))
+    sums.set(key, (sums.get(key) ?? 0) + amount);
+  for (const [key, amount] of initContainers.flatMap(listResources))
+    sums.set(key, Math.max(sums.get(key) ?? 0, amount));
+  return sums;
+}
+
+/** A limit is also the request, unless there is one. */
+function listResources({ resources }: Container): readonly (readonly [string, number])[] {
+  const { limits, requests } = resources ?? {};
+  return Object.entries({ limits, requests: { ...limits, ...requests } }).flatMap(
+    ([kind, amounts]) =>
+      Object.entries(amounts ?? {}).map(
+        ([name, amount]) => [`${kind}.${name}`, parseAmount(amount)] as const,
+      ),
+  );
+}
+
+/** Returns a quantity as a number, or 0 if there is none. */
+export function parseAmount(quantity: unknown): number {
+  return quantityOf(String(quantity)) || 0;
+}
+
+/** Returns an amount of this resource as Kubernetes would write it, rounded. */
+export function formatResource(key: string, amount: number): string {
+  const isBytes = /memory$|storage$|hugepages/.test(key);
+  const [size, unit] = amount >= 2 ** 30 ? [2 ** 30, "Gi"] : [2 ** 20, "Mi"];
+  return isBytes
+    ? `${Number((amount / size).toFixed(2))}${unit}`
+    : String(Number(amount.toFixed(3)));
+}

@@ -1,0 +1,81 @@
+/** The checks before the first change, for all installers on Kubernetes. */
+
+import { uniqueBy } from "../../../../base/text/lists.ts";
+import { fieldsOf } from "../../../../compiler/read/fields.ts";
+import type { Findings } from "../../installer.ts";
+import type { Namespace } from "../namespace.ts";
+import { checkKinds, checkRights } from "./access.ts";
+import { checkAdmission } from "./admission.ts";
+import { tryImages } from "./images.ts";
+import { checkNodes } from "./nodes.ts";
+import { checkQuotas } from "./quotas.ts";
+import { type Intent, readSituation, type Situation } from "./situation.ts";
+
+export interface Preflight {
+  /** Each `read` of the installer tells what its steps will do. */
+  intend(intent: Intent): void;
+  check(): Promise<Findings>;
+  tryOut(): Promise<Findings>;
+}
+
+/** Returns `check` and `tryOut` for an installer. */
+export function createPreflight(namespace: Namespace): Preflight {
+  let intent: Intent = { objects: [], removed: [] };
+  let situation: Situation | undefined;
+
+  return {
+    intend(latest): void {
+      intent = latest;
+    },
+
+    async check(): Promise<Findings> {
+      situation = await readSituation(namespace, intent);
+      return await checkSituation(namespace, situation);
+    },
+
+    async tryOut(): Promise<Findings> {
+      // The plan is still the one that was checked, or the run would have ended.
+      situation ??= await readSituation(namespace, intent);
+      return mergeFindings(await tryImages(namespace, situation));
+    },
+  };
+}
+
+async function checkSituation(namespace: Namespace, situation: Situation): Promise<Findings> {
+  const answers = await Promise.all([
+    checkRights(namespace, situation),
+    checkAdmission(namespace, situation),
+  ]);
+  return mergeFindings([
+    checkKinds(situation),
+    ...answers,
+    checkQuotas(situation),
+    checkNodes(situation),
+    nameOperatorGaps(situation),
+  ]);
+}
+
+function nameOperatorGaps({ objects, rollouts }: Situation): Partial<Findings> {
+  const resource = objects.find(({ kind }) => kind === "Milvus");
+  if (resource === undefined) return {};
+
+  const { pulsar, kafka } = fieldsOf(resource.spec?.dependencies);
+  const gaps = [
+    ...(rollouts.some(({ isEstimate }) => isEstimate)
+      ? ["Pod Security, and the pods of new stores"]
+      : []),
+    ...(fieldsOf(pulsar ?? kafka).inCluster ? ["the pods of the message queue"] : []),
+  ];
+  return { unchecked: gaps.map((gap) => `${gap}: the operator has no dry run`) };
+}
+
+function mergeFindings(parts: readonly Partial<Findings>[]): Findings {
+  return {
+    refusals: uniqueBy(
+      parts.flatMap(({ refusals = [] }) => refusals),
+      ({ reason }) => reason,
+    ),
+    warnings: [...new Set(parts.flatMap(({ warnings = [] }) => warnings))],
+    unchecked: [...new Set(parts.flatMap(({ unchecked = [] }) => unchecked))],
+  };
+}

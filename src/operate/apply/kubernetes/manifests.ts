@@ -1,0 +1,123 @@
+/** Installs plain manifests with `kubectl apply -k`. */
+
+import type { Files } from "../../../base/host/host.ts";
+import { applyFolder } from "../../../compiler/emit/steps.ts";
+import { fileOf } from "../../../compiler/read/node.ts";
+import { isWorkload, type KubeObject } from "../../running/kubernetes/objects.ts";
+import { printObjects } from "../../running/kubernetes/reader.ts";
+import type { Environment } from "../../running/tools.ts";
+import {
+  type Built,
+  type Installed,
+  type Installer,
+  nothingInstalled,
+  type Step,
+  stepOf,
+} from "../installer.ts";
+import { downgradeCodes } from "../refusals.ts";
+import { installedFile, objectsOf, readApplied } from "./applied.ts";
+import { createPreflight, type Preflight } from "./checks/preflight.ts";
+import { readManifestDestruction } from "./destruction.ts";
+import { readDowngrade } from "./downgrade.ts";
+import { NamespaceLock } from "./lock.ts";
+import { findOverlays, type Overlay } from "./manifests/find-overlays.ts";
+import { layOver } from "./manifests/overlay.ts";
+import { milvusIn, type Namespace, openNamespace } from "./namespace.ts";
+import { checkSecrets, otherInstallerRefusals } from "./refusals.ts";
+import { progressOf, readRunning, runningKinds } from "./rollout.ts";
+import { checkSharedData } from "./shared-data.ts";
+
+export async function openManifests(
+  built: Built,
+  environment: Environment,
+  disk: Files,
+): Promise<Installer> {
+  const namespace = await openNamespace(built.view, environment);
+  const emitted = objectsOf(built.view.files).filter(({ kind }) => kind !== "Kustomization");
+  const overlays = findOverlays(disk, built);
+  const { objects: wanted, refusal } = await layOver(namespace.tools, emitted, overlays);
+
+  const hasNamespace = wanted.some(({ kind }) => kind === "Namespace");
+  const preflight = createPreflight(namespace);
+  return {
+    subject: namespace.subject,
+    doctorOptions: namespace.doctorOptions,
+    lock: new NamespaceLock(namespace, hasNamespace),
+    read: async () =>
+      refusal
+        ? { ...nothingInstalled, refusals: [refusal] }
+        : await readManifests(built, namespace, wanted, overlays[0], preflight),
+    check: preflight.check,
+    tryOut: preflight.tryOut,
+    readDestruction: () => readManifestDestruction(built.view, namespace),
+    progress: async () => progressOf(namespace, wanted, await readRunning(namespace)),
+  };
+}
+
+async function readManifests(
+  built: Built,
+  namespace: Namespace,
+  wanted: readonly KubeObject[],
+  overlay: Overlay | undefined,
+  preflight: Preflight,
+): Promise<Installed> {
+  const [applied, running, secrets, sharing] = await Promise.all([
+    readApplied(namespace, wanted),
+    namespace.list(runningKinds),
+    checkSecrets(built, namespace, wanted),
+    checkSharedData(built, namespace),
+  ]);
+  preflight.intend({ objects: wanted, removed: applied.removed });
+
+  const installed = [...applied.live, ...applied.leftovers.own];
+  const isInstalled = installed.some(({ kind }) => kind !== "Namespace");
+  const roles = installed.filter((object) => isWorkload(object) && milvusIn(object));
+  const downgrade = await readDowngrade(built, namespace, roles, running);
+  const strangers = running.filter(
+    ({ metadata }) => metadata.labels?.["app.kubernetes.io/managed-by"] !== "milvusc",
+  );
+  const others = roles.length > 0 ? [] : otherInstallerRefusals(namespace, strangers);
+
+  const apply = overlay
+    ? overlayStep(namespace, wanted, overlay)
+    : stepOf(namespace.tools, applyFolder, built.folder);
+  const { first, afterApply, last } = applied.steps;
+  const update = applied.differs ? [apply] : progressOf(namespace, wanted, running).steps;
+  return {
+    before: isInstalled ? [installedFile(applied.before)] : undefined,
+    ...(overlay && { after: [fileOf({ name: "the rendered overlay", text: "" }, wanted)] }),
+    changes: isInstalled ? applied.changes : [],
+    fields: isInstalled ? applied.fields : [],
+    isPartial: applied.isPartial,
+    removed: applied.removed,
+    kept: applied.kept,
+    unchecked: [...applied.unchecked, ...secrets.unchecked, ...sharing.unchecked],
+    notes: overlay
+      ? [
+          `With the changes of ${overlay.file}. Its other resources are applied only if these pods need them.`,
+        ]
+      : [],
+    refusals: [
+      ...applied.refusals,
+      ...others,
+      ...downgrade.refusals,
+      ...sharing.refusals,
+      ...secrets.refusals,
+    ],
+    steps: [...first, ...update, ...afterApply, ...last],
+    isSettled: (change) =>
+      downgradeCodes.includes(change.code) ? downgrade.isHarmless : applied.isSettled(change),
+  };
+}
+
+function overlayStep(
+  { tools, name }: Namespace,
+  objects: readonly KubeObject[],
+  { file }: Overlay,
+): Step {
+  const command = ["kubectl", "apply", "-f", "-"];
+  return {
+    text: `${command.join(" ")}  # these files, with the changes of ${file}`,
+    run: () => tools.change(command, { input: printObjects(objects, name) }),
+  };
+}

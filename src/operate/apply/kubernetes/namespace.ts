@@ -1,0 +1,165 @@
+/** The namespace of the cluster, in the context that `apply` has named. */
+
+import { fullName } from "../../../../targets/helm/names.ts";
+import { type Fields, fieldsOf } from "../../../compiler/read/fields.ts";
+import { textAt } from "../../../compiler/read/node.ts";
+import type { View } from "../../../compiler/read/view.ts";
+import { subjectOf } from "../../doctor/analyse.ts";
+import { containersOf } from "../../doctor/collect/pods.ts";
+import { identityOf } from "../../doctor/system.ts";
+import { kubeconfig, type Pod } from "../../running/kubernetes/kinds.ts";
+import type { KubeObject } from "../../running/kubernetes/objects.ts";
+import {
+  parseObjects,
+  parseReading,
+  printObjects,
+  type Reading,
+} from "../../running/kubernetes/reader.ts";
+import {
+  type Command,
+  commandText,
+  type Environment,
+  Failure,
+  Tools,
+} from "../../running/tools.ts";
+import { instanceLabel, type Owner } from "./pruning/ownership.ts";
+
+export { instanceLabel };
+
+const asJson = ["--show-managed-fields", "--output=json"];
+const findCommand = ["kubectl", "get", "-f", "-", "--ignore-not-found", ...asJson];
+
+export class Namespace {
+  readonly tools: Tools;
+  readonly name: string;
+  /** The Helm release, the operator's resource or the cluster. */
+  readonly instance: string;
+  /** Undefined in a pod, where kubectl needs none. */
+  readonly context: string | undefined;
+  readonly owner: Owner;
+
+  /** Each call names the context, so that `kubectl config use-context` in another terminal cannot redirect one. */
+  constructor(view: View, environment: Environment, context: string | undefined) {
+    const milvus = view.workloads.find(({ product }) => product === "milvus");
+    const label = textAt(milvus?.node, "metadata", "labels", instanceLabel);
+    this.name = view.place.namespace?.text ?? "default";
+    this.instance = view.place.release?.text ?? label ?? "";
+    this.context = context;
+    this.owner = {
+      target: view.target,
+      namespace: this.name,
+      instance: this.instance,
+      fullName: readFullName(view, this.instance),
+    };
+    this.tools = new Tools(
+      environment,
+      context ? { kubectl: [`--context=${context}`], helm: [`--kube-context=${context}`] } : {},
+    );
+  }
+
+  get subject(): string {
+    const platform = { tool: "kubectl", context: this.context } as const;
+    return subjectOf({ platform, place: this.name, files: undefined });
+  }
+
+  get doctorOptions(): Readonly<Record<string, string>> {
+    const { name, instance, context } = this;
+    return { namespace: name, release: instance, ...(context && { context }) };
+  }
+
+  kubectl(...words: readonly string[]): Command {
+    return ["kubectl", "--namespace", this.name, ...words];
+  }
+
+  /** The command for the user to paste, with the context if `--context` has named one. */
+  advice([program = "", ...words]: Command): string {
+    const { context } = this.tools.environment;
+    const option = program === "helm" ? "--kube-context" : "--context";
+    return commandText([program, ...(context ? [option, context] : []), ...words]);
+  }
+
+  async list(kinds: string, ...options: readonly string[]): Promise<readonly KubeObject[]> {
+    const command = this.kubectl("get", kinds, ...options, ...asJson);
+    return parseObjects(command, await this.tools.read(command));
+  }
+
+  /** Returns the live objects with the kinds and names of these. */
+  async find(objects: readonly KubeObject[]): Promise<readonly KubeObject[]> {
+    if (objects.length === 0) return [];
+    return parseObjects(
+      findCommand,
+      await this.tools.read(findCommand, { input: this.#printNames(objects) }),
+    );
+  }
+
+  /** Returns what `list` does, but names what the user may not read instead of failing. */
+  async tryList(kinds: string, ...options: readonly string[]): Promise<Reading> {
+    const command = this.kubectl("get", kinds, ...options, ...asJson);
+    return parseReading(command, await this.tools.attempt(command));
+  }
+
+  /** Returns what `find` does, but names missing rights and CRDs instead of failing. */
+  async tryFind(objects: readonly KubeObject[]): Promise<Reading> {
+    if (objects.length === 0) return { objects: [], forbidden: [], unknownKinds: [] };
+    return parseReading(
+      findCommand,
+      await this.tools.attempt(findCommand, { input: this.#printNames(objects) }),
+    );
+  }
+
+  lackOfRights(verb: string, resources: readonly string[]): Failure {
+    return new Failure(
+      `you may not ${verb} ${resources.join(", ")} in the namespace ${this.name}`,
+      ["A plan needs that right. Ask the cluster's administrator for it."],
+    );
+  }
+
+  #printNames(objects: readonly KubeObject[]): string {
+    const names = objects.map(
+      ({ apiVersion, kind, metadata: { name, namespace = this.name } }) => ({
+        apiVersion,
+        kind,
+        metadata: { name, namespace },
+      }),
+    );
+    return printObjects(names, this.name);
+  }
+}
+
+function readFullName({ target, root }: View, instance: string): string {
+  return target === "helm"
+    ? nameChartObjects(fieldsOf(root.value), instance)
+    : `${instance}-milvus`;
+}
+
+/** Returns what the names of the chart's objects start with under these values. */
+export function nameChartObjects(
+  { fullnameOverride, nameOverride }: Fields,
+  release: string,
+): string {
+  return String(
+    fullnameOverride || fullName(release, nameOverride ? String(nameOverride) : undefined),
+  );
+}
+
+export async function openNamespace(view: View, environment: Environment): Promise<Namespace> {
+  if (environment.context !== undefined)
+    return new Namespace(view, environment, environment.context);
+
+  const command = ["kubectl", "config", "view", "--output=json"];
+  const config = await new Tools(environment).readAs(kubeconfig, command);
+  return new Namespace(view, environment, config["current-context"] || undefined);
+}
+
+interface MilvusContainer {
+  readonly component: string;
+  readonly image: string;
+}
+
+/** The container of Milvus in a pod, or in the pods of a workload. */
+export function milvusIn({ kind, metadata, spec }: KubeObject): MilvusContainer | undefined {
+  const pod = { metadata, spec: kind === "Pod" ? spec : fieldsOf(spec?.template).spec } as Pod;
+  return containersOf(pod, 0)
+    .map((container) => ({ ...identityOf(container), image: container.image }))
+    .find(({ role }) => role === "milvus");
+}

@@ -1,0 +1,137 @@
+/** Installs the resource of the Milvus operator, and the objects beside it. */
+
+import type { Files } from "../../../base/host/host.ts";
+import { applyFile } from "../../../compiler/emit/steps.ts";
+import { findSame, type KubeObject } from "../../running/kubernetes/objects.ts";
+import { commandText, type Environment } from "../../running/tools.ts";
+import {
+  type Built,
+  type Installed,
+  type Installer,
+  nothingInstalled,
+  type Step,
+  stepOf,
+} from "../installer.ts";
+import { withPasswords } from "../passwords.ts";
+import { downgradeCodes } from "../refusals.ts";
+import { installedFile, objectsOf, readApplied } from "./applied.ts";
+import { createPreflight, type Preflight } from "./checks/preflight.ts";
+import { readDowngrade } from "./downgrade.ts";
+import { NamespaceLock } from "./lock.ts";
+import { findOverlays } from "./manifests/find-overlays.ts";
+import { refuseOverlay } from "./manifests/overlay.ts";
+import { type Namespace, openNamespace } from "./namespace.ts";
+import { readOperatorDestruction } from "./operator/destruction.ts";
+import { planRemnants } from "./operator/remnants.ts";
+import { findResource, judgeResource, progressOfResource } from "./operator-rollout.ts";
+import { checkSecrets, milvusWorkloads, otherInstallerRefusals } from "./refusals.ts";
+import { runningKinds } from "./rollout.ts";
+import { checkSharedData } from "./shared-data.ts";
+
+export async function openOperator(
+  built: Built,
+  environment: Environment,
+  disk: Files,
+): Promise<Installer> {
+  const namespace = await openNamespace(built.view, environment);
+  const resource = objectsOf(built.view.files)[0] as KubeObject;
+  const refusals = findOverlays(disk, built).map((overlay) =>
+    refuseOverlay(overlay, "apply keeps them only for the target k8s"),
+  );
+
+  const preflight = createPreflight(namespace);
+  return {
+    subject: namespace.subject,
+    doctorOptions: namespace.doctorOptions,
+    lock: new NamespaceLock(namespace, true),
+    read: async () =>
+      refusals.length > 0
+        ? { ...nothingInstalled, refusals }
+        : await readOperator(built, namespace, preflight),
+    check: preflight.check,
+    tryOut: preflight.tryOut,
+    readDestruction: () => readOperatorDestruction(built, namespace, resource),
+    progress: () => progressOfResource(namespace, resource),
+  };
+}
+
+async function readOperator(
+  built: Built,
+  namespace: Namespace,
+  preflight: Preflight,
+): Promise<Installed> {
+  const { main, passwords, sources, refusals: passwordRefusals } = withPasswords(built);
+  if (passwordRefusals.length > 0) return { ...nothingInstalled, refusals: passwordRefusals };
+
+  const resource = objectsOf([main])[0] as KubeObject;
+  const beside = built.view.files.slice(1);
+  const [live, applied, running, secrets, sharing] = await Promise.all([
+    findResource(namespace, resource),
+    readApplied(namespace, [resource, ...objectsOf(beside)], { passwords }),
+    namespace.list(runningKinds),
+    checkSecrets(built, namespace),
+    checkSharedData(built, namespace),
+  ]);
+  preflight.intend({ objects: [resource, ...objectsOf(beside)], removed: applied.removed });
+
+  const isBeside = ({ kind }: KubeObject): boolean => kind !== resource.kind;
+  const written = live && findSame(applied.before, resource);
+  const remnants = await planRemnants(built.view, namespace, { live, written, wanted: resource });
+  const downgrade = await readDowngrade(
+    built,
+    namespace,
+    milvusWorkloads(namespace, running),
+    running,
+  );
+  const owners = live ? [] : otherInstallerRefusals(namespace, running);
+  const applyBeside = built.files
+    .slice(1, 2)
+    .map(({ path }) => stepOf(namespace.tools, applyFile(path), built.folder));
+
+  return {
+    before: written && [installedFile([written]), installedFile(applied.before.filter(isBeside))],
+    after: [main, ...beside],
+    changes: live ? applied.changes : [],
+    fields: [...applied.fields, ...remnants.fields],
+    removed: [...applied.removed, ...remnants.removed],
+    kept: [...applied.kept, ...remnants.kept],
+    unchecked: [applied, remnants, secrets, sharing].flatMap(({ unchecked }) => unchecked),
+    notes: [],
+    refusals: [
+      ...(owners.length > 0 ? owners : applied.refusals),
+      ...downgrade.refusals,
+      ...sharing.refusals,
+      ...secrets.refusals,
+    ],
+    steps: [
+      ...applied.steps.first,
+      ...(applied.outdated.includes(resource)
+        ? [resourceStep(built, namespace)]
+        : (await judgeResource(namespace, live, running)).steps),
+      ...(applied.outdated.some(isBeside) ? applyBeside : []),
+      ...remnants.steps,
+      ...applied.steps.afterApply,
+      ...applied.steps.last,
+    ],
+    sources,
+    isSettled: (change) =>
+      downgradeCodes.includes(change.code)
+        ? downgrade.isHarmless
+        : applied.isSettled(change) || remnants.isSettled(change),
+  };
+}
+
+function resourceStep({ view, files, folder: cwd }: Built, { tools }: Namespace): Step {
+  const file = files[0]?.path ?? "";
+  if (view.passwords === undefined) return stepOf(tools, applyFile(file), cwd);
+
+  const patch = [
+    ...["kubectl", "patch", "--local", "-f", file, "--type", "merge"],
+    ...["--patch-file", view.passwords.replace(/^-/, "./-"), "-o", "yaml"],
+  ];
+  const apply = ["kubectl", "apply", "-f", "-"];
+  return {
+    text: `${commandText(patch)} | ${commandText(apply)}`,
+    run: async () => await tools.change(apply, { input: await tools.read(patch, { cwd }) }),
+  };
+}

@@ -1,0 +1,112 @@
+/** Removes what the operator leaves in its own objects after it has left the resource, such as a variable. */
+import { leftovers } from "../../../../../targets/operator/leftovers.ts";
+import { fieldsOf } from "../../../../compiler/read/fields.ts";
+import type { View } from "../../../../compiler/read/view.ts";
+import type { Change } from "../../../../review/changes/kind.ts";
+import { type KubeObject, titleOf } from "../../../running/kubernetes/objects.ts";
+import { type Step, stepOf } from "../../installer.ts";
+import type { Namespace } from "../namespace.ts";
+import { deletionSteps, waitForNone } from "../removal.ts";
+import { isObserved } from "../rollout.ts";
+
+export interface Remnants
+  extends Record<"fields" | "removed" | "kept" | "unchecked", readonly string[]> {
+  /** They follow the new resource. */
+  readonly steps: readonly Step[];
+  isSettled(change: Change): boolean;
+}
+
+interface Resources {
+  readonly live: KubeObject | undefined;
+  /** The live one as a file would have it. */
+  readonly written: KubeObject | undefined;
+  readonly wanted: KubeObject;
+}
+
+/** Returns the steps that `diff` would ask the user to run. They touch only the resource, and what it owns. */
+export async function planRemnants(
+  view: View,
+  namespace: Namespace,
+  { live, written, wanted }: Resources,
+): Promise<Remnants> {
+  if (live === undefined)
+    return { fields: [], removed: [], kept: [], unchecked: [], steps: [], isSettled: () => false };
+
+  const { objects, forbidden } = await namespace.tryList("deployments,services,ingresses");
+  const owned = [live, ...objects.filter((object) => isOwnedBy(object, live))];
+  const titles = owned.map(titleOf);
+
+  const roles = view.workloads.filter(({ product }) => product === "milvus");
+  const remnants = leftovers(
+    written,
+    wanted,
+    roles.map(({ component }) => component),
+  );
+  const edits = remnants
+    .map((edit) => ({
+      ...edit,
+      names: edit.names.filter((name) => titles.includes(`${edit.kind} ${name}`)),
+    }))
+    .filter(({ verb, names }) => verb !== "delete" && names.length > 0);
+
+  // The Ingress is looked for in the cluster, because it may have left the resource long ago.
+  const hasIngress = Object.values(fieldsOf(wanted.spec?.components)).some(
+    (role) => fieldsOf(role).ingress,
+  );
+  const ingresses = hasIngress ? [] : owned.filter(({ kind }) => kind === "Ingress");
+  const { prunes } = namespace.tools.environment;
+
+  const deletions = deletionSteps(namespace, prunes ? ingresses : []);
+  const patches = edits.map(({ verb, kind, names, options }) => ({
+    ...stepOf(namespace.tools, namespace.kubectl(verb, kind.toLowerCase(), ...names, ...options)),
+    restsOnOldResource: true,
+  }));
+  return {
+    fields: edits.flatMap(({ kind, names, what }) =>
+      names.map((name) => `${kind} ${name}: loses ${what}`),
+    ),
+    removed: prunes ? ingresses.map(titleOf) : [],
+    kept: prunes ? [] : ingresses.map((ingress) => `${titleOf(ingress)}: --no-prune`),
+    unchecked: forbidden.map(
+      (resource) => `what the operator has left: you may not list ${resource}`,
+    ),
+    steps: [...deletions, ...patches].map((step) => afterOperator(namespace, live, step)),
+    isSettled: ({ code, object }) =>
+      code === "left-in-place" &&
+      forbidden.length === 0 &&
+      remnants.some(({ what }) => what === object),
+  };
+}
+
+/**
+ * Returns the steps that only the earlier plan can know, and then the current ones. Once a script has applied the new
+ * resource, nothing tells what has left it.
+ */
+export function withEarlierRemnants(
+  earlier: readonly Step[],
+  current: readonly Step[],
+): readonly Step[] {
+  const forgotten = earlier.filter(
+    (step) => "restsOnOldResource" in step && !current.some(({ text }) => text === step.text),
+  );
+  return [...forgotten, ...current];
+}
+
+/** Returns whether Kubernetes deletes the object together with `owner`. */
+export function isOwnedBy({ metadata }: KubeObject, owner: KubeObject): boolean {
+  return metadata.ownerReferences?.some(({ uid }) => uid === owner.metadata.uid) ?? false;
+}
+
+/** While the operator still works from the old resource, it puts back what the step removes. */
+function afterOperator(namespace: Namespace, resource: KubeObject, step: Step): Step {
+  const run = async (): Promise<void> => {
+    await waitForNone(namespace, "not yet seen by the operator", async () =>
+      (await namespace.find([resource])).filter((current) => !isObserved(current)),
+    );
+
+    // A rollback creates the resource anew, and nothing is left in that one.
+    const [current] = await namespace.find([resource]);
+    if (current?.metadata.uid === resource.metadata.uid) await step.run();
+  };
+  return { ...step, run };
+}

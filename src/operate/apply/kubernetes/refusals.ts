@@ -1,0 +1,223 @@
+/** What keeps `apply` from changing a namespace, whichever installer it uses. */
+
+import { listed } from "../../../base/text/lists.ts";
+import { layOut } from "../../../compiler/emit/kubernetes/layout.ts";
+import { listRequiredObjects } from "../../../compiler/emit/kubernetes/requirements.ts";
+import { withoutGivenLogins } from "../../../compiler/emit/own-values/passwords.ts";
+import { ownerKey } from "../../../compiler/model/owner-mark.ts";
+import { fieldsOf } from "../../../compiler/read/fields.ts";
+import { objectsView } from "../../../compiler/read/kubernetes/objects.ts";
+import { nodeOf } from "../../../compiler/read/node.ts";
+import {
+  findSame,
+  isWorkload,
+  type KubeObject,
+  pluralize,
+  titleOf,
+} from "../../running/kubernetes/objects.ts";
+import type { Built, Findings, Refusal } from "../installer.ts";
+import { instanceLabel, milvusIn, type Namespace } from "./namespace.ts";
+import { managerLabel } from "./pruning/ownership.ts";
+
+/** Returns Argo CD or Flux, if one of them has put its name on the object. */
+export function managerOf({ metadata }: KubeObject): string | undefined {
+  const { labels = {}, annotations = {}, managedFields = [] } = metadata;
+  const kustomization = labels["kustomize.toolkit.fluxcd.io/name"];
+  const release = labels["helm.toolkit.fluxcd.io/name"];
+  if (kustomization) return `Flux (Kustomization ${kustomization})`;
+  if (release) return `Flux (HelmRelease ${release})`;
+
+  const application =
+    annotations["argocd.argoproj.io/tracking-id"]?.replace(/:.*/, "") ??
+    labels["argocd.argoproj.io/instance"];
+  if (application) return `Argo CD (application ${application})`;
+  return managedFields.some(({ manager }) => manager === "argocd-controller")
+    ? "Argo CD"
+    : undefined;
+}
+
+export function managedRefusals(objects: readonly KubeObject[]): readonly Refusal[] {
+  // A platform team may deploy the namespace, and leave what is in it to others.
+  const managed = objects.filter((object) => object.kind !== "Namespace" && managerOf(object));
+  const [first] = managed;
+  if (first === undefined) return [];
+
+  const more = managed.length > 1 ? ` and ${managed.length - 1} more` : "";
+  return [
+    {
+      code: "gitops-owner",
+      reason: `${managerOf(first)} owns ${titleOf(first)}${more}, and would undo the change`,
+      remedy: ["Run `milvusc build`, and commit the files: see `milvusc explain gitops`."],
+    },
+  ];
+}
+
+/** Returns a refusal if a neighbour in the namespace has taken one of our plain names, such as `minio`. */
+export function foreignRefusals(
+  wanted: readonly KubeObject[],
+  live: readonly KubeObject[],
+): readonly Refusal[] {
+  const foreign = live.filter((object) => {
+    if (["Namespace", "Milvus", "PersistentVolumeClaim"].includes(object.kind)) return false;
+    const ours = findSame(wanted, object)?.metadata;
+    const { labels, annotations } = object.metadata;
+
+    const [ourOwner, theirOwner] = [ours?.annotations, annotations].map(
+      (all) => all?.[ownerKey]?.split(":")[0],
+    );
+    if (ourOwner !== undefined && theirOwner !== undefined) return ourOwner !== theirOwner;
+    return [managerLabel, instanceLabel].some(
+      (label) => ours?.labels?.[label] !== undefined && labels?.[label] !== ours.labels[label],
+    );
+  });
+  if (foreign.length === 0) return [];
+
+  return [
+    {
+      code: "foreign-object",
+      reason: `the files would overwrite what is not of this cluster: ${listed(foreign.map(titleOf))}`,
+      remedy: [
+        "Give the cluster a namespace of its own, or delete these objects if nobody needs them.",
+      ],
+    },
+  ];
+}
+
+/** The Deployments and StatefulSets that run a Milvus under the name of this cluster. */
+export function milvusWorkloads(
+  { instance }: Namespace,
+  objects: readonly KubeObject[],
+): readonly KubeObject[] {
+  return objects.filter(
+    (object) =>
+      isWorkload(object) &&
+      object.metadata.labels?.[instanceLabel] === instance &&
+      milvusIn(object),
+  );
+}
+
+/** For a cluster that this installer has not installed. Applying would start a second one, without the data. */
+export function otherInstallerRefusals(
+  namespace: Namespace,
+  objects: readonly KubeObject[],
+): readonly Refusal[] {
+  const workloads = milvusWorkloads(namespace, objects);
+  const managed = managedRefusals(workloads);
+  if (workloads.length === 0 || managed.length > 0) return managed;
+
+  const names = listed(workloads.map(titleOf));
+  return [
+    {
+      code: "other-installer",
+      reason: `a Milvus named ${namespace.instance} runs here, but was installed in another way (${names})`,
+      remedy: [
+        "Use the target that installed it, or give this cluster another name or namespace.",
+        "To change the target and keep the data, see `milvusc explain moving-data`.",
+      ],
+    },
+  ];
+}
+
+interface Requirement {
+  readonly kind: string;
+  readonly name: string;
+  readonly keys: readonly string[];
+}
+
+/** The Secrets and ConfigMaps that the pods need, and that the user creates. */
+function requirementsOf({ resolved, view }: Built, instance: string): readonly Requirement[] {
+  const program = withoutGivenLogins(resolved.deployment, view.target);
+  const { deployment } = layOut(program, view.target);
+  const ofProgram = [
+    ...deployment.secrets.map(({ name, keys }) => ({
+      kind: "Secret",
+      name,
+      keys: keys.map(({ key }) => key),
+    })),
+    ...deployment.components
+      .flatMap(({ mounts = [] }) => mounts.flatMap(({ object }) => object ?? []))
+      .map(({ kind, name, key }) => ({
+        kind: kind === "secret" ? "Secret" : "ConfigMap",
+        name,
+        keys: key === undefined ? [] : [key],
+      })),
+  ];
+
+  // Own values and pull secrets add more. A chart creates the Secrets that are named after the release.
+  const documents = view.files.flatMap((file) => file.documents);
+  const needed = documents.map(({ value, at }) => nodeOf(withoutOptional(value), at));
+  const ofFiles = objectsView(needed)
+    .required.map((title) => title.replace("Secret ", ""))
+    .filter((name) => view.target === "k8s" || !name.startsWith(`${instance}-`))
+    .map((name) => ({ kind: "Secret", name, keys: [] }));
+  return [...ofProgram, ...ofFiles];
+}
+
+/** cert-manager creates the Secret of an Ingress only once the Ingress exists. */
+function withoutOptional(document: unknown): unknown {
+  const keep = (key: string, value: unknown): unknown => {
+    const { kind, optional } = fieldsOf(value);
+    return key === "ingress" || kind === "Ingress" || optional === true ? {} : value;
+  };
+  return JSON.parse(JSON.stringify(document, keep));
+}
+
+/** Returns a refusal for each Secret or ConfigMap that the user must create first. */
+export async function checkSecrets(
+  built: Built,
+  namespace: Namespace,
+  applied: readonly KubeObject[] = [],
+): Promise<Findings> {
+  const requirements = requirementsOf(built, namespace.instance);
+  const objectOf = ({ kind, name }: Requirement): KubeObject => ({
+    apiVersion: "v1",
+    kind,
+    metadata: { name },
+  });
+  const { objects: live, forbidden } = await namespace.tryFind(requirements.map(objectOf));
+  const readable = requirements.filter(({ kind }) => !forbidden.includes(pluralize(kind)));
+
+  const refusals = new Map<string, Refusal>();
+  for (const requirement of readable) {
+    const title = titleOf(objectOf(requirement));
+    const object = findSame([...applied, ...live], objectOf(requirement));
+    const { binaryData, stringData } = fieldsOf(object);
+    const present = { ...object?.data, ...fieldsOf(binaryData), ...fieldsOf(stringData) };
+    const lacking = requirement.keys.filter((key) => !Object.hasOwn(present, key));
+    if (object === undefined)
+      refusals.set(title, {
+        code: "missing-secret",
+        reason: `${title} is missing in the namespace ${namespace.name}`,
+        remedy: creationLines(built, namespace, title),
+      });
+    else if (lacking.length > 0)
+      refusals.set(title, {
+        code: "missing-secret-key",
+        reason: `${title} lacks the key ${listed(lacking)}`,
+        remedy: ["Add it, or name another one in the program."],
+      });
+  }
+
+  const unchecked = forbidden.map(
+    (resource) => `whether the required ${resource} exist: you may not get ${resource}`,
+  );
+  return { refusals: [...refusals.values()], warnings: [], unchecked };
+}
+
+function creationLines(
+  { resolved, view }: Built,
+  namespace: Namespace,
+  title: string,
+): readonly string[] {
+  const layout = layOut(withoutGivenLogins(resolved.deployment, view.target), view.target);
+  const { context } = namespace.tools.environment;
+  const required = listRequiredObjects({ ...layout, context }).find(
+    (object) => object.title === title,
+  );
+
+  return [
+    `If the namespace is new, first run \`${namespace.advice(["kubectl", "create", "namespace", namespace.name])}\`.`,
+    required ? `Create ${title} ${required.explanation}` : `Create ${title}.`,
+    ...(required?.lines ?? []).map((line) => `  ${line}`),
+  ];
+}

@@ -1,0 +1,145 @@
+/** Tells whether the workloads run as their objects say. It goes by names and owners, never by labels. */
+import { fieldsOf } from "../../../compiler/read/fields.ts";
+import {
+  conditionOf,
+  findSame,
+  isWorkload,
+  type KubeObject,
+} from "../../running/kubernetes/objects.ts";
+import { commandText, failureOf } from "../../running/tools.ts";
+import type { Progress, Step } from "../installer.ts";
+import { findCauses } from "./checks/causes.ts";
+import { isBroken, isReady, isTerminating, listContainers, selectPods } from "./checks/pods.ts";
+import type { Namespace } from "./namespace.ts";
+
+export const runningKinds = "deployments,statefulsets,jobs,pods";
+
+/** A member that runs can be unready for a moment, as during an election. */
+const patienceSeconds = 60;
+
+/** Returns the `runningKinds` of the namespace, and its warnings if the user may list events. */
+export async function readRunning(namespace: Namespace): Promise<readonly KubeObject[]> {
+  const running = await namespace.list(runningKinds);
+  if (running.filter(isWorkload).every(isRolledOut)) return running;
+
+  const events = await namespace.tryList("events", "--field-selector=type=Warning");
+  return [...running, ...events.objects];
+}
+
+/**
+ * Returns the progress of `wanted`, the objects of the files or of the release. `live` has the `runningKinds` of the
+ * namespace. `areStoresEmpty` allows more pods to be replaced.
+ */
+export function progressOf(
+  namespace: Namespace,
+  wanted: readonly KubeObject[],
+  live: readonly KubeObject[],
+  areStoresEmpty = false,
+): Required<Progress> {
+  const awaited = wanted.filter((object) => isWorkload(object) || object.kind === "Job");
+  const isDone = (object: KubeObject): boolean => {
+    const current = findSame(live, object);
+    // Kubernetes may delete a Job that has ended.
+    if (object.kind === "Job") return current === undefined || isComplete(current);
+    return current !== undefined && isRolledOut(current);
+  };
+  const waiting = awaited.filter((object) => !isDone(object));
+
+  const unfinished = waiting.flatMap((object) => findSame(live, object) ?? []);
+  const images = waiting.flatMap(listContainers).map(({ image }) => image);
+  const now = namespace.tools.environment.machine.now();
+  return {
+    ready: awaited.filter(isDone).map(({ metadata }) => metadata.name),
+    waiting: waiting.map(({ metadata }) => metadata.name),
+    causes: unfinished.flatMap((workload) => findCauses(namespace, workload, live, images)),
+    steps: unfinished
+      .flatMap((workload) => findStuckPod(workload, live, now, areStoresEmpty) ?? [])
+      .map((pod) => replacePod(namespace, pod)),
+  };
+}
+
+export function isComplete(job: KubeObject): boolean {
+  return conditionOf(job, "Complete")?.status === "True";
+}
+
+/** Whether the controller has seen the last change. Until then, the status is that of the earlier pods. */
+export function isObserved({ metadata, status }: KubeObject): boolean {
+  return Number(status?.observedGeneration ?? 0) >= (metadata.generation ?? 1);
+}
+
+function rollsByItself({ spec }: KubeObject): boolean {
+  const { type, rollingUpdate } = fieldsOf(spec?.updateStrategy);
+  return type !== "OnDelete" && !fieldsOf(rollingUpdate).partition;
+}
+
+/** Returns whether all pods of a live workload have its template, and are ready. */
+export function isRolledOut(workload: KubeObject): boolean {
+  const { replicas = 0, readyReplicas = 0, updatedReplicas = 0 } = workload.status ?? {};
+  const counts = [replicas, readyReplicas, ...(rollsByItself(workload) ? [updatedReplicas] : [])];
+  return isObserved(workload) && counts.every((count) => count === (workload.spec?.replicas ?? 1));
+}
+
+/** Returns whether a pod has been unready for longer than a healthy one would be. */
+export function isLongUnready(pod: KubeObject, now: number): boolean {
+  const since = Date.parse(String(conditionOf(pod, "Ready")?.lastTransitionTime)) / 1000;
+  return !isReady(pod) && now - since >= patienceSeconds;
+}
+
+/**
+ * Returns the next outdated pod to delete, which is never a ready one. A StatefulSet replaces pods only while they are
+ * ready, so one that cannot start keeps its old template for ever (kubernetes/kubernetes#67250).
+ */
+export function findStuckPod(
+  owner: KubeObject,
+  live: readonly KubeObject[],
+  now: number,
+  areStoresEmpty = false,
+): KubeObject | undefined {
+  const { updateRevision, currentRevision } = owner.status ?? {};
+  if (
+    owner.kind !== "StatefulSet" ||
+    !updateRevision ||
+    !isObserved(owner) ||
+    !rollsByItself(owner)
+  )
+    return undefined;
+
+  const pods = selectPods(owner, live);
+  if (pods.some(isTerminating)) return undefined;
+
+  const revision = ({ metadata }: KubeObject) => metadata.labels?.["controller-revision-hash"];
+  const outdated = pods.filter((pod) => revision(pod) !== updateRevision && !isReady(pod));
+  if (areStoresEmpty || outdated.some(isBroken)) return outdated.find(isBroken) ?? outdated[0];
+
+  // A member that runs may only lack its peers. It must not follow them into a template that fails.
+  const isSettled = (pod: KubeObject): boolean =>
+    isReady(pod) || (!isBroken(pod) && isLongUnready(pod, now));
+  if (!pods.filter((pod) => revision(pod) === updateRevision).every(isSettled)) return undefined;
+
+  // A pod with neither revision comes from an edit that was never rolled out.
+  return outdated.find((pod) => revision(pod) !== currentRevision || isLongUnready(pod, now));
+}
+
+/** The server refuses if the pod was replaced, or has changed since it was judged. The next poll then judges anew. */
+function replacePod(
+  namespace: Namespace,
+  { metadata: { name, uid, resourceVersion } }: KubeObject,
+): Step {
+  const command = [
+    "kubectl",
+    "delete",
+    "--raw",
+    `/api/v1/namespaces/${namespace.name}/pods/${name}`,
+    "-f",
+    "-",
+  ];
+  const input = JSON.stringify({ preconditions: { uid, resourceVersion } });
+  return {
+    text: commandText(namespace.kubectl("delete", "pod", name)),
+    async run(): Promise<void> {
+      const ended = await namespace.tools.attempt(command, { input });
+      if (ended.status !== 0 && !/\((?:Conflict|NotFound)\)/.test(ended.errors))
+        throw failureOf(command, ended);
+    },
+  };
+}

@@ -1,0 +1,74 @@
+/** Prints the plans of `apply` and `destroy` for a terminal. The ranked changes look as they do in `diff`. */
+
+import { type PrettyStyle, paint } from "../../base/diagnostics/render/style.ts";
+import { renderPretty } from "../../review/changes/render.ts";
+import { folderText } from "../../review/repository/files/folders.ts";
+import { foldVersionLabels } from "./fields.ts";
+import type { Destruction, Refusal, Step } from "./installer.ts";
+import type { Plan } from "./plan.ts";
+
+export type Section = readonly [title: string, lines: readonly string[]];
+
+const mostFields = 40;
+
+/** Returns the plan as text. `folder` is where the steps run. */
+export function renderPlan(plan: Plan, folder: string, style: PrettyStyle): string {
+  const folded = foldVersionLabels(plan.fields);
+  const hidden = folded.length - mostFields;
+  const more = hidden > 0 ? [`and ${hidden} more, which --format json lists`] : [];
+  const fields = [...folded.slice(0, mostFields), ...more];
+
+  return [
+    renderPretty([plan.difference], style),
+    ...plan.notes.map((note) => `\n${note}\n`),
+    renderSections(listSections({ ...plan, fields }, folder), style),
+  ].join("");
+}
+
+/** Returns the lists of a plan with their titles. A refused plan has no steps. */
+export function listSections(plan: Plan, folder: string): readonly Section[] {
+  return [
+    ["From what is installed to the files:", plan.fields],
+    ["Not in the program, and removed:", plan.removed],
+    ["Not in the program, and kept:", plan.kept],
+    ["Not checked:", plan.unchecked],
+    [`Steps, in ${folderText(folder)}:`, listSteps(plan)],
+  ];
+}
+
+/** Returns the plan of `destroy` as text. */
+export function renderDestruction(destruction: Destruction, style: PrettyStyle): string {
+  const { warnings, removed, kept, unchecked } = destruction;
+  const sections: readonly Section[] = [
+    ["Removed:", removed],
+    ["Kept:", kept],
+    ["Not checked:", unchecked],
+    ["Steps:", listSteps(destruction)],
+  ];
+  const lines = warnings.map((warning) => `${paint(style, "warning", "warning")}: ${warning}\n`);
+  return lines.join("") + renderSections(sections, style);
+}
+
+/** Returns the sections that have lines, each after an empty line. */
+export function renderSections(sections: readonly Section[], style: PrettyStyle): string {
+  return sections
+    .filter(([, lines]) => lines.length > 0)
+    .map(([title, lines]) => `\n${paint(style, "strong", title)}\n${indent(lines)}`)
+    .join("");
+}
+
+/** Returns the reason with its code, and the remedy below it. */
+export function renderRefusal({ code, reason, remedy }: Refusal, style: PrettyStyle): string {
+  const label = paint(style, "error", "refused");
+  return `${label}: ${reason}\n${indent([...remedy, paint(style, "quiet", `code: ${code}`)])}`;
+}
+
+function listSteps({ steps, refusals }: Pick<Plan, "steps" | "refusals">): readonly string[] {
+  const toLines = ({ text, needsReadyCluster }: Step): readonly string[] =>
+    needsReadyCluster ? ["# When all is ready:", text] : [text];
+  return refusals.length > 0 ? [] : steps.flatMap(toLines);
+}
+
+function indent(lines: readonly string[]): string {
+  return lines.map((line) => `  ${line}\n`).join("");
+}

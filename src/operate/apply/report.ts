@@ -1,0 +1,82 @@
+/** Prints a run of `apply` as JSON or Markdown. Both begin as the output of `diff` does. */
+
+import { fenced } from "../../base/text/markdown.ts";
+import type { Difference } from "../../review/changes/difference.ts";
+import { renderMarkdown, reportOf, withCode } from "../../review/changes/render.ts";
+import type { Refusal } from "./installer.ts";
+import type { Plan } from "./plan.ts";
+import { listSections } from "./render.ts";
+
+export type Outcome =
+  "planned" | "unchanged" | "applied" | "refused" | "declined" | "failed" | "interrupted";
+
+/** What a run has come to. The run fills it in as far as it gets. */
+export interface Report {
+  outcome: Outcome;
+  subject?: string;
+  /** Where the steps run. */
+  folder: string;
+  plan?: Plan;
+  refusals: readonly Refusal[];
+  failure?: string;
+}
+
+/** Takes the secrets out of a text. It must see each text before that is escaped. */
+type Hide = (text: string) => string;
+
+/** Returns the JSON of `diff` with further keys. Later releases may only add keys. */
+export function renderJsonReport(report: Report, hide: Hide): string {
+  const { outcome, subject, plan, refusals, failure } = report;
+  const { fields = [], removed = [], kept = [], unchecked = [], notes = [] } = plan ?? {};
+  const document = {
+    version: 1,
+    outcome,
+    subject,
+    differences: plan === undefined ? [] : [reportOf(plan.difference)],
+    fields,
+    removed,
+    kept,
+    unchecked,
+    notes,
+    steps: plan?.refusals.length === 0 ? plan.steps.map(({ text }) => text) : [],
+    refusals,
+    failure,
+  };
+
+  const hideText = (_: string, value: unknown) => (typeof value === "string" ? hide(value) : value);
+  return `${JSON.stringify(document, hideText, 2)}\n`;
+}
+
+/** Returns a comment for a pull request. */
+export function renderMarkdownReport(report: Report, hide: Hide): string {
+  const { outcome, subject, folder, plan, refusals, failure } = report;
+  const paragraph = (text: string): string => `${withCode(hide(text))}\n`;
+  const block = (title: string, lines: readonly string[]): string =>
+    `${paragraph(title)}\n${fenced("text", lines.map(hide)).join("\n")}\n`;
+
+  const ofPlan = plan && [
+    renderMarkdown([hideInChanges(plan.difference, hide)]),
+    ...plan.notes.map(paragraph),
+    ...listSections(plan, folder)
+      .filter(([, lines]) => lines.length > 0)
+      .map(([title, lines]) => block(title, lines)),
+  ];
+  return [
+    ...(ofPlan ?? []),
+    ...refusals.map(({ code, reason, remedy }) =>
+      block(`Refused as \`${code}\`: ${reason}`, remedy),
+    ),
+    ...(failure === undefined ? [] : [paragraph(failure)]),
+    paragraph(subject === undefined ? `Outcome: ${outcome}` : `Outcome for ${subject}: ${outcome}`),
+  ].join("\n");
+}
+
+function hideInChanges(difference: Difference, hide: Hide): Difference {
+  const changes = difference.changes.map((change) => ({
+    ...change,
+    message: hide(change.message),
+    why: hide(change.why),
+    ...(change.help !== undefined && { help: hide(change.help) }),
+  }));
+  return { ...difference, changes, warnings: difference.warnings.map(hide) };
+}

@@ -1,0 +1,117 @@
+/** Observations → findings. This is pure, so saved observations give the same report on any machine. */
+
+import { type Diagnostic, hasErrors } from "../../base/diagnostics/diagnostic.ts";
+import { uniqueBy } from "../../base/text/lists.ts";
+import type { Check, Diagnosis } from "./diagnosis.ts";
+import { addressOf } from "./evidence/address.ts";
+import { withCopies } from "./evidence/copies.ts";
+import { checksOf } from "./evidence/health.ts";
+import { comparisonGaps } from "./evidence/missing.ts";
+import { givenOf, readFileView } from "./files.ts";
+import { findingsOfCheck } from "./lint.ts";
+import type { Observations } from "./observations.ts";
+import type { SystemRule } from "./rule.ts";
+import { rulesFor } from "./rules/index.ts";
+import { withProcedureFirst } from "./rules/state/unfinished-procedure.ts";
+import { runningView } from "./running.ts";
+import { isShutDown, nameOf, type System, systemOf } from "./system.ts";
+
+export async function analyse(observations: Observations): Promise<Diagnosis> {
+  const { platform, files, place, isPlaceNamed } = observations;
+  const isEngine = platform.tool !== "kubectl";
+  const given = givenOf(files, isEngine && isPlaceNamed ? place : undefined);
+  const read = files && (await readFileView(files, given));
+  const file = read?.value;
+  const { seen, copied } = withCopies(observations, file);
+  const running = isEngine && seen.containers?.length ? runningView(seen, file, given) : undefined;
+  const system = systemOf(seen, file, running, copied);
+  const checks = checksOf(system);
+  const status = statusOf(system, checks);
+  const found: Diagnostic[] = [];
+  // What a cluster logged before it was shut down says nothing about now.
+  const isQuiet = ({ mayBeEffect, code }: SystemRule): boolean =>
+    mayBeEffect === true &&
+    (hasErrors(found) || (status === "stopped" && code !== "stopped-container"));
+  for (const rule of rulesFor(system)) if (!isQuiet(rule)) found.push(...rule.run(system, found));
+  found.push(...(read?.diagnostics ?? []));
+  found.unshift(...(await findingsOfCheck(system, status, found)));
+  const diagnostics = (["error", "warning", "note"] as const).flatMap((severity) =>
+    withProcedureFirst(found).filter((one) => one.severity === severity),
+  );
+  const unread = (isEngine ? ((file ?? running)?.unread ?? []) : []).map(({ why }) => ({
+    what: "a part of the configuration",
+    why,
+  }));
+  const shown = system.members.filter(
+    ({ role, condition }) => role !== "task" || (condition !== "ready" && condition !== "waiting"),
+  );
+  return {
+    status: hasErrors(diagnostics) ? "failing" : status,
+    subject: subjectOf(seen),
+    containers: shown.map((one) => ({
+      name: one.pod ? nameOf(one) : one.name,
+      condition: one.condition,
+      restarts: one.restarts,
+    })),
+    checks,
+    address: checks.some(({ name }) => name === "health") ? addressOf(system) : undefined,
+    diagnostics,
+    notLookedAt: uniqueBy(
+      [...seen.notLookedAt, ...unread, ...comparisonGaps(system)],
+      ({ what, why }) => what + why,
+    ),
+  };
+}
+
+/** Any other error may be about data, or hide a finding that is. These come after all such rules. */
+const harmlessToData = ["denied-writes", "misdirected-client"];
+
+/** Why `--write` must write nothing, as a clause. Undefined if it may. */
+export function obstacleToWrite({ status, diagnostics, checks }: Diagnosis): string | undefined {
+  const finding = diagnostics.find(({ code, severity }) =>
+    severity === "error"
+      ? !harmlessToData.includes(code)
+      : ["missing-data", "unfinished-procedure"].includes(code),
+  );
+  if (finding) return `of the finding ${finding.code}`;
+  if (status === "starting") return "the cluster is still starting";
+  const request = checks.find(({ name }) => name === "request");
+  if (request === undefined) return "no Milvus runs";
+  return request.outcome === "passed" ? undefined : "Milvus has not listed its collections";
+}
+
+function statusOf(system: System, checks: readonly Check[]): Diagnosis["status"] {
+  const { containers, members, objects } = system;
+  if (containers === undefined) return "unseen";
+  if (members.length === 0 && objects !== undefined)
+    return objects.workloads.length > 0 ? "starting" : "unseen";
+  if (members.length === 0) return "absent";
+  if (isShutDown(system)) return "stopped";
+  const needed = members.filter(
+    ({ role, reason }) => role !== "task" && role !== "other" && reason !== "Evicted",
+  );
+  const isUp =
+    needed.some(({ role }) => role === "milvus") &&
+    needed.every(({ condition }) => condition === "ready");
+  if (!isUp || checks.some(({ outcome }) => outcome === "failed")) return "starting";
+  return checks.every(({ outcome }) => outcome === "passed") ? "ready" : "running";
+}
+
+const toolNames = { docker: "Docker", podman: "Podman", kubectl: "Kubernetes" } as const;
+
+/** Such as `project shop (compose.yaml) on Docker 28.2.2, context default`. */
+export function subjectOf({
+  platform,
+  place,
+  files,
+}: Pick<Observations, "platform" | "place" | "files">): string {
+  const { tool, version, context } = platform;
+  const file = files?.builtFrom ?? files?.main[0]?.name;
+  const more = (files?.main.length ?? 0) > 1 ? ", …" : "";
+  const what = [
+    place && `${tool === "kubectl" ? "namespace" : "project"} ${place}`,
+    file && `(${file}${more})`,
+  ];
+  const where = `${toolNames[tool]}${version ? ` ${version}` : ""}${context ? `, context ${context}` : ""}`;
+  return place ? `${what.filter(Boolean).join(" ")} on ${where}` : where;
+}

@@ -1,0 +1,270 @@
+/** Collects observations of one deployment on Docker or Podman. */
+
+import { compareText } from "../../../base/text/lists.ts";
+import { textAt } from "../../../compiler/read/node.ts";
+import { currentText } from "../../../compiler/read/value.ts";
+import type { View } from "../../../compiler/read/view.ts";
+import {
+  findImage,
+  type Image,
+  ImageList,
+  type Inspected,
+  labelOf,
+  listImageIds,
+} from "../../running/docker/objects.ts";
+import { parsed } from "../../running/output.ts";
+import { milvusAddressesOf, milvusAddressIn, namesOf } from "../evidence/clients.ts";
+import { givenOf } from "../files.ts";
+import { createDigest, linesFor } from "../logs.ts";
+import type { Container, Files, MachineFacts, Observations } from "../observations.ts";
+import { runningView } from "../running.ts";
+import { identityOf, killedCode } from "../system.ts";
+import { engineCommands } from "./commands.ts";
+import { type Collected, lookInside } from "./inside/inside.ts";
+import { containerOf } from "./inspect.ts";
+import { factsOf, knockAtPorts, publishedBy, readLocal } from "./local.ts";
+import { procedureOnEngine } from "./procedures.ts";
+import type { Session } from "./session.ts";
+import type { Picked, Survey } from "./survey.ts";
+
+/** The logs of so many of the application's containers are searched for failed connections. */
+const mostClients = 20;
+
+export async function observeEngine(
+  survey: Survey,
+  { place, own }: Picked,
+  files: Files | undefined,
+  view: View | undefined,
+  token: string | undefined,
+): Promise<Collected> {
+  const { session, all, localRoot } = survey;
+  // Requests may take many seconds, and must not make the lines of the logs look old.
+  const at = session.machine.now() + survey.ahead;
+  const images = await imagesOf(own, session);
+  const raws = new Map<Container, Inspected>(
+    own.map((raw) => {
+      const image = findImage(raw, images);
+      const container = containerOf(raw, image && (image.Config ?? {}));
+      return [{ ...container, architecture: image?.Architecture }, raw];
+    }),
+  );
+  const containers = [...raws.keys()].sort((one, other) => compareText(one.name, other.name));
+  const idOf = (container: Container): string => raws.get(container)?.Id ?? "";
+  const isMember = (one: Container): boolean =>
+    identityOf(one).product !== undefined ||
+    view?.workloads.some(({ name }) => name === one.service) === true;
+  const members = containers.filter(isMember);
+  const clients = containers.filter((one) => !isMember(one));
+
+  if (localRoot !== undefined)
+    for (const one of members) readLocal(one, raws.get(one) as Inspected, survey, files, view);
+  const running = runningView({ containers, files }, view, givenOf(files, place));
+
+  const readLog = async (container: Container): Promise<void> => {
+    const isClient = !members.includes(container);
+    const digest = createDigest(isClient);
+    const ended = await session.run(
+      engineCommands.logs,
+      [isClient ? 500 : linesFor(container), idOf(container)],
+      { onLine: digest.add },
+    );
+    session.note(`the log of ${container.service}`, ended);
+    Object.assign(container, digest.result(container));
+  };
+  const readMemory = async (container: Container): Promise<void> => {
+    const { output } = await session.run(engineCommands.memory, [idOf(container)]);
+    container.memoryShare = Number(/[\d.]+(?=%)/.exec(output)?.[0]) / 100 || undefined;
+  };
+  const hasStarted = ({ startedAt }: Container): boolean => startedAt !== undefined;
+  const [composeVersion, volumes, absentImages, client] = await Promise.all([
+    view && all && composeVersionOf(session),
+    all && volumesOf(view, session),
+    absentImagesOf(view, members, session),
+    lookInside(members, running, {
+      exec: (container, words, options) =>
+        session.run(
+          options?.input ? engineCommands.execWithInput : engineCommands.exec,
+          [idOf(container), words],
+          options,
+        ),
+      session,
+      token,
+    }),
+    ...members.filter(hasStarted).map(readLog),
+    members.some(({ restarts }) => restarts > 0) && readEnds(members, idOf, session),
+    ...members
+      .filter(
+        ({ state, health, memoryLimit }) =>
+          state === "running" && health !== "healthy" && memoryLimit,
+      )
+      .map(readMemory),
+    ...clients.filter(hasStarted).slice(0, mostClients).map(readLog),
+  ]);
+  if (localRoot !== undefined) await knockAtPorts(members, session);
+  const others = (all ?? []).filter((one) => !own.includes(one)).map((one) => containerOf(one));
+  const hasUnreadOverride = own.some((raw) => hasOverrideAbove(raw, files)) || undefined;
+  if (hasUnreadOverride)
+    session.gaps.push({
+      what: "whether the containers are what the files say",
+      why: "the application has an override file, which `milvusc apply --dry-run` reads",
+    });
+  const seen: Observations = {
+    observationsVersion: 1,
+    at,
+    platform: { ...survey.platform, composeVersion },
+    hasUnreadOverride,
+    place,
+    files,
+    containers: all && containers.map((one) => (isMember(one) ? one : asClient(one))),
+    outsiders: outsidersOf(others, containers, place, view).map(asClient),
+    machine: {
+      ...factsOf(survey, files, view, members, running?.mode ? running : view),
+      volumes,
+      absentImages,
+    },
+    procedure: procedureOnEngine(survey, place, files),
+    notLookedAt: session.gaps,
+  };
+  return { seen, secrets: [], client, session };
+}
+
+/** Whether a container was started from several Compose files in a folder above that of `files`. */
+function hasOverrideAbove(raw: Inspected, files: Files | undefined): boolean {
+  const { folder } = containerOf(raw);
+  const isAbove = folder !== undefined && files?.folder.startsWith(`${folder}/`) === true;
+  return isAbove && labelOf(raw, "project.config_files")?.includes(",") === true;
+}
+
+async function imagesOf(own: readonly Inspected[], session: Session): Promise<readonly Image[]> {
+  const ids = listImageIds(own);
+  if (ids.length === 0) return [];
+  return (await session.read(ImageList, "the images", engineCommands.images, [ids])) ?? [];
+}
+
+async function composeVersionOf(session: Session): Promise<string | undefined> {
+  const { status, output } = await session.run(engineCommands.composeVersion);
+  if (status === 0) return output.trim().split("\n").at(-1);
+  return typeof status === "number" ? "none" : undefined;
+}
+
+async function volumesOf(
+  view: View | undefined,
+  session: Session,
+): Promise<MachineFacts["volumes"]> {
+  const disks =
+    view?.stores.flatMap((one) => one.disks).filter(({ kind }) => kind === "volume") ?? [];
+  if (disks.length === 0) return undefined;
+  const ended = await session.run(engineCommands.volumes);
+  session.note("the volumes", ended);
+  if (ended.status !== 0) return undefined;
+  const existing = ended.output.split(/\s+/);
+  const names = disks.map(({ source }) => currentText(source));
+  return Object.fromEntries(names.map((name) => [name, existing.includes(name)]));
+}
+
+/** Of the services that have no container although others have one: the images that the engine lacks. */
+async function absentImagesOf(
+  view: View | undefined,
+  members: readonly Container[],
+  session: Session,
+): Promise<string[] | undefined> {
+  if (members.length === 0) return undefined;
+  const lacking = view?.workloads.filter(
+    ({ name, count }) => count > 0 && !members.some(({ service }) => service === name),
+  );
+  const names = new Set(lacking?.map(({ image }) => currentText(image)));
+  const absent: string[] = [];
+  // A name that starts otherwise could be taken for an option.
+  for (const name of [...names].filter((image) => /^\w/.test(image))) {
+    const { status, output } = await session.run(engineCommands.images, [name]);
+    if (status !== 0 && output.trim() === "[]") absent.push(name);
+  }
+  return absent.length > 0 ? absent : undefined;
+}
+
+/** The fields in lower case are Podman's. */
+interface Event {
+  readonly Action?: string;
+  readonly Actor?: { readonly ID?: string; readonly Attributes?: { readonly exitCode?: string } };
+  readonly ID?: string;
+  readonly ContainerExitCode?: number;
+  readonly time?: number;
+}
+
+/** An engine forgets why a container ended when it starts it again. Its latest events still tell. */
+async function readEnds(
+  members: readonly Container[],
+  idOf: (one: Container) => string,
+  session: Session,
+): Promise<void> {
+  const ended = await session.run(engineCommands.events);
+  session.note("the engine's events", ended);
+  const events = ended.output.split("\n").flatMap((line) => parsed<Event>(line) ?? []);
+  for (const member of members.filter(({ restarts }) => restarts > 0)) {
+    const own = events.filter(({ Actor, ID }) => (Actor?.ID ?? ID) === idOf(member));
+    const end = own.findLast(({ Action }) => Action !== "oom");
+    member.exitCode ??=
+      end && Number(end.Actor?.Attributes?.exitCode ?? end.ContainerExitCode ?? 0);
+    const isKilled = ({ Action, time = 0 }: Event): boolean =>
+      Action === "oom" && Math.abs(time - (member.endedAt ?? 0)) < 10;
+    // Podman has no such event. It restarts no container that was killed by hand.
+    const isLikely =
+      end?.Actor === undefined &&
+      member.exitCode === killedCode &&
+      member.memoryLimit !== undefined;
+    if (own.some(isKilled) || isLikely) member.wasOutOfMemory = true;
+  }
+}
+
+/** Keeps of somebody else's container only what tells how it reaches Milvus. */
+function asClient(container: Container): Container {
+  const variables = Object.entries(container.variables).filter(([name, value]) =>
+    milvusAddressIn(name, value),
+  );
+  const unused = {
+    inherited: undefined,
+    labels: undefined,
+    healthOutput: undefined,
+    lastLines: undefined,
+  };
+  return {
+    ...container,
+    ...unused,
+    command: [],
+    mounts: [],
+    variables: Object.fromEntries(variables),
+  };
+}
+
+function outsidersOf(
+  others: readonly Container[],
+  own: readonly Container[],
+  place: string | undefined,
+  view: View | undefined,
+): readonly Container[] {
+  const ports = publishedBy(view, own);
+  const names = view?.workloads.map(({ node }) => textAt(node, "container_name")) ?? [];
+  const milvus = own.filter((one) => identityOf(one).role === "milvus");
+  const dialsUs = (client: Container): boolean =>
+    milvusAddressesOf(client).some(({ host, port }) =>
+      /^(?:localhost|127\.0\.0\.1)$/.test(host)
+        ? milvus.some((one) => one.ports.some(({ published }) => published === (port ?? 19530)))
+        : // Another Milvus may have the same service name.
+          milvus.some((one) => namesOf(one).includes(host)) &&
+          !others.some((one) => namesOf(one).includes(host)),
+    );
+  return others.flatMap((other) => {
+    const isRunning = other.state === "running";
+    if (isRunning && dialsUs(other)) return other;
+    const isNear =
+      other.project === place ||
+      names.includes(other.name) ||
+      (isRunning && other.ports.some(({ published }) => ports.has(published))) ||
+      other.networks.some(
+        ({ name }) =>
+          !["bridge", "host"].includes(name) &&
+          milvus.some(({ networks }) => networks.some((one) => one.name === name)),
+      );
+    return isNear ? { ...other, variables: {} } : [];
+  });
+}

@@ -1,0 +1,140 @@
+/**
+ * Asks a Milvus container two things. Its metrics port, which stays plain HTTP under TLS, tells what Milvus thinks of
+ * itself. Its client port tells what a client gets.
+ */
+
+import { counted } from "../../../../base/text/lists.ts";
+import { clientPort, metricsPort, restPort } from "../../../../compiler/catalog/milvus/roles.ts";
+import type { View } from "../../../../compiler/read/view.ts";
+import type { Container } from "../../observations.ts";
+import { settingIn } from "../../settings.ts";
+import { hasChannels, identityOf, isCoordinator, nameOf } from "../../system.ts";
+import { fetchFrom, type Inside, noteReply, type Reply } from "./fetch.ts";
+import { channelsOf, collectionCountOf, quotaStatesOf } from "./metrics.ts";
+import { readCollections, readLimits } from "./read-collections.ts";
+import { isDisliked, type Result, senderFor } from "./rest.ts";
+import { type Client, defaultDatabase, firstApi, namesIn, secondApi } from "./rest-api.ts";
+
+/** Fills in `answer` from `/healthz`, and `channels`, `quotaStates` and `collectionCount` from `/metrics`. */
+export async function askMetricsPort(inside: Inside, milvus: Container): Promise<void> {
+  const identity = identityOf(milvus);
+  const origin = `http://localhost:${Number(milvus.variables.METRICS_PORT) || metricsPort}`;
+  const [health, metrics] = await Promise.all([
+    fetchFrom(inside, milvus, `${origin}/healthz`),
+    hasChannels(identity) ? fetchFrom(inside, milvus, `${origin}/metrics`) : undefined,
+  ]);
+  milvus.answer = healthOf(health, milvus);
+  if (milvus.answer === undefined) noteReply(inside, `the health of ${nameOf(milvus)}`, health);
+  // The metrics of a Milvus that has not started say nothing.
+  if (!milvus.answer?.isGood || metrics === undefined) return;
+  if (metrics.status !== 200) {
+    noteReply(inside, `the metrics of ${nameOf(milvus)}`, metrics);
+    return;
+  }
+  milvus.channels = channelsOf(metrics.body, metrics.date ?? inside.session.machine.now());
+  if (!isCoordinator(identity)) return;
+  milvus.quotaStates = quotaStatesOf(metrics.body);
+  milvus.collectionCount = collectionCountOf(metrics.body);
+}
+
+/** Undefined if the reply says nothing about Milvus. */
+function healthOf({ status, body }: Reply, container: Container): Container["answer"] {
+  const text = "/healthz does not answer";
+  // Milvus answers with 500 while a role is not well, and names the role.
+  if (status === 200 || status === 500)
+    return { isGood: status === 200, text: body.trim().slice(0, 200) };
+  if (status === "silent") return { isGood: false, isSilent: true, text };
+  // A Milvus that passes its own health check has the port somewhere else.
+  if (status === "closed" && container.health !== "healthy") return { isGood: false, text };
+  return undefined;
+}
+
+/**
+ * Asks a proxy or a standalone for its collections, and fills in `request` and `clientPort`. If it answers, the result
+ * can ask it more.
+ */
+export async function askClientPort(
+  inside: Inside,
+  milvus: Container,
+  view: View | undefined,
+): Promise<Connection | undefined> {
+  const setting = (key: string): string | undefined => settingIn(milvus, view, key);
+  const port = Number(setting("proxy.port")) || clientPort;
+  const scheme = Number(setting("common.security.tlsMode")) > 0 ? "https" : "http";
+  const origin = `${scheme}://localhost:${Number(setting("proxy.http.port")) || port}`;
+  let contact = await connect(inside, milvus, origin);
+  if (contact.list.kind !== "closed" && contact.list.kind !== "unasked") milvus.clientPort = port;
+  // Without the files, TLS shows only in a client port that does not answer REST.
+  if (contact.list.kind === "foreign" && view === undefined && scheme === "http")
+    contact = await connect(inside, milvus, `https://localhost:${restPort}`);
+
+  const { client, list } = contact;
+  if (list.kind === "done") {
+    milvus.request = { outcome: "answered" };
+    return { milvus, client, collections: namesIn(list.data) };
+  }
+  if (list.kind === "failed") milvus.request = { outcome: "failed", text: list.text };
+  else if (list.kind === "refused")
+    milvus.request = {
+      outcome: "login",
+      text: inside.token === undefined && !isDisliked(list.code) ? undefined : list.text,
+    };
+  else {
+    const isOff = list.kind === "foreign" || list.kind === "absent";
+    const why = isOff ? "its REST API is off, or wants a client's certificate" : list.text;
+    inside.session.gaps.push({ what: `a request to ${nameOf(milvus)}`, why });
+  }
+  return undefined;
+}
+
+/** A Milvus that has listed the collections of its default database. */
+export interface Connection {
+  readonly milvus: Container;
+  readonly client: Client;
+  readonly collections: readonly string[];
+}
+
+/** Finds the version of the API by asking for the list of collections. */
+async function connect(
+  inside: Inside,
+  milvus: Container,
+  origin: string,
+): Promise<{ client: Client; list: Result }> {
+  const send = senderFor(inside, milvus, origin);
+  const listWith = async (api: Client["api"]): Promise<{ client: Client; list: Result }> => {
+    const [list] = await send([api.list(defaultDatabase)], readLimits.requestSeconds);
+    return { client: { api, send }, list: list as Result };
+  };
+  const second = await listWith(secondApi);
+  const first = second.list.kind === "absent" ? await listWith(firstApi) : second;
+  if (first.list.kind !== "failed") return first;
+  // A busy Milvus may miss one request.
+  const again = await listWith(first.client.api);
+  if (again.list.kind === "absent") return await listWith(firstApi);
+  return again.list.kind === "unasked" ? first : again;
+}
+
+/** Finds the databases without Milvus, for a REST API that does not list them. */
+export type FindDatabases = () => Promise<readonly string[] | undefined>;
+
+/** Fills in `reads`. */
+export async function askCollections(
+  { session, token, running }: Inside,
+  { milvus, client, collections }: Connection,
+  findDatabases: FindDatabases,
+): Promise<void> {
+  let isDefaultOnly = false;
+  const reads = await readCollections(client, collections, session, async () => {
+    const names = await findDatabases();
+    isDefaultOnly = names === undefined;
+    return names ?? [];
+  });
+  const unseen =
+    Math.max(...running.map(({ collectionCount = 0 }) => collectionCount)) - collections.length;
+  if (isDefaultOnly && unseen > 0)
+    reads.unknown ??= `${counted(unseen, "collection")} outside \`default\` not asked: Milvus lists no databases`;
+  // Milvus 3.0 lists only the collections on which a user has a privilege.
+  if (reads.total === 0 && token !== undefined && !token.startsWith("root:"))
+    reads.unknown ??= "this user sees no collection";
+  milvus.reads = reads;
+}

@@ -1,0 +1,170 @@
+/** Asks each container of a store whether it answers. probe-stores.ts asks at the addresses that Milvus has. */
+import { minioServer } from "../../../../compiler/catalog/components/minio.ts";
+import { productOf } from "../../../../compiler/catalog/products.ts";
+import { s3PortOf } from "../../../../compiler/read/cluster/object-servers.ts";
+import { currentText, known } from "../../../../compiler/read/value.ts";
+import { settingOf, type View } from "../../../../compiler/read/view.ts";
+import { parsed } from "../../../running/output.ts";
+import type { Container } from "../../observations.ts";
+import { identityOf, nameOf } from "../../system.ts";
+import { filled, insideCommands } from "../commands.ts";
+import { fetchFrom, type Inside, noteReply, type Reply } from "./fetch.ts";
+import { etcdOf } from "./metrics.ts";
+
+/** Not every store has curl, so another container asks: the first of these, which network policies let through. */
+const askers = ["standalone", "streamingnode", "datanode", "querynode", "mixcoord", "proxy"];
+
+/** A network policy makes a store seem as silent as a frozen one. So a silent store also asks itself. */
+async function fetchOf(
+  inside: Inside,
+  store: Container,
+  port: number,
+  path: string,
+): Promise<Reply | undefined> {
+  const beside = await fetchBeside(inside, store, port, path);
+  const own =
+    beside?.status === "silent"
+      ? await fetchFrom(inside, store, `http://localhost:${port}${path}`)
+      : undefined;
+  const reply = isReaction(own) ? own : beside;
+  if (isReaction(reply)) store.storePort = port;
+  return reply;
+}
+
+function isReaction(reply: Reply | undefined): boolean {
+  return reply?.status === "other" || typeof reply?.status === "number";
+}
+
+function fetchBeside(
+  inside: Inside,
+  store: Container,
+  port: number,
+  path: string,
+): Promise<Reply> | undefined {
+  const withRole = (role: string): readonly Container[] =>
+    inside.running.filter((one) => identityOf(one).role === role);
+  const milvus = askers.flatMap((name) =>
+    withRole("milvus").filter((one) => identityOf(one).component === name),
+  );
+  for (const from of [...milvus, ...(store.pod ? [] : withRole("objects"))]) {
+    const network = store.networks.find(({ name }) =>
+      from.networks.some((one) => one.name === name),
+    );
+    const host = network?.name === "host" ? "localhost" : network?.address;
+    if (host)
+      return fetchFrom(
+        inside,
+        from,
+        `http://${host.includes(":") ? `[${host}]` : host}:${port}${path}`,
+      );
+  }
+  return undefined;
+}
+
+const good = { isGood: true, text: "it answers" } as const;
+const silent = { isGood: false, isSilent: true, text: "it does not answer" } as const;
+
+function noteUnasked(inside: Inside, what: string, reply: Reply | undefined): void {
+  if (reply) noteReply(inside, what, reply);
+  else inside.session.gaps.push({ what, why: "no container with curl runs on its networks" });
+}
+
+function portIn({ command }: Container, flag: string, otherwise: string | undefined): number {
+  const [, address = otherwise] =
+    new RegExp(`-${flag}[= ]["']?([^\\s"']+)`).exec(command.join(" ")) ?? [];
+  return Number(/:(\d+)(?:,|$)/.exec(address ?? "")?.[1]);
+}
+
+function etcdAnswerOf(health: Reply | undefined): Container["answer"] {
+  if (health?.status === "silent") return silent;
+  const { health: state, reason } =
+    parsed<{ health?: string; reason?: string }>(health?.body ?? "") ?? {};
+  if (state === undefined) return undefined;
+  return state === "true"
+    ? good
+    : { isGood: false, text: reason || "/health says that it is not well" };
+}
+
+/** Fills in `answer` and `etcd`. */
+export async function askEtcd(inside: Inside, etcd: Container): Promise<void> {
+  const port = portIn(etcd, "listen-client-urls", etcd.variables.ETCD_LISTEN_CLIENT_URLS) || 2379;
+  const [health, metrics, alarms] = await Promise.all([
+    fetchOf(inside, etcd, port, "/health"),
+    fetchBeside(inside, etcd, port, "/metrics"),
+    inside.exec(etcd, insideCommands.alarms),
+  ]);
+  const found = alarms.status === 0 ? (alarms.output.match(/(?<=alarm:)\w+/g) ?? []) : undefined;
+  etcd.etcd = { ...etcd.etcd, ...etcdOf(metrics?.body ?? ""), alarms: found };
+  // Only an etcd with a quorum lists its alarms.
+  etcd.answer = found?.length === 0 ? good : etcdAnswerOf(health);
+  inside.session.note(
+    `the alarms of ${nameOf(etcd)}`,
+    alarms.status === 1 ? { ...alarms, errors: "etcdctl got no answer" } : alarms,
+  );
+  if (etcd.etcd.size === undefined) noteUnasked(inside, `the metrics of ${nameOf(etcd)}`, metrics);
+}
+
+/** Fills in `etcd` of the Milvus that embeds it. */
+export async function askEmbeddedEtcd(
+  inside: Inside,
+  milvus: Container,
+  view: View | undefined,
+): Promise<void> {
+  const path =
+    milvus.variables.ETCD_CONFIG_PATH || currentText(view && settingOf(view, "etcd.config.path"));
+  const line = path && (await inside.exec(milvus, filled(insideCommands.etcdPort, [path]))).output;
+  const port = Number(/:(\d+)(?:[,"'\s]|$)/.exec(line)?.[1] ?? 2379);
+  const [health, metrics] = await Promise.all([
+    fetchFrom(inside, milvus, `http://localhost:${port}/health`),
+    fetchFrom(inside, milvus, `http://localhost:${port}/metrics`),
+  ]);
+  const answer = etcdAnswerOf(health);
+  if (answer === undefined || answer.isSilent) {
+    noteReply(inside, `the embedded etcd on port ${port}`, health);
+    return;
+  }
+  const alarms = health.body.match(/(?<=ALARM )\w+/g) ?? [];
+  milvus.etcd = { ...etcdOf(metrics.body), alarms, port, answer };
+}
+
+/** Fills in `answer`. MinIO's path fails without a write quorum. Of other stores, any answer counts. */
+export async function askObjectStore(inside: Inside, store: Container): Promise<void> {
+  const { product } = identityOf(store);
+  const { server = minioServer } = productOf(product ?? "") ?? {};
+  const port = s3PortOf({
+    product,
+    command: store.command.map((word) => known(word)),
+    variables: new Map(
+      Object.entries(store.variables).map(([name, text]) => [name, { value: known(text) }]),
+    ),
+  });
+  // Of a SeaweedFS in several containers, only one has the S3 API.
+  if (port === undefined) return;
+  const reply = await fetchOf(inside, store, port || server.port, server.healthPath);
+  const status = reply?.status;
+  if (status === "silent") store.answer = silent;
+  // A 503 with a text comes from a proxy on the way.
+  else if (status === 503 && reply?.body === "")
+    store.answer = { isGood: false, text: "it has too few drives to write" };
+  else if (typeof status === "number" && status < 500) store.answer = good;
+  else noteUnasked(inside, `the health of ${nameOf(store)}`, reply);
+}
+
+/** By component: the port that Milvus or its clients dial. */
+const ports: ReadonlyMap<string, number> = new Map([
+  ["kafka", 9092],
+  ["pulsar", 6650],
+  ["pulsar-broker", 6650],
+  ["woodpecker", 18_080],
+  ["balancer", 19_530],
+]);
+
+/** Fills in `answer` of a broker or a balancer. One that runs reacts to any request, and a frozen one does not. */
+export async function askPort(inside: Inside, server: Container): Promise<void> {
+  const port = ports.get(identityOf(server).component);
+  if (port === undefined) return;
+  const reply = await fetchOf(inside, server, port, "/");
+  if (reply?.status === "silent") server.answer = silent;
+  else if (isReaction(reply)) server.answer = good;
+  else noteUnasked(inside, `the health of ${nameOf(server)}`, reply);
+}

@@ -1,0 +1,139 @@
+/** Asks the running containers of a cluster, by `exec`. The answers are written into the containers. */
+
+import type { Ended } from "../../../../base/host/machine.ts";
+import type { View } from "../../../../compiler/read/view.ts";
+import type { Container, Observations } from "../../observations.ts";
+import { identityOf, nameOf, servesClients, storeOf } from "../../system.ts";
+import { filled, insideCommands } from "../commands.ts";
+import type { Session } from "../session.ts";
+import { askClientPort, askCollections, askMetricsPort, type FindDatabases } from "./ask-milvus.ts";
+import { askEmbeddedEtcd, askEtcd, askObjectStore, askPort } from "./ask-stores.ts";
+import { compareContents, databasesIn } from "./contents.ts";
+import type { Inside } from "./fetch.ts";
+import { probeStores } from "./probe-stores.ts";
+import type { Client } from "./rest-api.ts";
+
+/** What a collector returns. */
+export interface Collected {
+  /** With the passwords. */
+  readonly seen: Observations;
+  /** Further values that must be removed from the observations. */
+  readonly secrets: readonly string[];
+  /** Missing if Milvus has answered no request. */
+  readonly client: Client | undefined;
+  readonly session: Session;
+}
+
+/** A further process in a container with less memory than this could make the kernel end it. */
+const leastMemory = 128 * 2 ** 20;
+
+/** `view` tells under which names Milvus keeps its data. Returns a client of Milvus, if one was answered. */
+export async function lookInside(
+  members: readonly Container[],
+  view: View | undefined,
+  access: Omit<Inside, "running">,
+): Promise<Client | undefined> {
+  const running = members.filter(
+    ({ state, memoryLimit = leastMemory }) => state === "running" && memoryLimit >= leastMemory,
+  );
+  const inside: Inside = { ...access, running };
+  const withRole = (...roles: readonly string[]): Container[] =>
+    running.filter((one) => roles.includes(identityOf(one).role));
+  const embedsEtcd = ({ variables }: Container): boolean =>
+    /^true$/i.test(variables.ETCD_USE_EMBED ?? "") ||
+    storeOf(view, "metadata")?.product === "embedded-etcd";
+  const etcd = withRole("metadata").find(
+    ({ pod, service }) => pod || storeOf(view, "metadata")?.workloads.includes(service),
+  );
+  // The commands run in this order, so the evidence of health comes first if time runs out.
+  const askedMilvus = askMilvus(inside, withRole("milvus"), view, () =>
+    databasesIn(inside, etcd, view),
+  );
+  const asked = [
+    probeStores(
+      inside,
+      members.filter((one) => identityOf(one).role === "milvus" && one.reason !== "Evicted"),
+      view,
+    ),
+    ...withRole("milvus")
+      .filter(embedsEtcd)
+      .map((one) => askEmbeddedEtcd(inside, one, view)),
+    ...withRole("metadata").map((one) => askEtcd(inside, one)),
+    ...withRole("objects").map((one) => askObjectStore(inside, one)),
+    ...withRole("queue", "other").map((one) => askPort(inside, one)),
+  ];
+  const [client, keys] = await Promise.all([
+    askedMilvus,
+    compareContents(inside, etcd, view),
+    ...withRole("milvus", "objects", "queue").map((one) => readDisks(inside, one)),
+    ...asked,
+  ]);
+  if (etcd) etcd.etcd = { ...etcd.etcd, ...keys };
+  return client;
+}
+
+/** Each proxy must list the collections. They share everything behind them, so only one is asked for more. */
+async function askMilvus(
+  inside: Inside,
+  all: readonly Container[],
+  view: View | undefined,
+  findDatabases: FindDatabases,
+): Promise<Client | undefined> {
+  const connecting = all.map(async (milvus) => {
+    await askMetricsPort(inside, milvus);
+    // A Milvus that says that it is not well needs no request to prove it.
+    if (milvus.answer?.isGood === false || !servesClients(identityOf(milvus))) return undefined;
+    return await askClientPort(inside, milvus, view);
+  });
+  const connection = (await Promise.all(connecting)).find(Boolean);
+  if (connection) await askCollections(inside, connection, findDatabases);
+  return connection?.client;
+}
+
+/** Fills in `space` and `isReadOnly` of its mounts. */
+async function readDisks({ exec, session }: Inside, container: Container): Promise<void> {
+  const mounts = container.mounts.filter(holdsData);
+  if (mounts.length === 0) return;
+  // A process starts slowly in a busy container, so none measures what the engine's machine has told already.
+  const paths = mounts.filter(({ space }) => space === undefined).map(({ path }) => path);
+  const measure = (command: readonly string[]): Promise<Ended> | undefined =>
+    paths.length > 0 ? exec(container, filled(command, [paths])) : undefined;
+  const [blocks, inodes, table] = await Promise.all([
+    measure(insideCommands.space),
+    measure(insideCommands.inodes),
+    // Milvus itself ends if it cannot write.
+    identityOf(container).role === "milvus" ? undefined : exec(container, insideCommands.mounts),
+  ]);
+  for (const mount of mounts) {
+    const [kibibytes, files] = [blocks, inodes].map((ended) =>
+      countsIn(ended?.output ?? "", mount.path),
+    );
+    if (kibibytes)
+      mount.space = {
+        size: kibibytes.all * 1024,
+        free: kibibytes.free * 1024,
+        // Some file systems have no fixed number of inodes, and print 0.
+        freeInodes: files?.all ? files.free : undefined,
+      };
+    // A line has the device, the path, the type and the options. The kernel sets `ro` after errors of a disk too.
+    const lines = (table?.output ?? "").split("\n").map((line) => line.split(" "));
+    const options = lines.findLast(([, path]) => path === mount.path)?.[3];
+    if (options?.split(",").includes("ro")) mount.isReadOnly = true;
+  }
+  if (blocks && mounts.some((one) => one.space === undefined))
+    session.note(`the free space of ${nameOf(container)}`, blocks);
+}
+
+/** Reads the line of a mount in what `df -P` prints. */
+function countsIn(output: string, path: string): { all: number; free: number } | undefined {
+  const rows = [...output.matchAll(/ (\d+) +\d+ +(\d+) +\d+% (.*)/g)];
+  const [, all, free] = rows.find((row) => row[3] === path) ?? [];
+  return all === undefined ? undefined : { all: Number(all), free: Number(free) };
+}
+
+export function holdsData({ path }: { readonly path: string }): boolean {
+  return (
+    /^\/(?!(?:milvus\/(?:configs|tls|tools)|etc|run|dev|tmp)(?:\/|$))/.test(path) &&
+    !/\.\w+$/.test(path)
+  );
+}

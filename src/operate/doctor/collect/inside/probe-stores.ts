@@ -1,0 +1,75 @@
+/** Asks each store the way Milvus does: from its container, at the address that it has. */
+
+import { groupBy } from "../../../../base/text/lists.ts";
+import type { View } from "../../../../compiler/read/view.ts";
+import type { Container, StoreProbe } from "../../observations.ts";
+import { nameOf } from "../../system.ts";
+import { fetchFrom, type Inside, noteReply, type Reply } from "./fetch.ts";
+import { type DialledStore, storesDialledBy } from "./store-addresses.ts";
+
+/** Fills in `probes`. The replicas of a workload have one configuration and one set of labels, so one of them asks. */
+export async function probeStores(
+  access: Inside,
+  all: readonly Container[],
+  view: View | undefined,
+): Promise<void> {
+  const inside: Inside = {
+    ...access,
+    exec: (from, words) => access.exec(from, words, { isUrgent: true }),
+  };
+  const workloads = [...groupBy(all, ({ service }) => service).values()];
+  const askers = workloads.flatMap(
+    (own) => own.find((one) => inside.running.includes(one)) ?? own[0] ?? [],
+  );
+  await Promise.all(
+    askers.map(async (milvus) => {
+      const stores = await storesDialledBy(inside, milvus, view);
+      milvus.probes = await Promise.all(stores.map((store) => probeStore(inside, milvus, store)));
+    }),
+  );
+}
+
+/** Milvus needs only one of a store's addresses. A failure counts after a second try, of all addresses. */
+async function probeStore(
+  inside: Inside,
+  milvus: Container,
+  store: DialledStore,
+): Promise<StoreProbe> {
+  const { kind, addresses } = store;
+  const [address] = addresses;
+  // While an init container waits for a store, it can ask in place of Milvus.
+  const from = [milvus, ...inside.running].find(
+    (one) => one.name === milvus.name && inside.running.includes(one),
+  );
+  if (address === undefined || from === undefined) return { kind, address, outcome: "unasked" };
+  const ask = async (address: string): Promise<readonly [StoreProbe, Reply]> => {
+    const reply = await fetchFrom(
+      inside,
+      from,
+      `http://${address}${kind === "metadata" ? "/health" : "/"}`,
+    );
+    return [{ kind, address, outcome: outcomeOf(reply, store) }, reply];
+  };
+  const [first, reply] = await ask(address);
+  if (first.outcome === "unasked")
+    noteReply(inside, `the connection from ${nameOf(milvus)} to ${address}`, reply);
+  if (first.outcome === "answers" || first.outcome === "unasked") return first;
+  const again = await Promise.all(addresses.map(ask));
+  return again.find(([{ outcome }]) => outcome === "answers")?.[0] ?? first;
+}
+
+/** The request has no credentials and no TLS, so a refusal or a closed connection is an answer too. */
+function outcomeOf(
+  { status, body }: Reply,
+  { kind, product }: DialledStore,
+): StoreProbe["outcome"] {
+  if (typeof status !== "number") return status === "other" ? "answers" : status;
+  if (status >= 500) return "failing";
+  // The port for etcd's peers, the web UI of an object store, and the HTTP port of a broker.
+  const isForeign = {
+    metadata: status === 404,
+    objects: status === 200 && /^\s*<(?:!doctype )?html/i.test(body),
+    queue: product === "pulsar" && status !== 400,
+  };
+  return isForeign[kind] ? "foreign" : "answers";
+}

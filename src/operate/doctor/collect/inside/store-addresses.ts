@@ -1,0 +1,146 @@
+/**
+ * Finds the addresses at which a container of Milvus connects to its stores, so that the doctor can try them from
+ * inside that container. The user's files may not be what runs, so the addresses come from the container's own
+ * variables and configuration files.
+ */
+
+import { spanOf } from "../../../../base/text/source.ts";
+import { separateCoordinators } from "../../../../compiler/catalog/milvus/roles.ts";
+import { lineName, lineNamed, lines } from "../../../../compiler/catalog/version.ts";
+import { isOwnHost } from "../../../../compiler/model/hosts.ts";
+import {
+  catalogVersion,
+  plainWorkload,
+  versionOf,
+} from "../../../../compiler/read/cluster/cluster.ts";
+import { dialledStores } from "../../../../compiler/read/cluster/dialled.ts";
+import {
+  configPaths,
+  configure,
+  type Layer,
+  layerOfNode,
+} from "../../../../compiler/read/cluster/settings.ts";
+import { hostOf } from "../../../../compiler/read/cluster/stores.ts";
+import { currentText, known } from "../../../../compiler/read/value.ts";
+import type { Store, View, Workload } from "../../../../compiler/read/view.ts";
+import { loadYaml } from "../../../../compiler/read/yaml.ts";
+import type { Container } from "../../observations.ts";
+import { settingsOf } from "../../settings.ts";
+import { identityOf } from "../../system.ts";
+import { filled, insideCommands } from "../commands.ts";
+import type { Inside } from "./fetch.ts";
+
+export interface DialledStore extends Pick<Store, "kind" | "product"> {
+  /** Each as `host:port`. Empty if the configuration could not be read, or if Milvus may dial something else. */
+  readonly addresses: readonly string[];
+}
+
+/** The stores that a container reaches over the network. `fileView` is used if its configuration cannot be read. */
+export async function storesDialledBy(
+  inside: Inside,
+  milvus: Container,
+  fileView: View | undefined,
+): Promise<readonly DialledStore[]> {
+  const { component } = identityOf(milvus);
+  const imageVersion = versionOf(known(milvus.image), {});
+  const knownVersion = catalogVersion(imageVersion);
+  const variables = await readVariables(inside, milvus);
+  const workload = asWorkload(milvus, variables);
+  const configFiles = await readConfigFiles(inside, milvus, configPaths(workload, knownVersion));
+  const layers = configFiles ?? [[...(settingsOf(milvus, fileView)?.values() ?? [])]];
+  const configuration = configure([workload], knownVersion, () => layers);
+  const stores = dialledStores(configuration, knownVersion, component === "standalone");
+  return stores.flatMap(({ kind, product, addresses }) => {
+    if (addresses === undefined || !roleConnectsTo(component, kind, imageVersion.text)) return [];
+    const remote = addresses.map(currentText).filter((address) => !isOwnHost(hostOf(address)));
+    // `localhost` is Milvus' default. If the files were not read, the real address may be in them.
+    if (remote.length === 0 && configFiles !== undefined) return [];
+    const direct = remote.filter((address) => isConnectedDirectly(address, product, variables));
+    return { kind, product, addresses: direct };
+  });
+}
+
+const hostAndPort = /^(?:[\w.-]+|\[[\da-f:]+\]):\d+$/;
+
+/** Whether Milvus connects to exactly this address. Otherwise, a failed request of the doctor would prove nothing. */
+function isConnectedDirectly(
+  address: string,
+  product: string,
+  variables: Container["variables"],
+): boolean {
+  // Azure's client puts the account before the address.
+  if (product === "azure" || !hostAndPort.test(address)) return false;
+  const hasHttpProxy = Object.entries(variables).some(
+    ([name, value]) => /^https?_proxy$/i.test(name) && value,
+  );
+  const isInCluster = !address.includes(".") || /\.svc\b|-headless\b/.test(address);
+  return isInCluster || !hasHttpProxy;
+}
+
+/**
+ * Network policies block a role from the stores that it does not need, so a request from there would fail on a healthy
+ * cluster. If the release series is unknown, a role counts only if it needs the store in every known series.
+ */
+function roleConnectsTo(role: string, kind: Store["kind"], version: string): boolean {
+  if (role === "standalone" || kind === "metadata") return true;
+  const series = lineNamed(lineName(version));
+  return (series ? [series] : lines).every((line) => {
+    const roles = role === "mixcoord" ? [role, ...separateCoordinators(line)] : [role];
+    return line.calls.some(({ from, to }) => to === kind && roles.includes(from));
+  });
+}
+
+/** Asks the container, because a pod's spec lacks the variables from ConfigMaps, Secrets and the image. */
+async function readVariables(inside: Inside, milvus: Container): Promise<Container["variables"]> {
+  if (milvus.pod === undefined || !inside.running.includes(milvus)) return milvus.variables;
+  const { status, output } = await inside.exec(milvus, insideCommands.addressVariables);
+  if (status !== 0) return milvus.variables;
+  const pairs = output.split("\0").map((pair) => /^([^=]+)=(.*)$/s.exec(pair));
+  return {
+    ...milvus.variables,
+    ...Object.fromEntries(pairs.flatMap((pair) => (pair ? [pair.slice(1)] : []))),
+  };
+}
+
+/** The container in the form that the reader of configurations takes. Only its command and variables matter. */
+function asWorkload({ service, command }: Container, variables: Container["variables"]): Workload {
+  const at = spanOf({ name: service, text: "" }, 0, 0);
+  const pairs = Object.entries(variables).map(
+    ([name, value]) => [name, { value: known(value), at }] as const,
+  );
+  return {
+    ...plainWorkload,
+    name: service,
+    component: service,
+    count: 1,
+    definition: {},
+    isRolling: false,
+    at,
+    command: command.map((word) => known(word)),
+    variables: new Map(pairs),
+  };
+}
+
+/** Undefined unless the first file, milvus.yaml, was read. The files have passwords, so nothing of them is kept. */
+async function readConfigFiles(
+  inside: Inside,
+  milvus: Container,
+  paths: readonly string[],
+): Promise<readonly Layer[] | undefined> {
+  if (!inside.running.includes(milvus)) return undefined;
+  const { status, output } = await inside.exec(
+    milvus,
+    filled(insideCommands.configuration, [paths]),
+  );
+  // The exit code is 2 if one of the files does not exist.
+  if (typeof status !== "number" || !output.startsWith(`${paths[0]}:`)) return undefined;
+  // grep prints each line as PATH:LINE.
+  const printed = output.split("\n");
+  return paths.map((name, index) => {
+    const fileLines = printed.flatMap((line) =>
+      line.startsWith(`${name}:`) ? line.slice(name.length + 1) : [],
+    );
+    const [root] = loadYaml({ name, text: fileLines.join("\n") }).value?.documents ?? [];
+    return layerOfNode(root).map((one) => ({ ...one, from: index === 0 ? "base" : "file" }));
+  });
+}

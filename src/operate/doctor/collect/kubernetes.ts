@@ -1,0 +1,298 @@
+/** Collects observations of one namespace. It goes by pods, so the installer makes no difference. */
+
+import type * as z from "zod/mini";
+import type { View } from "../../../compiler/read/view.ts";
+import {
+  type Event,
+  kinds,
+  kubeconfig,
+  type Pod,
+  type Workload,
+} from "../../running/kubernetes/kinds.ts";
+import { kubeObject } from "../../running/kubernetes/objects.ts";
+import { oneOrList } from "../../running/kubernetes/reader.ts";
+import { parsed } from "../../running/output.ts";
+import { createDigest, linesFor } from "../logs.ts";
+import type { Container, Files, Objects, Observations } from "../observations.ts";
+import { identityOf, nameOf } from "../system.ts";
+import { kubernetesCommands } from "./commands.ts";
+import { type Collected, lookInside } from "./inside/inside.ts";
+import { containersOf, instanceOf } from "./pods.ts";
+import { findDriftedPolicies, listWrittenPolicies } from "./policies.ts";
+import { procedureInNamespace } from "./procedures.ts";
+import { routesOf, serviceAt } from "./services.ts";
+import { type Session, timeOf } from "./session.ts";
+
+/** The context and namespace that kubectl uses by itself. This reads only its configuration. */
+export async function currentContext(
+  session: Session,
+): Promise<{ context?: string | undefined; namespace?: string | undefined }> {
+  const { output } = await session.run(kubernetesCommands.context);
+  const [current] = kubeconfig.safeParse(parsed(output)).data?.contexts ?? [];
+  return { context: current?.name, namespace: current?.context?.namespace };
+}
+
+export interface Request {
+  readonly platform: Observations["platform"];
+  readonly namespace: string;
+  /** The Helm release, the operator's resource or the cluster. Without it, every Milvus of the namespace counts. */
+  readonly release: string | undefined;
+  readonly files: Files | undefined;
+  readonly view: View | undefined;
+  readonly token: string | undefined;
+}
+
+export async function observeKubernetes(
+  session: Session,
+  { platform, namespace, release, files, view, token }: Request,
+): Promise<Collected> {
+  const list = <T>(kind: z.ZodMiniType<T>, resource: string) =>
+    readList(session, kind, resource, kubernetesCommands.get, [resource]);
+  const writtenPolicies = listWrittenPolicies(view, namespace);
+  const [
+    allPods,
+    deployments = [],
+    sets = [],
+    claims = [],
+    services,
+    warnings = [],
+    locks = [],
+    policies,
+  ] = await Promise.all([
+    list(kinds.pod, "pods"),
+    list(kinds.workload, "deployments"),
+    list(kinds.workload, "statefulsets"),
+    list(kinds.claim, "persistentvolumeclaims"),
+    list(kinds.service, "services"),
+    readList(session, kinds.event, "events", kubernetesCommands.warnings),
+    readList(
+      session,
+      kinds.configMap,
+      "the lock of a move or an upgrade",
+      kubernetesCommands.locks,
+    ),
+    writtenPolicies.length > 0 ? list(kubeObject, "networkpolicies") : undefined,
+  ]);
+  const at = session.machine.now();
+  const asPod = ({ metadata, spec }: Workload): Pod => ({
+    metadata,
+    spec: spec?.template?.spec ?? {},
+  });
+  const isOurs = selector([...(allPods ?? []), ...[...deployments, ...sets].map(asPod)], release);
+  const pods = (allPods ?? []).filter((one) => isOurs(one) && !one.metadata.deletionTimestamp);
+  const containers = pods
+    .flatMap((one) => withoutSidecars(containersOf(one, at)))
+    .filter((one) => !isPastTask(one, at));
+  const workloads = [...deployments, ...sets].filter((one) => isOurs(asPod(one)));
+  if (allPods !== undefined && pods.length + workloads.length === 0)
+    session.gaps.push({
+      what: release ?? "Milvus",
+      why: `the namespace ${namespace} has no pods, Deployments or StatefulSets of it`,
+    });
+  const living = (allPods ?? []).filter(({ metadata }) => !metadata.deletionTimestamp);
+  const routes = services && routesOf(services, pods, living, namespace);
+  const objects: Objects = {
+    workloads: workloads.map(({ kind = "", metadata, spec, status }) => ({
+      kind,
+      name: metadata.name,
+      milvusRole: milvusRoleOf(asPod({ metadata, ...(spec && { spec }) })),
+      wanted: spec?.replicas ?? 1,
+      ready: status?.readyReplicas ?? 0,
+      createdAt: timeOf(metadata.creationTimestamp) ?? at,
+    })),
+    claims: claims
+      .filter(({ metadata }) =>
+        containers.some(({ mounts }) => mounts.some(({ source }) => source === metadata.name)),
+      )
+      .map(({ metadata, spec, status }) => ({
+        name: metadata.name,
+        phase: status?.phase ?? "Pending",
+        storageClass: spec?.storageClassName,
+        volume: spec?.volumeName,
+        createdAt: timeOf(metadata.creationTimestamp) ?? at,
+      })),
+    services: services
+      ?.filter(({ spec }) => spec?.clusterIP !== "None")
+      .map(({ metadata }) => metadata.name),
+    address: routes?.find((route) => route.pods > 0)?.address,
+    routes,
+    releases: [...new Set(pods.filter(milvusRoleOf).flatMap((pod) => instanceOf(pod) ?? []))],
+    isOfHelm: workloads.some((one) => milvusRoleOf(asPod(one)) && isHelms(one)) || undefined,
+    driftedPolicies:
+      policies && workloads.length > 0 ? findDriftedPolicies(writtenPolicies, policies) : undefined,
+    events: [],
+  };
+  objects.events = eventsOf(warnings, [...objects.workloads, ...objects.claims, ...containers]);
+  for (const one of containers.filter(
+    ({ health, restarts }) => health !== "healthy" && (health || restarts > 0),
+  ))
+    one.healthOutput = objects.events.findLast(
+      ({ object, reason, last }) =>
+        object === `Pod/${one.name}` && reason === "Unhealthy" && last >= (one.startedAt ?? 0),
+    )?.message;
+
+  const readLog = async (container: Container): Promise<void> => {
+    const { name, pod, state, restarts } = container;
+    const digest = createDigest(false);
+    const values = [name, pod?.container ?? "", linesFor(container)];
+    // While a container waits for its restart, the plain log is that of its last run.
+    if (restarts > 0 && state === "running")
+      await session.run(kubernetesCommands.formerLogs, values, { onLine: digest.add });
+    session.note(
+      `the log of ${nameOf(container)}`,
+      await session.run(kubernetesCommands.logs, values, { onLine: digest.add }),
+    );
+    Object.assign(container, digest.result(container));
+  };
+  // In a large cluster, the time may not suffice for all.
+  const logged = containers
+    .filter(({ startedAt, reason }) => startedAt !== undefined && reason !== "Evicted")
+    .sort((one, other) => Number(one.health === "healthy") - Number(other.health === "healthy"));
+  const [secrets, client] = await Promise.all([
+    secretsOf(pods, session),
+    lookInside(containers, view, {
+      exec: ({ name, pod }, words, options) =>
+        session.run(
+          options?.input ? kubernetesCommands.execWithInput : kubernetesCommands.exec,
+          [name, pod?.container ?? "", words],
+          options,
+        ),
+      session,
+      token,
+    }),
+    ...logged.map(readLog),
+  ]);
+  const failedProbes = containers
+    .flatMap(({ probes = [] }) => probes)
+    .filter(({ outcome }) => outcome !== "answers");
+  if (services !== undefined)
+    for (const probe of failedProbes)
+      probe.service = serviceAt(probe, { name: namespace, services, pods: living, containers });
+  const seen = {
+    observationsVersion: 1,
+    at,
+    platform,
+    place: namespace,
+    files,
+    containers: allPods && containers,
+    objects,
+    procedure: procedureInNamespace(
+      { locks, workloads: [...deployments, ...sets], claims },
+      release,
+    ),
+  } as const;
+  return { seen: { ...seen, notLookedAt: session.gaps }, secrets, client, session };
+}
+
+/** Returns undefined, and notes `what` as not looked at, if the command fails or prints something else. */
+async function readList<T>(
+  session: Session,
+  kind: z.ZodMiniType<T>,
+  what: string,
+  command: readonly string[],
+  values: readonly string[] = [],
+): Promise<readonly T[] | undefined> {
+  const answer = await session.json<unknown>(what, command, values);
+  if (answer === undefined) return undefined;
+
+  const { data } = oneOrList(kind).safeParse(answer);
+  if (data === undefined)
+    session.gaps.push({ what, why: "kubectl printed JSON of an unknown form" });
+  return data;
+}
+
+function isHelms({ metadata }: Workload): boolean {
+  return metadata.labels?.["app.kubernetes.io/managed-by"] === "Helm";
+}
+
+function milvusRoleOf(pod: Pod): string | undefined {
+  return containersOf(pod, 0)
+    .map(identityOf)
+    .find(({ role }) => role === "milvus")?.component;
+}
+
+/** The operator installs the stores of `NAME` as `NAME-etcd` and so on. Pods without such labels all count. */
+function selector(all: readonly Pod[], release: string | undefined): (pod: Pod) => boolean {
+  const rolesOf = (pod: Pod): readonly string[] =>
+    containersOf(pod, 0).map((one) => identityOf(one).role);
+  const milvus = all.filter((one) => rolesOf(one).includes("milvus")).map(instanceOf);
+  const names = release === undefined ? milvus : [release];
+  return (pod) => {
+    const instance = instanceOf(pod);
+    const isKnown = containersOf(pod, 0).some((one) => identityOf(one).product !== undefined);
+    const isOfRelease = (name: string | undefined): boolean =>
+      name === undefined ||
+      instance === name ||
+      instance?.replace(/-(?:etcd|minio|pulsar|kafka)$/, "") === name;
+    if (instance === undefined) return isKnown && names.length > 0;
+    const isOursByLabel = pod.metadata.labels?.["app.kubernetes.io/managed-by"] === "milvusc";
+    return (isKnown || isOursByLabel) && names.some(isOfRelease);
+  };
+}
+
+function withoutSidecars(all: readonly Container[]): readonly Container[] {
+  const main =
+    all.find((one) => identityOf(one).product !== undefined) ?? all.find(({ pod }) => !pod?.isInit);
+  return all.filter(
+    (one) =>
+      one === main ||
+      one.pod?.isInit ||
+      one.state === "restarting" ||
+      /Err|Pull/.test(one.reason ?? ""),
+  );
+}
+
+/** Jobs leave their pods behind. */
+function isPastTask({ pod, state, exitCode, endedAt = 0 }: Container, now: number): boolean {
+  return pod?.owner === "Job" && state === "exited" && (exitCode === 0 || now - endedAt > 3600);
+}
+
+function eventsOf(
+  all: readonly Event[],
+  ours: readonly { readonly name: string }[],
+): Objects["events"] {
+  const names = new Set(ours.map(({ name }) => name));
+  return all
+    .filter(({ involvedObject: { kind, name = "" } = {} }) =>
+      names.has(kind === "ReplicaSet" ? name.replace(/-\w+$/, "") : name),
+    )
+    .map(
+      ({
+        involvedObject,
+        reason = "",
+        message = "",
+        lastTimestamp,
+        eventTime,
+        series,
+        metadata,
+      }) => ({
+        object: `${involvedObject?.kind}/${involvedObject?.name}`,
+        reason,
+        message: message.trim().slice(0, 1000),
+        last:
+          timeOf(
+            series?.lastObservedTime ?? lastTimestamp ?? eventTime ?? metadata.creationTimestamp,
+          ) ?? 0,
+      }),
+    )
+    .sort((one, other) => one.last - other.last)
+    .slice(-200);
+}
+
+async function secretsOf(pods: readonly Pod[], session: Session): Promise<readonly string[]> {
+  const specs = pods.flatMap(({ spec }) => [
+    ...(spec?.containers ?? []),
+    ...(spec?.initContainers ?? []),
+  ]);
+  const names = specs.flatMap(({ env = [], envFrom = [] }) => [
+    ...env.flatMap(({ valueFrom }) => valueFrom?.secretKeyRef?.name ?? []),
+    ...envFrom.flatMap(({ secretRef }) => secretRef?.name ?? []),
+  ]);
+  if (names.length === 0) return [];
+  const ended = await session.run(kubernetesCommands.secrets, [[...new Set(names)]]);
+  session.note("the Secrets, whose values are to be removed from logs", ended);
+  const { data: secrets = [] } = oneOrList(kinds.secret).safeParse(parsed(ended.output));
+  return secrets.flatMap(({ data = {} }) =>
+    Object.values(data).flatMap((value) => [value, Buffer.from(value, "base64").toString().trim()]),
+  );
+}

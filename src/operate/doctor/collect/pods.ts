@@ -1,0 +1,98 @@
+/** Converts the pods that `kubectl get` prints. */
+
+import { parseBytes } from "../../../compiler/model/quantity.ts";
+import type { ContainerSpec, Metadata, Pod } from "../../running/kubernetes/kinds.ts";
+import type { Container } from "../observations.ts";
+import { timeOf } from "./session.ts";
+
+/** The Helm release, the operator's resource or the cluster to which an object belongs. */
+export function instanceOf({ metadata }: { readonly metadata: Metadata }): string | undefined {
+  return metadata.labels?.["app.kubernetes.io/instance"] ?? metadata.labels?.release;
+}
+
+/** How long a container may be unready after its start, if it has no startup probe that says more. */
+const startSeconds = 300;
+
+/** All its containers, except for init containers that have done their work or wait for their turn. */
+export function containersOf(pod: Pod, now: number): readonly Container[] {
+  const main = (pod.spec?.containers ?? []).map((one) => containerOf(pod, one, false, now));
+  const inits = (pod.spec?.initContainers ?? []).filter(
+    ({ restartPolicy }) => restartPolicy !== "Always",
+  );
+  const init = inits
+    .map((one) => containerOf(pod, one, true, now))
+    .find(({ state, exitCode }) => state !== "exited" || exitCode !== 0);
+  return init && (init.state !== "created" || init.error !== main[0]?.error)
+    ? [init, ...main]
+    : main;
+}
+
+function ownerOf({ name, ownerReferences: [owner] = [] }: Metadata): {
+  kind: string;
+  name: string;
+} {
+  if (owner?.kind !== "ReplicaSet") return owner ?? { kind: "Pod", name };
+  return { kind: "Deployment", name: owner.name.replace(/-\w+$/, "") };
+}
+
+function containerOf(
+  { metadata, spec, status = {} }: Pod,
+  own: ContainerSpec,
+  isInit: boolean,
+  now: number,
+): Container {
+  const found = (isInit ? status.initContainerStatuses : status.containerStatuses)?.find(
+    ({ name }) => name === own.name,
+  );
+  const { running, waiting, terminated } = found?.state ?? {};
+  const end = terminated ?? found?.lastState?.terminated;
+  const startedAt = timeOf(running?.startedAt ?? end?.startedAt);
+  const unplaced = status.conditions?.find(
+    (one) => one.type === "PodScheduled" && one.status === "False",
+  );
+  const isEvicted = status.reason === "Evicted";
+  const isYoung = found?.started === false || now - (startedAt ?? now) < startSeconds;
+  const probed = found?.ready ? "healthy" : isYoung ? "starting" : "unhealthy";
+  const owner = ownerOf(metadata);
+  const user = own.securityContext?.runAsUser ?? spec?.securityContext?.runAsUser;
+  const failure = /Err|Invalid|Pull/.test(waiting?.reason ?? "")
+    ? (waiting?.message ?? waiting?.reason)
+    : undefined;
+  return {
+    name: metadata.name,
+    service: owner.name,
+    pod: { container: own.name, owner: owner.kind, isInit: isInit || undefined },
+    image: own.image ?? "",
+    command: [...(own.command ?? []), ...(own.args ?? [])],
+    entryWords: own.command?.length,
+    user: user === undefined ? undefined : String(user),
+    variables: Object.fromEntries((own.env ?? []).map(({ name, value = "" }) => [name, value])),
+    mounts: (own.volumeMounts ?? []).flatMap(({ name, mountPath: path }): Container["mounts"] => {
+      const { persistentVolumeClaim: claim, hostPath } =
+        spec?.volumes?.find((one) => one.name === name) ?? {};
+      if (claim) return [{ path, kind: "claim", source: claim.claimName }];
+      return hostPath ? [{ path, kind: "folder", source: hostPath.path }] : [];
+    }),
+    ports: [],
+    networks: [{ name: "pods", aliases: [], address: status.podIP }],
+    memoryLimit: parseBytes(own.resources?.limits?.memory ?? ""),
+    state:
+      isEvicted || terminated ? "exited" : running ? "running" : end ? "restarting" : "created",
+    health: running && (own.readinessProbe || !found?.ready) ? probed : undefined,
+    reason: isEvicted ? status.reason : (unplaced?.reason ?? waiting?.reason ?? terminated?.reason),
+    error: isEvicted
+      ? status.message
+      : (unplaced?.message ??
+        failure ??
+        (!running && end?.reason === "StartError" ? end.message : undefined)),
+    restarts: found?.restartCount ?? 0,
+    createdAt: timeOf(metadata.creationTimestamp) ?? now,
+    startedAt,
+    readyAt: found?.ready
+      ? timeOf(status.conditions?.find(({ type }) => type === "Ready")?.lastTransitionTime)
+      : undefined,
+    endedAt: timeOf(end?.finishedAt),
+    exitCode: end?.exitCode,
+    wasOutOfMemory: end?.reason === "OOMKilled" || undefined,
+  };
+}

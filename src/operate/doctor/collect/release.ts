@@ -1,0 +1,72 @@
+/** Asks Helm for the state and the values of a release. */
+
+import type { YamlNode } from "../../../compiler/read/node.ts";
+import type { View } from "../../../compiler/read/view.ts";
+import { loadYaml } from "../../../compiler/read/yaml.ts";
+import { history, isReleaseAbsent, withoutNullValues } from "../../running/helm/history.ts";
+import { parsed } from "../../running/output.ts";
+import { type Release, valueDifferences } from "../release.ts";
+import { helmCommands } from "./commands.ts";
+import { type Session, timeOf } from "./session.ts";
+
+/** To Helm, this revision is the latest. */
+const latestRevision = 0;
+
+/** `view` is that of the values. Undefined if Helm tells nothing: the session's gaps then say why. */
+export async function observeRelease(
+  session: Session,
+  name: string,
+  view: View | undefined,
+): Promise<Release | undefined> {
+  const ended = await session.run(helmCommands.history, [name]);
+  if (ended.status !== 0) {
+    // Argo CD installs a chart without a release.
+    const isAbsent = isReleaseAbsent(ended);
+    session.note(
+      `the Helm release ${name}`,
+      isAbsent ? { ...ended, errors: "Helm has no such release" } : ended,
+    );
+    return undefined;
+  }
+
+  const { latest, base: deployed } = history.safeParse(parsed(ended.output)).data ?? {};
+  if (latest === undefined)
+    session.gaps.push({ what: `the state of the release ${name}`, why: "helm printed no history" });
+
+  return {
+    name,
+    latest: latest && {
+      revision: latest.revision,
+      status: latest.status,
+      description: latest.description?.slice(0, 1000).replace(/(?<=.{900})\s\S*$/s, " …"),
+      at: timeOf(latest.updated),
+    },
+    chart: deployed?.chart,
+    differences:
+      view && (await compareValues(session, [name, deployed?.revision ?? latestRevision], view)),
+  };
+}
+
+async function compareValues(
+  session: Session,
+  revision: readonly [release: string, number: number],
+  view: View,
+): Promise<Release["differences"]> {
+  const read = async (command: readonly string[]): Promise<YamlNode | undefined> => {
+    const ended = await session.run(command, revision);
+    const text = withoutNullValues(ended.output);
+    const [values] = loadYaml({ name: "values.json", text }).value?.documents ?? [];
+    if (ended.status === 0 && values?.fields) return values;
+
+    // What Helm has printed may have passwords.
+    const errors = ended.errors || "helm printed no values";
+    session.note("the values of the release", { status: ended.status || 1, output: "", errors });
+    return undefined;
+  };
+
+  const [passed, computed] = await Promise.all([
+    read(helmCommands.values),
+    read(helmCommands.allValues),
+  ]);
+  return passed && computed && valueDifferences({ passed, computed }, view);
+}

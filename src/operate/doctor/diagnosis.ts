@@ -1,0 +1,49 @@
+/** The result of `doctor`, as the API returns it. */
+import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
+
+/** One part of the evidence that Milvus works. */
+export interface Check {
+  readonly name:
+    | "health"
+    | "address"
+    | "request"
+    | "collections"
+    | "quota"
+    | "metadata"
+    | "objects"
+    | "queue"
+    | "channels"
+    | "write";
+  /** `unknown`: the doctor could not or may not ask. */
+  readonly outcome: "passed" | "failed" | "unknown";
+  readonly text: string;
+}
+
+export type Outcome = Omit<Check, "name">;
+
+export const passed = (text: string): Outcome => ({ outcome: "passed", text });
+export const failed = (text: string): Outcome => ({ outcome: "failed", text });
+export const unknown = (text: string): Outcome => ({ outcome: "unknown", text });
+
+export interface Diagnosis {
+  /**
+   * `ready`: each check has passed. `running`: none has failed, but not all could be made. `absent`: there are no
+   * containers yet. `unseen`: they could not be listed.
+   */
+  readonly status: "failing" | "ready" | "running" | "starting" | "stopped" | "absent" | "unseen";
+  /** The engine or context, and the project or namespace, as a phrase. */
+  readonly subject: string;
+  readonly containers: readonly {
+    readonly name: string;
+    /** `waiting` has never been started. `failing` runs, but should have been ready by now. */
+    readonly condition: "ready" | "starting" | "waiting" | "failing" | "down";
+    readonly restarts: number;
+  }[];
+  /** While no Milvus runs, there is at most the line of `--write`. */
+  readonly checks: readonly Check[];
+  /** Where clients reach Milvus, as `host:port`. */
+  readonly address?: string | undefined;
+  /** Causes first. Each has `seen` and `commands`. */
+  readonly diagnostics: readonly Diagnostic[];
+  readonly notLookedAt: readonly { readonly what: string; readonly why: string }[];
+}

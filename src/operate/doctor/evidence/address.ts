@@ -1,0 +1,128 @@
+/** Whether the address that clients use leads to the port on which Milvus listens. */
+
+import { listed } from "../../../base/text/lists.ts";
+import { clientPort, metricsPort, restPort } from "../../../compiler/catalog/milvus/roles.ts";
+import { failed, type Outcome, passed, unknown } from "../diagnosis.ts";
+import type { Objects, Route } from "../observations.ts";
+import { isBalancer, type Member, nameOf, type System, servesClients } from "../system.ts";
+
+export interface Way extends Outcome {
+  /** The container whose port does not lead to Milvus, or the Service. */
+  readonly member?: Member;
+  readonly service?: string;
+  /** The way is right, and opens when a probe passes. */
+  readonly isWaiting?: boolean;
+}
+
+/** Undefined while no Milvus was seen to listen, because its port is then not certain. */
+export function wayOf(system: System): Way | undefined {
+  const port = system.members.find((member) => member.clientPort)?.clientPort;
+  if (port === undefined) return undefined;
+  return system.objects ? throughService(system, system.objects, port) : throughHost(system);
+}
+
+function throughService(system: System, { routes, releases = [] }: Objects, port: number): Way {
+  if (routes === undefined) return unknown("the Services could not be listed");
+  const faultOf = ({ service, pods, strangers, target }: Route): string | undefined => {
+    if (pods === 0) return `the Service ${service} selects no proxy or standalone`;
+    if (strangers.length > 0) return `the Service ${service} also selects ${listed(strangers)}`;
+    if (target === undefined) return `the Service ${service} names a port that the pod lacks`;
+    if (target === port) return undefined;
+    return `the Service ${service} leads to port ${target}, and Milvus listens on ${port}`;
+  };
+  const good = routes.find((route) => faultOf(route) === undefined);
+  // Beside a Service that works, one without the release's label may be a leftover that nobody uses.
+  const bad = routes.find(
+    (route) => faultOf(route) && (route.isLabelled || good === undefined || good.isHeadless),
+  );
+  if (bad) return { ...failed(faultOf(bad) ?? ""), service: bad.service };
+  const deleted = deletedServiceOf(system);
+  if (deleted) return failed(`the Service ${deleted} of the files does not exist`);
+  // Every installer makes one. Pods that were written by hand may be reached in another way.
+  if (good === undefined)
+    return (releases.length > 0 ? failed : unknown)("no Service leads to Milvus");
+  const isUnready = ({ health }: Member): boolean =>
+    health === "starting" || health === "unhealthy";
+  if (frontsOf(system).every(isUnready))
+    return {
+      ...failed(`the Service ${good.service} has no pod that passes its probe`),
+      isWaiting: true,
+    };
+  return passed(`the Service ${good.service} leads to Milvus`);
+}
+
+/** The headless Service of a standalone outlives the one that clients use. */
+function deletedServiceOf({ file, objects }: System): string | undefined {
+  const names = (objects?.routes ?? []).flatMap(
+    ({ service }) => /^(.*)-headless$/.exec(service)?.[1] ?? [],
+  );
+  return names.find(
+    (name) =>
+      Object.hasOwn(file?.others ?? {}, `Service ${name}`) && !objects?.services?.includes(name),
+  );
+}
+
+/** People publish these from a standalone too, whether or not something listens there. */
+const otherPorts: readonly number[] = [metricsPort, restPort, 2379, 2380];
+
+function throughHost(system: System): Way {
+  const ways = frontsOf(system).flatMap((member) => {
+    const way = throughPorts(member);
+    return way ? { ...way, member } : [];
+  });
+  return (
+    ways.find(({ outcome }) => outcome === "failed") ??
+    ways[0] ??
+    passed(`no port is published, and Milvus listens at ${addressOf(system)}`)
+  );
+}
+
+/** Undefined if it publishes no port for clients. */
+function throughPorts(member: Member): Outcome | undefined {
+  const { ports, boundPorts = [] } = member;
+  const own = isBalancer(member) ? clientPort : member.clientPort;
+  if (own === undefined) return undefined;
+  const bound = boundPorts.filter(({ target }) => target === own);
+  const dead = bound.find(({ answers }) => answers === false);
+  if (dead)
+    return failed(`nothing answers at ${hostAndPort(dead)}, which ${nameOf(member)} publishes`);
+  if (bound[0]) return passed(`${hostAndPort(bound[0])} leads to Milvus`);
+  if (ports.some(({ target }) => target === own))
+    return failed(`the engine has not published the port ${own} of ${nameOf(member)}`);
+  const astray = boundPorts.find(({ published, target, answers }) => {
+    if (published === clientPort || target === clientPort) return true;
+    if (otherPorts.includes(target)) return false;
+    // A role's own port, such as 19531 of the query coordinator, answers too. People publish it under its own number.
+    return published !== target || answers === false;
+  });
+  if (astray === undefined || isBalancer(member)) return undefined;
+  return failed(
+    `${hostAndPort(astray)} leads to port ${astray.target} of ${nameOf(member)}, and Milvus listens on ${own}`,
+  );
+}
+
+function frontsOf({ members }: System): readonly Member[] {
+  return members.filter(
+    (member) => member.state === "running" && (servesClients(member) || isBalancer(member)),
+  );
+}
+
+function hostAndPort({ address, published }: Member["ports"][number]): string {
+  return `${address?.replace(/^.*:.*$/, "[$&]") ?? "localhost"}:${published}`;
+}
+
+/** Where clients reach Milvus: a port of the host, else a name on the cluster's network. */
+export function addressOf(system: System): string | undefined {
+  if (system.objects !== undefined) return system.objects.address;
+  const fronts = frontsOf(system);
+  const portOf = (member: Member): number => member.clientPort ?? clientPort;
+  const [port] = fronts.flatMap((member) =>
+    (member.boundPorts ?? member.ports).filter(
+      ({ target, published }) => target === portOf(member) && published,
+    ),
+  );
+  if (port) return hostAndPort(port);
+  const front = fronts.find(isBalancer) ?? fronts[0];
+  const network = front?.networks.findLast(({ name }) => !name.endsWith("_backend"))?.name;
+  return front && `${network === "host" ? "localhost" : front.service}:${portOf(front)}`;
+}

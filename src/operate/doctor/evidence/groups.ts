@@ -1,0 +1,23 @@
+/** Compares the resource groups of the running nodes with those that the files and the coordinator name. */
+import { environmentName } from "../../../compiler/catalog/configuration.ts";
+import { groupKeys } from "../../../compiler/catalog/milvus/groups.ts";
+import { groupVariable } from "../../../compiler/model/groups.ts";
+import { byResourceGroup, labelOf } from "../../../compiler/read/groups.ts";
+import type { View } from "../../../compiler/read/view.ts";
+import type { Member } from "../system.ts";
+
+/** Milvus reports itself healthy although such a group cannot be searched. */
+export function groupsWithoutNodes(milvus: readonly Member[], file: View | undefined): string[] {
+  const labels = milvus
+    .filter(({ component }) => component === "querynode")
+    .map(({ variables }) => variables[groupVariable]);
+  // A node without a label may be in any group.
+  if (labels.includes(undefined)) return [];
+  const written = (file?.workloads ?? [])
+    .flatMap(byResourceGroup)
+    .flatMap((one) => (one.component === "querynode" && one.count > 0 ? (labelOf(one) ?? []) : []));
+  const loaded = milvus
+    .filter(({ component }) => component === "mixcoord")
+    .flatMap(({ variables }) => variables[environmentName(groupKeys.load)]?.split(",") ?? []);
+  return [...new Set([...written, ...loaded])].filter((name) => name && !labels.includes(name));
+}

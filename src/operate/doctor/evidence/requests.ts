@@ -1,0 +1,97 @@
+/** Words what the doctor's own requests showed, as lines of the evidence. */
+import { counted, listed } from "../../../base/text/lists.ts";
+import { failed, type Outcome, passed, unknown } from "../diagnosis.ts";
+import type { Reads, WriteStep } from "../observations.ts";
+import { type Member, milvusOf, nameOf, type System } from "../system.ts";
+
+export function listOutcome(proxies: readonly Member[]): Outcome {
+  const bad = proxies.find(({ request }) => request?.outcome === "failed");
+  if (bad) return failed(`${nameOf(bad)} does not list its collections: ${bad.request?.text}`);
+  if (proxies.length === 0)
+    return unknown("no proxy is among the containers, so no request was sent");
+  if (proxies.some(({ request }) => request === undefined))
+    return unknown("no request for the list of collections was answered");
+  const refusal = proxies.find(({ request }) => request?.outcome === "login")?.request;
+  if (refusal === undefined) return passed("Milvus lists its collections");
+  return unknown(
+    refusal.text === undefined
+      ? "Milvus requires authentication: pass credentials with --token-env"
+      : `Milvus refuses the doctor's request: ${refusal.text}`,
+  );
+}
+
+export function readsOf(system: System): Reads | undefined {
+  return milvusOf(system).find(({ reads }) => reads)?.reads;
+}
+
+/** Undefined if there is no collection, or if none was listed. */
+export function readOutcome(system: System): Outcome | undefined {
+  const reads = readsOf(system);
+  if (reads === undefined) return undefined;
+  const { total, asked, loaded, queried, unlistedDatabases, loading, failures } = reads;
+  const [failure] = failures;
+  if (failure) return failed(`${failure.what} fails: ${failure.why}`);
+  if (loading.length > 0) return failed(`${collectionNames(loading)} still loading`);
+  if (reads.unknown !== undefined) return unknown(reads.unknown);
+  if (total === 0) return undefined;
+  const rest = unlistedDatabases ? `; ${counted(unlistedDatabases, "database")} not asked` : "";
+  const found = loaded === 0 ? "none is loaded" : `${loaded} loaded, ${queried} queried`;
+  return passed(`${asked} of ${counted(total, "collection")} asked: ${found}${rest}`);
+}
+
+/** Such as `the collections a and b are`. */
+export function collectionNames(names: readonly string[]): string {
+  if (names.length === 1) return `the collection ${names[0]} is`;
+  const shown = names.length > 4 ? [...names.slice(0, 3), `${names.length - 3} more`] : names;
+  return `the collections ${listed(shown)} are`;
+}
+
+/** Whether Milvus has answered every request that the doctor sent. */
+export function servesRequests(system: System): boolean {
+  const reads = readsOf(system);
+  if (reads === undefined) return false;
+  if (milvusOf(system).some(({ request }) => request?.outcome === "failed")) return false;
+  return reads.failures.length === 0 && reads.loading.length === 0;
+}
+
+export function quotaStatesOf(system: System): readonly string[] {
+  return [...new Set(milvusOf(system).flatMap(({ quotaStates = [] }) => quotaStates))];
+}
+
+/** Undefined if no coordinator's metrics were read. */
+export function quotaOutcome(system: System): Outcome | undefined {
+  if (!milvusOf(system).some(({ quotaStates }) => quotaStates)) return undefined;
+  const states = quotaStatesOf(system);
+  return states.length === 0
+    ? passed("no quota denies writes")
+    : failed(`Milvus denies writes: ${listed(states)}`);
+}
+
+/** Undefined without `--write`. */
+export function writeOutcome({ write, members }: System): Outcome | undefined {
+  if (write === undefined) return undefined;
+  const { obstacle, steps, dropped, leftover } = write;
+  if (obstacle !== undefined) return unknown(`no write was tried, because ${obstacle}`);
+  const namesWith = (wanted: WriteStep["outcome"]): string =>
+    listed(steps.filter(({ outcome }) => outcome === wanted).map(({ name }) => name));
+  const stop = steps.find(({ outcome }) => outcome !== "passed" && outcome !== "skipped");
+  const sentence = (...first: readonly string[]): string =>
+    [
+      ...first,
+      namesWith("passed") && `a scratch collection passed ${namesWith("passed")}`,
+      namesWith("skipped") &&
+        `${namesWith("skipped")} was skipped, as this version's REST API lacks it`,
+      dropped.length > 0 && `${counted(dropped.length, "leftover")} of earlier runs dropped`,
+      leftover && `${leftover} may be left, until a --write in ten minutes drops it`,
+    ]
+      .filter(Boolean)
+      .join("; ");
+  if (stop === undefined) return passed(sentence());
+  if (stop.outcome === "failed") return failed(sentence(`${stop.name} fails: ${stop.text}`));
+  if (stop.outcome === "unknown")
+    return unknown(sentence(`${stop.name} could not be tried: ${stop.text}`));
+  // Both clusters of a pair have cdc, and either may be the standby.
+  return members.some(({ component }) => component === "cdc")
+    ? passed(sentence("Milvus is a standby, and refuses writes as it should"))
+    : unknown(sentence(`Milvus refuses writes as a standby does: ${stop.text}`));
+}

@@ -1,0 +1,38 @@
+/** Reads the deployment files that observations carry. */
+
+import { targetEntries } from "../../../targets/index.ts";
+import type { Result } from "../../base/diagnostics/diagnostic.ts";
+import { readView } from "../../compiler/read/read.ts";
+import type { Given, View } from "../../compiler/read/view.ts";
+import { type Environment, readVariables } from "../../review/readers/compose/variables.ts";
+import type { Files } from "./observations.ts";
+
+export function givenOf(files: Files | undefined, project: string | undefined): Given {
+  const loaded = new Map(Object.entries(files?.loaded ?? {}));
+  return {
+    load: (path) => loaded.get(path) ?? { problem: "missing", text: "not found in the folder" },
+    folderName: files?.folder.split("/").at(-1),
+    place: { project },
+  };
+}
+
+export function readFileView(files: Files, given: Given): Promise<Result<View | undefined>> {
+  const entries = targetEntries.filter(({ name }) => name === files.target);
+  return readView(files.main, entries, given);
+}
+
+/** The variables that Compose fills in. The collector has added those of the shell to `.env`. */
+export function environmentOf(files: Files | undefined): Environment {
+  const file = files?.loaded[".env"];
+  return file === undefined ? new Map() : readVariables(file);
+}
+
+/** The variables that a part of a Compose file refers to. */
+export function referencesIn(value: unknown): readonly string[] {
+  const text = (JSON.stringify(value) ?? "").replaceAll("$$", "");
+  return [...new Set(text.match(/(?<=\$\{?)[A-Za-z_]\w*/g))];
+}
+
+export function assignment(name: string, value: string): string {
+  return `${name}="${value.replace(/["\\$]/g, "\\$&").replaceAll("\n", "\\n")}"`;
+}

@@ -1,0 +1,239 @@
+/**
+ * Removes passwords from observations, before any rule sees them. Each password becomes a word such as `HIDDEN_3`, the
+ * same everywhere, so that rules can still tell whether two logins agree.
+ */
+
+import { secretsInValue } from "../../base/diagnostics/secrets/find.ts";
+import { isPublicValue, kindOfName } from "../../base/diagnostics/secrets/names.ts";
+import { positionAt } from "../../base/text/lines.ts";
+import type { SourceFile } from "../../base/text/source.ts";
+import { findKey } from "../../compiler/catalog/configuration.ts";
+import { productNames } from "../../compiler/catalog/products.ts";
+import { stableVersion } from "../../compiler/catalog/version.ts";
+import { fieldsOf } from "../../compiler/read/fields.ts";
+import { currentText } from "../../compiler/read/value.ts";
+import type { View } from "../../compiler/read/view.ts";
+import { loadYaml } from "../../compiler/read/yaml.ts";
+import { readVariables } from "../../review/readers/compose/variables.ts";
+import { milvusAddressIn } from "./evidence/clients.ts";
+import { assignment, referencesIn } from "./files.ts";
+import type { Container, Observations } from "./observations.ts";
+import { withoutOtherServices } from "./other-services.ts";
+
+/** Stands for `minioadmin`, which Milvus and MinIO use if nothing is set. */
+export const hiddenDefault = "HIDDEN_DEFAULT";
+
+const trivial = /^(?:|true|false|null|yes|no|on|off|\d{1,5}|HIDDEN(?:_\w+)?)$/i;
+/** As a password, such a word is hidden where it is assigned. Elsewhere it is a name, and gives nothing away. */
+const commonWords = new Set([...productNames, "milvus", "root", "admin", "standalone", "data"]);
+/** Fields with a fixed set of values. */
+const fixedFields = new Set([
+  "state",
+  "health",
+  "tool",
+  "kind",
+  "level",
+  "target",
+  "reason",
+  "outcome",
+]);
+
+/** `view` is that of the files. `more` are the values of Kubernetes Secrets. */
+export function redact(
+  seen: Observations,
+  view: View | undefined,
+  more: readonly string[],
+): Observations {
+  const words = new Map([["minioadmin", hiddenDefault]]);
+  const wordFor = (value: string): string => {
+    if (!words.has(value) && !trivial.test(value)) words.set(value, `HIDDEN_${words.size}`);
+    return words.get(value) ?? value;
+  };
+  const secrets = new Set(["minioadmin", ...more]);
+  const { files, containers, outsiders } = seen;
+  const loaded = Object.values(files?.loaded ?? {});
+  for (const file of [...(files?.main ?? []), ...loaded.filter((one) => !isDotenv(one))])
+    for (const document of loadYaml(file).value?.documents ?? []) collect(document.value, secrets);
+  for (const { stores = [] } of view ? [view] : [])
+    for (const { login } of stores) if (login?.password) secrets.add(currentText(login.password));
+
+  const unneeded = unneededNames(loaded.filter(isDotenv), view);
+  const variable = (name: string, value: string): string => {
+    addSecrets(name, value, secrets);
+    return isNamedSecret(name, value) || unneeded.has(name) ? wordFor(value) : value;
+  };
+  const container = (one: Container): Container => {
+    collect({ ...one, variables: undefined, log: undefined, lastLines: undefined }, secrets);
+    const pairs = Object.entries(one.variables).map(([name, value]) => [
+      name,
+      variable(name, value),
+    ]);
+    return { ...one, variables: Object.fromEntries(pairs) };
+  };
+  const file = (one: SourceFile, path: string): SourceFile => ({
+    name: one.name,
+    text:
+      path === ".env" || isDotenv(one)
+        ? rewritten(one, variable)
+        : withoutSecretObjects(withoutOtherServices(one, view)),
+  });
+  const named: Observations = {
+    ...seen,
+    containers: containers?.map(container),
+    outsiders: outsiders?.map(container),
+    files: files && {
+      ...files,
+      main: files.main.map((one) => ({
+        name: one.name,
+        text: withoutSecretObjects(withoutOtherServices(one, view)),
+      })),
+      loaded: Object.fromEntries(
+        Object.entries(files.loaded).map(([path, one]) => [path, file(one, path)]),
+      ),
+    },
+  };
+  const services = new Set(containers?.map(({ service }) => service));
+  const wanted = [...secrets].filter((one) => !services.has(one));
+  return mapTexts(named, createHider(wanted, wordFor)) as Observations;
+}
+
+function isDotenv({ name, text }: SourceFile): boolean {
+  return name.endsWith(".env") || (!/\.ya?ml$/i.test(name) && /^(?:export )?\w+=/m.test(text));
+}
+
+/** Adds the values that have a secret's name: `NAME: value`, `NAME=value`, `--name value`, `name:` with `value:`. */
+function collect(value: unknown, secrets: Set<string>, key = ""): void {
+  if (typeof value === "object" && value !== null) {
+    // A flag and its value are two words of a command.
+    if (Array.isArray(value) && value.every((word) => typeof word === "string"))
+      for (const text of [value.join(" "), ...value]) addSecrets("", text, secrets);
+
+    const { name } = fieldsOf(value);
+    const entries = Object.entries(value);
+    for (const [index, [field, one]] of entries.entries()) {
+      const before = String(entries[index - 1]?.[1]);
+      const flag = Array.isArray(value) && before.startsWith("--") ? before : field;
+      collect(one, secrets, field === "value" ? String(name) : flag);
+    }
+    return;
+  }
+  const [, name = key, text = String(value)] =
+    (kindOfName(key) ? null : /^([\w.-]+)=(.*)$/s.exec(String(value))) ?? [];
+  const literal = /^\$\{\w+:?-(.*)\}$/s.exec(text)?.[1] ?? text;
+  if (referencesIn(literal).length === 0) addSecrets(name, literal.replaceAll("$$", "$"), secrets);
+}
+
+function isNamedSecret(name: string, value: string): boolean {
+  const kind = kindOfName(name);
+  return kind !== undefined && !isPublicValue(value, kind);
+}
+
+/** Adds what must be hidden wherever it appears, such as in a log. */
+function addSecrets(name: string, value: string, secrets: Set<string>): void {
+  // `AUTH: none` says nothing about `network_mode: none`.
+  const isWord = (text: string): boolean => /^[a-z]{1,10}$/.test(text);
+  const mayBeWord = kindOfName(name) === "possible" && isWord(value);
+  if (isNamedSecret(name, value) && !mayBeWord) secrets.add(value);
+
+  for (const { start, end, kind } of secretsInValue(value)) {
+    const part = value.slice(start, end);
+    if (kind === "password" && !isWord(part)) secrets.add(part);
+  }
+}
+
+/** `.env` may hold the secrets of a whole application, under any names. Only what the rules read keeps its value. */
+function unneededNames(files: readonly SourceFile[], view: View | undefined): ReadonlySet<string> {
+  const { services, ...rest } = fieldsOf(view?.root.value);
+  const sections = [rest.name, rest.volumes, rest.networks, rest.configs];
+  const used = new Set(referencesIn([sections, view?.workloads.map(({ node }) => node?.value)]));
+  const isNeeded = (name: string, value: string): boolean =>
+    used.has(name) ||
+    /^(?:COMPOSE|MILVUS|ETCD|MINIO|DEPLOY)_|_proxy$/i.test(name) ||
+    findKey(stableVersion, name) !== undefined ||
+    milvusAddressIn(name, value) !== undefined;
+  const all = files.flatMap((file) => [...readVariables(file)]);
+  return new Set(
+    all.flatMap(([name, { value }]) => (isNeeded(name, currentText(value)) ? [] : name)),
+  );
+}
+
+/** Keeps each variable on its line, and drops the comments, which often hold former passwords. */
+function rewritten(file: SourceFile, variable: (name: string, value: string) => string): string {
+  const lines: string[] = [];
+  for (const [name, { value, at }] of readVariables(file))
+    lines[positionAt(file, at.start).line - 1] = assignment(
+      name,
+      variable(name, currentText(value)),
+    );
+  return `${lines.join("\n")}\n`;
+}
+
+function withoutSecretObjects(text: string): string {
+  return text
+    .split(/^(?=---)/m)
+    .map((one) => (/^kind: *["']?Secret\b/m.test(one) ? one.replace(/^(?!---).+/gm, "") : one))
+    .join("");
+}
+
+function createHider(
+  secrets: readonly string[],
+  wordFor: (value: string) => string,
+): (text: string) => string {
+  const bySpelling = new Map<string, string>();
+  for (const secret of secrets)
+    if (secret.length >= 4 && !trivial.test(secret) && !commonWords.has(secret.toLowerCase()))
+      for (const spelling of spellingsOf(secret)) bySpelling.set(spelling, secret);
+  const patterns = [...bySpelling.keys()]
+    .sort((one, other) => other.length - one.length)
+    .map((one) => {
+      const pattern = one.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
+      return one.length < 10 ? `(?<![A-Za-z0-9])${pattern}(?![A-Za-z0-9])` : pattern;
+    });
+  const known = new RegExp(patterns.join("|"), "g");
+  return (text) =>
+    withoutWritten(
+      text.replace(known, (spelling) => wordFor(bySpelling.get(spelling) as string)),
+      wordFor,
+    );
+}
+
+/** Hides each secret where the text gives it away. YAML stays valid, because the rules read it again. */
+function withoutWritten(text: string, wordFor: (value: string) => string): string {
+  let [result, copied] = ["", 0];
+  for (const { start, end } of secretsInValue(text).toSorted((a, b) => a.start - b.start)) {
+    const from = Math.max(start, copied);
+    const secret = text.slice(from, Math.max(from, end));
+    const isAlias = secret.startsWith("*") && text.includes(`&${secret.slice(1)}`);
+    if (secret === "" || isAlias) continue;
+
+    const replacement = /^[[{]/.test(secret)
+      ? secret.replace(/[^\s,[\]{}"']+(?![^\s,[\]{}"'])(?<!:)(?!["']:)/g, wordFor)
+      : secret.replace(/\S(?:.*\S)?/g, (line) => wordFor(line.replaceAll("$$", "$")));
+    result += text.slice(copied, from) + replacement;
+    copied = end;
+  }
+  return result + text.slice(copied);
+}
+
+/** As it is, and as Compose, YAML, JSON and URLs escape it. */
+function spellingsOf(secret: string): readonly string[] {
+  const quoted = [secret, secret.replaceAll("$", "$$$$")].flatMap((one) => [
+    one,
+    one.replaceAll("'", "''"),
+    JSON.stringify(one).slice(1, -1),
+  ]);
+  const inDotenv = assignment("", secret).slice(2, -1);
+  return [...quoted, inDotenv, encodeURIComponent(secret.replace(/\p{Cs}/gu, ""))];
+}
+
+function mapTexts(value: unknown, change: (text: string) => string): unknown {
+  if (typeof value === "string") return change(value);
+  if (Array.isArray(value)) return value.map((one) => mapTexts(one, change));
+  if (typeof value !== "object" || value === null) return value;
+  return Object.fromEntries(
+    Object.entries(value).map(([key, one]) => [
+      key,
+      fixedFields.has(key) ? one : mapTexts(one, change),
+    ]),
+  );
+}

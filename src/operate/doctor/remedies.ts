@@ -1,0 +1,145 @@
+/** The commands and edits that findings suggest, for the platform that was looked at. The doctor never runs them. */
+
+import { composeCommand } from "../../base/text/compose.ts";
+import { uniqueBy } from "../../base/text/lists.ts";
+import { shellWord } from "../../base/text/shell.ts";
+import { readStamp } from "../../compiler/emit/stamp.ts";
+import { resolvedOf } from "../../compiler/read/value.ts";
+import { reader } from "../../review/readers/compose/reader.ts";
+import type { Container } from "./observations.ts";
+import type { System } from "./system.ts";
+
+/**
+ * What following a remedy does to containers. An edit of the files `replaces`, because it has to be applied. `compares`
+ * starts only the stores, so that the doctor can compare them.
+ */
+export type Effect = "none" | "compares" | "starts" | "replaces";
+
+/** One command of a remedy. `safeguard.ts` goes by the effect, and never reads the command. */
+export interface RemedyStep {
+  readonly command: string;
+  readonly effect: Effect;
+}
+
+/** A step that neither starts nor replaces a container. */
+export function plainStep(command: string): RemedyStep {
+  return { command, effect: "none" };
+}
+
+export function isKubernetes({ platform }: System): boolean {
+  return platform.tool === "kubectl";
+}
+
+/** `docker`, `podman` or `kubectl`, with the options that lead to this cluster. */
+export function tool(system: System): string {
+  const { tool: name, context = "", isContextNamed } = system.platform;
+  const option = name === "podman" ? "--connection" : "--context";
+  return [
+    name,
+    ...(isContextNamed ? [option, shellWord(context)] : []),
+    ...(isKubernetes(system) ? ["-n", shellWord(system.place ?? "default")] : []),
+  ].join(" ");
+}
+
+/** A step with `docker`, `podman` or `kubectl`. */
+export function toolStep(system: System, words: string, effect: Effect = "none"): RemedyStep {
+  return { command: `${tool(system)} ${words}`, effect };
+}
+
+export function helmStep(system: System, ...words: readonly string[]): RemedyStep {
+  const { context = "", isContextNamed } = system.platform;
+  const options = [
+    ...(isContextNamed ? ["--kube-context", context] : []),
+    "-n",
+    system.place ?? "default",
+  ];
+  return plainStep(["helm", ...options, ...words].map(shellWord).join(" "));
+}
+
+/** Returns the step `milvusc apply`, or undefined if that command would not work on the containers that were seen. */
+export function applyProgram(system: System): RemedyStep | undefined {
+  const { file, files, place, platform } = system;
+  const ownPlace = resolvedOf(isKubernetes(system) ? file?.place.namespace : file?.place.project);
+  const isStartedOtherwise = place !== ownPlace || files?.envFiles !== undefined;
+  // `apply` would take the mount of a rescued copy for a move of the data.
+  if (files?.applyArguments === undefined || isStartedOtherwise || system.copied.length > 0)
+    return undefined;
+
+  const context =
+    platform.isContextNamed && platform.context ? ["--context", platform.context] : [];
+  const words = ["milvusc", "apply", ...files.applyArguments, ...context];
+  return { command: words.map(shellWord).join(" "), effect: "replaces" };
+}
+
+/**
+ * Returns the step that makes the containers what the files say: `milvusc apply` beside a program, and otherwise
+ * `up -d`. Only the latter takes further words. There is no such step without a file.
+ */
+export function apply(system: System, ...words: readonly string[]): readonly RemedyStep[] {
+  const programStep = words.length === 0 ? applyProgram(system) : undefined;
+  if (programStep) return [programStep];
+
+  const { file, files, place = "" } = system;
+  if (isKubernetes(system) || file === undefined || files?.builtFrom !== undefined) return [];
+  const isDefault =
+    files?.main.length === 1 && reader.mainFiles?.includes(files.main[0]?.name ?? "");
+  const compose = composeCommand({
+    tool: tool(system),
+    project: system.isPlaceNamed ? place : undefined,
+    files: isDefault ? [] : file.files.map(({ source }) => source.name),
+    envFiles: files?.envFiles ?? [],
+  });
+  return [{ command: [compose, "up -d", ...words.map(shellWord)].join(" "), effect: "replaces" }];
+}
+
+export function exec(system: System, { name, pod }: Container, words: string): RemedyStep {
+  const inPod = pod ? ` -c ${shellWord(pod.container)} --` : "";
+  return toolStep(system, `exec ${shellWord(name)}${inPod} ${words}`);
+}
+
+export function logs(system: System, { name, pod, restarts }: Container): RemedyStep {
+  const inPod = pod ? ` -c ${shellWord(pod.container)}${restarts > 0 ? " --previous" : ""}` : "";
+  return toolStep(system, `logs ${shellWord(name)}${inPod}`);
+}
+
+const effectsOfVerbs = {
+  stop: "none",
+  pause: "none",
+  start: "starts",
+  restart: "starts",
+  unpause: "starts",
+  "delete pod": "replaces",
+} as const;
+
+export function onEach(
+  system: System,
+  verb: keyof typeof effectsOfVerbs,
+  all: readonly Container[],
+): readonly RemedyStep[] {
+  const names = uniqueBy(all, ({ name }) => name).map(({ name }) => shellWord(name));
+  if (names.length === 0) return [];
+  return [toolStep(system, `${verb} ${names.join(" ")}`, effectsOfVerbs[verb])];
+}
+
+/** Nothing would create a pod without an owner again, so no command deletes one. */
+export function restart(system: System, all: readonly Container[]): readonly RemedyStep[] {
+  const owned = all.filter(({ pod }) => pod?.owner !== "Pod");
+  return onEach(system, isKubernetes(system) ? "delete pod" : "restart", owned);
+}
+
+/** Returns the edit to make. An emitted file is not edited by hand, so its user gets the statement for the program. */
+export function edit(system: System, inProgram: string, inFile: string): string {
+  const step = applyProgram(system);
+  if (step === undefined) return editAndBuild(system, inProgram, inFile);
+  return `${inProgram} in ${findProgram(system)}, and run \`${step.command}\``;
+}
+
+/** Returns the edit for a remedy whose own commands must follow it, so that `milvusc apply` would come too early. */
+export function editAndBuild(system: System, inProgram: string, inFile: string): string {
+  const program = findProgram(system);
+  return program === undefined ? inFile : `${inProgram} in ${program}, and build again`;
+}
+
+function findProgram({ files }: System): string | undefined {
+  return files?.builtFrom ?? (files?.main[0] && readStamp(files.main[0].text)?.source);
+}

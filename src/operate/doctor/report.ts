@@ -1,0 +1,100 @@
+/** Prints a diagnosis, for people and as JSON. */
+import { printable } from "../../base/diagnostics/render/cells.ts";
+import { renderJson } from "../../base/diagnostics/render/json.ts";
+import { summaryText } from "../../base/diagnostics/render/limit.ts";
+import { renderDiagnostic } from "../../base/diagnostics/render/pretty.ts";
+import { type PrettyStyle, paint, type Tone } from "../../base/diagnostics/render/style.ts";
+import { counted, groupBy, listed } from "../../base/text/lists.ts";
+import type { Check, Diagnosis } from "./diagnosis.ts";
+
+const tones: Readonly<Record<Diagnosis["containers"][number]["condition"], Tone>> = {
+  ready: "fix",
+  starting: "note",
+  waiting: "note",
+  failing: "error",
+  down: "error",
+};
+
+export function headline(subject: string, style: PrettyStyle): string {
+  return `Looking at ${printable(subject, style.ascii)}\n`;
+}
+
+/** Everything after the headline. */
+export function renderReport(diagnosis: Diagnosis, style: PrettyStyle): string {
+  const { containers, diagnostics, notLookedAt } = diagnosis;
+  const plain = (text: string): string => printable(text, style.ascii);
+  const rows = containers.map(({ name, condition, restarts }) => {
+    const more = restarts === 0 ? "" : ` (${counted(restarts, "restart")})`;
+    return `  ${paint(style, tones[condition], condition.padEnd(8))}  ${plain(name)}${more}\n`;
+  });
+  const gaps = [...groupBy(notLookedAt, ({ why }) => why)].map(
+    ([why, all]) => `  ${plain(`${listed(all.map(({ what }) => what))}: ${why}`)}\n`,
+  );
+  const parts = [
+    rows.join(""),
+    checksText(diagnosis, style),
+    ...diagnostics.map((one) => renderDiagnostic(one, style)),
+    gaps.length === 0 ? "" : `Not looked at:\n${gaps.join("")}`,
+    `${writeHint(diagnosis)}${paint(style, "strong", verdict(diagnosis))}\n`,
+  ];
+  return parts.map((part) => part && `\n${part}`).join("");
+}
+
+const marks: Readonly<Record<Check["outcome"], readonly [text: string, tone: Tone]>> = {
+  passed: ["yes", "fix"],
+  failed: ["no", "error"],
+  unknown: ["unknown", "note"],
+};
+
+function checksText({ checks, address }: Diagnosis, style: PrettyStyle): string {
+  if (checks.length === 0) return "";
+  const rows = checks.map(({ outcome, text }) => {
+    const [mark, tone] = marks[outcome];
+    return `  ${paint(style, tone, mark.padEnd(8))}  ${printable(text, style.ascii)}\n`;
+  });
+  const isReached = !checks.some(({ name, outcome }) => name === "address" && outcome === "failed");
+  const where =
+    address && isReached ? `  Clients connect to ${printable(address, style.ascii)}.\n` : "";
+  return `Does Milvus work?\n${rows.join("")}${where}`;
+}
+
+function writeHint({ checks }: Diagnosis): string {
+  if (checks.length === 0 || checks.some(({ name }) => name === "write")) return "";
+  return "No write was tried. `milvusc doctor --write` tries one, in a scratch collection.\n";
+}
+
+function verdict({ status, diagnostics, notLookedAt }: Diagnosis): string {
+  if (status === "failing") return summaryText(diagnostics);
+  const scope =
+    status === "starting"
+      ? " so far"
+      : notLookedAt.length === 0 && status !== "running"
+        ? ""
+        : " in what was looked at";
+  const found =
+    diagnostics.length === 0
+      ? `No problems found${scope}.`
+      : `${summaryText(diagnostics)}, no errors${scope}.`;
+  switch (status) {
+    case "unseen":
+      return "The containers could not be looked at.";
+    case "absent":
+      return `The cluster has not been started. ${found}`;
+    case "starting":
+      return `The cluster is still starting. ${found}`;
+    case "stopped":
+      return `The cluster is stopped. ${found}`;
+    case "running":
+      return `Milvus runs, but the doctor could not confirm that it works. ${found}`;
+    case "ready":
+      return `Milvus is ready. ${found}`;
+  }
+}
+
+/** The JSON of `check` with further keys, and with causes first where `check` sorts by line. */
+export function renderReportJson(diagnosis: Diagnosis): string {
+  const diagnostics = diagnosis.diagnostics.flatMap(
+    (one) => JSON.parse(renderJson([one])).diagnostics,
+  );
+  return `${JSON.stringify({ version: 1, ...diagnosis, diagnostics }, null, 2)}\n`;
+}

@@ -1,0 +1,161 @@
+import { listed } from "../../../../base/text/lists.ts";
+import type { Span } from "../../../../base/text/source.ts";
+import { isOwnHost } from "../../../../compiler/model/hosts.ts";
+import { hostOf } from "../../../../compiler/read/cluster/stores.ts";
+import { currentText } from "../../../../compiler/read/value.ts";
+import { type Store, storeKinds } from "../../../../compiler/read/view.ts";
+import { namesOf as hostNames, sharesLoopback } from "../../evidence/clients.ts";
+import { describe, logged, type Sighting, stateOf } from "../../evidence/evidence.ts";
+import { type BrokenRoute, provenRouteOf, serversOf } from "../../evidence/store-routes.ts";
+import { apply, isKubernetes, toolStep } from "../../remedies.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
+import { identityOf, type Member, milvusOf, nameOf, type System, storeOf } from "../../system.ts";
+import { remedyOf } from "./route-remedies.ts";
+
+/** Why a Milvus on Docker or Podman cannot reach any address of a store. Undefined if it may. */
+function obstacle(system: System, milvus: Member, store: Store): string | undefined {
+  const others = [...(system.containers ?? []), ...(system.outsiders ?? [])];
+  if (store.unread.length > 0 || store.placement === "inside" || sharesLoopback(milvus))
+    return undefined;
+  if (store.placement === "deployed") {
+    const servers = system.members.filter(
+      ({ service, state }) => store.workloads.includes(service) && state === "running",
+    );
+    const isApart =
+      servers.length > 0 && servers.every((one) => hostNames(one, milvus).length === 0);
+    const networks = (one: Member): string =>
+      listed(one.networks.map(({ name }) => name)) || "no network";
+    return isApart
+      ? `${nameOf(servers[0] as Member)} is on ${networks(servers[0] as Member)}, and ${nameOf(milvus)} ` +
+          `on ${networks(milvus)}`
+      : undefined;
+  }
+  const hosts = store.addresses.map((one) => hostOf(currentText(one)));
+  if (hosts.length > 0 && hosts.every(isOwnHost))
+    return `Milvus connects to ${currentText(store.addresses[0])}, which is its own container`;
+  const isUnknown = (host: string): boolean =>
+    !host.includes(".") && !others.some((one) => hostNames(one, milvus).includes(host));
+  return hosts.length > 0 && hosts.every(isUnknown)
+    ? `no container on the networks of ${nameOf(milvus)} is named ${listed(hosts)}`
+    : undefined;
+}
+
+const kindNames = {
+  metadata: "etcd",
+  objects: "its object store",
+  queue: "its message queue",
+} as const;
+
+const addressKeys = {
+  metadata: ["etcdendpoints"],
+  objects: ["minioaddress"],
+  queue: ["pulsaraddress", "kafkabrokerlist"],
+} as const;
+
+function kindIn({ entry: { text } }: Sighting): Store["kind"] | undefined {
+  if (/etcd|:2379\b/.test(text)) return "metadata";
+  if (/pulsar|kafka|:(?:6650|9092)\b/i.test(text)) return "queue";
+  return /bucket|minio|object store|:9000\b/i.test(text) ? "objects" : undefined;
+}
+
+function addressSpanOf({ file }: System, kind: Store["kind"]): Span | undefined {
+  return addressKeys[kind].map((key) => file?.settings.get(key)).find(Boolean)?.value.at;
+}
+
+function findingOfRoute(route: BrokenRoute, system: System) {
+  const { milvus, probe, text, cause } = route;
+  const store = storeOf(system.running, probe.kind);
+  const why = cause?.text ?? (store && obstacle(system, milvus, store));
+  const [server] = serversOf(system, probe.kind);
+  const port = server?.storePort === undefined ? "" : `, and listens on port ${server.storePort}`;
+  return {
+    at: addressSpanOf(system, probe.kind) ?? serviceSpanOf(milvus),
+    seen: [text, ...(why ? [why] : []), ...(server ? [`${nameOf(server)} is ready${port}`] : [])],
+    why: "Requests that need this store fail or hang, also while `/healthz` says OK.",
+    ...remedyOf(route, system),
+    params: { who: nameOf(milvus), store: kindNames[probe.kind] },
+  };
+}
+
+export const unreachableStore = defineSystemRule({
+  code: "unreachable-store",
+  severity: "error",
+  effect: "replaces",
+  mayBeEffect: true,
+  summary: "Milvus cannot reach a store",
+  symptoms: [
+    "Milvus stays unhealthy, or exits after some minutes",
+    "a flush hangs, while Milvus and its stores are healthy",
+    "`no such host`",
+    "`context deadline exceeded`",
+  ],
+  why: "Milvus waits for its stores, and answers no request.",
+  help: "Give Milvus the name of the store's service and its port in the container, and put both on one network.",
+  source: "docs.docker.com/compose/how-tos/networking",
+  messages: { unreachable: message`${"who"} cannot reach ${"store"}` },
+  check(system, report) {
+    const [route] = storeKinds.flatMap((kind) => provenRouteOf(system, kind) ?? []);
+    if (route !== undefined) {
+      report("unreachable", findingOfRoute(route, system));
+      return;
+    }
+    // An error that etcd itself has sent shows that Milvus reaches it. Each start of 3.0 logs some.
+    const found = logged(system, "unreachable-store").filter(
+      ({ entry }) => !entry.text.includes("desc = etcdserver: "),
+    );
+    const milvus = milvusOf(system).filter(({ state }) => state !== "created");
+    for (const kind of ["metadata", "objects", "queue"] as const) {
+      const servers = system.members.filter(({ role }) => role === kind);
+      const store = storeOf(system.running, kind);
+      const own = found.filter((one) => kindIn(one) === kind);
+      const first = own[0]?.member ?? milvus.find((one) => store && obstacle(system, one, store));
+      if (first === undefined) continue;
+      const why = store && obstacle(system, first, store);
+      // A name may also come from `extra_hosts` or a search domain, so it counts only while Milvus does not work.
+      const isProven =
+        why !== undefined &&
+        (store?.placement === "deployed"
+          ? first.state === "running"
+          : first.condition !== "ready" && (own.length > 0 || first.condition !== "starting"));
+      // A store that starts does not answer yet, and Milvus needs some seconds to try again.
+      const isSettled = servers.every(
+        ({ condition, startedAt = 0, readyAt = startedAt }) =>
+          condition !== "starting" &&
+          condition !== "waiting" &&
+          own.some(({ entry }) => entry.last > readyAt + 20),
+      );
+      const isLasting = own.some(({ member, entry }) =>
+        member.condition === "ready"
+          ? entry.count > 2 && entry.last > (member.startedAt ?? 0) + 120
+          : member.condition !== "starting" || entry.last > (member.startedAt ?? 0) + 20,
+      );
+      if (!isProven && !(isSettled && isLasting)) continue;
+      const unused = system.neighbours.find((one) => identityOf(one).role === kind);
+      const apart = isProven && store?.placement === "deployed" ? servers[0] : undefined;
+      report("unreachable", {
+        at:
+          (apart && serviceSpanOf(apart, "networks")) ??
+          addressSpanOf(system, kind) ??
+          serviceSpanOf(first),
+        seen: [
+          ...(why ? [why] : []),
+          ...(unused
+            ? [`the project has the service ${unused.service}, which Milvus does not use`]
+            : []),
+          stateOf(first, system),
+          ...describe(own, system),
+        ],
+        help: isKubernetes(system)
+          ? "Check the address, that its Service has endpoints, and that no NetworkPolicy blocks the way."
+          : undefined,
+        commands: isKubernetes(system)
+          ? [toolStep(system, "get services,endpointslices,networkpolicies")]
+          : apart
+            ? apply(system, "--force-recreate", apart.service, first.service)
+            : apply(system),
+        params: { who: nameOf(first), store: kindNames[kind] },
+      });
+      return;
+    }
+  },
+});

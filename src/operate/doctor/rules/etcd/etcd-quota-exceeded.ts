@@ -1,0 +1,115 @@
+import { shellWord } from "../../../../base/text/shell.ts";
+import { formatAmount } from "../../../../compiler/model/quantity.ts";
+import { etcdOption } from "../../../../compiler/read/cluster/commands.ts";
+import { describe, logged } from "../../evidence/evidence.ts";
+import type { Etcd } from "../../observations.ts";
+import { apply, editAndBuild, exec, type RemedyStep, restart } from "../../remedies.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
+import { type Member, milvusOf, type System } from "../../system.ts";
+import { serversOf } from "./queries.ts";
+
+/** Compacting drops old revisions, and defragmenting gives their space back. Both keep all keys. */
+function freeingCommands(system: System, servers: readonly Member[]): readonly RemedyStep[] {
+  const [first] = servers;
+  if (first === undefined) return [];
+  const revision = Math.max(...servers.map(({ etcd }) => etcd?.revision ?? 0)) || "REVISION";
+  if (first.role === "milvus") {
+    const post = (path: string, body: string): RemedyStep =>
+      exec(
+        system,
+        first,
+        `curl -sS localhost:${first.etcd?.port ?? 2379}/v3/${path} -d ${shellWord(body)}`,
+      );
+    return [
+      post("kv/compaction", `{"revision":${revision},"physical":true}`),
+      post("maintenance/defragment", "{}"),
+      post(
+        "maintenance/alarm",
+        `{"action":"DEACTIVATE","alarm":"NOSPACE","memberID":"${first.etcd?.member ?? "MEMBER"}"}`,
+      ),
+    ];
+  }
+  const etcdctl = (server: Member, words: string): RemedyStep =>
+    exec(system, server, `etcdctl --command-timeout=5m ${words}`);
+  const services = [...new Set(servers.map(({ service }) => service))];
+  return [
+    etcdctl(first, `compact --physical ${revision}`),
+    ...servers.map((one) => etcdctl(one, "defrag")),
+    ...apply(system, "--no-deps", ...services),
+    etcdctl(first, "alarm disarm"),
+  ];
+}
+
+function sizeText({ size, quota }: Etcd = {}): readonly string[] {
+  const of = quota ? ` of ${formatAmount(quota)}` : "";
+  return size === undefined ? [] : [`its database takes ${formatAmount(size)}${of}`];
+}
+
+export const etcdQuotaExceeded = defineSystemRule({
+  code: "etcd-quota-exceeded",
+  severity: "error",
+  effect: "replaces",
+  summary: "etcd has reached its quota and refuses writes",
+  symptoms: [
+    "`etcdserver: mvcc: database space exceeded`, while all containers run",
+    "etcd has the alarm `NOSPACE`",
+  ],
+  why: "etcd keeps old revisions until they are compacted, and refuses writes until its alarm is disarmed.",
+  help:
+    "Raise the quota. Run `etcdctl compact REVISION`, `etcdctl defrag` and `etcdctl alarm disarm` in " +
+    "etcd's container, " +
+    "then restart Milvus. No data is lost.",
+  source: "etcd.io/docs/v3.5/op-guide/maintenance; milvus-io/milvus#44614",
+  messages: {
+    exceeded: message`etcd has reached its quota${"quota"} and refuses writes`,
+    near: message`etcd has used ${"share"} % of its quota`,
+  },
+  check(system, report) {
+    const servers = serversOf(system);
+    const alarmed = servers.find(({ etcd }) => etcd?.alarms?.includes("NOSPACE"));
+    const found = logged(system, "etcd-quota-exceeded");
+    // The log counts only if etcd could not be asked.
+    const isExceeded =
+      alarmed !== undefined || (found.length > 0 && !servers.some(({ etcd }) => etcd?.alarms));
+    const shareOf = ({ etcd }: Member): number => (etcd?.size ?? 0) / (etcd?.quota ?? Infinity);
+    const server = alarmed ?? servers.find((one) => isExceeded || shareOf(one) > 0.8);
+    if (!isExceeded && server === undefined) return;
+    const { etcd, workload, role } = server ?? {};
+    const bytes = Math.max(2 * (etcd?.quota ?? 0), 2 ** 32);
+    const raise =
+      role === "milvus"
+        ? `write \`quota-backend-bytes: ${bytes}\` into the file that ETCD_CONFIG_PATH names, because ` +
+          "embedded etcd ignores other ETCD_ variables"
+        : editAndBuild(
+            system,
+            `write \`storage etcd { variables { ETCD_QUOTA_BACKEND_BYTES "${bytes}" } }\``,
+            `set ETCD_QUOTA_BACKEND_BYTES to ${bytes}`,
+          );
+    const at =
+      (workload && etcdOption(workload, "quota-backend-bytes")?.at) ?? serviceSpanOf(server);
+    if (!isExceeded) {
+      const params = { share: Math.round(shareOf(server as Member) * 100) };
+      report("near", {
+        at,
+        seen: sizeText(etcd),
+        severity: "warning",
+        help: `Raise the quota: ${raise}.`,
+        params,
+      });
+      return;
+    }
+    report("exceeded", {
+      at,
+      seen: [
+        ...(alarmed ? ["etcd has the alarm NOSPACE"] : []),
+        ...sizeText(etcd),
+        ...describe(found, system),
+      ],
+      help:
+        server &&
+        `Raise the quota: ${raise}. Then free etcd's space and restart Milvus. No data is lost.`,
+      commands: [...freeingCommands(system, servers), ...restart(system, milvusOf(system))],
+      params: { quota: etcd?.quota ? ` of ${formatAmount(etcd.quota)}` : "" },
+    });
+  },
+});

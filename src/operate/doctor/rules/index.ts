@@ -1,0 +1,174 @@
+/** The doctor's rules, causes before their effects. Findings are printed in this order, errors first. */
+
+import { storeKinds } from "../../../compiler/read/view.ts";
+import { provenRouteOf, serversOf } from "../evidence/store-routes.ts";
+import type { SystemRule } from "../rule.ts";
+import { hasCrashedStore, type System } from "../system.ts";
+import { clashingService } from "./connections/clashing-service.ts";
+import { inheritedProxy } from "./connections/inherited-proxy.ts";
+import { misroutedAddress } from "./connections/misrouted-address.ts";
+import { shadowedStore } from "./connections/shadowed-store.ts";
+import { unreachableStore } from "./connections/unreachable-store.ts";
+import { wrongStoreAddress } from "./connections/wrong-store-address.ts";
+import { driftedData } from "./drift/drifted-data.ts";
+import { driftedPod } from "./drift/drifted-pod.ts";
+import { driftedPolicy } from "./drift/drifted-policy.ts";
+import { driftedRelease } from "./drift/drifted-release.ts";
+import { unappliedChange } from "./drift/unapplied-change.ts";
+import { unkeptData } from "./drift/unkept-data.ts";
+import { earlyEtcdRequest } from "./etcd/early-etcd-request.ts";
+import { etcdQuotaExceeded } from "./etcd/etcd-quota-exceeded.ts";
+import { leaderlessEtcd } from "./etcd/leaderless-etcd.ts";
+import { lostEtcdMember } from "./etcd/lost-etcd-member.ts";
+import { sharedMetadata } from "./etcd/shared-metadata.ts";
+import { slowEtcdDisk } from "./etcd/slow-etcd-disk.ts";
+import { stalledEtcd } from "./etcd/stalled-etcd.ts";
+import { absentSecret } from "./kubernetes/absent-secret.ts";
+import { evictedPod } from "./kubernetes/evicted-pod.ts";
+import { failedRelease } from "./kubernetes/failed-release.ts";
+import { pendingClaim } from "./kubernetes/pending-claim.ts";
+import { refusedPod } from "./kubernetes/refused-pod.ts";
+import { stuckRollout } from "./kubernetes/stuck-rollout.ts";
+import { unpullableImage } from "./kubernetes/unpullable-image.ts";
+import { unschedulablePod } from "./kubernetes/unschedulable-pod.ts";
+import { dockerSnap } from "./machine/docker-snap.ts";
+import { oldEngine } from "./machine/old-engine.ts";
+import { smallMachine } from "./machine/small-machine.ts";
+import { unsuitableProcessor } from "./machine/unsuitable-processor.ts";
+import { unsupportedPageSize } from "./machine/unsupported-page-size.ts";
+import { foreignProject } from "./project/foreign-project.ts";
+import { movedProject } from "./project/moved-project.ts";
+import { occupiedHostPort } from "./project/occupied-host-port.ts";
+import { unsetVariable } from "./project/unset-variable.ts";
+import { deniedWrites } from "./resources/denied-writes.ts";
+import { exhaustedMemory } from "./resources/exhausted-memory.ts";
+import { fullDisk } from "./resources/full-disk.ts";
+import { growingLog } from "./resources/growing-log.ts";
+import { outOfMemory } from "./resources/out-of-memory.ts";
+import { tooManyOpenFiles } from "./resources/too-many-open-files.ts";
+import { unwritableFolder } from "./resources/unwritable-folder.ts";
+import { divergentRole } from "./start/divergent-role.ts";
+import { hiddenConfiguration } from "./start/hidden-configuration.ts";
+import { misdirectedClient } from "./start/misdirected-client.ts";
+import { refusedStart } from "./start/refused-start.ts";
+import { refusedVersion } from "./start/refused-version.ts";
+import { rejectedSetting } from "./start/rejected-setting.ts";
+import { unsetDeployMode } from "./start/unset-deploy-mode.ts";
+import { brokenHealthCheck } from "./state/broken-health-check.ts";
+import { failedWrite } from "./state/failed-write.ts";
+import { refusedContainer } from "./state/refused-container.ts";
+import { repeatedError } from "./state/repeated-error.ts";
+import { stoppedContainer } from "./state/stopped-container.ts";
+import { unexplainedRestart } from "./state/unexplained-restart.ts";
+import { unfinishedProcedure } from "./state/unfinished-procedure.ts";
+import { unknownFailure } from "./state/unknown-failure.ts";
+import { unloadedCollection } from "./state/unloaded-collection.ts";
+import { unresponsiveContainer } from "./state/unresponsive-container.ts";
+import { unservedRequest } from "./state/unserved-request.ts";
+import { damagedStore } from "./stores/damaged-store.ts";
+import { disagreeingStores } from "./stores/disagreeing-stores.ts";
+import { fullQueue } from "./stores/full-queue.ts";
+import { lockedData } from "./stores/locked-data.ts";
+import { missingData } from "./stores/missing-data.ts";
+import { missingObjects } from "./stores/missing-objects.ts";
+import { refusedConditionalWrites } from "./stores/refused-conditional-writes.ts";
+import { refusedStoreLogin } from "./stores/refused-store-login.ts";
+import { skewedClock } from "./stores/skewed-clock.ts";
+import { uncheckedData } from "./stores/unchecked-data.ts";
+import { unwritableLog } from "./stores/unwritable-log.ts";
+
+export const systemRules: readonly SystemRule[] = [
+  foreignProject,
+  movedProject,
+  unsetVariable,
+  occupiedHostPort,
+  unsuitableProcessor,
+  unsupportedPageSize,
+  oldEngine,
+  dockerSnap,
+  pendingClaim,
+  unschedulablePod,
+  unpullableImage,
+  absentSecret,
+  evictedPod,
+  fullDisk,
+  outOfMemory,
+  unwritableFolder,
+  tooManyOpenFiles,
+  etcdQuotaExceeded,
+  earlyEtcdRequest,
+  hiddenConfiguration,
+  unsetDeployMode,
+  rejectedSetting,
+  refusedVersion,
+  divergentRole,
+  lostEtcdMember,
+  damagedStore,
+  lockedData,
+  shadowedStore,
+  refusedStoreLogin,
+  clashingService,
+  inheritedProxy,
+  skewedClock,
+  fullQueue,
+  exhaustedMemory,
+  refusedPod,
+  refusedContainer,
+  refusedStart,
+  missingData,
+  disagreeingStores,
+  sharedMetadata,
+  stoppedContainer,
+  unresponsiveContainer,
+  leaderlessEtcd,
+  wrongStoreAddress,
+  stalledEtcd,
+  brokenHealthCheck,
+  unreachableStore,
+  refusedConditionalWrites,
+  missingObjects,
+  unwritableLog,
+  slowEtcdDisk,
+  unknownFailure,
+  unservedRequest,
+  misroutedAddress,
+  unloadedCollection,
+  deniedWrites,
+  failedWrite,
+  unexplainedRestart,
+  repeatedError,
+  misdirectedClient,
+  driftedData,
+  unappliedChange,
+  failedRelease,
+  driftedRelease,
+  driftedPod,
+  driftedPolicy,
+  unkeptData,
+  uncheckedData,
+  stuckRollout,
+  growingLog,
+  smallMachine,
+  // Last, so that it silences no rule that says why the procedure has failed.
+  unfinishedProcedure,
+];
+
+/**
+ * A store that has crashed comes before all that it may have caused, also if no rule knows why it did. So does a broken
+ * route to a store that is well.
+ */
+export function rulesFor(system: System): readonly SystemRule[] {
+  if (hasCrashedStore(system)) return beforeEffects(unknownFailure);
+  const isCutOff = storeKinds.some((kind) => {
+    const outcome = provenRouteOf(system, kind)?.probe.outcome;
+    // Earlier rules know more about a store without pods, and about a wrong server.
+    return outcome !== undefined && outcome !== "foreign" && serversOf(system, kind).length > 0;
+  });
+  return isCutOff ? beforeEffects(unreachableStore) : systemRules;
+}
+
+function beforeEffects(cause: SystemRule): readonly SystemRule[] {
+  return systemRules
+    .filter((rule) => rule !== cause)
+    .flatMap((rule) => (rule === refusedStart ? [cause, rule] : rule));
+}

@@ -1,0 +1,37 @@
+import { groupBy } from "../../../../base/text/lists.ts";
+import { namesOf } from "../../evidence/evidence.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
+import { eventOf } from "./queries.ts";
+
+export const absentSecret = defineSystemRule({
+  code: "absent-secret",
+  severity: "error",
+  effect: "replaces",
+  summary: "a Secret, a ConfigMap or one of their keys does not exist",
+  symptoms: ["`CreateContainerConfigError`", '`secret "NAME" not found`', "`couldn't find key`"],
+  why: "Kubernetes does not start a container before all that it refers to exists in its namespace.",
+  help: "Create it in this namespace. The pods then start by themselves. The header of emitted files has the command.",
+  source: "kubernetes.io/docs/concepts/configuration/secret",
+  messages: { absent: message`${"what"} does not exist` },
+  check(system, report) {
+    const absent = system.members.flatMap((member) => {
+      if (member.state !== "created") return [];
+      const text =
+        member.error ?? eventOf(system, `Pod/${member.name}`, /FailedMount/)?.message ?? "";
+      const [, kind, name] = /(secret|configmap) "([^"]+)" not found/.exec(text) ?? [];
+      const [, key, owner] = /couldn't find key (\S+) in (\w+ \S+)/.exec(text) ?? [];
+      const what = kind
+        ? `the ${kind === "secret" ? "Secret" : "ConfigMap"} ${name}`
+        : key && `the key ${key} of the ${owner}`;
+      return what ? { member, text, what, name: name ?? `/${key}` } : [];
+    });
+    for (const [what, all] of groupBy(absent, (one) => one.what)) {
+      const [first] = all;
+      const user = [...(first?.member.workload?.variables.values() ?? [])].find(
+        ({ value }) => value.text.startsWith("<secret") && value.text.includes(first?.name ?? ""),
+      );
+      const seen = [`${namesOf(all.map(({ member }) => member))}: ${first?.text}`];
+      report("absent", { at: user?.at ?? serviceSpanOf(first?.member), seen, params: { what } });
+    }
+  },
+});

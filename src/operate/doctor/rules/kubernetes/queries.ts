@@ -1,0 +1,25 @@
+/** What several rules of this folder ask. */
+import { groupBy } from "../../../../base/text/lists.ts";
+import type { Objects } from "../../observations.ts";
+import type { Member, System } from "../../system.ts";
+
+/** How long a provisioner, an autoscaler or a controller may take before waiting for it is a fault. */
+export const patienceSeconds = 60;
+
+export function eventOf(
+  { objects }: System,
+  object: string,
+  reason: RegExp,
+): Objects["events"][number] | undefined {
+  return objects?.events.findLast((one) => one.object === object && reason.test(one.reason));
+}
+
+/** The members with such a reason, grouped by what `keyOf` finds in Kubernetes' message. */
+export function withReason(
+  { members }: System,
+  reason: RegExp,
+  keyOf: (member: Member) => string,
+): readonly (readonly [Member, ...Member[]])[] {
+  const all = members.filter((one) => one.condition !== "ready" && reason.test(one.reason ?? ""));
+  return [...groupBy(all, keyOf).values()] as [Member, ...Member[]][];
+}

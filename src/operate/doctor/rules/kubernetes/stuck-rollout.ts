@@ -1,0 +1,37 @@
+import { groupBy, listed } from "../../../../base/text/lists.ts";
+import { toolStep } from "../../remedies.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
+
+export const stuckRollout = defineSystemRule({
+  code: "stuck-rollout",
+  severity: "warning",
+  effect: "replaces",
+  summary: "both of the operator's Deployments for a role keep replicas",
+  symptoms: ["the Milvus resource is never `Updated`", "`last deploy not scale to 0`"],
+  why:
+    "The operator moves query nodes from one Deployment to the other. Before 1.3.6, an autoscaler " +
+    "keeps the old one alive.",
+  help:
+    "Upgrade the operator to 1.3.6 or later. Until then, delete the autoscaler of the old " +
+    "Deployment, and scale it to 0 step by step.",
+  source: "zilliztech/milvus-operator#416",
+  messages: { both: message`${"names"} both keep replicas` },
+  check(system, report) {
+    const pairs = (system.objects?.workloads ?? []).filter(
+      ({ name, wanted }) => wanted > 0 && /-milvus-\w+-[01]$/.test(name),
+    );
+    for (const pair of groupBy(pairs, ({ name }) => name.slice(0, -2)).values()) {
+      const pods = system.members.filter(({ service }) =>
+        pair.some(({ name }) => name === service),
+      );
+      // A rollout that makes progress has a young pod.
+      if (pair.length < 2 || pods.some(({ createdAt }) => system.at - createdAt < 1800)) continue;
+      report("both", {
+        at: serviceSpanOf(pods[0]),
+        seen: pair.map(({ name, wanted }) => `${name} wants ${wanted}`),
+        commands: [toolStep(system, "get hpa")],
+        params: { names: listed(pair.map(({ name }) => name)) },
+      });
+    }
+  },
+});

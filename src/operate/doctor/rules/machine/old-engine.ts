@@ -1,0 +1,59 @@
+import { compareVersions } from "../../../../compiler/catalog/version.ts";
+import { get } from "../../../../compiler/read/node.ts";
+import { loggedByUnready } from "../../evidence/evidence.ts";
+import { defineSystemRule, findingOf, message } from "../../rule.ts";
+import { isServing } from "../../system.ts";
+
+function isBefore(version: string | undefined, least: string): boolean {
+  const [plain] = /\d+\.\d+\.\d+/.exec(version ?? "") ?? [];
+  return plain !== undefined && compareVersions(plain, least) < 0;
+}
+
+export const oldEngine = defineSystemRule({
+  code: "old-engine",
+  severity: "error",
+  effect: "replaces",
+  summary: "Docker or Compose is too old, or Compose is missing",
+  symptoms: [
+    "`docker: 'compose' is not a docker command`",
+    "`Additional property content is not allowed`",
+  ],
+  why: "Docker before 20.10.10 forbids a system call with which current images start threads.",
+  help: "Install a current Docker with its Compose plugin.",
+  source: "zilliztech/milvus_cli#86; docs.docker.com/reference/compose-file/configs",
+  messages: {
+    threads: message`${"who"} may not start threads`,
+    old: message`${"what"} is older than ${"least"}`,
+    missing: message`Compose is not installed`,
+  },
+  check(system, report) {
+    const { tool, version, composeVersion } = system.platform;
+    const found = loggedByUnready(system, "old-engine");
+    if (found.length > 0) report("threads", findingOf(found, system));
+    if (found.length > 0 || system.file === undefined || isServing(system)) return;
+    const old = { at: undefined, seen: [], severity: "warning" } as const;
+    if (tool === "docker" && isBefore(version, "20.10.10") && !isBefore(version, "10.0.0"))
+      report("old", { ...old, params: { what: `Docker ${version}`, least: "20.10.10" } });
+    if (composeVersion === "none" && system.members.length === 0)
+      report("missing", {
+        ...old,
+        seen: [`\`${tool} compose version\` fails`],
+        why: "The file cannot be started without Compose.",
+        help: `Install the Compose plugin${tool === "podman" ? " or podman-compose" : ""}.`,
+      });
+    const configs = [...(get(system.file.root, "configs")?.fields?.values() ?? [])];
+    const inline = configs.map((one) => get(one, "content")).find(Boolean);
+    // podman-compose has versions of its own, from 1.0.
+    if (
+      inline &&
+      isBefore(composeVersion, "2.23.1") &&
+      (tool === "docker" || !isBefore(composeVersion, "2.0.0"))
+    )
+      report("old", {
+        at: inline.keyAt,
+        seen: [],
+        why: "Older releases of Compose reject a config that has its `content` in the file.",
+        params: { what: `Compose ${composeVersion}`, least: "2.23.1" },
+      });
+  },
+});

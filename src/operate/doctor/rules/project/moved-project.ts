@@ -1,0 +1,71 @@
+import { uniqueBy } from "../../../../base/text/lists.ts";
+import { isCheckFile } from "../../../../compiler/read/cluster/data-check.ts";
+import { isWithin } from "../../../../compiler/read/paths.ts";
+import { namesOf, stateOf } from "../../evidence/evidence.ts";
+import { apply } from "../../remedies.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
+import type { Member, System } from "../../system.ts";
+
+/** Returns the files that a container reads from another checkout. Data that has stayed there is `drifted-data`. */
+function findFormerFiles(
+  { folder, mounts, workload }: Member,
+  { files }: System,
+): Member["mounts"] {
+  // An application that includes our file is started from a folder above it.
+  if (folder === undefined || files === undefined || isWithin(files.folder, folder)) return [];
+
+  const isWritten = (path: string): boolean =>
+    workload?.mounts.some(({ source }) => source.text === path) === true;
+  const former = mounts.filter(
+    ({ kind, source }) =>
+      kind === "folder" &&
+      isWithin(source, folder) &&
+      !isWithin(source, files.folder) &&
+      !isWritten(source),
+  );
+  return former.every(({ isReadOnly }) => isReadOnly) ? former : [];
+}
+
+export const movedProject = defineSystemRule({
+  code: "moved-project",
+  severity: "error",
+  effect: "replaces",
+  summary:
+    "the project's folder was renamed or moved, and the containers still mount the former path",
+  symptoms: ["a container does not start again after its folder was renamed"],
+  why: "A container keeps the paths with which it was created. At its next start, the engine finds nothing there.",
+  help: "Keep the project's name, and apply the files from the new folder. The new containers keep the volumes.",
+  source: "docs.docker.com/engine/storage/bind-mounts",
+  messages: { moved: message`${"who"} still ${"uses"} the project's former folder` },
+  check(system, report) {
+    const moved = system.members.filter(
+      (member) => member.hasMoved || findFormerFiles(member, system).length > 0,
+    );
+    const [first] = moved;
+    if (first === undefined) return;
+    const down = moved.filter(({ condition }) => condition !== "ready");
+    const former = uniqueBy(
+      moved.flatMap((member) => findFormerFiles(member, system)),
+      ({ source }) => source,
+    );
+    const mountsScript = moved.some(({ mounts }) => mounts.some(({ path }) => isCheckFile(path)));
+    report("moved", {
+      ...(mountsScript && {
+        help:
+          "Keep the project's name, and apply it in the new folder. The new containers keep the volumes. " +
+          "If the folder changes often, as in CI, " +
+          "remove `data-check-script file` from the program, which mounts data-check.sh.",
+      }),
+      at: serviceSpanOf(first, "volumes"),
+      seen: [
+        `${first.name} was started from ${first.folder}, and its files are now in ${system.files?.folder}`,
+        ...former.map(({ source }) => `${source} is mounted`),
+        ...down.slice(0, 5).map((member) => stateOf(member, system)),
+      ],
+      // Until its next start, a container has the files that it opened.
+      severity: down.length > 0 ? "error" : "warning",
+      commands: apply(system),
+      params: { who: namesOf(moved), uses: moved.length === 1 ? "uses" : "use" },
+    });
+  },
+});

@@ -1,0 +1,50 @@
+import { groupBy, listed } from "../../../../base/text/lists.ts";
+import { leavesOf } from "../../../../compiler/read/node.ts";
+import { currentText } from "../../../../compiler/read/value.ts";
+import { environmentOf } from "../../files.ts";
+import { defineSystemRule, message } from "../../rule.ts";
+
+export const unsetVariable = defineSystemRule({
+  code: "unset-variable",
+  severity: "error",
+  effect: "replaces",
+  summary: "an environment variable of the Compose file has no value",
+  symptoms: [
+    "`required variable NAME is missing a value`",
+    "`variable is not set. Defaulting to a blank string`",
+  ],
+  why: "Compose refuses every command while a required variable has no value.",
+  help: "Set the value in `.env`, beside the Compose file.",
+  source: "docs.docker.com/reference/compose-file/interpolation",
+  messages: { unset: message`no value is set for ${"names"}` },
+  check({ file, files, members }, report) {
+    if (file?.target !== "compose") return;
+    const environment = environmentOf(files);
+    const references = leavesOf(file.root).flatMap(([path, { value, at }]) => {
+      const text = JSON.stringify(value).replaceAll("$$", "");
+      const isOurs = file.workloads.some(({ name, count }) => name === path[1] && count > 0);
+      return [...text.matchAll(/\$(?:\{(\w+)(:?\?|\})|([A-Za-z_]\w*))/g)].flatMap(
+        ([, braced, sign, bare]) => {
+          const name = braced ?? bare ?? "";
+          const written = environment.get(name)?.value;
+          const isRequired = sign?.endsWith("?") === true;
+          const isUnset = written === undefined || (sign === ":?" && currentText(written) === "");
+          return isUnset && (isRequired || isOurs) && name !== "COMPOSE_PROJECT_NAME"
+            ? { name, at, isRequired }
+            : [];
+        },
+      );
+    });
+    for (const [isRequired, all] of groupBy(references, (one) => one.isRequired))
+      report("unset", {
+        at: all[0]?.at,
+        seen: [
+          `neither the shell nor .env has a value${files?.loaded[".env"] ? "" : ": there is no .env"}`,
+        ],
+        // What runs already was started with the value, and keeps running.
+        severity: isRequired && members.length === 0 ? "error" : "warning",
+        why: isRequired ? undefined : "Compose uses an empty string instead.",
+        params: { names: listed([...new Set(all.map(({ name }) => name))]) },
+      });
+  },
+});

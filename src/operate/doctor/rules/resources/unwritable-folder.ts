@@ -1,0 +1,167 @@
+import { listed, uniqueBy } from "../../../../base/text/lists.ts";
+import { pathWord, shellWord } from "../../../../base/text/shell.ts";
+import type { Span } from "../../../../base/text/source.ts";
+import { lineName, lineNamed } from "../../../../compiler/catalog/version.ts";
+import { textAt } from "../../../../compiler/read/node.ts";
+import { isWithin } from "../../../../compiler/read/paths.ts";
+import { currentText } from "../../../../compiler/read/value.ts";
+import type { View, Workload } from "../../../../compiler/read/view.ts";
+import { describe, loggedByUnready, quoted } from "../../evidence/evidence.ts";
+import { apply, isKubernetes, logs, plainStep, restart, toolStep } from "../../remedies.ts";
+import { defineSystemRule, findingOf, message, serviceSpanOf } from "../../rule.ts";
+import { absolutePath } from "../../running.ts";
+import { isStore, type Member, nameOf, type System } from "../../system.ts";
+import { denialByDisk, denialsOfDisk } from "../stores/queries.ts";
+
+/** The user that a service of the files runs as, if that is known and not root. */
+function userOf(
+  { node, product }: Workload,
+  { milvus }: View,
+): readonly [user: number, group: number] | undefined {
+  const image = product === "milvus" ? lineNamed(lineName(milvus.text))?.imageUser : undefined;
+  const written = textAt(node, "user") ?? (image && `${image.uid}:${image.gid}`) ?? "0";
+  const [user = 0, group = 0] = written.split(":").map(Number);
+  return user > 0 ? [user, group] : undefined;
+}
+
+/** The data folders that their containers could not write to. Docker creates a missing folder for root. */
+function closedFolders({ file, files, machine, platform }: System): readonly {
+  path: string;
+  owner: string;
+  user: string;
+  workload: Workload;
+  at: Span | undefined;
+}[] {
+  // With a rootless engine, users have other numbers on the host.
+  if (file === undefined || platform.isRootless) return [];
+  const holdsData = (workload: Workload, path: string): boolean =>
+    file.stores.some(({ disks }) =>
+      disks.some((one) => one.workload === workload.name && one.path.startsWith(path)),
+    ) ||
+    (workload.product === "milvus" && path.startsWith("/var/lib/milvus"));
+  return file.workloads.flatMap((workload) => {
+    const [user, group] = userOf(workload, file) ?? [];
+    // A task that runs first may change the owner.
+    const isPrepared = workload.waitsFor?.some(({ until }) => until === "completed");
+    if (user === undefined || isPrepared) return [];
+    return workload.mounts.flatMap(({ kind, source, path: target, at }) => {
+      const path = absolutePath(currentText(source), files?.folder ?? "");
+      const folder =
+        kind === "folder" ? machine?.folders?.find((one) => one.path === path) : undefined;
+      if (folder === undefined || !holdsData(workload, target)) return [];
+      const { owner = { user: 0, group: 0, mode: 0o755 } } = folder;
+      const bit = owner.user === user ? 0o200 : owner.group === group ? 0o020 : 0o002;
+      const text = folder.owner
+        ? `belongs to user ${owner.user}`
+        : "does not exist, so the engine creates it for root";
+      return owner.mode & bit ? [] : { path, owner: text, user: `${user}:${group}`, workload, at };
+    });
+  });
+}
+
+/** The read-only mounts in which a store or Milvus has its data. */
+function readOnlyMountsOf(system: System): readonly { member: Member; path: string }[] {
+  const disks = (system.running ?? system.file)?.stores.flatMap((store) => store.disks) ?? [];
+  return system.members.flatMap((member) => {
+    const own = disks.filter(
+      ({ workload }) => workload === (member.workload?.name ?? member.service),
+    );
+    const holdsData = ({ kind, path }: Member["mounts"][number]): boolean =>
+      own.some((disk) => isWithin(disk.path, path)) || (kind === "claim" && isStore(member));
+    return member.mounts
+      .filter((mount) => mount.isReadOnly && holdsData(mount))
+      .map(({ path }) => ({ member, path }));
+  });
+}
+
+export const unwritableFolder = defineSystemRule({
+  code: "unwritable-folder",
+  severity: "error",
+  effect: "replaces",
+  summary: "a container may not write to its data folder",
+  symptoms: ["`mkdir /var/lib/milvus/data/: permission denied`, and exit code 134"],
+  why: "The folder belongs to another user than the container's. Milvus 3.0, for example, runs as user 999.",
+  help:
+    "Give the folder to the container's user. With SELinux, add `:Z` to the mount. " +
+    "On Kubernetes, set `fsGroup`, unless OpenShift assigns it.",
+  source: "milvus-io/milvus#49775",
+  messages: {
+    denied: message`${"who"} may not write to its data folder`,
+    readOnly: message`${"who"} cannot write, because its disk is read-only`,
+  },
+  check(system, report) {
+    const [readOnly] = readOnlyMountsOf(system);
+    if (readOnly !== undefined) {
+      const { member, path } = readOnly;
+      report("readOnly", {
+        at: serviceSpanOf(member, "volumes"),
+        seen: [`${path} of ${nameOf(member)} is mounted read-only`],
+        why: "A store that cannot write stays healthy, and refuses each write. MinIO then says `Access Denied`.",
+        help:
+          "If the mount is read-only, make it writable. Otherwise the kernel has made the disk read-only, " +
+          "as it does after errors: see `dmesg`, and repair the disk. Then recreate the container.",
+        commands: apply(system, "--force-recreate", member.service),
+        params: { who: nameOf(member) },
+      });
+      return;
+    }
+    const denials = denialsOfDisk(system);
+    const own = denialByDisk(system);
+    const minio = own?.member ?? system.members.find(({ product }) => product === "minio");
+    if (minio !== undefined && denials.length > 0) {
+      report("denied", {
+        at: serviceSpanOf(minio, "volumes"),
+        seen: [
+          ...(own ? quoted([own], system) : [`Milvus has the credentials of ${nameOf(minio)}`]),
+          ...describe(denials, system),
+        ],
+        why: "MinIO answers `Access Denied` also if it cannot write to its own disk.",
+        help: "Check the owner and the mode of the folder, and the health of its disk. Then restart MinIO and Milvus.",
+        commands: [logs(system, minio)],
+        params: { who: nameOf(minio) },
+      });
+      return;
+    }
+    const found = loggedByUnready(system, "unwritable-folder");
+    const isWell = (name: string): boolean =>
+      system.members.some(({ service, condition }) => service === name && condition === "ready");
+    const closed = closedFolders(system).filter(({ workload }) => !isWell(workload.name));
+    const [first] = closed;
+    if (first !== undefined) {
+      const stopped = found.map(({ member }) => member);
+      report("denied", {
+        at: first.at,
+        seen: [
+          ...closed.map(
+            (one) => `${one.workload.name} runs as ${one.user}, and ${one.path} ${one.owner}`,
+          ),
+          ...describe(found, system),
+        ],
+        help: "Give the folder to the container's user, and start again.",
+        commands: [
+          ...uniqueBy(closed, ({ path }) => path).map(({ path, user }) =>
+            plainStep(
+              `sudo mkdir -p ${pathWord(path)} && sudo chown -R ${shellWord(user)} ${pathWord(path)}`,
+            ),
+          ),
+          ...restart(system, stopped),
+          ...apply(system),
+        ],
+        params: { who: listed([...new Set(closed.map(({ workload }) => workload.name))]) },
+      });
+    } else if (found[0] !== undefined) {
+      const { member } = found[0];
+      const finding = findingOf(found, system);
+      const user = member.user ? [`${nameOf(member)} runs as ${member.user}`] : [];
+      const commands = isKubernetes(system)
+        ? []
+        : [toolStep(system, `inspect --format '{{json .Mounts}}' ${shellWord(member.name)}`)];
+      report("denied", {
+        ...finding,
+        at: serviceSpanOf(member, "volumes"),
+        seen: [...user, ...finding.seen],
+        commands,
+      });
+    }
+  },
+});

@@ -1,0 +1,38 @@
+import { isWithin } from "../../../../compiler/read/paths.ts";
+import { sharesLoopback } from "../../evidence/clients.ts";
+import { loggedByUnready } from "../../evidence/evidence.ts";
+import { apply } from "../../remedies.ts";
+import { defineSystemRule, findingOf, message } from "../../rule.ts";
+
+export const hiddenConfiguration = defineSystemRule({
+  code: "hidden-configuration",
+  severity: "error",
+  effect: "replaces",
+  summary: "a mount hides or replaces the image's milvus.yaml",
+  symptoms: ["exit code 134 right after the start"],
+  why: "Without the whole milvus.yaml, all roles take the same port. The message is not about a port of the host.",
+  help:
+    "Mount only a file with your changes, as /milvus/configs/user.yaml. If the source was missing, " +
+    "the engine has created a folder of that name: remove it.",
+  source: "milvus-io/milvus#29487",
+  messages: { hidden: message`${"who"} does not find the image's milvus.yaml` },
+  check(system, report) {
+    const found = loggedByUnready(system, "hidden-configuration");
+    const member = found[0]?.member;
+    if (member === undefined) return;
+    const folder = member.variables.MILVUSCONF?.replace(/\/$/, "") ?? "/milvus/configs";
+    const mount = member.mounts.find(({ path }) => isWithin(`${folder}/milvus.yaml`, path));
+    // On the host's network, another program can really have the port.
+    if (mount === undefined && sharesLoopback(member)) return;
+    const finding = findingOf(found, system);
+    report("hidden", {
+      ...finding,
+      at: member.workload?.mounts.find(({ path }) => path === mount?.path)?.at ?? finding.at,
+      seen: [
+        ...(mount ? [`${mount.source || "a volume"} is mounted at ${mount.path}`] : []),
+        ...finding.seen,
+      ],
+      commands: apply(system),
+    });
+  },
+});

@@ -1,0 +1,189 @@
+import { listed } from "../../../../base/text/lists.ts";
+import { shellWord } from "../../../../base/text/shell.ts";
+import { isCurrent, stateOf } from "../../evidence/evidence.ts";
+import { isBeforeStreaming } from "../../evidence/health.ts";
+import { contentsOf, isStartUnguarded, uncomparedStoresOf } from "../../evidence/missing.ts";
+import type { Objects } from "../../observations.ts";
+import { apply, isKubernetes, onEach, toolStep } from "../../remedies.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
+import { isUpRisky } from "../../safeguard.ts";
+import {
+  isShutDown,
+  isStore,
+  isUnwell,
+  killedCode,
+  type Member,
+  milvusOf,
+  nameOf,
+  type System,
+  stopText,
+  stopTimeOf,
+  wasStopped,
+} from "../../system.ts";
+
+/** Whether a cluster of these containers needs the role. Installers and upgrades leave others at 0. */
+function isNeeded(role: string, milvus: readonly Member[]): boolean {
+  const has = (...roles: readonly string[]): boolean =>
+    milvus.some(({ component }) => roles.includes(component));
+  if (has(role, "standalone")) return false;
+  if (role === "standalone") return milvus.length === 0;
+  if (role === "streamingnode") return !milvus.some(isBeforeStreaming);
+  if (role === "indexnode") return milvus.some(isBeforeStreaming);
+  if (role === "mixcoord") return !has("rootcoord");
+  if (/^(?:root|query|data)coord$/.test(role)) return !has("mixcoord");
+  return ["proxy", "querynode", "datanode"].includes(role);
+}
+
+/** The Deployments and StatefulSets of the cluster that have no pod. */
+function withoutPodsOf(system: System): Objects["workloads"] {
+  const { members, objects, at } = system;
+  return (objects?.workloads ?? []).filter(({ name, milvusRole, wanted, createdAt }) => {
+    if (members.some(({ service }) => service === name)) return false;
+    // Its pods are being created. The operator starts some Deployments at 0.
+    if (at - createdAt <= 60) return false;
+    if (wanted > 0) return true;
+    if (milvusRole !== undefined) return isNeeded(milvusRole, milvusOf(system));
+    return /(?:standalone|etcd|minio|kafka|(?<!pulsar\w*-)proxy)$/.test(name);
+  });
+}
+
+/** The services, Deployments and StatefulSets of the cluster that have no container. */
+function absentOf(system: System): readonly string[] {
+  const { file, members, objects } = system;
+  const has = (name: string): boolean => members.some(({ service }) => service === name);
+  if (objects !== undefined) return withoutPodsOf(system).map(({ name }) => name);
+  if (members.length === 0) return [];
+  // Any other service that is new in the file is left to `unapplied-change`.
+  const stores = file?.stores.flatMap(({ workloads }) => workloads) ?? [];
+  const needed = file?.workloads.filter(
+    ({ name, product, count }) => count > 0 && (product === "milvus" || stores.includes(name)),
+  );
+  return (needed ?? []).map(({ name }) => name).filter((name) => !has(name));
+}
+
+/** Compose creates all containers within seconds, once it has all images. */
+function mayBeCreating({ members, objects, machine, at }: System): boolean {
+  return !objects && !machine?.absentImages && members.some(({ createdAt }) => at - createdAt < 10);
+}
+
+/** Whether Milvus was asked to stop. That is SIGTERM: it sends itself SIGINT when it has lost its session. */
+function wasTerminated(member: Member): boolean {
+  const signal = member.log?.findLast(({ text }) => text.includes(stopText));
+  return stopTimeOf(member) !== undefined && !signal?.text.includes("signal=interrupt");
+}
+
+function helpFor(system: System, areStoresFirst: boolean, lacksImage: boolean): string | undefined {
+  if (isKubernetes(system)) return "Give it replicas again, or look at its events.";
+  if (areStoresFirst)
+    return (
+      "Start the stores, and run the doctor again before you start Milvus. " +
+      "It can then see whether etcd knows the objects."
+    );
+  if (lacksImage)
+    return "Check the name and the tag of the image, pull or load it, and start again.";
+  if (system.copied.length > 0)
+    return `The data of ${listed(system.copied)} is copied, and the files mount the copy. Replace the containers now.`;
+  if (isStartUnguarded(system) && contentsOf(system) === undefined)
+    return (
+      "Start the container again, unless you have replaced the data of etcd: the doctor could not compare it with " +
+      "the objects, and Milvus deletes those that etcd does not name."
+    );
+  return undefined;
+}
+
+export const stoppedContainer = defineSystemRule({
+  code: "stopped-container",
+  severity: "error",
+  effect: "starts",
+  mayBeEffect: true,
+  summary: "a part of the cluster is stopped, paused or missing",
+  symptoms: [
+    "exit code 0 or 143",
+    "exit code 137 without `OOMKilled`",
+    "nothing runs after a reboot",
+  ],
+  why: "Somebody stopped it, or the engine shut down and no restart policy brought it back.",
+  help: "Start the container again.",
+  source: "docs.docker.com/engine/containers/start-containers-automatically",
+  messages: { stopped: message`${"who"} ${"is"} not running` },
+  check(system, report) {
+    const { members, at } = system;
+    const paused = members.filter(({ state }) => state === "paused");
+    // Compose starts a service when those that it waits for are healthy.
+    const isBusy = members.some(
+      (one) => one.condition === "starting" || isUnwell(one) || at - (one.startedAt ?? 0) < 30,
+    );
+    const unstarted = members.filter(
+      ({ condition, pod, createdAt }) =>
+        condition === "waiting" && !pod && !isBusy && at - createdAt > 30,
+    );
+    // Some releases of Milvus end with exit code 0 when they lose etcd.
+    const hasCause = (one: Member): boolean =>
+      one.exitCode === 0 &&
+      one.role === "milvus" &&
+      members.every((other) => !isStore(other) || other.state === "running") &&
+      !wasTerminated(one) &&
+      (one.log ?? []).some(
+        (entry) => /lease|keepalive/.test(entry.text) && isCurrent(entry, one, system),
+      );
+    const stopped = members.filter((one) => wasStopped(one) && !hasCause(one));
+    const absent = absentOf(system);
+    const all = [...paused, ...stopped, ...unstarted];
+    const names = [...new Set([...all.map(nameOf), ...absent])];
+    if (names.length === 0) return;
+    if (all.length === 0 && mayBeCreating(system))
+      return report("stopped", {
+        at: system.file?.workloads.find(({ name }) => name === absent[0])?.at,
+        seen: absent.map((name) => `${name} has no container`),
+        severity: "warning",
+        effect: "none",
+        why: "Compose is still creating the containers, or it has failed, for example to pull an image.",
+        help: "Read what Compose has printed, and run the doctor again in ten seconds.",
+        params: { who: listed(names), is: names.length === 1 ? "is" : "are" },
+      });
+    const wasKilled = stopped.some(({ exitCode }) => exitCode === killedCode);
+    const isNormal = isShutDown(system) && absent.length === 0;
+    const stores = uncomparedStoresOf(system);
+    const canApply =
+      apply(system).length > 0 &&
+      (absent.length > 0 || system.copied.length > 0 || !isUpRisky(system));
+    const start =
+      stores.length === 0 && canApply
+        ? apply(system)
+        : onEach(system, "start", stores.length > 0 ? stores : [...stopped, ...unstarted]);
+    const images = absent.length > 0 ? (system.machine?.absentImages ?? []) : [];
+    const scaling = withoutPodsOf(system)
+      // A store needs the number of members that it had, which nothing here tells.
+      .filter(({ wanted, milvusRole }) => wanted === 0 && milvusRole !== undefined)
+      .map(({ kind, name }) =>
+        toolStep(system, `scale ${kind.toLowerCase()} ${shellWord(name)} --replicas=1`, "starts"),
+      );
+    report("stopped", {
+      at:
+        serviceSpanOf(all[0]) ?? system.file?.workloads.find(({ name }) => name === absent[0])?.at,
+      seen: [
+        ...all.slice(0, 5).map((one) => stateOf(one, system)),
+        ...absent.map((name) => `${name} has no ${isKubernetes(system) ? "pod" : "container"}`),
+        ...images.map((image) => `the engine does not have the image ${image}`),
+      ],
+      why:
+        wasKilled && !isNormal
+          ? "Exit code 137 means that it was killed: by hand, by a stop that took too long, or by a " +
+            "host that ran out of memory."
+          : images.length > 0
+            ? "Compose cannot create a container without its image."
+            : undefined,
+      effect: stores.length > 0 ? "compares" : undefined,
+      severity: isNormal
+        ? "note"
+        : absent.length === 0 && all.every(({ role }) => role === "other")
+          ? "warning"
+          : "error",
+      help: helpFor(system, stores.length > 0, images.length > 0),
+      commands: isKubernetes(system)
+        ? [toolStep(system, "get deployments,statefulsets"), ...scaling]
+        : [...onEach(system, "unpause", paused), ...(names.length > paused.length ? start : [])],
+      params: { who: listed(names), is: names.length === 1 ? "is" : "are" },
+    });
+  },
+});

@@ -1,0 +1,87 @@
+import { shellWord } from "../../../../base/text/shell.ts";
+import { isCurrent, namesOf, stateOf, tellingLines } from "../../evidence/evidence.ts";
+import type { LogEntry } from "../../observations.ts";
+import { logs, toolStep } from "../../remedies.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
+import { isStore, isUnwell, type Member, nameOf } from "../../system.ts";
+import { firstError } from "./queries.ts";
+
+export const unknownFailure = defineSystemRule({
+  code: "unknown-failure",
+  severity: "error",
+  effect: "none",
+  mayBeEffect: true,
+  summary: "a container fails, and no rule knows why",
+  symptoms: ["`CrashLoopBackOff`", "exit code 1, 2, 134 or 139", "`unhealthy`"],
+  why: "Other containers may fail only because this one does.",
+  help: "Read its log around the first error. To ask for help, attach the file of `milvusc doctor --save FILE`.",
+  source: "the container's own log",
+  messages: { failed: message`${"who"} failed${"first"}, and no rule knows the cause` },
+  check(system, report) {
+    const current = (member: Member): readonly LogEntry[] =>
+      (member.log ?? []).filter((one) => isCurrent(one, member, system));
+    const failedAt = (member: Member): number =>
+      current(member).find(({ level }) => level !== "warning")?.first ??
+      member.endedAt ??
+      system.at;
+    const isStoreStarting = system.members.some(
+      (one) => isStore(one) && one.condition === "starting",
+    );
+    const isStuck = ({ condition, pod, createdAt }: Member): boolean =>
+      condition === "waiting" && pod !== undefined && system.at - createdAt > 900;
+    const failed = system.members
+      .filter((one) => one.reason !== "Evicted" && (isUnwell(one) || isStuck(one)))
+      // Milvus may end, and be restarted, until its stores are up.
+      .filter(({ role, state }) => !(role === "milvus" && isStoreStarting && state !== "exited"))
+      // Milvus needs its stores, and not the other way round.
+      .sort(
+        (one, other) =>
+          Number(isStore(other)) - Number(isStore(one)) ||
+          Number(isStuck(one)) - Number(isStuck(other)) ||
+          failedAt(one) - failedAt(other),
+      );
+    const [first, ...later] = failed;
+    if (first === undefined) return;
+    const errors = firstError(current(first), first.lastLines);
+    const lines =
+      errors.length > 0
+        ? ["its first error:", ...errors]
+        : first.lastLines?.length
+          ? ["its log has no error, and ends with:", ...first.lastLines]
+          : [];
+    // A store says little, so its last words often name the cause.
+    const lastWords =
+      isStore(first) && errors.length > 0
+        ? (first.lastLines ?? []).filter((line) => !errors.includes(line))
+        : [];
+    const event = system.objects?.events.findLast(({ object }) => object === `Pod/${first.name}`);
+    report("failed", {
+      at: serviceSpanOf(first),
+      seen: [
+        stateOf(first, system),
+        ...lines,
+        ...(lastWords.length > 0 ? ["its last lines:", ...lastWords] : []),
+        ...tellingLines(
+          system.members.filter((one) => isStore(one) && one.condition === "ready"),
+          system,
+        ),
+        ...(first.healthOutput ? [`its health check printed: ${first.healthOutput}`] : []),
+        ...(event && !first.healthOutput ? [`its last event: ${event.message}`] : []),
+        ...(later.length > 0 ? [`also not well: ${namesOf(later)}`] : []),
+      ],
+      // A console or a backup that fails does not stop Milvus.
+      severity: failed.every(
+        ({ role, pod }) =>
+          (role === "other" && !/^balancer/.test(first.service)) || pod?.owner === "Job",
+      )
+        ? "warning"
+        : "error",
+      commands: [
+        first.state === "created" && first.pod
+          ? toolStep(system, `describe pod ${shellWord(first.name)}`)
+          : logs(system, first),
+      ],
+      params: { who: nameOf(first), first: later.length > 0 ? " first" : "" },
+    });
+  },
+});

@@ -1,0 +1,75 @@
+import { shellWord } from "../../../../base/text/shell.ts";
+import { loggedByUnready, type Sighting } from "../../evidence/evidence.ts";
+import { onEach, plainStep, type RemedyStep, tool } from "../../remedies.ts";
+import { defineSystemRule, findingOf, message } from "../../rule.ts";
+import { milvusOf, type System, storeOf } from "../../system.ts";
+
+const neverEmpty =
+  "Never start Milvus with an empty etcd: it would delete the segments in the object store.";
+
+/** A repair that moves the damaged files aside and deletes nothing. Undefined if none is known. */
+function repairOf(
+  { member, signature }: Sighting,
+  system: System,
+): { readonly help: string; readonly commands: readonly RemedyStep[] } | undefined {
+  const isQueue = signature.text.startsWith("Corruption");
+  const store = storeOf(system.running, isQueue ? "queue" : "metadata");
+  const [disk, another] = store?.disks ?? [];
+  const milvus = milvusOf(system);
+  if (disk === undefined || another !== undefined || milvus[0] === undefined) return undefined;
+  const all = [...new Set([member, ...milvus])];
+  const run = (image: string, program: string, words: string): string =>
+    `${tool(system)} run --rm --network none --volumes-from ${shellWord(member.name)} --user ` +
+    `${shellWord(member.user ?? "0")} --entrypoint ${program} ${shellWord(image)} ${words}`;
+  // The image of etcd has no shell.
+  const shell = (script: string): string =>
+    run(milvus[0]?.image ?? "", "sh", `-ec ${shellWord(script)}`);
+  const path = shellWord(disk.path);
+  const steps = (...own: readonly string[]): readonly RemedyStep[] =>
+    [
+      ...onEach(system, "stop", all.toReversed()),
+      ...own.map(plainStep),
+      ...onEach(system, "start", all),
+    ].map((step, index, { length }) =>
+      index < length - 1 ? { ...step, command: `${step.command} &&` } : step,
+    );
+  if (isQueue && store?.product === "rocksmq")
+    return {
+      help: "Restore a backup, or move RocksMQ's folders aside. That keeps all flushed rows, and loses the others.",
+      commands: steps(
+        shell(`for dir in ${path} ${path}_meta_kv; do mv -T "$dir" "$dir.damaged"; done`),
+      ),
+    };
+  if (!signature.text.startsWith("walpb") || member.role !== "metadata") return undefined;
+  return {
+    help: `Restore a backup, or rebuild etcd from its database file. That may lose its last changes. ${neverEmpty}`,
+    commands: steps(
+      run(
+        member.image,
+        "etcdutl",
+        `snapshot restore ${path}/member/snap/db --skip-hash-check --data-dir ${path}/rebuilt`,
+      ),
+      shell(`cd ${path}; mv -T member member.damaged; mv rebuilt/member member; rmdir rebuilt`),
+    ),
+  };
+}
+
+export const damagedStore = defineSystemRule({
+  code: "damaged-store",
+  severity: "error",
+  effect: "replaces",
+  summary: "the files of etcd or RocksMQ are damaged",
+  symptoms: ["a container exits at each start after a power cut or a full disk"],
+  why: "The store cannot read what it wrote.",
+  help:
+    "Stop the cluster and copy all its data first. Then restore a backup, or replace the one member of an etcd " +
+    "that has several. If only etcd's WAL is damaged, `etcdutl snapshot restore member/snap/db --skip-hash-check` " +
+    `rebuilds it. Without RocksMQ's folders \`rdb_data*\`, Milvus keeps all flushed rows. ${neverEmpty}`,
+  source: "etcd-io/etcd#11220, etcd-io/etcd#14569, milvus-io/milvus#26303",
+  messages: { damaged: message`the data of ${"who"} is damaged` },
+  check(system, report) {
+    const found = loggedByUnready(system, "damaged-store");
+    if (found[0] !== undefined)
+      report("damaged", { ...findingOf(found, system), ...repairOf(found[0], system) });
+  },
+});

@@ -1,0 +1,166 @@
+/**
+ * Keeps remedies from losing data. Each finding passes through `safeguarded`, which puts the step that secures the data
+ * before a remedy that would lose it, or withholds that remedy.
+ */
+import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
+import { listed, uniqueBy } from "../../base/text/lists.ts";
+import { pathWord, shellWord } from "../../base/text/shell.ts";
+import { isWithin, normalPath } from "../../compiler/read/paths.ts";
+import { changesOf } from "./changes.ts";
+import { copyFolderOf } from "./evidence/copies.ts";
+import { isDataMissing, isStartUnguarded, uncomparedStoresOf } from "./evidence/missing.ts";
+import { type Effect, editAndBuild, onEach, plainStep, type RemedyStep, tool } from "./remedies.ts";
+import { isStore, type Member, nameOf, type System } from "./system.ts";
+
+interface Remedy {
+  readonly help: string;
+  readonly commands: readonly RemedyStep[];
+}
+
+/** A folder with data that does not outlast its container. */
+interface Unkept {
+  readonly member: Member;
+  readonly path: string;
+  /** It does not even outlast a stop, and `docker cp` cannot read it. */
+  readonly isInMemory: boolean;
+}
+
+const milvusFolder = "/var/lib/milvus";
+
+function unkeptOf({ running, file, members }: System): readonly Unkept[] {
+  const started = members.filter(
+    ({ startedAt, reason }) => startedAt !== undefined && reason !== "Evicted",
+  );
+  const hasOwnData = file?.stores.some((one) => one.placement === "inside" && one.disks.length > 0);
+  const inPods = started
+    .filter(({ pod, mounts }) => pod !== undefined && mounts.length === 0)
+    .filter((one) =>
+      isStore(one)
+        ? !/broker|proxy|autorecovery/.test(one.component)
+        : one.role === "milvus" && one.component === "standalone" && hasOwnData !== false,
+    )
+    .map((member) => ({ member, path: "", isInMemory: true }));
+  const inContainers = (running?.stores ?? []).flatMap(({ disks, product }) =>
+    disks
+      .filter(({ kind }) => kind === "none")
+      .flatMap(({ workload, path: written }) =>
+        started
+          .filter(({ service }) => service === workload)
+          .flatMap((member) => {
+            // Without `--data-dir`, etcd writes below its working folder.
+            const path = written.startsWith("/")
+              ? written
+              : normalPath(`${member.workingFolder ?? ""}/${written}`);
+            // The reader takes a read-only mount for no place of data, but it does outlast the container.
+            if (member.mounts.some((one) => one.isReadOnly && isWithin(path, one.path))) return [];
+            // A named volume that keeps no data is of the type tmpfs.
+            const isInMemory = member.mounts.some(
+              (one) => (one.isInMemory || one.kind === "volume") && isWithin(path, one.path),
+            );
+            // RocksMQ has a second folder beside its first.
+            const own = product === "rocksmq" ? [path, `${path}_meta_kv`] : [path];
+            const paths = isWithin(path, milvusFolder) ? [milvusFolder] : own;
+            return paths.map((one) => ({ member, path: one, isInMemory }));
+          }),
+      ),
+  );
+  return [...inPods, ...uniqueBy(inContainers, ({ member, path }) => `${member.name} ${path}`)];
+}
+
+/** Whether `up`, now or after an edit, could leave data behind or delete it with its container. */
+export function isUpRisky(system: System): boolean {
+  return unkeptOf(system).length > 0 || hasDrifted(system);
+}
+
+function hasDrifted(system: System): boolean {
+  return changesOf(system).some(({ rank }) => rank === "data");
+}
+
+/** How to get data that has no volume out of its containers. Undefined if there is no such data. */
+export function rescueOf(system: System): Remedy | undefined {
+  const all = unkeptOf(system);
+  if (all.length === 0) return undefined;
+  const who = listed([...new Set(all.map(({ member }) => nameOf(member)))]);
+  if (all.some(({ isInMemory }) => isInMemory))
+    return {
+      help:
+        `First export the collections, for example with milvus-backup: no volume holds the data of ${who}, ` +
+        "so a restart deletes it.",
+      commands: [],
+    };
+  const folderOf = ({ member, path }: Unkept): string => copyFolderOf(member, path);
+  const mounts = all.map((one) => `${folderOf(one)} at ${one.path} of ${nameOf(one.member)}`);
+  const mount = `mount ${listed(mounts)}`;
+  // Milvus stops before its stores, so that all copies are from one moment.
+  const running = system.members
+    .filter((one) => one.role === "milvus" || isStore(one))
+    .filter(({ state }) => state === "running" || state === "restarting")
+    .sort((one, other) => Number(isStore(one)) - Number(isStore(other)));
+  const verb = running.some(({ isRemovedAtStop }) => isRemovedAtStop) ? "pause" : "stop";
+  return {
+    help:
+      `First copy the data out with the commands below, and ${editAndBuild(system, mount, mount)}. ` +
+      "No volume holds it, so replacing a container deletes it.",
+    commands: [
+      ...onEach(system, verb, running),
+      ...all.map((one) => {
+        const [folder, { name, user = "" }] = [pathWord(folderOf(one)), one.member];
+        const owner = /^[1-9]/.test(user) ? ` && sudo chown -R ${shellWord(user)} ${folder}` : "";
+        const copy = `${tool(system)} cp ${shellWord(`${name}:${one.path}/.`)} ${folder}`;
+        return plainStep(`mkdir ${folder} && ${copy}${owner}`);
+      }),
+    ],
+  };
+}
+
+/** What a finding advises. `effect` is that of its help, which may ask for more than the steps do. */
+interface Advice {
+  readonly effect: Effect;
+  readonly steps: readonly RemedyStep[];
+}
+
+function strongestEffectOf({ effect, steps }: Advice): Effect {
+  if (effect === "compares") return effect;
+  const all = [effect, ...steps.map((step) => step.effect)];
+  return (["replaces", "starts"] as const).find((strong) => all.includes(strong)) ?? "none";
+}
+
+function replacementOf(help: string, effect: Effect, system: System): Remedy | undefined {
+  if (effect === "none") return undefined;
+  if (isDataMissing(system))
+    return {
+      help: "Start nothing yet: a store lacks its data. Bring that back first, then run the doctor again.",
+      commands: [],
+    };
+  const rescue = rescueOf(system);
+  if (rescue && (effect === "replaces" || rescue.commands.length === 0))
+    return { help: `${rescue.help} Only then: ${help}`, commands: rescue.commands };
+  if (effect === "replaces" && hasDrifted(system))
+    return {
+      help: `First make the files name the data that runs, as drifted-data says. Only then: ${help}`,
+      commands: [],
+    };
+  if (isStartUnguarded(system) && system.members.some(({ etcd }) => etcd?.isUnfinished))
+    return {
+      help: `First run the doctor again: it had no time to compare etcd with the objects. Only then: ${help}`,
+      commands: [],
+    };
+  const stores = uncomparedStoresOf(system);
+  if (stores.length > 0 && effect !== "compares")
+    return {
+      help: `First start only the stores, and run the doctor again: it can then compare them. Only then: ${help}`,
+      commands: onEach(system, "start", stores),
+    };
+  return undefined;
+}
+
+/** The finding with its commands, or with the remedy that must come before them. */
+export function safeguarded(finding: Diagnostic, advice: Advice, system: System): Diagnostic {
+  const safe = replacementOf(finding.help ?? "", strongestEffectOf(advice), system);
+  return {
+    ...finding,
+    ...(safe && { help: safe.help }),
+    seen: finding.seen ?? [],
+    commands: (safe?.commands ?? advice.steps).map(({ command }) => command),
+  };
+}

@@ -1,0 +1,96 @@
+/** What the procedures for Compose share: services, their mounts, and variables for the shell. */
+
+import { shellWord } from "../../../base/text/shell.ts";
+import { get } from "../../../compiler/read/node.ts";
+import type { View, Workload } from "../../../compiler/read/view.ts";
+import type { Commands } from "../../../review/changes/shell.ts";
+
+/** Without `--remove-orphans`: an application from another file may run in the same project. */
+export const up = "docker compose up -d --wait";
+
+/** The services that a script may stop and delete: those of the cluster in any of these versions of its file. */
+export function ownServices(...views: readonly View[]): readonly string[] {
+  return [...new Set(views.flatMap(servicesOf))];
+}
+
+/** A view also has a store or an Attu that the user's override file adds. */
+function servicesOf({ files: [main], workloads }: View): readonly string[] {
+  const inMainFile = workloads.filter(({ name }) => get(main?.documents[0], "services", name));
+  const isMilvusFile = inMainFile.some(({ product }) => product === "milvus");
+
+  return (isMilvusFile ? inMainFile : workloads).map(({ name }) => name);
+}
+
+/** The services that only `before` has, as words for the shell. */
+export function goneServices(before: readonly View[], { workloads }: View): string {
+  const names = new Set(ownServices(...before));
+  for (const { name } of workloads) names.delete(name);
+  return [...names].map(shellWord).join(" ");
+}
+
+/** Asks Compose for the name of the project, which `.env` can change. */
+function projectOf(compose: string): string {
+  return `$(${compose} config | sed -n 's/^name: //p' | tr -d '"')`;
+}
+
+/** Removes the containers of services that the file does not have. */
+export function removeServices(compose: string, names: string): Commands {
+  return names === "" ? [] : removeFrom(projectOf(compose), names);
+}
+
+/**
+ * `project` and `names` are words for the shell. An image that Compose has built has the labels of its project and
+ * service too, but no `container-number`.
+ */
+export function removeFrom(project: string, names: string, docker = "docker"): Commands {
+  const label = "--filter label=com.docker.compose";
+  return [
+    `project=${project}`,
+    `for name in ${names}; do`,
+    `  for id in $(${docker} ps -aq ${label}.container-number \\`,
+    `    ${label}.project="$project" ${label}.service=$name); do`,
+    `    ${docker} stop "$id" && ${docker} rm -v "$id"`,
+    "  done",
+    "done",
+  ];
+}
+
+/** A volume or folder of a service. */
+export interface Mounted {
+  readonly workload: Workload;
+  readonly path: string;
+  /** The source as the file has it, to compare two files. Commands ask Docker for the real one. */
+  readonly source: string;
+  /** Unique in its file. It names the store's folder in the copy of an upgrade. */
+  readonly key: string;
+}
+
+/** Leaves out helpers, which only mount what belongs to others, and anonymous volumes, which hold caches. */
+export function mountsOf({ workloads }: View): readonly Mounted[] {
+  return workloads
+    .filter((one) => one.isTask !== true && !isDataCheck(one))
+    .flatMap((workload) =>
+      workload.mounts
+        .filter(({ kind, isReadOnly }) => (kind === "volume" || kind === "folder") && !isReadOnly)
+        .filter(({ path }) => !isRecord(path))
+        .map(({ path, source }, index) => ({
+          workload,
+          path,
+          source: source.text,
+          key: (workload.name + (index === 0 ? "" : path)).replace(/\W/g, "_"),
+        })),
+    );
+}
+
+/** Where Milvus' containers have the record of the data check. Each start writes it anew. */
+export function isRecord(path: string): boolean {
+  return path.startsWith("/data-check");
+}
+
+export function isDataCheck({ name }: Workload): boolean {
+  return name.startsWith("data-check");
+}
+
+export function dataCheckOf({ workloads }: View): string | undefined {
+  return workloads.find((one) => isDataCheck(one) && !one.name.includes("watch"))?.name;
+}

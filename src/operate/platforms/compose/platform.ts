@@ -1,0 +1,97 @@
+/** The commands that operate a Compose project. */
+
+import { composeCommand } from "../../../base/text/compose.ts";
+import { shellWord, toolText } from "../../../base/text/shell.ts";
+import { currentText, type Value } from "../../../compiler/read/value.ts";
+import type { View, Workload } from "../../../compiler/read/view.ts";
+import { quoted } from "../../../compiler/syntax/tokens.ts";
+import type { Leftover, Platform } from "../../../review/changes/platform.ts";
+import {
+  assignments,
+  projectVariables,
+} from "../../../review/changes/procedures/compose-variables.ts";
+import { knownEdit } from "../../scripts/docker/edits.ts";
+import { defaultContext } from "../../scripts/upgrade/commands.ts";
+import {
+  dataCheckOf,
+  goneServices,
+  isDataCheck,
+  ownServices,
+  removeServices,
+  up,
+} from "./docker.ts";
+import { move } from "./move.ts";
+import { addTo, remove } from "./project.ts";
+import { reclaim } from "./reclaim.ts";
+import { upgrade } from "./upgrade.ts";
+
+export const platform: Platform = {
+  name: "Docker Compose",
+  keepPlace: ({ place: { project } }) =>
+    project === undefined ? [] : [[["target compose"], ["project", argumentFor(project)]]],
+  start: (before, after, first) => [
+    ...removeServices("docker compose", goneServices([before], after)),
+    ...after.workloads
+      .filter(({ component }) => first.includes(component))
+      .map(({ name }) => `docker compose up -d ${name}`),
+    up,
+  ],
+  removalAdvice: (view, workloads) =>
+    workloads.every(isDataCheck)
+      ? `Run \`${removeCommand(view, workloads)}\`.`
+      : "To remove the old component, add `--remove-orphans` to `docker compose up`.",
+  leftovers: oldDataCheck,
+  remove,
+  addTo,
+  reclaim,
+  allowEmptyStart: (view) =>
+    `${toolText("docker", view.context)} compose run --rm ${dataCheckOf(view)} 'rm -f /data/is /data-check/held'`,
+  forget: (view) =>
+    `${toolText("docker", view.context)} compose run --rm ${dataCheckOf(view)} 'rm -f /data/is'`,
+  move,
+  source: (view) => ({
+    programs: ["docker"],
+    platform: "compose",
+    setup: [
+      ...defaultContext("DOCKER_CONTEXT", view.context),
+      ...assignments({
+        ...projectVariables(view),
+        own_services: ownServices(view).join(" "),
+        edited: knownEdit(view),
+      }),
+      'old() { COMPOSE_IGNORE_ORPHANS=1 docker compose "$@"; }',
+    ],
+  }),
+  upgrade,
+};
+
+/**
+ * Up to milvusc 0.3, `up` started the data check in containers of its own. The service `data-check` is still in the
+ * file, so its old container is no orphan. It has a profile now, so `down` does not remove that container either.
+ */
+function oldDataCheck(before: View, after: View): readonly Leftover[] {
+  const started = ({ workloads }: View) =>
+    workloads.filter((one) => isDataCheck(one) && one.count > 0);
+  const old = started(before);
+  if (old.length === 0 || started(after).length > 0) return [];
+  const help =
+    "`--remove-orphans` does not remove it, and `down -v` cannot delete the volumes that it mounts.";
+  return [
+    { what: "the old container of the data check", command: removeCommand(after, old), help },
+  ];
+}
+
+/** With `-p` and no file, Compose also finds the containers of services that the file no longer has. */
+function removeCommand({ place, context }: View, workloads: readonly Workload[]): string {
+  const names = workloads.map(({ name }) => shellWord(name)).join(" ");
+  const tool = toolText("docker", context);
+  return `${composeCommand({ tool, project: currentText(place.project) })} rm -sf ${names}`;
+}
+
+function argumentFor(value: Value): string {
+  if (value.kind !== "symbolic") return quoted(value.text);
+  const [part, ...others] = value.parts;
+  if (typeof part !== "object" || part.kind !== "variable" || others.length > 0)
+    return quoted(value.resolved ?? value.text);
+  return `env ${part.name}${part.argument ? ` ${quoted(part.argument.text)}` : ""}`;
+}

@@ -1,0 +1,110 @@
+/** The commands that operate a release of the Milvus chart. */
+
+import { shellWord, toolText } from "../../../base/text/shell.ts";
+import { chartFor } from "../../../compiler/catalog/charts/index.ts";
+import { compareVersions } from "../../../compiler/catalog/version.ts";
+import { writtenChartOf } from "../../../compiler/model/target-settings.ts";
+import { textAt } from "../../../compiler/read/node.ts";
+import type { View } from "../../../compiler/read/view.ts";
+import type { Platform, RoleComponents } from "../../../review/changes/platform.ts";
+import { type Commands, untilFailure } from "../../../review/changes/shell.ts";
+import { deleteClaims } from "../../scripts/kubernetes/claims.ts";
+import { deletions } from "../../scripts/kubernetes/deletions.ts";
+import { chartMemberMove } from "../../scripts/kubernetes/move/chart.ts";
+import { moveWith } from "../../scripts/kubernetes/move/move.ts";
+import { chartDeployments, ownNames } from "../../scripts/kubernetes/own-workloads.ts";
+import { rollingCommands, waitForRole } from "../../scripts/kubernetes/rolling.ts";
+import { upgradeWith } from "../../scripts/kubernetes/upgrade/upgrading.ts";
+import {
+  applyOthers,
+  deleteGone,
+  deleteObjects,
+  enlargeClaims,
+  isMilvus,
+  kubectl,
+  leftObjects,
+  milvusOf,
+  orphanOwners,
+  placeSettings,
+  releaseOf,
+} from "../../scripts/kubernetes/workloads.ts";
+import { wrappedCommand } from "../../scripts/upgrade/commands.ts";
+import { byOwner, installChart, installer, startRelease } from "./install.ts";
+import { changedPatches, droppedCounts } from "./steps.ts";
+
+export const platform: Platform = {
+  name: "Helm",
+  keepPlace: (view) => placeSettings(view, "release"),
+  start: startRelease,
+  removalAdvice: () => "Nothing to do: it is removed with the update.",
+  leftovers: leftObjects,
+  droppedCounts,
+  patches: changedPatches,
+  deletions,
+  remove: (view, context) => ({
+    // The policies protect the stores until their pods are gone.
+    stop: untilFailure([uninstall(view), ...deleteObjects(view, context)]),
+    erase: deleteClaims(view),
+  }),
+  move: (comparison, rebuild) =>
+    moveWith({ ...installer, memberMove: chartMemberMove }, comparison, rebuild),
+  enlarge: enlargeClaims,
+  recreate: orphanOwners,
+  upgrade: {
+    ...upgradeWith(installer, (versions, remove) =>
+      wrappedCommand([remove, ...ownNames(...versions).map(shellWord)].join(" ")),
+    ),
+    isDocumented: () => true,
+    setting({ chart: tested }, before) {
+      if (tested === undefined) return undefined;
+      const current = writtenChartOf(before) ?? chartFor(before.milvusVersion);
+      return {
+        text: `chart ${compareVersions(current, tested) > 0 ? current : tested}`,
+        why: `Milvus tested this upgrade with chart ${tested}.`,
+      };
+    },
+  },
+  rolling: {
+    note:
+      "The chart has one image for all roles. So the commands give each role the new image with kubectl, as Milvus' " +
+      "rollingUpdate.sh does, and upgrade the release last. Run no other `helm upgrade` in between. You must have " +
+      "run each `kubectl patch` at the top of values.yaml before. Otherwise nodes are killed before they have handed " +
+      "over their data, and some requests fail while a proxy stops.",
+    obstacle: ({ chart: old }, { chart: now }) =>
+      old?.text === now?.text
+        ? undefined
+        : {
+            reason: `the chart would change from ${old?.text} to ${now?.text}, which replaces all roles at once`,
+          },
+    ...rollingCommands,
+    replace: replaceRoles,
+  },
+};
+
+/** The chart names each container after its role, and gives all pods of a role the same `component`. */
+function replaceRoles(before: View, after: View, roles: readonly RoleComponents[]): Commands {
+  const image = shellWord(after.workloads.find(isMilvus)?.image?.text ?? "");
+  const release = milvusOf(releaseOf(after), textAt(after.root, "nameOverride"));
+  const replaceRole = ({ role }: RoleComponents) => {
+    const deployments = chartDeployments(after, role).map(shellWord);
+    return [
+      `${kubectl(after)} set image --field-manager=milvusc-script ${deployments.join(" ")} ${role}=${image}`,
+      ...waitForRole(after, deployments, `${release},component=${role}`),
+    ];
+  };
+
+  return [
+    ...installer.prepare(after),
+    ...applyOthers(after),
+    ...roles.flatMap(replaceRole),
+    ...installChart(after),
+    ...deleteGone(before, after),
+  ];
+}
+
+/** The release of a parent chart has other things than Milvus, which must go on running. */
+function uninstall(view: View): string {
+  if (view.hasParent) return `echo 'First turn the dependency milvus off.'; ${byOwner(view)}`;
+  const helm = toolText("helm", view.context);
+  return `${helm} uninstall ${releaseOf(view)} --namespace ${view.place.namespace?.text} --wait --ignore-not-found`;
+}

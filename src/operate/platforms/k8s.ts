@@ -1,0 +1,160 @@
+/** The commands that operate plain manifests. */
+
+import { shellWord, toolText } from "../../base/text/shell.ts";
+import { textAt } from "../../compiler/read/node.ts";
+import type { View, Workload } from "../../compiler/read/view.ts";
+import type {
+  DroppedCount,
+  Platform,
+  RemovalContext,
+  RoleComponents,
+} from "../../review/changes/platform.ts";
+import { type Commands, indented } from "../../review/changes/shell.ts";
+import { deleteClaims } from "../scripts/kubernetes/claims.ts";
+import { deletions } from "../scripts/kubernetes/deletions.ts";
+import type { Installer } from "../scripts/kubernetes/installer.ts";
+import { adoptWith } from "../scripts/kubernetes/move/adopt.ts";
+import { moveWith } from "../scripts/kubernetes/move/move.ts";
+import { ownNames } from "../scripts/kubernetes/own-workloads.ts";
+import { rollingCommands, waitForRole } from "../scripts/kubernetes/rolling.ts";
+import { upgradeWith } from "../scripts/kubernetes/upgrade/upgrading.ts";
+import {
+  autoscaled,
+  deleteGone,
+  deleteNamed,
+  deleteObjects,
+  enlargeClaims,
+  isMilvus,
+  kubectl,
+  leftObjects,
+  placeSettings,
+  resourceOf,
+  unsharedObjects,
+  wakeAutoscaled,
+} from "../scripts/kubernetes/workloads.ts";
+import { wrappedCommand } from "../scripts/upgrade/commands.ts";
+
+const installer = {
+  programs: [],
+  render: renderObjects,
+  // `milvusc apply` also knows the user's overlay.
+  start: (before: View, after: View, first: readonly string[]) => [
+    "if is_run_by_apply; then hand_over install; else",
+    ...indented(applyAndWait(before, after, first)),
+    "fi",
+  ],
+} satisfies Installer;
+
+export const platform: Platform = {
+  name: "Kubernetes manifests",
+  keepPlace: (view) => placeSettings(view),
+  start: installer.start,
+  removalAdvice: (view, workloads) => `Run \`${deletion(view, workloads)}\`.`,
+  leftovers: leftObjects,
+  droppedCounts,
+  deletions,
+  remove: removal,
+  move: (comparison, rebuild) => moveWith(installer, comparison, rebuild),
+  adopt: (comparison, source, rebuild) => adoptWith(platform.start, comparison, source, rebuild),
+  enlarge: enlargeClaims,
+  recreate: (view, workloads) => [`${deletion(view, workloads)} --cascade=orphan`],
+  forget: (view) => `${kubectl(view)} delete configmap data-check`,
+  upgrade: {
+    ...upgradeWith(installer, (versions, remove) => {
+      // A Job cannot be updated, and the one that initializes Pulsar has the image of its version.
+      const jobs = versions[0].workloads.filter(({ name }) => name.startsWith("Job "));
+      const names = [...ownNames(...versions).map(shellWord), ...jobs.map(resourceOf)];
+      return wrappedCommand([remove, ...names].join(" "));
+    }),
+    isDocumented: () => false,
+  },
+  rolling: { ...rollingCommands, replace: replaceRoles },
+};
+
+/** Deletes the objects of the files by their names, except those that another cluster of the namespace has too. */
+function removal(view: View, context: RemovalContext): ReturnType<Platform["remove"]> {
+  const withWorkloads = (cluster: View): View => ({
+    ...cluster,
+    others: {
+      ...Object.fromEntries(cluster.workloads.map(({ name }) => [name, {}])),
+      ...cluster.others,
+    },
+  });
+  const all = withWorkloads(view);
+  const staying = context.staying.map(withWorkloads);
+
+  // These stay until the data goes, because one of the ConfigMaps is the record of the data check.
+  const isKept = (name: string) => /^(?:ConfigMap|ServiceAccount) /.test(name);
+  const running = Object.entries(all.others).filter(([name]) => !isKept(name));
+  const kept = unsharedObjects(all, staying).filter(isKept);
+
+  return {
+    stop: deleteObjects({ ...view, others: Object.fromEntries(running) }, { ...context, staying }),
+    erase: [...deleteClaims(view), ...(kept.length === 0 ? [] : [deleteNamed(view, kept)])],
+  };
+}
+
+function applyAndWait(before: View, after: View, first: readonly string[]): Commands {
+  return [
+    ...first.map((role) => `kubectl apply -k . -l app.kubernetes.io/component=${role}`),
+    "kubectl apply -k .",
+    ...wakeAutoscaled(after),
+    ...deleteGone(before, after),
+    `for one in ${after.workloads.filter(isMilvus).map(resourceOf).join(" ")}; do`,
+    `  ${kubectl(after)} rollout status $one --timeout=1h`,
+    "done",
+  ];
+}
+
+function renderObjects(_: View, folder: string): Commands {
+  return [`objects=$(kubectl kustomize ${folder})`];
+}
+
+function replaceRoles(before: View, after: View, roles: readonly RoleComponents[]): Commands {
+  const label = "app.kubernetes.io/component";
+  // One word for each role, with the names of all its components.
+  const words = roles.map(({ components }) => components.join(","));
+  return [
+    `kubectl apply -k . -l '${label} notin (${words.join(",")})'`,
+    ...roles.flatMap(({ components }) => {
+      const selector = `-l 'app.kubernetes.io/instance=${instanceOf(after)},${label} in (${components.join(",")})'`;
+      const workloads = after.workloads.filter(({ name }) =>
+        components.includes(name.replace(/^\S+ /, "")),
+      );
+      return [
+        `kubectl apply -k . ${selector}`,
+        ...waitForRole(after, workloads.map(resourceOf), selector),
+      ];
+    }),
+    ...deleteGone(before, after),
+  ];
+}
+
+function instanceOf({ workloads }: View): string {
+  return (
+    textAt(workloads.find(isMilvus)?.node, "metadata", "labels", "app.kubernetes.io/instance") ?? ""
+  );
+}
+
+function deletion(view: View, workloads: readonly Workload[]): string {
+  return `${kubectl(view)} delete ${workloads.map(resourceOf).join(" ")}`;
+}
+
+function droppedCounts(before: View, after: View): readonly DroppedCount[] {
+  const withCount = ({ workloads }: View, name: string) =>
+    workloads.find(
+      (one) => one.name === name && textAt(one.node, "spec", "replicas") !== undefined,
+    );
+  return autoscaled(after).flatMap(({ name }) => {
+    const workload = withCount(before, name);
+    if (workload === undefined || withCount(after, name) !== undefined) return [];
+    const tool = toolText("kubectl", after.context);
+    const command = `${tool} apply set-last-applied -f ${resourceOf(workload).replace("/", "-")}.yaml`;
+    return [
+      {
+        workload,
+        help: `To keep the pods, run \`${command}\` with the new file, before you apply it.`,
+      },
+    ];
+  });
+}

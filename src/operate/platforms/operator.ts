@@ -1,0 +1,189 @@
+/** The commands that operate a resource of the Milvus operator. */
+
+import { droppedSections, leftovers } from "../../../targets/operator/leftovers.ts";
+import { applyResource } from "../../../targets/operator/names.ts";
+import { listed } from "../../base/text/lists.ts";
+import { shellWord, toolText } from "../../base/text/shell.ts";
+import { changedPaths } from "../../compiler/read/fields.ts";
+import { entriesAt, get, textAt } from "../../compiler/read/node.ts";
+import type { View, Workload } from "../../compiler/read/view.ts";
+import type { Platform, ProcedureObstacle } from "../../review/changes/platform.ts";
+import { type Commands, untilFailure } from "../../review/changes/shell.ts";
+import { deleteClaims } from "../scripts/kubernetes/claims.ts";
+import { deletions } from "../scripts/kubernetes/deletions.ts";
+import type { Installer } from "../scripts/kubernetes/installer.ts";
+import { moveWith } from "../scripts/kubernetes/move/move.ts";
+import { rollingCommands } from "../scripts/kubernetes/rolling.ts";
+import { upgradeWith } from "../scripts/kubernetes/upgrade/upgrading.ts";
+import {
+  applyOthers,
+  deleteGone,
+  deleteObjects,
+  enlargeClaims,
+  isMilvus,
+  kubectl,
+  leftObjects,
+  orphanOwners,
+  placeSettings,
+  releaseOf,
+} from "../scripts/kubernetes/workloads.ts";
+
+const installer = {
+  programs: [],
+  render: renderObjects,
+  start: (before: View, after: View) => startResource(before, after, ["await_operator"]),
+} satisfies Installer;
+
+export const platform: Platform = {
+  name: "the Milvus operator",
+  keepPlace: (view) => placeSettings(view, "name"),
+  start: (before, after) => startResource(before, after, []),
+  removalAdvice: () => "Nothing to do: it is removed with the update.",
+  leftovers: (before, after) => [
+    ...leftObjects(before, after),
+    ...leftovers(
+      before.root.value,
+      after.root.value,
+      after.workloads.filter(isMilvus).map(({ component }) => component),
+    ).map((one) => ({
+      ...one,
+      command: toolText("kubectl", after.context) + one.command.slice("kubectl".length),
+      help: "Do that after you apply the files.",
+    })),
+  ],
+  droppedSections: (before, after) =>
+    droppedSections(
+      before.root.value,
+      after.root.value,
+      after.stores.flatMap(({ placement, product }) => (placement === "deployed" ? product : [])),
+    ),
+  deletions,
+  remove: (view, context) => ({
+    stop: untilFailure([
+      ...tieStoresToResource(view),
+      `${on(view, "delete")} --ignore-not-found`,
+      ...deleteObjects(view, context),
+    ]),
+    erase: deleteClaims(view),
+  }),
+  move: (comparison, rebuild) => moveWith(installer, comparison, rebuild),
+  enlarge: enlargeClaims,
+  recreate: orphanOwners,
+  whyNotRecreated,
+  upgrade: {
+    ...upgradeWith(installer, ([view], remove) => [
+      ...tieStoresToResource(view),
+      `${remove} milvus/${releaseOf(view)}`,
+    ]),
+    isDocumented: () => true,
+    prerequisite: ({ operator }) =>
+      `The operator must have version ${operator} or later. Upgrade it first.`,
+  },
+  rolling: {
+    note: "The operator replaces the roles itself, and goes on if the commands stop.",
+    obstacle,
+    whyOutOfOrder,
+    ...rollingCommands,
+    replace: (before, after) => [
+      ...applyOthers(after),
+      applyResource("milvus.yaml", after.passwords),
+      // The condition may still be that of the old version. The proxy gets its image last.
+      `${on(after, "wait")} --timeout=24h \\`,
+      `  --for=jsonpath='{.status.componentsDeployStatus.proxy.image}'=${shellWord(imageOf(after))}`,
+      `${on(after, "wait")} --timeout=24h --for=condition=milvusupdated`,
+      ...deleteGone(before, after),
+    ],
+  },
+};
+
+/** `awaitPods` is for a Milvus that the script has stopped, which still counts as ready and updated. */
+function startResource(before: View, after: View, awaitPods: Commands): Commands {
+  return [
+    ...applyOthers(after),
+    applyResource("milvus.yaml", after.passwords),
+    `${on(after, "annotate")} milvus.io/pause-reconcile-`,
+    ...awaitPods,
+    `${on(after, "wait")} --for=condition=milvusready --timeout=1h`,
+    `${on(after, "wait")} --for=condition=milvusupdated --timeout=1h`,
+    ...deleteGone(before, after),
+  ];
+}
+
+/**
+ * Before it upgrades a release whose name contains "etcd", the operator fails unless the StatefulSet of that name
+ * exists: Reconcile and reconcilePVCs in pkg/controllers/dependencies.go, since 1.3.3.
+ */
+function whyNotRecreated(view: View, { product }: Workload): string | undefined {
+  if (!`${releaseOf(view)}-${product}`.includes("etcd")) return undefined;
+  return "Do not delete its StatefulSet: the operator would never create it again.";
+}
+
+function renderObjects({ files }: View, folder: string): Commands {
+  const paths = files.map(
+    ({ source }) => `${folder}/${shellWord(source.name.replace(/^.*\//s, ""))}`,
+  );
+  return [`objects=$(awk 'FNR == 1 { print "---" } 1' ${paths.join(" ")})`];
+}
+
+function imageOf({ root }: View): string {
+  return textAt(root, "spec", "components", "image") ?? "";
+}
+
+/** zilliztech/milvus-operator pkg/controllers: updateMilvusContainer and IsImageUpdated @1.3.8. */
+function obstacle(_: View, after: View): ProcedureObstacle | undefined {
+  const roles = after.workloads.filter((one) => isMilvus(one) && one.count > 0);
+  if (get(after.root, "spec", "components", "enableRollingUpdate")?.value === false) {
+    const coordinators = roles.filter(({ component }) => component.endsWith("coord"));
+    const statements = coordinators.map(({ component }) => `\`${component} x2\``);
+    return {
+      reason:
+        "with one coordinator, milvusc turns the operator's rolling update off, so it replaces all roles at once",
+      help: `Write ${listed(statements)}, build and apply that change, and plan again.`,
+    };
+  }
+  const own = roles.find(({ image }) => image?.text !== imageOf(after));
+  return (
+    own && {
+      reason: `${own.component} has an image of its own, so the operator would wait for it without end`,
+      help: "Give all roles one image with `roles { image … }`, build and apply that change, and plan again.",
+    }
+  );
+}
+
+/** The operator holds back only the image of Milvus' own container: updatePodTemplate in pkg/controllers @1.3.8. */
+function whyOutOfOrder(before: View, after: View): string | undefined {
+  const [old, now] = [before, after].map(({ root }) => get(root, "spec")?.value);
+  const changed = changedPaths(old, now)
+    .map((path) => path.join("."))
+    .filter((path) => !/^components\.(?:image|version)$/.test(path));
+  if (changed.length === 0) return undefined;
+  const what = changed.every((path) => path.includes("initContainers"))
+    ? "the image of their init containers, which is that of Milvus"
+    : "other settings of their pods";
+  return (
+    `All roles restart at once, in no order. The operator orders only their main image, and this upgrade also ` +
+    `changes ${what}.`
+  );
+}
+
+function on(view: View, verb: string): string {
+  return `${kubectl(view)} ${verb} milvus ${releaseOf(view)}`;
+}
+
+function patch(view: View, spec: object): string {
+  return `${on(view, "patch")} --type=merge -p '${JSON.stringify({ spec })}'`;
+}
+
+/**
+ * By default, the operator leaves the stores running when their resource is deleted. The live resource may have
+ * `pvcDeletion` although the files do not, and `Delete` would then take the claims too.
+ */
+function tieStoresToResource(view: View): Commands {
+  const stores = entriesAt(view.root, "spec", "dependencies")
+    .filter(([, node]) => get(node, "inCluster") !== undefined)
+    .map(([name]) => [name, { inCluster: { deletionPolicy: "Delete", pvcDeletion: false } }]);
+  return [
+    `found=$(${on(view, "get")} --ignore-not-found -o name)`,
+    `[ -z "$found" ] || ${patch(view, { dependencies: Object.fromEntries(stores) })}`,
+  ];
+}

@@ -1,0 +1,125 @@
+/** Reads a Helm release: its history, its values and the objects that it has rendered. */
+import * as z from "zod/mini";
+import type { Fields } from "../../../compiler/read/fields.ts";
+import { parseYaml, YamlProblem } from "../../../compiler/read/yaml.ts";
+import type { KubeObject } from "../kubernetes/objects.ts";
+import { forbiddenError } from "../kubernetes/reader.ts";
+import { type Command, Failure, failureOf, parseOutput, type Tools } from "../tools.ts";
+import {
+  type History,
+  history,
+  isPending,
+  isReleaseAbsent,
+  values,
+  withoutNullValues,
+} from "./history.ts";
+
+/** A namespace, and the name of a release in it. */
+export interface ReleasePlace {
+  readonly tools: Tools;
+  readonly name: string;
+  readonly instance: string;
+}
+
+export interface Release extends History {
+  /** The values and the objects are those of `base`. */
+  readonly values: Fields;
+  readonly objects: readonly KubeObject[];
+  /** The other revisions that did not finish. Each may have applied a part of its objects. */
+  readonly attempts: readonly Attempt[];
+  /** Whether Helm 4 applies it on the server. */
+  readonly isServerSide: boolean;
+}
+
+export interface Attempt {
+  readonly revision: number;
+  readonly objects: readonly KubeObject[];
+}
+
+const metadata = z.object({ applyMethod: z.optional(z.string()) });
+
+/** Returns a command such as `helm get values shop --namespace apps`. */
+export function helmCommand({ name, instance }: ReleasePlace, ...verb: readonly string[]): Command {
+  return ["helm", ...verb, instance, "--namespace", name];
+}
+
+/** Returns undefined only if Helm says that there is no such release, or that it was uninstalled. */
+export async function readRelease(place: ReleasePlace): Promise<Release | undefined> {
+  const known = await readHistory(place);
+  if (known === undefined || known.latest.status === "uninstalled") return undefined;
+
+  const { revisions, latest, base } = known;
+  const get = (what: string): Command => [
+    ...helmCommand(place, "get", what),
+    `--revision=${base.revision}`,
+    "--output=json",
+  ];
+  const attempts = revisions
+    .filter(
+      (other) =>
+        other !== base && (other === latest || other.status === "failed" || isPending(other)),
+    )
+    .map(async ({ revision }) => ({ revision, objects: await readManifest(place, revision) }));
+  const [valuesText, { applyMethod }, objects, ...attempted] = await Promise.all([
+    place.tools.read(get("values")),
+    place.tools.readAs(metadata, get("metadata")),
+    readManifest(place, base.revision),
+    ...attempts,
+  ]);
+
+  return {
+    ...known,
+    values: parseOutput(values, get("values"), withoutNullValues(valuesText)),
+    objects,
+    attempts: attempted,
+    isServerSide: applyMethod === "ssa",
+  };
+}
+
+async function readHistory(place: ReleasePlace): Promise<History | undefined> {
+  const command = [...helmCommand(place, "history"), "--output=json"];
+  const ended = await place.tools.attempt(command);
+  if (ended.status === 0) return parseOutput(history, command, ended.output);
+  if (isReleaseAbsent(ended)) return undefined;
+
+  const [, verb, resource] = forbiddenError.exec(ended.errors) ?? [];
+  if (verb === undefined) throw failureOf(command, ended);
+  throw new Failure(`you may not ${verb} ${resource} in the namespace ${place.name}`, [
+    "Helm keeps its releases there, so even a plan needs that right. The role `edit` has it, and `view` does not.",
+  ]);
+}
+
+/** Returns the objects of a revision, or of the latest if none is named. */
+export async function readManifest(
+  place: ReleasePlace,
+  revision?: number,
+): Promise<readonly KubeObject[]> {
+  const options = revision === undefined ? [] : [`--revision=${revision}`];
+  const objects = parseManifest(
+    await place.tools.read([...helmCommand(place, "get", "manifest"), ...options]),
+  );
+  if (objects.length === 0) throw new Failure(`the release ${place.instance} has no objects`);
+  return objects;
+}
+
+/** The server has not seen these objects, and judges the rest of their fields. */
+const renderedObject = z.looseObject({
+  apiVersion: z.string(),
+  kind: z.string(),
+  metadata: z.looseObject({ name: z.string() }),
+});
+
+/** Returns the objects in what a chart has rendered, without the keys that its templates have left empty. */
+export function parseManifest(text: string): readonly KubeObject[] {
+  // Kubernetes reads `defaultMode: 0755` as an octal number.
+  const file = parseYaml({ name: "manifest.yaml", text }, "1.1");
+  if (file instanceof YamlProblem)
+    throw new Failure(`what the chart has rendered cannot be read: ${file.message}`);
+
+  const json = JSON.stringify(
+    file.documents.map(({ value }) => value),
+    (_, value) => value ?? undefined,
+  );
+  const documents: readonly unknown[] = JSON.parse(json);
+  return documents.flatMap((document) => renderedObject.safeParse(document).data ?? []);
+}

@@ -1,0 +1,158 @@
+/** Runs the user's docker, podman, kubectl and helm. A call that fails throws, so it is never taken for an answer. */
+import type * as z from "zod/mini";
+import type { Ended, Machine } from "../../base/host/machine.ts";
+import type { User } from "../../base/host/user.ts";
+import { shellWord } from "../../base/text/shell.ts";
+import { parsed, whyOf } from "./output.ts";
+
+/** A program and its arguments. No shell sees them. */
+export type Command = readonly string[];
+
+/** Why `apply` cannot go on. `details` are further lines, such as what a tool has printed. */
+export class Failure extends Error {
+  readonly details: readonly string[];
+  constructor(text: string, details: readonly string[] = []) {
+    super(text);
+    this.details = details;
+  }
+}
+
+export class Interruption extends Error {}
+
+export interface Environment {
+  readonly machine: Machine;
+  readonly user: User;
+  /** The lock that the variable TAKE_OVER names. */
+  readonly takeOver: string | undefined;
+  /** The context of `--context`, or else that of the program. */
+  readonly context: string | undefined;
+  /** False with `--no-prune`: what has left the program then stays. */
+  readonly prunes: boolean;
+  /** The limit for a command that changes something, and for the wait. */
+  readonly seconds: number;
+  /** Gets what a changing command prints. */
+  onOutput(line: string): void;
+}
+
+interface Options {
+  readonly input?: string | undefined;
+  readonly cwd?: string | undefined;
+}
+
+interface ChangeOptions extends Options {
+  readonly signal?: AbortSignal | undefined;
+  /** Replaces the limit of the environment. */
+  readonly seconds?: number;
+}
+
+const readSeconds = 120;
+const cleanUpSeconds = 60;
+const mostBytes = 256 * 2 ** 20;
+const shownLines = 12;
+
+export function commandText(command: Command): string {
+  return command.map((word) => (/^[\w.:/=,-]+$/.test(word) ? word : shellWord(word))).join(" ");
+}
+
+export class Tools {
+  readonly environment: Environment;
+  readonly #optionsByProgram: Readonly<Record<string, readonly string[]>>;
+
+  /** Each call of a program gets its options, which name the context. */
+  constructor(environment: Environment, optionsByProgram: Record<string, readonly string[]> = {}) {
+    this.environment = environment;
+    this.#optionsByProgram = optionsByProgram;
+  }
+
+  /** Runs a short command to its end, also after Ctrl-C. The caller looks at the status. */
+  attempt(command: Command, options: Options = {}): Promise<Ended> {
+    return this.#run(command, { ...options, seconds: readSeconds });
+  }
+
+  async read(command: Command, options?: Options): Promise<string> {
+    const ended = await this.attempt(command, options);
+    if (ended.status !== 0) throw failureOf(command, ended);
+    return ended.output;
+  }
+
+  async readJson<T>(command: Command, options?: Options): Promise<T> {
+    return jsonOf<T>(command, await this.read(command, options));
+  }
+
+  /** Returns the JSON that the command prints. Throws if it does not fit the schema. */
+  async readAs<T>(schema: z.ZodMiniType<T>, command: Command, options?: Options): Promise<T> {
+    return parseOutput(schema, command, await this.read(command, options));
+  }
+
+  /** Runs a command that may take long. Ctrl-C reaches it, and so does `signal`. */
+  async change(command: Command, options: ChangeOptions = {}): Promise<void> {
+    const { user, onOutput } = this.environment;
+    const { seconds = this.environment.seconds } = options;
+    this.stopIfInterrupted();
+
+    const lines: string[] = [];
+    const onLine = (line: string): void => {
+      lines.push(line);
+      onOutput(line);
+    };
+    // A helm that is killed leaves its release locked, so the time limit interrupts it first.
+    const limit = AbortSignal.timeout(seconds * 1000);
+    const signal = AbortSignal.any([
+      user.interruption,
+      limit,
+      ...(options.signal ? [options.signal] : []),
+    ]);
+    const ended = await this.#run(command, {
+      ...options,
+      seconds: seconds + cleanUpSeconds,
+      signal,
+      onLine,
+    });
+
+    this.stopIfInterrupted();
+    if (ended.status !== 0 && limit.aborted)
+      throw new Failure(`\`${commandText(command)}\` did not end within ${seconds} seconds`);
+    if (ended.status !== 0) throw failureOf(command, { ...ended, errors: lines.join("\n") });
+  }
+
+  stopIfInterrupted(): void {
+    if (this.environment.user.interruption.aborted) throw new Interruption();
+  }
+
+  #run(
+    [program = "", ...words]: Command,
+    limits: Omit<Parameters<Machine["run"]>[2], "bytes">,
+  ): Promise<Ended> {
+    const options = this.#optionsByProgram[program] ?? [];
+    return this.environment.machine.run(program, [...options, ...words], {
+      ...limits,
+      bytes: mostBytes,
+    });
+  }
+}
+
+export function jsonOf<T>(command: Command, text: string): T {
+  const value = parsed<T>(text);
+  if (value === undefined) throw new Failure(`\`${commandText(command)}\` printed no JSON`);
+  return value;
+}
+
+/** Returns the JSON that `command` has printed as `text`. Throws if it does not fit the schema. */
+export function parseOutput<T>(schema: z.ZodMiniType<T>, command: Command, text: string): T {
+  const result = schema.safeParse(jsonOf<unknown>(command, text));
+  if (result.success) return result.data;
+
+  const paths = result.error.issues.map(({ path }) => `at .${path.join(".")}`);
+  throw new Failure(
+    `\`${commandText(command)}\` printed JSON of an unknown form`,
+    paths.slice(0, shownLines),
+  );
+}
+
+export function failureOf(command: Command, ended: Ended): Failure {
+  if (typeof ended.status !== "number")
+    return new Failure(whyOf(command[0] ?? "", ended), [commandText(command)]);
+
+  const lines = ended.errors.split("\n").filter((line) => line.trim() !== "");
+  return new Failure(`\`${commandText(command)}\` failed`, lines.slice(-shownLines));
+}

@@ -1,0 +1,22 @@
+/** Tells the scripts whether compose.yaml was edited by hand. They refuse to replace such a file. */
+
+import { shellWord } from "../../../base/text/shell.ts";
+import { hasOtherContent, readStamp } from "../../../compiler/emit/stamp.ts";
+import type { View } from "../../../compiler/read/view.ts";
+
+/** The words with which `milvusc build` refuses the file. */
+const refusal = "compose.yaml: it was edited after milvusc wrote it";
+
+/** Returns a command that prints the refusal, if any. `checkCommand` is the `build --check` of the file in `folder`. */
+export function findEdit(checkCommand: string, folder: string): string {
+  return `${checkCommand} 2>&1 | grep -F ${shellWord(folder + refusal)}`;
+}
+
+/** The same, as of now, for a file that the build no longer writes, and so does not look at. */
+export function knownEdit({ files: [main] }: View): string {
+  const stamp = readStamp(main?.source.text ?? "");
+  if (main === undefined || stamp === undefined) return "";
+
+  const documents = main.documents.map(({ value }) => value);
+  return hasOtherContent(main.source.text, documents, stamp) ? refusal : "";
+}

@@ -1,0 +1,187 @@
+/**
+ * Builds the kubectl commands that the manifests, Helm and the operator share: to scale, list and delete objects, and
+ * to enlarge PVCs. A `View` describes a cluster as its deployment files have it. `View.others` holds the objects that
+ * are not workloads, by names such as `Service milvus`.
+ */
+
+import { groupBy } from "../../../base/text/lists.ts";
+import { shellWord, toolText } from "../../../base/text/shell.ts";
+import { parseBytes } from "../../../compiler/model/quantity.ts";
+import { fieldsOf } from "../../../compiler/read/fields.ts";
+import type { View, Workload } from "../../../compiler/read/view.ts";
+import type { Level } from "../../../compiler/syntax/edit.ts";
+import { printText } from "../../../compiler/syntax/print.ts";
+import type { Leftover, RemovalContext } from "../../../review/changes/platform.ts";
+import type { Commands } from "../../../review/changes/shell.ts";
+
+/** Returns `kubectl --namespace NAME`. If the files name no namespace, that of the current context applies. */
+export function kubectl({ place: { namespace }, context }: View): string {
+  const tool = toolText("kubectl", context);
+  return namespace?.kind === "known" ? `${tool} --namespace ${shellWord(namespace.text)}` : tool;
+}
+
+/** Returns the view for the commands of a script. The script chooses the context once, for all of them. */
+export function withoutContext(view: View): View {
+  return { ...view, context: undefined };
+}
+
+/** Returns the name of the Helm release or of the operator's resource, quoted for the shell. */
+export function releaseOf({ place: { release } }: View): string {
+  return release?.kind === "known" ? shellWord(release.text) : "NAME";
+}
+
+/**
+ * Returns the settings with which a program keeps the view's namespace and release name, such as `namespace` in
+ * `target helm`. `release` is what the target calls its setting for the release name.
+ */
+export function placeSettings(
+  { target, place }: View,
+  release = "",
+): readonly (readonly Level[])[] {
+  const settings = [
+    ["namespace", place.namespace],
+    [release, place.release],
+  ] as const;
+  return settings.flatMap(([name, value]) =>
+    name !== "" && value?.kind === "known"
+      ? [[[`target ${target}`], [name, printText(value.text)]] as const]
+      : [],
+  );
+}
+
+export function isMilvus({ product, isTask }: Workload): boolean {
+  return product === "milvus" && isTask !== true;
+}
+
+/** Returns kubectl's name for a workload: `statefulset/etcd` for `StatefulSet etcd`. */
+export function resourceOf({ name }: Pick<Workload, "name">): string {
+  return shellWord(name.replace(/^\S+/, (kind) => kind.toLowerCase()).replace(" ", "/"));
+}
+
+/** Returns the label selector for the Milvus objects of one installation. */
+export function milvusOf(instance: string, name = "milvus"): string {
+  return `-l app.kubernetes.io/instance=${instance},app.kubernetes.io/name=${name}`;
+}
+
+/** Lists the workloads that a HorizontalPodAutoscaler scales, such as `Deployment proxy`, with their minimum. */
+export function autoscaled({ others }: View): readonly { name: string; least: number }[] {
+  return Object.values(others)
+    .map(fieldsOf)
+    .filter(({ kind }) => kind === "HorizontalPodAutoscaler")
+    .map(({ spec }) => {
+      const { scaleTargetRef, minReplicas = 1 } = fieldsOf(spec);
+      const { kind, name } = fieldsOf(scaleTargetRef);
+      return { name: `${kind} ${name}`, least: Number(minReplicas) };
+    });
+}
+
+/** Scales autoscaled workloads up from zero. The files give them no replicas, and an autoscaler leaves zero alone. */
+export function wakeAutoscaled(view: View): Commands {
+  return autoscaled(view).map(
+    (one) => `${kubectl(view)} scale ${resourceOf(one)} --replicas=${one.least}`,
+  );
+}
+
+/** Applies all files but the main one. This must come first, because new roles need their NetworkPolicies. */
+export function applyOthers({ files }: View): Commands {
+  // The commands run in the folder of the files.
+  const names = files.slice(1).map(({ source }) => source.name.replace(/^.*\//s, ""));
+  return names.map((name) => `kubectl apply -f ${shellWord(name)}`);
+}
+
+/** Lists the objects that the new files lack and `kubectl apply` leaves, except those that hold or protect data. */
+function goneObjects(before: View, after: Pick<View, "others">): readonly string[] {
+  return Object.keys(before.others)
+    .filter((name) => /^[A-Z]\w+ \S+$/.test(name) && !Object.hasOwn(after.others, name))
+    .filter((name) => !/^(?:Namespace |PersistentVolume|Secret |ConfigMap data-check)/.test(name));
+}
+
+export function deleteNamed(view: View, names: readonly string[]): string {
+  const resources = names.map((name) => resourceOf({ name }));
+  return `${kubectl(view)} delete --ignore-not-found ${resources.join(" ")}`;
+}
+
+export function deleteGone(before: View, after: View): Commands {
+  const gone = goneObjects(before, after);
+  return gone.length === 0 ? [] : [deleteNamed(after, gone)];
+}
+
+/**
+ * Deletes the objects that a removed cluster has beside its Helm values or its Milvus resource, unless another cluster
+ * in the namespace has them too. Each kind has its own command, because kubectl deletes nothing if one kind is unknown.
+ * Custom resources come last, because their definitions may not be installed.
+ */
+export function deleteObjects(view: View, { staying }: RemovalContext): Commands {
+  const unshared = unsharedObjects(view, staying);
+  const names = goneObjects(view, { others: {} }).filter((name) => unshared.includes(name));
+  const custom = customKinds(view);
+  const byKind = groupBy(names, (name) => name.replace(/ .*/, ""));
+  return [...byKind]
+    .sort(([one], [other]) => Number(custom.includes(one)) - Number(custom.includes(other)))
+    .map(([, group]) => deleteNamed(view, group));
+}
+
+/** The names of the objects in `view.others` that no cluster of `staying` has in the same namespace. */
+export function unsharedObjects(view: View, staying: readonly View[]): readonly string[] {
+  const neighbours = staying.filter(
+    ({ place }) => place.namespace?.text === view.place.namespace?.text,
+  );
+  return Object.keys(view.others).filter(
+    (name) => !neighbours.some(({ others }) => Object.hasOwn(others, name)),
+  );
+}
+
+/** The kinds in the files that Kubernetes itself lacks, such as PodMonitor. */
+function customKinds({ others }: View): readonly string[] {
+  const kinds = Object.values(others)
+    .map(fieldsOf)
+    .filter(({ apiVersion }) => /\.coreos\.com\/|^gateway\./.test(String(apiVersion)))
+    .map(({ kind }) => String(kind));
+  return [...new Set(kinds)];
+}
+
+/**
+ * Returns commands that enlarge a workload's PVCs. The commands look the PVCs up, because a chart may run another
+ * number of replicas for each part of a store.
+ */
+export function enlargeClaims(view: View, before: Workload, after: Workload): Commands {
+  return after.mounts.flatMap(({ kind, isExternal, source, size }) => {
+    if (kind !== "claim" || isExternal || size === undefined) return [];
+    const old = before.mounts.find((one) => one.source.text === source.text);
+    if ((parseBytes(old?.size?.text ?? "") ?? Infinity) >= (parseBytes(size.text) ?? 0)) return [];
+    const claims = `${kubectl(view)} get pvc -o name | grep -Ex ${shellWord(`.*/${source.text}(-[0-9]+)?`)}`;
+    const patch = JSON.stringify({ spec: { resources: { requests: { storage: size.text } } } });
+    return `${kubectl(view)} patch $(${claims}) -p ${shellWord(patch)}`;
+  });
+}
+
+/** Reports the objects that the new files lack, and that keep acting until they are deleted, such as an Ingress. */
+export function leftObjects(before: View, after: View): readonly Leftover[] {
+  const kinds = /^\w*(?:Policy|Ingress|Route|Autoscaler|CronJob|Budget|Monitor|Rule) /;
+  const gone = goneObjects(before, after).filter((name) => {
+    const { type } = fieldsOf(fieldsOf(before.others[name]).spec);
+    return kinds.test(name) || type === "LoadBalancer" || type === "NodePort";
+  });
+  if (gone.length === 0) return [];
+  const left = { what: gone.join(", "), objects: gone, command: deleteNamed(after, gone) };
+  const help = `To keep the policies for all pods, write \`namespace ${after.place.namespace?.text} dedicated\`.`;
+  return [gone.includes("NetworkPolicy default-deny") ? { ...left, help } : left];
+}
+
+/**
+ * Deletes the StatefulSets that a chart made for these workloads, but not their pods. Helm values do not name the
+ * StatefulSets, so the names are taken from the PVCs, which Kubernetes calls `TEMPLATE-STATEFULSET-N`.
+ */
+export function orphanOwners(view: View, workloads: readonly Workload[]): Commands {
+  const names = workloads
+    .flatMap(({ mounts }) => mounts)
+    .filter(({ kind, isExternal }) => kind === "claim" && !isExternal)
+    .flatMap(({ source: { text } }) => {
+      // Pulsar's templates repeat the name of their StatefulSet.
+      const found =
+        /^(.+)-\w+-\1$/.exec(text) ?? /^(?:data|export|woodpecker-storage)-(.+)/.exec(text);
+      return found?.[1] ?? [];
+    });
+  const words = [...new Set(names)].map(shellWord).join(" ");
+  return words === "" ? [] : [`${kubectl(view)} delete statefulset ${words} --cascade=orphan`];
+}

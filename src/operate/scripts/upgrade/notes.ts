@@ -1,0 +1,154 @@
+/** Writes the notes in an upgrade plan: prerequisites, manual steps and side effects. */
+import { findKey } from "../../../compiler/catalog/configuration.ts";
+import { releaseOf } from "../../../compiler/catalog/images.ts";
+import { lineName, lineOf, lines } from "../../../compiler/catalog/version.ts";
+import type { Deployment } from "../../../compiler/model/schema.ts";
+import type { View } from "../../../compiler/read/view.ts";
+import { listed, milvusComponents } from "../../../compiler/rules/queries.ts";
+import type { Platform } from "../../../review/changes/platform.ts";
+import type { ClusterVersion } from "./versions.ts";
+
+/** Lists the external stores, such as `s3 at s3.example.com`. The user copies their data. */
+export function externalStores({ stores }: View): readonly string[] {
+  return stores
+    .filter(({ placement }) => placement === "external")
+    .map(({ product, addresses }) => `${product} at ${addresses[0]?.text.replace(/:\d+$/, "")}`);
+}
+
+export function externalNotes(view: View): readonly string[] {
+  return externalStores(view).map(
+    (store) =>
+      `Also copy what Milvus has in ${store} while it is stopped. A rollback needs it, so the script waits.`,
+  );
+}
+
+/** Reminds the user to provide the custom Milvus images that the program names, before Milvus is stopped. */
+export function ownImageNotes(versions: readonly ClusterVersion[]): readonly string[] {
+  const notes = versions.flatMap(({ resolved: { deployment, origins } }) =>
+    milvusComponents(deployment)
+      .filter(({ name }) => origins.get(["components", name, "image"])?.kind === "written")
+      .map(
+        ({ image }) =>
+          `You need a new image with Milvus ${deployment.milvusVersion}. The steps call it ${image}: ` +
+          "make sure that it exists, or write its real name.",
+      ),
+  );
+  return [...new Set(notes)];
+}
+
+/** Returns the notes for the step from one version to the next. */
+export function changeNotes(
+  { resolved: before }: ClusterVersion,
+  { resolved, reasons }: ClusterVersion,
+  platform: Platform,
+): readonly string[] {
+  const { deployment } = resolved;
+  return [
+    ...documentationNote(before.deployment, deployment, platform),
+    ...roleNotes(before.deployment, deployment),
+    ...imageNotes(before.deployment, deployment),
+    ...digestNotes(before.deployment, deployment),
+    ...fileOwnerNotes(before.deployment, deployment, platform),
+    ...keyNotes(before.deployment, deployment),
+    ...standbyNotes(deployment),
+    ...reasons,
+  ];
+}
+
+function standbyNotes({ replication }: Deployment): readonly string[] {
+  if (replication === undefined) return [];
+  return [
+    "Of a pair, upgrade the current standby first: `python3 standby.py status` shows the direction. " +
+      "A cluster that goes back to a copy of its data no longer fits the other, and must be paired anew.",
+  ];
+}
+
+/** Warns if the Milvus documentation does not cover this upgrade, and names what the platform needs first. */
+function documentationNote(
+  before: Deployment,
+  after: Deployment,
+  platform: Platform,
+): readonly string[] {
+  const line = lineName(after.milvusVersion);
+  const upgrade = lineOf(line).upgrade;
+  if (upgrade === undefined || line === lineName(before.milvusVersion)) return [];
+  const where = `a ${after.mode} cluster with ${platform.name}`;
+  return [
+    ...(platform.upgrade.isDocumented(upgrade, after)
+      ? []
+      : [
+          `The documentation of Milvus does not cover this upgrade for ${where}. Try it on a copy of the cluster ` +
+            "first.",
+        ]),
+    ...[platform.upgrade.prerequisite?.(upgrade) ?? []].flat(),
+  ];
+}
+
+/** Describes which roles are new, and which replace others (for example, mixcoord replaces rootcoord). */
+function roleNotes(before: Deployment, after: Deployment): readonly string[] {
+  const [old, now] = [before, after].map((one) => milvusComponents(one).map(({ role }) => role));
+  // Search all versions, because mixcoord replaces rootcoord while still on 2.5, in preparation for 2.6.
+  const successors = lines.flatMap((line) => Object.entries(line.successors));
+  const gone = (old ?? []).filter((role) => !now?.includes(role));
+  return (now ?? []).flatMap((role) => {
+    const replaced = gone.filter((one) =>
+      successors.some(([from, to]) => from === one && to === role),
+    );
+    if (replaced.length === 0) return old?.includes(role) ? [] : [`${role} is new.`];
+    return [
+      `${role} now also does the work of ${listed(replaced)}: check that its CPU and memory are enough.`,
+    ];
+  });
+}
+
+/** Lists the images that change, apart from Milvus itself. */
+function imageNotes(before: Deployment, after: Deployment): readonly string[] {
+  const moved = after.components.flatMap(({ name, group, product, image }) => {
+    const old = before.components.find((one) => one.name === name);
+    const isMoved = old !== undefined && old.image !== image && product !== "milvus";
+    return isMoved ? [`${group} ${releaseOf(image)}`] : [];
+  });
+  return moved.length === 0 ? [] : [`Other images change, too: ${listed([...new Set(moved)])}.`];
+}
+
+/** Explains how to pin each image again whose digest the upgrade removes. The old digest would override the tag. */
+function digestNotes(before: Deployment, after: Deployment): readonly string[] {
+  const pinned = before.components.filter(({ image }) => image.includes("@"));
+  const unpinned = after.components
+    .filter(
+      ({ product, image }) => !image.includes("@") && pinned.some((one) => one.product === product),
+    )
+    .filter(
+      ({ name }) => !before.components.some((one) => one.name === name && !pinned.includes(one)),
+    );
+  return [...new Set(unpinned.map(({ image }) => image))].map(
+    (image) =>
+      `The digest of the old image is removed. To pin ${image}, add the digest that ` +
+      `\`docker buildx imagetools inspect ${image}\` prints.`,
+  );
+}
+
+function fileOwnerNotes(
+  before: Deployment,
+  after: Deployment,
+  platform: Platform,
+): readonly string[] {
+  const owners = milvusComponents(after).filter(({ volumes }) => volumes.length > 0);
+  const user = owners[0]?.user;
+  const isNew = milvusComponents(before).every((one) => one.user === undefined);
+  if (user?.followsRoot !== true || !isNew) return [];
+  return [
+    `Milvus no longer runs as root. ${platform.upgrade.changesOwner} gives its data to the user ${user.uid}.`,
+  ];
+}
+
+/** Lists the `config` keys that the upgrade removes. Skips renamed keys, which keep their value. */
+function keyNotes(before: Deployment, after: Deployment): readonly string[] {
+  const left = after.configuration.settings.map(({ key }) => key);
+  const isRenamed = (key: string) =>
+    [before, after].some((one) => findKey(one.milvusVersion, key)?.key.replacedBy !== undefined);
+  const gone = before.configuration.settings
+    .map(({ key }) => key)
+    .filter((key) => !left.includes(key) && !isRenamed(key));
+  return gone.length === 0 ? [] : [`Milvus ${after.milvusVersion} no longer has ${listed(gone)}.`];
+}

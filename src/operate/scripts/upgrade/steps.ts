@@ -1,0 +1,170 @@
+/**
+ * Writes the steps of an upgrade that stops Milvus: look at what runs, copy the data, upgrade to each version in turn,
+ * and delete the copy. Each step is one call of the script that job.ts writes.
+ */
+
+import type { SourceFile } from "../../../base/text/source.ts";
+import { isSame } from "../../../compiler/read/fields.ts";
+import type { View } from "../../../compiler/read/view.ts";
+import { listed } from "../../../compiler/rules/queries.ts";
+import type { OutputLocation, Platform } from "../../../review/changes/platform.ts";
+import type { Step } from "../../../review/changes/step.ts";
+import { buildLine, doctorLine, runStep } from "./commands.ts";
+import { nameUpgradeStep } from "./job.ts";
+import { changeNotes, externalNotes, ownImageNotes } from "./notes.ts";
+import type { ClusterVersion } from "./versions.ts";
+
+/** The options that the command line supplies: where the files are built, and how an edit is shown. */
+export interface PlanOptions extends OutputLocation {
+  /** The command that writes the script of this plan. */
+  readonly scriptCommand: string;
+  /** The value of `--context`. */
+  readonly context: string | undefined;
+  /** Returns a unified diff between two versions of a file. */
+  readonly difference: (before: string, after: string, file: string) => string;
+}
+
+/** Builds the steps of the plan. `versions` starts with the running cluster, followed by one entry per upgrade. */
+export function stepsFor(
+  versions: readonly ClusterVersion[],
+  platform: Platform,
+  options: PlanOptions,
+): readonly Step[] {
+  const [start, ...others] = versions as [ClusterVersion, ...ClusterVersion[]];
+  const context: PlanContext = {
+    ...options,
+    platform,
+    sources: start.sources,
+    running: start.view,
+    later: others.map(({ view }) => view),
+    hasData: start.view.stores.some(({ disks }) => disks.length > 0),
+  };
+  const steps = [lookStep(context, ownImageNotes(others), runStep("check")), copyStep(context)];
+  const firstUpgrade = steps.length;
+  for (const [index, after] of others.entries())
+    steps.push(upgradeStep(versions[index] as ClusterVersion, after, context));
+  return [
+    ...steps.map((step, index) => withoutRepeatedRollback(step, steps, firstUpgrade, index)),
+    cleanStep(context),
+  ];
+}
+
+/** Replaces repeated rollback instructions with "As in step N." */
+function withoutRepeatedRollback(
+  step: Step,
+  steps: readonly Step[],
+  from: number,
+  index: number,
+): Step {
+  const same = steps.findIndex(
+    ({ back }, at) => at >= from && at < index && isSame(back, step.back),
+  );
+  return same === -1 ? step : { ...step, back: { title: `As in step ${same + 1}.`, commands: [] } };
+}
+
+interface PlanContext extends PlanOptions {
+  readonly platform: Platform;
+  readonly running: View;
+  readonly later: readonly View[];
+  /** Whether the deployment stores any data itself, and not only in external stores. */
+  readonly hasData: boolean;
+  /** The program of the running cluster. */
+  readonly sources: readonly SourceFile[];
+}
+
+export function versionOf({ resolved }: ClusterVersion): string {
+  return resolved.deployment.milvusVersion;
+}
+
+/** Returns the first step, which writes the script. `checks` show whether the upgrade can begin. */
+export function lookStep(
+  options: PlanOptions,
+  notes: readonly string[],
+  checks: readonly string[],
+): Step {
+  return {
+    title: "Look at what runs",
+    notes,
+    commands: [options.scriptCommand],
+    check: {
+      title: "These pass, and stop nothing. Also count your rows.",
+      commands: [`${buildLine(options)} --check`, ...checks],
+    },
+  };
+}
+
+function copyStep({ running, platform, hasData }: PlanContext): Step {
+  return {
+    title: "Stop Milvus and copy its data",
+    notes: [
+      ...(hasData ? [`This needs ${platform.upgrade.needs}.`] : []),
+      ...externalNotes(running),
+    ],
+    commands: runStep("copy"),
+    effect: "Milvus is down from here to the end of the next step.",
+    back: { title: "Start Milvus again. Nothing has changed.", commands: runStep("cancel") },
+  };
+}
+
+function upgradeStep(before: ClusterVersion, after: ClusterVersion, context: PlanContext): Step {
+  const { sources, platform, later, rebuild } = context;
+  const [from, to] = [versionOf(before), versionOf(after)];
+  const { edits, notes } = editsOf(before, after, context);
+  const files = listed(changedFiles(sources, after.sources).map(([{ name }]) => name));
+  const hasOtherTargets = (rebuild.options.target?.length ?? 0) > 1;
+
+  return {
+    title: from === to ? "Merge the coordinators" : `Upgrade to Milvus ${to}`,
+    notes: [...changeNotes(before, after, platform), ...notes],
+    edits,
+    commands: runStep(nameUpgradeStep(after.view, later)),
+    effect: `Milvus starts in ${platform.upgrade.starting}, and then loads its collections.`,
+    check: {
+      title: "Milvus is ready, and has all rows. If the step waits, this says why.",
+      commands: [doctorLine(context, context.context)],
+    },
+    back: {
+      title:
+        `Undo all changes in ${files}, and lose all writes since the copy.` +
+        (hasOtherTargets ? " Take the old files of the other targets from version control." : ""),
+      commands: runStep("rollback"),
+    },
+  };
+}
+
+/** The edits of the program for one step, with a note for each imported file among them. */
+export function editsOf(
+  before: ClusterVersion,
+  after: ClusterVersion,
+  { difference }: PlanOptions,
+): Required<Pick<Step, "edits" | "notes">> {
+  const edits = changedFiles(before.sources, after.sources).map(([old, now]) => ({
+    file: old.name,
+    difference: difference(old.text, now.text, old.name),
+  }));
+  const notes = edits
+    .filter(({ file }) => file !== before.sources[0]?.name)
+    .map(({ file }) => `This also changes other files that import ${file}.`);
+  return { edits, notes };
+}
+
+function changedFiles(
+  before: readonly SourceFile[],
+  after: readonly SourceFile[],
+): readonly (readonly [SourceFile, SourceFile])[] {
+  return before.flatMap((old, index) => {
+    const now = after[index];
+    return now === undefined || now.text === old.text ? [] : [[old, now] as const];
+  });
+}
+
+function cleanStep(context: PlanContext): Step {
+  return {
+    title: context.hasData ? "Delete the copy" : "Delete the old files",
+    commands: runStep("delete-copy"),
+    back: {
+      title: "None. So wait with this step until you are sure, such as for a week.",
+      commands: [],
+    },
+  };
+}

@@ -1,0 +1,122 @@
+/**
+ * Finds the `allow` with which the user accepts a change that puts data at risk, such as
+ * `allow data-left-behind for etcd "copied"`. An `allow` is a statement in a program, or a comment in hand-written
+ * YAML. It must be added in the same edit as the change. If the old files already had it, it is "used up", so that it
+ * cannot hide a later loss.
+ */
+
+import { commentLine } from "../../compiler/emit/yaml.ts";
+import type { Allowance, Deployment } from "../../compiler/model/schema.ts";
+import { allowsOf, isFor } from "../../compiler/read/allow.ts";
+import type { View } from "../../compiler/read/view.ts";
+import { unexplainedCode } from "./diagnostics.ts";
+import { type Snapshot, sourcesOf } from "./files/snapshot.ts";
+import type { Change } from "./kind.ts";
+
+export interface Acceptance {
+  readonly reason: string;
+  readonly isUsedUp: boolean;
+  /** The statement in the program. Missing if the `allow` is a comment in a YAML file. */
+  readonly allowance?: Allowance;
+}
+
+/** What the old and the new files deploy, as far as they can be read. */
+export type OldAndNewViews = readonly (View | undefined)[];
+
+export const usedUpHelp =
+  "The `allow` came with an earlier change and is used up. To accept this one, write a new reason.";
+
+/**
+ * The code that an `allow` must name to accept this change. An edit with an unknown effect has a separate code, so that
+ * accepting such an edit never accepts a known loss.
+ */
+export function allowCodeOf({ code }: Change): string {
+  return code === unexplainedCode ? code : "data-left-behind";
+}
+
+/** The `allow` for a change, preferably one that is not used up. Undefined if none is written, or none is needed. */
+export function acceptanceOf(
+  change: Change,
+  before: Snapshot,
+  after: Snapshot,
+  views: OldAndNewViews = [],
+): Acceptance | undefined {
+  if (change.rank !== "data") return undefined;
+  const deployment = after.resolved?.deployment;
+  const all = deployment
+    ? acceptancesInProgram(change, before, deployment)
+    : acceptancesInComments(change, before, after, views);
+  return all.find(({ isUsedUp }) => !isUsedUp) ?? all[0];
+}
+
+function acceptancesInProgram(
+  change: Change,
+  before: Snapshot,
+  deployment: Deployment,
+): readonly Acceptance[] {
+  const used =
+    before.resolved?.deployment.allowances.map(allowanceKey) ?? allowancesInHeader(before);
+  const names = componentsHoldingData(change, deployment).map(({ name }) => name);
+  return deployment.allowances
+    .filter(({ code }) => code === allowCodeOf(change))
+    .filter(({ component }) => component === undefined || names.includes(component))
+    .map((allowance) => ({
+      reason: allowance.reason,
+      isUsedUp: used.includes(allowanceKey(allowance)),
+      allowance,
+    }));
+}
+
+/** The header of the main file lists the `allow` statements that the program had, in all releases (emit/header.ts). */
+function allowancesInHeader(snapshot: Snapshot): readonly string[] {
+  return sourcesOf(snapshot)
+    .flatMap(({ text }) => [...text.matchAll(/^# Allowed: ([\w-]+)(?: for ([\w-]+))?:(.*)/gm)])
+    .map(([, code = "", component, reason = ""]) => allowanceKey({ code, component, reason }));
+}
+
+/**
+ * A key that is equal for the same `allow` in two builds. Only the first word of the component counts, because
+ * `for pulsar` can appear as `pulsar` or as `pulsar-bookie`.
+ */
+function allowanceKey({ code, component = "", reason }: Allowance): string {
+  return `${code} ${component.split("-")[0]} ${commentLine(reason).trim()}`;
+}
+
+/** The components that hold a store's data. For an embedded store, that is the Milvus standalone. */
+export function componentsHoldingData(
+  { store }: Change,
+  { components, dependencies }: Deployment,
+): Deployment["components"] {
+  const isInside = dependencies.some((one) => one.product === store && one.placement === "inside");
+  return components.filter(
+    ({ group, role }) => group === store || (isInside && role === "standalone"),
+  );
+}
+
+function acceptancesInComments(
+  change: Change,
+  before: Snapshot,
+  after: Snapshot,
+  [old, now]: OldAndNewViews,
+): readonly Acceptance[] {
+  const { store } = change;
+  const writtenIn = (snapshot: Snapshot) => [
+    ...(snapshot.found?.sources ?? []),
+    ...sourcesOf(snapshot),
+  ];
+  const earlier = allowsOf(old, writtenIn(before));
+  // The comment may also name the service that runs the store. For an embedded store, that service is Milvus.
+  const holders = now?.stores.find(({ product }) => product === store)?.workloads ?? [];
+  return allowsOf(now, writtenIn(after))
+    .filter(
+      (allow) =>
+        allow.code === allowCodeOf(change) &&
+        (isFor(allow, store, now) || holders.includes(allow.name ?? "")),
+    )
+    .map(({ code, name, reason }) => ({
+      reason,
+      isUsedUp: earlier.some(
+        (one) => one.code === code && one.name === name && one.reason === reason,
+      ),
+    }));
+}

@@ -1,0 +1,84 @@
+/**
+ * Compares the old and new view of a cluster, to predict the effect on the running cluster. A view describes what a set
+ * of files deploys, whatever their format. Each "kind" of change in kinds/ is one check, and this file runs them all.
+ */
+
+import type { View } from "../../compiler/read/view.ts";
+import { type Change, type ChangeKind, type FoundChange, type Rank, ranks } from "./kind.ts";
+import { accessChanges } from "./kinds/access.ts";
+import { grownClaim, refusedClaim } from "./kinds/claims.ts";
+import { costs } from "./kinds/costs.ts";
+import { dataChanges } from "./kinds/data.ts";
+import { deletionChanges } from "./kinds/deletions.ts";
+import { ambiguousStore, foreignStore } from "./kinds/foreign-stores.ts";
+import { manualSteps } from "./kinds/manual-steps.ts";
+import { addedMembers } from "./kinds/members.ts";
+import { movedNeighbour } from "./kinds/neighbours.ts";
+import { outages } from "./kinds/outage.ts";
+import { placeChanges } from "./kinds/places.ts";
+import { refusals } from "./kinds/refused.ts";
+import { releaseChanges } from "./kinds/releases.ts";
+import { restarts } from "./kinds/restart.ts";
+import { changedStoreSetting, replacedStore } from "./kinds/store-settings.ts";
+import { versionChanges } from "./kinds/versions.ts";
+import { type ClusterView, type Comparison, comparisonOf } from "./pair.ts";
+import type { Platform } from "./platform.ts";
+
+/** All kinds of changes, the worst first. */
+export const changeKinds: readonly ChangeKind[] = [
+  ...dataChanges,
+  ...placeChanges,
+  changedStoreSetting,
+  replacedStore,
+  movedNeighbour,
+  foreignStore,
+  ...refusals,
+  refusedClaim,
+  ...outages,
+  ...versionChanges,
+  addedMembers,
+  ...manualSteps,
+  ambiguousStore,
+  ...accessChanges,
+  ...restarts,
+  ...costs,
+  grownClaim,
+  ...deletionChanges,
+  ...releaseChanges,
+].sort((one, other) => ranks.indexOf(other.rank) - ranks.indexOf(one.rank));
+
+export interface ComparedViews {
+  /** The worst change first. */
+  readonly changes: readonly Change[];
+  readonly comparison: Comparison;
+}
+
+/**
+ * Runs the checks of all kinds. `platform` is the one that the new files are for. Views without a folder count as lying
+ * in the same folder. `harmlessUnread` lists the parts that could not be read, but are known to move no data.
+ */
+export function compareViews(
+  before: View | ClusterView,
+  after: View | ClusterView,
+  platform: Platform,
+  harmlessUnread: readonly string[] = [],
+): ComparedViews {
+  const side = (view: View): ClusterView => ({ cluster: "", folder: "", ...view });
+  const comparison = comparisonOf(side(before), side(after), harmlessUnread);
+  const changes = changeKinds.flatMap((kind) =>
+    kind.find(comparison, platform).map((found) => changeOf(kind, found)),
+  );
+  changes.sort((first, second) => ranks.indexOf(second.rank) - ranks.indexOf(first.rank));
+  return { changes, comparison };
+}
+
+export function changeOf(
+  { find, example, summary, ...kind }: ChangeKind,
+  found: FoundChange,
+): Change {
+  return { ...kind, ...found };
+}
+
+export function worstRank(changes: readonly Change[]): Rank {
+  return ranks.findLast((rank) => changes.some((change) => change.rank === rank)) ?? "nothing";
+}

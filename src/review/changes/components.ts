@@ -1,0 +1,216 @@
+/**
+ * Finds the components whose containers change, and says in a few words what changes.
+ *
+ * A component is a part of the cluster as a program names it, such as `etcd` or `querynode`. It runs as one or more
+ * workloads: Compose services, Kubernetes objects or sections of Helm values. An "installer" is the Helm chart or the
+ * Milvus operator, which creates containers from the settings in the files.
+ */
+import { podSettings } from "../../../grammar/pod-fields.ts";
+import { withoutGroup } from "../../compiler/catalog/milvus/groups.ts";
+import { productOf } from "../../compiler/catalog/products.ts";
+import { changedPaths, fieldsOf, isSame } from "../../compiler/read/fields.ts";
+import { byResourceGroup, nameInProgram } from "../../compiler/read/groups.ts";
+import type { View, Workload } from "../../compiler/read/view.ts";
+import { chartVariables } from "../../compiler/rules/view-queries.ts";
+import { isSameImage, isSameResolved } from "./stores.ts";
+
+export interface ComponentChange {
+  readonly name: string;
+  readonly before: readonly Workload[];
+  readonly after: readonly Workload[];
+  /** The workloads in `before` whose containers are replaced or stopped. */
+  readonly replaced: readonly Workload[];
+  /** Short labels for what changed, such as `image` or `memory`. */
+  readonly what: readonly string[];
+  /** Whether clients can do without the component: a console, cdc, or a task that runs once. */
+  readonly isOptional: boolean;
+}
+
+export function compareComponents(before: View, after: View): readonly ComponentChange[] {
+  const now = withGroupsAsComponents(after);
+  const old = withGroupsAsComponents(before, now);
+  const names = [...old.workloads, ...now.workloads].map(({ component }) => component);
+  return [...new Set(names)].flatMap((name) => compareComponent(name, old, now));
+}
+
+/**
+ * Treats the nodes of each Milvus resource group as a separate component, such as `querynode-hot`, because no other
+ * group takes over their collections.
+ *
+ * For the old view, pass the new one as `later`. A service that moves from the group `hot` to `cold` then counts as
+ * `querynode-cold` on both sides, so it is reported as replaced and not as removed.
+ */
+function withGroupsAsComponents(view: View, later?: View): View {
+  const workloads = view.workloads.flatMap((whole) =>
+    byResourceGroup(whole).map((one) => {
+      const name = one === whole ? one.name : `${one.name} ${one.groups?.[0]?.name}`;
+      const same = later?.workloads.find((other) => other.name === name)?.component;
+      const isSameRole = same !== undefined && withoutGroup(same) === one.component;
+      const component = isSameRole ? same : nameInProgram(one);
+      return component === one.component && one === whole ? one : { ...one, name, component };
+    }),
+  );
+  return { ...view, workloads };
+}
+
+function compareComponent(name: string, before: View, after: View): readonly ComponentChange[] {
+  const of = ({ workloads }: View) => workloads.filter(({ component }) => component === name);
+  const [old, now] = [of(before), of(after)];
+  // A service that never starts by itself is ignored, because the output of `docker compose config` omits it.
+  if ([...old, ...now].every(({ count }) => count === 0)) return [];
+  const pairs = old.map((one) => [one, now.find((other) => other.name === one.name)] as const);
+  const replaced = pairs.filter(([one, other]) => !isSame(one.definition, other?.definition));
+  const counts = (all: readonly Workload[]) => Object.fromEntries(countsOf(all));
+  if (replaced.length === 0 && isSame(counts(old), counts(now))) return [];
+  const paths = replaced.flatMap(([one, other]) =>
+    other === undefined ? [] : changedPaths(withDefaultVariables(one), withDefaultVariables(other)),
+  );
+  // Init containers copy the main container's image and resources, so such changes need no label of their own.
+  const withoutInitCopies = paths.filter(
+    (path) =>
+      !(path.includes("initContainers") && (path.includes("image") || path.includes("resources"))),
+  );
+  // The images are the same, but at least one name is written differently, even with its variables filled in.
+  const isImageOnlyRenamed =
+    pairs.every(([one, other]) => isSameImage(one.image, other?.image)) &&
+    pairs.some(([one, other]) => !isSameResolved(one.image, other?.image));
+  // The first limit of a Compose service also adds its `deploy` section. The label of the limit is enough.
+  const withoutDeploySection = withoutInitCopies.filter(([key]) => key !== "deploy section");
+  const what = ([withoutDeploySection, withoutInitCopies].find((some) => some.length > 0) ?? paths)
+    .map(labelOfPath)
+    .map((word) =>
+      isImageOnlyRenamed && /^images?$|^repository$/.test(word) ? sameImageLabel : word,
+    );
+  return [
+    {
+      name,
+      before: old,
+      after: now,
+      replaced: replaced.map(([one]) => one),
+      what: [...new Set([...defaultsTurnedOff(old, before, after), ...what])],
+      isOptional:
+        name === "cdc" ||
+        productOf(name)?.kind === "console" ||
+        [...old, ...now].every(({ isTask }) => isTask),
+    },
+  ];
+}
+
+/** A written list replaces the chart's own variables, so a list that repeats them does not change them. */
+function withDefaultVariables(workload: Workload): unknown {
+  const extraEnvVars = Object.entries(chartVariables(workload)).map(([name, value]) => ({
+    name,
+    value,
+  }));
+  return { extraEnvVars, ...fieldsOf(workload.definition) };
+}
+
+/** The replicas of each service, or of each group of an installer's workload. */
+function countsOf(workloads: readonly Workload[]): ReadonlyMap<string, number> {
+  return new Map(
+    workloads.flatMap(
+      ({ name, count, groups }): readonly (readonly [string, number])[] =>
+        groups?.map((group) => [
+          name.endsWith(` ${group.name}`) ? name : `${name} ${group.name}`,
+          group.count,
+        ]) ?? [[name, count]],
+    ),
+  );
+}
+
+/** The parts of a component that get another number of replicas. A part that comes or goes has 0 on one side. */
+export function changedReplicaCounts({
+  before,
+  after,
+}: ComponentChange): readonly { object: string; from: number; to: number }[] {
+  if (before.length === 0 || after.length === 0) return [];
+  const [old, now] = [countsOf(before), countsOf(after)];
+  const names = [...new Set([...old.keys(), ...now.keys()])];
+  const sumOf = (all: readonly Workload[]) => all.reduce((sum, { count }) => sum + count, 0);
+  // If all parts get new names, only the total numbers of replicas can be compared.
+  const counts = names.some((name) => old.has(name) && now.has(name))
+    ? names.map((name) => ({ object: name, from: old.get(name) ?? 0, to: now.get(name) ?? 0 }))
+    : [{ object: namesOf(after), from: sumOf(before), to: sumOf(after) }];
+  return counts.filter(({ from, to }) => from !== to);
+}
+
+/**
+ * The configuration keys of Milvus that an installer set to true by default, and that are now false. The old files have
+ * no line for such a key, so the changed paths alone would not name it.
+ */
+function defaultsTurnedOff(workloads: readonly Workload[], before: View, after: View): string[] {
+  return workloads.flatMap(({ name }) =>
+    [...(before.roleSettings?.get(name) ?? [])].flatMap(
+      ([normalized, { key, value, from, at }]) => {
+        const now = after.roleSettings?.get(name)?.get(normalized)?.value;
+        const wasOnByDefault = from === "installer" && at === undefined && value.text === "true";
+        return wasOnByDefault && now?.text === "false" ? key : [];
+      },
+    ),
+  );
+}
+
+/** The label for a change such as from `etcd:v3` to `docker.io/etcd:v3`, which restarts the same image. */
+const sameImageLabel = "name of the same image";
+
+/** Maps YAML keys to their labels in messages. If several keys in a path match, the outermost wins. */
+const labelsByKey: Readonly<Record<string, string>> = {
+  initContainers: "init containers",
+  affinity: "placement",
+  topologySpreadConstraints: "placement",
+  nodeSelector: "placement",
+  tolerations: "placement",
+  ...Object.fromEntries(
+    podSettings.map(({ field, keyword }) => [field, keyword.replaceAll("-", " ")]),
+  ),
+  securityContext: "privileges",
+  healthcheck: "health check",
+  probes: "health check",
+  startupProbe: "health check",
+  livenessProbe: "health check",
+  readinessProbe: "health check",
+  networkDefinitions: "networks",
+  args: "command",
+  command: "command",
+  ports: "ports",
+  image: "image",
+  terminationGracePeriodSeconds: "stop timeout",
+  stop_grace_period: "stop timeout",
+  gracePeriod: "stop timeout",
+  preStop: "delay before the stop",
+  postStart: "command after the start",
+  pdb: "disruption budget",
+  imagePullSecrets: "pull secrets",
+  serviceAccountName: "service account",
+  volumeMounts: "mounts",
+  heapOpts: "heap",
+  PULSAR_MEM: "heap",
+  logging: "logging",
+  "checksum/configuration": "configuration",
+  extraConfigFiles: "configuration",
+  config: "configuration",
+  configuration: "configuration",
+  "app.kubernetes.io/version": "image",
+};
+const environmentKeys = ["environment", "env", "extraEnv", "extraEnvVars"];
+
+/** These keys say nothing without the one above them: `hpa.enabled`, `persistence.name`. */
+const vagueKey = /^(?:enabled|name|type|value|key|path|mode|port|seconds|create|source|target)$/;
+
+/** Returns a short label for a changed path, such as `LOG_LEVEL`, `memory` or `image`. */
+function labelOfPath(path: readonly string[]): string {
+  const [field, label = ""] = path;
+  if (field === "labels" && !Object.hasOwn(labelsByKey, label)) return `label ${label}`.trim();
+  for (const [index, level] of path.entries()) {
+    if (environmentKeys.includes(level)) return path[index + 1] ?? "environment";
+    const word = Object.hasOwn(labelsByKey, level) ? labelsByKey[level] : undefined;
+    if (word !== undefined) return word;
+  }
+
+  const keys = path.filter((level) => !/^\d+$/.test(level));
+  return keys.slice(vagueKey.test(keys.at(-1) ?? "") ? -2 : -1).join(".") || "definition";
+}
+
+export function namesOf(workloads: readonly Workload[]): string {
+  return workloads.map(({ name }) => name).join(", ");
+}

@@ -1,0 +1,102 @@
+/**
+ * Defines the errors and warnings that `build --out` reports when its new files would harm the cluster that runs from
+ * the old files. `check` cannot report them, because it never reads earlier output.
+ *
+ * A user accepts a diagnostic by writing `allow CODE "REASON"` into the program.
+ */
+import { defineCodes, message } from "../../base/diagnostics/define.ts";
+
+/**
+ * The code of an edit whose effect milvusc does not know. Only `diff` reports it. The user accepts it with
+ * `allow unexplained-change`; `allow data-left-behind` does not cover it.
+ */
+export const unexplainedCode = "unexplained-change";
+
+/**
+ * Whether an `allow` for this code accepts only the change that is made in the same edit. Once the old files have the
+ * `allow` too, it accepts nothing more, so a forgotten `allow` cannot hide a later loss.
+ */
+export function acceptsChange(code: string): boolean {
+  return code === "data-left-behind" || code === unexplainedCode;
+}
+
+export const changeCodes = defineCodes({
+  "data-left-behind": {
+    severity: "error",
+    summary: "after this change, a running cluster would not find its data",
+    background:
+      "All containers would start healthy, but the collections would be gone. `allow` accepts the change: it is a " +
+      "decision and not a mistake. It counts only for the change that it arrives with. In a YAML file, write the " +
+      'comment `# milvusc: allow data-left-behind "REASON"`.',
+    help: "Copy the data first, or undo the change.",
+    source: "measured: milvusc explain verification",
+    messages: {
+      moved: message`${"data"} would be left behind: ${"what"}`,
+      risked: message`${"data"} would be at risk: ${"what"}`,
+    },
+    examples: {
+      wrong:
+        "// etcd had one member when this was built before.\ncluster a standalone < milvus 2.6.27; storage etcd(3) >",
+      right:
+        "cluster a standalone < milvus 2.6.27; storage etcd(3); allow data-left-behind for etcd " +
+        '"copied on 12 March" >',
+    },
+  },
+  "changed-meaning": {
+    severity: "error",
+    summary: "the files in the folder are from milvusc 0.1, which gave the program another meaning",
+    background:
+      "Its defaults for replicas, sizes, disks and the operator's data names were different. `allow` accepts the new " +
+      "meaning, but not a loss of data.",
+    help: "Build again with --fix.",
+    source: "milvusc explain compatibility",
+    messages: {
+      found: message`cluster ${"cluster"} meant something else to the milvusc that wrote the old files`,
+    },
+    examples: {
+      wrong: "// Release 0.1 built this before, for helm.\ncluster a standalone < milvus 2.6.27 >",
+      right:
+        "cluster a standalone < milvus 2.6.27; storage etcd { disk 5Gi }, minio { disk 10Gi } >",
+    },
+  },
+  "manual-step": {
+    severity: "warning",
+    summary: "applying the files is not enough for this change",
+    background: "Something must be checked, stopped or removed by hand.",
+    source: "milvusc explain changes",
+    messages: { needed: message`this change needs a step by hand (${"what"})` },
+    examples: {
+      wrong:
+        "// The cluster had network policies when this was built before, for k8s.\n" +
+        "cluster a standalone < milvus 2.6.27; target k8s { network-policies off } >",
+      right: "cluster a standalone < milvus 2.6.27 >",
+    },
+  },
+  "refused-change": {
+    severity: "warning",
+    summary: "a part of this change would not be applied",
+    background: "The rest is applied, and may not work with the old part.",
+    source: "measured: milvusc explain verification",
+    messages: { refused: message`this change cannot be applied as it is (${"what"})` },
+    examples: {
+      wrong:
+        "// The disk of etcd had 10Gi when this was built before, for k8s.\n" +
+        "cluster a standalone < milvus 2.6.27; storage etcd { disk 20Gi } >",
+      right: "cluster a standalone < milvus 2.6.27; storage etcd { disk 10Gi } >",
+    },
+  },
+  "interrupted-service": {
+    severity: "warning",
+    summary: "Milvus is not available while this change is applied",
+    background: "All containers of a component are replaced at the same time.",
+    help: "Plan a maintenance window.",
+    source: "measured: milvusc explain verification",
+    messages: { outage: message`applying this change interrupts Milvus (${"what"})` },
+    examples: {
+      wrong:
+        "// The memory of Milvus was not limited when this was built before.\n" +
+        "cluster a standalone < milvus 2.6.27; standalone { memory 8Gi } >",
+      right: "cluster a standalone < milvus 2.6.27 >",
+    },
+  },
+});

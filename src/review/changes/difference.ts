@@ -1,0 +1,344 @@
+/**
+ * Compares the old and the new files of one cluster, and returns a `Difference`: each change with the line that caused
+ * it, whether an `allow` accepts it, and the commands that move the data if that is needed.
+ *
+ * A snapshot is the files of one side, and a view is what those files deploy. A rank says how bad a change is; the
+ * worst, `data`, means that data is at risk.
+ */
+
+import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
+import type { Span } from "../../base/text/source.ts";
+import type { Resolved } from "../../compiler/model/origins.ts";
+import { acceptanceOf, type OldAndNewViews, usedUpHelp } from "./allow.ts";
+import { changeOf, compareViews, worstRank } from "./compare.ts";
+import { effectOnApplication } from "./files/application.ts";
+import {
+  hiddenFileWarnings,
+  overrideFileWarnings,
+  uncomparedFileWarnings,
+} from "./files/neighbours.ts";
+import type { SnapshotPair } from "./files/pairing.ts";
+import {
+  recordingLoader,
+  type Snapshot,
+  sideOf,
+  sourcesOf,
+  withoutFiles,
+} from "./files/snapshot.ts";
+import { type Change, hintAtApply, isUnaccepted, type Rank, ranks } from "./kind.ts";
+import { deletedDeployment } from "./kinds/deletions.ts";
+import { foreignStore } from "./kinds/foreign-stores.ts";
+import { movedNeighbour } from "./kinds/neighbours.ts";
+import { unexplainedChange } from "./kinds/unexplained.ts";
+import { passwordWarnings, spanOfCausingOwnValue } from "./own-values.ts";
+import { type ClusterView, checksData } from "./pair.ts";
+import { consentsFor, procedureFor } from "./procedures/procedure.ts";
+import { pvcProcedure } from "./procedures/pvcs.ts";
+import { reclaimStep } from "./procedures/reclaim.ts";
+import { withGitOpsEffects } from "./releases/effects.ts";
+import type { ReportedRemoval } from "./reported.ts";
+import type { Rebuild } from "./shell.ts";
+import { findHarmlessScripts } from "./start-scripts.ts";
+import type { Step } from "./step.ts";
+import {
+  chartWarnings,
+  isUntouched,
+  risksOfRelease,
+  unknownChange,
+  unreadValuesOf,
+  unseenChartChange,
+} from "./unread.ts";
+import { harmlessUnread, unreadOnBothSides, type ViewWithFiles } from "./unread-parts.ts";
+
+/** The changes of one cluster for one target. */
+export interface Difference {
+  readonly cluster: string;
+  readonly target: string;
+  readonly before: Snapshot | undefined;
+  readonly after: Snapshot | undefined;
+  readonly rank: Rank;
+  /** Why nothing was compared, for example because the cluster is new. */
+  readonly note?: string | undefined;
+  /** The worst change first. */
+  readonly changes: readonly Change[];
+  /** Commands that apply the change without losing data. Only set if data moves. */
+  readonly procedure?: Step | undefined;
+  /**
+   * Set if nothing has changed. An earlier build may have changed a PVC in the files, but not in the running cluster.
+   * This step replaces such PVCs and keeps their data. `build --script` writes it into a script.
+   */
+  readonly catchUp?: Step | undefined;
+  /** The move into larger PVCs, which becomes the `procedure` if the user asks for a script. */
+  readonly onRequest?: Step | undefined;
+  /** Set if the build would replace or hide an application's Compose file. `procedure` then says how to keep it. */
+  readonly hidesApplicationFile?: boolean;
+  /**
+   * Commands to run after an accepted change, the safe one first. Without one of them, the emitted data check refuses
+   * to start Milvus with other stores.
+   */
+  readonly consents?: readonly Step[];
+  readonly removal?: ReportedRemoval | undefined;
+  /** What limits the comparison. */
+  readonly warnings: readonly string[];
+  /** The subset of `warnings` about parts that could not be read, but are the same on both sides. */
+  readonly unread?: readonly string[];
+  /** Errors in files that could not be read. */
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+/** Compares a cluster and the application beside it. `earlier` has all old files, also those that deploy no Milvus. */
+export async function comparePair(
+  pair: SnapshotPair,
+  rebuild: Rebuild,
+  earlier: readonly Snapshot[],
+): Promise<Difference> {
+  const own = await compareCluster(pair, rebuild, earlier);
+  const { before, after } = pair;
+  const now = after?.resolved && after.baseFolder ? (await sideOf(after)).value : undefined;
+  if (after === undefined || now === undefined) return own;
+  const old = before && (await sideOf(before)).value;
+  const effect = await effectOnApplication(
+    after,
+    [old, now],
+    await after.entry.platform(),
+    rebuild,
+  );
+  const added = effect.found.map((one) =>
+    withCauseAndAcceptance(changeOf(movedNeighbour, one), before, after),
+  );
+  const changes = [...added, ...own.changes];
+  // A move copies only the data of Milvus, so none is offered while another service's data is at risk.
+  const isNeighbourAtRisk = changes.some(
+    (one) => one.code === movedNeighbour.code && isUnaccepted(one),
+  );
+  return {
+    ...own,
+    ...(added.length > 0 && { rank: "data", note: undefined, changes }),
+    procedure: effect.recipe ?? (isNeighbourAtRisk ? undefined : own.procedure),
+    hidesApplicationFile: effect.recipe !== undefined,
+    warnings: [...own.warnings, ...effect.warnings],
+  };
+}
+
+async function compareCluster(
+  pair: SnapshotPair,
+  rebuild: Rebuild,
+  earlier: readonly Snapshot[],
+): Promise<Difference> {
+  const { before, after } = pair;
+  const { cluster, target } = after ?? before;
+  const warnings = after?.resolved
+    ? [
+        ...(await hiddenFileWarnings(after, earlier)),
+        ...(before ? [] : uncomparedFileWarnings(after, earlier)),
+        ...(await overrideFileWarnings(after)),
+      ]
+    : [];
+  const plain = {
+    cluster,
+    target,
+    before,
+    after,
+    rank: "nothing",
+    changes: [],
+    warnings,
+    diagnostics: [],
+  } as const;
+  if (after === undefined)
+    return isHandWritten(before)
+      ? asDeleted(plain)
+      : { ...plain, note: "no longer built. The running cluster is not changed" };
+  const now = await sideOf(after);
+  const missing = `no Milvus found${now.whyUnreadable ? `: ${now.whyUnreadable}` : ""}`;
+  if (before === undefined)
+    return { ...plain, note: now.value ? "new" : missing, diagnostics: now.diagnostics };
+  const old = await sideOf(before);
+  if (old.value === undefined || now.value === undefined) {
+    const [problem] = [...old.diagnostics, ...now.diagnostics];
+    const file = problem?.primary.source ?? sourcesOf(old.value ? after : before)[0];
+    const whyUnreadable = (old.value ? now : old).whyUnreadable;
+    const why =
+      problem?.message ??
+      whyUnreadable ??
+      "no Milvus found; for one file of several, name their folder";
+    const message = `${file?.name} cannot be read (${why})`;
+    if (await isUntouched(before, after))
+      return { ...plain, note: "its files are unchanged", warnings: [message], unread: [message] };
+    const change = unknownChange(message);
+    const diagnostics = problem === undefined ? [] : [problem];
+    return {
+      ...plain,
+      rank: "data",
+      changes: [withCauseAndAcceptance(change, before, after)],
+      diagnostics,
+    };
+  }
+  const isBuiltOnBothSides =
+    after.resolved !== undefined && (before.resolved ?? before.stamp) !== undefined;
+  // A build does not change the user's files beside its output, so their unread parts cannot move data.
+  const reasons =
+    isBuiltOnBothSides && !before.baseFolder?.isCommit
+      ? unreadOnBothSides(old.value, now.value)
+      : harmlessUnread(withFileReader(before, old.value), withFileReader(after, now.value));
+  const harmlessReasons = [...new Set(reasons.map(({ why }) => why))];
+  const platform = await after.entry.platform();
+  const { comparison, changes: viewChanges } = compareViews(old.value, now.value, platform, [
+    ...harmlessReasons,
+    ...findHarmlessScripts(old.value, now.value),
+  ]);
+  const installations = [before, after].map(({ found }) => found?.release?.installation);
+  const applied = withGitOpsEffects(installations, comparison, viewChanges);
+  const risks =
+    worstRank(applied.changes) === "data"
+      ? []
+      : await risksOfRelease([before, old.value], [after, now.value]);
+  const unexplained = applied.unexplained.map(unexplainedChange);
+  const ofChart = unseenChartChange([before, old.value], [after, now.value]);
+  const ranked = isBuiltOnBothSides ? applied.changes.map(withHintAtApply) : applied.changes;
+  const changes = [...risks, ...unexplained, ...ranked, ...ofChart].toSorted(
+    (first, second) => ranks.indexOf(second.rank) - ranks.indexOf(first.rank),
+  );
+  const unread = [
+    ...harmlessReasons,
+    ...(worstRank(changes) === "data" ? [] : unreadValuesOf(after)),
+  ].map((why) => `the same before and after, but not read: ${why}`);
+  const difference = {
+    ...plain,
+    rank: worstRank(changes),
+    changes: changes.map((change) =>
+      withCauseAndAcceptance(change, before, after, [old.value, now.value]),
+    ),
+    warnings: [
+      ...warnings,
+      ...applied.warnings,
+      ...passwordWarnings(old.value, now.value),
+      ...chartWarnings([before, old.value], [after, now.value]),
+      ...unread,
+    ],
+    unread,
+  };
+  const has = (codes: readonly string[]) => changes.some(({ code }) => codes.includes(code));
+  const hasDataCheck = !comparison.isOtherInstallation && checksData(now.value);
+  const consents = hasDataCheck && has(emptyStoreCodes) ? consentsFor(comparison, platform) : [];
+  const hasForeignData = difference.changes.some(
+    (change) => change.code === foreignStore.code && isUnaccepted(change),
+  );
+  const reclaiming = hasForeignData ? reclaimStep(comparison, platform) : undefined;
+  if (reclaiming !== undefined) return { ...difference, consents, procedure: reclaiming };
+  // A procedure is offered only for emitted files in one output folder, because its commands rely on their names.
+  if (!isBuiltOnBothSides || before.baseFolder?.given.folder !== undefined)
+    return { ...difference, consents };
+  if (!has(movedDataCodes))
+    return {
+      ...difference,
+      consents,
+      ...pvcProcedure(comparison, difference.changes, rebuild, platform),
+    };
+  const procedure = procedureFor(comparison, rebuild, platform, await before.entry.platform());
+  const movesToOtherTarget = procedure.script !== undefined && before.target !== after.target;
+  const isMovedInPlace = procedure.script !== undefined && !comparison.isOtherInstallation;
+  const shortcut = isMovedInPlace ? " `milvusc apply --move` runs the steps for you." : "";
+  // The help of each change points to the procedure, so that the user is not told two ways to move the data.
+  const withProcedureHelp = changes.map((one) => {
+    const recipe = one.code === "moved-volume" ? " See `milvusc explain disks`." : "";
+    const help = `Undo the change, or follow the steps below.${recipe}${shortcut}`;
+    return copyableCodes.includes(one.code) ||
+      (movesToOtherTarget && one.code === "renamed-cluster")
+      ? { ...one, help }
+      : one;
+  });
+  return {
+    ...difference,
+    changes: withProcedureHelp.map((change) =>
+      withCauseAndAcceptance(change, before, after, [comparison.before, comparison.after]),
+    ),
+    consents,
+    procedure,
+  };
+}
+
+/** The result for a deployment whose files are gone. */
+export function asDeleted(difference: Difference): Difference {
+  const found = {
+    object: "all data",
+    message: "the deployment is no longer in the files",
+    causes: [],
+  };
+  const change = changeOf(deletedDeployment, found);
+  return { ...difference, rank: "data", note: undefined, changes: [change] };
+}
+
+const stepsOfApply = [
+  "removed-component",
+  "removed-console",
+  "left-in-place",
+  "dropped-replicas",
+  "changed-patch",
+];
+
+/** `apply` does not compare through this file, so its own plans and refusals do not get the hint. */
+function withHintAtApply(change: Change): Change {
+  const { code, help, helpForProgram = help } = change;
+  if (!stepsOfApply.includes(code) || helpForProgram === undefined) return change;
+  return { ...change, helpForProgram: `${helpForProgram} ${hintAtApply}` };
+}
+
+const copyableCodes = ["moved-metadata", "moved-objects", "moved-volume"];
+const otherStoreCodes = [...copyableCodes, "moved-queue"];
+const emptyStoreCodes = [...otherStoreCodes, "recreated-store"];
+const movedDataCodes = [...otherStoreCodes, "moved-files", "renamed-cluster"];
+
+function isHandWritten(snapshot: Snapshot): boolean {
+  return snapshot.found !== undefined;
+}
+
+function withFileReader(snapshot: Snapshot, view: ClusterView): ViewWithFiles {
+  const [main] = sourcesOf(snapshot);
+  const read = (path: string) => {
+    const file = main && recordingLoader(snapshot, snapshot.baseFolder?.given.load)?.(path, main);
+    return file && "name" in file ? file.text : undefined;
+  };
+  // Paths in the view are relative to the output folder, but `read` starts at the main file, perhaps in a subfolder.
+  return { view, read: (path) => read(path.replace(`./${view.folder}`, "./")) };
+}
+
+const acceptanceHelp =
+  'If the data stays, add the comment `# milvusc: allow data-left-behind "REASON"`.';
+
+export function withCauseAndAcceptance(
+  change: Change,
+  before: Snapshot | undefined,
+  after: Snapshot,
+  views?: OldAndNewViews,
+): Change {
+  const { resolved } = after;
+  const acceptance = acceptanceOf(change, before ?? withoutFiles(after), after, views);
+  const needsCommentHelp = change.code === "unknown-data" && isHandWritten(after);
+  const help = needsCommentHelp
+    ? `${change.help} ${acceptanceHelp}`
+    : ((resolved && change.helpForProgram) ?? change.help);
+  // Own values are the raw values for Helm or the operator that a program passes on with `values`.
+  const ownValueSpans = resolved?.ownPlaces?.get(after.target);
+  const ownValueSpan =
+    ownValueSpans && views && spanOfCausingOwnValue(change, ownValueSpans, views);
+  return {
+    ...change,
+    at: resolved === undefined ? change.at : (ownValueSpan ?? causeOf(change, resolved)),
+    ...(help !== undefined && { help: acceptance?.isUsedUp ? `${help} ${usedUpHelp}` : help }),
+    allowed: acceptance?.isUsedUp ? undefined : acceptance?.reason,
+  };
+}
+
+/** The source span that caused a change, if known. */
+function causeOf({ causes }: Change, { origins }: Resolved): Span | undefined {
+  for (const cause of causes) {
+    const path = cause.join("/");
+    const isPrefix = /[/:.]$/.test(path);
+    for (const [one, origin] of origins.entries()) {
+      // The setting `out` only names the output folder, so it cannot have caused a change in the files.
+      if (origin.kind !== "written" || /^targets\/\w+\/out$/.test(one)) continue;
+      if (isPrefix ? one.startsWith(path) : one === path) return origin.span;
+    }
+  }
+  return undefined;
+}

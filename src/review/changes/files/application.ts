@@ -1,0 +1,95 @@
+/**
+ * Finds what a build does to an "application": the user's own Compose services that share a folder or a Compose project
+ * with the output. The build may replace or hide their file, or use the name of one of their volumes.
+ */
+
+import { listed } from "../../../base/text/lists.ts";
+import { currentText } from "../../../compiler/read/value.ts";
+import type { FoundChange } from "../kind.ts";
+import {
+  clashesWithApplication,
+  orphanedNeighbourData,
+  relocatedNeighbourData,
+} from "../kinds/neighbours.ts";
+import { type ClusterView, overriddenProjectName } from "../pair.ts";
+import type { Platform } from "../platform.ts";
+import type { Rebuild } from "../shell.ts";
+import type { Step } from "../step.ts";
+import { isSameResolved } from "../stores.ts";
+import { applicationAbove, type OuterApplication } from "./above.ts";
+import { handWrittenAt } from "./folder.ts";
+import { baseName, type Snapshot, sideOf, sourcesOf } from "./snapshot.ts";
+
+export interface ApplicationEffect {
+  /** Data of the application that is at risk. */
+  readonly found: readonly FoundChange[];
+  readonly warnings: readonly string[];
+  /** How to add Milvus without taking the place of the application's file. */
+  readonly recipe?: Step | undefined;
+}
+
+/** `after` has the new files, and `now` is what they deploy. `old` is the earlier cluster, if there was one. */
+export async function effectOnApplication(
+  after: Snapshot,
+  [old, now]: readonly [ClusterView | undefined, ClusterView],
+  platform: Platform,
+  rebuild: Rebuild,
+): Promise<ApplicationEffect> {
+  const above = await applicationAbove(after);
+  const sharesProject =
+    above?.view.mode === undefined && isSameResolved(above?.view.place.project, now.place.project);
+  const outer = above && sharesProject ? clashesWithApplication(above.view, old, now) : [];
+  const warnings = above ? projectNameWarning(above, now) : [];
+  const foreign = await handWrittenAt(after);
+  const view = foreign && (await sideOf(foreign)).view;
+  if (foreign === undefined || view === undefined) {
+    // If the old side comes from Git, the user may have changed the override file in the same edit.
+    const inner =
+      old && after.baseFolder?.files.length ? clashesWithApplication(old, old, now) : [];
+    return { found: [...outer, ...inner], warnings };
+  }
+  const [name = "", emittedName] = [foreign, after].map((one) => sourcesOf(one)[0]?.name);
+  const { mainFiles = [] } = await after.entry.reader();
+  if (mainFiles.includes(baseName(name))) {
+    const hasMilvus = view.mode !== undefined;
+    // A hidden file with Milvus is what `import` leaves behind. The other services go on running from that file.
+    const found =
+      hasMilvus && name !== emittedName
+        ? []
+        : orphanedNeighbourData(view, now, name === emittedName ? "replaced" : "hidden");
+    const recipe =
+      hasMilvus || view.neighbours.length === 0 ? undefined : platform.addTo?.(view, now, rebuild);
+    return { found: [...outer, ...found], warnings, recipe };
+  }
+  // Only an override file is here. The user has renamed the application's file to make room for the emitted one.
+  const [from, to] = [view, now].map(({ place }) => currentText(place.project));
+  const keep = platform.keepPlace(view);
+  const found = old
+    ? []
+    : [
+        ...relocatedNeighbourData({ ...view, folder: now.folder }, now, keep),
+        ...clashesWithApplication(view, old, now),
+      ];
+  const moved = now.neighbours.map(({ name }) => name);
+  const changesProject = !old && found.length === 0 && moved.length > 0 && from !== to;
+  return {
+    found: [...outer, ...found],
+    warnings: [
+      ...warnings,
+      ...(changesProject
+        ? [
+            `the project of ${listed(moved)} is now ${to}. To keep ${from}, write \`project "${from}"\``,
+          ]
+        : []),
+    ],
+  };
+}
+
+function projectNameWarning({ name }: OuterApplication, now: ClusterView): readonly string[] {
+  const [written, project] = [overriddenProjectName(now), currentText(now.place.project)];
+  if (written === undefined) return [];
+  return [
+    `${name} includes this cluster, so it runs in the project ${project}. Commands in its own folder would start ` +
+      `another, empty project ${written}. Write \`project "${project}"\` in \`target compose\``,
+  ];
+}

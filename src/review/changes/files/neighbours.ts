@@ -1,0 +1,118 @@
+/**
+ * Warns about conflicts between newly generated files (`after`) and what lies beside them: a Compose file that they
+ * hide, another cluster on the same disk, or an override file that moves data.
+ */
+
+import { listed } from "../../../base/text/lists.ts";
+import { resolvedOf } from "../../../compiler/read/value.ts";
+import type { Store } from "../../../compiler/read/view.ts";
+import { unusedDisks } from "../kinds/data.ts";
+import { type ClusterView, type Comparison, checksData, comparisonOf } from "../pair.ts";
+import { changedNames, isSameDisk } from "../stores.ts";
+import { baseName, type Snapshot, sideOf, sourcesOf } from "./snapshot.ts";
+
+/** Warns if a new compose.yaml makes Compose ignore a file such as docker-compose.yml. */
+export async function hiddenFileWarnings(
+  after: Snapshot,
+  earlier: readonly Snapshot[],
+): Promise<readonly string[]> {
+  const hides = (await after.entry.reader()).mainFiles?.slice(1) ?? [];
+  const hidden = earlier
+    .filter(({ folder }) => folder === after.folder)
+    .flatMap(sourcesOf)
+    .flatMap(({ name }) => (hides.includes(baseName(name)) ? name : []));
+  if (hidden.length === 0) return [];
+  return [
+    `${sourcesOf(after)[0]?.name} hides ${listed(hidden)}, whose services then start only with \`-f\``,
+  ];
+}
+
+/** Warns if a cluster seems new although its main file exists. A failed `build > FILE` may have emptied that file. */
+export function uncomparedFileWarnings(
+  after: Snapshot,
+  earlier: readonly Snapshot[],
+): readonly string[] {
+  const main = sourcesOf(after)[0]?.name;
+  const exists = earlier.some(
+    (one) => !one.resolved && sourcesOf(one).some(({ name }) => name === main),
+  );
+  return exists ? [`${main} deploys no Milvus, so nothing was compared`] : [];
+}
+
+/** Warns if a cluster listed before `after` in `all` uses the same folder or volume, and may run on the same host. */
+export async function sharedDisks(
+  after: Snapshot,
+  all: readonly Snapshot[],
+): Promise<readonly string[]> {
+  const disksOf = async (one: Snapshot) =>
+    ((await sideOf(one)).value?.stores ?? [])
+      .flatMap(({ disks }) => disks)
+      .filter(({ kind, source }) => (kind === "folder" || kind === "volume") && resolvedOf(source));
+  const hostOf = ({ resolved }: Snapshot) => resolved?.deployment.host;
+  const own = await disksOf(after);
+  for (const other of own.length === 0 ? [] : all.slice(0, all.indexOf(after))) {
+    const areOnDifferentHosts = hostOf(after) && hostOf(other) && hostOf(after) !== hostOf(other);
+    if (areOnDifferentHosts) continue;
+    // A relative path such as `./volumes` means different folders if the clusters have different output folders.
+    const hasOtherOutputFolder = other.baseFolder?.prefix !== after.baseFolder?.prefix;
+    const disk = (await disksOf(other))
+      .filter(({ source }) => !(hasOtherOutputFolder && source.text.startsWith("./")))
+      .find((one) => own.some((each) => isSameDisk(one, each)));
+    if (disk !== undefined)
+      return [
+        `cluster ${other.cluster} uses the ${disk.kind} ${resolvedOf(disk.source)} too: ` +
+          "on one host, they would damage each other's data",
+      ];
+  }
+  return [];
+}
+
+/** Warns if an override file moves data: a restore and the service `data-check` know only what the program says. */
+export async function overrideFileWarnings(after: Snapshot): Promise<readonly string[]> {
+  const { value: view } = await sideOf(after);
+  const override = view?.files[after.files.length];
+  if (view === undefined || override === undefined || !checksData(view)) return [];
+  const { load } = after.baseFolder?.given ?? {};
+  const { value: own } = (await after.entry.reader()).read(
+    view.files.slice(0, after.files.length),
+    {
+      folder: view.folder,
+      load: (file, from) =>
+        (file === ".env" && load?.(file, from)) || { problem: "missing", text: "" },
+    },
+  );
+  const { changedStores, kept } = comparisonOf({ ...view, ...own }, view);
+  const statements = [
+    ...kept.flatMap((store) =>
+      unusedDisks(store).length > 0 ? dataStatement(store.after, view) : [],
+    ),
+    ...(changedStores.some((store) => !onlySuppliesServer(store))
+      ? ["its bucket, root paths and addresses"]
+      : []),
+  ];
+  if (statements.length === 0) return [];
+  return [
+    `${override.source.name} moves data, so the program no longer says where the data is. ` +
+      `Write into the program: ${listed([...new Set(statements)])}`,
+  ];
+}
+
+/** Whether the override file only supplies the server of a store that the program calls `external`. */
+function onlySuppliesServer({ before, after }: Comparison["changedStores"][number]): boolean {
+  const becomesDeployed = before.placement === "external" && after.placement === "deployed";
+  return becomesDeployed && changedNames(before, after).length === 0;
+}
+
+function dataStatement(
+  { product, placement, disks }: Store,
+  { target, folder }: ClusterView,
+): string {
+  const sources = disks.map(({ source }) =>
+    JSON.stringify(source.text.replace(`./${folder}`, "./")),
+  );
+  const [subject, each] = [
+    placement === "inside" ? "standalone" : product,
+    disks.length > 1 ? "each " : "",
+  ];
+  return `\`target ${target} { data ${subject} ${each}${sources.join(" ")} }\``;
+}

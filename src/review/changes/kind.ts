@@ -1,0 +1,106 @@
+/**
+ * The types that describe changes of a running cluster. A `ChangeKind`, such as `moved-volume`, has a function that
+ * finds such changes, an explanation and an example. A `Change` is one occurrence of a kind. Its rank says how bad it
+ * is, from `nothing` to `data` (data is at risk).
+ */
+
+import { groupBy } from "../../base/text/lists.ts";
+import type { Span } from "../../base/text/source.ts";
+import type { IrPath } from "../../compiler/model/origins.ts";
+import type { Comparison } from "./pair.ts";
+import type { Platform } from "./platform.ts";
+import { type Rank, ranks } from "./reported.ts";
+
+export { type Rank, ranks };
+
+/** A program or YAML before and after a change. The leading `cluster NAME` is optional. */
+export interface ChangeExample {
+  readonly target: string;
+  readonly before: string;
+  readonly after: string;
+}
+
+export interface ChangeKind {
+  readonly code: string;
+  readonly rank: Rank;
+  /** The change is safe only if the user checks something. `build` gives it a warning of its own. */
+  readonly needsManualStep?: true;
+  readonly summary: string;
+  /** What would happen to the running cluster. */
+  readonly why: string;
+  readonly help?: string;
+  /** Where this was measured or documented. */
+  readonly source: string;
+  readonly example: ChangeExample;
+  readonly find: (comparison: Comparison, platform: Platform) => readonly FoundChange[];
+}
+
+/** What `find` returns for one changed object. With the fields of its kind, it makes a `Change`. */
+export interface FoundChange {
+  /** The name of the Compose service, the Kubernetes object or the section of Helm values. */
+  readonly object: string;
+  readonly message: string;
+  /** Overrides `ChangeKind.rank`, if that depends on how the component's containers are replaced. */
+  readonly rank?: Rank;
+  /** Running containers are replaced. Without such a change, the rank `restart` is not called "rolling restart". */
+  readonly replacesContainers?: boolean;
+  /** Overrides `ChangeKind.why` with a more specific reason. */
+  readonly why?: string;
+  /** What the user can do about the change, in words that also fit hand-written YAML. */
+  readonly help?: string;
+  /** A version of `help` that quotes statements of a program. It replaces `help` if the new side is a program. */
+  readonly helpForProgram?: string;
+  /** The position of the cause in the new YAML files. For a program, the position is looked up from `causes`. */
+  readonly at?: Span | undefined;
+  /**
+   * The paths in the compiled program (the IR) that may have caused the change, most likely first. A path whose last
+   * part is empty or ends in `.` or `:` is a prefix: `["configuration", "etcd."]` matches the first `etcd.*` key that
+   * the program sets.
+   */
+  readonly causes: readonly IrPath[];
+  /** The product whose data is at risk, as written in `allow … for`. */
+  readonly store?: string;
+}
+
+export interface Change extends Omit<ChangeKind, "find" | "example" | "summary">, FoundChange {
+  readonly rank: Rank;
+  readonly why: string;
+  /** The reason in the `allow` that accepts the change. */
+  readonly allowed?: string | undefined;
+}
+
+export const hintAtApply = "`milvusc apply` takes such steps for you, or says why it cannot.";
+
+export function defineChange(kind: ChangeKind): ChangeKind {
+  return kind;
+}
+
+export function isAtLeastRank(rank: Rank, least: Rank): boolean {
+  return ranks.indexOf(rank) >= ranks.indexOf(least);
+}
+
+/** Whether data is at risk and no `allow` accepts that. */
+export function isUnaccepted({ rank, allowed }: Change): boolean {
+  return rank === "data" && allowed === undefined;
+}
+
+/** Summarizes changes on one line: `etcd, minio: image changed; standalone: memory changed`. */
+export function summarize(changes: readonly Change[]): string {
+  const partsOf = (some: readonly Change[]): string[] =>
+    [...groupBy(some, ({ message }) => message)].map(([message, group]) => {
+      const objects = group.map(({ object }) => object);
+      return `${joinFirstFew(objects, ", ")}: ${message}`;
+    });
+
+  // A smaller amount must not vanish in "and 9 more".
+  const isReduction = ({ code }: Change): boolean => code === "reduced-resources";
+  const others = partsOf(changes.filter((change) => !isReduction(change)));
+  const reductions = partsOf(changes.filter(isReduction));
+  return [...reductions, joinFirstFew(others, "; ")].filter(Boolean).join("; ");
+}
+
+function joinFirstFew(all: readonly string[], separator: string): string {
+  return (all.length > 5 ? [...all.slice(0, 4), `and ${all.length - 4} more`] : all).join(
+    separator,
+  );
+}

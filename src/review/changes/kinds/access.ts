@@ -1,0 +1,127 @@
+/** Finds who gains and who loses access to the cluster, and where the cluster may newly or no longer connect to. */
+
+import { groupBy, listed } from "../../../base/text/lists.ts";
+import { once } from "../../../base/text/once.ts";
+import type { IrPath } from "../../../compiler/model/origins.ts";
+import {
+  allPorts,
+  describePeer,
+  describePorts,
+  type ExtraGrant,
+  subtractGrants,
+} from "../access/grants.ts";
+import { readGrants } from "../access/table.ts";
+import { defineChange, type FoundChange } from "../kind.ts";
+import type { Comparison } from "../pair.ts";
+
+type Verb = "gains" | "loses";
+
+const compareAccess = once(
+  ({ before, after, isOtherInstallation }: Comparison): Record<Verb, readonly ExtraGrant[]> => {
+    if (isOtherInstallation) return { gains: [], loses: [] };
+
+    const [old, now] = [readGrants(before, after), readGrants(after, before)];
+    return { gains: subtractGrants(now, old), loses: subtractGrants(old, now) };
+  },
+);
+
+/** Components with the same change share a line. */
+function findAccessChanges(
+  comparison: Comparison,
+  verb: Verb,
+  isWanted: (grant: ExtraGrant) => boolean,
+): readonly FoundChange[] {
+  const grants = compareAccess(comparison)[verb].filter(isWanted);
+  const groups = groupBy(
+    grants,
+    (grant) => `${grant.direction} ${describeOthers(grant, verb)} ${grant.ports}`,
+  );
+
+  return [...groups.values()].map((group) => {
+    const grant = group[0] as ExtraGrant;
+    const subjects = [...new Set(group.map(({ subject }) => subject))];
+    const others = describeOthers(grant, verb);
+    const [object, destination] =
+      grant.direction === "ingress" ? [others, listed(subjects)] : [subjects.join(", "), others];
+    return {
+      object,
+      message: `${verb} access to ${destination}${describeScope(grant, verb)}`,
+      causes: guessCauses(grant, comparison.after.target),
+    };
+  });
+}
+
+function describeOthers({ direction, peer, unaffected }: ExtraGrant, verb: Verb): string {
+  const isAnywhere = direction === "egress" && peer.kind === "anybody";
+  const others = isAnywhere ? "anywhere" : describePeer(peer);
+  if (verb === "gains" || unaffected.length === 0) return others;
+  return `${others} except ${listed([...new Set(unaffected.map(describePeer))])}`;
+}
+
+function describeScope({ ports }: ExtraGrant, verb: Verb): string {
+  if (ports === undefined) return "";
+  if (verb === "loses" && ports === allPorts) return ", apart from what other rules allow";
+  return `, on ${describePorts(ports)}`;
+}
+
+function guessCauses(
+  { direction, isForClients, ports }: ExtraGrant,
+  target: string,
+): readonly IrPath[] {
+  const forClients = ports === undefined ? ["service", "join:", "network:"] : ["clients"];
+  const settings = direction === "egress" ? ["egress:"] : isForClients ? forClients : [];
+  return [...settings, "network-policies"].flatMap((setting) =>
+    [target, "k8s"].map((block): IrPath => ["targets", block, setting]),
+  );
+}
+
+const source = "kubernetes.io/docs/concepts/services-networking/network-policies";
+
+function exampleWith(settings: string): string {
+  return `standalone < milvus 2.6.27; target k8s { ${settings} } >`;
+}
+
+const lockedOutClients = defineChange({
+  code: "locked-out-clients",
+  rank: "outage",
+  summary: "clients that may connect to Milvus now lose that access",
+  why: "Milvus keeps running, but these clients cannot connect any more.",
+  help: "Check that none of them uses Milvus.",
+  source,
+  example: {
+    target: "k8s",
+    before: exampleWith("clients namespace web, batch"),
+    after: exampleWith("clients namespace web"),
+  },
+  find: (comparison) => findAccessChanges(comparison, "loses", ({ isForClients }) => isForClients),
+});
+
+const lostAccess = defineChange({
+  code: "lost-access",
+  rank: "restart",
+  summary: "a store, a metrics port or an outbound connection is closed",
+  why: "Clients still reach Milvus. Whatever uses this connection fails.",
+  source,
+  example: {
+    target: "k8s",
+    before: exampleWith("egress namespace models 8080"),
+    after: exampleWith(""),
+  },
+  find: (comparison) => findAccessChanges(comparison, "loses", ({ isForClients }) => !isForClients),
+});
+
+const gainedAccess = defineChange({
+  code: "gained-access",
+  rank: "restart",
+  summary: "a connection to or from the cluster is opened",
+  why: "The connection was not possible before.",
+  source,
+  example: {
+    target: "k8s",
+    before: exampleWith("egress namespace models 8080"),
+    after: exampleWith("egress anywhere"),
+  },
+  find: (comparison) => findAccessChanges(comparison, "gains", () => true),
+});
+
+export const accessChanges = [lockedOutClients, gainedAccess, lostAccess];

@@ -1,0 +1,53 @@
+/**
+ * Guesses which statements of a program caused a difference in the emitted files, so that a message can point at a
+ * line. A statement is identified by its path in the compiled program (the IR).
+ */
+import type { IrPath } from "../../../compiler/model/origins.ts";
+
+/**
+ * Maps the label of a difference to the IR paths that can cause it. `name` is the component. A path whose last part is
+ * empty or ends in `:` is a prefix: see `FoundChange.causes`.
+ */
+const pathsByLabel: readonly (readonly [
+  word: RegExp,
+  paths: (name: string) => readonly IrPath[],
+])[] = [
+  [
+    /^image$|^tag$|^repository$/,
+    (name) => [["components", name, "image"], ["milvusVersion"], ["registries", ""]],
+  ],
+  [/^memory$/, (name) => [["components", name, "requirements", "memory"]]],
+  [/^cpus?$/, (name) => [["components", name, "requirements", "cpu"]]],
+  [/^(?:volumes|size|storage|disk)$/i, (name) => [["components", name, "volumes"]]],
+  [/^label\b/, (name) => [name, "all"].map((word) => ["targets", "compose", `label:${word}:`])],
+  [/^init ?containers$/i, (name) => [["startDependencies", name]]],
+  [/^ports$/, () => [["publications", ""]]],
+  [/^networks$/, () => [["networks", ""]]],
+  [/^logging$|^max-/, (name) => [["components", name, "logging"]]],
+  [/^POD_NAME$|^LOG_FILE_|^log-files$/, () => [["logFiles"]]],
+  [/AUTHORIZATION/, () => [["authorization"]]],
+  [/ETCD/, () => [["dependencies", "metadata"]]],
+  [
+    /MINIO|STORAGE|ACCESS_KEY|SECRET/,
+    () => [
+      ["dependencies", "objects", "credentials"],
+      ["dependencies", "objects"],
+    ],
+  ],
+  [/^MQ_|KAFKA|PULSAR|WOODPECKER/, () => [["dependencies", "queue"]]],
+  [
+    /^[A-Z][A-Z0-9_]+$|configuration/,
+    (name) => [
+      ["components", name, "variables", ""],
+      ["configuration", ""],
+    ],
+  ],
+];
+
+/** The possible causes, most likely first. `changedLabels` says what differs, such as `["memory", "LOG_LEVEL"]`. */
+export function causesOf(component: string, changedLabels: readonly string[]): readonly IrPath[] {
+  const found = changedLabels.flatMap((word) =>
+    pathsByLabel.flatMap(([pattern, paths]) => (pattern.test(word) ? paths(component) : [])),
+  );
+  return [...found, ["components", component]];
+}

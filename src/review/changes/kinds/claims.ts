@@ -1,0 +1,92 @@
+/**
+ * Finds changes of the size or storage class of a PersistentVolumeClaim (PVC, or "claim") that Helm or the operator
+ * updates directly. These are the PVCs of a standalone or a single MinIO in the chart, and those of the operator's
+ * etcd. Any other StatefulSet cannot change its PVCs, which refused.ts reports.
+ */
+import { formatBytes, parseBytes } from "../../../compiler/model/quantity.ts";
+import { isSame } from "../../../compiler/read/fields.ts";
+import type { Mount, Workload } from "../../../compiler/read/view.ts";
+import { defineChange, type FoundChange } from "../kind.ts";
+import type { Comparison } from "../pair.ts";
+import { isSameResolved } from "../stores.ts";
+
+interface KeptClaim {
+  readonly workload: Workload;
+  readonly before: Mount;
+  readonly after: Mount;
+}
+
+function keptClaims({ before, after, isOtherInstallation }: Comparison): readonly KeptClaim[] {
+  if (isOtherInstallation) return [];
+  const claimsOf = ({ mounts }: Workload) =>
+    mounts.filter(({ kind, isExternal }) => kind === "claim" && !isExternal);
+  return before.workloads.flatMap((old) => {
+    const workload = after.workloads.find(({ name }) => name === old.name);
+    if (workload === undefined || !isSame(old.fixed, workload.fixed)) return [];
+    return claimsOf(old).flatMap((claim) => {
+      const now = claimsOf(workload).find(({ source }) => isSameResolved(source, claim.source));
+      return now === undefined ? [] : { workload, before: claim, after: now };
+    });
+  });
+}
+
+/** The claims that grow if `sign` is 1, or shrink if it is -1. */
+function resizedClaims(comparison: Comparison, sign: 1 | -1): readonly FoundChange[] {
+  return keptClaims(comparison).flatMap(({ workload, before, after }) => {
+    const [from, to] = [before, after].map(({ size }) => parseBytes(size?.text ?? ""));
+    if (from === undefined || to === undefined || Math.sign(to - from) !== sign) return [];
+    return {
+      object: workload.name,
+      message: `its PVC of ${formatBytes(from)} becomes ${formatBytes(to)}`,
+      causes: [["components", workload.component, "volumes"]] as const,
+      at: after.size?.at,
+    };
+  });
+}
+
+const undo = "Undo the change, or copy the data into a new PVC: see `milvusc explain disks`.";
+const source =
+  "kubernetes.io/docs/concepts/storage/persistent-volumes, Expanding Persistent Volumes Claims";
+
+export const refusedClaim = defineChange({
+  code: "refused-claim",
+  rank: "refused",
+  summary: "a PVC shrinks, or gets another storage class",
+  why: "Kubernetes rejects this PVC but updates the other objects, so the change is only partly applied.",
+  help: undo,
+  source,
+  example: {
+    target: "helm",
+    before: "standalone < milvus 2.6.27; standalone { disk 50Gi } >",
+    after: "standalone < milvus 2.6.27; standalone { disk 10Gi } >",
+  },
+  find: (comparison) => [
+    ...resizedClaims(comparison, -1).map((found) => ({
+      ...found,
+      help: `A PVC cannot shrink. ${undo}`,
+    })),
+    ...keptClaims(comparison)
+      .filter(({ before, after }) => !isSameResolved(before.storageClass, after.storageClass))
+      .map(({ workload, after }) => ({
+        object: workload.name,
+        message: "the storage class of its PVC cannot change",
+        causes: [["targets", comparison.after.target, ""]] as const,
+        at: after.storageClass?.at,
+      })),
+  ],
+});
+
+export const grownClaim = defineChange({
+  code: "grown-claim",
+  rank: "restart",
+  summary: "a PVC grows",
+  why: "The volume grows while the pod runs.",
+  help: "Its storage class needs `allowVolumeExpansion: true`: see `milvusc explain disks`.",
+  source,
+  example: {
+    target: "helm",
+    before: "standalone < milvus 2.6.27; standalone { disk 50Gi } >",
+    after: "standalone < milvus 2.6.27; standalone { disk 80Gi } >",
+  },
+  find: (comparison) => resizedClaims(comparison, 1),
+});

@@ -1,0 +1,210 @@
+/**
+ * Finds the changes after which something is deleted: rows by Milvus, a bucket's contents by the chart, or Kubernetes
+ * objects by Helm, Argo CD or Flux. A tool "prunes" when it deletes the objects that have left the files.
+ */
+import { normalizeKey } from "../../../compiler/catalog/configuration.ts";
+import { neverPruned } from "../../../compiler/emit/kubernetes/objects.ts";
+import { fieldsOf, isSame } from "../../../compiler/read/fields.ts";
+import { resolvedOf, type Value } from "../../../compiler/read/value.ts";
+import { expirationKey } from "../harmless.ts";
+import { defineChange, type FoundChange } from "../kind.ts";
+import type { Comparison } from "../pair.ts";
+import type { Platform } from "../platform.ts";
+import { isSameResolved } from "../stores.ts";
+
+const purgedBucket = defineChange({
+  code: "purged-bucket",
+  rank: "data",
+  summary: "the chart empties the bucket of Milvus",
+  why: "MinIO's chart deletes all objects of the bucket after each upgrade. They cannot be brought back.",
+  help: "Remove `purge`.",
+  source: "zilliztech/milvus-helm charts/minio/templates/_helper_create_bucket.txt",
+  example: {
+    target: "helm",
+    before: "{ cluster: { enabled: false }, minio: { mode: standalone } }",
+    after:
+      "{ cluster: { enabled: false }, minio: { mode: standalone, buckets: [{ name: milvus-bucket, purge: true }] } }",
+  },
+  // A `purge` that the old files had too is reported, because any change runs the chart's hook again.
+  find: ({ before, after }, platform) =>
+    (isSame(before.root.value, after.root.value) ? [] : (platform.deletions?.(after) ?? []))
+      .filter(({ when }) => when === "applied")
+      .map(({ object, message, at }) => ({ object, message, at, causes: [], store: "minio" })),
+});
+
+/** The lifetime of rows in seconds. It is infinite if rows never expire, and NaN if the files do not give the value. */
+function lifetimeOf(value: Value | undefined): number {
+  const seconds = value === undefined ? 0 : Number(resolvedOf(value));
+  return seconds <= 0 ? Number.POSITIVE_INFINITY : seconds;
+}
+
+const expiredRows = defineChange({
+  code: "expired-rows",
+  rank: "data",
+  summary: "rows expire, or expire sooner",
+  why: "Milvus deletes all older rows of each collection that has no TTL of its own. They cannot be brought back.",
+  help: "Undo the change. To expire the rows of one collection, set its property `collection.ttl.seconds`.",
+  source: "milvus-io/milvus configs/milvus.yaml (common.entityExpiration)",
+  example: {
+    target: "compose",
+    before: "standalone < milvus 2.5.27 >",
+    after: "standalone < milvus 2.5.27; config { common.entityExpiration 3600 } >",
+  },
+  find({ before, after }) {
+    const [old, now] = [before, after].map(
+      ({ settings }) => settings.get(normalizeKey(expirationKey))?.value,
+    );
+    if (now === undefined || isSameResolved(old, now) || lifetimeOf(now) >= lifetimeOf(old))
+      return [];
+    const message = `${expirationKey} ${old === undefined ? "is set to" : "becomes"} ${now.text}`;
+    return [
+      {
+        object: "old rows",
+        message,
+        at: now.at,
+        causes: [
+          ["configuration", expirationKey],
+          ["configuration", ""],
+        ],
+      },
+    ];
+  },
+});
+
+const resource = "apiVersion: milvus.io/v1beta1, kind: Milvus, metadata: { name: a }";
+
+export const unprotectedClaims = defineChange({
+  code: "unprotected-claims",
+  rank: "restart",
+  needsManualStep: true,
+  summary: "PVCs will be deleted with what uses them",
+  why: "Nothing is deleted now. Later, a deletion or a rename takes the data with it.",
+  help: "Keep the old setting, unless the data may be lost.",
+  source: "zilliztech/milvus-operator pkg/controllers/milvus.go; kubernetes.io/docs, StatefulSet",
+  example: {
+    target: "operator",
+    before: `{ ${resource}, spec: {} }`,
+    after:
+      `{ ${resource}, spec: { dependencies: ` +
+      "{ etcd: { inCluster: { deletionPolicy: Delete, pvcDeletion: true } } } } }",
+  },
+  find({ before, after }, platform) {
+    const old = platform.deletions?.(before) ?? [];
+    return (platform.deletions?.(after) ?? [])
+      .filter(({ when }) => when === "later")
+      .filter(
+        (one) =>
+          !old.some(({ object, message }) => object === one.object && message === one.message),
+      )
+      .map(({ object, message, at }) => ({ object, message, at, causes: [] }));
+  },
+});
+
+/** The Kubernetes objects that only the old files have, such as `Service shop`. */
+export function goneObjects({ before, after, isOtherInstallation }: Comparison): readonly string[] {
+  return Object.entries(isOtherInstallation ? {} : before.others)
+    .filter(([name, object]) => "kind" in fieldsOf(object) && !Object.hasOwn(after.others, name))
+    .map(([name]) => name);
+}
+
+type LostWithObject = "data" | "pods" | "other";
+
+/** What is lost when an object is deleted. Undefined if `removed-component` or `removed-console` reports the object. */
+function lossOf(name: string, { before, components }: Comparison): LostWithObject | undefined {
+  const { kind, metadata } = fieldsOf(before.others[name]);
+  const { labels, annotations } = fieldsOf(metadata);
+  // The PVCs that milvusc emits are protected from pruning, unless the program turns that protection off.
+  const isDataProtected =
+    fieldsOf(labels)["app.kubernetes.io/managed-by"] === "milvusc" &&
+    (kind === "StatefulSet" ||
+      Object.keys(neverPruned).every((key) => key in fieldsOf(annotations)));
+  if (
+    /^(?:PersistentVolume|PersistentVolumeClaim|StatefulSet)$/.test(String(kind)) &&
+    !isDataProtected
+  )
+    return "data";
+  const own = components.find((one) => one.before.some((workload) => workload.name === name));
+  if (own !== undefined) return own.after.length === 0 ? undefined : "other";
+  return kind === "Deployment" || kind === "DaemonSet" ? "pods" : "other";
+}
+
+function findRemovedObjects(loss: LostWithObject) {
+  return (comparison: Comparison, platform: Platform): readonly FoundChange[] => {
+    const left = platform.leftovers?.(comparison.before, comparison.after) ?? [];
+    return goneObjects(comparison)
+      .filter((name) => lossOf(name, comparison) === loss)
+      .filter((name) => !left.some(({ objects }) => objects?.includes(name)))
+      .map((object) => ({ object, message: "no longer in the files", causes: [] }));
+  };
+}
+
+const pruningSources = "helm.sh/docs/helm/helm_upgrade; argo-cd.readthedocs.io, Automatic Pruning";
+
+function exampleWithoutObject(kind: string, apiVersion: string) {
+  const milvus =
+    "{ apiVersion: apps/v1, kind: Deployment, metadata: { name: milvus }, spec: { template: { spec: " +
+    "{ containers: [{ name: milvus, image: milvusdb/milvus:v2.6.27 }] } } } }";
+  const object = `{ apiVersion: ${apiVersion}, kind: ${kind}, metadata: { name: shop } }`;
+  return { target: "k8s", before: `${object}\n---\n${milvus}`, after: milvus };
+}
+
+const removedClaim = defineChange({
+  code: "removed-claim",
+  rank: "data",
+  summary: "a PVC, a volume or a StatefulSet leaves the files",
+  why: "Helm deletes it, and so do Argo CD and Flux if they prune. Its data may be deleted with it.",
+  help: "Keep it. If its data is saved or no longer needed, accept the change.",
+  source: pruningSources,
+  example: exampleWithoutObject("PersistentVolumeClaim", "v1"),
+  find: findRemovedObjects("data"),
+});
+
+const removedWorkload = defineChange({
+  code: "removed-workload",
+  rank: "outage",
+  summary: "another Deployment or DaemonSet leaves the files",
+  why: "Helm deletes it with its pods, and so do Argo CD and Flux if they prune.",
+  source: pruningSources,
+  example: exampleWithoutObject("Deployment", "apps/v1"),
+  find: findRemovedObjects("pods"),
+});
+
+const removedObject = defineChange({
+  code: "removed-object",
+  rank: "restart",
+  summary: "any other object leaves the files",
+  why: "`kubectl apply` leaves it. Helm, Argo CD and Flux may delete it.",
+  source: pruningSources,
+  example: exampleWithoutObject("ConfigMap", "v1"),
+  find(comparison, platform) {
+    const names = findRemovedObjects("other")(comparison, platform).map(({ object }) => object);
+    return names.length === 0
+      ? []
+      : [{ object: names.join(", "), message: "no longer in the files", causes: [] }];
+  },
+});
+
+export const deletionChanges = [
+  purgedBucket,
+  expiredRows,
+  unprotectedClaims,
+  removedClaim,
+  removedWorkload,
+  removedObject,
+];
+
+/** No comparison of two views finds this: `diff DIR` reports it for a deployment that only the old side has. */
+export const deletedDeployment = defineChange({
+  code: "deleted-deployment",
+  rank: "data",
+  summary: "the files of a deployment are deleted",
+  why: "Flux and Argo CD uninstall it, which can delete its PVCs. Elsewhere it runs on without its files.",
+  help: "Restore the files. To delete it on purpose, allow `data-left-behind` for its path in .milvusc.yaml.",
+  source: "fluxcd.io/flux/components/kustomize/kustomizations (prune)",
+  example: {
+    target: "compose",
+    before: "services: { milvus: { image: milvusdb/milvus:v2.6.27 } }",
+    after: "# The file is deleted.",
+  },
+  find: () => [],
+});

@@ -1,0 +1,140 @@
+/** Changes that cut a neighbour off from its data. A neighbour is another service in Milvus' Compose project. */
+
+import { listed } from "../../../base/text/lists.ts";
+import { get, type YamlFile } from "../../../compiler/read/node.ts";
+import { normalPath } from "../../../compiler/read/paths.ts";
+import { currentText } from "../../../compiler/read/value.ts";
+import type { Mount, View, Workload } from "../../../compiler/read/view.ts";
+import { type Level, printPath } from "../../../compiler/syntax/edit.ts";
+import { defineChange, type FoundChange } from "../kind.ts";
+
+type ViewInFolder = View & { readonly folder: string };
+
+const causes = [["targets", "compose", "project"], []] as const;
+
+function dataMountsOf({ mounts }: Workload): readonly Mount[] {
+  return mounts.filter(
+    ({ kind, isReadOnly }) => (kind === "volume" || kind === "folder") && !isReadOnly,
+  );
+}
+
+function describeMount({ kind, source }: Mount, folder = ""): string {
+  const text = currentText(source);
+  return `the ${kind} ${kind === "folder" && text.startsWith(".") ? normalPath(folder + text) : text}`;
+}
+
+/**
+ * Finds the volumes and folders of neighbours that get another name. `keep` has the statements of a program that would
+ * keep the old names.
+ */
+export function relocatedNeighbourData(
+  before: ViewInFolder,
+  after: ViewInFolder,
+  keep: readonly (readonly Level[])[],
+): readonly FoundChange[] {
+  const [from, to] = [before, after].map(({ place }) => currentText(place.project));
+  const statements = listed(keep.map((path) => `\`${printPath(path)}\``));
+  const helpForProgram =
+    `Keep the project with ${statements}. If the service already runs in the project ${to}, ` +
+    `write \`name: ${to}\` into the override file.`;
+  return before.neighbours.flatMap((old) => {
+    const now = after.neighbours.find(({ name }) => name === old.name);
+    return dataMountsOf(old).flatMap((mount) => {
+      const other = now?.mounts.find(({ path }) => path === mount.path);
+      const [one, next] = [
+        describeMount(mount, before.folder),
+        other && describeMount(other, after.folder),
+      ];
+      if (next === undefined || one === next) return [];
+      const message = `${one} becomes ${next}`;
+      return {
+        object: `data of ${old.name}`,
+        message,
+        causes,
+        ...(from !== to && { helpForProgram }),
+      };
+    });
+  });
+}
+
+/** The services with data that Compose no longer starts, because the emitted file replaces or hides their file. */
+export function orphanedNeighbourData(
+  before: View,
+  after: View,
+  fate: "replaced" | "hidden",
+): readonly FoundChange[] {
+  return before.neighbours.flatMap((one) => {
+    const [mount] = dataMountsOf(one);
+    const stays = after.neighbours.some(({ name, image }) => name === one.name && image);
+    if (mount === undefined || stays) return [];
+    return {
+      object: `data of ${one.name}`,
+      message: `${before.files[0]?.source.name} would be ${fate}, and nothing would use ${describeMount(mount)}`,
+      why: `Compose would no longer start ${one.name}.`,
+      help:
+        before.mode === undefined
+          ? "Add Milvus to the application as shown below."
+          : "Move the application's services to compose.override.yaml first.",
+      causes: [[]],
+    };
+  });
+}
+
+/** Whether only the application's files define this service. `merged` is what they and the emitted files deploy. */
+function isOnlyIn(application: View, { name }: Workload, merged: View): boolean {
+  const isApplicationFile = (file: YamlFile) =>
+    application.files.some(({ source }) => source.text === file.source.text);
+  const defines = ({ documents }: YamlFile) => get(documents[0], "services", name) !== undefined;
+  const defining = merged.files.filter(defines);
+  return defining.length > 0 && defining.every(isApplicationFile);
+}
+
+/** The application's services and volumes whose name the cluster now uses too. */
+export function clashesWithApplication(
+  application: View,
+  before: View | undefined,
+  after: View,
+): readonly FoundChange[] {
+  const oldWorkloads = before?.workloads ?? [];
+  const volumesOf = (all: readonly Workload[]) =>
+    all
+      .flatMap(dataMountsOf)
+      .flatMap(({ kind, source }) => (kind === "volume" ? currentText(source) : []));
+  // `after` also lists the application's stores that Milvus connects to. Those cannot clash with themselves.
+  const own = after.workloads.filter((one) => !isOnlyIn(application, one, after));
+  const added = volumesOf(own).filter((name) => !volumesOf(oldWorkloads).includes(name));
+  const has = (all: readonly Workload[], name: string) => all.some((one) => one.name === name);
+  const isNew = (name: string) => has(own, name) && !has(oldWorkloads, name);
+  return application.neighbours
+    .filter((one) => one.image !== undefined && dataMountsOf(one).length > 0)
+    .flatMap((one) => {
+      const volume = volumesOf([one]).find((name) => added.includes(name));
+      if (!isNew(one.name) && volume === undefined) return [];
+      return {
+        object: `data of ${one.name}`,
+        message: `the cluster has a ${isNew(one.name) ? `service ${one.name}` : `volume ${volume}`} too`,
+        why: "In one project, Compose takes the two for the same.",
+        help: "Give Milvus a project of its own, and `join` the network of the application.",
+        causes,
+      };
+    });
+}
+
+const exampleProject = (name: string): string =>
+  `{ name: ${name}, services: { milvus: { image: milvusdb/milvus:v2.6.27, volumes: [./m:/var/lib/milvus] }, ` +
+  "db: { image: postgres, volumes: [pg:/var/lib/postgresql] } } }";
+
+export const movedNeighbour = defineChange({
+  code: "moved-neighbour",
+  rank: "data",
+  summary: "another service of the project loses its volume",
+  why: "The service starts empty. Its data stays in the old location.",
+  help: "Keep the project and the folder. Or give the service a volume with a fixed `name`, or an absolute folder.",
+  source: "docs.docker.com/compose/how-tos/project-name",
+  example: { target: "compose", before: exampleProject("a"), after: exampleProject("b") },
+  // Only a new project or folder is reported. Any other change of a neighbour's volume was written on purpose.
+  find: ({ before, after, isOtherInstallation }, platform) =>
+    before.place.project !== undefined && (isOtherInstallation || before.folder !== after.folder)
+      ? relocatedNeighbourData(before, after, platform.keepPlace(before))
+      : [],
+});

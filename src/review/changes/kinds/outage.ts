@@ -1,0 +1,383 @@
+/**
+ * Finds the changes that interrupt Milvus or lock its clients out, but lose no data. Each `defineChange` is one kind of
+ * change, whose `find` gets the comparison of the old and the new files. With `isOtherInstallation`, the new
+ * files start a second cluster under another name, so the running one is not interrupted.
+ */
+
+import { findKey } from "../../../compiler/catalog/configuration.ts";
+import { isTrue } from "../../../compiler/catalog/keys/values.ts";
+import { withoutGroup } from "../../../compiler/catalog/milvus/groups.ts";
+import { roleNames } from "../../../compiler/catalog/products.ts";
+import { seaweedLossOf } from "../../../compiler/catalog/stores/store-releases.ts";
+import { hasFeature, lineName } from "../../../compiler/catalog/version.ts";
+import type { IrPath } from "../../../compiler/model/origins.ts";
+import { catalogVersion } from "../../../compiler/read/cluster/cluster.ts";
+import { known, resolvedOf } from "../../../compiler/read/value.ts";
+import { type Store, settingOf, type View, type Workload } from "../../../compiler/read/view.ts";
+import { type ComponentChange, changedReplicaCounts, namesOf } from "../components.ts";
+import { defineChange, type FoundChange } from "../kind.ts";
+import type { Comparison } from "../pair.ts";
+import type { Platform } from "../platform.ts";
+import { isSameResolved } from "../stores.ts";
+import { causesOf } from "./causes.ts";
+import { explainLostGroup, movedCollections } from "./groups.ts";
+import { unmergedRoles } from "./versions.ts";
+
+/** Whether a component does not serve for a while, because its containers are replaced. */
+export function isInterrupted(change: ComponentChange, comparison: Comparison): boolean {
+  const { before, after, replaced, isOptional } = change;
+  const keepsRunning = before.some((one) => one.count > 0 && !replaced.includes(one));
+  if (isOptional || keepsRunning) return false;
+  // Kubernetes replaces the pods with the update strategy of the new files, not of the old ones.
+  return replaced.some((old) => {
+    const now = after.find(({ name }) => name === old.name) ?? old;
+    return !now.isRolling || !canOverlap(old, now, comparison.after);
+  });
+}
+
+/**
+ * Whether a new container can take over while the old one still runs. A standalone cannot, and a coordinator needs
+ * active-standby mode. Roles that the Helm chart or the operator creates (`isInstalled`) pass this test, because their
+ * `isRolling`, which the caller checks, gives the whole answer.
+ */
+function canOverlap(old: Workload, now: Workload, view: View): boolean {
+  // A store with one member and a disk cannot overlap, because only one container can use that disk.
+  if (
+    view.stores.some(
+      (store) => store.placement === "deployed" && store.workloads.includes(now.name),
+    )
+  )
+    return old.count > 1 || !old.mounts.some(({ kind }) => kind === "claim" || kind === "folder");
+  if (now.isInstalled || !/^standalone$|^(?:mix|root|data|query)coord$/.test(now.component))
+    return true;
+  const settings = [...(view.roleSettings?.get(now.name) ?? [])];
+  return (
+    now.component !== "standalone" &&
+    (hasFeature(catalogVersion(view.milvus), "alwaysStandby") ||
+      settings.some(
+        ([key, { value }]) => key.endsWith("enableactivestandby") && isTrue(resolvedOf(value)),
+      ))
+  );
+}
+
+export function describeReplacement({ name, replaced, what, after }: ComponentChange): FoundChange {
+  const more = what.length > 4 ? ` and ${what.length - 3} more` : "";
+  const shown = more === "" ? what : what.slice(0, 3);
+  return {
+    object: namesOf(replaced),
+    message: what.length === 0 ? "replaced" : `${shown.join(", ")}${more} changed`,
+    causes: causesOf(name, what),
+    at: after[0]?.at,
+  };
+}
+
+const replacedTogether = defineChange({
+  code: "replaced-together",
+  rank: "outage",
+  summary: "all containers of a component are replaced at the same time",
+  why: "Requests fail or return partial results until the new containers are ready.",
+  source: "measured: milvusc explain verification; docker/compose pkg/compose/hash.go @5.3.1",
+  example: {
+    target: "compose",
+    before: "standalone < milvus 2.6.27 >",
+    after: "standalone < milvus 2.6.27; standalone { memory 8Gi } >",
+  },
+  find: (comparison) =>
+    comparison.components
+      .filter((one) => one.after.length > 0 && isInterrupted(one, comparison))
+      .map((one) => ({
+        ...describeReplacement(one),
+        ...standbyAdvice(one, comparison.after),
+        ...seaweedUpdateReason(one),
+      })),
+});
+
+/**
+ * Explains a restart that replaces a SeaweedFS release which is known to lose data. An update of milvusc causes this
+ * restart without any edit of the program, so the user needs the reason.
+ */
+function seaweedUpdateReason({
+  name,
+  before: [old],
+  after: [now],
+}: ComponentChange): Partial<FoundChange> {
+  const loss = old?.product === "seaweedfs" && seaweedLossOf(old.image?.text ?? "");
+  if (!loss || seaweedLossOf(now?.image?.text ?? "")) return {};
+  return {
+    why: `SeaweedFS restarts with its data, and requests fail until it is ready. Its old release ${loss}.`,
+    causes: [
+      ["components", name, "image"],
+      ["components", name],
+    ],
+  };
+}
+
+/** On Kubernetes, a coordinator with a standby is replaced without an outage. */
+function standbyAdvice({ name, after }: ComponentChange, { place }: View): Partial<FoundChange> {
+  if (place.namespace === undefined || !name.endsWith("coord") || after[0]?.count !== 1) return {};
+  return { helpForProgram: `To replace it without an outage, give it a standby: \`${name} x2\`.` };
+}
+
+const removedComponent = defineChange({
+  code: "removed-component",
+  rank: "outage",
+  summary: "a running component is no longer in the files",
+  why: "Milvus may not answer while other components take over.",
+  help: "The old component runs until you remove it. Remove it in the same step.",
+  source:
+    "docs.docker.com/reference/cli/docker/compose/up (--remove-orphans); kubectl apply --prune",
+  example: {
+    target: "compose",
+    before: "standalone < milvus 2.6.27 >",
+    after: "distributed < milvus 2.6.27 >",
+  },
+  find: (comparison, platform) =>
+    findRemovedComponents(comparison, platform, { isOptional: false }),
+});
+
+/** Finds components that are missing from the new files. `isOptional` selects optional or required components. */
+export function findRemovedComponents(
+  comparison: Comparison,
+  platform: Platform,
+  { isOptional }: Pick<ComponentChange, "isOptional">,
+): readonly FoundChange[] {
+  const { components, before: old, after } = comparison;
+  // If an upgrade needs the coordinators merged into mixcoord first, advice to remove them would be premature. The
+  // change `skipped-merge` reports that case.
+  if (!isOptional && unmergedRoles(comparison).length > 0) return [];
+  const gone = components.filter((one) => one.after.length === 0 && one.isOptional === isOptional);
+  const recipe = old.mode === after.mode ? [] : ["See `milvusc explain moving-data`."];
+  return gone.map(({ name, before }) => ({
+    object: namesOf(before),
+    message: "no longer part of the deployment",
+    ...explainLostGroup(name, old, after),
+    help: [platform.removalAdvice(after, before), ...recipe].join(" "),
+    causes: isOptional ? [] : [["components", name], ["mode"]],
+  }));
+}
+
+const movedAddress = defineChange({
+  code: "moved-address",
+  rank: "outage",
+  summary: "clients must connect to another address or port",
+  why: "Clients that use the old address cannot connect any more.",
+  help: "Change the clients at the same time.",
+  source: "measured: milvusc explain verification",
+  example: {
+    target: "k8s",
+    before: "standalone < milvus 2.6.27 >",
+    after: "standalone < milvus 2.6.27; expose client 19531 >",
+  },
+  find: ({ before, after, isOtherInstallation }) =>
+    isOtherInstallation
+      ? []
+      : before.addresses
+          .filter((address) => !isStillPublished(address, after))
+          .map((address) => ({
+            object: address,
+            message: "no longer published",
+            causes: [["publications", ""]],
+          })),
+});
+
+/**
+ * Whether clients can go on using an address. A host port on all addresses is also on 127.0.0.1, and a Service that
+ * becomes a load balancer keeps its node port.
+ */
+export function isStillPublished(address: string, { addresses }: View): boolean {
+  const port = address.replace(/^[\d.]+:/, "");
+  const balancer = address.replace(/node port \d+$/, "load balancer");
+  return [address, balancer, port, `0.0.0.0:${port}`].some((wider) => addresses.includes(wider));
+}
+
+const changedLogin = defineChange({
+  code: "changed-login",
+  rank: "outage",
+  summary: "authentication for clients is turned on or off",
+  why: "With authorization on, clients must log in; with it off, anyone has full access.",
+  help:
+    "Update the clients first. The `root` password dates from the first start (default `Milvus`): " +
+    "see `milvusc explain passwords`.",
+  source: "measured: milvusc explain verification; milvus.io/docs/authenticate.md",
+  example: {
+    target: "k8s",
+    before: "standalone < milvus 2.6.27 >",
+    after: "standalone < milvus 2.6.27; authorization on >",
+  },
+  find: (comparison) =>
+    findSwitchedSetting(comparison, "logins", "common.security.authorizationEnabled", [
+      "authorization",
+    ]),
+});
+
+const changedEncryption = defineChange({
+  code: "changed-encryption",
+  rank: "outage",
+  summary: "clients must connect with TLS, or without it",
+  why: "Clients with the old TLS settings cannot connect.",
+  help: "Change the clients at the same time.",
+  source: "milvus.io/docs/tls.md",
+  example: {
+    target: "k8s",
+    before: "standalone < milvus 2.6.27 >",
+    after: 'standalone < milvus 2.6.27; tls server { certificate secret "milvus-tls" } >',
+  },
+  find: (comparison) =>
+    findSwitchedSetting(comparison, "TLS for clients", "common.security.tlsMode", ["tls"]),
+});
+
+function findSwitchedSetting(
+  { before, after, isOtherInstallation }: Comparison,
+  object: string,
+  key: string,
+  cause: IrPath,
+): readonly FoundChange[] {
+  const stateIn = (view: View) => {
+    const value = settingOf(view, key);
+    return (resolvedOf(value) ?? value?.text ?? "").toLowerCase().replace(/^(?:false|0)$/, "");
+  };
+  const [old, now] = [stateIn(before), stateIn(after)];
+  if (isOtherInstallation || old === now) return [];
+  const message = now === "" ? "no longer required" : old === "" ? "now required" : "changed";
+  return [{ object, message, causes: [cause], at: settingOf(after, key)?.at }];
+}
+
+const changedStoreLogin = defineChange({
+  code: "changed-store-login",
+  rank: "outage",
+  summary: "Milvus and its store get other credentials",
+  why: "Both sides must change together. Until all their containers are replaced, the store refuses Milvus.",
+  help: "`milvusc explain passwords` has the steps.",
+  source: "min.io/docs, Root Credentials",
+  example: {
+    target: "helm",
+    before: "distributed < milvus 2.6.27; storage minio(4) >",
+    after:
+      'distributed < milvus 2.6.27; storage minio(4) { credentials { access-key "ops"; secret-key "password2" } } >',
+  },
+  find: ({ kept, isOtherInstallation, before, after }) =>
+    kept.flatMap((store) => {
+      const { kind, placement, product } = store.after;
+      const [old, now] = [loginOf(store.before, before), loginOf(store.after, after)];
+      const isSameLogin =
+        isSameResolved(old.user, now.user) && isSameResolved(old.password, now.password);
+      if (isOtherInstallation || placement !== "deployed" || isSameLogin) return [];
+      return {
+        object: product,
+        message: "credentials changed",
+        causes: [["dependencies", kind, "credentials"]],
+      };
+    }),
+});
+
+/** The login of a store. An object store gets Milvus' defaults, so that writing them out does not count as a change. */
+function loginOf({ kind, login }: Store, { milvus }: View): NonNullable<Store["login"]> {
+  if (kind !== "objects") return login ?? {};
+  const defaultValueOf = (key: string) =>
+    known(String(findKey(catalogVersion(milvus), key)?.key.default));
+  return {
+    user: login?.user ?? defaultValueOf("minio.accessKeyID"),
+    password: login?.password ?? defaultValueOf("minio.secretAccessKey"),
+  };
+}
+
+const movedSegments = defineChange({
+  code: "moved-segments",
+  rank: "outage",
+  summary: "query nodes are removed",
+  why:
+    "The other query nodes must load the segments of the removed ones. Meanwhile, searches can fail or miss " +
+    "rows.",
+  source: "measured: milvusc explain verification",
+  example: {
+    target: "compose",
+    before: "distributed < milvus 2.6.27; querynode x3 >",
+    after: "distributed < milvus 2.6.27; querynode x2 >",
+  },
+  find: (comparison) => findScaledRoles(comparison, losesQueryNodes),
+});
+
+const stoppedRole = defineChange({
+  code: "stopped-role",
+  rank: "outage",
+  summary: "a role that Milvus needs is scaled to zero",
+  why: "Requests that need this role fail until it has a replica again.",
+  source: "milvus.io/docs/architecture_overview.md",
+  example: {
+    target: "helm",
+    before: "{ image: { all: { tag: v2.6.27 } }, proxy: { replicas: 2 } }",
+    after: "{ image: { all: { tag: v2.6.27 } }, proxy: { replicas: 0 } }",
+  },
+  find: (comparison) => findScaledRoles(comparison, stopsRole),
+});
+
+const stalledSearches = defineChange({
+  code: "stalled-searches",
+  rank: "outage",
+  summary: "the proxies of Milvus 2.3 are replaced one by one",
+  why: "On Milvus 2.3, searches stall for about 20 seconds for each replaced proxy, although the others keep running.",
+  help: "Let clients retry.",
+  source: "measured with Milvus 2.3.5: milvusc explain changes",
+  example: {
+    target: "k8s",
+    before: "distributed < milvus 2.3.22; proxy x2 { memory 2Gi } >",
+    after: "distributed < milvus 2.3.22; proxy x2 { memory 4Gi } >",
+  },
+  find: (comparison) =>
+    (lineName(comparison.before.milvus.text) === "2.3" ? comparison.components : [])
+      .filter(({ name, replaced }) => name === "proxy" && replaced.some(({ count }) => count > 0))
+      .filter((change) => change.after.length > 0 && !isInterrupted(change, comparison))
+      .map((change) => ({
+        ...describeReplacement(change),
+        message: "searches stall while it is replaced",
+      })),
+});
+
+interface Scaling {
+  readonly role: string;
+  /** No workload of the component has a replica afterwards. */
+  readonly isStopped: boolean;
+  readonly from: number;
+  readonly to: number;
+}
+
+/** Whether query nodes are removed. That is an outage, because the remaining nodes must first load their segments. */
+export function losesQueryNodes({ role, from, to }: Scaling): boolean {
+  return role === "querynode" && to < from;
+}
+
+/** Whether a role stops that requests need. `losesQueryNodes` covers query nodes, and indexes can be built later. */
+export function stopsRole({ role, isStopped }: Scaling): boolean {
+  return isStopped && !["querynode", "indexnode", "indexcoord", "cdc"].includes(role);
+}
+
+/** Finds Milvus roles whose replica count changes. Member counts of stores are compared in data.ts. */
+export function findScaledRoles(
+  { components }: Comparison,
+  shouldReport: (scaling: Scaling) => boolean,
+): readonly FoundChange[] {
+  return components.flatMap((change) => {
+    const role = withoutGroup(change.name);
+    const isStopped = change.after.every(({ count }) => count === 0);
+    return (roleNames.includes(role) ? changedReplicaCounts(change) : [])
+      .filter(({ from, to }) => shouldReport({ role, isStopped, from, to }))
+      .map(({ object, from, to }) => ({
+        object,
+        message: `from ${from} to ${to} replicas`,
+        causes: [["components", change.name, "count"]] as const,
+      }));
+  });
+}
+
+export const outages = [
+  replacedTogether,
+  removedComponent,
+  movedAddress,
+  changedLogin,
+  changedEncryption,
+  changedStoreLogin,
+  movedSegments,
+  stoppedRole,
+  stalledSearches,
+  movedCollections,
+];

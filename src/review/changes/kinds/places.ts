@@ -1,0 +1,265 @@
+/**
+ * Changes of the names and folders that tie a cluster to its data. The "place" of a cluster is its Compose project, or
+ * its namespace and release.
+ */
+
+import { listed } from "../../../base/text/lists.ts";
+import { fieldsOf, isSame } from "../../../compiler/read/fields.ts";
+import type { Value } from "../../../compiler/read/value.ts";
+import type { Store } from "../../../compiler/read/view.ts";
+import { printPath } from "../../../compiler/syntax/edit.ts";
+import { namesOf } from "../components.ts";
+import { defineChange, type FoundChange } from "../kind.ts";
+import { type Comparison, placeNames } from "../pair.ts";
+import type { Platform } from "../platform.ts";
+import { contentsOf, isSameResolved, shownValue } from "../stores.ts";
+import { variablesOf } from "../variables.ts";
+import { findDecidingVariables, unusedDisks } from "./data.ts";
+
+/** Whether a cluster in another place gets the same data: all of it is external, or on disks with fixed names. */
+function sharesData({ before, after, kept }: Comparison): boolean {
+  // Another target may use the same PVC names, but the PVCs belong to the old installation, which can delete them.
+  const keepsClaims =
+    before.target === after.target && isSameResolved(before.place.namespace, after.place.namespace);
+  const staysBehind = ({ placement, disks }: Store) =>
+    (placement === "deployed" && disks.length === 0) ||
+    disks.some(({ kind }) => kind === "none" || (kind === "claim" && !keepsClaims));
+  return (
+    kept.length === before.stores.length &&
+    kept.every((store) => !staysBehind(store.before) && unusedDisks(store).length === 0)
+  );
+}
+
+/** Says what differs between the places, and how to keep the old one. */
+function describeOtherPlace({ before, after }: Comparison, platform: Platform): FoundChange {
+  const about = { object: "all data", causes: [["targets", after.target, ""], []] as const };
+  if (before.target !== after.target)
+    return {
+      ...about,
+      message: `target ${before.target} becomes ${after.target}`,
+      help: "Keep the target. For a second, separate cluster, build into another folder.",
+    };
+  const changed = placeNames.flatMap((name) => {
+    const [old, now] = [before.place[name], after.place[name]];
+    return old && now && !isSameResolved(old, now) ? { name, old, now } : [];
+  });
+  const unnamed = changed
+    .filter(({ old, now }) => [old, now].some(isUnnamed))
+    .map(({ name }) => name);
+  if (unnamed.length > 0)
+    return {
+      ...about,
+      message: `the ${listed(unnamed)} of one side is unknown`,
+      why: "If it is another one, the new files start a second, empty cluster.",
+      help: `Compare with \`milvusc diff OLD NEW ${unnamed.map((name) => `--${name} NAME`).join(" ")}\`.`,
+    };
+  const statements = platform.keepPlace(before).map((path) => `\`${printPath(path)}\``);
+  return {
+    ...about,
+    message: listed(
+      changed.map(
+        ({ name, old, now }) => `${name} ${shownValue(old, now)} becomes ${shownValue(now, old)}`,
+      ),
+    ),
+    at: changed[0]?.now.at,
+    ...(statements.length > 0 && {
+      helpForProgram: `Keep the old name with ${listed(statements)}.`,
+    }),
+  };
+}
+
+/** Whether the files leave this name open, as Helm values do with the name of the release. */
+function isUnnamed(value: Value): boolean {
+  if (value.kind !== "symbolic" || value.resolved !== undefined) return value.kind === "unknown";
+  return value.parts.some((part) => typeof part !== "string" && part.kind === "place");
+}
+
+const renamedCluster = defineChange({
+  code: "renamed-cluster",
+  rank: "data",
+  summary: "the cluster starts under another project, namespace, release or target",
+  why: "The new files start a second, empty cluster. The old one keeps running, with the data.",
+  help: "Keep the old name.",
+  source: "measured: milvusc explain verification",
+  example: {
+    target: "compose",
+    before: "cluster a standalone < milvus 2.6.27 >",
+    after: "cluster b standalone < milvus 2.6.27 >",
+  },
+  find: (comparison, platform) =>
+    comparison.isOtherInstallation && !sharesData(comparison)
+      ? [describeOtherPlace(comparison, platform)]
+      : [],
+});
+
+export const sharedData = defineChange({
+  code: "shared-data",
+  rank: "data",
+  summary: "a second cluster starts on the data of the first",
+  why: "The old cluster keeps running, so two clusters would share the same data and damage it.",
+  help: "Keep the old name. Or accept the change, and remove the old cluster's containers or pods before you apply it.",
+  source: "milvus.io/docs/configure_etcd.md (etcd.rootPath)",
+  example: {
+    target: "compose",
+    before: 'cluster a standalone < milvus 2.6.27; target compose { data all "./data" } >',
+    after: 'cluster b standalone < milvus 2.6.27; target compose { data all "./data" } >',
+  },
+  find(comparison, platform) {
+    if (!comparison.isOtherInstallation || !sharesData(comparison)) return [];
+    const { message, causes, at } = describeOtherPlace(comparison, platform);
+    return [{ object: "all data", message: `${message}, with the same data`, causes, at }];
+  },
+});
+
+const changedIdentity = defineChange({
+  code: "changed-identity",
+  rank: "data",
+  summary: "Kafka or Pulsar gets another cluster name for the same disks",
+  why: "The store has written the old identity on its disks, and does not work with another.",
+  help: "Keep the old identity.",
+  source: "kafka.apache.org/documentation/#kraft_nodes; pulsar.apache.org/docs/deploy-bare-metal",
+  example: {
+    target: "compose",
+    before: "cluster a distributed < milvus 2.6.27; storage kafka(3) >",
+    after:
+      "cluster b distributed < milvus 2.6.27; storage kafka(3); target compose { project a } >",
+  },
+  find: ({ kept, before: old, after: now }) =>
+    kept
+      .filter(
+        ({ before, after }) =>
+          old.target === now.target && !isSameResolved(before.identity, after.identity),
+      )
+      .map(({ kind, before, after }) => ({
+        object: contentsOf(before),
+        message:
+          `the identity of ${after.product} changes ` +
+          `from ${before.identity?.text ?? "its default"} to ${after.identity?.text ?? "its default"}`,
+        ...(old.cluster !== now.cluster && {
+          helpForProgram: `Keep it with \`cluster-name ${old.cluster}\` in the block of \`storage ${after.product}\`.`,
+        }),
+        causes: [["dependencies", kind]],
+        at: after.identity?.at,
+        store: after.product,
+      })),
+});
+
+const changedSelector = defineChange({
+  code: "changed-selector",
+  rank: "data",
+  summary: "the labels that select the pods change",
+  why:
+    "Kubernetes rejects the new selectors of the workloads, but accepts those of the Services. The Services would " +
+    "select no pod, so Milvus would not reach its stores.",
+  help: "Keep the name of the cluster, which is part of the labels.",
+  source: "kubernetes/kubernetes pkg/apis/apps/validation/validation.go",
+  example: {
+    target: "k8s",
+    before: "cluster a standalone < milvus 2.6.27; target k8s { namespace n } >",
+    after: "cluster b standalone < milvus 2.6.27; target k8s { namespace n } >",
+  },
+  find({ before, after, isOtherInstallation }) {
+    const changed = before.workloads.filter(({ name, fixed }) => {
+      const now = after.workloads.find((one) => one.name === name);
+      return now !== undefined && !isSame(fieldsOf(fixed).selector, fieldsOf(now.fixed).selector);
+    });
+    if (isOtherInstallation || changed.length === 0) return [];
+    return [
+      { object: "all data", message: `the selectors of ${namesOf(changed)} change`, causes: [[]] },
+    ];
+  },
+});
+
+const prunedNamespace = defineChange({
+  code: "pruned-namespace",
+  rank: "data",
+  summary: "a Namespace leaves the files and is not protected from pruning",
+  why: "Argo CD and Flux would delete the namespace with all its PVCs.",
+  help: "First apply files in which the Namespace has the annotations against pruning, as milvusc writes them.",
+  source: "argo-cd.readthedocs.io/en/stable/user-guide/sync-options",
+  example: {
+    target: "k8s",
+    before: `{ apiVersion: v1, kind: Namespace, metadata: { name: a } }\n---\n${exampleDeployment()}`,
+    after: exampleDeployment(),
+  },
+  find: ({ before, after, isOtherInstallation }) =>
+    Object.entries(isOtherInstallation ? {} : before.others).flatMap(([name, object]) => {
+      const { kind, metadata } = fieldsOf(object);
+      if (kind !== "Namespace" || Object.hasOwn(after.others, name)) return [];
+      const annotations = fieldsOf(fieldsOf(metadata).annotations);
+      const isProtected =
+        String(annotations["argocd.argoproj.io/sync-options"]).includes("Prune=false") ||
+        annotations["kustomize.toolkit.fluxcd.io/prune"] === "disabled";
+      const causes = [["targets", after.target, "namespace"]] as const;
+      return isProtected
+        ? []
+        : { object: "all data", message: `${name} is no longer in the files`, causes };
+    }),
+});
+
+function exampleDeployment(): string {
+  return (
+    "{ apiVersion: apps/v1, kind: Deployment, metadata: { name: milvus, namespace: a }, " +
+    "spec: { template: { spec: { containers: [{ name: milvus, image: milvusdb/milvus:v2.6.27 }] } } } }"
+  );
+}
+
+const movedFiles = defineChange({
+  code: "moved-files",
+  rank: "data",
+  summary: "the files move to another folder, without the files that belong to them",
+  why: "The cluster would start without these settings, which can decide where its data is.",
+  help: "Copy them to the new folder first. Or keep the folder: build each cluster and target with its own --out.",
+  source: "measured: milvusc explain verification",
+  example: {
+    target: "compose",
+    before: 'standalone < milvus 2.6.27; target compose { data all env DATA "/srv/a" } >',
+    after:
+      'standalone < milvus 2.6.27; target compose { data all env DATA "/srv/a" } >\n' +
+      "cluster b standalone < milvus 2.6.27; expose client 127.0.0.1:19531 >",
+  },
+  find({ before, after }) {
+    if (before.folder === after.folder || before.target !== after.target) return [];
+    // .env is rarely in Git. If the data depends on it, it must move even if it is not on this machine.
+    const needed = variablesOf(before).length > 0 ? [".env"] : [];
+    const left = [...new Set([...needed, ...(before.companions ?? [])])].filter(
+      (name) => !after.companions?.includes(name),
+    );
+    const message = `the files move from ./${before.folder} to ./${after.folder}, away from ${listed(left)}`;
+    return left.length === 0 ? [] : [{ object: "all data", message, causes: [[]] }];
+  },
+});
+
+const variablePlace = defineChange({
+  code: "variable-place",
+  rank: "restart",
+  needsManualStep: true,
+  summary: "the location of the data depends on an environment variable",
+  why: "The location is the same with .env and the defaults. With another value, Milvus would not find its data.",
+  help: "Check the environment variable on the host that runs the cluster.",
+  source: "docs.docker.com/compose/how-tos/environment-variables/variable-interpolation",
+  example: {
+    target: "compose",
+    before: "standalone < milvus 2.6.27 >",
+    after: 'standalone < milvus 2.6.27; target compose { project env PROJECT "a" } >',
+  },
+  find: (comparison) =>
+    findDecidingVariables(comparison, false).map((one) => ({
+      ...one,
+      ...(comparison.after.missingEnv && {
+        why:
+          "The location is the same with the defaults, but no .env was found. " +
+          "One that sets the variable may move it.",
+      }),
+    })),
+});
+
+export const placeChanges = [
+  renamedCluster,
+  changedIdentity,
+  changedSelector,
+  prunedNamespace,
+  movedFiles,
+  sharedData,
+  variablePlace,
+];

@@ -1,0 +1,168 @@
+/** Changes that Kubernetes or a server rejects: the old definition stays, and may not fit the rest of the change. */
+import type { IrPath } from "../../../compiler/model/origins.ts";
+import { changedPaths, fieldsOf, isSame } from "../../../compiler/read/fields.ts";
+import { settingOf, storeKinds, type View, type Workload } from "../../../compiler/read/view.ts";
+import { defineChange, type FoundChange } from "../kind.ts";
+import type { Comparison } from "../pair.ts";
+import type { Platform } from "../platform.ts";
+import { claimedBytes, isSameResolved } from "../stores.ts";
+
+const mixedDataHelp =
+  "Do not delete the object to force the change: old and new data would be mixed.";
+
+const immutableField = defineChange({
+  code: "immutable-field",
+  rank: "refused",
+  summary: "Kubernetes does not allow changes of this field",
+  why: "Kubernetes rejects this object but updates the others, so the change is only partly applied.",
+  help: "Undo the change.",
+  source:
+    "kubernetes/kubernetes pkg/apis/apps/validation/validation.go; measured: milvusc explain verification",
+  example: {
+    target: "k8s",
+    before: "standalone < milvus 2.6.27 >",
+    after: "standalone < milvus 2.6.27; storage etcd { disk 20Gi } >",
+  },
+  find: (comparison, platform) =>
+    comparison.isOtherInstallation
+      ? []
+      : [...changedImmutableObjects(comparison), ...changedImmutableFields(comparison, platform)],
+});
+
+/** Kubernetes rejects changes to the data of an object that has `immutable: true`. */
+export function isImmutable(object: unknown): boolean {
+  return fieldsOf(object).immutable === true;
+}
+
+function changedImmutableObjects({ before, after }: Comparison): readonly FoundChange[] {
+  return Object.entries(before.others)
+    .filter(([name, object]) => isImmutable(object) && Object.hasOwn(after.others, name))
+    .filter(([name, object]) => !isSame(fieldsOf(object).data, fieldsOf(after.others[name]).data))
+    .map(([name]) => ({
+      object: name,
+      message: "cannot change",
+      help:
+        "Undo the change, or copy the data first. The object records where the data is, so that Milvus does not " +
+        "start without it.",
+      causes: storeKinds.map((kind) => ["dependencies", kind, "members"] as const),
+    }));
+}
+
+function changedImmutableFields(
+  { before, after, changedStores }: Comparison,
+  platform: Platform,
+): readonly FoundChange[] {
+  return before.workloads.flatMap((old): FoundChange[] => {
+    const { name, component, fixed } = old;
+    const now = after.workloads.find((one) => one.name === name);
+    if (now === undefined || isSame(fixed, now.fixed)) return [];
+    const fields = changedPaths(fixed, now.fixed);
+    const changesOnlySize = fields.every((path) => /^(?:size|storage)$/.test(path.at(-1) ?? ""));
+    const ownStores = after.stores.filter(({ workloads }) => workloads.includes(name));
+    const isStoreReplaced = changedStores.some((one) => one.before.workloads.includes(name));
+    return [
+      {
+        object: name,
+        message: changesOnlySize
+          ? "the size of its PVCs cannot change in place"
+          : `${[...new Set(fields.map(([first]) => first))].join(", ")} cannot change`,
+        help: isStoreReplaced ? mixedDataHelp : helpForImmutableField(old, now, after, platform),
+        at: now.at,
+        causes: [
+          ...(changesOnlySize ? listSizeCauses(component, after.target) : []),
+          ...ownStores.map(({ kind }) => ["dependencies", kind, "members"] as const),
+          ["components", component],
+          ...ownStores.map(({ kind }) => ["dependencies", kind] as const),
+        ],
+      },
+    ];
+  });
+}
+
+/** A chart has one section for all of Pulsar. In a program, the disks belong to its bookies, or stand in `claims`. */
+function listSizeCauses(component: string, target: string): readonly IrPath[] {
+  const own: IrPath = ["components", component, "volumes"];
+  if (component !== "pulsar") return [own];
+  return [["targets", target, "claims"], ["components", "pulsar-bookie", "volumes"], own];
+}
+
+function helpForImmutableField(
+  old: Workload,
+  now: Workload,
+  view: View,
+  platform: Platform,
+): string {
+  const growth = claimedBytes([now]) - claimedBytes([old]);
+  const recipe = growth === 0 ? "" : " See `milvusc explain disks`.";
+  if (growth < 0)
+    return `A PVC cannot shrink. Undo the change, or copy the data into a new PVC.${recipe}`;
+  const fields = changedPaths(old.fixed, now.fixed).flat();
+  if (fields.some((name) => /^(?:selector$|storageClass|accessMode)/.test(name)))
+    return "Undo the change.";
+  const whyNotRecreated = platform.whyNotRecreated?.(view, old);
+  if (whyNotRecreated !== undefined) return `Undo the change. ${whyNotRecreated}`;
+  const enlarge = platform.enlarge?.(view, old, now) ?? [];
+  const recreate = platform.recreate?.(view, [old]) ?? [];
+  const how = enlarge.length === 0 ? "" : ` with \`${enlarge.join(" && ")}\``;
+  const first =
+    growth > 0
+      ? `Resize the PVCs${how}, if their storage class allows it. Then`
+      : "Undo the change. Or";
+  const step =
+    recreate.length > 0
+      ? `run \`${recreate.join(" && ")}\``
+      : "delete its StatefulSet with `--cascade=orphan`";
+  return `${first} ${step}, which keeps the pods, and apply the new files.${recipe}`;
+}
+
+const firstStartSetting = defineChange({
+  code: "first-start-setting",
+  rank: "refused",
+  needsManualStep: true,
+  summary: "a setting changes that counts only at the first start",
+  why: "`root` keeps the password of the first start, which is `Milvus` unless one was set then.",
+  help: "Change it in Milvus too. `milvusc explain passwords` shows how, also if you have forgotten it.",
+  source: "milvus-io/milvus#45395; internal/rootcoord, InitCredential",
+  example: {
+    target: "compose",
+    before: 'standalone < milvus 2.6.27; authorization on { root secret "old" } >',
+    after: 'standalone < milvus 2.6.27; authorization on { root secret "new" } >',
+  },
+  find({ before, after, isOtherInstallation }) {
+    const key = "common.security.defaultRootPassword";
+    const now = settingOf(after, key);
+    if (isOtherInstallation || now === undefined || isSameResolved(settingOf(before, key), now))
+      return [];
+    const causes = [
+      ["authorization", "root"],
+      ["configuration", key],
+    ] as const;
+    return [
+      { object: "password of root", message: "counts only at the first start", causes, at: now.at },
+    ];
+  },
+});
+
+const missingSecret = defineChange({
+  code: "missing-secret",
+  rank: "refused",
+  summary: "an environment variable or a Secret must exist before the start",
+  why: "The new containers cannot start without it.",
+  help: "Set the variable or create the Secret first. The comments at the top of the files say how.",
+  source: "measured: milvusc explain verification",
+  example: {
+    target: "compose",
+    before: "standalone < milvus 2.6.27 >",
+    after: 'standalone < milvus 2.6.27; storage minio { credentials secret "keys" } >',
+  },
+  find: ({ before, after }) =>
+    after.required
+      .filter((name) => !before.required.includes(name))
+      .map((name) => ({
+        object: name,
+        message: after.place.namespace === undefined ? "must be set" : "must exist",
+        causes: [["dependencies", "objects", "credentials"], ["authorization"]],
+      })),
+});
+
+export const refusals = [immutableField, firstStartSetting, missingSecret];

@@ -1,0 +1,255 @@
+/**
+ * Finds the changes that Milvus survives without an interruption, such as a rolling restart or an added replica. Each
+ * `defineChange` is one kind of change, whose `find` gets the comparison of the old and the new files.
+ */
+
+import { listed } from "../../../base/text/lists.ts";
+import { fieldsOf, isSame } from "../../../compiler/read/fields.ts";
+import { itemsAt, textAt } from "../../../compiler/read/node.ts";
+import type { Workload } from "../../../compiler/read/view.ts";
+import { namesOf } from "../components.ts";
+import { defineChange } from "../kind.ts";
+import { goneObjects } from "./deletions.ts";
+import {
+  describeReplacement,
+  findRemovedComponents,
+  findScaledRoles,
+  isInterrupted,
+  isStillPublished,
+  losesQueryNodes,
+  stopsRole,
+} from "./outage.ts";
+import { isImmutable } from "./refused.ts";
+import { otherNamespaceOf, reboundClaims } from "./volumes.ts";
+
+const rollingRestart = defineChange({
+  code: "rolling-restart",
+  rank: "restart",
+  summary: "containers are replaced without an interruption",
+  why: "Enough containers keep running, or only web UIs and jobs restart.",
+  source: "kubernetes.io/docs/concepts/workloads/controllers, Deployment and StatefulSet",
+  example: {
+    target: "k8s",
+    before: "distributed < milvus 2.6.27; proxy x2 >",
+    after: "distributed < milvus 2.6.27; proxy x2 { memory 2Gi } >",
+  },
+  find(comparison) {
+    const { components } = comparison;
+    const restarted = components.filter(
+      (one) => one.after.length > 0 && one.replaced.length > 0 && !isInterrupted(one, comparison),
+    );
+    // Tasks change along with the component whose image or settings they use. List them only if nothing else changed.
+    const isTask = ({ after }: (typeof components)[number]) => after.every((one) => one.isTask);
+    const onlyTasksChange = components.every(isTask);
+    return restarted
+      .filter((change) => onlyTasksChange || !isTask(change))
+      .map((change) => ({ ...describeReplacement(change), replacesContainers: !isTask(change) }));
+  },
+});
+
+const otherReplicas = defineChange({
+  code: "other-replicas",
+  rank: "restart",
+  summary: "the number of replicas changes",
+  why: "Replicas are started or stopped, and the others keep running.",
+  source: "measured: milvusc explain verification",
+  example: {
+    target: "k8s",
+    before: "distributed < milvus 2.6.27; proxy x2 >",
+    after: "distributed < milvus 2.6.27; proxy x3 >",
+  },
+  find: (comparison) =>
+    findScaledRoles(comparison, (scaling) => !losesQueryNodes(scaling) && !stopsRole(scaling)),
+});
+
+const newComponent = defineChange({
+  code: "new-component",
+  rank: "restart",
+  summary: "a component starts that did not run before",
+  why: "The other components keep running.",
+  source: "docs.docker.com/reference/cli/docker/compose/up",
+  example: {
+    target: "compose",
+    before: "standalone < milvus 2.6.27 >",
+    after: "standalone < milvus 2.6.27; attu; expose attu 127.0.0.1:3000 >",
+  },
+  find: ({ components }) =>
+    components
+      .filter(({ before }) => before.length === 0)
+      .map(({ name, after }) => ({
+        object: namesOf(after),
+        message: "new",
+        causes: [["components", name]],
+      })),
+});
+
+const removedConsole = defineChange({
+  code: "removed-console",
+  rank: "restart",
+  summary: "a web UI is no longer part of the deployment",
+  why: "Milvus and its clients do not need it.",
+  source: "docs.docker.com/reference/cli/docker/compose/up (--remove-orphans)",
+  example: {
+    target: "compose",
+    before: "standalone < milvus 2.6.27; attu; expose attu 127.0.0.1:3000 >",
+    after: "standalone < milvus 2.6.27 >",
+  },
+  find: (comparison, platform) => findRemovedComponents(comparison, platform, { isOptional: true }),
+});
+
+const updatedInPlace = defineChange({
+  code: "updated-in-place",
+  rank: "restart",
+  summary: "objects other than containers change",
+  why: "It is updated without replacing containers.",
+  source: "kubernetes.io/docs/reference/kubectl/generated/kubectl_apply",
+  example: {
+    target: "k8s",
+    before: 'standalone < milvus 2.6.27; target k8s { ingress "a.example.com" } >',
+    after: 'standalone < milvus 2.6.27; target k8s { ingress "a.example.com" { class nginx } } >',
+  },
+  find(comparison) {
+    const { before, after, components, isOtherInstallation } = comparison;
+    if (isOtherInstallation) return [];
+    const names = new Set([...Object.keys(before.others), ...Object.keys(after.others)]);
+    for (const name of goneObjects(comparison)) names.delete(name);
+    const isObject = (name: string) =>
+      "kind" in fieldsOf(before.others[name] ?? after.others[name]);
+    // When a component changes, its Service, policies and volumes change too, and need no message of their own.
+    const isExplained = (name: string) =>
+      components.some((one) => !isObject(name) || name.includes(` ${one.name}`)) ||
+      before.addresses.some((one) => one.startsWith(name) && !isStillPublished(one, after));
+    const rebound = reboundClaims(comparison).map(({ message }) => `${message} `);
+    const isRebound = (name: string) =>
+      rebound.some((message) =>
+        message.includes(`${name.replace("PersistentVolumeClaim", "PVC")} `),
+      );
+    return [...names]
+      .filter((name) => !isSame(before.others[name], after.others[name]))
+      .filter(
+        (name) =>
+          !isImmutable(before.others[name]) ||
+          isSame(fieldsOf(before.others[name]).data, fieldsOf(after.others[name]).data),
+      )
+      .filter((name) => !isExplained(name))
+      .filter((name) => !isRebound(name))
+      .map((name) => {
+        if (before.others[name] === undefined && isObject(name))
+          return {
+            object: name,
+            message: "new",
+            why: "It is created without replacing containers.",
+            causes: [],
+          };
+        const namespace = otherNamespaceOf(name, comparison);
+        const message =
+          namespace === undefined
+            ? "updated in place"
+            : `created anew in the namespace ${namespace}`;
+        return { object: name, message, causes: [] };
+      });
+  },
+});
+
+const leftInPlace = defineChange({
+  code: "left-in-place",
+  rank: "restart",
+  needsManualStep: true,
+  summary: "something stays in effect although the files no longer have it",
+  why: "Applying the new files does not remove it.",
+  source: "kubernetes.io/docs/tasks/manage-kubernetes-objects/declarative-config",
+  example: {
+    target: "k8s",
+    before: "standalone < milvus 2.6.27 >",
+    after: "standalone < milvus 2.6.27; target k8s { network-policies off } >",
+  },
+  find: ({ before, after, isOtherInstallation }, platform) =>
+    (isOtherInstallation ? [] : (platform.leftovers?.(before, after) ?? [])).map(
+      ({ what, command, help }) => ({
+        object: what,
+        message: "stays in effect",
+        help: `Run \`${command}\`.${help === undefined ? "" : ` ${help}`}`,
+        causes: [],
+      }),
+    ),
+});
+
+const droppedSection = defineChange({
+  code: "dropped-section",
+  rank: "restart",
+  needsManualStep: true,
+  summary: "a section leaves the operator's resource, with the defaults that are stored in it",
+  why:
+    "`kubectl apply` deletes the whole section, with the image, the sizes and the chart that the operator once wrote " +
+    "there. The store would be upgraded with others, and may not start.",
+  source: "zilliztech/milvus-operator milvus_webhook.go, defaultValuesByDependency @1.3.8",
+  example: {
+    target: "operator",
+    before:
+      "distributed < milvus 2.6.27; storage etcd(3) { cpu 1 }; target operator { defaults chart } >",
+    after: "distributed < milvus 2.6.27; storage etcd(3); target operator { defaults chart } >",
+  },
+  find: ({ before, after, isOtherInstallation }, platform) =>
+    (isOtherInstallation ? [] : (platform.droppedSections?.(before, after) ?? [])).map(
+      (object) => ({
+        object,
+        message: "deleted with the operator's defaults",
+        help: "Before you apply the file, put the section back as an empty map: `{}`.",
+        helpForProgram: `Before you apply the file, keep the section with \`set ${object} "{}"\`, and build again.`,
+        causes: [],
+      }),
+    ),
+});
+
+function profilesOf({ node, isInstalled }: Workload): readonly string[] {
+  return itemsAt(isInstalled ? undefined : node, "profiles").flatMap(
+    (profile) => textAt(profile) ?? [],
+  );
+}
+
+function milvusService(more: string): string {
+  return `services: { milvus: { image: milvusdb/milvus:v2.6.27${more} } }`;
+}
+
+const changedProfiles = defineChange({
+  code: "changed-profiles",
+  rank: "restart",
+  needsManualStep: true,
+  summary: "a service of the cluster gets other Compose profiles",
+  why: "Its container keeps running. But without one of its profiles, `docker compose` neither starts nor updates it.",
+  help: "Set COMPOSE_PROFILES or pass --profile wherever the cluster is started.",
+  source: "docs.docker.com/compose/how-tos/profiles",
+  example: {
+    target: "compose",
+    before: milvusService(""),
+    after: milvusService(", profiles: [vectors]"),
+  },
+  find: ({ before, after, isOtherInstallation }) =>
+    (isOtherInstallation ? [] : after.workloads).flatMap((now) => {
+      const old = before.workloads.find(({ name }) => name === now.name);
+      // A service that stops or starts is reported by another kind of change.
+      if (!old?.count || !now.count) return [];
+      const [from, to] = [profilesOf(old), profilesOf(now)];
+      const startsAsBefore =
+        to.length === 0 || (from.length > 0 && from.every((one) => to.includes(one)));
+      if (startsAsBefore) return [];
+      const message = `now starts only with the ${to.length > 1 ? "profiles" : "profile"} ${listed(to)}`;
+      return {
+        object: now.name,
+        message,
+        at: now.node?.fields?.get("profiles")?.keyAt,
+        causes: [],
+      };
+    }),
+});
+
+export const restarts = [
+  rollingRestart,
+  otherReplicas,
+  newComponent,
+  removedConsole,
+  updatedInPlace,
+  leftInPlace,
+  droppedSection,
+  changedProfiles,
+];

@@ -1,0 +1,174 @@
+/** Finds new settings and images with which a store, such as etcd or MinIO, cannot use the data on its own disks. */
+
+import { uniqueBy } from "../../../base/text/lists.ts";
+import { etcdOption } from "../../../compiler/read/cluster/commands.ts";
+import { currentText, known, resolvedOf, type Value } from "../../../compiler/read/value.ts";
+import type { Workload } from "../../../compiler/read/view.ts";
+import { defineChange, type FoundChange } from "../kind.ts";
+import type { Comparison, StoreChange } from "../pair.ts";
+import { contentsOf, isSameResolved } from "../stores.ts";
+
+interface StoreSetting {
+  readonly product: string;
+  /** The names of the environment variable, which differ between the images of a product. */
+  readonly names: readonly string[];
+  /** Whether the change from `old` to `now` harms a store with this many members. By default, each change does. */
+  readonly harms?: (old: Value | undefined, now: Value | undefined, members: number) => boolean;
+  readonly why: string;
+}
+
+/** Whether a value matches, or may match because it is known only when the container starts. */
+function mayMatch(pattern: RegExp, value: Value | undefined): boolean {
+  const text = resolvedOf(value);
+  return value !== undefined && (text === undefined || pattern.test(text));
+}
+
+const forceNewCluster = "ETCD_FORCE_NEW_CLUSTER";
+
+const storeSettings: readonly StoreSetting[] = [
+  {
+    product: "etcd",
+    names: [forceNewCluster],
+    harms: (_, now, members) => members > 1 && mayMatch(/^(?:1|t|true)$/i, now),
+    why:
+      "Each member would forget the others and become a cluster of its own, so Milvus would write to different " +
+      "copies of its metadata. Undoing the change does not join them again.",
+  },
+  {
+    product: "minio",
+    names: ["MINIO_ERASURE_SET_DRIVE_COUNT"],
+    harms: (_old, _now, members) => members > 1,
+    why: "MinIO has recorded the size of its erasure sets on its disks, and does not start with another.",
+  },
+  {
+    product: "minio",
+    names: ["MINIO_KMS_SECRET_KEY_FILE", "MINIO_KMS_KES_ENDPOINT"],
+    harms: (old) => old !== undefined,
+    why: "Objects that were encrypted with the old key cannot be read without it.",
+  },
+  {
+    product: "kafka",
+    names: ["KAFKA_NODE_ID", "KAFKA_BROKER_ID", "KAFKA_CFG_NODE_ID", "KAFKA_CFG_BROKER_ID"],
+    harms: (old, now) => old?.kind === "known" && now?.kind === "known",
+    why: "Kafka has recorded the ID of each broker on its disk, and does not start with another.",
+  },
+  {
+    product: "pulsar",
+    names: ["zkLedgersRootPath", "bookieId"].flatMap((name) => [name, `PULSAR_PREFIX_${name}`]),
+    why: "The bookies have recorded this value beside their ledgers, and do not start with another.",
+  },
+];
+
+/** The value of a setting in a container. etcd also takes `--force-new-cluster` as a flag without a value. */
+function valueIn(workload: Workload, name: string): Value | undefined {
+  if (name !== forceNewCluster) return workload.variables.get(name)?.value;
+  const flag = workload.command.find(({ text }) => /--?force-new-cluster(?:\s|$)/.test(text));
+  return flag ? known("true", flag.at) : etcdOption(workload, "force-new-cluster");
+}
+
+function findHarmfulSettings(
+  { before, after }: Comparison,
+  store: StoreChange,
+): readonly FoundChange[] {
+  const { product, members, workloads } = store.after;
+  const pairs = after.workloads.flatMap((now) => {
+    const old = before.workloads.find(({ name }) => name === now.name);
+    return old && workloads.includes(now.name) ? [[old, now] as const] : [];
+  });
+  return storeSettings
+    .filter((setting) => setting.product === product)
+    .flatMap(({ names, harms, why }) =>
+      names.flatMap((name) =>
+        pairs.flatMap(([oldWorkload, workload]): readonly FoundChange[] => {
+          const [old, now] = [valueIn(oldWorkload, name), valueIn(workload, name)];
+          if (isSameResolved(old, now) || harms?.(old, now, members) === false) return [];
+          const fate = old === undefined ? "is set" : now === undefined ? "is removed" : "changes";
+          return [
+            {
+              object: contentsOf(store.after),
+              message: `${name} of ${product} ${fate}`,
+              why,
+              causes: [
+                ["components", workload.component, "variables", name],
+                ["dependencies", store.kind],
+              ],
+              at: now?.at ?? store.after.at,
+              store: product,
+            },
+          ];
+        }),
+      ),
+    );
+}
+
+export const changedStoreSetting = defineChange({
+  code: "changed-store-setting",
+  rank: "data",
+  summary: "a store gets a setting that does not fit the data on its disks",
+  why: "The store would not start with its data, or would damage it.",
+  help: "Undo the change. To repair a store, follow the store's own manual, with a backup.",
+  source:
+    "etcd.io/docs/v3.5/op-guide/configuration; minio/minio cmd/format-erasure.go; " +
+    "kafka.apache.org/documentation (node.id); bookkeeper.apache.org/docs/reference/config",
+  example: {
+    target: "compose",
+    before: "standalone < milvus 2.6.27; storage etcd(3) >",
+    after:
+      'standalone < milvus 2.6.27; storage etcd(3) { variables { ETCD_FORCE_NEW_CLUSTER "true" } } >',
+  },
+  find: (comparison) =>
+    uniqueBy(
+      comparison.kept.flatMap((store) => findHarmfulSettings(comparison, store)),
+      ({ message }) => message,
+    ),
+});
+
+/** The last part of an image's name, such as `minio`. */
+function imageNameOf({ image }: Workload): string {
+  return (currentText(image).split("@")[0] ?? "").replace(/^.*\/|:.*$/g, "");
+}
+
+/** Whether the image's name contains the product's, as a mirror's does. Silo is a fork that reads MinIO's disks. */
+function runsProduct(workload: Workload, product: string): boolean {
+  const name = imageNameOf(workload);
+  return name.includes(product) || (product === "minio" && name === "silo");
+}
+
+/** This kind compares images, because a chart keeps calling its store MinIO or etcd whatever image it runs. */
+export const replacedStore = defineChange({
+  code: "replaced-store",
+  rank: "data",
+  summary: "a store of a chart gets the image of another program",
+  why: "Another program may not read the data on the old disks, and may damage it.",
+  help: "Keep the image, and copy the data into a new store. If the image is the same program, accept the change.",
+  source: "milvusc explain moving-data",
+  example: {
+    target: "helm",
+    before: "{ cluster: { enabled: false }, minio: { mode: standalone } }",
+    after:
+      "{ cluster: { enabled: false }, minio: { mode: standalone, image: { repository: rustfs/rustfs } } }",
+  },
+  find: ({ before, after, kept }) =>
+    kept.flatMap(({ kind, after: store }) =>
+      after.workloads
+        .filter(({ name, isInstalled }) => isInstalled && store.workloads.includes(name))
+        .flatMap((now) => {
+          const old = before.workloads.find(({ name }) => name === now.name);
+          if (!old?.image || !now.image || store.placement !== "deployed") return [];
+          const isSameProgram =
+            imageNameOf(old) === imageNameOf(now) ||
+            [old, now].every((one) => runsProduct(one, store.product));
+          if (isSameProgram) return [];
+          return {
+            object: contentsOf(store),
+            message: `the image of ${now.name} changes from ${imageNameOf(old)} to ${imageNameOf(now)}`,
+            causes: [
+              ["components", now.component, "image"],
+              ["dependencies", kind],
+            ] as const,
+            at: now.image.at ?? now.at,
+            store: store.product,
+          };
+        }),
+    ),
+});

@@ -1,0 +1,147 @@
+/**
+ * Finds changes of Kubernetes objects after which a PVC or a `hostPath` keeps its name, but leads to other data. The
+ * "title" of an object is its kind and name, such as `PersistentVolume data`.
+ */
+
+import { uniqueBy } from "../../../base/text/lists.ts";
+import { type Fields, fieldsOf, isSame } from "../../../compiler/read/fields.ts";
+import { isKustomization } from "../../../compiler/read/kubernetes/kustomize.ts";
+import { get } from "../../../compiler/read/node.ts";
+import type { Disk, View } from "../../../compiler/read/view.ts";
+import { selectsNode } from "../harmless.ts";
+import type { FoundChange } from "../kind.ts";
+import type { Comparison } from "../pair.ts";
+
+/** Finds the disks of stores that lead to another volume or node. The kind `moved-volume` reports them. */
+export function reboundClaims(comparison: Comparison): readonly FoundChange[] {
+  const found = comparison.kept.flatMap(({ before, after }) =>
+    before.disks
+      .filter(({ kind }) => kind === "claim" || kind === "folder")
+      .flatMap((disk) => {
+        const change =
+          disk.kind === "claim"
+            ? (describeRebinding(disk, comparison) ?? describeNodeChange(disk, comparison))
+            : describeNodeChange(disk, comparison);
+        const about = { object: `data of ${disk.workload}`, store: after.product, causes: [] };
+        return change ? { ...about, at: after.at, ...change } : [];
+      }),
+  );
+  return uniqueBy(found, ({ message }) => message);
+}
+
+/** The new namespace of an object that both sides have, if it is another one. */
+export function otherNamespaceOf(title: string, { before, after }: Comparison): string | undefined {
+  if (!(Object.hasOwn(before.others, title) && Object.hasOwn(after.others, title)))
+    return undefined;
+  const [from, to] = [namespaceOf(title, before), namespaceOf(title, after)];
+  return from === to ? undefined : (to ?? "of kubectl");
+}
+
+function namespaceOf(title: string, { others, place, files }: View): string | undefined {
+  const written = fieldsOf(fieldsOf(others[title]).metadata).namespace;
+  // The namespace of a kustomization replaces that of each object.
+  const kustomizationSetsNamespace = files.some(
+    (file) => isKustomization(file) && get(file.documents[0], "namespace"),
+  );
+  return typeof written === "string" && !kustomizationSetsNamespace
+    ? written
+    : place.namespace?.text;
+}
+
+/** The fields of a PersistentVolume that do not say where its data is. */
+const fieldsWithoutLocation = [
+  "accessModes",
+  "capacity",
+  "claimRef",
+  "mountOptions",
+  "persistentVolumeReclaimPolicy",
+  "storageClassName",
+  "volumeAttributesClassName",
+];
+
+function describeRebinding(
+  { source, workload }: Disk,
+  comparison: Comparison,
+): Pick<FoundChange, "message" | "why"> | undefined {
+  const { before, after } = comparison;
+  const claim = `PersistentVolumeClaim ${source.text}`;
+  const namespace = otherNamespaceOf(claim, comparison) ?? otherNamespaceOf(workload, comparison);
+  if (namespace !== undefined)
+    return {
+      message: `the PVC ${source.text} moves to the namespace ${namespace}`,
+      why: "A PVC in another namespace is a new, empty one. The data stays in the old PVC, unless a tool prunes it.",
+    };
+  const [old, now] = [before, after].map((view) => bindingOf(view, claim));
+  const field = Object.keys({ ...old, ...now }).find(
+    (key) => old && now && !isSame(old[key], now[key]),
+  );
+  if (field !== undefined)
+    return {
+      message: `\`${field}\` of the PVC ${source.text} changes`,
+      why: "Kubernetes rejects this for a bound PVC. Deleting the PVC to force it gives the store other data.",
+    };
+  const volume = volumesOf(before, source.text, old?.volumeName).find(
+    (title) => after.others[title] && !isSame(backingOf(before, title), backingOf(after, title)),
+  );
+  return volume === undefined ? undefined : { message: `${volume} gets another backing store` };
+}
+
+/**
+ * Reports a pod that may move to another node while its data is in a `hostPath`, which is another folder on each node.
+ * The `hostPath` may also be that of a PersistentVolume without `nodeAffinity`.
+ */
+function describeNodeChange(
+  { kind, source, workload }: Disk,
+  { before, after }: Comparison,
+): Pick<FoundChange, "message" | "why"> | undefined {
+  const bound = bindingOf(before, `PersistentVolumeClaim ${source.text}`)?.volumeName;
+  const isOnNode =
+    kind === "folder" ||
+    volumesOf(before, source.text, bound)
+      .map((title) => backingOf(before, title))
+      .some(({ hostPath, nodeAffinity }) => hostPath && !nodeAffinity);
+  if (!isOnNode) return undefined;
+  const [old, now] = [before, after].map(({ workloads, neighbours }) => {
+    const own = [...workloads, ...neighbours].find(({ name }) => name === workload);
+    return own && nodeRulesIn(own.node?.value ?? own.definition, []).toSorted();
+  });
+  if (!old || !now || isSame(old, now)) return undefined;
+  return {
+    message: `the pod may move to another node, and ${source.text} is a folder of its node`,
+    why: "The data stays on the old node, and the same folder on another node is empty.",
+  };
+}
+
+function nodeRulesIn(value: unknown, path: readonly string[]): readonly string[] {
+  if (typeof value !== "object") return selectsNode(path) ? [`${path.join(".")}=${value}`] : [];
+  return Object.entries(value ?? {}).flatMap(([key, one]) => nodeRulesIn(one, [...path, key]));
+}
+
+/** What selects the volume of a PVC. Undefined if the files do not have the PVC. */
+function bindingOf({ others }: View, claim: string): Fields | undefined {
+  if (others[claim] === undefined) return undefined;
+  const { volumeName, selector, dataSource, dataSourceRef } = specOf(others[claim]);
+  return { volumeName: volumeName || undefined, selector, dataSource, dataSourceRef };
+}
+
+/** The titles of the PersistentVolumes in the files to which the PVC may be bound. */
+function volumesOf({ others }: View, claim: string, volumeName: unknown): readonly string[] {
+  const all = Object.keys(others).filter((title) => title.startsWith("PersistentVolume "));
+  if (volumeName) return all.filter((title) => title === `PersistentVolume ${volumeName}`);
+  const storageClass = specOf(others[`PersistentVolumeClaim ${claim}`]).storageClassName;
+  return all.filter((title) => {
+    const { claimRef, storageClassName } = specOf(others[title]);
+    if (claimRef)
+      return String(fieldsOf(claimRef).name).replace(/-\d+$/, "") === claim.replace(/-\d+$/, "");
+    return storageClass !== undefined && storageClass === storageClassName;
+  });
+}
+
+function backingOf({ others }: View, title: string): Fields {
+  const entries = Object.entries(specOf(others[title]));
+  return Object.fromEntries(entries.filter(([key]) => !fieldsWithoutLocation.includes(key)));
+}
+
+function specOf(object: unknown): Fields {
+  return fieldsOf(fieldsOf(object).spec);
+}

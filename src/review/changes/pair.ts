@@ -1,0 +1,99 @@
+/**
+ * Builds the `Comparison` that each check in kinds/ gets: what the old and the new files of one cluster deploy (their
+ * views), and which components and stores differ. The stores hold Milvus' metadata, objects and message queue.
+ */
+import { textAt } from "../../compiler/read/node.ts";
+import { currentText } from "../../compiler/read/value.ts";
+import { type Place, type Store, unreadClausesOf, type View } from "../../compiler/read/view.ts";
+import { type ComponentChange, compareComponents } from "./components.ts";
+import { isGrown, isSameResolved, isSameStore } from "./stores.ts";
+
+export interface ClusterView extends View {
+  readonly cluster: string;
+  /** Subfolder of the output folder, such as `dev/compose/`. Relative data folders start at the output folder. */
+  readonly folder: string;
+  /** The files beside the deployment that Compose reads too, such as `.env`. */
+  readonly companions?: readonly string[];
+  /** The Compose file that includes this deployment, and so names its project. */
+  readonly includer?: string | undefined;
+  /** Reads the Compose projects in the folders around the files. */
+  readonly projects?: (() => readonly View[]) | undefined;
+  /** Set if there is no `.env` here. The machine that runs the cluster may have one. */
+  readonly missingEnv?: MissingEnv | undefined;
+}
+
+export interface MissingEnv {
+  /** The variables that a template such as `.env.example` sets. */
+  readonly expected: readonly string[];
+  /** Whether Git ignores `.env`, so that no checkout has it. */
+  readonly isIgnored: boolean;
+}
+
+export interface Comparison {
+  readonly before: ClusterView;
+  readonly after: ClusterView;
+  /** Whether the target, project, namespace or release changed. The new files then leave the running cluster alone. */
+  readonly isOtherInstallation: boolean;
+  /** The components whose containers change. */
+  readonly components: readonly ComponentChange[];
+  /** The stores that get another product, address, number of members or name. */
+  readonly changedStores: readonly StoreChange[];
+  /** The stores that keep their product, address and names. Their disks may change, and a chart may add members. */
+  readonly kept: readonly StoreChange[];
+  /** The stores of which one side could not be read. */
+  readonly unknown: readonly StoreChange[];
+}
+
+export interface StoreChange {
+  readonly kind: Store["kind"];
+  readonly before: Store;
+  readonly after: Store;
+}
+
+export const placeNames = ["project", "release", "namespace"] as const satisfies (keyof Place)[];
+
+/** `harmlessUnread` lists the parts that could not be read, but move no data. They do not make a store `unknown`. */
+export function comparisonOf(
+  before: ClusterView,
+  after: ClusterView,
+  harmlessUnread: readonly string[] = [],
+): Comparison {
+  const isOtherInstallation =
+    before.target !== after.target ||
+    placeNames.some((name) => !isSameResolved(before.place[name], after.place[name]));
+  const all = before.stores.flatMap((old) => {
+    const now = after.stores.find(({ kind }) => kind === old.kind);
+    return now === undefined ? [] : { kind: old.kind, before: old, after: now };
+  });
+  const unknown = all.filter((one) =>
+    [one.before, one.after].flatMap(unreadClausesOf).some((why) => !harmlessUnread.includes(why)),
+  );
+  const read = all.filter((one) => !unknown.includes(one));
+  const kept = read.filter(
+    (one) =>
+      isSameStore(one.before, one.after, before, after) ||
+      isGrown(one.before, one.after, before, after),
+  );
+  return {
+    before,
+    after,
+    isOtherInstallation,
+    components: isOtherInstallation ? [] : compareComponents(before, after),
+    changedStores: read.filter((one) => !kept.includes(one)),
+    kept,
+    unknown,
+  };
+}
+
+/** Whether the files include `data-check`, which keeps Milvus from starting if its data location has changed. */
+export function checksData({ workloads, others }: View): boolean {
+  const names = [...workloads.map(({ name }) => name), ...Object.keys(others)];
+  return names.some((name) => /^(?:ConfigMap )?data-check/.test(name));
+}
+
+/** The `name` of a Compose file, if Compose ignores it because a project with another name includes the file. */
+export function overriddenProjectName({ root, place, includer }: ClusterView): string | undefined {
+  const written = textAt(root, "name");
+  const isOther = written !== currentText(place.project) && !written?.includes("$");
+  return includer !== undefined && isOther ? written : undefined;
+}

@@ -1,0 +1,41 @@
+/** What a job on Compose tells the shell functions of this folder, and the lock for commands without them. */
+
+import { shellWord } from "../../../base/text/shell.ts";
+import { readStamp } from "../../../compiler/emit/stamp.ts";
+import { currentText } from "../../../compiler/read/value.ts";
+import type { View } from "../../../compiler/read/view.ts";
+import { type Commands, refuse } from "../../changes/shell.ts";
+
+/** Returns the variables that the shell functions read: the image for helper containers, and Milvus' service. */
+export function projectVariables({ workloads }: View): { helper_image: string; milvus: string } {
+  const roles = workloads.filter(({ product }) => product === "milvus");
+  const serving =
+    roles.find(({ component }) => component === "standalone" || component === "proxy") ?? roles[0];
+  return { helper_image: currentText(serving?.image), milvus: serving?.name ?? "" };
+}
+
+/** The hash in the header of compose.yaml, by which a script knows the file that it was written for. */
+export function mainFileHash({ files }: View): string {
+  return readStamp(files[0]?.source.text ?? "")?.hash ?? "";
+}
+
+export function assignments(variables: Readonly<Record<string, string>>): Commands {
+  return Object.entries(variables).map(([name, value]) => `${name}=${shellWord(value)}`);
+}
+
+/**
+ * Returns a short form of lock.sh, for commands that the user pastes and that delete no data. The lock is a container
+ * with a fixed name, and is removed when the subshell of the commands ends.
+ */
+export function pastedLock(projectName: string, image: string, job: string): Commands {
+  const [name, container] = [shellWord(projectName), shellWord(`${projectName}-milvusc-lock`)];
+  const holder = '--label milvusc.holder="$(id -un)@$(uname -n)"';
+  return [
+    `lock=$(! docker ps -aq --filter label=milvusc.unfinished=${name} | grep -q . &&`,
+    `  docker create --name ${container} \\`,
+    `  --label milvusc.lock=${name} --label milvusc.job=${job} ${holder} \\`,
+    `  --label milvusc.since="$(date -u +%FT%TZ)" --entrypoint true ${shellWord(image)} marker) ||`,
+    `  ${refuse("The project could not be locked. milvusc doctor says which job has it.")}`,
+    `trap 'docker rm -v "$lock" >/dev/null' EXIT; trap 'exit 1' HUP INT TERM`,
+  ];
+}

@@ -1,0 +1,188 @@
+/**
+ * Chooses the "procedure" for a change that moves data: the commands or instructions with which the user makes the
+ * change and loses nothing. The data is copied if the platform can do that. Otherwise the user is told to split the
+ * change in two, or to restore a backup into a new cluster.
+ */
+
+import { pathWord } from "../../../base/text/shell.ts";
+import { currentText } from "../../../compiler/read/value.ts";
+import { unusedDisks } from "../kinds/data.ts";
+import { seriesUpgrade } from "../kinds/versions.ts";
+import { type Comparison, checksData, overriddenProjectName } from "../pair.ts";
+import type { Platform, ProcedureObstacle } from "../platform.ts";
+import type { Rebuild } from "../shell.ts";
+import type { Step } from "../step.ts";
+import { isResized, isSameResolved, shownStore } from "../stores.ts";
+import { queueSwitch } from "./queue-switch.ts";
+
+/** One procedure covers all stores, because Milvus must not start until all data has moved. */
+export function procedureFor(
+  comparison: Comparison,
+  rebuild: Rebuild,
+  platform: Platform,
+  oldPlatform: Platform = platform,
+): Step {
+  const { before, after, changedStores, isOtherInstallation } = comparison;
+  const upgrade = seriesUpgrade(comparison);
+  if (upgrade && changedStores.some(({ kind }) => kind === "queue"))
+    return upgradeFirst(upgrade, rebuild);
+  const switching = queueSwitch(comparison, platform);
+  if (switching !== undefined) return switching;
+  const move = moveFor(comparison, rebuild, platform, oldPlatform);
+  const procedure = isStep(move)
+    ? move
+    : (mirrorInstructions(comparison) ?? backupInstructions(comparison, move));
+  const dataCheckRefuses =
+    changedStores.length > 0 && !isOtherInstallation && checksData(before) && checksData(after);
+  const accept = dataCheckRefuses ? platform.forget?.(after) : undefined;
+  return accept === undefined ? procedure : { ...procedure, accept };
+}
+
+/** The step that copies the data, within `platform` or from `oldPlatform` to it, or the reason why none can. */
+export function moveFor(
+  comparison: Comparison,
+  rebuild: Rebuild,
+  platform: Platform,
+  oldPlatform: Platform = platform,
+): Step | ProcedureObstacle {
+  const { before, after, unknown } = comparison;
+  if (unknown.length > 0) return { reason: "the files do not show where all of it is" };
+  // A store with `disk off` loses its data when the procedure replaces its containers.
+  const diskless = [...before.stores, ...after.stores].find(({ disks }) =>
+    disks.some(({ kind }) => kind === "none"),
+  );
+  if (diskless) return { reason: `${diskless.product} has no disk` };
+  const source = oldPlatform.source?.(before);
+  const move =
+    before.target === after.target
+      ? platform.move?.(comparison, rebuild)
+      : source && platform.adopt?.(comparison, source, rebuild);
+  if (move === undefined)
+    return { reason: `there is no script from ${oldPlatform.name} to ${platform.name}` };
+  return isStep(move) ? (editsBeforeCopy(comparison) ?? move) : move;
+}
+
+export function isStep(move: Step | ProcedureObstacle): move is Step {
+  return !("reason" in move);
+}
+
+/** Sends the user to `milvusc upgrade`, which keeps the old queue although the new Milvus has another default. */
+function upgradeFirst([old, now]: readonly [string, string], { files }: Rebuild): Step {
+  return {
+    title: "An upgrade must keep the queue. Let milvusc plan it:",
+    commands: [
+      `# 1. Undo the change, so that the program has \`milvus ${old}\` again.`,
+      "# 2. Get the steps, and the rollback:",
+      `milvusc upgrade ${files.map(pathWord).join(" ")} --to ${now}`,
+    ],
+  };
+}
+
+/** What the user must do first, because the copy would be useless otherwise. Undefined if there is nothing. */
+function editsBeforeCopy({ before, after, kept }: Comparison): Step | undefined {
+  if (overriddenProjectName(before) !== undefined)
+    return inSteps(
+      `${before.includer} names the project, and the commands would work on another one.`,
+      [
+        `Undo the change, and build with \`target compose { project "${currentText(before.place.project)}" }\`.`,
+        "Make the change that you want.",
+      ],
+    );
+  if (!isSameResolved(before.milvus, after.milvus))
+    return inSteps("An upgrade needs its own rollback.", [
+      `Move the data with \`milvus ${before.milvus.text}\`.`,
+      "Change the version, and run `milvusc apply --upgrade copy`.",
+    ]);
+  const store = kept.find(
+    (one) => !isSameResolved(one.before.identity, one.after.identity),
+  )?.before;
+  return (
+    store && {
+      title: `${store.product} would refuse its data under another cluster name:`,
+      commands: [
+        `# 1. Keep its first name: \`storage ${store.product}(${store.members}) { cluster-name ${before.cluster} }\`.`,
+        "# 2. Build again. If data must still move, milvusc then prints the commands.",
+      ],
+    }
+  );
+}
+
+export function inSteps(why: string, steps: readonly string[]): Step {
+  return {
+    title: `${why} Make this change in two steps, and run the commands that milvusc prints for each:`,
+    commands: steps.map((step, index) => `# ${index + 1}. ${step}`),
+  };
+}
+
+/**
+ * How to copy the objects to another server or bucket, if nothing else moves. The prefix must stay, because Milvus'
+ * metadata has it in the path of each object.
+ */
+function mirrorInstructions({
+  changedStores,
+  kept,
+  unknown,
+  isOtherInstallation,
+}: Comparison): Step | undefined {
+  const [store, ...more] = [...changedStores, ...unknown];
+  if (store?.kind !== "objects" || more.length > 0 || isOtherInstallation) return undefined;
+  const { before, after } = store;
+  const isReachable = after.placement === "external" && before.placement !== "inside";
+  const isOnlyChange = unknown.length === 0 && kept.flatMap(unusedDisks).length === 0;
+  if (!isReachable || !isOnlyChange || !isSameResolved(before.names.prefix, after.names.prefix))
+    return undefined;
+  return {
+    title: "Only the objects move. Copy them yourself, while Milvus is stopped:",
+    commands: [
+      "# 1. Stop Milvus, and leave its stores running.",
+      `# 2. Copy all of ${shownStore(before, after)} to ${shownStore(after, before)}.`,
+      "#    `milvusc explain moving-data` shows how, with `mc mirror`.",
+      '# 3. Write `allow data-left-behind "the objects are copied"` into the cluster, and build again.',
+      "# 4. If the build prints a command for data that you have copied, run it. Then apply the new files.",
+    ],
+  };
+}
+
+/**
+ * The commands after which the emitted data check lets Milvus start with other stores than it has recorded. The command
+ * that gives up data comes last.
+ */
+export function consentsFor(
+  { after, changedStores }: Comparison,
+  platform: Platform,
+): readonly Step[] {
+  const accept = changedStores.length > 0 ? platform.forget?.(after) : undefined;
+  const afresh = platform.allowEmptyStart?.(after);
+  const copied =
+    "The data check refuses other stores. If you have copied the data, let it compare the new ones:";
+  const empty =
+    "To start empty, run this instead. If one store still has the old data, the data check refuses the start, " +
+    "and its log names the next step:";
+  return [
+    ...(accept === undefined ? [] : [{ title: copied, commands: [accept] }]),
+    ...(afresh === undefined ? [] : [{ title: empty, commands: [afresh] }]),
+  ];
+}
+
+function backupInstructions(
+  { before, after, changedStores }: Comparison,
+  declined: ProcedureObstacle,
+): Step {
+  const { cluster } = before;
+  const resized = changedStores.find((one) =>
+    isResized(one.before, one.after, before, after),
+  )?.after;
+  const why = resized
+    ? `There is no safe way to change the replicas of a chart's ${resized.product} in place.`
+    : `This data cannot be copied directly, because ${declined.reason}.`;
+  const page =
+    before.target === after.target && before.mode === after.mode ? "backups" : "moving-data";
+  return {
+    title: `${why} Move the collections into a new cluster with a backup:`,
+    commands: [
+      `# 1. Undo the change. If ${cluster} has no backup \`to s3\`, add and apply one: \`milvusc explain backup\`.`,
+      "# 2. Stop all writes, and make a backup.",
+      `# 3. Restore it into a new cluster that has your change. \`milvusc explain ${page}\` has the steps.`,
+    ],
+  };
+}

@@ -1,0 +1,211 @@
+/**
+ * Judges the edits of an object with which Flux or Argo CD (the "tool") deploys Milvus, such as a HelmRelease or an
+ * Application. The Helm values are compared elsewhere. This file covers the other fields, such as the destination or
+ * the pruning, and lists each edited field whose effect is unknown.
+ */
+
+import { uniqueBy } from "../../../base/text/lists.ts";
+import type { Span } from "../../../base/text/source.ts";
+import { isSame } from "../../../compiler/read/fields.ts";
+import {
+  bodyOf,
+  cascadeOf,
+  isArgo,
+  kindOf,
+  pruningOf,
+  serverOf,
+  syncOptionOf,
+  type ToolObject,
+} from "../../../compiler/read/kubernetes/tool-object.ts";
+import {
+  entriesAt,
+  flagAt,
+  get,
+  itemsAt,
+  spanOfNode,
+  textAt,
+  type YamlNode,
+} from "../../../compiler/read/node.ts";
+import { changeOf } from "../compare.ts";
+import type { Change, FoundChange } from "../kind.ts";
+import { unknownData } from "../kinds/data.ts";
+import { unprotectedClaims } from "../kinds/deletions.ts";
+import { replacedObjects } from "../kinds/releases.ts";
+import { type DeployedKind, isSection, ruleOfField } from "./fields.ts";
+
+export interface ObjectEdits {
+  readonly changes: readonly Change[];
+  readonly warnings: readonly string[];
+  /** The fields whose effect is not known. A removed field is located at the start of the new object. */
+  readonly unexplained: readonly { readonly key: string; readonly at: Span }[];
+}
+
+/** Compares two versions of one object. */
+export function editsOfObject(
+  before: ToolObject,
+  after: ToolObject,
+  deploys: DeployedKind,
+): ObjectEdits {
+  const kind = kindOf(after);
+  const start = get(after.node, "kind")?.at ?? after.node.at;
+  const changes = [...changeOfServer(before, after), ...newlyEnabledDeletions(before, after)];
+  // Another kind of object does not take over what the old one has installed, so the effect is unknown.
+  if (kind !== kindOf(before))
+    return { changes, warnings: [], unexplained: [{ key: "kind", at: start }] };
+  const [old, now] = [fieldsOfObject(before), fieldsOfObject(after)];
+  const edits = [...new Set([...now.keys(), ...old.keys()])]
+    .filter((key) => !isSame(old.get(key)?.value, now.get(key)?.value))
+    .map((key) => ({ key, node: now.get(key), rule: ruleOfField(kind, key, deploys) }));
+  const warnings = edits.flatMap(({ rule }) =>
+    rule?.verdict === "warning" ? `\`${rule.path}\` of the ${kind} changes: ${rule.reason}` : [],
+  );
+  const unexplained = edits
+    .filter(({ rule }) => rule === undefined || rule.verdict === "unexplained")
+    .map(({ key, node }) => ({ key, at: node ? (node.keyAt ?? node.at) : start }));
+  return { changes, warnings: [...new Set(warnings)], unexplained };
+}
+
+/**
+ * The values of an object by their dotted paths. A list counts as one value, but each item of `syncOptions` gets its
+ * own path. The source that has Milvus gets the path `source`, even if it is an item of `sources`.
+ */
+function fieldsOfObject(object: ToolObject): ReadonlyMap<string, YamlNode> {
+  const spec = get(bodyOf(object), "spec");
+  const sources = isArgo(object) ? itemsAt(spec, "sources") : [];
+  const own = object.source ?? sources.find((source) => get(source, "path"));
+  const leavesAt = (path: string, node: YamlNode): (readonly [string, YamlNode])[] => {
+    // Argo CD ignores `source` if there are `sources`.
+    if (node.value === null || (sources.length > 0 && node === get(spec, "source"))) return [];
+    if (node.items === sources)
+      return sources.flatMap((source) =>
+        source === own ? leavesAt(path.slice(0, -1), source) : otherSource(path, source),
+      );
+    if (node.items && path.endsWith(".syncOptions"))
+      return node.items.map((option) => [`${path}.${textAt(option)?.split("=")[0]}`, option]);
+    if (node.items?.length === 0) return [];
+    const entries = entriesAt(node);
+    if (entries.length === 0)
+      return node.fields && isSection(kindOf(object), path) ? [] : [[path, node]];
+    return entries.flatMap(([key, one]) => leavesAt(`${path}.${key}`, one));
+  };
+  return new Map(entriesAt(object.node).flatMap(([key, node]) => leavesAt(key, node)));
+}
+
+/**
+ * The entry for a further source of an Application. Another chart is a separate release, and is left out. A repository
+ * counts, because it may have values or objects for Milvus.
+ */
+function otherSource(path: string, source: YamlNode): (readonly [string, YamlNode])[] {
+  if (get(source, "chart")) return [];
+  return [[`${path}.${textAt(source, "ref") ?? textAt(source, "path")}`, source]];
+}
+
+function changeOfServer(before: ToolObject, after: ToolObject): readonly Change[] {
+  const [from, to] = [serverOf(before), serverOf(after)];
+  if (from === to) return [];
+  const field = get(bodyOf(after), "spec", isArgo(after) ? "destination" : "kubeConfig");
+  const found = {
+    object: "all data",
+    message: `the release moves from the Kubernetes cluster ${from} to ${to}`,
+    why: "Its PVCs stay in the old cluster, so Milvus would start without the data that is in them.",
+    help: "Keep the cluster, or move the data first.",
+    at: field && spanOfNode(field),
+    causes: [],
+  };
+  return [changeOf(unknownData, found)];
+}
+
+/** A setting that lets the tool delete something. `settingOf` returns undefined if the setting is not in effect. */
+interface Deletion {
+  readonly settingOf: (object: ToolObject) => YamlNode | undefined;
+  readonly message: string;
+}
+
+const deletions: readonly Deletion[] = [
+  { settingOf: pruningOf, message: "a PVC that leaves the files is now pruned" },
+  { settingOf: cascadeOf, message: "deleting it now deletes all that it has deployed" },
+  {
+    settingOf: (object) => {
+      const automated = get(bodyOf(object), "spec", "syncPolicy", "automated");
+      return flagAt(automated, "allowEmpty") ? get(automated, "allowEmpty") : undefined;
+    },
+    message: "`allowEmpty` lets Argo CD prune all its objects",
+  },
+  {
+    settingOf: ({ node }) => {
+      const policy = get(node, "spec", "deletionPolicy");
+      const name = textAt(policy) ?? "MirrorPrune";
+      if (name === "MirrorPrune")
+        return flagAt(node, "spec", "prune") ? get(node, "spec", "prune") : undefined;
+      return name === "Orphan" ? undefined : policy;
+    },
+    message: "deleting it now deletes all that it has deployed",
+  },
+  {
+    settingOf: (object) => {
+      const metadata = get(bodyOf(object), "spec", "syncPolicy", "managedNamespaceMetadata");
+      if (/Delete=(?:false|confirm)/.test(syncOptionsIn(metadata))) return undefined;
+      return (
+        get(metadata, "annotations", "argocd.argoproj.io/tracking-id") ??
+        get(metadata, "labels", "app.kubernetes.io/instance")
+      );
+    },
+    message: "`managedNamespaceMetadata` lets Argo CD delete the namespace with all its PVCs",
+  },
+  {
+    settingOf: ({ node }) => {
+      const policy = get(node, "spec", "syncPolicy", "applicationsSync");
+      return /^create-(?:only|update)$/.test(textAt(policy) ?? "") ? undefined : (policy ?? node);
+    },
+    message: "`applicationsSync` now lets it delete Applications",
+  },
+  ...["Prune", "Delete"].map((option) => ({
+    settingOf: (object: ToolObject) => {
+      const metadata = get(bodyOf(object), "metadata");
+      return new RegExp(`${option}=(?:false|confirm)`).test(syncOptionsIn(metadata))
+        ? undefined
+        : (metadata ?? object.node);
+    },
+    message: "without Prune=false and Delete=false in its `sync-options`, a parent may delete it",
+  })),
+  {
+    settingOf: ({ node }) => {
+      const isPruningDisabled = ["labels", "annotations"].some(
+        (map) => textAt(node, "metadata", map, "kustomize.toolkit.fluxcd.io/prune") === "disabled",
+      );
+      return isPruningDisabled ? undefined : node;
+    },
+    message: "without `prune: disabled`, a parent may delete it",
+  },
+];
+
+function syncOptionsIn(metadata: YamlNode | undefined): string {
+  return textAt(metadata, "annotations", "argocd.argoproj.io/sync-options") ?? "";
+}
+
+function newlyEnabledDeletions(before: ToolObject, after: ToolObject): readonly Change[] {
+  const object = `${kindOf(after)} ${textAt(after.node, "metadata", "name") ?? ""}`.trim();
+  const enabled = deletions.flatMap(({ settingOf, message }) => {
+    const setting = settingOf(after);
+    return setting && !settingOf(before) ? { message, at: setting.at } : [];
+  });
+  // A removed option is reported even without automatic pruning, because it also protected against a manual sync.
+  const dropped = ["Prune=false", "Delete=false"]
+    .filter((option) => hasOption(before, option) && !hasOption(after, option))
+    .map((option) => ({ message: `the sync option ${option} is removed`, at: undefined }));
+  const all: readonly Pick<FoundChange, "message" | "at">[] =
+    enabled.length > 0 ? enabled : dropped;
+  const later = uniqueBy(all, ({ message }) => message).map((found) =>
+    changeOf(unprotectedClaims, { object, ...found, causes: [] }),
+  );
+  const isForced = (one: ToolObject) =>
+    hasOption(one, "Force=true") && hasOption(one, "Replace=true");
+  if (!isForced(after) || isForced(before)) return later;
+  const at = syncOptionOf(after, /^Force=true$/)?.at;
+  const message = "the sync options Force=true and Replace=true are both set";
+  return [changeOf(replacedObjects, { object: "all data", message, at, causes: [] }), ...later];
+}
+
+function hasOption(object: ToolObject, option: string): boolean {
+  return syncOptionOf(object, new RegExp(`^${option}$`)) !== undefined;
+}

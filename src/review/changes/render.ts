@@ -1,0 +1,245 @@
+/**
+ * Renders the result of `diff` as terminal text, JSON or Markdown. Each `Difference` is one cluster and target, and
+ * gets a heading. Its changes are grouped by rank, which says how bad they are.
+ */
+
+import { type PrettyStyle, paint, type Tone, wrap } from "../../base/diagnostics/render/style.ts";
+import { rangeOf } from "../../base/text/lines.ts";
+import { counted, groupBy, listed } from "../../base/text/lists.ts";
+import { escaped, fenced } from "../../base/text/markdown.ts";
+import { unexplainedCode } from "./diagnostics.ts";
+import type { Difference } from "./difference.ts";
+import { type Change, type Rank, ranks } from "./kind.ts";
+import { removalSteps } from "./procedures/removal.ts";
+import type { ReportedDifference, ReportedFile } from "./reported.ts";
+import type { Step } from "./step.ts";
+
+export const titles: Readonly<Record<Rank, string>> = {
+  nothing: "nothing changes",
+  restart: "rolling restart",
+  outage: "outage",
+  refused: "refused",
+  data: "data at risk",
+};
+const tones: Readonly<Record<Rank, Tone>> = {
+  nothing: "fix",
+  restart: "fix",
+  outage: "warning",
+  refused: "warning",
+  data: "error",
+};
+
+/** The title of the rank `restart` if no container is replaced, as for a new Service or a further replica. */
+export const titleWithoutRestart = "no interruption";
+
+/** Returns the heading for those of the changes that have this rank. */
+export function nameRank(rank: Rank, changes: readonly Change[]): string {
+  const restarts = changes.some((change) => change.rank === rank && change.replacesContainers);
+  return rank === "restart" && !restarts ? titleWithoutRestart : titles[rank];
+}
+
+function stepsOf({ procedure, removal }: Difference): readonly Step[] {
+  return [...(procedure ? [procedure] : []), ...(removal ? removalSteps(removal) : [])];
+}
+
+/** The title if no change was found. It says "nothing changes" only if each changed file was compared or unrelated. */
+export function titleOfUnchanged(files: readonly ReportedFile[]): string {
+  const areAllFilesAccountedFor = files.every(
+    (file) => file.class === "compared" || file.class === "unrelated",
+  );
+  if (areAllFilesAccountedFor) return titles.nothing;
+  const count = notFollowedClause(files);
+  return count === undefined ? "no change found" : `no change to Milvus found; ${count}`;
+}
+
+/**
+ * Counts the changed files whose effect was not traced: "2 files not followed". The first link or submodule is named,
+ * because it can stand for many files.
+ */
+export function notFollowedClause(files: readonly ReportedFile[]): string | undefined {
+  const all = files.filter((file) => file.class === "not-followed");
+  const named = all.find(({ kind }) => kind !== undefined);
+  const example = named ? ` (${all.length > 1 ? "with " : ""}${named.kind} ${named.path})` : "";
+  return all.length === 0 ? undefined : `${counted(all.length, "file")} not followed${example}`;
+}
+
+/** What the heading says in place of the rank. `unchanged` is the result of `titleOfUnchanged`. */
+export function noteOf({ rank, changes }: Difference, unchanged: string): string | undefined {
+  if (rank === "nothing") return unchanged;
+  const isAccepted =
+    rank === "data" && changes.every((one) => one.rank !== "data" || one.allowed !== undefined);
+  return isAccepted ? `${titles.data}, accepted` : undefined;
+}
+
+/**
+ * The line that says how to accept a risk to data. It is not shown for shared data, which no copy makes safe, or for an
+ * edit with an unknown effect, which needs another `allow`.
+ */
+export function acceptanceLine(all: readonly Difference[]): readonly string[] {
+  const needsAcceptance = ({ rank, allowed, code }: Change) =>
+    rank === "data" && allowed === undefined && ![unexplainedCode, "shared-data"].includes(code);
+  return all.some(({ changes }) => changes.some(needsAcceptance))
+    ? [
+        "If you have copied the data or do not need it, accept the change: " +
+          "see `milvusc explain data-left-behind`.",
+      ]
+    : [];
+}
+
+const mostNames = 10;
+
+function abridged(names: readonly string[], most: number): readonly string[] {
+  return names.length > most ? [...names.slice(0, most), `${names.length - most} more`] : names;
+}
+
+/** One line that lists the changed files which a deployment may use, but which were not compared. */
+export function perhapsInputsLine(files: readonly ReportedFile[]): readonly string[] {
+  const names = files.filter((file) => file.class === "perhaps-input").map(({ path }) => path);
+  const all = listed(abridged(names, mostNames));
+  return names.length === 0 ? [] : [`changed, but not compared: ${all}`];
+}
+
+/** Splits the deployments of a repository into those with something to report, and one line that counts the others. */
+export function withoutUnchanged(
+  all: readonly Difference[],
+  title: string,
+): {
+  readonly shown: readonly Difference[];
+  readonly rest?: string;
+} {
+  const hasNothingToReport = ({ changes, warnings, unread = [], note }: Difference) => {
+    // A note says that the cluster is new or gone, unless it says why it was not read.
+    if (changes.length > 0 || (note !== undefined && unread.length === 0)) return false;
+    return warnings.every((warning) => unread.includes(warning));
+  };
+  const [quiet, shown] = [
+    all.filter(hasNothingToReport),
+    all.filter((one) => !hasNothingToReport(one)),
+  ];
+  if (all.length < 2 || quiet.length === 0) return { shown: all };
+  const partial = quiet.flatMap(({ cluster, unread = [] }) => (unread.length > 0 ? cluster : []));
+  const count = counted(quiet.length, shown.length > 0 ? "other deployment" : "deployment");
+  const limit =
+    partial.length > 0 ? `; not fully read: ${abridged([...new Set(partial)], 3).join(", ")}` : "";
+  return { shown, rest: `${count}: ${title}${limit}` };
+}
+
+export function renderPretty(all: readonly Difference[], style: PrettyStyle): string {
+  return all.map((one) => prettyDifference(one, style)).join("\n");
+}
+
+function prettyDifference(one: Difference, style: PrettyStyle): string {
+  const { cluster, target, rank } = one;
+  const title = paint(style, tones[rank], one.note ?? nameRank(rank, one.changes));
+  const remarks = (text: string) =>
+    (style.columns === undefined ? [text] : wrap(text, Math.max(30, style.columns - 4))).map(
+      (line) => `    ${line}`,
+    );
+  const sections = byRank(one).flatMap(([level, lines]) => [
+    "",
+    paint(style, tones[level], nameRank(level, one.changes)),
+    ...lines.flatMap(({ text, place, remarks: all }) => [
+      `  ${text}${place === undefined ? "" : paint(style, "quiet", `  (${place})`)}`,
+      ...all.flatMap(remarks),
+    ]),
+  ]);
+  const steps = stepsOf(one).flatMap(({ title, commands }) => ["", title, "", ...commands]);
+  const warnings = one.warnings.map((text) => `${paint(style, "warning", "warning")}: ${text}`);
+  const heading = paint(style, "strong", `${cluster}, ${target}: `) + title;
+  return `${[heading, ...warnings, ...sections, ...steps].join("\n")}\n`;
+}
+
+/** Prints the changes as Markdown, for a comment in a pull request. */
+export function renderMarkdown(all: readonly Difference[]): string {
+  return all
+    .map((one) => {
+      const { cluster, target, rank } = one;
+      const sections = byRank(one).flatMap(([level, lines]) => [
+        `\n**${nameRank(level, one.changes)}**\n`,
+        ...lines.map(({ text, place, remarks }) =>
+          [
+            `* ${escaped(place === undefined ? text : `${text} (${place})`)}`,
+            ...remarks.map(withCode),
+          ].join("<br>"),
+        ),
+      ]);
+      const steps = stepsOf(one).flatMap(({ title, commands }) => [
+        `\n${withCode(title)}\n`,
+        ...fenced("sh", commands),
+      ]);
+      const warnings = one.warnings.map((text) => `\n**warning:** ${withCode(text)}`);
+      const heading = `### ${escaped(cluster)}, ${target}: ${withCode(one.note ?? nameRank(rank, one.changes))}`;
+      return `${[heading, ...warnings, ...sections, ...steps].join("\n")}\n`;
+    })
+    .join("\n");
+}
+
+/** Prints the changes as JSON, for scripts. New versions may only add keys. */
+export function renderJson(all: readonly Difference[], files?: readonly ReportedFile[]): string {
+  return `${JSON.stringify({ version: 1, differences: all.map(reportOf), files }, null, 2)}\n`;
+}
+
+export function reportOf(difference: Difference): ReportedDifference {
+  const { cluster, target, rank, note, removal, warnings } = difference;
+  const procedure = difference.procedure && reportedProcedure(difference.procedure);
+  const changes = difference.changes.map(
+    ({ code, rank, object, message, why, help, allowed, at }) => ({
+      code,
+      rank,
+      object,
+      message,
+      why,
+      help,
+      allowed,
+      ...(at === undefined ? {} : { file: at.source.name, range: rangeOf(at) }),
+    }),
+  );
+  return { cluster, target, rank, note, changes, procedure, removal, warnings };
+}
+
+function reportedProcedure({ title, commands, accept }: Step): ReportedDifference["procedure"] {
+  return { title, commands, ...(accept !== undefined && { accept }) };
+}
+
+interface ChangeLine {
+  readonly text: string;
+  readonly place: string | undefined;
+  readonly remarks: readonly string[];
+}
+
+/** Groups the output lines by rank, worst first. Objects with the same message share a line. */
+function byRank(one: Difference): readonly (readonly [Rank, readonly ChangeLine[]])[] {
+  return ranks.toReversed().flatMap((rank) => {
+    const own = one.changes.filter((change) => change.rank === rank);
+    const groups = groupBy(
+      own,
+      ({ code, message, help, allowed }) => `${code} ${message} ${help} ${allowed}`,
+    );
+    // A reason that several lines share is given once, after the last of them.
+    const lines = [...groups.values()].map((group, index, all) =>
+      lineOf(group, rank === "outage" && all[index + 1]?.[0]?.why === group[0]?.why),
+    );
+    return lines.length === 0 ? [] : [[rank, lines]];
+  });
+}
+
+function lineOf(group: readonly Change[], isExplainedBelow: boolean): ChangeLine {
+  const first = group[0] as Change;
+  const { at: span, allowed: reason } = first;
+  const { line, column } = span === undefined ? { line: 0, column: 0 } : rangeOf(span).start;
+  const explains = first.needsManualStep || (first.rank !== "restart" && !isExplainedBelow);
+  return {
+    text: `${[...new Set(group.map(({ object }) => object))].join(", ")}: ${first.message}`,
+    place: span === undefined ? undefined : `${span.source.name}:${line}:${column}`,
+    remarks:
+      reason === undefined
+        ? [...(explains ? [first.why] : []), ...(first.help === undefined ? [] : [first.help])]
+        : [`Allowed: ${reason}`],
+  };
+}
+
+/** Escapes a sentence for Markdown. Code spans stay as they are, because Markdown does not interpret their text. */
+export function withCode(text: string): string {
+  const parts = text.split(/(?<=^| )(`[^`\r\n]+`)(?!`)/);
+  return parts.map((part, index) => (index % 2 === 0 ? escaped(part) : part)).join("");
+}

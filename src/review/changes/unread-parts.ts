@@ -1,0 +1,141 @@
+/**
+ * Some parts of a deployment cannot be read, such as a start script or a missing `env_file`. If the old and the new
+ * files have the same such part, it can move data only if its inputs change: commands, variables, mounts or settings.
+ * This file compares those inputs.
+ */
+
+import { productOf } from "../../compiler/catalog/products.ts";
+import { isSame } from "../../compiler/read/fields.ts";
+import { mountOf } from "../../compiler/read/paths.ts";
+import { currentText, resolvedOf, type Value } from "../../compiler/read/value.ts";
+import {
+  type UnreadReason,
+  unreadReasonsOf,
+  type View,
+  type Workload,
+} from "../../compiler/read/view.ts";
+import { configurationKeyOf, keyWeight } from "./harmless.ts";
+
+/** A view, and the text of a file by its path from the view's main file. */
+export interface ViewWithFiles {
+  readonly view: View;
+  read(path: string): string | undefined;
+}
+
+export function unreadOnBothSides(before: View, after: View): readonly UnreadReason[] {
+  const later = after.stores.flatMap(unreadReasonsOf);
+  return before.stores
+    .flatMap(unreadReasonsOf)
+    .filter((one) => later.some(({ why, cause }) => why === one.why && isSame(cause, one.cause)));
+}
+
+/** The unread parts that both sides have, if all their inputs stay the same. Otherwise none of them is harmless. */
+export function harmlessUnread(
+  before: ViewWithFiles,
+  after: ViewWithFiles,
+): readonly UnreadReason[] {
+  const reasons = unreadOnBothSides(before.view, after.view);
+  if (reasons.length === 0) return [];
+  return isSame(inputsOfUnreadParts(before, reasons), inputsOfUnreadParts(after, reasons))
+    ? reasons
+    : [];
+}
+
+/** All that the unread parts could use to find a store. Limits, ports, health checks and labels are not among it. */
+function inputsOfUnreadParts(
+  { view, read }: ViewWithFiles,
+  reasons: readonly UnreadReason[],
+): unknown {
+  const causes = reasons.flatMap(({ cause }) => cause ?? []);
+  const named = causes.flatMap(({ kind, subject, written }) =>
+    kind === "file" ? subject : stringsWithin(written),
+  );
+  const isScripted = ({ name }: Workload) =>
+    causes.some(({ kind, subject }) => kind === "script" && subject === name);
+  // An unread address may lead to any server in the files, and `volumes_from` to any service that it names.
+  const involved = [...view.workloads, ...view.neighbours].filter(
+    (one) => isServer(one) || named.some((text) => text.split(":")[0] === one.name),
+  );
+  const workloads = involved.map((one) => {
+    const isNeighbour = view.neighbours.includes(one);
+    const files = isScripted(one) || isNeighbour ? mountedFiles(one, view, read) : [];
+    const script = isScripted(one) ? JSON.stringify([one.command.map(currentText), files]) : "";
+    const variables = [...one.variables]
+      .filter(([name]) => mayLocateData(one, name) || script.includes(name))
+      .map(([name, { value }]) => [name, withServiceNames(value, view)]);
+    const inputs = {
+      command: one.command.map(writtenAndResolved),
+      variables: Object.fromEntries(variables),
+      mounts: one.mounts
+        .filter(({ isReadOnly, kind }) => kind === "file" || !isReadOnly)
+        .map(({ path, source, subPath, backing }) => [
+          path,
+          writtenAndResolved(source),
+          subPath,
+          backing,
+        ]),
+      hosts: one.hostsFile?.map(([host, address]) => [host, writtenAndResolved(address)]),
+      files,
+      // A neighbour is a service outside the cluster. No other check compares its image and its replicas.
+      ...(isNeighbour && { image: one.image?.text, count: one.count }),
+    };
+    return [one.name, inputs];
+  });
+  const settings = [...view.settings]
+    .filter(([, { key }]) => keyWeight(key.split(".")) === "unknown")
+    .map(([name, { value }]) => [name, withServiceNames(value, view)]);
+  return {
+    workloads: Object.fromEntries(workloads),
+    settings: Object.fromEntries(settings),
+    files: named.flatMap((path) => [path, `${path}/Dockerfile`].map(read)),
+  };
+}
+
+/**
+ * Whether an environment variable may decide where the data is. One that is set to Milvus' default counts too,
+ * because it overrides what the unread part says. Milvus reads only the variables that spell one of its keys.
+ */
+function mayLocateData({ product }: Workload, variable: string): boolean {
+  const isRead =
+    product !== "milvus" || variable === "MILVUSCONF" || configurationKeyOf(variable) !== undefined;
+  return isRead && keyWeight([variable]) === "unknown";
+}
+
+function isServer({ product, isTask }: Workload): boolean {
+  return product !== undefined && !isTask && productOf(product)?.kind !== "console";
+}
+
+function writtenAndResolved(value: Value): readonly unknown[] {
+  return [value.text, resolvedOf(value)];
+}
+
+/** An address may name a service by its container or an alias. All of these lead to the same server. */
+function withServiceNames(value: Value, { workloads }: View): readonly unknown[] {
+  const serviceOf = (host: string) => {
+    const [server, another] = workloads.filter(({ hosts }) => hosts.includes(host));
+    return server && !another ? server.name : host;
+  };
+  return [value.text, resolvedOf(value)].map((text) => text?.replace(/[\w.-]+(?=:\d)/g, serviceOf));
+}
+
+function stringsWithin(value: unknown): readonly string[] {
+  if (typeof value === "string") return [value];
+  return typeof value === "object" && value !== null
+    ? Object.values(value).flatMap(stringsWithin)
+    : [];
+}
+
+/** What is mounted as a single file, and the files of mounted folders that the command names. */
+function mountedFiles(
+  { mounts, command }: Workload,
+  { others }: View,
+  read: ViewWithFiles["read"],
+): readonly unknown[] {
+  const paths = command.flatMap((word) => currentText(word).match(/\/[\w./-]+/g) ?? []);
+  return [...mounts.map(({ path }) => path), ...paths].map((path) => {
+    const { mount, below } = mountOf(mounts, path) ?? {};
+    const source = currentText(mount?.source);
+    if (mount?.kind === "file") return others[source] ?? others.configs;
+    return mount?.kind === "folder" ? read(below ? `${source}/${below}` : source) : undefined;
+  });
+}

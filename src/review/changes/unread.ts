@@ -1,0 +1,160 @@
+/**
+ * Judges edits of hand-written deployments that cannot be read, or only in part. A "tool's release" is a Helm release
+ * that Argo CD, Flux, Helmfile or the like installs.
+ */
+
+import { uniqueBy } from "../../base/text/lists.ts";
+import { isSame } from "../../compiler/read/fields.ts";
+import type { FoundDeployment } from "../../compiler/read/find/found.ts";
+import { itemsAt, nodeOf, textAt, type YamlNode } from "../../compiler/read/node.ts";
+import type { View } from "../../compiler/read/view.ts";
+import { changeOf } from "./compare.ts";
+import { recordingLoader, type Snapshot } from "./files/snapshot.ts";
+import { keyWeight } from "./harmless.ts";
+import type { Change } from "./kind.ts";
+import { changedChart, chartChange } from "./kinds/costs.ts";
+import { unknownData } from "./kinds/data.ts";
+
+export function unknownChange(message: string): Change {
+  return changeOf(unknownData, { object: "all data", message, causes: [] });
+}
+
+/** Whether the user has edited nothing that belongs to this hand-written deployment. */
+export async function isUntouched(before: Snapshot, after: Snapshot): Promise<boolean> {
+  if (before.found === undefined || after.found === undefined) return false;
+  // The folder of a Compose file names its project, and holds its data.
+  const isMoved = before.baseFolder?.given.folder !== after.baseFolder?.given.folder;
+  if (isMoved && after.found.view?.place.project !== undefined) return false;
+  return isSame(
+    await writtenAboutDeployment(before, before.found),
+    await writtenAboutDeployment(after, after.found),
+  );
+}
+
+/** A value that changes with any edit of the deployment. Where possible, it omits an application in the same files. */
+async function writtenAboutDeployment(
+  snapshot: Snapshot,
+  found: FoundDeployment,
+): Promise<unknown> {
+  const { sources, release, view, diagnostics, state } = found;
+  const { fileBeside } = await import("../../compiler/read/find/charts.ts");
+  const { partsWithMilvus } = await import("../../compiler/read/find/deployments.ts");
+  const load = recordingLoader(snapshot, snapshot.baseFolder?.given.load);
+  const plain = (text: string) => text.replaceAll("\r\n", "\n");
+  const contentOf = (path: unknown) => {
+    const file = typeof path === "string" ? load?.(path, sources[0]) : undefined;
+    return file && "name" in file ? plain(file.text) : undefined;
+  };
+  if (release?.installation) {
+    const { node, place, layers } = release.installation;
+    return [node.value, place, layers.map(contentOf)];
+  }
+  if (state === "hidden" && view) {
+    const causes = partsWithMilvus(view).map(({ cause }) => cause);
+    const named = JSON.stringify(causes).match(/[^"]+\.ya?ml(?=")/g) ?? [];
+    const services = view.neighbours.filter(({ image, product }) => product || !image);
+    const place = Object.values(view.place).map(({ text }) => text);
+    return [causes, named.map(contentOf), services.map(({ definition }) => definition), place];
+  }
+  const all = [...sources, ...diagnostics.map(({ primary }) => primary.source)];
+  const chart = fileBeside(sources[0], "Chart.yaml", load)?.documents[0];
+  const dependency = itemsAt(chart, "dependencies").find((one) => textAt(one, "name") === "milvus");
+  return [all.map(({ text }) => plain(text)), dependency?.value];
+}
+
+/** The names of the sources of Helm values, such as a Secret, that a tool's release uses and that were not read. */
+export function unreadValuesOf({ found }: Snapshot): readonly string[] {
+  return Object.keys(found?.whole?.unread ?? {});
+}
+
+/** Finds the edits of a tool's release that may put data at risk, although the values that were read show no risk. */
+export async function risksOfRelease(
+  [before, old]: readonly [Snapshot, View],
+  [after, now]: readonly [Snapshot, View],
+): Promise<readonly Change[]> {
+  const [earlier, later] = [
+    before.found?.release?.installation,
+    after.found?.release?.installation,
+  ];
+  const [from, to] = [earlier?.place.server, later?.place.server];
+  // If both sides are objects of Argo CD or Flux, releases/effects.ts compares their Kubernetes clusters.
+  if (from && to && from !== to && !(earlier?.object && later?.object))
+    return [unknownChange(`the release moves from the Kubernetes cluster ${from} to ${to}`)];
+  const names = [...new Set([...unreadValuesOf(before), ...unreadValuesOf(after)])];
+  const edited: string[] = [];
+  for (const name of names) {
+    const [was, is] = [before, after].map(({ found }) =>
+      nodeOf({ unread: found?.whole?.unread[name] ?? [] }, now.root.at),
+    );
+    const paths = await editedPaths(was, is);
+    if (paths.some((path) => keyWeight(path) !== "silent")) edited.push(name);
+  }
+  if (edited.length > 0) return [unknownChange(`${edited.join(", ")} changed, and cannot be read`)];
+  const [oldChart, newChart] = [
+    writtenChartVersion([before, old]),
+    writtenChartVersion([after, now]),
+  ];
+  const isVersionUnknown = [old, now].some(({ milvus }) => milvus.kind === "unknown");
+  if (
+    isVersionUnknown &&
+    oldChart &&
+    newChart &&
+    oldChart !== newChart &&
+    !hasImageTag(old) &&
+    !hasImageTag(now)
+  )
+    return [unknownChange(`chart ${oldChart} becomes ${newChart}, whose Milvus is not known`)];
+  if (names.length === 0) return [];
+  // An edited key may seem to have no effect only because the unread values turn its section on. Images are left out,
+  // because they are compared either way.
+  const keys = (await editedPaths(old.root, now.root))
+    .filter((path) => keyWeight(path) === "unknown" && !path.includes("image"))
+    .map((path) => path.join("."));
+  if (keys.length === 0) return [];
+  return [unknownChange(`${keys.join(", ")} changed, and ${names.join(", ")} cannot be read`)];
+}
+
+async function editedPaths(
+  before: YamlNode | undefined,
+  after: YamlNode | undefined,
+): Promise<readonly (readonly string[])[]> {
+  const { changedLeaves, leavesIn } = await import("../../compiler/read/leaves.ts");
+  const leaves = changedLeaves(leavesIn(before), leavesIn(after)).flatMap(
+    (one) => one.after ?? one.before ?? [],
+  );
+  return uniqueBy(leaves, ({ path }) => path.join(".")).map(({ path }) => path);
+}
+
+/** The version of the chart as the files write it. A tool's file may have a range. */
+function writtenChartVersion([{ found }, view]: readonly [Snapshot, View]): string | undefined {
+  const written = found?.release?.installation?.version;
+  return written || (view.isChartAssumed ? undefined : view.chart?.text);
+}
+
+/** Warns if the version of the chart changes, because other templates may replace pods although all values stay. */
+export function chartWarnings(...sides: readonly (readonly [Snapshot, View])[]): readonly string[] {
+  const [from, to] = sides.map(writtenChartVersion);
+  const isHandWritten = sides.every(([{ found }]) => found !== undefined);
+  if (!isHandWritten || !from || !to || from === to) return [];
+  const unknown = sides.flatMap((side) =>
+    side[1].nearestChart || side[1].isChartAssumed ? (writtenChartVersion(side) ?? []) : [],
+  );
+  const images =
+    unknown.length > 0 ? `, and the images of ${unknown.join(" and ")} are not known` : "";
+  return [`chart ${from} becomes ${to}: its templates are not compared${images}`];
+}
+
+/** If a tool's file names a range of versions, the views do not show that the chart changes. */
+export function unseenChartChange(
+  ...sides: readonly (readonly [Snapshot, View])[]
+): readonly Change[] {
+  const [from, to] = sides.map(writtenChartVersion);
+  const [old, now] = sides.map(([, view]) => (view.isChartAssumed ? undefined : view.chart?.text));
+  const isSeen = old !== undefined && now !== undefined && old !== now;
+  if (isSeen || !from || !to || from === to) return [];
+  return [changeOf(changedChart, { ...chartChange(from, to), object: "all pods" })];
+}
+
+function hasImageTag({ root }: View): boolean {
+  return textAt(root, "image", "all", "tag") !== undefined;
+}

@@ -1,0 +1,160 @@
+/**
+ * Writes the messages for missing or unusable `out` settings. A `build` without `--out` needs such a setting, as in
+ * `target compose { out "deploy" }`, to know the output folder of each cluster.
+ */
+
+import type { Host } from "../../../base/host/host.ts";
+import { uniqueBy } from "../../../base/text/lists.ts";
+import { pathWord } from "../../../base/text/shell.ts";
+import type { Resolved } from "../../../compiler/model/origins.ts";
+import { dataPlacesOf, outOf, projectOf } from "../../../compiler/model/target-settings.ts";
+import { isInside, type Sources } from "../../repository/files/sources.ts";
+import {
+  type Destination,
+  destinationsOf,
+  fromHere,
+  isSameFolder,
+  outLine,
+  placeText,
+  realFolder,
+} from "../destinations.ts";
+import {
+  type EmittedFiles,
+  emittedBelow,
+  filesOfCluster,
+  handWrittenBelow,
+} from "../earlier/on-disk.ts";
+import type { BuildRequest } from "../request.ts";
+
+/** The lines that say what to write for each selected cluster without `out`. Empty if all have one. */
+export function missingOutAdvice(request: BuildRequest): readonly string[] {
+  const { host, sources, program, cluster } = request;
+  const clusters = program.filter(
+    (one) => cluster === undefined || one.deployment.name === cluster,
+  );
+  const lacking = clusters.filter((one) => destinationsOf(host, [one]).length === 0);
+  const [first] = lacking;
+  if (first === undefined) return [];
+  const root = sources.rootOf(first.origins.placeOf([]).source);
+  const { found } = emittedBelow(request, root);
+  return lacking.flatMap((one) => [
+    `In cluster ${one.deployment.name} (${placeText(one.origins.placeOf([]))}), write:`,
+    ...blocksFor(host, one, { root, found, hasSiblings: clusters.length > 1 }).map(
+      (block) => `  ${block}`,
+    ),
+  ]);
+}
+
+interface OutContext {
+  readonly root: string;
+  readonly found: readonly EmittedFiles[];
+  readonly hasSiblings: boolean;
+}
+
+/** The `target` blocks to propose. A folder that has the cluster's files is preferred, so that nothing has to move. */
+function blocksFor(
+  host: Host,
+  cluster: Resolved,
+  { root, found, hasSiblings }: OutContext,
+): readonly string[] {
+  const own = filesOfCluster(host, found, cluster);
+  if (own.length > 0)
+    return own.map(
+      ({ folder, stamp }) =>
+        `target ${stamp.target} { ${outLine(host, cluster, folder)} }  // its files are there now`,
+    );
+  const { name, targets } = cluster.deployment;
+  // The last `target` block in the text is proposed, because a cluster's own blocks follow those that it inherits.
+  const startOf = (block: string) => cluster.origins.placeOf(["targets", block]).start;
+  const target = Object.keys(targets).sort((a, b) => startOf(b) - startOf(a))[0] ?? "compose";
+  const paths = target === "compose" ? dataPathsFromOut(cluster) : [];
+  if (paths.length > 0) return blocksForData(host, cluster, root, paths);
+  // The location of the data does not depend on the output folder here, so any folder can be proposed.
+  const alone = target === "compose" ? "." : "deploy";
+  return [`target ${target} { out "${hasSiblings ? `deploy/${name}` : alone}" }`];
+}
+
+/** The relative data folders, and the environment variables with which `.env` may name a location. */
+function dataPathsFromOut({ deployment }: Resolved): readonly string[] {
+  const project = projectOf(deployment);
+  const paths = dataPlacesOf(deployment).flatMap(({ source }) => {
+    if (source === undefined) return [];
+    const { base, rest } = source;
+    if (typeof base !== "string") return rest === "" ? base.variable : [base.variable, rest];
+    return base.startsWith(".") ? base + rest : [];
+  });
+  return typeof project === "string" ? paths : [...paths, project.variable];
+}
+
+/**
+ * The block for a cluster whose data folders are relative to `out`. A wrong folder would start it empty, so a folder is
+ * proposed only if it alone has a Compose file with the same data folders.
+ */
+function blocksForData(
+  host: Host,
+  cluster: Resolved,
+  root: string,
+  paths: readonly string[],
+): readonly string[] {
+  const words = paths.map((path) => path.replace(/^\.\//, ""));
+  const files = handWrittenBelow(host, root, ["services", "milvus", ...words]);
+  const [only, other] = uniqueBy(files, (file) => host.paths.dirname(file));
+  if (only !== undefined && other === undefined) {
+    const out = outLine(host, cluster, host.paths.dirname(only));
+    return [`target compose { ${out} }  // ${only} has the same data folders`];
+  }
+  return [
+    "target compose { out FOLDER }",
+    "// Relative data folders and .env count from FOLDER. If the cluster runs already, name the folder of its",
+    "// Compose file, in quotes and as seen from the program. `docker compose ls` shows that file.",
+  ];
+}
+
+/** A message for each folder that cannot be used. */
+export function folderErrors({ host, sources, program }: BuildRequest): readonly string[] {
+  const all = destinationsOf(host, program);
+  return all.flatMap((destination, index) => {
+    const problem = problemOf(host, sources, destination, all.slice(0, index));
+    return problem === undefined ? [] : `${placeText(destination.at)}: ${problem}`;
+  });
+}
+
+function problemOf(
+  host: Host,
+  sources: Sources,
+  { resolved, target, folder, at }: Destination,
+  earlier: readonly Destination[],
+): string | undefined {
+  const { name } = resolved.deployment;
+  const written = outOf(resolved.deployment, target.name) ?? "";
+  if (/^~(?:\/|$)|\$[{A-Z]/.test(written))
+    return `\`out\` does not expand "${written}"\nWrite a path from the program's folder, such as "deploy".`;
+  const root = sources.rootOf(at.source);
+  if (!isInside(host, realFolder(host, folder), root)) {
+    const wider = pathWord(fromHere(host, commonFolder(host, root, realFolder(host, folder))));
+    return `${folder} is outside the root folder, ${root}\nChoose a folder inside it, or add --root ${wider}`;
+  }
+  const kind = host.kindFollowingLinks(folder);
+  const nameFolder = "Name a folder in `out`. milvusc chooses the names of the files.";
+  if (kind !== "directory" && kind !== "nothing") return `${folder} is a file\n${nameFolder}`;
+  if (kind === "nothing" && /\.ya?ml$/.test(folder))
+    return `${folder} is the name of a file\n${nameFolder}`;
+  const other = earlier.find((one) => isSameFolder(host, one.folder, folder));
+  if (other === undefined) return undefined;
+  const isOneCluster = other.resolved === resolved;
+  const both = isOneCluster
+    ? `the targets ${other.target.name} and ${target.name} of cluster ${name}`
+    : `the clusters ${other.resolved.deployment.name} and ${name}`;
+  const proposal = `deploy/${isOneCluster ? target.name : name}`;
+  return (
+    `${both} have the same folder, "${folder}"\n` +
+    `The other \`out\` is at ${placeText(other.at)}. Give each its own folder, such as \`out "${proposal}"\`.`
+  );
+}
+
+function commonFolder(host: Host, root: string, folder: string): string {
+  const parent = host.paths.dirname(root);
+  return isInside(host, folder, root) || parent === root
+    ? root
+    : commonFolder(host, parent, folder);
+}

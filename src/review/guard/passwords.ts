@@ -1,0 +1,152 @@
+/** Verifies the files that `passwords` names, for `check` and `build`. A checkout without such a file is normal. */
+
+import { targetEntries } from "../../../targets/index.ts";
+import { createReport } from "../../base/diagnostics/define.ts";
+import { createCollector, type Diagnostic } from "../../base/diagnostics/diagnostic.ts";
+import { askGitIfPresent } from "../../base/host/git-command.ts";
+import { GitError, type Host } from "../../base/host/host.ts";
+import { uniqueBy } from "../../base/text/lists.ts";
+import { pathWord } from "../../base/text/shell.ts";
+import type { SourceFile } from "../../base/text/source.ts";
+import { passwordFileCodes } from "../../compiler/emit/own-values/codes.ts";
+import type { Resolved } from "../../compiler/model/origins.ts";
+import { hasParentChart, passwordsOf } from "../../compiler/model/own-values.ts";
+import { destinationsOf, fromHere, realFolder } from "./destinations.ts";
+
+/** The folder of the files of one cluster and target. */
+export interface OutputFolder {
+  readonly resolved: Resolved;
+  readonly target: string;
+  readonly folder: string;
+}
+
+/** The path of the file starts at the output folder, so this needs a program with `out`. */
+export function checkPasswordsOf(
+  host: Host,
+  clusters: readonly Resolved[],
+): Promise<readonly Diagnostic[]> {
+  const withPasswords = clusters.filter(({ deployment }) =>
+    Object.keys(deployment.targets).some((target) => passwordsOf(deployment, target)),
+  );
+  const outputs = destinationsOf(host, withPasswords).map((destination) => ({
+    ...destination,
+    target: destination.target.name,
+  }));
+  return checkPasswordFiles(host, outputs);
+}
+
+export async function checkPasswordFiles(
+  host: Host,
+  outputs: readonly OutputFolder[],
+): Promise<readonly Diagnostic[]> {
+  const diagnostics: Diagnostic[] = [];
+  for (const output of outputs) diagnostics.push(...(await checkPasswordFile(host, output)));
+  return uniqueBy(diagnostics, ({ message }) => message);
+}
+
+async function checkPasswordFile(host: Host, output: OutputFolder): Promise<readonly Diagnostic[]> {
+  const { deployment, origins } = output.resolved;
+  const passwords = passwordsOf(deployment, output.target);
+  if (passwords === undefined) return [];
+
+  // Helm runs in the output folder, so `..` goes up from where that really is.
+  const path = host.paths.resolve(realFolder(host, output.folder), passwords.file);
+  if (host.kindFollowingLinks(path) !== "file") return [];
+
+  const log = createCollector();
+  const report = createReport(passwordFileCodes, log.add);
+  const file = fromHere(host, path);
+  const at = origins.placeOf(["targets", output.target, "passwords"]);
+  const allowed = deployment.allowances.map(({ code }) => code);
+
+  // The file may belong to another user, or git-crypt may have locked it.
+  const reading = host.read(path);
+  if (reading.kind !== "text") return [];
+
+  const source = { name: path, text: reading.text };
+  const { verifyPasswords } = await import("../../compiler/read/passwords.ts");
+  const verified = verifyPasswords(source, {
+    ...passwords,
+    hasParent: hasParentChart(deployment, output.target),
+    config: deployment.ownValues?.[output.target]?.config ?? {},
+  });
+  const { problems, placeholders, isConfidential, isOnlyForParent } = verified;
+  if (isOnlyForParent)
+    report("invalid-passwords", "parent", {
+      at,
+      severity: "warning",
+      params: { file },
+      why: "Milvus' chart gets none of these passwords. Unless other values have them, it uses well-known ones.",
+      help: "Move the keys below `milvus:`. In a release that runs, this changes the passwords if it had others.",
+    });
+  else if (problems.length > 0)
+    report("invalid-passwords", "keys", {
+      at,
+      params: { file, problems: problems.join(", and ") },
+      help: passwords.settings.length > 0 ? userFileHelp : undefined,
+    });
+  if (placeholders.length > 0)
+    report("invalid-passwords", "placeholder", {
+      at,
+      severity: "note",
+      params: { file, keys: placeholders.join(", ") },
+      why: "Helm and kubectl take a placeholder for the password.",
+      help: "Fill it in before the installation, as you did in your values.",
+    });
+
+  const isFilledIn = isConfidential && problems.length + placeholders.length === 0;
+  for (const { code, message, why, help } of isFilledIn ? await lintValues(source, output) : [])
+    if (!allowed.includes(code))
+      report("invalid-passwords", "value", {
+        at,
+        severity: "warning",
+        params: { file, problem: message },
+        why,
+        help,
+      });
+
+  const exposure = isConfidential ? exposureOf(host, path) : undefined;
+  const untrack = `Run \`git rm --cached ${pathWord(file)}\`, add the file to .gitignore, and change the passwords.`;
+  if (exposure !== undefined)
+    report("committed-passwords", exposure, {
+      at,
+      params: { file },
+      help: exposure === "tracked" ? untrack : undefined,
+    });
+
+  return log.diagnostics.filter(({ code }) => !allowed.includes(code));
+}
+
+const userFileHelp =
+  "Give the file the keys that `passwords` names, nested as in values, and no other. Its user.yaml must be that of " +
+  "the own values, with the passwords. To change another key there, remove it from both, and write it in `config`.";
+
+async function lintValues(source: SourceFile, { resolved, target }: OutputFolder) {
+  const entry = targetEntries.find(({ name }) => name === target);
+  if (entry === undefined) return [];
+
+  const { lintPasswords } = await import("../merged/passwords.ts");
+  return lintPasswords(
+    resolved,
+    { target: await entry.load(), reader: await entry.reader() },
+    source,
+  );
+}
+
+/** Undefined if Git ignores the file, or if the file is in no repository. */
+function exposureOf(host: Host, path: string): "tracked" | "unignored" | undefined {
+  // Git would store only the path of a link.
+  const real = host.realPath(path) ?? path;
+  const [folder, name] = [host.paths.dirname(real), host.paths.basename(real)];
+  const isListed = (...options: string[]): boolean =>
+    !!askGitIfPresent(host, folder, ["ls-files", ...options, "--", `:(literal)${name}`]);
+
+  try {
+    if (isListed()) return "tracked";
+    return isListed("--others", "--exclude-standard") ? "unignored" : undefined;
+  } catch (error) {
+    // A warning is no reason to fail a build, as in a container whose user does not own the repository.
+    if (error instanceof GitError) return undefined;
+    throw error;
+  }
+}

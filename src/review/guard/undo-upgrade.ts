@@ -1,0 +1,104 @@
+/**
+ * Tells the user how to undo the build of a newer Milvus that was never applied. `build` assumes that the cluster runs
+ * from the files in the output folder, so it refuses the older version as a downgrade. Git must restore the older
+ * files.
+ */
+
+import { index, openHistory } from "../../base/host/git-history.ts";
+import { type Host, HostError } from "../../base/host/host.ts";
+import { pathWord } from "../../base/text/shell.ts";
+import { isAtLeast } from "../../compiler/catalog/version.ts";
+import { readStamp } from "../../compiler/emit/stamp.ts";
+import type { Difference } from "../changes/difference.ts";
+import { sourcesOf } from "../changes/files/snapshot.ts";
+import { isUnaccepted } from "../changes/kind.ts";
+import { realFolder } from "./destinations.ts";
+import { filesInGit, type GitRevision, isEmitted, restoreCommand } from "./earlier/in-git.ts";
+import { fileNamesOf, mainFiles } from "./earlier/on-disk.ts";
+import type { FileState } from "./file-states.ts";
+
+/**
+ * The advice after a build for a later release series, such as from 2.5 to 2.6. It does not check that Git has the old
+ * files, so that such a build starts no process.
+ */
+export function undoUpgrade(
+  host: Host,
+  folder: string,
+  states: readonly FileState[],
+  { before, changes, cluster, target }: Difference,
+): readonly string[] {
+  if (!before?.stamp || !changes.some(({ code }) => code === "other-milvus-line")) return [];
+  const own = states.filter((file) => {
+    const stamp = readStamp(file.after ?? file.before ?? "");
+    return stamp?.cluster === cluster && stamp.target === target;
+  });
+  const pathsOf = (...wanted: readonly FileState["state"][]) =>
+    own
+      .filter(({ state }) => wanted.includes(state))
+      .map(({ path }) => pathWord(host.paths.join(folder, path)));
+  const [replaced, added] = [pathsOf("changed", "removed"), pathsOf("new")];
+  if (replaced.length === 0) return [];
+  return [
+    `\`build\` will refuse to go back to Milvus ${before.stamp.milvusVersion}. As long as you have neither applied ` +
+      "nor committed the new files, Git can take them back:",
+    `  git restore ${replaced.join(" ")}${added.length > 0 ? ` && rm ${added.join(" ")}` : ""}`,
+  ];
+}
+
+/** The advice after a refused downgrade: how to get the older files back if the newer ones were never applied. */
+export function undoDowngrade(
+  host: Host,
+  { before, after, changes }: Difference,
+): readonly string[] {
+  const wanted = after?.resolved?.deployment.milvusVersion;
+  const isDowngrade = changes.some((one) => one.code === "older-milvus" && isUnaccepted(one));
+  const main = (before ? sourcesOf(before) : []).find(({ name }) =>
+    mainFiles.includes(host.paths.basename(name)),
+  );
+  if (!isDowngrade || !before?.stamp || wanted === undefined || main === undefined) return [];
+  const condition = `If the files with Milvus ${before.stamp.milvusVersion} were never applied`;
+  const inGit = lastRevisionUpTo(host, main.name, wanted);
+  if ("reason" in inGit)
+    return [
+      `${condition}, put back the earlier ones. ${inGit.reason}, so use a copy, or the \`allow\` below.`,
+    ];
+  const folder = host.paths.dirname(main.name);
+  const pathOf = (name: string) => host.paths.join(folder, name);
+  const names = [...filesInGit(host, inGit, folder)].flatMap(([name, text]) =>
+    isEmitted(text) ? name : [],
+  );
+  const added = fileNamesOf(host, { folder, stamp: before.stamp })
+    .filter((name) => name !== ".gitattributes" && !names.includes(name))
+    .map((name) => pathWord(pathOf(name)));
+  const restore = restoreCommand(host, inGit, names.map(pathOf));
+  return [
+    `${condition}, take them back, and build again:`,
+    `  ${restore}${added.length > 0 ? ` && rm ${added.join(" ")}` : ""}`,
+  ];
+}
+
+const mostBuilds = 20;
+
+/** The newest revision in which the file has no newer Milvus than `version`. */
+function lastRevisionUpTo(
+  host: Host,
+  file: string,
+  version: string,
+): GitRevision | { readonly reason: string } {
+  try {
+    const history = openHistory(host, file);
+    const path = realFolder(host, file);
+    const revision =
+      history &&
+      [index, ...history.commitsOf(path, "HEAD", mostBuilds)].find((one) => {
+        const found = readStamp(history.read(one, path))?.milvusVersion;
+        return found !== undefined && isAtLeast(version, found);
+      });
+    return history && revision !== undefined
+      ? { history, revision }
+      : { reason: "Git has none for `git restore`" };
+  } catch (error) {
+    if (error instanceof HostError) return { reason: `Git cannot be asked (${error.message})` };
+    throw error;
+  }
+}

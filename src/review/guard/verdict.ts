@@ -1,0 +1,107 @@
+/**
+ * Decides whether a build may write its files into one output folder, given their differences from the earlier files.
+ * If it may not, the verdict also tells the user how to go on.
+ */
+
+import { type Diagnostic, hasErrors } from "../../base/diagnostics/diagnostic.ts";
+import type { MergedProject } from "../../compiler/model/reach.ts";
+import type { Difference } from "../changes/difference.ts";
+import { applicationAbove } from "../changes/files/above.ts";
+import { isUnaccepted } from "../changes/kind.ts";
+import { removalSteps } from "../changes/procedures/removal.ts";
+import { allowancesFor, diagnose } from "../changes/report.ts";
+import { checkClients } from "./clients.ts";
+import type { FolderComparison } from "./compare.ts";
+import type { FileState } from "./file-states.ts";
+import { checkMergedProject, mergedProjectOf } from "./merged-project.ts";
+import type { BuildRequest } from "./request.ts";
+import { checkTakenNames } from "./taken-names.ts";
+import { undoDowngrade, undoUpgrade } from "./undo-upgrade.ts";
+
+export interface FolderVerdict {
+  readonly differences: readonly Difference[];
+  readonly diagnostics: readonly Diagnostic[];
+  /** Whether data would be left behind, or the script of `--script` must replace the files itself. */
+  readonly isUnsafe: boolean;
+  /** The differences for which applying the new files is not safe. The user must follow their `procedure` instead. */
+  readonly moves: readonly Difference[];
+  /** The last lines of the build: the ways out of a refusal, or how to remove or undo something after writing. */
+  readonly advice: readonly string[];
+  /** The Compose files of applications that include the new files, by `CLUSTER TARGET`. */
+  readonly includers: ReadonlyMap<string, string>;
+  /** By the same key: the project with the user's own Compose files. */
+  readonly projects: ReadonlyMap<string, MergedProject | undefined>;
+}
+
+export async function verdictOn(
+  { host, hasScript, asksCluster }: BuildRequest,
+  comparison: FolderComparison,
+  folder: string,
+  states: readonly FileState[],
+): Promise<FolderVerdict> {
+  const { inFolder, recovered, errors } = comparison;
+  const compared = [...inFolder, ...recovered];
+  const differences = (asksCluster ? compared.map(withoutEarlierOutput) : compared).map(
+    (difference) =>
+      hasScript && difference.onRequest
+        ? { ...difference, procedure: difference.onRequest }
+        : difference,
+  );
+  const diagnostics = [...errors, ...diagnose(differences)];
+  const outputs = hasErrors(diagnostics) ? [] : differences.flatMap(({ after }) => after ?? []);
+  const includers = new Map<string, string>();
+  const projects = new Map<string, MergedProject | undefined>();
+  for (const output of new Set(outputs)) {
+    diagnostics.push(...(await checkClients(output)), ...(await checkMergedProject(output)));
+    diagnostics.push(...(await checkTakenNames(output)));
+    const above = await applicationAbove(output);
+    projects.set(`${output.cluster} ${output.target}`, await mergedProjectOf(output));
+    if (above?.includes) includers.set(`${output.cluster} ${output.target}`, above.name);
+  }
+  const isLeftToScript = ({ procedure, rank, onRequest }: Difference): boolean =>
+    hasScript === true &&
+    procedure?.script !== undefined &&
+    (rank === "refused" || procedure === onRequest);
+  const isUnsafe = hasErrors(diagnostics) || differences.some(isLeftToScript);
+  const moves = differences.filter(
+    (one) => one.hidesApplicationFile || one.changes.some(isUnaccepted) || isLeftToScript(one),
+  );
+  const removals = differences.flatMap(({ removal }) => (removal ? removalSteps(removal) : []));
+  const advice = isUnsafe
+    ? [...inFolder.flatMap((one) => undoDowngrade(host, one)), ...lastResorts(comparison)]
+    : [
+        ...removals.flatMap(({ title, commands }) => ["", title, "", ...commands]),
+        ...inFolder.flatMap((one) => undoUpgrade(host, folder, states, one)),
+      ];
+  return { differences, diagnostics, isUnsafe, moves, advice, includers, projects };
+}
+
+/** These come from the files of other clusters and applications, so the installed cluster does not show them. */
+const neighbourCodes = ["shared-data", "moved-neighbour", "foreign-store"];
+
+/** Returns the difference without the changes that rest on the output of an earlier build. */
+function withoutEarlierOutput(difference: Difference): Difference {
+  if (difference.before?.stamp === undefined) return difference;
+  const changes = difference.changes.filter(({ code }) => neighbourCodes.includes(code));
+  return { ...difference, changes };
+}
+
+/**
+ * The advice on how to build in spite of the risk to data: with `--new-cluster` or an `allow`. It is not given while
+ * the build would replace the Compose file of the user's application.
+ */
+function lastResorts({ inFolder, recovered }: FolderComparison): readonly string[] {
+  const statements = [...new Set([...inFolder, ...recovered].flatMap(allowancesFor))];
+  if (statements.length === 0 || inFolder.some(({ hidesApplicationFile }) => hidesApplicationFile))
+    return [];
+  const refused = inFolder.filter(({ changes }) => changes.some(isUnaccepted));
+  const deletion = refused.length > 0 ? "delete them and " : "";
+  return [
+    refused.every(({ before }) => before?.stamp)
+      ? `If no cluster ever ran from the old files, ${deletion}build again with --new-cluster.`
+      : "A script can move data only from files that milvusc wrote. So first switch to the program as " +
+        "`milvusc import` writes it, and make this change afterwards.",
+    "If the data is already in its new location, or you want to give it up, write into the cluster:",
+    ...statements.map((one) => `  ${one}`),
+  ];
+}

@@ -1,0 +1,62 @@
+/** What a target adds to an import. */
+
+import type { Given, View } from "../../compiler/read/view.ts";
+import type { TargetEntry } from "../changes/platform.ts";
+import type { Step } from "../changes/step.ts";
+import type { Adopter } from "./adopt/adopter.ts";
+import type { Dialect, Obstacle } from "./draft.ts";
+import type { EntriesOf } from "./ledger.ts";
+
+/** An entry of the registry. A format without an importer can only be checked and compared. */
+export interface ImportEntry extends TargetEntry {
+  importer?(): Promise<Importer | Adopter>;
+}
+
+/** A format whose containers the program replaces. */
+export interface Importer extends Dialect {
+  readonly kind: "switch";
+  /** What the format alone shows to be in the way, such as a flag that is missing. */
+  obstacles(view: View, given: Given): readonly Obstacle[];
+  workaround?(
+    view: View,
+    obstacles: readonly Obstacle[],
+    files: OldFiles,
+    given: Given,
+  ): Workaround;
+  /** Everything that the files say, other than the names and variables of workloads and the keys of Milvus. */
+  readonly entriesOf: EntriesOf;
+  /** The folder that the switch builds into, relative to that of the old file. The program's `out` names it. */
+  outputFolder(view: View): string;
+  /** The switch from the old files to ours, with its way back. */
+  handover(before: View, after: View, files: HandoverFiles, given: Given): Step;
+}
+
+export interface OldFiles {
+  /** The folder of the old file, in which all commands run. */
+  readonly folder: string;
+  /** The program, relative to that folder. */
+  readonly program: string;
+  /** The old files, relative to that folder. Empty if they came from standard input. */
+  readonly old: readonly string[];
+  /** The names that the format's tool finds by itself. */
+  readonly mainFiles: readonly string[];
+  readonly overrides: readonly string[];
+  /** The `--root` that the files need, relative to that folder. */
+  readonly root?: string | undefined;
+  /** A file above the folder was not read for lack of that option. */
+  readonly needsRoot: boolean;
+  exists(name: string): boolean;
+}
+
+export interface HandoverFiles extends OldFiles {
+  /** What `build --out` writes, the main file first. */
+  readonly emitted: readonly string[];
+  /** Options said how to read the old files, so `build` would read them otherwise. */
+  readonly hasOptions: boolean;
+}
+
+export interface Workaround {
+  /** The same obstacles, with the help of this format. */
+  readonly obstacles: readonly Obstacle[];
+  readonly steps: readonly Step[];
+}

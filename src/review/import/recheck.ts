@@ -1,0 +1,75 @@
+/** `import --check`: compares a program that may have been edited with the Compose files that it will replace. */
+
+import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
+import { hideSecrets } from "../../base/diagnostics/secrets/hide.ts";
+import type { SourceFile } from "../../base/text/source.ts";
+import { produce } from "../../compiler/emit/produce.ts";
+import type { Resolved } from "../../compiler/model/origins.ts";
+import { readView } from "../../compiler/read/read.ts";
+import { withCauseAndAcceptance } from "../changes/difference.ts";
+import { generated } from "../changes/files/snapshot.ts";
+import { isUnaccepted } from "../changes/kind.ts";
+import type { ImportPlan } from "./plan.ts";
+import { compareForSwitch } from "./refusals.ts";
+import { linesOf, section } from "./report.ts";
+import { withGroupsApart } from "./statements/groups.ts";
+import { readBack } from "./switch.ts";
+
+export interface Recheck {
+  readonly isSafe: boolean;
+  readonly report: string;
+  readonly errors: readonly Diagnostic[];
+}
+
+/**
+ * Returns whether the cluster keeps the data of the old files. The guard of `build` cannot tell: the switch renames
+ * those files, and only the options of `import` say how to read them.
+ */
+export async function recheckProgram(
+  sources: readonly SourceFile[],
+  cluster: Resolved,
+  plan: Pick<ImportPlan, "entries" | "given" | "toolVersion">,
+): Promise<Recheck> {
+  const program = cluster.origins.placeOf([]).source;
+  const names = sources.map(({ name }) => (name === "-" ? "the piped file" : name)).join(", ");
+  const notCompared = (why: string, diagnostics: readonly Diagnostic[] = []): Recheck => ({
+    isSafe: false,
+    report: `Cannot compare ${program.name} with ${names}: ${why}.\n`,
+    errors: diagnostics.filter(isError),
+  });
+
+  const { value: view, diagnostics } = await readView(sources, plan.entries, plan.given);
+  const entry = plan.entries.find(({ name }) => name === view?.target);
+  if (view?.mode === undefined || entry === undefined)
+    return notCompared("no Milvus was found there", diagnostics);
+  if ((await entry.importer?.())?.kind !== "switch")
+    return notCompared("--check is for Compose files. Use `milvusc diff OLD NEW`");
+
+  const target = await entry.load();
+  const limits = target.supports(cluster);
+  if (limits.some(isError)) return notCompared("the program has errors", limits);
+
+  const before = withGroupsApart(view);
+  const after = await readBack(produce(cluster, target, plan), entry, before, plan.given);
+  const snapshot = generated(cluster, { entry, target }, "");
+  const risks = compareForSwitch(before, after, await entry.platform())
+    .filter(({ rank }) => rank === "data")
+    .map((change) => withCauseAndAcceptance(change, undefined, snapshot));
+  if (risks.length === 0)
+    return { isSafe: true, report: `Same data: ${program.name} and ${names}.\n`, errors: [] };
+
+  const isSafe = !risks.some(isUnaccepted);
+  const lines = [
+    ...linesOf(
+      risks.map(({ object, message, at }) => ({ what: `${object}: ${message}`, span: at })),
+    ),
+    ...(isSafe ? ["The program accepts this with `allow data-left-behind`."] : remedy),
+  ];
+  const report = section(`${program.name} puts the data of ${names} at risk`, lines).join("");
+  return { isSafe, report: hideSecrets(report, [...sources, program]), errors: [] };
+}
+
+const remedy = [
+  "help: Undo the edit, and switch first. Afterwards, `milvusc apply --move` can move the data.",
+  'To give the data up, write `allow data-left-behind "REASON"` into the cluster.',
+];

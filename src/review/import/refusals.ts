@@ -1,0 +1,203 @@
+/** Obstacles that show before there is a view, or only after the program is written. */
+
+import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
+import { shellWord } from "../../base/text/shell.ts";
+import type { SourceFile, Span } from "../../base/text/source.ts";
+import { startScriptIn } from "../../compiler/read/diagnostics.ts";
+import { findDeployments } from "../../compiler/read/find/deployments.ts";
+import type { FoundDeployment } from "../../compiler/read/find/found.ts";
+import { get, textAt } from "../../compiler/read/node.ts";
+import { findNameClashes } from "../../compiler/read/shared-names.ts";
+import { currentText } from "../../compiler/read/value.ts";
+import type { Format, Given, View, Workload } from "../../compiler/read/view.ts";
+import { loadYaml } from "../../compiler/read/yaml.ts";
+import { compareViews } from "../changes/compare.ts";
+import type { Change } from "../changes/kind.ts";
+import type { Platform } from "../changes/platform.ts";
+import type { Note, Obstacle } from "./draft.ts";
+import type { Difference } from "./ledger.ts";
+
+const viaBackup = "Restore a backup into a new cluster: see `milvusc explain backups`.";
+
+export function unreadable(
+  sources: readonly SourceFile[],
+  view: View | undefined,
+  diagnostics: readonly Diagnostic[],
+): Obstacle[] {
+  const [script] = sources.flatMap((source) => startScriptIn(source) ?? []);
+  if (script)
+    return [
+      {
+        what: "it is a script",
+        span: script.primary,
+        help: "Write the program yourself, as `milvusc explain adopting` shows.",
+      },
+    ];
+  const error = diagnostics.find(isError);
+  if (error)
+    return [
+      { what: "the file has errors", span: error.primary, help: "Correct them, and import again." },
+    ];
+  // A failed `helm get values` prints nothing, which must not pass for the chart's defaults.
+  if (sources.every(({ text }) => text.trim() === ""))
+    return [
+      {
+        what: "it is empty",
+        span: undefined,
+        help: "For a Helm release without values, pass `{}`.",
+      },
+    ];
+  if (view?.mode !== undefined) {
+    const what = "manifests can only be checked: those of milvusc have other names and selectors";
+    return [{ what, span: view.workloads[0]?.at, help: viaBackup }];
+  }
+  const what = "it deploys no Milvus, or is in no format that milvusc reads";
+  const help = view
+    ? "Also pass the file that has Milvus."
+    : "Pass a whole Compose file, with `services:`, or the operator's resource. For Helm values, pass --chart VERSION.";
+  const unread = (view?.unread ?? []).map(({ why, at }) => ({ what: why, span: at, help }));
+  return [{ what, span: undefined, help }, ...unread];
+}
+
+const toolKinds = /^(?:HelmRelease|HelmChart|Application|ApplicationSet)$/;
+
+/** What `check` finds in the files, and `import` cannot take as it is. Each obstacle says what to pass instead. */
+export async function notWholeDeployment(
+  sources: readonly SourceFile[],
+  entries: readonly Format[],
+  { load, chart, milvus }: Given,
+): Promise<readonly Obstacle[]> {
+  const optionsOf = () => ({ chart, milvus, isValues: chart !== undefined });
+  const found = await findDeployments([sources], { entries, load, optionsOf });
+  const obstacles = found.flatMap((deployment) => {
+    if (deployment.state === "other-chart") return [otherChart(deployment.at)];
+    return deployment.release ? [installedByTool(deployment.release.at, deployment)] : [];
+  });
+  // A tool may also install a folder, which shows no chart.
+  const tool = sources
+    .flatMap((source) => loadYaml(source).value?.documents ?? [])
+    .filter((one) => toolKinds.test(textAt(one, "kind") ?? "") || get(one, "releases")?.items)
+    .find((one) => /milvus/i.test(JSON.stringify(one.value)));
+  return [...obstacles, ...(tool ? [installedByTool(tool.at)] : [])].slice(0, 1);
+}
+
+function otherChart(span: Span): Obstacle {
+  return {
+    what: "the chart is not Milvus' own, so its data has other names",
+    span,
+    help: viaBackup,
+  };
+}
+
+/** A file of Argo CD, Flux, Helmfile or the like. It has at most a part of the values, below keys of its own. */
+function installedByTool(span: Span, found?: FoundDeployment): Obstacle {
+  const { place, chart } = found?.whole?.given ?? {};
+  const [release, namespace] = [place?.release ?? "RELEASE", place?.namespace ?? "NAMESPACE"].map(
+    shellWord,
+  );
+  const flags = `--release ${release} --namespace ${namespace} --chart ${chart ?? "VERSION"}`;
+  const command = `helm get values ${release} -n ${namespace} -o yaml | milvusc import - ${flags}`;
+  return {
+    what: "it lets another tool install a chart",
+    span,
+    help:
+      `Import what is installed: \`${command}\`. ` +
+      "Argo CD makes no release: put its values into a file, and import that.",
+  };
+}
+
+/** The installer cannot make a running cluster of an input with one of these findings. */
+const fatal = ["unknown-host", "malformed-value", "invalid-field"];
+
+/** Such an input is not what runs, and the program would rest on guesses. */
+export function uninstallable(findings: readonly Diagnostic[]): Obstacle[] {
+  const isFatal = ({ code, harm }: Diagnostic) => fatal.includes(code) && harm === "start";
+  if (!findings.some(isFatal)) return [];
+  // A misplaced key is the usual cause.
+  return findings
+    .filter((one) => isFatal(one) || one.code === "unknown-chart-key")
+    .map(({ code, message, primary, help }) => ({
+      what: `${message} [${code}]`,
+      span: primary,
+      help: help ?? "Correct it, and import again.",
+    }));
+}
+
+/** An error of the program, in a statement that cannot be left out. */
+export function inexpressible({ what, span, component }: Note, view: View): Obstacle {
+  const workload = view.workloads.find((one) => one.component === component);
+  const help =
+    "Change this in your file first. If that would move data, see `milvusc explain backups`.";
+  return { what: `a program cannot have this: ${what}`, span, help, ...ofStore(workload) };
+}
+
+function ofStore(workload: Workload | undefined): Pick<Obstacle, "kind" | "workload"> {
+  return workload?.product === "milvus" || !workload
+    ? {}
+    : { kind: "foreign", workload: workload.name };
+}
+
+/** Returns the changes that the switch from the old files to the emitted ones makes. */
+export function compareForSwitch(before: View, after: View, platform: Platform): readonly Change[] {
+  // The switch does not touch a neighbour that serves a store, or its disks.
+  const stores = before.stores.map((one) =>
+    one.placement === "external" ? { ...one, disks: [] } : one,
+  );
+  return compareViews({ ...before, stores }, after, platform).changes;
+}
+
+/** Returns an obstacle for each new host name that another project's service has on a shared network. */
+export function takenByOtherProjects(
+  before: View,
+  after: View,
+  projects: readonly View[],
+): Obstacle[] {
+  const earlier = findNameClashes(before, projects).map(({ host }) => host);
+
+  return findNameClashes(after, projects)
+    .filter(({ host }) => !earlier.includes(host))
+    .map(({ host, workload, rival }) => {
+      const old = before.workloads.find(({ component }) => component === workload.component);
+      const [name, network] = [(old ?? workload).name, currentText(rival.network.name)];
+      return {
+        what: `this service has the name ${host} on the network ${network}, which ${name} would get too`,
+        span: rival.workload.at,
+        help: `Rename this service first, or take ${name} off that network.`,
+        ...ofStore(old),
+      };
+    });
+}
+
+export function movedData(before: View, after: View, platform: Platform): Obstacle[] {
+  return compareForSwitch(before, after, platform)
+    .filter(({ rank, code }) => rank === "data" || code === "immutable-field")
+    .map(({ object, message, store: product }): Obstacle => {
+      const store = before.stores[after.stores.findIndex((one) => one.product === product)];
+      const workload = before.workloads.find(
+        ({ name }) => name === store?.workloads[0] || name === object,
+      );
+      return {
+        what: `the closest program differs: ${object}: ${message}`,
+        span: store?.disks[0]?.source.at ?? workload?.at ?? store?.at,
+        help: `A program cannot express this layout. ${viaBackup}`,
+        ...ofStore(workload),
+      };
+    });
+}
+
+/** `covers` tells whether a statement of the program comes from a place in the files. */
+export function unsure(
+  differences: readonly Difference[],
+  view: View,
+  covers: (span: Span | undefined) => boolean,
+): Obstacle[] {
+  return differences.flatMap(({ subject, before }) => {
+    if (!before?.mayMoveData || covers(before.value.at)) return [];
+    return {
+      what: `${before.name} cannot be carried over, and may decide where data is`,
+      span: before.value.at,
+      help: "If it does not, import a copy without it, and keep it in a file of your own.",
+      ...ofStore(view.workloads.find(({ name }) => name === subject)),
+    };
+  });
+}

@@ -1,0 +1,118 @@
+/** The report of an import. It names lines instead of quoting them, because they may hold passwords. */
+
+import { positionAt } from "../../base/text/lines.ts";
+import { groupBy, listed } from "../../base/text/lists.ts";
+import { shellWord } from "../../base/text/shell.ts";
+import { type SourceFile, spanOf } from "../../base/text/source.ts";
+import type { Script, ScriptPart } from "../changes/procedures/script.ts";
+import { untilFailure } from "../changes/shell.ts";
+import type { Step } from "../changes/step.ts";
+import type { Note } from "./draft.ts";
+import type { Workaround } from "./importer.ts";
+
+export interface Report {
+  /** The workloads whose start script was not read, but stated. */
+  readonly stated: readonly string[];
+  readonly stays: readonly string[];
+  readonly changes: readonly string[];
+  readonly added: readonly string[];
+  readonly lost: readonly Note[];
+  readonly tasks: readonly Note[];
+  readonly advice: readonly string[];
+  readonly folder: string;
+  readonly handover: Step;
+}
+
+/** The sentences that tell of a script, in place of its commands. */
+export interface ScriptAdvice {
+  readonly forward: string;
+  readonly back: string;
+}
+
+export function renderReport(report: Report, advice?: ScriptAdvice): string {
+  const { stated, handover, folder } = report;
+  const shown = ({ title, summary = [], commands }: Step, sentence: string | undefined) =>
+    section(
+      title,
+      sentence === undefined ? untilFailure(inFolder(folder, commands)) : [...summary, sentence],
+    );
+  const proviso =
+    stated.length === 0 ? "" : `, if the script of ${listed(stated)} sets only what you stated`;
+  return [
+    `Same data${proviso}: the files that this program emits were read back and compared with yours.\n`,
+    ...section("Stays", report.stays),
+    ...section("Changes", report.changes),
+    ...section("Added", advice ? summarizeAdded(report.added) : report.added),
+    ...section("Not carried over", linesOf(report.lost)),
+    ...section("Before you switch", linesOf(report.tasks)),
+    ...section("Note", [...report.advice, ...(handover.notes ?? [])]),
+    ...shown(handover, advice?.forward),
+    ...section("Then", handover.afterwards ?? []),
+    ...(handover.back ? shown(handover.back, advice?.back) : []),
+  ].join("\n");
+}
+
+/** The defaults of milvusc are the same in each import. Only a new memory limit needs the reader's attention. */
+function summarizeAdded(added: readonly string[]): readonly string[] {
+  if (added.length === 0) return [];
+  return [
+    ...added.filter((line) => line.includes("limits.memory")),
+    "the other defaults of milvusc, such as log rotation: the new file shows them",
+  ];
+}
+
+export function switchScript(handover: Step, folder: string): Script {
+  const part = (name: string, { summary = [], afterwards, commands }: Step): ScriptPart => ({
+    name,
+    summary: [...summary, ...(afterwards ? ["", "Afterwards:", ...afterwards] : [])],
+    commands: inFolder(folder, commands),
+  });
+  const { script, back } = handover;
+  if (script && back)
+    return {
+      parts: [{ ...part("switch", handover), commands: script.commands("", []) }],
+      back: { ...part("go_back", back), commands: script.back },
+      platforms: script.platforms,
+    };
+  return {
+    parts: [part("switch", handover)],
+    ...(handover.back && { back: part("go_back", handover.back) }),
+  };
+}
+
+export function renderRefusal(
+  sources: readonly SourceFile[],
+  { obstacles, steps }: Workaround,
+  folder: string,
+): string {
+  const names = sources.map(({ name }) => name).join(", ");
+  const start = sources[0] && spanOf(sources[0], 0, 0);
+  const lines = [...groupBy(obstacles, ({ help }) => help)].flatMap(([help, group]) => [
+    ...linesOf(group.map(({ what, span = start }) => ({ what, span }))),
+    `  help: ${help}`,
+  ]);
+  return [
+    ...section(`Cannot import ${names}`, lines),
+    ...steps.flatMap(({ title, commands }) =>
+      section(title, untilFailure(inFolder(folder, commands))),
+    ),
+  ].join("\n");
+}
+
+export function inFolder(folder: string, commands: readonly string[]): readonly string[] {
+  const enter = folder === "." || commands.length === 0 ? [] : [`cd -- ${shellWord(folder)}`];
+  return [...enter, ...commands];
+}
+
+export function linesOf(notes: readonly Note[]): string[] {
+  const lines = notes.map(({ what, span }) =>
+    span ? `${span.source.name}:${positionAt(span.source, span.start).line}: ${what}` : what,
+  );
+  return [...new Set(lines)];
+}
+
+/** Control characters in names would start new lines, or reach the terminal. */
+export function section(title: string, lines: readonly string[]): string[] {
+  const all = [`${title}:`, ...lines].map((line) => line.replace(/\p{Cc}/gu, "\ufffd"));
+  return lines.length === 0 ? [] : [`${all.join("\n  ")}\n`];
+}

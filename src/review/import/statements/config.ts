@@ -1,0 +1,135 @@
+/** `config`, `authorization` and `tls`: Milvus' configuration, without what the program gives anyway. */
+
+import type { Product, SelectedDependency } from "../../../compiler/catalog/catalog.ts";
+import { authorityKey } from "../../../compiler/catalog/components/cloud-stores.ts";
+import {
+  findKey,
+  isReadBy,
+  managedKeysOf,
+  normalizeKey,
+} from "../../../compiler/catalog/configuration.ts";
+import { isDataKey, valuesByKey } from "../../../compiler/catalog/data-names.ts";
+import { groupKeys } from "../../../compiler/catalog/milvus/groups.ts";
+import { productOf } from "../../../compiler/catalog/products.ts";
+import { hasFeature, mayHaveNewKeys } from "../../../compiler/catalog/version.ts";
+import { dependencyOf } from "../../../compiler/model/queries.ts";
+import type { Deployment } from "../../../compiler/model/schema.ts";
+import { resolvedOf, type Value } from "../../../compiler/read/value.ts";
+import { type Setting, type Store, settingOf } from "../../../compiler/read/view.ts";
+import type { Draft } from "../draft.ts";
+import { block, type Maybe, optional, quoted, statement, word } from "../statement.ts";
+import { isLoadKey, loadSettings } from "./groups.ts";
+import { argumentFor, fromVariable, isConfidential } from "./passwords.ts";
+import { certificates } from "./stores.ts";
+import { fixedText, isTrue, secretOf } from "./values.ts";
+
+export function security(draft: Draft): Maybe[] {
+  const [logins, tls] = ["authorizationEnabled", "tlsMode"].map((name) => {
+    const value = settingOf(draft.view, `common.security.${name}`);
+    if (value !== undefined && fixedText(draft, value, name) === undefined)
+      draft.obstacles.push({
+        what: `${name} is not known`,
+        span: value.at,
+        help: "Set its variable in .env.",
+      });
+    return value;
+  });
+  const mode = [undefined, "server", "mutual"][Number(resolvedOf(tls))];
+  return [
+    isTrue(logins) && statement("authorization on", logins?.at, [rootPassword(draft)]),
+    // The certificates of an adopted cluster stay where its own values mount them.
+    mode !== undefined &&
+      !draft.isAdoption &&
+      statement(`tls ${mode}`, tls?.at, certificates(draft, "tls", tls, mode === "mutual")),
+  ];
+}
+
+function rootPassword(draft: Draft): Maybe {
+  const key = "common.security.defaultRootPassword";
+  const value = settingOf(draft.view, key);
+  if (value === undefined || isDefault(draft.version, key, value)) return undefined;
+  if (!hasFeature(draft.version, "rootPassword")) return undefined;
+  const own = secretOf(value);
+  if (own?.key === "password") return statement(`root secret ${word(own.name)}`, value.at);
+  if (own !== undefined && draft.isAdoption)
+    return statement(`root secret ${word(own.name)} ${quoted(own.key)}`, value.at);
+  // `config` takes these: any key of a Secret, and a plain password for the rule that reports it.
+  if (own !== undefined || (draft.isCheck && value.kind === "known")) return undefined;
+  return (
+    !draft.isAdoption &&
+    statement(`root ${fromVariable(draft, "MILVUS_ROOT_PASSWORD", value)}`, value.at)
+  );
+}
+
+/** Whether Milvus would use this value without the setting. */
+export function isDefault(version: string, name: string, value: Value): boolean {
+  const found = findKey(version, name);
+  if (value.kind !== "known" || found === undefined) return false;
+  const usual = found.isWithin ? "" : String(found.key.default ?? "");
+  if (found.key.type === "string") return value.text === usual;
+  const isSameNumber = usual !== "" && Number(value.text) === Number(usual);
+  return value.text === "" || value.text.toLowerCase() === usual.toLowerCase() || isSameNumber;
+}
+
+/** Numbers such as `proxy.maxPasswordLength` are no passwords. */
+export function isHiddenKey(version: string, { key, value }: Setting): boolean {
+  const type = findKey(version, key)?.key.type;
+  return type !== "int" && type !== "float" && type !== "bool" && isConfidential(key, value);
+}
+
+/** Whether a key only tells the processes where the others are, or concerns a store that is not used. */
+export function isWiring(key: string, stores: readonly Store[]): boolean {
+  const [section = ""] = key.split(".");
+  // Milvus splits the messages for Kafka by this key too.
+  if (key === "pulsar.maxMessageSize" && stores.some(({ product }) => product === "kafka"))
+    return false;
+  if (productOf(section)?.kind === "queue" && !stores.some(({ product }) => product === section))
+    return true;
+  if (section === "minio" && stores.some(({ product }) => product === "local")) return true;
+  return /^(?:\w+Coord|\w+Node|etcd|minio|pulsar|kafka)\.(?:address|ip|port|endpoints|brokerList)$/.test(
+    key,
+  );
+}
+
+export function config(draft: Draft, plain: Deployment): Maybe {
+  const { view, version, isCheck } = draft;
+  const selected = (kind: Store["kind"]): SelectedDependency => {
+    const { product, members } = dependencyOf(plain, kind);
+    return { product: productOf(product) as Product, count: members };
+  };
+  const managed = managedKeysOf({
+    metadata: selected("metadata"),
+    objects: selected("objects"),
+    queue: selected("queue"),
+    tls: "off",
+  });
+  const given = valuesByKey(plain);
+  const settings = [...view.settings.values()].map((setting): Maybe => {
+    const { key, value, from, at } = setting;
+    const isNeeded = isDataKey(key) || (key === groupKeys.log && from === "installer");
+    // A chart gets the other keys as a text or as variables, and a statement would print those otherwise.
+    if (draft.isAdoption && !isNeeded && (view.chart || from !== "file")) return undefined;
+    const name = normalizeKey(key);
+    if (managed.has(name) || isWiring(key, view.stores) || isLoadKey(key, plain)) return undefined;
+    // Of the keys that other statements set, only the region of a deployed store and an empty CA are mere defaults.
+    const isRegion = key === "minio.region" && view.stores[1]?.placement === "deployed";
+    const isSoft = isRegion || (key === authorityKey && given.get(name) === "");
+    if (given.has(name) && (!isSoft || given.get(name) === value.text)) return undefined;
+    if (isDefault(version, key, value)) return undefined;
+    const found = findKey(version, key)?.key;
+    const isRead = found !== undefined && isReadBy(version, found);
+    // A copied milvus.yaml is full of keys of other releases, and nobody chose them.
+    if (!isRead && from !== "file") return undefined;
+    // A key in quotes would continue the statement before it.
+    if (!isRead && word(key) !== key) return undefined;
+    const mayBeNew = found === undefined && mayHaveNewKeys(version);
+    if (!isRead && !isCheck && !mayBeNew) return undefined;
+    const isFlag = found?.type === "bool" && /^(?:true|false|[tf01])$/i.test(value.text);
+    const argument = isFlag
+      ? String(isTrue(value))
+      : argumentFor(draft, key, value, isHiddenKey(version, setting));
+    const written = argument !== undefined && statement(`${word(key)} ${argument}`, at ?? value.at);
+    return optional(written, !isNeeded);
+  });
+  return block("config", [...settings, ...loadSettings(draft, plain)]);
+}

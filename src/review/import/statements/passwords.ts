@@ -1,0 +1,86 @@
+/** Writes references in place of passwords, and notes where the user must put them. */
+
+import { holdsSecret } from "../../../base/diagnostics/secrets/find.ts";
+import { namesSecret } from "../../../base/diagnostics/secrets/names.ts";
+import { productOf } from "../../../compiler/catalog/products.ts";
+import { known, resolvedOf, type Value } from "../../../compiler/read/value.ts";
+import type { Store } from "../../../compiler/read/view.ts";
+import type { Draft } from "../draft.ts";
+import { type Maybe, quoted, statement, word } from "../statement.ts";
+import { fixedText, reference, secretOf, variableOf } from "./values.ts";
+
+/** Whether a variable or key may hold a password, by its name or by a login in a URL. */
+export function isConfidential(name: string, value: Value): boolean {
+  if (value.kind === "known") return holdsSecret(name, value.text);
+  return (
+    namesSecret(name) || [value.text, resolvedOf(value) ?? ""].some((text) => holdsSecret("", text))
+  );
+}
+
+/** The argument for a variable or a configuration key. References stay references. */
+export function argumentFor(
+  draft: Draft,
+  name: string,
+  value: Value,
+  isHidden: boolean,
+): string | undefined {
+  if (isHidden && !isPublicLogin(value) && !draft.isCheck && value.kind !== "unknown") {
+    const variable = name.toUpperCase().replace(/\W/g, "_");
+    if (!draft.isAdoption) return fromVariable(draft, variable, value);
+    return reference(value);
+  }
+  const symbol = reference(value);
+  if (symbol !== undefined) return symbol;
+  const text = fixedText(draft, value, name);
+  return text === undefined ? undefined : word(text);
+}
+
+/** `env NAME`. The value's own variable is kept, but not its default, which is a password too. */
+export function fromVariable(draft: Draft, name: string, value: Value): string {
+  const variable = variableOf(value);
+  const own = variable?.name;
+  const what =
+    own === undefined
+      ? `put this value into .env as ${name}='…'`
+      : `unless you set ${own} already, put its default into .env as ${own}='…'`;
+  if (variable === undefined || variable.standard !== undefined)
+    draft.tasks.push({ what, span: value.at });
+  return `env ${own ?? name}`;
+}
+
+/** MinIO's documented user and password, which Milvus has as defaults. They are no secret. */
+const publicLogin = String(productOf("minio")?.wellKnownCredentials?.password);
+
+export function isPublicLogin(value: Value): boolean {
+  return value.text === publicLogin || variableOf(value)?.standard === publicLogin;
+}
+
+export function credentials(draft: Draft, store: Store, login: Store["login"]): Maybe {
+  const { user = known(publicLogin), password = known(publicLogin) } = login ?? {};
+  const at = password.at ?? user.at;
+  const [ofUser, ofPassword] = [secretOf(user), secretOf(password)];
+  const isDeployed = store.placement === "deployed";
+  if (ofPassword !== undefined && (ofUser?.name === ofPassword.name || draft.isCheck)) {
+    const keys = `keys ${quoted(ofUser?.key ?? "accesskey")} ${quoted(ofPassword.key)}`;
+    return statement(`credentials secret ${word(ofPassword.name)}`, at, [
+      keys !== 'keys "accesskey" "secretkey"' && statement(keys),
+    ]);
+  }
+  const isPublic = user.text === publicLogin && password.text === publicLogin;
+  if (isPublic && isDeployed && !(draft.isCheck && at)) return undefined;
+  if (draft.isAdoption) return statement("credentials given", at);
+  const setting = (keyword: string, value: Value): Maybe => {
+    const variable = `MILVUS_${store.product}_${keyword}`.toUpperCase().replaceAll("-", "_");
+    const plain = value.kind === "known" && value.text ? quoted(value.text) : reference(value);
+    // On Azure, the user is the name of the account, which says where the data is.
+    const isAccount = value === user && store.product === "azure";
+    const isShown = draft.isCheck || isAccount || isPublicLogin(value);
+    const isKept = isShown && plain !== undefined && secretOf(value) === undefined;
+    const argument = isKept ? plain : fromVariable(draft, variable, value);
+    return statement(`${keyword} ${argument}`, value.at);
+  };
+  return statement("credentials", at, [
+    setting("access-key", user),
+    setting("secret-key", password),
+  ]);
+}

@@ -1,0 +1,224 @@
+/** `target compose { … }` for an imported file: project, data, networks and host names. */
+
+import { isReservedLabel, ownHost, serviceNames } from "../../../../targets/compose/names.ts";
+import { groupBy } from "../../../base/text/lists.ts";
+import { productOf } from "../../../compiler/catalog/products.ts";
+import { isMilvus } from "../../../compiler/model/queries.ts";
+import type { Component, Deployment } from "../../../compiler/model/schema.ts";
+import { dataPlacesOf } from "../../../compiler/model/target-settings.ts";
+import { entriesAt, get, textAt, type YamlNode } from "../../../compiler/read/node.ts";
+import { joined, resolvedOf, symbolic, type Value } from "../../../compiler/read/value.ts";
+import type { Mount, Network, View, Workload } from "../../../compiler/read/view.ts";
+import type { Draft } from "../../import/draft.ts";
+import { membersOf } from "../../import/ledger.ts";
+import { type Maybe, quoted, statement, word } from "../../import/statement.ts";
+import { clientRole, fixedSetting, fixedText, reference } from "../../import/statements/values.ts";
+
+export function targetBlock(draft: Draft, plain: Deployment): Maybe {
+  const { view } = draft;
+  const carried = plain.components.flatMap((component) => servicesOf(view, component));
+  const restart = carried.find(({ product }) => product === "milvus")?.restart;
+  const project = view.place.project && nameArgument(draft, view.place.project, word);
+  return statement("target compose", undefined, [
+    project !== undefined && statement(`project ${project}`, view.place.project?.at),
+    ...plain.components.map((component) => data(draft, component, plain)),
+    !draft.isCheck && statement("data-check-script file"),
+    !draft.isCheck && selinux(carried),
+    ...(draft.isCheck
+      ? []
+      : [...networks(draft, carried), ...aliases(view, plain), ...labels(view, plain)]),
+    !draft.isCheck &&
+      restart?.at &&
+      restart.text !== "unless-stopped" &&
+      fixedSetting(draft, "restart", restart),
+  ]);
+}
+
+/** One setting labels all folders. It is `private` if a folder has `Z`, because a file with it also has `z`. */
+function selinux(services: readonly Workload[]): Maybe {
+  const labelled = services.flatMap(({ mounts }) => mounts.filter(({ label }) => label));
+  const first = labelled.find(({ label }) => label === "Z") ?? labelled[0];
+  return first && statement(`selinux ${first.label === "Z" ? "private" : "shared"}`, first.at);
+}
+
+/** Our own `backend` is internal, which would cut off an application in the file's network of that name. */
+export function openBackend({ view, isCheck }: Draft): Maybe {
+  const isOpen = view.workloads.some(({ networks }) =>
+    networks.some((one) => one.key === "backend" && !one.isInternal && !one.isExternal),
+  );
+  return isOpen && !isCheck && statement("network backend", undefined, [statement("members all")]);
+}
+
+/** In the order of their numbers, which is that of the drives of an object store. */
+function servicesOf(view: View, { name }: Component): readonly Workload[] {
+  return membersOf(view, name).filter(({ product, isTask }) => product && !isTask);
+}
+
+function nameArgument(draft: Draft, value: Value, write = quoted): string | undefined {
+  if (draft.isCheck && resolvedOf(value) === undefined) return undefined;
+  const symbol = reference(value);
+  const text = symbol ?? fixedText(draft, value, `the name ${value.text}`);
+  return symbol ?? (text && write(text));
+}
+
+/** The mount that must be at the component's data folder in the new container. */
+function dataMount(view: View, service: Workload, component: Component): Mount | undefined {
+  const disks = view.stores.flatMap((store) => store.disks);
+  const disk = disks.find(({ workload }) => workload === service.name);
+  const mounts = service.mounts.filter(({ kind }) => kind === "folder" || kind === "volume");
+  const usual = mounts.find(({ path }) => path === component.volumes[0]?.path);
+  // Milvus and the queues have folders of their own below the mount.
+  const hasFolders = isMilvus(component) || productOf(component.product)?.kind === "queue";
+  if (disk === undefined || (hasFolders && usual)) return usual;
+  const mount = mounts.find(({ source }) => source.text === disk.source.text);
+  const folder = component.volumes[0]?.path ?? "";
+  if (hasFolders && mount?.kind === "folder" && folder.startsWith(`${mount.path}/`))
+    return { ...mount, source: joined([mount.source, folder.slice(mount.path.length)]) };
+  if (mount?.kind !== "folder" || disk.below === "" || isMilvus(component)) return mount;
+  return { ...mount, source: joined([mount.source, `/${disk.below}`]) };
+}
+
+function data(draft: Draft, component: Component, plain: Deployment): Maybe {
+  const { view } = draft;
+  const usual = dataPlacesOf(plain).filter((one) => one.component === component);
+  const mounts = servicesOf(view, component).flatMap(
+    (one) => dataMount(view, one, component) ?? [],
+  );
+  const [first, second] = mounts;
+  if (usual.length === 0 || first === undefined) return undefined;
+  const isExternal = first.kind === "volume" && (first.isExternal || hasOptions(view, first));
+  const isUsual = ({ source }: Mount, member: number): boolean =>
+    source.text === `${view.place.project?.text}_${usual[member]?.name}`;
+  if (!isExternal && mounts.every(isUsual)) return undefined;
+  const places = mounts.map((mount) => dataArgumentOf(draft, mount));
+  const below = places[0]?.below;
+  if (places.some((place) => place === undefined || place.below !== below)) return undefined;
+  const form = second ? "each " : isExternal ? "external " : "";
+  const list = places.map((place) => place?.argument).join(" ");
+  return statement(
+    `data ${component.name} ${form}${list}${below ? ` below ${below}` : ""}`,
+    first.at,
+  );
+}
+
+/** Compose offers to delete a volume whose definition has changed, unless it is external. */
+function hasOptions({ root, place }: View, { source }: Mount): boolean {
+  const declared = entriesAt(root, "volumes");
+  const isPlain = ([name, { value }]: readonly [string, YamlNode]): boolean =>
+    name === "name" || (name === "driver" && value === "local");
+  return declared.some(([key, node]) => {
+    const name = textAt(node, "name") ?? `${place.project?.text}_${key}`;
+    return (name === source.text || name.includes("$")) && !entriesAt(node).every(isPlain);
+  });
+}
+
+/** A variable in the place of data is never replaced by its value: the user's shell may set another. */
+function dataArgumentOf(
+  draft: Draft,
+  mount: Mount,
+): { argument: string; below?: string } | undefined {
+  const { source, kind, at } = mount;
+  const whole = source.kind === "known" ? quoted(source.text) : reference(source);
+  if (whole !== undefined) return { argument: whole };
+  const [first, rest, more] = source.kind === "symbolic" ? source.parts : [];
+  const below = typeof first === "object" && !more ? reference(symbolic(first)) : undefined;
+  if (kind === "folder" && below && typeof rest === "string" && rest.startsWith("/"))
+    return { argument: quoted(rest.slice(1)), below };
+  // The commands of the switch verify that a volume of this name exists.
+  const name = kind === "volume" ? nameArgument(draft, source) : undefined;
+  if (name !== undefined) return { argument: name };
+  const help = "Import the output of `docker compose config`, which has the values of variables.";
+  draft.obstacles.push({
+    what: `a program cannot name ${source.text}`,
+    span: at,
+    help,
+    kind: "unresolved",
+  });
+  return undefined;
+}
+
+function networks(draft: Draft, services: readonly Workload[]): Maybe[] {
+  const { root, place, neighbours } = draft.view;
+  const dialsOut = draft.view.stores.some(({ placement }) => placement === "external");
+  const uses = services.flatMap((service) =>
+    service.networks.map((network) => ({ service, network })),
+  );
+  return [...groupBy(uses, ({ network }) => network.key)].map(([key, users]) => {
+    const network = users[0]?.network as Network;
+    const node = get(root, "networks", key);
+
+    if (key === "host" && node === undefined) return undefined;
+    const hasUsualName = network.name.text === `${place.project?.text}_${key}`;
+    const isShared = neighbours.some((one) => one.networks.some((other) => other.key === key));
+    // Every program has a private network for the stores, and `frontend` for what is published.
+    if (hasUsualName && !isShared && (network.isInternal || key === "frontend")) return undefined;
+    // The other roles register one address with their peers, so they join only to reach a store.
+    const dialled = users.filter(
+      ({ service }) =>
+        dialsOut || service.product !== "milvus" || service.component === clientRole(draft.view),
+    );
+    const names = new Set(dialled.map(({ service }) => service.component));
+    if (names.size === 0) return undefined;
+    // A role other than the proxy can only join together with all others.
+    const roles = services.flatMap((one) => (one.product === "milvus" ? one.component : []));
+    if (roles.some((role) => names.has(role) && role !== clientRole(draft.view)))
+      for (const role of roles) names.add(role);
+    const members = statement(
+      `members ${dialled.length === services.length ? "all" : [...names].join(", ")}`,
+    );
+    const isCreated = !network.isExternal && isPlainNetwork(node);
+    const name = isCreated && hasUsualName ? undefined : nameArgument(draft, network.name);
+    if (!isCreated) return name !== undefined && statement(`join ${name}`, node?.keyAt, [members]);
+    return statement(`network ${word(key)}`, node?.keyAt, [
+      name !== undefined && statement(`name ${name}`),
+      textAt(node, "driver") === "bridge" && statement("driver bridge"),
+      members,
+    ]);
+  });
+}
+
+/** Whether a program can define the network alike. Any other is joined, or Compose would recreate it. */
+function isPlainNetwork(node: YamlNode | undefined): boolean {
+  return entriesAt(node).every(
+    ([name, { value }]) => name === "name" || !value || (name === "driver" && value === "bridge"),
+  );
+}
+
+function aliases(view: View, plain: Deployment): Maybe[] {
+  const { components } = plain;
+  const taken = new Set(
+    components.flatMap((one) => [one.name, `${one.name}-replicas`, ...serviceNames(one)]),
+  );
+  // A build adds these aliases again.
+  const isEmitted = (host: string): boolean =>
+    host === `${view.place.project?.text.replaceAll("_", "-")}-${clientRole(view)}` ||
+    [...taken].some((name) => host === ownHost(name, plain.name));
+
+  return components
+    .filter((one) => !isMilvus(one) || one.name === clientRole(view))
+    .flatMap((component) =>
+      servicesOf(view, component).flatMap(({ hosts, at }) =>
+        hosts.map((host) => {
+          if (taken.has(host) || isEmitted(host) || !/^(?![\d.]+$)[\w.-]+$/.test(host))
+            return undefined;
+          taken.add(host);
+          return statement(`alias ${component.name} ${word(host)}`, at);
+        }),
+      ),
+    );
+}
+
+/** The labels that all services of a component share. One with an environment variable is left to the report. */
+function labels(view: View, { components }: Deployment): Maybe[] {
+  return components.flatMap((component) => {
+    const services = servicesOf(view, component);
+    return entriesAt(services[0]?.node, "labels").map(([key, node]) => {
+      const text = textAt(node) ?? "";
+      const isShared = services.every((one) => (textAt(one.node, "labels", key) ?? "") === text);
+      const isLiteral = !/[$\p{Cc}]/u.test(text.replaceAll("$$", ""));
+      if (!isShared || !isLiteral || isReservedLabel(key)) return undefined;
+      const value = quoted(text.replaceAll("$$", "$"));
+      return statement(`label ${component.name} ${quoted(key)} ${value}`, node.at);
+    });
+  });
+}

@@ -1,0 +1,274 @@
+/** Takes a Compose file apart into entries. A field that has no function here is compared value by value. */
+
+import { checkPrefix } from "../../../compiler/model/data-check.ts";
+import { isCheckFile } from "../../../compiler/read/cluster/data-check.ts";
+import {
+  entriesAt,
+  get,
+  itemsAt,
+  spanOfNode,
+  textAt,
+  type YamlNode,
+} from "../../../compiler/read/node.ts";
+import { currentText, known, type Value } from "../../../compiler/read/value.ts";
+import type { View, Workload } from "../../../compiler/read/view.ts";
+import { type Path, textOfNode, treeEntries, valuesBelow } from "../../import/entries.ts";
+import { type Entry, entryOf, standardOf } from "../../import/ledger.ts";
+import { commandParts, etcdVariable } from "../../import/options.ts";
+import { isConfidential } from "../../import/statements/passwords.ts";
+import { splitAtColons } from "../../readers/compose/variables.ts";
+
+type Field = (node: YamlNode, service: Workload, view: View) => readonly Entry[];
+
+/** For a field whose values the reader has put into the workload, from which they become entries. */
+const inWorkload: Field = () => [];
+
+const coveredBy =
+  (key: string, covered: string): Field =>
+  (node) =>
+    treeEntries(node, [key], () => ({ covered }));
+
+const fields: ReadonlyMap<string, Field> = new Map([
+  ["environment", unreadVariables],
+  ["env_file", inWorkload],
+  ["command", wrappers],
+  ["entrypoint", inWorkload],
+  ["volumes", mounts("volumes")],
+  ["configs", mounts("configs")],
+  ["secrets", mounts("secrets")],
+  ["ports", ports],
+  ["networks", networkOptions],
+  ["depends_on", dependencies],
+  [
+    "healthcheck",
+    coveredBy("healthcheck", "healthcheck: the services get the health checks of milvusc"),
+  ],
+  ["container_name", coveredBy("container_name", "container_name: Compose names the containers")],
+]);
+
+export function entriesOf(view: View, service?: Workload): Entry[] {
+  if (service === undefined) return entriesAt(view.root).flatMap((one) => topLevel(view, ...one));
+  return [
+    ...entriesAt(service.node).flatMap(
+      ([key, node]) => fields.get(key)?.(node, service, view) ?? plain(node, [key], service),
+    ),
+    ...command(service),
+    ...service.hosts
+      .filter((host) => host !== service.component)
+      .map((host) => entryOf(`host name ${host}`, "", service.at)),
+    ...service.networks.map(({ name }) =>
+      entryOf(
+        `network ${currentText(name)}`,
+        "",
+        spanOfNode(get(service.node, "networks") ?? (service.node as YamlNode)),
+      ),
+    ),
+  ];
+}
+
+/** Fields that have two spellings, or a default. */
+const equivalents: readonly {
+  readonly names: readonly string[];
+  readonly standard?: string;
+  readonly meaning?: (service: Workload) => string | undefined;
+}[] = [
+  { names: ["restart"], standard: "no" },
+  { names: ["stop_grace_period"], standard: "10s" },
+  { names: ["deploy.replicas", "scale"], standard: "1" },
+  {
+    names: ["deploy.resources.limits.memory", "mem_limit"],
+    meaning: (one) => one.limits.memory?.text,
+  },
+  { names: ["deploy.resources.limits.cpus", "cpus"], meaning: (one) => one.limits.cpu?.text },
+  {
+    names: ["deploy.resources.reservations.memory", "mem_reservation"],
+    meaning: (one) => one.requests.memory?.text,
+  },
+];
+
+function plain(node: YamlNode, path: Path, service: Workload): Entry[] {
+  return valuesBelow(node, path).flatMap(([own, one]) => {
+    const name = own.join(".");
+    if (one.items !== undefined)
+      return one.items.map((item, index) => itemEntry(name, item, index));
+    const same = equivalents.find(({ names }) => names.includes(name));
+    const text = textOfNode(one);
+    return entryOf(name, text, spanOfNode(one), {
+      key: same?.names[0],
+      standard: standardOf(same?.standard),
+      meaning: text.includes("$") ? undefined : same?.meaning?.(service),
+    });
+  });
+}
+
+/** The order of a list such as `cap_add` does not matter, so each item is an entry. */
+function itemEntry(list: string, item: YamlNode, index: number): Entry {
+  const key = `${list} ${textOfNode(item)}`;
+  const isHidden = isConfidential("", known(textOfNode(item)));
+  return entryOf(isHidden ? `${list}.${index}` : key, "", item.at, { key });
+}
+
+/** What a server does without the option. */
+const optionDefaults: ReadonlyMap<string, string> = new Map([["--address", ":9000"]]);
+
+/** Options that say where a process keeps its data. The comparison of the stores has only `--data-dir`. */
+const movingOption = /^(?!--data-dir$).*(?:dir$|config|metadata)/;
+
+function command({ command: words, product, node }: Workload): Entry[] {
+  const { operands, options } = commandParts(words);
+  const at = words[0]?.at;
+  const joinWords = (all: readonly Value[]): string => all.map(({ text }) => text).join(" ");
+  const written = ["entrypoint", "command"].flatMap((key) => get(node, key) ?? []);
+  const script = written.map(textOfNode).join(" ");
+  // The workload has no script that its owner has stated, and none of the data check.
+  const hasScript = /\b(?:ba|a|da)?sh\b/.test(script) && !written.flatMap(wrappers)[0];
+  return [
+    ...(hasScript
+      ? [entryOf("the script in command", script, written.at(-1)?.at, { isHidden: true })]
+      : []),
+    ...(words.length === 0
+      ? []
+      : [entryOf("command", joinWords(operands), at, { isHidden: hasScript })]),
+    ...options.map(({ name, value }) => ({
+      name,
+      key: product === "etcd" ? `variable ${etcdVariable(name)}` : name,
+      value,
+      standard: standardOf(optionDefaults.get(name)),
+      mayMoveData: movingOption.test(name),
+    })),
+  ];
+}
+
+/** Our own scripts around Milvus' command, by the name that follows them. The reader leaves them out. */
+const ownScripts = new Map([
+  [
+    "data-check",
+    "Milvus starts through the data check, which has variables and a volume of its own",
+  ],
+  ["settings-file", "a script writes user.yaml from a variable if the engine ignores `configs`"],
+]);
+
+function wrappers(node: YamlNode): Entry[] {
+  return itemsAt(node).flatMap(({ value, at }) => {
+    const name = isCheckFile(value) ? "data-check" : String(value);
+    const covered = ownScripts.get(name);
+    return covered === undefined ? [] : entryOf(name, "on", at, { covered });
+  });
+}
+
+/** The workload lacks the variables that the reader takes for milvusc's own. */
+function unreadVariables(node: YamlNode, { variables }: Workload): Entry[] {
+  return entriesAt(node)
+    .filter(([name]) => !variables.has(name))
+    .map(([name, one]) =>
+      entryOf(name, textOfNode(one), one.keyAt, {
+        key: `variable ${name}`,
+        isHidden: textOfNode(one).includes("\n"),
+        covered: name.startsWith(checkPrefix) ? ownScripts.get("data-check") : undefined,
+      }),
+    );
+}
+
+/** Milvus' configuration is compared key by key. */
+const settingsFile = /^\/milvus\/configs\/(?:milvus|default|user)\.yaml$/;
+
+/** A mount is known by its source, because the program may mount the same data at another path. */
+function mounts(section: string): Field {
+  return (node, service) =>
+    itemsAt(node).flatMap((item) => {
+      // The reader has dropped a mount that a later one at the same path replaces.
+      const mount = service.mounts.find(({ at }) => at === item.at);
+      if (mount === undefined) return [];
+      const { source, path, isReadOnly } = mount;
+      if (settingsFile.test(path)) {
+        const covered = `${path}: the keys that differ from Milvus' defaults are in the program`;
+        return entryOf(`${section} ${path}`, source.text, item.at, { covered });
+      }
+      const name = `${section} ${source.text || path}`;
+      const key = `${section} ${currentText(source) || path}`;
+      const written = splitAtColons(textAt(item) ?? "").at(-1) ?? "";
+      const modes = [
+        ...(/^[a-zA-Z,]+$/.test(written) && section === "volumes" ? written.split(",") : []),
+        ...(get(item, "bind", "selinux") ? [textAt(item, "bind", "selinux")] : []),
+      ].filter((mode) => mode !== "rw" && mode !== "ro");
+      const text = [path, ...(isReadOnly && section === "volumes" ? ["ro"] : []), ...modes].join(
+        ":",
+      );
+      const known = /^(?:type|source|target|read_only|bind\.selinux)$/;
+      // The short form creates a missing folder too.
+      const own = options(item, known, name, key).filter(
+        (one) => !(one.name.endsWith(" bind.create_host_path") && one.value.text === "true"),
+      );
+      return [entryOf(name, text, item.at, { key }), ...own];
+    });
+}
+
+/** The fields of the long form of a mount or port, other than those that `known` matches. */
+function options(item: YamlNode, known: RegExp, name: string, key: string): Entry[] {
+  return treeEntries(item.fields && item, [])
+    .filter((one) => !known.test(one.name))
+    .map((one) => ({ ...one, name: `${name} ${one.name}`, key: `${key} ${one.name}` }));
+}
+
+function ports(node: YamlNode, service: Workload): Entry[] {
+  return itemsAt(node).flatMap((item, index) => {
+    const spans = valuesBelow(item).map(([, { at }]) => at);
+    const own = service.ports.filter(({ at }) => at === item.at || spans.includes(at));
+    // The reader has no port for UDP, or for a variable without a value.
+    if (own.length === 0)
+      return item.fields
+        ? treeEntries(item, ["ports", String(index)])
+        : itemEntry("ports", item, index);
+    return own.flatMap(({ address, published, target }) => {
+      const outside = [address ?? [], published ?? []].flat();
+      const key = `ports ${outside.map(currentText).join(":") || `to ${target}`}`;
+      const text = [...outside.map((one) => one.text), target].join(":");
+      const known = /^(?:target|published|host_ip|protocol)$/;
+      const name = `ports ${currentText(published) || target}`;
+      return [entryOf(name, text, item.at, { key }), ...options(item, known, name, key)];
+    });
+  });
+}
+
+function networkOptions(node: YamlNode, service: Workload): Entry[] {
+  return entriesAt(node).flatMap(([key, one]) =>
+    one.fields === undefined
+      ? []
+      : entriesAt(one).flatMap(([field, value]) =>
+          // The workload has the aliases among its host names.
+          field === "aliases" ? [] : plain(value, ["networks", key, field], service),
+        ),
+  );
+}
+
+function dependencies(node: YamlNode, _: Workload, { workloads }: View): Entry[] {
+  const covered = "depends_on: the services of the cluster start in the order of milvusc";
+  return entriesAt(node).map(([name, one]) =>
+    entryOf(`depends_on ${name}`, JSON.stringify(one.value), spanOfNode(one), {
+      covered: workloads.some((other) => other.name === name) ? covered : undefined,
+    }),
+  );
+}
+
+/** Only the volumes and networks of the cluster count. Everything else stays in the old file, with its services. */
+function topLevel({ workloads }: View, key: string, node: YamlNode): Entry[] {
+  if (["name", "services", "configs", "secrets"].includes(key)) return [];
+  if (key !== "volumes" && key !== "networks")
+    return [entryOf(key, textOfNode(node), node.keyAt, { idle: "fields that deploy nothing" })];
+  const used = workloads.flatMap(({ node: service, networks }) =>
+    key === "networks"
+      ? networks.map((one) => one.key)
+      : itemsAt(service, key).map(
+          (one) => textAt(one, "source") ?? splitAtColons(textAt(one) ?? "")[0],
+        ),
+  );
+  const standard = standardOf(key === "volumes" ? "local" : "bridge");
+  return entriesAt(node)
+    .filter(([name]) => used.includes(name))
+    .flatMap(([name, one]) =>
+      // The names are compared where the services use them.
+      treeEntries(one.fields && one, [key, name], ([, , field]) =>
+        field === "driver" ? { standard } : {},
+      ).filter((entry) => entry.name !== `${key}.${name}.name`),
+    );
+}

@@ -1,0 +1,186 @@
+/** Compose deployments that would keep their data under a program, but would not run with it. */
+
+import { serviceNames } from "../../../../targets/compose/names.ts";
+import { isMilvus } from "../../../compiler/model/queries.ts";
+import type { Deployment } from "../../../compiler/model/schema.ts";
+import { entriesAt, get, itemsAt, spanOfNode, textAt } from "../../../compiler/read/node.ts";
+import { resolvedOf } from "../../../compiler/read/value.ts";
+import type { Given, Store, View, Workload } from "../../../compiler/read/view.ts";
+import type { Obstacle } from "../../import/draft.ts";
+import { serversOf } from "../../import/statements/stores.ts";
+
+export function obstaclesOfFiles(view: View, given: Given): Obstacle[] {
+  const help = "Pass --project NAME, as `docker compose ls` shows it.";
+  const isNamed = resolvedOf(view.place.project) !== undefined;
+  return [
+    ...(isNamed ? [] : [{ what: "the project is not known", span: undefined, help }]),
+    ...misnamed(view, given),
+    ...view.workloads.flatMap((service) => undeclared(view, service)),
+    ...view.workloads
+      .filter(({ product }) => product)
+      .flatMap((service) => ofService(view, service)),
+    ...view.stores.flatMap((store) => [
+      ...garbledAddress(store),
+      ...ownHosts(view, store),
+      ...hiddenServers(view, store, given),
+    ]),
+  ];
+}
+
+/** `plain` is the cluster that the program would have. */
+export function obstaclesIn(view: View, plain: Deployment): Obstacle[] {
+  return [
+    ...missingRoles(view, plain),
+    ...takenNames(view, plain),
+    ...view.stores.flatMap((store) => renamedMembers(view, store, plain)),
+  ];
+}
+
+function misnamed({ root }: View, { external = [], scripts = new Map() }: Given): Obstacle[] {
+  const services = entriesAt(root, "services").map(([name]) => name);
+  return [...external, ...scripts.keys()]
+    .filter((name) => !services.includes(name))
+    .map((name) => ({
+      what: `an option names the service ${name}, which is not in the files`,
+      span: get(root, "services")?.keyAt,
+      help: `Name one of ${services.join(", ")}.`,
+    }));
+}
+
+/** A store's folder stands in the words that start it, which a stated script or the image may hide. */
+function hiddenServers(view: View, store: Store, { scripts }: Given): Obstacle[] {
+  return serversOf(view, store)
+    .filter(
+      ({ name, product, command }) =>
+        (scripts?.has(name) || product === "minio") && command.length === 0,
+    )
+    .filter(
+      ({ variables }) =>
+        ![...variables.keys()].some((name) => /^ETCD_DATA_DIR$|_VOLUMES$/.test(name)),
+    )
+    .map(({ name, at }) => ({
+      what: `the files do not show in which folder ${name} keeps its data`,
+      span: at,
+      help: `State it: --script-sets ${name}:${store.kind === "metadata" ? "ETCD_DATA_DIR" : "MINIO_VOLUMES"}=FOLDER.`,
+      ...(!scripts?.has(name) && { kind: "foreign" as const, workload: name }),
+    }));
+}
+
+function missingRoles({ workloads }: View, { components }: Deployment): Obstacle[] {
+  const names = components
+    .filter((role) => isMilvus(role) && !workloads.some(({ component }) => component === role.name))
+    .map(({ name }) => name);
+  const what = `this is only a part of a cluster: it has no ${names.join(", ")}`;
+  const help = "Pass all files of the cluster. A program describes a cluster on one host.";
+  return names.length === 0 ? [] : [{ what, span: workloads[0]?.at, help }];
+}
+
+/** Compose would replace that service by ours, or Milvus would dial it in place of its own store. */
+function takenNames({ neighbours, workloads }: View, { components }: Deployment): Obstacle[] {
+  const ours = components.flatMap(serviceNames);
+  return neighbours.flatMap(({ hosts, at }) =>
+    hosts
+      .filter((host) => ours.includes(host))
+      .map((host): Obstacle => {
+        // The program needs no name for a store that stays in the old file.
+        const owner = workloads.find(({ component }) => component === host);
+        return {
+          what: `the program needs the name ${host} for ${owner?.name ?? "a service of its own"}`,
+          help: "Rename this service first, and start it under its new name.",
+          span: at,
+          ...(owner && { kind: "foreign", workload: owner.name }),
+        };
+      }),
+  );
+}
+
+/** The file that declares a volume or network may give it any name. */
+function undeclared({ root }: View, { node, networks, at }: Workload): Obstacle[] {
+  const volumes = itemsAt(node, "volumes").flatMap(
+    (one) =>
+      (textAt(one, "type") === "volume"
+        ? /^[\w.-]+$/.exec(textAt(one, "source") ?? "")
+        : /^\w[\w.-]+(?=:)/.exec(textAt(one) ?? ""))?.[0] ?? [],
+  );
+  const used = { volumes, networks: get(node, "networks") ? networks.map(({ key }) => key) : [] };
+  return Object.entries(used).flatMap(([section, keys]) =>
+    keys
+      .filter((key) => key !== "default" && !get(root, section)?.fields?.has(key))
+      .map((key) => ({
+        what: `${key} is not in \`${section}\``,
+        help: "Declare it, or also pass the file that declares it.",
+        span: at,
+      })),
+  );
+}
+
+function ofService(view: View, { name, node, image, at }: Workload): Obstacle[] {
+  const mode = get(node, "network_mode");
+  // Roles on other machines may join a distributed cluster through the host's network.
+  if (mode !== undefined && !(mode.value === "host" && view.mode === "standalone"))
+    return [
+      {
+        what: `a program cannot keep the network_mode of ${name}`,
+        span: mode.at,
+        help: "Use networks and ports first.",
+      },
+    ];
+  if (image === undefined || image.kind === "unknown")
+    return [
+      {
+        what: `${name} has no image, and a program builds none`,
+        span: at,
+        help: "Give the service an `image`, and build it once.",
+        kind: "foreign",
+        workload: name,
+      },
+    ];
+  if (!/(?:^|\/)(?:bitnami\w*\/|confluentinc\/|milvusdb\/etcd)/.test(resolvedOf(image) ?? ""))
+    return [];
+  return [
+    {
+      what: `the image of ${name} has start scripts of its own, which a program cannot use`,
+      span: image.at,
+      help: "Restore a backup into a new cluster: see `milvusc explain backups`.",
+      kind: "foreign",
+      workload: name,
+    },
+  ];
+}
+
+/** Members of etcd, Kafka and Pulsar store each other's host names with their data. Object stores do not. */
+function renamedMembers(view: View, store: Store, { components }: Deployment): Obstacle[] {
+  const servers = serversOf(view, store);
+  const ours = components.filter(({ group }) => group === store.product).flatMap(serviceNames);
+  const renamed = servers.find(({ name }) => !ours.includes(name));
+  if (store.kind === "objects" || servers.length < 2 || renamed === undefined) return [];
+  const what = `the members of ${store.product} know each other by name, and would become ${ours.join(", ")}`;
+  const help = "Move them to a file of their own, so that they become `external`.";
+  return [{ what, span: renamed.at, help, kind: "foreign", workload: renamed.name }];
+}
+
+/** Such an address leads to no service, so the store's server would be taken for a part of the application. */
+function garbledAddress({ addresses, kind }: Store): Obstacle[] {
+  const isGarbled = (text: string | undefined): boolean =>
+    text !== undefined && !/^(?:[\w.-]+|\[[\w:.]+\])(?::\d+)?$/.test(text);
+  const address = addresses.find((value) => isGarbled(resolvedOf(value)));
+  if (address === undefined) return [];
+
+  const what = `the address of the ${kind === "queue" ? kind : `store for ${kind}`} is not of the form HOST:PORT`;
+  return [{ what, span: address.at, help: "Correct the address, and import again." }];
+}
+
+/** With `extra_hosts` or `links`, the same address would lead elsewhere in the new container. */
+function ownHosts({ workloads }: View, { addresses, product }: Store): Obstacle[] {
+  const hosts = addresses.map((one) => (resolvedOf(one) ?? one.text).replace(/:\d+$/, ""));
+  return workloads
+    .flatMap(({ node }) =>
+      ["extra_hosts", "links", "external_links"].flatMap((key) => get(node, key) ?? []),
+    )
+    .filter(({ value }) => hosts.some((host) => JSON.stringify(value).toLowerCase().includes(host)))
+    .map((node) => ({
+      what: `a program cannot define the host name of ${product}`,
+      help: "First give Milvus the store's real address.",
+      span: spanOfNode(node),
+    }));
+}

@@ -1,0 +1,119 @@
+/** What the owner of a Compose file can do about a refusal, as commands that end with the next import. */
+
+import { pathWord, shellWord } from "../../../base/text/shell.ts";
+import type { Given, View, Workload } from "../../../compiler/read/view.ts";
+import type { Step } from "../../changes/step.ts";
+import type { Obstacle } from "../../import/draft.ts";
+import type { OldFiles, Workaround } from "../../import/importer.ts";
+import { configCommand, repeatOptions } from "./again.ts";
+import { type Copy, copyCommands, copyFolder, copyOf } from "./copy-out.ts";
+import { composeOf, oldFiles } from "./handover.ts";
+
+export function workaround(
+  view: View,
+  obstacles: readonly Obstacle[],
+  files: OldFiles,
+  given: Given,
+): Workaround {
+  const old = oldFiles(files);
+  const compose = composeOf(view, old);
+  const [milvus] = view.workloads.filter(({ product }) => product === "milvus");
+  const serviceOf = ({ workload }: Obstacle): Workload | undefined =>
+    [...view.workloads, ...view.neighbours].find(({ name }) => name === workload);
+  const copyFor = (one: Obstacle): Copy | undefined => {
+    const service = serviceOf(one);
+    return one.kind === "unsaved" && service ? copyOf(view, service, compose) : undefined;
+  };
+  // A store that stays in the old file needs neither a program that can run it, nor a copy of its data.
+  const external = new Set(obstacles.flatMap((one) => (copyFor(one) ? [] : leftAlone(view, one))));
+  const isExternal = ({ workload = "" }: Obstacle): boolean => external.has(workload);
+  const copies = new Map(
+    obstacles
+      .filter((one) => !isExternal(one))
+      .flatMap((one) => copyFor(one) ?? [])
+      .map((one) => [one.service, one]),
+  );
+  const helpFor = (one: Obstacle): string | undefined => {
+    if (one.kind === "script") return scriptHelp(one.workload ?? "", isExternal(one));
+    if (isExternal(one))
+      return `With --external, ${one.workload} stays in your file, and Milvus goes on using it.`;
+    if (copies.has(one.workload ?? "")) return "Copy it to a folder with the commands below.";
+    if (one.kind === "unresolved") return "Let Compose fill in the values, with the command below.";
+    return one.kind === "version" ? one.help : undefined;
+  };
+  const has = (kind: Obstacle["kind"]): boolean => obstacles.some((one) => one.kind === kind);
+  const scripts = obstacles.filter((one) => one.kind === "script" && !isExternal(one));
+  const options = [
+    ...repeatOptions(
+      { ...given, external: [...(given.external ?? []), ...external] },
+      files,
+      "VALUE",
+    ),
+    ...(has("version") ? ["--milvus VERSION"] : []),
+    ...new Set(
+      scripts.map(({ workload = "" }) => `--script-sets ${shellWord(workload)}:NAME=VALUE`),
+    ),
+    `--out ${pathWord(files.program)}`,
+  ].join(" ");
+  const importing = (names: readonly string[]): string =>
+    `milvusc import ${names.map(pathWord).join(" ")} ${options}`;
+
+  const steps: Step[] = [];
+  if (has("version")) {
+    const commands = [`${compose} logs ${shellWord(milvus?.name ?? "")} | grep -m 1 ' Version: '`];
+    steps.push({ title: "To see the version", commands });
+  }
+  let again = [importing(old)];
+  if (copies.size > 0) {
+    const file = mountsFile(old, files);
+    const advice = files.overrides.includes(file)
+      ? ""
+      : `. From then on, always pass -f ${file} too`;
+    const title = `To copy the data out of the containers to ${copyFolder}/ (Milvus is down meanwhile${advice})`;
+    steps.push({ title, commands: copyCommands(view, [...copies.values()], compose, file) });
+    again = [importing([...old, file])];
+  } else if (has("unresolved")) {
+    const config = configCommand(view, compose);
+    const isFound = old.join() === oldFiles({ ...files, old: [] }).join();
+    again = isFound
+      ? [`${config} | ${importing(["-"])}`]
+      : [`(umask 077; ${config} >resolved.compose.yaml)`, importing(["resolved.compose.yaml"])];
+  }
+  const shell = has("unresolved") ? ", with the variables that you start Milvus with" : "";
+  if (obstacles.some(helpFor) || files.needsRoot)
+    steps.push({ title: `To import again${shell}`, commands: again });
+  return { obstacles: obstacles.map((one) => ({ ...one, help: helpFor(one) ?? one.help })), steps };
+}
+
+/** The services that can stay in the old file, so that the obstacle no longer concerns the program. */
+function leftAlone(
+  { stores, neighbours }: View,
+  { kind, workload = "" }: Obstacle,
+): readonly string[] {
+  if (kind !== "foreign" && kind !== "script" && kind !== "unsaved") return [];
+  const store = stores.find(
+    (one) => one.placement === "deployed" && one.workloads.includes(workload),
+  );
+  return store?.workloads ?? neighbours.flatMap(({ name }) => (name === workload ? name : []));
+}
+
+function scriptHelp(service: string, isStore: boolean): string {
+  const flag = `--script-sets ${shellWord(service)}`;
+  return isStore
+    ? `With --external, ${service} stays in your file, with its script. To move it without the script, pass ${flag}.`
+    : `State each key or variable that it sets, as in ${flag}:minio.bucketName=docs. If it sets none, pass ${flag}.`;
+}
+
+/** Compose finds an override file by itself, so a plain `docker compose up` cannot drop the new mounts. */
+function mountsFile(old: readonly string[], { mainFiles, overrides, exists }: OldFiles): string {
+  const [main = "", second] = old;
+  const override = main.replace(/\.ya?ml$/, ".override$&");
+  if (!second && mainFiles.includes(main) && !overrides.some(exists)) return override;
+  return takeFree("data-mounts", exists);
+}
+
+function takeFree(name: string, exists: OldFiles["exists"]): string {
+  let free = `${name}.yaml`;
+  for (let next = 2; exists(free); next += 1) free = `${name}-${next}.yaml`;
+  return free;
+}

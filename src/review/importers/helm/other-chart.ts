@@ -1,0 +1,116 @@
+/** Signs that values belong to another chart than that of zilliztech/milvus-helm, whatever `--chart` says. */
+
+import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../../compiler/read/node.ts";
+import type { Given, View } from "../../../compiler/read/view.ts";
+import { loadYaml } from "../../../compiler/read/yaml.ts";
+import type { Obstacle } from "../../import/draft.ts";
+import { documentsIn, ownerOf } from "../../readers/helm/recognize.ts";
+
+const onlyOfficial = "Only values of the chart of zilliztech/milvus-helm can be imported.";
+
+export function otherChart(view: View, given: Given): Obstacle[] {
+  const found = [wrapped, ownChart, installedFromElsewhere, nothingRead]
+    .map((sign) => sign(view, given))
+    .find(Boolean);
+  return found ? [found] : [];
+}
+
+/** The first document of a file beside the first file of values. */
+export function beside(
+  { files: [first] }: View,
+  { load }: Given,
+  name: string,
+): YamlNode | undefined {
+  const source = first && load?.(name, first.source);
+  return source && "name" in source ? loadYaml(source).value?.documents[0] : undefined;
+}
+
+const usualChartFolders = ["", "../", "milvus/", "charts/milvus/"];
+
+/** Returns the folder of a copy of Milvus' chart near the values, such as `ours/`. A parent keeps its copy. */
+export function findCopiedChart(view: View, given: Given): string | undefined {
+  const charts = (view.hasParent ? [] : view.files).flatMap((file) =>
+    usualChartFolders.flatMap(
+      (folder) => beside({ ...view, files: [file] }, given, `${folder}Chart.yaml`) ?? [],
+    ),
+  );
+  const copy = charts.find((chart) => textAt(chart, "name")?.includes("milvus"));
+  return copy && (copy.at.source.name.replace(/Chart\.yaml$/, "") || "./");
+}
+
+/** A chart called `milvus` may only wrap the real one. A program's values would then be one level too high. */
+function wrapped(view: View, given: Given): Obstacle | undefined {
+  const inner = documentsIn(view.files)
+    .map((one) => get(one, "milvus", "milvus"))
+    .find((one) => one?.fields);
+  const dependency = itemsAt(beside(view, given, "charts/milvus/Chart.yaml"), "dependencies").find(
+    (one) => textAt(one, "name") === "milvus",
+  );
+  if (inner === undefined && dependency === undefined) return undefined;
+  return {
+    what: "Milvus' chart reads its values below `milvus.milvus`, and a program can only write them below `milvus`",
+    span: inner?.keyAt ?? dependency?.at,
+    help: "Make the chart of zilliztech/milvus-helm a direct dependency first.",
+  };
+}
+
+function ownChart(view: View, given: Given): Obstacle | undefined {
+  if (view.hasParent || !ownerOf(view.files, given)?.isOther) return undefined;
+  const name = get(beside(view, given, "Chart.yaml"), "name");
+  return {
+    what: `these values belong to the chart ${name?.value} in this folder`,
+    span: name?.at,
+    help: onlyOfficial,
+  };
+}
+
+/** Files of tools that name a chart together with its files of values. */
+const installers = ["fleet.yaml", "helmfile.yaml", "kustomization.yaml", "skaffold.yaml"];
+
+function installedFromElsewhere(view: View, given: Given): Obstacle | undefined {
+  const names = view.files.map(({ source }) => source.name.split(/[\\/]/).at(-1));
+  const isOurs = (one: YamlNode) => names.includes(textAt(one)?.replace(/^\.\//, ""));
+  const origin = (view.hasParent ? [] : installers)
+    .flatMap((name) => beside(view, given, name) ?? [])
+    .flatMap((root) =>
+      mapsIn(root)
+        .filter((map) => entriesAt(map).some(([, one]) => (one.items ?? [one]).some(isOurs)))
+        .flatMap((release) => originOf(release, root) ?? []),
+    )
+    .find(({ value }) => !String(value).includes("milvus-helm"));
+  return (
+    origin && {
+      // The address is left out, because it may have a login.
+      what: "these values are installed with a chart from another repository",
+      span: origin.at,
+      help: `${onlyOfficial} If this is a copy of it, import a copy of the values with another name.`,
+    }
+  );
+}
+
+function mapsIn(node: YamlNode): readonly YamlNode[] {
+  const children = node.items ?? entriesAt(node).map(([, one]) => one);
+  return [...(node.fields ? [node] : []), ...children.flatMap(mapsIn)];
+}
+
+/** The address of a release's chart or of its repository. Helmfile has a list of named repositories. */
+function originOf(release: YamlNode, root: YamlNode): YamlNode | undefined {
+  const chart = get(release, "chart") ?? get(release, "remoteChart");
+  const repository = itemsAt(root, "repositories").find((one) =>
+    textAt(chart)?.startsWith(`${textAt(one, "name")}/`),
+  );
+  const address = textAt(chart)?.includes("://") ? chart : undefined;
+  return get(release, "repo") ?? get(repository, "url") ?? address;
+}
+
+/** Such values would be imported as the chart's defaults. */
+function nothingRead({ root, ignored, chart }: View): Obstacle | undefined {
+  const keys = entriesAt(root).map(([key]) => key);
+  const isIgnored = (key: string) => ignored.some(({ path }) => path.join(".") === key);
+  if (keys.length === 0 || !keys.every(isIgnored)) return undefined;
+  return {
+    what: `chart ${chart?.text} reads none of these values`,
+    span: ignored[0]?.at,
+    help: `${onlyOfficial} For a release with its defaults, pass \`{}\`.`,
+  };
+}

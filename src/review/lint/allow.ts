@@ -1,0 +1,43 @@
+/** `# milvusc: allow CODE [for COMPONENT] "reason"` accepts a warning in the whole deployment, as `allow` does. */
+
+import { createReport } from "../../base/diagnostics/define.ts";
+import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
+import { coversCode, isFormerCode } from "../../base/diagnostics/former-codes.ts";
+import { type Allow, allowsOf, isFor } from "../../compiler/read/allow.ts";
+import type { View } from "../../compiler/read/view.ts";
+import { ruleCodes } from "../../compiler/rules/run.ts";
+import { acceptsChange } from "../changes/diagnostics.ts";
+import { fileCodes } from "./diagnostics.ts";
+
+export function applyAllows(
+  diagnostics: readonly Diagnostic[],
+  view: View,
+  knownCodes: readonly string[],
+): readonly Diagnostic[] {
+  const comments = allowsOf(view);
+  const accepts = (comment: Allow, diagnostic: Diagnostic): boolean =>
+    !isError(diagnostic) &&
+    coversCode(comment.code ?? "", diagnostic.code) &&
+    isFor(comment, diagnostic.component, view);
+  // The finding may only have been withheld.
+  const isComplete = !diagnostics.some(({ code }) => code === "partly-checked");
+  const kept = diagnostics.filter((one) => !comments.some((comment) => accepts(comment, one)));
+  const report = createReport({ ...fileCodes, ...ruleCodes }, (one) => kept.push(one));
+  for (const comment of comments) {
+    const { code, at } = comment;
+    if (code === undefined) report("invalid-allow", "form", { at });
+    else if (!knownCodes.includes(code) && !isFormerCode(code))
+      report("invalid-allow", "unknown", {
+        at,
+        params: { code },
+        help: "Use the code in the brackets of the finding.",
+      });
+    else if (
+      isComplete &&
+      !acceptsChange(code) &&
+      !diagnostics.some((one) => accepts(comment, one))
+    )
+      report("unused-allow", "unused", { at, params: { code } });
+  }
+  return kept;
+}

@@ -1,0 +1,141 @@
+/** Checks one deployment: view → findings of the file rules and of the rules for programs. */
+
+import { createCollector, type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
+import { groupBy, uniqueBy } from "../../base/text/lists.ts";
+import { textOfSpan } from "../../base/text/source.ts";
+import { roleNames } from "../../compiler/catalog/products.ts";
+import type { YamlFile, YamlNode } from "../../compiler/read/node.ts";
+import { readFiles } from "../../compiler/read/read.ts";
+import type { Given, Reader, View } from "../../compiler/read/view.ts";
+import { fileRules } from "../../compiler/rules/file-rules.ts";
+import { rules } from "../../compiler/rules/index.ts";
+import { invalidField, unknownField } from "../../compiler/rules/keys/index.ts";
+import { createSpanReport, type Environment } from "../../compiler/rules/rule.ts";
+import { applyAllows } from "./allow.ts";
+import { contextOf } from "./context.ts";
+import { checkAsProgram } from "./program.ts";
+import { noteOf, type UnreadPart, unreadOf } from "./unread.ts";
+
+/** Each cluster means reading the files again. */
+const mostClusters = 10;
+
+/** The rules that read a view, each with its help and harm for YAML files. */
+const viewChecks = [...rules, ...fileRules].flatMap((rule) => {
+  const { yaml } = rule;
+  if (yaml.via === "never" || yaml.check === undefined) return [];
+
+  const help = typeof yaml.help === "string" ? yaml.help : rule.help;
+  return [{ check: yaml.check, description: { ...rule, help, harm: yaml.harm } }];
+});
+
+export interface ClusterPlan extends Pick<Given, "load" | "milvus" | "chart"> {
+  readonly knownCodes: readonly string[];
+  /** The caller reads only findings with these codes, so other rules need not run. */
+  readonly wantedCodes?: readonly string[];
+  readonly environment?: Environment | undefined;
+  readonly beside?: readonly YamlNode[];
+  /** Replaces the search for other Compose projects through `load`. */
+  readonly projects?: (() => readonly View[]) | undefined;
+}
+
+/** A misspelt or misplaced field can hide the image of Milvus from the reader. */
+export function fieldErrors(view: View, reader: Reader): readonly Diagnostic[] {
+  const log = createCollector();
+  const isMeant = view.files.some(({ source }) => source.text.includes("milvusdb/milvus:"));
+  for (const { yaml, ...rule } of isMeant ? [unknownField, invalidField] : []) {
+    const report = createSpanReport({ ...rule, harm: yaml.harm }, "development", log.add);
+    yaml.check({ ...contextOf(view, reader, "development"), report });
+  }
+  return log.diagnostics.filter(isError);
+}
+
+export function checkClusters(
+  first: View,
+  reader: Reader,
+  plan: ClusterPlan,
+): readonly Diagnostic[] {
+  const { environment = "development", beside = [] } = plan;
+  const { clusters = 1, files } = first;
+  const wantedChecks = viewChecks.filter(
+    ({ description }) => plan.wantedCodes?.includes(description.code) ?? true,
+  );
+
+  const log = createCollector();
+  const unread: UnreadPart[] = [];
+  const earlier: View[] = [];
+  for (let cluster = 0; cluster < Math.min(clusters, mostClusters); cluster += 1) {
+    const view = cluster === 0 ? first : log.take(readFiles(reader, files, { ...plan, cluster }));
+    if (view === undefined) continue;
+    const shared = contextOf(view, reader, environment, plan.load);
+    const result = checkAsProgram(shared);
+    const { projects = shared.projects } = plan;
+    const context = {
+      ...shared,
+      earlier: [...earlier],
+      planned: result.components,
+      beside,
+      projects,
+    };
+    earlier.push(view);
+    for (const diagnostic of result.diagnostics) log.add(diagnostic);
+    for (const { check, description } of wantedChecks)
+      check({ ...context, report: createSpanReport(description, environment, log.add) });
+    unread.push(...unreadOf(context), ...result.unread);
+  }
+  if (clusters > mostClusters)
+    unread.push({
+      why: `only ${mostClusters} of ${clusters} clusters are read`,
+      at: first.root.at,
+    });
+  // A finding at the same words says more than the note would.
+  const reported = new Set(
+    log.diagnostics.filter((one) => isError(one) || one.harm).map(({ primary }) => primary),
+  );
+  return applyAllows(
+    [...log.diagnostics, ...noteOf(unread.filter(({ at }) => !reported.has(at)))],
+    first,
+    plan.knownCodes,
+  );
+}
+
+/** What holds for a template, whatever is filled in. */
+export function checkTemplate(
+  reader: Reader,
+  files: readonly YamlFile[],
+  plan: ClusterPlan,
+): readonly Diagnostic[] {
+  const view = reader.read(files, plan).value;
+  const found = view ? checkClusters({ ...view, clusters: 1 }, reader, plan) : [];
+  return found.filter(({ message, primary }) => !/\$\{|\{\{/.test(message + textOfSpan(primary)));
+}
+
+/**
+ * Makes one finding of those that several roles have, and of the errors that one mistake causes in several objects. Do
+ * this last, because `allow … for` can name a single role.
+ */
+export function mergeRepeats(
+  diagnostics: readonly Diagnostic[],
+  view?: View,
+): readonly Diagnostic[] {
+  const names = (view?.workloads ?? []).map(({ name }) => name).sort((a, b) => b.length - a.length);
+  const groups = groupBy(diagnostics, (one) => {
+    const { code, severity, harm, message, help, primary, component = "" } = one;
+    const isOfRole = roleNames.includes(component) && component !== "standalone";
+    const subject = isError(one)
+      ? names.find((name) => ` ${message} `.includes(` ${name} `))
+      : undefined;
+    if (isOfRole && subject === undefined) return [code, severity, message].join(" ");
+    if (subject !== undefined)
+      return JSON.stringify([code, message.replace(subject, ""), help, textOfSpan(primary)]);
+    const isOfField = code === unknownField.code || code === invalidField.code;
+    return isError(one) || isOfField ? JSON.stringify([code, severity, harm, message, help]) : one;
+  });
+  return [...groups.values()].flatMap((group) => {
+    const [first, ...more] = uniqueBy(
+      group,
+      ({ primary }) => `${primary.source.name} ${primary.start}`,
+    );
+    const others = more.map(({ primary }) => ({ span: primary, message: "and here" }));
+    return first ? { ...first, labels: [...first.labels, ...others] } : [];
+  });
+}

@@ -1,0 +1,214 @@
+/** `check` of hand-written files: runs the rules on each deployment among them, and says what became of each file. */
+
+import { diagnosticOf } from "../../base/diagnostics/define.ts";
+import {
+  type Diagnostic,
+  sortDiagnostics,
+  withoutRepeats,
+} from "../../base/diagnostics/diagnostic.ts";
+import { withSafeWords } from "../../base/diagnostics/secrets/diagnostic.ts";
+import { type SourceFile, type Span, spanOf } from "../../base/text/source.ts";
+import { findDeployments } from "../../compiler/read/find/deployments.ts";
+import type { FileFacts, FindPlan, FoundDeployment } from "../../compiler/read/find/found.ts";
+import type { Installation } from "../../compiler/read/kubernetes/embedded.ts";
+import type { View } from "../../compiler/read/view.ts";
+import { checkMainApplication } from "./application.ts";
+import { objectsBeside } from "./beside.ts";
+import {
+  type ClusterPlan,
+  checkClusters,
+  checkTemplate,
+  fieldErrors,
+  mergeRepeats,
+} from "./clusters.ts";
+import { contextOf } from "./context.ts";
+import { fileCodes } from "./diagnostics.ts";
+import { withoutOwnKeys } from "./own-keys.ts";
+import { isLocal } from "./program.ts";
+import { acrossEnvironments } from "./shared-values.ts";
+import { noteOf, uncheckedNote } from "./unread.ts";
+
+/** What the command line and the project file say about one file. */
+export interface FileOptions extends FileFacts, Pick<ClusterPlan, "environment"> {}
+
+export interface LintPlan extends FindPlan, Pick<ClusterPlan, "knownCodes"> {
+  readonly optionsOf: (source: SourceFile) => FileOptions;
+  /** The texts of the templates of the chart beside a file. */
+  readonly templatesOf?: (source: SourceFile) => readonly string[];
+}
+
+export interface LintResult {
+  /**
+   * `unchecked`: the files deploy Milvus in a way that milvusc cannot read. `invalid`: they deploy Milvus, but have
+   * errors that keep them from being read. `foreign`: they have no Milvus.
+   */
+  readonly state: "checked" | "unchecked" | "invalid" | "foreign";
+  readonly sources: readonly [SourceFile, ...SourceFile[]];
+  readonly diagnostics: readonly Diagnostic[];
+  readonly view?: View | undefined;
+  /** What the search has made of the files. */
+  readonly found?: FoundDeployment;
+  /** The files deploy Milvus with a chart that is not its own. */
+  readonly isOtherChart?: true;
+  /** The values.yaml of a parent chart, if the sources are laid over it. */
+  readonly base?: SourceFile | undefined;
+  /** The release that these values are a part of. Helmfile can give one release several maps of values. */
+  readonly release?: Installation | undefined;
+}
+
+/** All diagnostics, also those about files without Milvus. */
+export async function lint(
+  sources: readonly SourceFile[],
+  plan: LintPlan,
+): Promise<readonly Diagnostic[]> {
+  const results = await lintGroups([sources], plan);
+  return withoutRepeats(
+    sortDiagnostics(results.flatMap((one) => mergeRepeats(one.diagnostics, one.view))),
+  );
+}
+
+/** Only files of the same group can be parts of one deployment. */
+export async function lintGroups(
+  groups: readonly (readonly SourceFile[])[],
+  plan: LintPlan,
+): Promise<readonly LintResult[]> {
+  const run = { ...plan, sources: [...new Set(groups.flat())] };
+  const deployments = await findDeployments(groups, plan);
+  return acrossEnvironments(deployments.map((found) => ({ ...lintDeployment(found, run), found })));
+}
+
+interface Run extends LintPlan {
+  readonly sources: readonly SourceFile[];
+}
+
+function lintDeployment(found: FoundDeployment, plan: Run): LintResult {
+  const { sources, diagnostics } = found;
+  switch (found.state) {
+    case "read":
+      return found.release ? lintRelease(found, plan) : lintFiles(found, plan);
+    case "part":
+      return lintPart(found, plan);
+    case "values-in-files":
+      // The files of values have their own results.
+      return { state: "checked", sources, diagnostics };
+    case "invalid":
+      return { state: "invalid", sources, diagnostics: errorsOf(found, plan) };
+    case "other-chart":
+      return {
+        state: "unchecked",
+        sources,
+        diagnostics: [otherChartNote(found.at, sources[0])],
+        isOtherChart: true,
+      };
+    case "hidden": {
+      const note = uncheckedNote({ why: found.why, at: found.at, help: hiddenHelp });
+      return withFieldErrors(found, { state: "unchecked", sources, diagnostics: [note] });
+    }
+    case "foreign":
+      return diagnostics.length > 0
+        ? { state: "foreign", sources, diagnostics }
+        : withFieldErrors(found, { state: "foreign", sources, diagnostics: [whyForeign(found)] });
+  }
+}
+
+const hiddenHelp =
+  "Check the whole deployment: pipe `docker compose config` or `kustomize build` into `milvusc check -`.";
+
+function clusterPlanOf({ sources, reading }: FoundDeployment, plan: Run): ClusterPlan {
+  const { environment } = plan.optionsOf(sources[0]);
+  const beside = reading?.target === "compose" ? [] : objectsBeside(sources[0], plan.sources);
+  return { ...reading?.given, environment, knownCodes: plan.knownCodes, beside };
+}
+
+function findingsOf(found: FoundDeployment, plan: Run): readonly Diagnostic[] {
+  const { view, reading } = found;
+  if (view === undefined || reading === undefined) return found.diagnostics;
+  // A finding in one file may quote a value of a Secret in another.
+  const sources = [...view.files.map(({ source }) => source), ...(view.included ?? [])];
+  return checkClusters(view, reading.reader, clusterPlanOf(found, plan)).map((one) =>
+    withSafeWords(one, sources),
+  );
+}
+
+function lintFiles(found: FoundDeployment & { readonly view: View }, plan: Run): LintResult {
+  const { sources, view, base, amended, reading } = found;
+  // An `allow` in a shared file may be meant for another deployment.
+  const isShared = ({ primary }: Diagnostic) =>
+    base !== undefined || (amended !== undefined && primary.source.name !== sources[0].name);
+  const findings = findingsOf(found, plan).filter(
+    (finding) => finding.code !== "unused-allow" || !isShared(finding),
+  );
+  const templates = () => plan.templatesOf?.(base ?? sources[0]) ?? [];
+  // Of a patch or a fragment, the rules see no role.
+  const isSeen = reading && contextOf(view, reading.reader, "development").roles.length > 0;
+  const diagnostics = [
+    ...withoutOwnKeys(findings, view, templates),
+    ...(plan.merge ? [] : checkMainApplication(found, clusterPlanOf(found, plan))),
+  ];
+  return { state: isSeen ? "checked" : "unchecked", sources, diagnostics, view, base };
+}
+
+function lintRelease(found: FoundDeployment, plan: Run): LintResult {
+  const { sources, view } = found;
+  return { state: "checked", sources, diagnostics: findingsOf(found, plan), view };
+}
+
+/** A part of the values gets only the findings that the other values cannot change. */
+function lintPart(found: FoundDeployment & { readonly at: Span }, plan: Run): LintResult {
+  const { sources, view, release, at } = found;
+  const help =
+    "Check what is installed: `helm get values RELEASE | milvusc check - --chart VERSION`.";
+  const why = "this file does not have all values of the Milvus chart";
+  const note = noteOf([{ why, at, help: release?.publisher && help }]);
+  const diagnostics = [...findingsOf(found, plan).filter(isLocal), ...note];
+  return {
+    state: view ? "checked" : "unchecked",
+    sources,
+    diagnostics,
+    view,
+    release: release?.installation,
+  };
+}
+
+/** The rest of a template is checked too. */
+function errorsOf(found: FoundDeployment, plan: Run): readonly Diagnostic[] {
+  const { diagnostics, reading, release } = found;
+  if (release || !reading || diagnostics[0]?.code !== "unfilled-template") return diagnostics;
+  const findings = checkTemplate(reading.reader, reading.files, clusterPlanOf(found, plan));
+  return [...diagnostics, ...findings];
+}
+
+function withFieldErrors({ view, reading }: FoundDeployment, result: LintResult): LintResult {
+  const errors = view && reading ? fieldErrors(view, reading.reader) : [];
+  if (errors.length === 0) return result;
+  return { ...result, state: "invalid", diagnostics: [...result.diagnostics, ...errors] };
+}
+
+function whyForeign({ sources, view }: FoundDeployment): Diagnostic {
+  const start = spanOf(sources[0], 0, 0);
+  if (view === undefined)
+    return noMilvus(
+      start,
+      "it is not a Compose file, a manifest or values of the Milvus chart",
+      "A Compose file needs `services:`. If these are values of the Milvus chart, name its version with --chart.",
+    );
+  const hidden = view.unread.find(({ hides }) => hides !== "settings");
+  return noMilvus(hidden?.at ?? start, hidden?.why);
+}
+
+export function noMilvus(at: Span, reason?: string, help?: string): Diagnostic {
+  return diagnosticOf("no-milvus", fileCodes["no-milvus"], reason ? "because" : "none", {
+    at,
+    params: { reason: reason ?? "" },
+    help,
+  });
+}
+
+function otherChartNote(at: Span, { name }: SourceFile = at.source): Diagnostic {
+  const why = "the chart is not Milvus' own, so milvusc does not know its values";
+  const help =
+    "Check what the chart makes: `helm template … | milvusc check -`. " +
+    "If it is a copy of Milvus' own, check the values with --chart VERSION. " +
+    "If it is a new major version of that, update milvusc.";
+  return uncheckedNote({ why, at, help }, name === at.source.name ? undefined : `${name} was`);
+}

@@ -1,0 +1,29 @@
+/** Reads a YAML file that is mounted into a container. */
+import type { Layer } from "../../compiler/read/cluster/settings.ts";
+import { layerOfFile } from "../../compiler/read/cluster/settings-files.ts";
+import { readMounted } from "../../compiler/read/kubernetes/mounts.ts";
+import { mountOf } from "../../compiler/read/paths.ts";
+import { resolvedOf, unknown } from "../../compiler/read/value.ts";
+import type { Given, View, Workload } from "../../compiler/read/view.ts";
+import { objectsOf } from "../../compiler/rules/pods.ts";
+
+/** Undefined if nothing is mounted there, or if the mounted folder or ConfigMap has no such file. */
+export function mountedFile(
+  view: View,
+  load: Given["load"],
+  { mounts }: Workload,
+  path: string,
+): Layer | undefined {
+  const mounted = mountOf(mounts, path);
+  if (mounted === undefined) return undefined;
+  if (view.target !== "compose")
+    return readMounted(mounted, { objects: objectsOf(view), unread: [] });
+  const { mount, below } = mounted;
+  const name = mount.kind === "folder" ? resolvedOf(mount.source) : undefined;
+  const source = name && load?.(below ? `${name}/${below}` : name, view.root.at.source);
+  if (!source) return unknown(`${path} is not read`);
+  if (!("problem" in source)) return layerOfFile(source);
+  return below && source.problem !== "outside" && !source.exists
+    ? undefined
+    : unknown(`${path} is not read`);
+}

@@ -1,0 +1,96 @@
+/** The note `partly-checked`: what the files do not show, so that no rule could look at it. */
+
+import { diagnosticOf } from "../../base/diagnostics/define.ts";
+import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
+import { uniqueBy } from "../../base/text/lists.ts";
+import { isNewerChart, isNewerThanCatalog } from "../../compiler/catalog/version.ts";
+import { type Unread, unreadClausesOf } from "../../compiler/read/view.ts";
+import { dialledHosts } from "../../compiler/rules/dialled.ts";
+import { isWhole, objectNamed } from "../../compiler/rules/pods.ts";
+import type { LintContext } from "../../compiler/rules/yaml.ts";
+import { fileCodes } from "./diagnostics.ts";
+
+export type UnreadPart = Pick<Unread, "why" | "at"> & { readonly help?: string | undefined };
+
+export function unreadOf(context: LintContext): readonly UnreadPart[] {
+  const { view, version, unread } = context;
+  const { milvus, chart, workloads, clusters = 1 } = view;
+  const at = milvus.at ?? workloads[0]?.at ?? view.root.at;
+  const help = `Name the version with --milvus${chart ? " or --chart" : ""}.`;
+  const release =
+    milvus.kind === "unknown"
+      ? { why: milvus.why, at, help }
+      : {
+          why: `milvusc does not know Milvus ${milvus.text}`,
+          at,
+          ...(isNewerThanCatalog(milvus.text) && { help: "Update milvusc." }),
+        };
+  const newChart =
+    chart && isNewerChart(chart.text)
+      ? [
+          {
+            why: `milvusc does not know chart ${chart.text}`,
+            at: chart.at ?? at,
+            help: "Update milvusc.",
+          },
+        ]
+      : [];
+
+  return [
+    ...newChart,
+    ...(version === undefined ? [release] : []),
+    ...unread.filter(({ hides }) => hides !== "clusters" || clusters === 1),
+    ...view.stores.flatMap((store) =>
+      unreadClausesOf({ ...store, unread: [] }).map((why) => ({ why, at: store.at ?? at })),
+    ),
+    ...absentObjects(context),
+  ];
+}
+
+/** The Services and claims without which a hand-written pod does not start. */
+function absentObjects(context: LintContext): readonly UnreadPart[] {
+  const { view, servers, roles } = context;
+  if (view.target !== "k8s" || !isWhole(roles[0]?.node)) return [];
+  const services = dialledHosts(context).flatMap(({ host, address, store }) =>
+    store.placement === "external" &&
+    address?.at &&
+    /^(?!localhost)[\w-]+$/.test(host) &&
+    !objectNamed(view, "Service", host)
+      ? { why: `Service ${host} is not in the files`, at: address.at }
+      : [],
+  );
+  const claims = servers
+    .flatMap(({ mounts }) => mounts)
+    .flatMap(({ isExternal, source: { text, at } }) =>
+      isExternal && at ? { why: `PersistentVolumeClaim ${text} is not in the files`, at } : [],
+    );
+  const help =
+    "Name all files of the deployment together. Without these objects, Milvus does not start.";
+  return [...services, ...claims].map((one) => ({ ...one, help }));
+}
+
+export function noteOf(parts: readonly UnreadPart[]): readonly Diagnostic[] {
+  const [first, ...more] = uniqueBy(parts, ({ why }) => why);
+  if (first === undefined) return [];
+  const shown = [first, ...more.slice(0, 4)].map(({ why }) => why);
+  if (more.length > 4) shown.push(`and ${more.length - 4} more`);
+  const see = more.map(({ why, at }) => ({ span: at, message: why }));
+  return [
+    diagnosticOf("partly-checked", fileCodes["partly-checked"], "parts", {
+      at: first.at,
+      params: { parts: shown.join("; ") },
+      help: first.help,
+      see,
+    }),
+  ];
+}
+
+/** The note for a file that deploys Milvus, and of which nothing could be checked. */
+export function uncheckedNote({ why, at, help }: UnreadPart, what = "this file was"): Diagnostic {
+  const note = diagnosticOf("partly-checked", fileCodes["partly-checked"], "whole", {
+    at,
+    params: { what, reason: why },
+    help,
+  });
+  return { ...note, why: undefined };
+}

@@ -1,0 +1,59 @@
+/** Own values belong to one target. This names the settings of Milvus among them that another target lacks. */
+
+import { createReport } from "../../base/diagnostics/define.ts";
+import { createCollector, type Diagnostic } from "../../base/diagnostics/diagnostic.ts";
+import { listed, uniqueBy } from "../../base/text/lists.ts";
+import { settingId, statedSettings } from "../../compiler/catalog/charts/stated-settings.ts";
+import { ownValueCodes } from "../../compiler/emit/own-values/codes.ts";
+import type { Target } from "../../compiler/emit/target.ts";
+import type { Resolved } from "../../compiler/model/origins.ts";
+import { passwordsOf, placeOfKey } from "../../compiler/model/own-values.ts";
+import { isMilvus } from "../../compiler/model/queries.ts";
+import { keyText } from "../../compiler/model/value-keys.ts";
+import { givenSettings } from "./settings.ts";
+
+const mostNames = 5;
+
+/** `owner` has the own values, and `target` is built. */
+export function checkOtherTarget(
+  resolved: Resolved,
+  owner: Target,
+  target: Target,
+): readonly Diagnostic[] {
+  const { deployment, origins, ownPlaces } = resolved;
+  const idOf = ({ name }: { readonly name: string }) => settingId(name, deployment);
+  const present = new Set([
+    ...deployment.components
+      .filter(isMilvus)
+      .flatMap((role) => [...statedSettings(deployment, role).keys()]),
+    ...(target.ownSettings?.(resolved) ?? []).map(idOf),
+  ]);
+  const own = uniqueBy(owner.ownSettings?.(resolved) ?? [], idOf);
+  const missing = own.filter((setting) => !present.has(idOf(setting)));
+
+  const names = [
+    ...missing.map(({ name }) => name),
+    ...(passwordsOf(deployment, owner.name)?.settings ?? []).filter(
+      (name) => !present.has(idOf({ name })),
+    ),
+    ...givenSettings(deployment, owner.name).map((path) => `the settings in ${keyText(path)}`),
+  ];
+  if (names.length === 0) return [];
+  const more = names.length > mostNames ? [`${names.length - mostNames} more`] : [];
+
+  const log = createCollector();
+  const [places, [first]] = [ownPlaces?.get(owner.name), missing];
+  const setting = places && first && placeOfKey(places, first.path);
+  createReport(ownValueCodes, log.add)("value-left-behind", "target", {
+    at: origins.spanOf(["targets", target.name]) ?? origins.placeOf([]),
+    see: setting ? [{ span: setting, message: `only ${owner.name} gets this` }] : [],
+    params: {
+      target: target.name,
+      owner: owner.name,
+      names: listed([...names.slice(0, mostNames), ...more]),
+    },
+    why: "This Milvus is configured otherwise than the one that the own values are for.",
+    help: "Write what both need in `config` or `variables`. If they differ on purpose, `allow` this warning.",
+  });
+  return log.diagnostics;
+}

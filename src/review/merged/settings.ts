@@ -1,0 +1,243 @@
+/** Milvus' configuration: what the statements say about it, against what each role gets. */
+
+import { namesSecret } from "../../base/diagnostics/secrets/names.ts";
+import {
+  isSameSetting,
+  type StatedSetting,
+  settingId,
+  statedSettings,
+} from "../../compiler/catalog/charts/stated-settings.ts";
+import { normalizeKey } from "../../compiler/catalog/configuration.ts";
+import { choosesDataPlace } from "../../compiler/catalog/data-names.ts";
+import { knownText, refersToComponents } from "../../compiler/emit/kubernetes/text.ts";
+import { withoutGivenLogins } from "../../compiler/emit/own-values/passwords.ts";
+import type { IrPath } from "../../compiler/model/origins.ts";
+import { passwordsOf } from "../../compiler/model/own-values.ts";
+import { dependencyOf } from "../../compiler/model/queries.ts";
+import type { Deployment } from "../../compiler/model/schema.ts";
+import type { KeyPath } from "../../compiler/model/value-keys.ts";
+import type { Value } from "../../compiler/read/value.ts";
+import { type Setting, settingOf, type View, type Workload } from "../../compiler/read/view.ts";
+import { type Comparison, clientRoleOf, type Difference, quoted, rolesOf } from "./difference.ts";
+import { isGiven } from "./read-back.ts";
+
+export const authorizationKey = "common.security.authorizationEnabled";
+export const rootPasswordKey = "common.security.defaultRootPassword";
+export const tlsKey = "common.security.tlsMode";
+
+export function settingDifferences(comparison: Comparison): readonly Difference[] {
+  return [
+    ...switchDifferences(comparison),
+    ...rootPasswordDifference(comparison),
+    ...rolesOf(comparison.merged).flatMap((role) => roleDifferences(role, comparison)),
+  ];
+}
+
+/** The keys of `passwords` that hold a whole file or list of Milvus' settings. */
+export function givenSettings(deployment: Deployment, target: string): readonly KeyPath[] {
+  const paths = passwordsOf(deployment, target)?.paths ?? [];
+  return paths.filter(
+    (path) =>
+      path[0] !== "attu" &&
+      /^(?:(?:user|default)\.yaml|extraEnv|env|groups|config)$/.test(path.at(-1) ?? ""),
+  );
+}
+
+export function roleSetting(view: View, role: Workload | undefined, key: string) {
+  return view.roleSettings?.get(role?.name ?? "")?.get(normalizeKey(key));
+}
+
+/** Whether nothing that was not read can change this key for the role. A variable beats every file. */
+export function isSettled(
+  key: string,
+  role: Workload | undefined,
+  { deployment, merged }: Pick<Comparison, "deployment" | "merged">,
+): boolean {
+  const setting = roleSetting(merged, role, key);
+  const isOfRole = (path: KeyPath) =>
+    rolesOf(merged).every(({ name }) => name === role?.name || !path.includes(name));
+  const given = givenSettings(deployment, merged.target).filter(isOfRole);
+  if (isGiven(setting?.at) || setting?.value.kind === "unknown") return false;
+  if (setting?.from === "variable") return given.every((path) => !/env$/i.test(path.at(-1) ?? ""));
+
+  const hasUnread = merged.unread.some(({ workload = role?.name }) => workload === role?.name);
+  return given.length === 0 && !hasUnread;
+}
+
+/** A key that protects a connection. Its absence means "off", so leaving it out defeats the statement too. */
+interface Switch {
+  readonly key: string;
+  readonly subject: string;
+  readonly statement: IrPath;
+  readonly isStated: boolean;
+  readonly stateOf: (text: string) => string;
+}
+
+export function flagState(text: string): string {
+  return /^(?:true|t|1)$/i.test(text) ? "on" : "off";
+}
+
+export function tlsState(text: string): string {
+  return ["off", "server", "mutual"][Number(text)] ?? quoted(text);
+}
+
+function switchesOf(deployment: Deployment): readonly Switch[] {
+  const store = (kind: "metadata" | "objects" | "queue") => {
+    const { product } = dependencyOf(deployment, kind);
+    const external = deployment.externals.find(({ name }) => name === product);
+    return {
+      subject: `TLS to ${product}`,
+      statement: ["externals", product] as const,
+      // Import leaves the certificates of etcd and Kafka in the own values, and writes no `tls` for them.
+      isStated: external !== undefined && (external.tls || kind === "objects"),
+    };
+  };
+
+  return [
+    {
+      key: authorizationKey,
+      subject: "authorization",
+      statement: ["authorization"],
+      isStated: true,
+      stateOf: flagState,
+    },
+    {
+      key: tlsKey,
+      subject: "TLS",
+      statement: ["tls"],
+      isStated: deployment.stated?.tls === true,
+      stateOf: tlsState,
+    },
+    { ...store("objects"), key: "minio.useSSL", stateOf: flagState },
+    { ...store("metadata"), key: "etcd.ssl.enabled", stateOf: flagState },
+    {
+      ...store("queue"),
+      key: "kafka.securityProtocol",
+      stateOf: (text) => (text.endsWith("SSL") ? "on" : "off"),
+    },
+  ];
+}
+
+function switchDifferences(comparison: Comparison): readonly Difference[] {
+  const { deployment, stated, merged } = comparison;
+  const role = clientRoleOf(merged);
+
+  return switchesOf(deployment).flatMap(({ key, subject, statement, isStated, stateOf }) => {
+    if (!isStated || role === undefined || !isSettled(key, role, comparison)) return [];
+    const setting = roleSetting(merged, role, key);
+    const wanted = stateOf(roleSetting(stated, clientRoleOf(stated), key)?.value.text ?? "");
+    const deployed = stateOf(setting?.value.text ?? "");
+    if (wanted === deployed || setting?.value.kind === "symbolic") return [];
+    const adaptation = key === authorizationKey ? `authorization ${deployed}` : undefined;
+    return {
+      subject,
+      stated: wanted,
+      deployed,
+      isVital: true,
+      statement,
+      adaptation,
+      at: setting?.at,
+    };
+  });
+}
+
+/** One role is enough: the coordinator creates the user. */
+function rootPasswordDifference(comparison: Comparison): readonly Difference[] {
+  const { deployment, stated, merged } = comparison;
+  const wanted = deployment.rootPassword && settingOf(stated, rootPasswordKey);
+  const setting = merged.settings.get(normalizeKey(rootPasswordKey));
+  const isOpen = rolesOf(merged).some((role) => !isSettled(rootPasswordKey, role, comparison));
+  if (!wanted || wanted.text === setting?.value.text || isOpen) return [];
+
+  return [
+    {
+      subject: "the password of root",
+      stated: shown(rootPasswordKey, wanted),
+      deployed: setting ? shown(rootPasswordKey, setting.value, "another") : "the default one",
+      isVital: true,
+      statement: ["authorization", "root"],
+      at: setting?.at,
+    },
+  ];
+}
+
+/** Messages end up in the logs of CI. */
+function shown(key: string, value: Pick<Value, "kind" | "text"> | undefined, which = "a"): string {
+  if (value?.kind === "symbolic") return value.text;
+  return value?.text && namesSecret(key) ? `${which} password` : quoted(value?.text);
+}
+
+/** The keys of `config` and of `variables` must arrive. Any other key of the program may be left to the installer. */
+function roleDifferences(role: Workload, comparison: Comparison): readonly Difference[] {
+  const { stated, merged, isOwn } = comparison;
+  const deployment = withoutGivenLogins(comparison.deployment, merged.target);
+  const component = deployment.components.find(({ role: name }) => name === role.component);
+  if (component === undefined) return [];
+  const statedRole = rolesOf(stated).find(({ name }) => name === role.name);
+
+  const keys = [...statedSettings(deployment, component)].flatMap(([id, said]) => {
+    const [ours, theirs] = [roleSetting(stated, statedRole, id), roleSetting(merged, role, id)];
+    const isOwnSetting = theirs?.from !== "installer" && isOwn(theirs?.at);
+    const isExpected = said.key !== undefined && ours !== undefined;
+    if (!(isOwnSetting || isExpected) || !isSettled(id, role, comparison)) return [];
+
+    const wanted = ours?.value ?? ({ kind: "known", text: knownText(said.value) ?? "" } as const);
+    if (agrees(id, said, wanted.text, theirs, merged)) return [];
+    const key = said.key ?? merged.settings.get(id)?.key ?? id;
+    const isSwitch = [authorizationKey, tlsKey].some((name) => settingId(name, deployment) === id);
+    return {
+      subject: key,
+      stated: shown(key, wanted),
+      deployed: shown(key, theirs?.value, "another"),
+      isVital: isSwitch || choosesDataPlace(key) || (isOwnSetting && isLogin(key)),
+      statement: said.key ? ["configuration", said.key] : ["components", component.name],
+      at: theirs?.at,
+    } satisfies Difference;
+  });
+
+  return [...keys, ...variableDifferences(role, statedRole, comparison)];
+}
+
+function isLogin(key: string): boolean {
+  return /^(?:minio\.(?:accessKeyID|secretAccessKey)|kafka\.sasl|etcd\.(?:auth|ssl)\.|tls\.)/.test(
+    key,
+  );
+}
+
+function agrees(
+  id: string,
+  said: StatedSetting,
+  wanted: string,
+  setting: Setting | undefined,
+  { place }: View,
+): boolean {
+  const text = setting?.value.text ?? "";
+  if (wanted === text || isSameSetting(id, wanted, text)) return true;
+  // The Services of deployed stores are named after the release, and have several valid spellings.
+  const host = text.replace(/^\w+:\/\//, "");
+  return refersToComponents(said.value) && host.startsWith(place.release?.text ?? "");
+}
+
+function variableDifferences(
+  role: Workload,
+  statedRole: Workload | undefined,
+  { deployment, merged }: Comparison,
+): readonly Difference[] {
+  const names = deployment.stated?.components[role.component]?.variables ?? [];
+  const isListGiven = givenSettings(deployment, merged.target).some((path) =>
+    /env$/i.test(path.at(-1) ?? ""),
+  );
+
+  return (isListGiven ? [] : names).flatMap((name) => {
+    const [wanted, variable] = [statedRole?.variables.get(name), role.variables.get(name)];
+    if (wanted === undefined || wanted.value.text === variable?.value.text) return [];
+    return {
+      subject: `the variable ${name} of ${role.component}`,
+      stated: shown(name, wanted.value),
+      deployed: shown(name, variable?.value, "another"),
+      isVital: false,
+      statement: ["components", role.component, "variables", name],
+      at: variable?.at,
+    } satisfies Difference;
+  });
+}

@@ -1,0 +1,51 @@
+/** The codes that every run needs, by phase. codes.ts adds the rules for YAML files, which take time to load. */
+import { targetEntries } from "../../targets/index.ts";
+import type { CodeTable } from "../base/diagnostics/define.ts";
+import { bindCodes } from "../compiler/bind/diagnostics.ts";
+import { irCodes } from "../compiler/compat/diagnostics.ts";
+import { sharedCodes } from "../compiler/emit/kubernetes/codes.ts";
+import { partialEffectCodes } from "../compiler/emit/kubernetes/effects/codes.ts";
+import { ownValueCodes, passwordFileCodes } from "../compiler/emit/own-values/codes.ts";
+import { reachCodes } from "../compiler/emit/reach/codes.ts";
+import { readCodes } from "../compiler/read/diagnostics.ts";
+import { rules } from "../compiler/rules/index.ts";
+import { ruleCodes } from "../compiler/rules/run.ts";
+import { syntaxCodes } from "../compiler/syntax/diagnostics.ts";
+import { changeCodes, unexplainedCode } from "./changes/diagnostics.ts";
+import { fileCodes, projectCodes } from "./lint/diagnostics.ts";
+
+export type Group = readonly [name: string, table: CodeTable];
+
+/** Codes that are reported before the rules run. */
+export const beforeRules: readonly Group[] = [
+  ["syntax", syntaxCodes],
+  ["names and values", bindCodes],
+];
+export const afterRules: readonly Group[] = [
+  ["rules", ruleCodes],
+  ["targets k8s, helm and operator", { ...sharedCodes, ...partialEffectCodes }],
+  ["own values", { ...ownValueCodes, ...passwordFileCodes }],
+  ["who reaches what", reachCodes],
+  ...targetEntries.map(({ name, codes }): Group => [`target ${name}`, codes]),
+  ["changes to a running cluster", changeCodes],
+  ["IR files", irCodes],
+  ["YAML files", { ...readCodes, ...fileCodes, ...projectCodes }],
+];
+
+const codesOf = ([, table]: Group): string[] => Object.keys(table);
+
+export const programCodes: readonly string[] = [
+  ...beforeRules.flatMap(codesOf),
+  ...rules.map(({ code }) => code),
+  ...afterRules.flatMap(codesOf),
+  unexplainedCode,
+];
+
+/**
+ * The phase that reports a code: 0 for text and syntax, 1 for names and values, 2 for rules. Errors in one phase hide
+ * errors in later phases.
+ */
+export function phaseOf(code: string): number {
+  if (Object.hasOwn(syntaxCodes, code)) return 0;
+  return Object.hasOwn(bindCodes, code) ? 1 : 2;
+}

@@ -1,0 +1,247 @@
+/** What the Milvus chart deploys for a set of values (zilliztech/milvus-helm charts/milvus/templates). */
+import { groupVariable } from "../../../compiler/model/groups.ts";
+import { plainWorkload } from "../../../compiler/read/cluster/cluster.ts";
+import { type Fields, without, withoutPaths } from "../../../compiler/read/fields.ts";
+import type { Manifests } from "../../../compiler/read/kubernetes/manifests.ts";
+import { mountsOf, temporary } from "../../../compiler/read/kubernetes/mounts.ts";
+import {
+  countOf,
+  exposed,
+  leastReplicas,
+  splitInto,
+} from "../../../compiler/read/kubernetes/objects.ts";
+import { resourcesOf } from "../../../compiler/read/kubernetes/resources.ts";
+import type { Section } from "../../../compiler/read/kubernetes/section.ts";
+import { isRollingStrategy } from "../../../compiler/read/kubernetes/strategy.ts";
+import {
+  besideStorePods,
+  fullName,
+  imageOf,
+  persistence,
+  subchartWorkload,
+} from "../../../compiler/read/kubernetes/subcharts.ts";
+import { variablesOf } from "../../../compiler/read/kubernetes/variables.ts";
+import type { YamlNode } from "../../../compiler/read/node.ts";
+import { normalPath } from "../../../compiler/read/paths.ts";
+import { joined, known, type Value } from "../../../compiler/read/value.ts";
+import type { Mount, Port, Workload } from "../../../compiler/read/view.ts";
+
+export interface Release extends Manifests {
+  readonly values: Section;
+  readonly release: Value;
+  readonly namespace: Value;
+  /** Whether this version of the chart knows a key. */
+  readonly reads: (...path: readonly string[]) => boolean;
+  /** The keys at the top of the values that the chart is known not to read. */
+  readonly ignored: readonly string[];
+}
+
+const coordinators = ["root", "data", "query", "index", "mix"].map((name) => `${name}Coordinator`);
+const nodes = ["query", "data", "index", "streaming"].map((name) => `${name}Node`);
+export const roleSections: readonly string[] = ["standalone", "proxy", ...coordinators, ...nodes];
+const storeSections = ["etcd", "minio", "pulsar", "pulsarv3", "kafka", "woodpecker"];
+export const workloadSections: readonly string[] = [...roleSections, ...storeSections, "attu"];
+
+/** Values that change other objects, and replace no pod of Milvus. */
+const besidePods = {
+  sections: ["service", "ingress", "serviceAccount", "metrics", "tei", "cdc"],
+  ofRole: ["hpa", "strategy"],
+};
+
+/** The claim of a standalone is an object of its own. */
+const ofClaim = ["persistence.persistentVolumeClaim.size", "persistence.annotations"];
+
+export function valuesBesidePods({ values }: Pick<Release, "values">): Fields {
+  const paths = [
+    ...besidePods.sections.map((name) => [name]),
+    ...roleSections.flatMap((name) => besidePods.ofRole.map((key) => [name, key])),
+    ...storeSections.flatMap((name) => besideStorePods.map((path) => [name, ...path.split(".")])),
+    ...["standalone", "minio", "log"].map((name) => [name, "persistence", "annotations"]),
+  ];
+  return Object.fromEntries(paths.map((path) => [path.join("."), values.take(...path)?.value]));
+}
+
+export function isEnabled({ values, reads }: Release, section: string): boolean {
+  return reads(section, "enabled") && values.isOn(section, "enabled");
+}
+
+export function readWorkloads(release: Release): readonly Workload[] {
+  const { values } = release;
+  const isCluster = values.isOn("cluster", "enabled");
+  const hasStreaming = isEnabled(release, "streaming");
+  const roles = roleSections.filter((name) =>
+    name === "standalone"
+      ? !isCluster
+      : isCluster && (name === "streamingNode" ? hasStreaming : isEnabled(release, name)),
+  );
+  const isEmbedded = values.value("streaming", "woodpecker", "embedded")?.text !== "false";
+  const stores = storeSections.filter(
+    (name) => isEnabled(release, name) && !(name === "woodpecker" && isEmbedded),
+  );
+  const full = fullName(values, release.release, "milvus");
+  return [
+    ...roles.map((name) => role(name, full, release)),
+    ...stores.map((name) => {
+      // Woodpecker is a part of the Milvus chart itself.
+      const owner = name === "woodpecker" ? joined([full, "-woodpecker"]) : release.release;
+      const chart = {
+        name,
+        product: name.replace(/v\d$/, ""),
+        values: values.part(name),
+        release: owner,
+      };
+      return subchartWorkload({ ...chart, namespace: release.namespace }, release);
+    }),
+    ...(isEnabled(release, "attu") ? [attu(release)] : []),
+  ];
+}
+
+function pods(name: string, release: Release): Omit<Workload, "component"> {
+  const own = release.values.part(name);
+  return {
+    ...plainWorkload,
+    isInstalled: true,
+    name,
+    at: own.at,
+    node: own.node,
+    count: 1,
+    variables: variablesOf(name, { env: own.items("extraEnv") }, release),
+    ...resourcesOf(own.take("resources")),
+    definition: own.node?.value,
+    isRolling: false,
+  };
+}
+
+function role(name: string, full: Value, release: Release): Workload {
+  const { values, objects } = release;
+  const own = values.part(name);
+  const component = name.toLowerCase().replace("coordinator", "coord");
+  const isStandalone = name === "standalone";
+  const servesClients = isStandalone || name === "proxy";
+  const both = (key: string) => [
+    ...values.items(key),
+    ...(release.reads(name, key) ? own.items(key) : []),
+  ];
+  const scaled = own.isOn("hpa", "enabled") ? own.value("hpa", "minReplicas") : undefined;
+  const count = countOf(own.value("replicas"), scaled, leastReplicas(objects, component));
+  const shared = {
+    ...withoutPaths(
+      without(values.overrides(), ...workloadSections, ...besidePods.sections, ...release.ignored),
+      ["log.persistence.annotations"],
+    ),
+    // Another version of the chart can have another tag, which no written value shows.
+    image: { ...values.part("image").overrides(), all: imageValues(values.part("image", "all")) },
+    serviceAccount: ["create", "name"].map((key) => values.value("serviceAccount", key)?.text),
+  };
+  return {
+    ...pods(name, release),
+    component,
+    product: "milvus",
+    // The chart runs one standalone, whatever `replicas` says.
+    ...(!isStandalone && count),
+    ...splitInto(
+      resourceGroups(name, release).map(({ value, at }) => ({
+        name: String(value),
+        count: count.count,
+        variables: new Map([[groupVariable, { value: known(String(value), at), at }]]),
+        at,
+      })),
+    ),
+    image: imageOf(values.part("image", "all")),
+    mounts: [
+      ...(isStandalone ? ownDisk(own, full) : []),
+      ...mountsOf(both("volumeMounts"), both("volumes"), release),
+    ],
+    ports: servesClients ? clientPorts(values) : [],
+    hosts: servesClients ? [full.text] : [],
+    hasHealthCheck: values.value("readinessProbe", "enabled")?.text !== "false",
+    definition: {
+      ...withoutPaths(own.overrides(), ["replicas", ...besidePods.ofRole, ...ofClaim]),
+      shared,
+      configuration: configurationOf(release),
+    },
+    // The chart gives the strategy Recreate to a standalone, and to a coordinator without standby.
+    isRolling:
+      !isStandalone &&
+      (!coordinators.includes(name) || own.isOn("activeStandby", "enabled")) &&
+      isRollingStrategy(own.take("strategy"), count.count),
+    // Without `fullnameOverride`, another `nameOverride` makes new Deployments instead of changing their selectors.
+    fixed: {
+      selector:
+        (values.value("fullnameOverride") && values.value("nameOverride")?.text) ?? "milvus",
+    },
+  };
+}
+
+function imageValues(image: Section): Fields {
+  return { ...image.overrides(), tag: image.value("tag")?.text };
+}
+
+/** Values of other sections that the chart writes into the configuration of all roles (templates/config.tpl). */
+const inConfiguration: Readonly<Record<string, readonly string[]>> = {
+  ...Object.fromEntries(coordinators.map((name) => [name, ["activeStandby.enabled"]])),
+  standalone: ["messageQueue", "disk.enabled"],
+  queryNode: ["disk.enabled"],
+  indexNode: ["disk.enabled"],
+  etcd: ["replicaCount", "service.port"],
+  minio: [
+    "accessKey",
+    "secretKey",
+    "existingSecret",
+    "region",
+    "useIAM",
+    "useVirtualHost",
+    "tls.enabled",
+  ],
+};
+
+/** Each pod of Milvus has a checksum of the configuration, so all of them are replaced if it changes. */
+function configurationOf(release: Release): Fields {
+  const entries = Object.entries(inConfiguration).flatMap(([section, keys]) =>
+    keys.map((key) => [
+      `${section}.${key}`,
+      release.values.value(section, ...key.split("."))?.text,
+    ]),
+  );
+  return Object.fromEntries(entries);
+}
+
+/** The chart runs all replicas of these roles once for each resource group. */
+function resourceGroups(role: string, { values, reads }: Release): readonly YamlNode[] {
+  const isSplit = role === "queryNode" || role === "streamingNode";
+  return isSplit && reads("replicaResourceGroups") ? values.items("replicaResourceGroups") : [];
+}
+
+/** With `disk.enabled`, an emptyDir hides the folder `data` of the claim. */
+function ownDisk(standalone: Section, full: Value): readonly Mount[] {
+  const disk = standalone.part("persistence");
+  const path = normalPath(disk.value("mountPath")?.text ?? "/var/lib/milvus");
+  const cache = {
+    ...temporary,
+    path: "/var/lib/milvus/data",
+    at: standalone.value("disk", "enabled")?.at,
+  };
+  return [
+    persistence(path, disk, full, disk.part("persistentVolumeClaim")),
+    ...(standalone.isOn("disk", "enabled") ? [cache] : []),
+  ];
+}
+
+function clientPorts(values: Section): readonly Port[] {
+  const type = values.value("service", "type");
+  return [
+    ...exposed(type, 19530, values.value("service", "port"), values.value("service", "nodePort")),
+    ...(values.isOn("metrics", "enabled") ? exposed(type, 9091) : []),
+  ];
+}
+
+function attu(release: Release): Workload {
+  const own = release.values.part("attu");
+  return {
+    ...pods("attu", release),
+    component: "attu",
+    product: "attu",
+    image: imageOf(own.part("image")),
+    ports: exposed(own.value("service", "type"), 3000, own.value("service", "port")),
+  };
+}

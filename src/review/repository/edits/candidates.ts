@@ -1,0 +1,77 @@
+/**
+ * Tells whether a changed file that no reference leads to can be an input of a deployment all the same, as a file is
+ * that a script passes with `-f`. Only such files count as "not followed". An id is a path from the repository's top.
+ */
+
+import { entriesAt } from "../../../compiler/read/node.ts";
+import { isProjectFile } from "../../lint/diagnostics.ts";
+import { chartAround } from "../inputs/neighbourhood.ts";
+import { hostOfAddress } from "../inputs/subject.ts";
+import type { ComparedDeployment } from "./deployments.ts";
+import type { OldAndNewFileTrees } from "./edits.ts";
+
+/** The names of files that deployment tools read, whether or not they deploy Milvus. */
+const deploymentFiles = [
+  /\.(?:ya?ml|tf|tfvars|tofu|hcl)(?:\.\w+)?$/i,
+  /\.(?:mvs|env|tftpl|tpl|gotmpl|j2|jinja2?|\w*sonnet|cue|nomad|bicep|nix|container)$/,
+  /(?:^|\/)(?:Kustomization|Kptfile|Tiltfile|\.sourceignore|\.gitmodules)$/,
+];
+
+/** The settings of CI and of development tools. A workflow that deploys Milvus is named for its words (mentions.ts). */
+const toolFiles = [
+  /(?:^|\/)\.(?:github|gitea|circleci|buildkite|woodpecker)\/(?:workflows\/|actions\/|\w+_TEMPLATE\/|[^/]+$)/,
+  /(?:^|\/)\.(?:gitlab-ci|pre-commit-\w+|travis|readthedocs|golangci|goreleaser)\.ya?ml$/,
+  /(?:^|\/)\.(?:yamllint|markdownlint|coderabbit)\.ya?ml$/,
+  /(?:^|\/)(?:mkdocs|\.?codecov|azure-pipelines|openapi|swagger|pnpm-lock|pnpm-workspace)\.ya?ml$/,
+  /\.md$/i,
+];
+
+export function inputTest(
+  trees: OldAndNewFileTrees,
+  deployments: readonly ComparedDeployment[],
+): (id: string) => boolean {
+  const subjects = deployments.flatMap(({ sides }) => sides).flatMap((side) => side.subjects);
+  const isAllCompose =
+    subjects.length > 0 && subjects.every(({ format, view }) => format === "compose" && view);
+  const views = subjects.flatMap(({ view }) => view ?? []);
+  const services = new Set([
+    ...views.flatMap(({ workloads }) => workloads).map(({ name }) => name),
+    ...views
+      .flatMap(({ stores }) => stores)
+      .flatMap(({ addresses }) => addresses.map(hostOfAddress)),
+  ]);
+
+  return (id) => mayDeploy(trees, id) && (!isAllCompose || mayReachCompose(trees, id, services));
+}
+
+/** Beside the files that it names, Compose reads only those of `--env-file` and `-f`. */
+function mayReachCompose(
+  trees: OldAndNewFileTrees,
+  id: string,
+  services: ReadonlySet<string>,
+): boolean {
+  if (/\.(?:env|mvs|gitmodules)$/.test(id)) return true;
+  if (!/\.ya?ml$/i.test(id)) return false;
+
+  return trees.some((tree) => {
+    const path = tree.pathOf(id);
+    const text = tree.source(path)?.text ?? "";
+    const documents = text.includes("services") ? tree.documents(path) : [];
+    return documents
+      .flatMap((one) => entriesAt(one, "services"))
+      .some(([name]) => services.has(name));
+  });
+}
+
+export function mayDeploy(trees: OldAndNewFileTrees, id: string): boolean {
+  if (isProjectFile(id) || toolFiles.some((name) => name.test(id))) return false;
+  if (deploymentFiles.some((name) => name.test(id))) return true;
+
+  return trees.some((tree) => {
+    const path = tree.pathOf(id);
+    const isManifest =
+      id.endsWith(".json") &&
+      /"(?:apiVersion|services|Resources)"/.test(tree.source(path)?.text ?? "");
+    return isManifest || chartAround(tree, path) !== undefined;
+  });
+}

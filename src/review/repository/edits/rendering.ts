@@ -1,0 +1,147 @@
+/**
+ * Runs Kustomize or Helm to learn the effect of edits in a deployment's inputs, such as patches and values files. A
+ * root is an overlay or a chart to render. It is foreseen if a known edit leads to it. The other roots are rendered as
+ * a safety net, if they load a changed file.
+ */
+
+import { spanOf } from "../../../base/text/source.ts";
+import { templateMarks } from "../../../compiler/read/outline.ts";
+import type { Difference } from "../../changes/difference.ts";
+import { type Change, isAtLeastRank } from "../../changes/kind.ts";
+import type { InputEntry } from "../inputs/input.ts";
+import type { DiffPlan, Rendered, RenderRoot } from "../session.ts";
+import type { EditedDeployment } from "./deployments.ts";
+import type { InputEdit, OldAndNewFileTrees } from "./edits.ts";
+
+export interface Renders {
+  /** Whether all roots of the edit have been rendered. */
+  isRendered(edit: InputEdit): boolean;
+  differencesOf(edit: InputEdit): readonly Difference[];
+  /** Returns a sentence that says which tool could have shown the edit's effect, and why it has not. */
+  hintFor(edit: InputEdit): string | undefined;
+  /** Returns the outages and risks to data that only the renders of unforeseen roots have shown. */
+  unforeseenChangesOf(deployment: EditedDeployment): readonly Change[];
+  /** A warning for each render of the deployment that has failed. */
+  failuresOf(deployment: EditedDeployment): readonly string[];
+}
+
+const keyOf = (root: RenderRoot): string => JSON.stringify(root);
+
+/** The codes that are ignored in unforeseen roots, because they may be about other applications of the overlay. */
+const aboutAnyObject = ["removed-claim", "removed-workload", "pruned-namespace", "unknown-data"];
+
+/** Renders each overlay or chart once, if an input has an edit, or any file that the tool loads has changed. */
+export async function renderAll(
+  { render }: DiffPlan,
+  trees: OldAndNewFileTrees,
+  deployments: readonly EditedDeployment[],
+): Promise<Renders> {
+  const results = new Map<string, Rendered>();
+  const edits = deployments.flatMap((one) => one.edits).filter(({ weight }) => weight !== "silent");
+  const editedRoots = edits.flatMap(({ roots }) => roots);
+  for (const root of editedRoots)
+    if (!results.has(keyOf(root))) results.set(keyOf(root), await renderIfComplete(render, root));
+  const foreseen = new Set(results.keys());
+  const onlyIfLoading = trees.flatMap(({ changed }) => [...changed.keys()]);
+  // If data is at risk already, a render can find nothing worse.
+  for (const root of deployments.flatMap(({ roots, difference }) =>
+    difference.rank === "data" ? [] : roots,
+  ))
+    if (onlyIfLoading.length > 0 && !results.has(keyOf(root)))
+      results.set(keyOf(root), await renderIfComplete(render, { ...root, onlyIfLoading }));
+  const resultOf = (root: RenderRoot): Rendered =>
+    results.get(keyOf(root)) ?? { unavailable: "nothing asks for it" };
+  const obstacleOf = (edit: InputEdit) =>
+    edit.roots.map((root) => obstacleIn(resultOf(root))).find(Boolean) ??
+    whyRenderProvesNothing(edit, edit.roots.map(resultOf));
+  return {
+    isRendered: (edit) =>
+      edit.roots.length > 0 &&
+      edit.roots.every((root) => foreseen.has(keyOf(root))) &&
+      obstacleOf(edit) === undefined,
+    differencesOf: ({ roots }) =>
+      roots
+        .filter((root) => foreseen.has(keyOf(root)))
+        .map(resultOf)
+        .flatMap((one) => ("differences" in one ? one.differences : [])),
+    hintFor(edit) {
+      const why = obstacleOf(edit);
+      return why && `\`${edit.roots[0]?.tool}\` would give an exact answer, but ${why}.`;
+    },
+    unforeseenChangesOf: ({ roots, difference }) =>
+      roots
+        .filter((root) => !foreseen.has(keyOf(root)))
+        .flatMap((root) => changesIn(trees, resultOf(root)))
+        .filter(
+          ({ rank, code }) =>
+            isAtLeastRank(rank, "outage") &&
+            !isAtLeastRank(difference.rank, rank) &&
+            !aboutAnyObject.includes(code),
+        ),
+    failuresOf: ({ roots, edits: own }) =>
+      [...roots, ...own.flatMap((edit) => edit.roots)].flatMap((root) => {
+        const result = resultOf(root);
+        return "unavailable" in result && result.hasFailed
+          ? `${root.newFolder} was not rendered: ${result.unavailable}`
+          : [];
+      }),
+  };
+}
+
+async function renderIfComplete(render: DiffPlan["render"], root: RenderRoot): Promise<Rendered> {
+  const missing = root.missingInput ?? root.oldArguments?.missingInput;
+  if (missing !== undefined) return { unavailable: `it cannot be given the input from ${missing}` };
+  return (await render?.(root)) ?? { unavailable: "rendering is turned off" };
+}
+
+function obstacleIn(result: Rendered): string | undefined {
+  return "unavailable" in result ? result.unavailable : undefined;
+}
+
+/**
+ * Returns why a render proves nothing, if the edited value does not appear in the output. This concerns a chart whose
+ * install command is in no file (`isAssumed`): a flag such as `--set` may turn on the part that uses the value.
+ */
+function whyRenderProvesNothing(
+  { roots, entries, weight }: InputEdit,
+  results: readonly Rendered[],
+): string | undefined {
+  const before = entries?.before;
+  if (weight !== "unknown" || !before || !roots.some(({ isAssumed }) => isAssumed))
+    return undefined;
+  // The old value may also stand elsewhere in the output, so a new one must show too.
+  const versions = entries.after ? [before, entries.after] : [before];
+  const isShown = results.some(
+    (one) =>
+      "outputs" in one &&
+      versions.every((entry, side) => appearsIn(one.outputs[side] ?? "", entry)),
+  );
+  return isShown
+    ? undefined
+    : "the edit has no effect with the values in the repository, and a flag may turn it on";
+}
+
+/** Tells whether Helm has printed the entry. A condition or a Boolean leaves no text, and counts as printed. */
+function appearsIn(output: string, { at, path, id, value }: InputEntry): boolean {
+  // The id of a template's condition ends in " if".
+  if (id.endsWith(" if") || /^(?:true|false)$/.test(value)) return true;
+  const [template] =
+    /\btemplates\/(?:.*\/)?[^_/][^/]*$/.exec(at.source.name.replaceAll("\\", "/")) ?? [];
+  // Helm starts each object with a comment that names its template.
+  const objects = output.split(/^# Source: /m).filter((one) => one.includes(template ?? ""));
+  const words = [
+    ...(value.replace(templateMarks, " ").match(/[\w./-]+/g) ?? []),
+    ...(template ? path.slice(-1) : []),
+  ];
+  return objects.some((object) => words.every((word) => object.includes(word)));
+}
+
+/** Users cannot open a tool's output, so each change is located in the first changed file that the tool loaded. */
+function changesIn([, now]: OldAndNewFileTrees, result: Rendered): readonly Change[] {
+  if ("unavailable" in result) return [];
+  const [source] = result.loaded
+    .filter((path) => now.changed.has(path))
+    .flatMap((path) => now.source(path) ?? []);
+  const at = source && spanOf(source, 0, 0);
+  return result.differences.flatMap(({ changes }) => changes.map((change) => ({ ...change, at })));
+}

@@ -1,0 +1,153 @@
+/** Reads the YAML files that `build` and `diff` compare, from the disk or from a commit. */
+
+import { targetEntries } from "../../../../targets/index.ts";
+import { type EntryKind, type Files, HostError } from "../../../base/host/host.ts";
+import type { Load } from "../../../base/text/source.ts";
+import type { Resolved } from "../../../compiler/model/origins.ts";
+import type { Given } from "../../../compiler/read/view.ts";
+import { levelsAbove } from "../../changes/files/above.ts";
+import type { YamlFolder } from "../../changes/files/snapshot.ts";
+import { contentOf, isInside, standardInput } from "./sources.ts";
+
+/** Returns a program's path relative to the output folder, so that it does not depend on the current folder. */
+export function sourceFrom({ paths, cwd }: Files, folder: string, { origins }: Resolved): string {
+  const file = origins.placeOf([]).source.name;
+  if (file === standardInput) return file;
+  const path = paths.relative(paths.resolve(cwd, folder), paths.resolve(cwd, file));
+  return path.replaceAll("\\", "/");
+}
+
+export function isYamlName(path: string): boolean {
+  return /\.ya?ml$/i.test(path);
+}
+
+/** Reads a folder with the subfolders that `build --out` writes. `root` is the value of `--root`. */
+export function readFolder(
+  host: Files,
+  folder: string,
+  root: string | undefined,
+  given: Given = {},
+): YamlFolder {
+  const targets = targetEntries.map(({ name }) => name);
+  const paths = places(host, folder, { targets, clusters: undefined }).flatMap((place) =>
+    entriesOf(host, folder, place, "file", "link").filter(isYamlName),
+  );
+  const texts = paths.flatMap((path) => {
+    const text = contentOf(host, host.paths.join(folder, path));
+    return text === undefined ? [] : { path, text };
+  });
+  return folderWith(host, folder, texts, root, given);
+}
+
+/** Describes a folder with the given texts as its files. They may refer to other files in `folder` or `root`. */
+export function folderWith(
+  host: Files,
+  folder: string,
+  texts: readonly { readonly path: string; readonly text: string }[],
+  root: string | undefined,
+  given: Given,
+): YamlFolder {
+  const { paths, cwd } = host;
+  const prefix = `${paths.join(folder).replaceAll("\\", "/").replace(/\/$/, "")}/`.replace(
+    /^\.\//,
+    "",
+  );
+  const folderName = paths.basename(paths.resolve(cwd, folder));
+  return {
+    files: texts.map((file) => ({ ...file, name: prefix + file.path })),
+    prefix,
+    entries: targetEntries,
+    path: paths.resolve(cwd, folder),
+    given: { folderName, ...given, load: loadWithin(host, [folder, root ?? cwd]) },
+    loadAbove: loadWithin(host, [paths.join(folder, "../".repeat(levelsAbove))]),
+    foldersIn: (path) =>
+      namesIn(host, paths.join(folder, path), true).filter(
+        (name) => host.kindOf(paths.join(folder, path, name)) === "directory",
+      ),
+    has: (path) => host.read(paths.join(folder, path)).kind !== "failed",
+  };
+}
+
+/** Tells whether the user's own Compose files may extend the output: an override file in it, or a file above it. */
+export function hasApplication(
+  { paths, kindOf }: Files,
+  { files, path = "." }: YamlFolder,
+): boolean {
+  const names = ["compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml"];
+  const ways = Array.from({ length: levelsAbove }, (_, level) => "../".repeat(level + 1));
+  return (
+    files.some(({ path: name }) => /compose\.override\.ya?ml$/.test(name)) ||
+    ways.some((way) => names.some((name) => kindOf(paths.join(path, way, name)) !== "nothing"))
+  );
+}
+
+/** Loads the files that a YAML file refers to, if they are in one of the folders. */
+function loadWithin(host: Files, folders: readonly string[]): Load {
+  const { paths, cwd } = host;
+  const real = (path: string) =>
+    host.realPath(paths.resolve(cwd, path)) ?? paths.resolve(cwd, path);
+  return (file, from) => {
+    const name = paths.isAbsolute(file) ? file : paths.join(paths.dirname(from.name), file);
+    if (!folders.some((folder) => isInside(host, real(name), real(folder))))
+      return { problem: "outside", text: folders.join(", ") };
+    const reading = host.read(name);
+    if (reading.kind === "text") return { name, text: reading.text };
+    if (host.kindOf(name) === "nothing") return { problem: "missing", text: "no such file" };
+    return {
+      problem: "missing",
+      text: reading.kind === "failed" ? reading.reason : "it is not text",
+      exists: true,
+    };
+  };
+}
+
+interface OutputSelection {
+  readonly targets: readonly string[];
+  /** The names of the clusters. If undefined, each folder with a valid cluster name counts. */
+  readonly clusters: readonly string[] | undefined;
+}
+
+/** Where `build --out` writes: DIR/, DIR/CLUSTER/, DIR/TARGET/ and DIR/CLUSTER/TARGET/. */
+export function places(
+  host: Files,
+  folder: string,
+  { targets, clusters }: OutputSelection,
+): string[] {
+  const isTarget = (path: string) => targets.includes(host.paths.basename(path));
+  const isCluster = (path: string) =>
+    clusters?.includes(path) ?? /^[a-z][a-z0-9-]{0,39}$/.test(path);
+  const outer = entriesOf(host, folder, "", "directory").filter(
+    (path) => isTarget(path) || isCluster(path),
+  );
+  const inner = outer.flatMap((path) => entriesOf(host, folder, `${path}/`, "directory"));
+  return ["", ...[...outer, ...inner.filter(isTarget)].map((path) => `${path}/`)];
+}
+
+/** Lists the entries of these kinds in `place`, as `/`-separated paths relative to the output folder. */
+export function entriesOf(
+  host: Files,
+  folder: string,
+  place: string,
+  ...kinds: readonly EntryKind[]
+): string[] {
+  const at = host.paths.join(folder, place);
+  if (host.kindFollowingLinks(at) !== "directory") return [];
+  return namesIn(host, at, place !== "")
+    .filter((name) => kinds.includes(host.kindOf(host.paths.join(at, name))))
+    .map((name) => place + name);
+}
+
+/** Lists a folder. With `isOptional`, an unreadable one counts as empty: it may be a data folder of root. */
+export function namesIn(host: Files, folder: string, isOptional: boolean): readonly string[] {
+  try {
+    return host.list(folder);
+  } catch (error) {
+    if (isOptional && error instanceof HostError) return [];
+    throw error;
+  }
+}
+
+/** Names a folder for use in a sentence, where `.` would read as a full stop. */
+export function folderText(folder: string): string {
+  return folder === "." ? "this folder" : folder;
+}

@@ -1,0 +1,203 @@
+/** Reads the files named on the command line and their imports, each once. Refuses imports outside the root folder. */
+import { createReport } from "../../../base/diagnostics/define.ts";
+import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
+import { type Files, type Reading, UsageError } from "../../../base/host/host.ts";
+import { type Load, type SourceFile, spanOf } from "../../../base/text/source.ts";
+import { syntaxCodes } from "../../../compiler/syntax/diagnostics.ts";
+
+/** The path of a source, and the root folder for its imports. */
+interface SourceLocation {
+  readonly path: string;
+  readonly root: string;
+}
+
+export const skippedFolders = new Set(["node_modules", ".git"]);
+export const standardInput = "-";
+
+export class Sources {
+  readonly #host: Files;
+  readonly #root: string | undefined;
+  readonly #placeByName = new Map<string, SourceLocation>();
+  readonly #sourceByPath = new Map<string, SourceFile>();
+  readonly #opened = new Set<string>();
+  /** Errors of files that could not be read as text. */
+  readonly diagnostics: Diagnostic[] = [];
+  readonly #report = createReport(syntaxCodes, (found) => this.diagnostics.push(found));
+
+  constructor(host: Files, root: string | undefined) {
+    this.#host = host;
+    if (root !== undefined && host.kindFollowingLinks(root) !== "directory")
+      throw new UsageError(`--root ${root} is not a folder`);
+    this.#root = root === undefined ? undefined : (host.realPath(root) as string);
+  }
+
+  /** Opens the named files and all `.mvs` files in the named folders, each once. `folder` is where they were found. */
+  open(names: readonly string[], folder?: string): SourceFile[] {
+    const opened = new Set<string>();
+    const sources: SourceFile[] = [];
+    for (const name of names.flatMap((operand) => this.#expand(operand))) {
+      const path = name === standardInput ? standardInput : this.#pathOf(name);
+      if (opened.has(path)) continue;
+      opened.add(path);
+      this.#opened.add(path);
+      const source = this.#read(name, path, folder);
+      if (source !== undefined) sources.push(source);
+    }
+    return sources;
+  }
+
+  /** Loads an import; `file` is relative to the importing file. */
+  readonly load: Load = (file, from) => {
+    const { paths } = this.#host;
+    const place = this.#placeByName.get(from.name) as SourceLocation;
+    const folder = place.path === standardInput ? this.#host.cwd : paths.dirname(place.path);
+    const path = this.#host.realPath(paths.resolve(folder, file));
+    // For a path outside the root, do not reveal whether it exists.
+    const root = place.root;
+    if (!isInside(this.#host, path ?? paths.resolve(folder, file), root)) {
+      const shown = paths.relative(this.#host.cwd, root);
+      return { problem: "outside", text: shown === "" ? "." : shown };
+    }
+    if (path === undefined) return { problem: "missing", text: "no such file or folder" };
+    const known = this.#sourceByPath.get(path);
+    if (known !== undefined) return known;
+    const reading = this.#host.read(path);
+    if (reading.kind !== "text")
+      return {
+        problem: "missing",
+        text: problemOf(reading),
+        exists: this.#host.kindOf(path) === "file",
+      };
+    const name = paths.isAbsolute(file) ? file : paths.join(paths.dirname(from.name), file);
+    return this.#keep(name, path, root, reading.text);
+  };
+
+  /** Returns the path of a source on disk, or undefined for standard input. */
+  pathOf({ name }: SourceFile): string | undefined {
+    return name === standardInput ? undefined : this.#placeByName.get(name)?.path;
+  }
+
+  /** The real path of the folder that a source's imports and `out` must stay in. */
+  rootOf({ name }: SourceFile): string {
+    return (this.#placeByName.get(name) as SourceLocation).root;
+  }
+
+  /** Whether `open` has read this file, under any name. */
+  isOpen(name: string): boolean {
+    return this.#opened.has(this.#pathOf(name));
+  }
+
+  /** Removes the errors about some files from `diagnostics`, and returns them. */
+  takeDiagnostics(isSelected: (source: SourceFile) => boolean): readonly Diagnostic[] {
+    const all = this.diagnostics.splice(0);
+    this.diagnostics.push(...all.filter(({ primary }) => !isSelected(primary.source)));
+    return all.filter(({ primary }) => isSelected(primary.source));
+  }
+
+  #expand(operand: string): string[] {
+    if (operand === standardInput || this.#host.kindFollowingLinks(operand) !== "directory")
+      return [operand];
+    const found = this.programsIn(operand);
+    if (found.length === 0 && this.diagnostics.length === 0)
+      throw new UsageError(`no .mvs files in ${operand}`);
+    return found;
+  }
+
+  /** The `.mvs` files below a folder. `includes` can leave out files and folders. */
+  programsIn(folder: string, includes?: (path: string, isFolder: boolean) => boolean): string[] {
+    const { paths } = this.#host;
+    const withKind = (name: string) => [name, this.#host.kindOf(paths.join(folder, name))] as const;
+    const entries = this.#host.entries?.(folder) ?? this.#host.list(folder).map(withKind);
+    return entries.flatMap(([name, ownKind]) => {
+      // Links to folders are not followed, because they may form a cycle.
+      const isFolder = ownKind === "directory";
+      if (isFolder ? skippedFolders.has(name) : !name.endsWith(".mvs")) return [];
+      const path = paths.join(folder, name);
+      if (includes?.(path, isFolder) === false) return [];
+      const kind = this.#host.kindFollowingLinks(path);
+      // Invalid UTF-8 in a file name is decoded as U+FFFD, so the file seems not to exist.
+      if (kind === "nothing" && name.includes("\ufffd")) this.#reportName(path, isFolder);
+      if (kind === "directory" && isFolder) return this.programsIn(path, includes);
+      return kind === "file" ? [path] : [];
+    });
+  }
+
+  /** Reports a name that is not UTF-8. For a folder this is only a warning, because it may contain no programs. */
+  #reportName(path: string, isFolder: boolean): void {
+    const at = spanOf({ name: path, text: "" }, 0, 0);
+    if (isFolder)
+      this.#report("invalid-encoding", "folder", { at, severity: "warning", help: "Rename it." });
+    else this.#report("invalid-encoding", "name", { at, help: "Rename the file." });
+  }
+
+  #pathOf(name: string): string {
+    const { paths, cwd } = this.#host;
+    return this.#host.realPath(paths.resolve(cwd, name)) ?? paths.resolve(cwd, name);
+  }
+
+  #read(name: string, path: string, folder: string | undefined): SourceFile | undefined {
+    const reading = this.#readingOf(name, path);
+    if (reading.kind === "failed") throw new UsageError(`cannot read ${name}: ${reading.reason}`);
+    const root = this.#rootOf(path, folder);
+    if (reading.kind === "text") return this.#keep(name, path, root, reading.text);
+    if (reading.kind === "large") {
+      const at = spanOf({ name, text: "" }, 0, 0);
+      this.#report("file-too-large", "bytes", { at, params: { count: reading.bytes } });
+    } else {
+      const source = { name, text: reading.text };
+      const at = spanOf(source, reading.offset, reading.offset + 1);
+      this.#report("invalid-encoding", "bytes", { at });
+    }
+    return undefined;
+  }
+
+  #readingOf(name: string, path: string): Reading {
+    if (name === standardInput) return this.#host.readInput();
+    const isPipe = this.#host.kindFollowingLinks(path) === "other";
+    return isPipe ? this.#host.readInput(path) : this.#host.read(path);
+  }
+
+  /** Returns the root for imports. The default is the current folder, or the file's folder if the file is elsewhere. */
+  #rootOf(path: string, folder: string | undefined): string {
+    if (this.#root !== undefined) return this.#root;
+    const here = this.#host.realPath(this.#host.cwd) ?? this.#host.cwd;
+    if (path === standardInput || isInside(this.#host, path, here)) return here;
+    return folder === undefined ? this.#host.paths.dirname(path) : this.#pathOf(folder);
+  }
+
+  #keep(name: string, path: string, root: string, text: string): SourceFile {
+    const source = { name, text };
+    this.#placeByName.set(name, { path, root });
+    this.#sourceByPath.set(path, source);
+    return source;
+  }
+}
+
+export function isInside({ paths }: Files, path: string, folder: string): boolean {
+  const way = paths.relative(folder, path);
+  return way === "" || (!/^\.\.(?:[\\/]|$)/.test(way) && !paths.isAbsolute(way));
+}
+
+/** What rendering must not leave: `--root`, or else the Git repository around an operand, or else the operand. */
+export function topOf(
+  { paths, cwd, kindOf }: Files,
+  operand: string,
+  root: string | undefined,
+): string {
+  const own = paths.resolve(cwd, root ?? operand);
+  if (root !== undefined) return own;
+  for (let folder = own; folder !== paths.dirname(folder); folder = paths.dirname(folder))
+    if (kindOf(paths.join(folder, ".git")) !== "nothing") return folder;
+  return own;
+}
+
+export function problemOf(reading: Exclude<Reading, { kind: "text" }>): string {
+  if (reading.kind === "failed") return reading.reason;
+  return reading.kind === "large" ? "it is larger than 4 MiB" : "it is not UTF-8 text";
+}
+
+/** The text of a file; undefined if it cannot be read. */
+export function contentOf(host: Files, path: string): string | undefined {
+  const reading = host.read(path);
+  return reading.kind === "text" || reading.kind === "binary" ? reading.text : undefined;
+}

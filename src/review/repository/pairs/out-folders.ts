@@ -1,0 +1,124 @@
+/**
+ * Prepares the comparison of a hand-written Compose file with a program whose `out` setting names another folder. A
+ * relative data folder such as ./volumes then means a different place on each side.
+ */
+
+import type { Files } from "../../../base/host/host.ts";
+import type { Resolved } from "../../../compiler/model/origins.ts";
+import { outOf } from "../../../compiler/model/target-settings.ts";
+import { currentText } from "../../../compiler/read/value.ts";
+import { snapshotsIn } from "../../changes/files/folder.ts";
+import { type Snapshot, sideOf, type YamlFolder } from "../../changes/files/snapshot.ts";
+import type { OutputPlacement } from "../../changes/files/versions.ts";
+import { folderWith } from "../files/folders.ts";
+import { isInside } from "../files/sources.ts";
+import type { Session, SideReader } from "../session.ts";
+
+export interface SeparateFolders {
+  readonly files: YamlFolder;
+  readonly clusterOutputs: readonly OutputPlacement[];
+}
+
+/**
+ * Makes each side resolve relative data folders against its own folder, or returns why both use the same folder.
+ * `origin` is where the program was read, and `operand` is how the user named it.
+ */
+export async function placeInOwnFolders(
+  session: Session,
+  files: YamlFolder,
+  program: readonly Resolved[],
+  origin: SideReader,
+  operand?: string,
+): Promise<SeparateFolders | "no-compose-file" | "no-out" | "same-folder" | "copied-file"> {
+  const { paths, cwd } = session.disk;
+  const [written] = (await snapshotsIn(files)).filter(
+    ({ target, stamp }) => target === "compose" && stamp === undefined,
+  );
+  const outs = outsOf(session, program);
+  if (written === undefined) return "no-compose-file";
+  if (outs.length === 0) return "no-out";
+  const real = (path: string) =>
+    session.disk.realPath(paths.resolve(cwd, path)) ?? paths.resolve(cwd, path);
+  const areAllOutsIn = (folder: string) =>
+    outs.every(
+      (out) =>
+        out.target === "compose" && real(out.folder) === real(paths.join(folder, written.folder)),
+    );
+  if (areAllOutsIn(files.prefix)) return "same-folder";
+  const home = await deployedFolderOf(session, files, written, operand);
+  if (home === undefined) return "copied-file";
+  if (areAllOutsIn(home)) return "same-folder";
+  const countedFrom = (folder: YamlFolder, path: string): YamlFolder => {
+    const way = paths.relative(cwd, paths.resolve(cwd, path)).replaceAll("\\", "/");
+    return { ...folder, path: undefined, given: { ...folder.given, folder: way && `${way}/` } };
+  };
+  return {
+    files: countedFrom(files, home),
+    clusterOutputs: outs.map(({ resolved, target, folder }) => ({
+      resolved,
+      target,
+      baseFolder: countedFrom(folderWith(origin.host, folder, [], session.root, {}), folder),
+    })),
+  };
+}
+
+interface OutFolder {
+  readonly resolved: Resolved;
+  readonly target: string;
+  readonly folder: string;
+}
+
+/** The `out` folders for Compose. Those of other targets count only if the program has none for Compose. */
+function outsOf(
+  { disk, cluster, targets }: Session,
+  program: readonly Resolved[],
+): readonly OutFolder[] {
+  const { paths, cwd } = disk;
+  const all = program
+    .filter(({ deployment }) => deployment.name === (cluster ?? deployment.name))
+    .flatMap((resolved) =>
+      Object.keys(resolved.deployment.targets).flatMap((target) => {
+        const out = outOf(resolved.deployment, target);
+        if (out === undefined || (targets.length > 0 && !targets.includes(target))) return [];
+        const { source } = resolved.origins.placeOf(["targets", target, "out"]);
+        const folder = paths.resolve(cwd, paths.dirname(source.name), out);
+        return { resolved, target, folder: paths.relative(cwd, folder) || "." };
+      }),
+    );
+  const forCompose = all.filter(({ target }) => target === "compose");
+  return forCompose.length > 0 ? forCompose : all;
+}
+
+/**
+ * Returns the folder in which the hand-written files are deployed. Returns undefined if they seem to be a copy, such as
+ * a pipe or a file outside the project, whose location says nothing about the data.
+ */
+async function deployedFolderOf(
+  { disk, git, root }: Session,
+  files: YamlFolder,
+  written: Snapshot,
+  operand: string | undefined,
+): Promise<string | undefined> {
+  const absolute = (path: string) => disk.paths.resolve(disk.cwd, path);
+  const own = absolute(files.prefix);
+  if (git !== undefined) return own;
+  if (files.files.some(({ name }) => disk.kindFollowingLinks(name) !== "file")) return undefined;
+  if (await hasData(disk, own, written)) return own;
+  // `diff old new` names two versions of one folder.
+  if (
+    !files.isExplicitFileList &&
+    operand !== undefined &&
+    disk.kindFollowingLinks(operand) === "directory"
+  ) {
+    const other = absolute(operand);
+    if (!isInside(disk, own, other) && !isInside(disk, other, own)) return other;
+  }
+  return isInside(disk, own, absolute(root ?? ".")) ? own : undefined;
+}
+
+async function hasData(disk: Files, home: string, written: Snapshot): Promise<boolean> {
+  const stores = (await sideOf(written)).value?.stores ?? [];
+  return stores
+    .flatMap(({ disks }) => disks.map(({ source }) => currentText(source)))
+    .some((path) => path.startsWith(".") && disk.kindOf(disk.paths.join(home, path)) !== "nothing");
+}

@@ -1,0 +1,92 @@
+/** A guess gets one error, with the statement that it means. guesses.txt has model-labelled pairs. */
+import { readFileSync } from "node:fs";
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { isError } from "../../../src/base/diagnostics/diagnostic.ts";
+import { applyFixes } from "../../../src/base/diagnostics/fix.ts";
+import { topics } from "../../../src/compiler/bind/dictionary/topics/index.ts";
+import { phaseOf } from "../../../src/review/program-codes.ts";
+import { patience, runs } from "../../generator/runs.ts";
+import { compileSources } from "../../support/compile.ts";
+
+const program = (body: string, mode = "distributed") => [
+  { name: "a.mvs", text: `cluster a ${mode} < ${body} >` },
+];
+const check = (sources) => compileSources(sources).diagnostics;
+const findErrors = (body: string, mode?: string) => check(program(body, mode)).filter(isError);
+
+const listed = readFileSync("test/compiler/bind/guesses.txt", "utf8").trim().split("\n");
+const [, section] = readFileSync("docs/configure/language-reference.md", "utf8").split(
+  "## Guesses",
+);
+const pairs = [
+  ...listed.map((line) => line.split("  ⇒  ")),
+  ...[...section.matchAll(/^\| `(.*)` \| `(.*)` \|$/gm)].map((row) => row.slice(1)),
+];
+
+test.each(pairs)("%s means %s", (guess, statement) => {
+  const errors = findErrors(guess);
+  expect(errors.map(({ help }) => help)).toEqual([expect.stringContaining(`\`${statement}\``)]);
+  expect(errors[0].fixes.filter(({ safe }) => safe)).toEqual([]);
+});
+
+test("each whole answer compiles", () => {
+  const whole = pairs.filter(
+    ([guess, answer]) => !guess.includes("{") && !/PORT|NAME|config file/.test(answer),
+  );
+  const errors = [...new Set(whole.map(([, answer]) => answer))].flatMap((answer) => {
+    // The help says that the other components need a network too.
+    const rest = answer.includes("members") ? "; network rest { members all }" : "";
+    return findErrors(answer + rest).map(({ message }) => `${answer}: ${message}`);
+  });
+  expect(errors).toEqual([]);
+});
+
+test.each([
+  ["querynode x0", "The minimum is 1"],
+  ["depends_on etcd, minio", "derives the start order"],
+  ["querynode, datanode x2", "`querynode x2; datanode x2`"],
+  ["proxy x2; proxy needs querynode", "Merge it"],
+  ["querynode quick memory 8Gi", "leaves out"],
+  ["expose metrics 9091", "`proxy.metrics`"],
+  ['roles { image "milvusdb/milvus:v2.4.0" }', "`milvus 2.4.0`"],
+  ["proxy x2 logging { max-file 3 }", "`proxy x2 { logging { max-file 3 } }`"],
+  ["volume own:/var/lib/milvus", '`target compose { data standalone "own" }`', "standalone"],
+])("%s says: %s", (guess, words, mode = undefined) => {
+  expect(findErrors(guess, mode)[0].help).toContain(words);
+});
+
+test.each([
+  "minio user admin password hunter2",
+  "storage minio(password=hunter2)",
+  "env MINIO_ROOT_PASSWORD=hunter2",
+  "etcd url https://root:hunter2@e:2379",
+])("the answer to %s does not repeat the password", (guess) => {
+  const [{ message, help }] = findErrors(guess);
+  expect(help).toContain("Write `");
+  expect(message + help).not.toContain("hunter2");
+});
+
+const pick = (words: string) => fc.constantFrom(...words.split(" "));
+const randomGuess = fc
+  .tuple(
+    fc.constantFrom("", "", "proxy ", "querynode x2 ", "etcd ", "storage minio(4) ", "attu "),
+    pick(topics.map(({ words }) => words.replace(" →", "")).join(" ")),
+    fc.constantFrom(" @", "=@", ": @", "(@)", " [@]"),
+    fc.array(pick("19531 1:2 8G 4 x2 TZ=UTC v2.4.0 ./a etcd proxy off a/b:c 30s"), {
+      minLength: 1,
+      maxLength: 2,
+    }),
+  )
+  .map(([subject, word, form, values]) => subject + word + form.replace("@", values.join(" ")));
+
+test("--fix leaves a guess alone, or makes a valid statement of it", patience, () => {
+  fc.assert(
+    fc.property(randomGuess, (guess) => {
+      const fixed = applyFixes(program(guess), { check, phase: ({ code }) => phaseOf(code) });
+      const codes = fixed.count > 0 ? fixed.diagnostics.map(({ code }) => code) : [];
+      expect(codes.join()).not.toMatch(/unknown-statement|invalid-value|unexpected-|unquoted-/);
+    }),
+    runs(600),
+  );
+});

@@ -1,0 +1,73 @@
+/** Keys with an old and a new name: which value Milvus uses, and what a running cluster has recorded. */
+import { expect, test } from "vitest";
+import { keysOf, normalizeKey } from "../../../src/compiler/catalog/configuration.ts";
+import { keyValues } from "../../../src/compiler/catalog/keys/values.ts";
+import { storedData, storedValues } from "../../../src/compiler/model/data-line.ts";
+import { diff } from "../../../src/index.ts";
+import { compileProgram } from "../../generator/compiled.ts";
+
+const renamed = [...keysOf("2.6").values()].filter(({ replacedBy }) => replacedBy !== undefined);
+
+test("each old name wins over a new one that is missing or has its default, and over no other", () => {
+  expect(renamed.length).toBeGreaterThan(30);
+  for (const { name, replacedBy } of renamed) {
+    const used = (...values: [string, string][]) =>
+      keyValues("2.6.27", new Map(values.map(([key, value]) => [normalizeKey(key), value]))).get(
+        replacedBy,
+      );
+    const standard = used();
+    expect(
+      [
+        used([name, "old"]),
+        used([name, "old"], [replacedBy, standard]),
+        used([name, "old"], [replacedBy, "new"]),
+      ],
+      name,
+    ).toEqual(["old", "old", "new"]);
+  }
+});
+
+const [now, old] = ["msgChannel", "common"].map((section) => `${section}.chanNamePrefix`);
+const both = `${now}.cluster "by-dev"; ${old}.cluster old`;
+
+// The last column is what milvusc 0.4 recorded.
+test.each([
+  ["2.6.27", both, "old", "overrides its new name", "/by-dev"],
+  ["2.4.11", both, "old", "overrides its new name", "/by-dev"],
+  ["2.4.9", both, "by-dev", "has no effect", "/by-dev"],
+  ["2.6.27", `${now}.cluster own; ${old}.cluster old`, "own", "has no effect", "/own"],
+  ["2.6.27", `${old}.cluster old`, "old", "is now called", "/old"],
+  ["2.6.27", `${old}.rootCoordDml old`, "by-dev", "is now called", "/by-dev"],
+])("Milvus %s with %s uses the channels %s", (version, keys, prefix, message, recorded) => {
+  const { resolved, diagnostics } = compileProgram(
+    `cluster a standalone < milvus ${version}; storage rocksmq; config { ${keys} } >`,
+  );
+  const { deployment } = resolved[0];
+  expect(deployment.dataNames.channelPrefix).toBe(prefix);
+  expect(diagnostics.find(({ code }) => code === "deprecated-config-key").message).toContain(
+    message,
+  );
+  const stores = "etcd(1)/by-dev minio(1)/a-bucket/files rocksmq";
+  expect(storedValues(deployment).join("")).toBe(stores + recorded);
+  expect(storedData(deployment)).toBe(stores + recorded.replace("/by-dev", ""));
+});
+
+test.each([both, `${old}.rootCoordDml old`])("no fix changes the record of %s", (keys) => {
+  const { diagnostics } = compileProgram(
+    `cluster a standalone < milvus 2.6.27; config { ${keys} } >`,
+  );
+  expect(diagnostics.map(({ code, fixes = [] }) => [code, fixes])).toEqual([
+    ["deprecated-config-key", []],
+  ]);
+});
+
+test("an upgrade after which Milvus reads the old name again moves the channels", async () => {
+  const [before, after] = ["2.4.10", "2.4.11"].map((version) => [
+    {
+      name: "a.mvs",
+      text: `cluster a standalone < milvus ${version}; config { ${old}.cluster old } >`,
+    },
+  ]);
+  const { differences } = await diff(before, after);
+  expect(differences[0].changes[0].code).toBe("moved-queue");
+});

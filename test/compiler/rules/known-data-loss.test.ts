@@ -1,0 +1,67 @@
+/** `known-data-loss` in Compose files: it depends on how many servers a store has, and its advice ends it. */
+import { expect, test } from "vitest";
+import { milvusc } from "../../support/command-line.ts";
+
+const etcd = (image, count) =>
+  Array.from(
+    { length: count },
+    (_, index) => `  etcd-${index}: { image: "${image}", command: etcd }`,
+  );
+
+const oneServer = (image) => [
+  `  s3: { image: "${image}", command: server -s3, volumes: [./s3:/data] }`,
+];
+
+const separateServers = (image) => [
+  `  s3: { image: "${image}", command: "s3 -filer=filer:8888" }`,
+  `  master: { image: "${image}", command: master -ip=master }`,
+  `  volume: { image: "${image}", command: "volume -mserver=master:9333", volumes: [./volume:/data] }`,
+  `  filer: { image: "${image}", command: "filer -master=master:9333", volumes: [./filer:/data] }`,
+];
+
+async function findings(services) {
+  const members = services.join().match(/etcd-\d/g) ?? ["etcd"];
+  const endpoints = members.map((name) => `${name}:2379`).join();
+  const text = `services:
+  standalone:
+    image: milvusdb/milvus:v2.6.27
+    command: milvus run standalone
+    environment: { ETCD_ENDPOINTS: "${endpoints}", MINIO_ADDRESS: "s3:8333" }
+${services.join("\n")}
+`;
+  const { output } = await milvusc(["check", "compose.yaml", "--format", "json"], {
+    files: { "compose.yaml": text },
+  });
+  return JSON.parse(output).diagnostics.filter(({ code }) => code === "known-data-loss");
+}
+
+const layouts = {
+  "one etcd": (image) => etcd(image, 1),
+  "three etcd": (image) => etcd(image, 3),
+  "one server": oneServer,
+  "separate servers": separateServers,
+};
+
+test.each([
+  ["three etcd", "quay.io/coreos/etcd:v3.5.22", "warning", "v3.5.35"],
+  ["three etcd", "quay.io/coreos/etcd:v3.5.27", "note", "v3.5.35"],
+  ["three etcd", "quay.io/coreos/etcd:v3.6.4", "warning", "v3.6.15"],
+  ["one server", "chrislusf/seaweedfs:4.42", "warning", "4.44"],
+  ["separate servers", "chrislusf/seaweedfs:4.18", "warning", "4.48"],
+  ["separate servers", "chrislusf/seaweedfs:4.47_large_disk", "warning", "4.48_large_disk"],
+])("%s of %s gets a %s, and %s none", async (layout, image, severity, tag) => {
+  const advised = `${image.split(":")[0]}:${tag}`;
+  expect(await findings(layouts[layout](image))).toMatchObject([
+    { severity, help: `Make a backup, and change to ${advised}.` },
+  ]);
+  expect(await findings(layouts[layout](advised))).toEqual([]);
+});
+
+test.each([
+  ["one etcd", "quay.io/coreos/etcd:v3.5.22"],
+  ["three etcd", "quay.io/coreos/etcd:v3.5.18"],
+  ["three etcd", "milvusdb/etcd:3.5.25-r1"],
+  ["one server", "chrislusf/seaweedfs:4.47"],
+])("%s of %s is not reported", async (layout, image) => {
+  expect(await findings(layouts[layout](image))).toEqual([]);
+});

@@ -1,0 +1,34 @@
+/** `open-management-port` depends on who reaches port 9091, and says the same of a program and of its output. */
+import { expect, test } from "vitest";
+import { build, check } from "../../../src/index.ts";
+
+const key = "config { common.security.managementMetricsOnly true }";
+
+const severities = (found) =>
+  found.filter(({ code }) => code === "open-management-port").map(({ severity }) => severity);
+
+test.each([
+  ["compose", "", ["note"]],
+  ["compose", 'target compose { join "apps" { members standalone } }', ["warning"]],
+  ["compose", key, []],
+  ["k8s", "", []],
+  ["k8s", "monitor", []],
+  ["k8s", "target k8s { network-policies off }", ["warning"]],
+  ["k8s", "expose standalone.metrics 127.0.0.1:9091", ["warning"]],
+  ["helm", "", []],
+  ["helm", "target k8s { network-policies off }", ["warning"]],
+  ["helm", `target helm { network-policies off }; ${key}`, []],
+  ["operator", "", []],
+  ["operator", "target operator { network-policies off }", ["warning"]],
+])("on %s with `%s`: %j", async (target, body, expected) => {
+  const text = `cluster a standalone < milvus 2.6.27; authorization on { root secret r }; ${body} >`;
+  const sources = [{ name: "a.mvs", text }];
+  expect(severities(await check(sources, { targets: [target] }))).toEqual(expected);
+  const { files } = await build(sources, { targets: [target] });
+  const emitted = files
+    .filter(({ path }) => /(?<!kustomization)\.yaml$/.test(path))
+    .map(({ path, text }) => ({ name: path, text }));
+  expect(severities(await check(emitted))).toEqual(expected);
+  // The key is never set for the user.
+  expect(JSON.stringify(emitted).includes("managementMetricsOnly")).toBe(body.includes(key));
+});

@@ -1,0 +1,37 @@
+/** Messages that only a newer Milvus or a hand-written SeaweedFS causes. `UPDATE=1` overwrites their golden. */
+import { readFileSync, writeFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { milvusc } from "../../support/command-line.ts";
+
+const files = {
+  "newer.mvs": `cluster a standalone <
+  milvus 2.6.99
+  config { log.level warning }
+  standalone { variables { PROXY_MAXNAMELENGHT 5; MINIO_ADRESS "minio:9000" } }
+>
+`,
+  "compose.yaml": `services:
+  objects:
+    image: chrislusf/seaweedfs:4.18
+    command: server -dir=/data -filer
+    ports: ["8888:8888"]
+    volumes: ["./objects:/data"]
+    restart: always
+  standalone:
+    image: milvusdb/milvus:v2.6.27
+    command: milvus run standalone
+    environment:
+      ETCD_USE_EMBED: "true"
+      ETCD_DATA_DIR: /var/lib/milvus/etcd
+      MINIO_ADDRESS: objects:8333
+    volumes: ["./milvus:/var/lib/milvus"]
+    restart: always
+`,
+};
+
+test("their text", async () => {
+  const golden = "test/compiler/rules/rendered/rare.txt";
+  const { output, errors } = await milvusc(["check", ...Object.keys(files)], { files });
+  if (process.env.UPDATE === "1") writeFileSync(golden, output + errors);
+  expect(output + errors).toBe(readFileSync(golden, "utf8"));
+});

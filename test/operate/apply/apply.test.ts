@@ -1,0 +1,494 @@
+/** What `apply` shows, runs and refuses. test/live/apply.test.ts does the same with real tools. */
+import { describe, expect, test } from "vitest";
+import { milvuscOn } from "../../support/command-line.ts";
+import { onKubernetes, program, targets, World } from "./world.ts";
+
+async function installed(text, files = {}) {
+  const world = new World(text, files);
+  const { exit, said } = await world.apply();
+  expect(exit, said).toBe(0);
+  world.pass(3600);
+  return world;
+}
+
+async function expectRefusal(world, pattern) {
+  const files = world.host.files();
+  for (const words of [["--yes"], ["--dry-run"]]) {
+    const { exit, said, changed } = await world.apply(words);
+    expect(said).toMatch(pattern);
+    expect([exit, changed, world.host.files()]).toEqual([1, [], files]);
+  }
+}
+
+const memory = "standalone { memory 4Gi }";
+const withLimit = (limit) => ({ resources: { limits: { memory: limit } } });
+
+/** What a colleague does, with the tool of each target. */
+const hotfixes = {
+  compose: ({ docker }, { limit, image }) => {
+    const { HostConfig, Config } = docker.named("shop-standalone-1");
+    if (limit) HostConfig.Memory = 8 * 2 ** 30;
+    Config.Image = image ?? Config.Image;
+  },
+  k8s: ({ kubernetes }, { limit, image }) => {
+    const containers = [limit ? withLimit(limit) : { image }];
+    kubernetes.patch("StatefulSet standalone", { spec: { template: { spec: { containers } } } });
+  },
+  helm: ({ helm }, { limit, image }) =>
+    helm.hotfix(
+      limit ? { standalone: withLimit(limit) } : { image: { all: { tag: image.split(":")[1] } } },
+    ),
+  operator: ({ kubernetes }, { limit, image }) =>
+    kubernetes.patch("Milvus shop", {
+      spec: { components: limit ? { standalone: withLimit(limit) } : { image } },
+    }),
+};
+
+describe.each(targets)("%s", (target) => {
+  test("names the place first, runs what build prints, and ends with the doctor", async () => {
+    const text = program(target, "querynode x2 { memory 8Gi }", { mode: "distributed" });
+    const { errors: printed } = await milvuscOn(new World(text).host, ["build"]);
+    const commands = printed.match(
+      /(?<=^ +(?:By hand|Once|Start|Also|Then): +(?:cd deploy && )?)(?!cd )\S.*?(?= {2}#|$)/gm,
+    );
+
+    const { exit, output, steps } = await new World(text).apply();
+    expect(output).toMatch(
+      /^Looking at (?:project shop on Docker, context default|namespace shop on Kubernetes, context lab)\n/,
+    );
+    // The lock has created the namespace.
+    expect(steps).toEqual(commands.map((command) => command.replace(" --create-namespace", "")));
+    expect(output).toMatch(/Does Milvus work\?.*No problems found/s);
+    expect(exit).toBe(0);
+  });
+
+  test("changes nothing with --dry-run, without a terminal, or without a yes", async () => {
+    const world = new World(program(target));
+    for (const [words, answer, code] of [
+      [["--dry-run"], "yes", 0],
+      [["--dry-run", "--yes"], undefined, 0],
+      [[], undefined, 1],
+      [[], "no", 1],
+      [[], "", 1],
+    ]) {
+      const { exit, output } = await world.apply(words, answer);
+      expect(output).toMatch(
+        new RegExp(
+          `shop, ${target}: new\n(?:warning: No node .*\n)?(?:\nNot checked:\n.* has no dry run\n)?\nSteps, in deploy:`,
+        ),
+      );
+      expect([exit, world.changed, Object.keys(world.host.files())]).toEqual([
+        code,
+        [],
+        ["cluster.mvs"],
+      ]);
+    }
+    expect((await world.apply([], "yes")).exit).toBe(0);
+  });
+
+  test("a second run changes nothing, also from a clone", async () => {
+    const text = program(target, `${memory}; config { minio.bucketName vectors }`);
+    const world = await installed(text);
+    for (const words of [[], ["--yes"]]) {
+      const { exit, output } = await world.apply(words);
+      expect(output).toContain(`shop, ${target}: nothing changes`);
+      expect([exit, world.changed]).toEqual([0, []]);
+      world.clone(text);
+    }
+  });
+
+  test("ranks an edit, and applies it", async () => {
+    const world = await installed(program(target, memory));
+    world.edit(program(target, "standalone { memory 6Gi }"));
+    const { exit, output } = await world.apply();
+    expect(output).toMatch(/: outage\n.*memory changed {2}\(cluster\.mvs:3:16\)/s);
+    expect([exit, (await world.apply()).changed]).toEqual([0, []]);
+  });
+
+  test("shows the value of a hotfix before it undoes it", async () => {
+    const world = await installed(program(target, memory));
+    hotfixes[target](world, { limit: "8Gi" });
+    expect((await world.apply(["--dry-run"])).output).toMatch(
+      /limits\.memory: 8(?:Gi|g) becomes 4(?:Gi|g)/,
+    );
+    expect((await world.apply()).exit).toBe(0);
+    expect((await world.apply()).output).toContain("nothing changes");
+  });
+
+  test("refuses to downgrade a hotfix, until the program has its version", async () => {
+    const world = await installed(program(target, "", { version: "2.6.26" }));
+    hotfixes[target](world, { image: "milvusdb/milvus:v2.6.27" });
+    world.pass(60);
+    await expectRefusal(
+      world,
+      /older Milvus than the cluster \(2\.6\.27 becomes 2\.6\.26\)\n {2}Write the installed/,
+    );
+    world.edit(program(target));
+    expect((await world.apply()).exit).toBe(0);
+  });
+
+  test.each([
+    ["", "config { minio.bucketName other }"],
+    ["config { minio.bucketName vectors }", ""],
+    ["config { etcd.rootPath one }", "config { etcd.rootPath two }"],
+  ])("refuses %j becoming %j in a clone without earlier output", async (before, after) => {
+    const world = await installed(program(target, before));
+    world.clone(program(target, after));
+    await expectRefusal(world, /refused: data is at risk.*apply --move.*allow data-left-behind/s);
+  });
+
+  test("refuses what the guard of the build refuses", async () => {
+    const first = await installed(program(target));
+    // A world has one namespace, so an empty world with the same files stands for the other one.
+    const world = target === "compose" ? first : new World("", first.host.files());
+    world.edit(
+      program(target, "", { block: target === "compose" ? "project other" : "namespace other" }),
+    );
+    await expectRefusal(
+      world,
+      target === "compose"
+        ? /these files run as the project shop/
+        : /error\[data-left-behind\].*Nothing was applied/s,
+    );
+  });
+
+  test("does not tell the user to remove the standalone that it removes itself", async () => {
+    const world = await installed(program(target, "storage kafka"));
+    world.edit(program(target, "storage kafka", { mode: "distributed" }));
+    const { output } = await world.apply(["--dry-run"]);
+    expect(output).toMatch(
+      /no longer part of the deployment.*\n.*components take over\.\n(?! {4})/,
+    );
+  });
+
+  test("refuses a missing secret", async () => {
+    const world = new World(program(target, "authorization on { root secret root }"));
+    await expectRefusal(
+      world,
+      target === "compose"
+        ? /set ROOT_PASSWORD/
+        : /Secret root is missing.*create secret generic root/s,
+    );
+
+    world.host.writeFile("deploy/.env", "ROOT_PASSWORD=correct-horse-7\n");
+    world.kubernetes.put({
+      kind: "Secret",
+      metadata: { name: "root" },
+      data: { password: "eA==" },
+    });
+    expect((await world.apply()).exit).toBe(0);
+  });
+
+  test("hides the secrets of the files and of the cluster", async () => {
+    const text = (key) =>
+      program(
+        target,
+        `standalone { variables { SERVICE_TOKEN "${key}" } }; config { common.security.defaultRootPassword "${key}-root" }; allow secret-in-variable "test"; allow secret-in-config "test"`,
+      );
+    const world = await installed(text("first-k3y-Zq"));
+    world.clone(text("second-k3y-Xv"));
+    const { said } = await world.apply();
+    expect(said).toMatch(/SERVICE_TOKEN: changes \(not shown\)/);
+    expect(said).not.toMatch(/k3y/);
+  });
+
+  test("holds the lock while it changes things, and a second run is refused", async () => {
+    const world = new World(program(target));
+    const hasLock = () =>
+      world.kubernetes.objects.has("ConfigMap milvusc-lock-shop") ||
+      !!world.docker.named("shop-milvusc-lock");
+    const unlocked = [];
+    world.fault = (call) =>
+      void (
+        /^\w+ (?:apply -|upgrade|compose up)(?!.*--dry-run)/.test(call) &&
+        !hasLock() &&
+        unlocked.push(call)
+      );
+    expect([(await world.apply()).exit, unlocked, hasLock()]).toEqual([0, [], false]);
+
+    const lock = { job: "move", holder: "bob@desk", since: "noon" };
+    const labels = Object.entries({ ...lock, lock: "shop" }).map(([key, value]) => [
+      `milvusc.${key}`,
+      value,
+    ]);
+    if (target === "compose") world.docker.add("shop-milvusc-lock", Object.fromEntries(labels));
+    else
+      world.kubernetes.put({
+        kind: "ConfigMap",
+        metadata: { name: "milvusc-lock-shop" },
+        data: { ...lock, run: "0badf00d" },
+      });
+    const edited = program(target, memory);
+    world.edit(edited);
+    await expectRefusal(world, /shop is locked by a running move\n.*bob@desk.*TAKE_OVER=\w{8}/s);
+
+    world.variables.TAKE_OVER = /TAKE_OVER=(\w+)/.exec(world.host.written.errors)[1];
+    expect([(await world.apply()).exit, hasLock()]).toEqual([0, false]);
+  });
+
+  test("stops if the cluster changes while it asks", async () => {
+    const world = await installed(program(target, memory));
+    world.edit(program(target, "standalone { memory 6Gi }"));
+    const { exit, errors, steps } = await world.apply([], () => {
+      hotfixes[target](world, { limit: "8Gi" });
+      return "yes";
+    });
+    expect(errors).toContain("the cluster has changed since the plan was made");
+    expect([exit, steps]).toEqual([1, []]);
+  });
+});
+
+describe.each(onKubernetes)("%s on Kubernetes", (target) => {
+  const milvus = {
+    k8s: "StatefulSet standalone",
+    helm: "Deployment shop-milvus-standalone",
+    operator: "Milvus shop",
+  }[target];
+
+  test("each call names the context that was shown", async () => {
+    const world = new World(program(target));
+    world.contexts = [];
+    await world.apply();
+    expect([...new Set(world.contexts)]).toEqual(["kubectl config view --output=json", "lab"]);
+  });
+
+  test.each([
+    [{ labels: { "kustomize.toolkit.fluxcd.io/name": "apps" } }, "Flux (Kustomization apps)"],
+    [{ labels: { "helm.toolkit.fluxcd.io/name": "shop" } }, "Flux (HelmRelease shop)"],
+    [
+      { annotations: { "argocd.argoproj.io/tracking-id": "search:apps/x" } },
+      "Argo CD (application search)",
+    ],
+    [{ managedFields: [{ manager: "argocd-controller" }] }, "Argo CD"],
+  ])("refuses objects with %j", async (metadata, manager) => {
+    const world = await installed(program(target));
+    world.kubernetes.patch(milvus, { metadata });
+    // Argo CD renders the chart itself.
+    if (manager.startsWith("Argo")) world.helm.history = [];
+    world.edit(program(target, memory));
+    await expectRefusal(world, /milvusc explain gitops/);
+    expect(world.host.written.errors).toContain(`${manager} owns ${milvus}`);
+  });
+
+  test("refuses an unfinished job, also with TAKE_OVER", async () => {
+    const world = await installed(program(target));
+    const data = { job: "move", run: "0badf00d", unfinished: "yes", finish: "sh move.sh" };
+    world.kubernetes.put({ kind: "ConfigMap", metadata: { name: "milvusc-lock-shop" }, data });
+    world.variables.TAKE_OVER = data.run;
+    await expectRefusal(world, /unfinished move.*finish it: sh move\.sh/s);
+  });
+
+  test("refuses a cluster of another target", async () => {
+    const world = await installed(program(target === "helm" ? "k8s" : "helm"));
+    world.clone(program(target));
+    await expectRefusal(world, /installed in another way/);
+  });
+
+  test("goes back from a version that has never started", async () => {
+    const world = await installed(program(target));
+    world.edit(program(target, "", { version: "2.6.99" }));
+    await world.apply(["--yes", "--timeout=10s"]);
+    world.edit(program(target));
+    const { exit, said } = await world.apply();
+    expect(exit, said).toBe(0);
+  });
+});
+
+test("a neighbour's object with one of our names is not overwritten", async () => {
+  const world = new World(program("k8s"));
+  world.kubernetes.put({
+    kind: "Service",
+    metadata: { name: "minio" },
+    spec: { ports: [{ port: 80 }] },
+  });
+  await expectRefusal(world, /would overwrite what is not of this cluster: Service minio/);
+});
+
+test("what has left the files is named, and removed", async () => {
+  const world = await installed(program("k8s", "attu; expose attu 3000"));
+  world.edit(program("k8s"));
+  const { exit, output } = await world.apply();
+  expect(output).toContain("+ kubectl --namespace shop delete deployment/attu");
+  expect([exit, world.kubernetes.objects.has("Deployment attu")]).toEqual([0, false]);
+});
+
+test.each([
+  ["k8s", "StatefulSet etcd"],
+  ["helm", "StatefulSet shop-etcd"],
+])(
+  "%s: a bigger disk is refused until its StatefulSet is deleted, as the help says",
+  async (target, statefulSet) => {
+    const world = await installed(program(target));
+    world.edit(program(target, "storage etcd { disk 30Gi }"));
+    await expectRefusal(world, /refused: .*cannot change in place\n.*--cascade=orphan/);
+    world.kubernetes.remove(statefulSet);
+    expect((await world.apply()).exit).toBe(0);
+  },
+);
+
+test("an `allow` accepts data at risk", async () => {
+  const world = await installed(program("helm"));
+  world.clone(
+    program("helm", 'config { minio.bucketName other }; allow data-left-behind "copied"'),
+  );
+  const { exit, output } = await world.apply();
+  expect([exit, output]).toEqual([0, expect.stringContaining("Allowed: copied")]);
+  expect(output).toContain("After this run, remove `allow data-left-behind`");
+
+  expect((await world.apply()).output).toContain("Remove `allow data-left-behind`");
+});
+
+test("manifests: after an `allow`, the record of the data check must be deleted, as the help says", async () => {
+  const world = await installed(program("k8s"));
+  world.clone(program("k8s", 'config { minio.bucketName other }; allow data-left-behind "copied"'));
+  await expectRefusal(world, /\n {4}kubectl --namespace shop delete configmap data-check\n/);
+  world.kubernetes.remove("ConfigMap data-check");
+  expect((await world.apply()).exit).toBe(0);
+});
+
+test("Helm: what kubectl has changed in the release is shown, and a newer image is refused", async () => {
+  const world = await installed(program("helm", memory, { version: "2.6.26" }));
+  const change = (container) =>
+    world.kubernetes.patch("Deployment shop-milvus-standalone", {
+      spec: { template: { spec: { containers: [container] } } },
+    });
+  change(withLimit("8Gi"));
+  expect((await world.apply()).output).toMatch(
+    /changed outside Helm.*limits\.memory: 8Gi becomes 4Gi/s,
+  );
+  change({ image: "milvusdb/milvus:v2.6.27" });
+  await expectRefusal(world, /older Milvus/);
+});
+
+test("Helm: a release of another chart, or one that is being changed, is left alone", async () => {
+  const world = await installed(program("helm"));
+  world.helm.upgrade(world.helm.history[0].values, "killed");
+  await expectRefusal(world, /pending-upgrade.*\n.*\n +helm rollback shop --namespace shop 1/);
+  world.helm.history.at(-1).chart = "shop-1.0.0";
+  await expectRefusal(world, /has the chart shop-1\.0\.0/);
+
+  world.clone(program("helm", "", { block: "parent shop" }));
+  await expectRefusal(world, /part of the chart shop/);
+});
+
+test("the operator must be installed", async () => {
+  const world = new World(program("operator"));
+  world.kubernetes.hasOperator = false;
+  await expectRefusal(world, /the Milvus operator is not installed/);
+});
+
+test("Compose: a project of another folder is left alone", async () => {
+  const world = await installed(program("compose"));
+  for (const { Config } of world.docker.containers)
+    Config.Labels["com.docker.compose.project.config_files"] = "/other/compose.yaml";
+  world.edit(program("compose", memory));
+  await expectRefusal(world, /was started from \/other\/compose\.yaml/);
+});
+
+test("several clusters or targets need a choice", async () => {
+  const world = new World(program("k8s", 'target compose { out "local" }'));
+  await expect(world.apply()).rejects.toThrow("found shop for compose and shop for k8s");
+  expect((await world.apply(["--yes", "--target=k8s"])).exit).toBe(0);
+  expect(Object.keys(world.host.files()).filter((path) => path.startsWith("local"))).toEqual([]);
+});
+
+describe("a first installation that never started", () => {
+  const headline = (target, block = "") =>
+    program(target, "querynode x2; proxy x2; storage pulsar, minio(4), etcd(3)", {
+      mode: "distributed",
+      block,
+    });
+  const nowhere = "place all { node-label pool milvus }";
+  const short = ["--yes", "--timeout=5m"];
+
+  async function unstarted(target) {
+    const world = new World(headline(target, nowhere));
+    const { exit, said } = await world.apply(short);
+    expect(said).toMatch(/So far, the doctor finds unschedulable-pod.*/s);
+    expect([exit, said]).toEqual([1, expect.stringContaining("error[unschedulable-pod]")]);
+    world.edit(headline(target));
+    return world;
+  }
+
+  test.each(["k8s", "helm"])(
+    "%s: starts after the fix, as if it had been right at once",
+    async (target) => {
+      const world = await unstarted(target);
+      const { exit, said } = await world.apply(short);
+      expect(exit, said).toBe(0);
+      expect(world.helm.state()).toEqual((await installed(headline(target))).helm.state());
+      expect((await world.apply()).changed).toEqual([]);
+    },
+  );
+
+  test("is repaired also after a plain upgrade has failed to", async () => {
+    const world = await unstarted("helm");
+    await milvuscOn(world.host, ["build"]);
+    world.helm.run(["upgrade", "-f", "values.yaml"], { cwd: "deploy" });
+    world.kubernetes.remove("Pod shop-etcd-0");
+    world.pass(600);
+    const { exit, steps } = await world.apply(short);
+    expect(steps[0]).toMatch(
+      /--set etcd\.initialClusterState=new --set pulsarv3\.initialize=true$/,
+    );
+    expect(exit).toBe(0);
+  });
+
+  const claim =
+    (creationTimestamp, spec = {}) =>
+    (world) =>
+      world.kubernetes.objects.set("PersistentVolumeClaim export-shop-minio-0", {
+        kind: "PersistentVolumeClaim",
+        metadata: {
+          name: "export-shop-minio-0",
+          labels: { release: "shop" },
+          creationTimestamp: creationTimestamp ?? world.now(),
+        },
+        spec,
+      });
+
+  test.each([
+    ["a PVC is older than the release", claim("2025-01-01T00:00:00Z")],
+    ["a PVC comes from a snapshot", claim(undefined, { dataSource: { name: "backup" } })],
+    [
+      "the proxy has been available",
+      ({ kubernetes, time }) => {
+        kubernetes.objects.get(
+          "Deployment shop-milvus-proxy",
+        ).status.conditions[0].lastTransitionTime = new Date(time * 1000).toISOString();
+      },
+    ],
+    [
+      "the proxy was created again",
+      (world) => {
+        world.kubernetes.objects.get("Deployment shop-milvus-proxy").metadata.creationTimestamp =
+          world.now();
+      },
+    ],
+  ])("etcd is not set up anew if %s", async (_, change) => {
+    const world = await unstarted("helm");
+    change(world);
+    const { exit, said } = await world.apply(short);
+    expect(said).not.toContain("initialClusterState=new");
+    expect(exit).toBe(1);
+  });
+});
+
+describe("the objects beside a release", () => {
+  test("none takes the name of an object of the chart", async () => {
+    const world = await installed(program("helm"));
+    world.edit(program("helm", "storage minio { alias shop-milvus }"));
+    await expectRefusal(world, /both the chart and the file .* Service shop-milvus/);
+  });
+
+  test("a route without a mark goes, also if the same edit renames the chart's objects", async () => {
+    const block = 'gateway "a.example.com" { parent edge }';
+    const world = await installed(program("helm", "", { block }));
+    const [route] = world.kubernetes.ofKind("GRPCRoute");
+    route.metadata.annotations = {};
+
+    world.edit(program("helm", "", { block: "fullname-override renamed" }));
+    const { output } = await world.apply(["--dry-run", "--format=json"]);
+    expect(JSON.parse(output).removed).toContain("GRPCRoute shop-milvus-grpc");
+  });
+});

@@ -1,0 +1,145 @@
+/** What `apply` refuses, and how it keeps its lock, whatever the target is. */
+import { describe, expect, test } from "vitest";
+import { describeService } from "../../../../src/cli/apply/finding.ts";
+import { Output } from "../../../../src/cli/apply/output.ts";
+import { Run } from "../../../../src/operate/apply/carry-out.ts";
+import { isAbandoned } from "../../../../src/operate/apply/locks.ts";
+import { reachesRank } from "../../../../src/operate/apply/plan.ts";
+import { refuseChanges } from "../../../../src/operate/apply/refusals.ts";
+import { Failure } from "../../../../src/operate/running/tools.ts";
+import { changeKinds } from "../../../../src/review/changes/compare.ts";
+import { createMemoryHost } from "../../../support/memory-host.ts";
+
+const toChange = (kind) => ({ ...kind, object: "milvus", message: "changed", causes: [] });
+const refusedCodes = (change) =>
+  refuseChanges({ changes: [change] }, undefined).map(({ code }) => code);
+
+test("of the changes that need a step or are ranked refused, only mere advice passes", () => {
+  const passing = changeKinds
+    .filter(({ needsManualStep, rank }) => needsManualStep || ["refused", "data"].includes(rank))
+    .filter((kind) => refusedCodes(toChange(kind)).length === 0);
+  expect(passing.map(({ code }) => code).sort()).toEqual([
+    "changed-profiles",
+    "unprotected-claims",
+    "variable-place",
+  ]);
+});
+
+test.each(["other-milvus-line", "skipped-version", "skipped-merge", "older-milvus"])(
+  "no `allow` accepts %s",
+  (code) => {
+    const kind = changeKinds.find((entry) => entry.code === code);
+    expect(refusedCodes({ ...toChange(kind), allowed: "copied" })).toEqual([code]);
+  },
+);
+
+test.each([
+  ["nothing", {}, []],
+  ["a missing cluster", { presence: "none", steps: [{}], unchecked: ["dry run"] }, ["restart"]],
+  ["a step without a ranked change", { steps: [{}] }, ["restart"]],
+  ["a step because the tool cannot compare", { steps: [{}], unchecked: ["dry run"] }, []],
+  ["an outage", { difference: { changes: [{ rank: "outage" }] } }, ["restart", "outage"]],
+  ["an accepted risk", { difference: { changes: [{ rank: "data", allowed: "copied" }] } }, []],
+])("--fail-on for %s", (_, parts, failing) => {
+  const empty = { difference: { changes: [] }, steps: [], fields: [], removed: [], unchecked: [] };
+  const plan = { ...empty, presence: "whole", ...parts };
+  expect(["restart", "outage", "data"].filter((rank) => reachesRank(plan, rank))).toEqual(failing);
+});
+
+function createEnvironment() {
+  let time = 0;
+  const wait = async (seconds) => {
+    time += seconds;
+  };
+  return {
+    seconds: 60,
+    machine: { name: "laptop", now: () => time, wait },
+    user: { name: "ada", interruption: new AbortController().signal, isRunning: (id) => id === 7 },
+  };
+}
+
+test.each([
+  ["a run that has ended", "apply", "ada@laptop", 8, true],
+  ["a living run", "apply", "ada@laptop", 7, false],
+  ["an unknown process", "apply", "ada@laptop", Number.NaN, false],
+  ["another computer", "apply", "ada@desk", 8, false],
+  ["another user", "apply", "bob@laptop", 8, false],
+  ["a script", "move", "ada@laptop", 8, false],
+])("whether the lock of %s may be taken", (_, job, holder, processId, expected) => {
+  expect(isAbandoned({ job, holder }, processId, createEnvironment())).toBe(expected);
+});
+
+describe("a run", () => {
+  const done = { ready: ["etcd"], waiting: [], steps: [] };
+  const stuck = (isPermanent, steps = []) => ({
+    ready: [],
+    waiting: ["etcd"],
+    steps,
+    causes: [{ component: "etcd", reason: "invalid image name", isPermanent }],
+  });
+
+  function createRun(states, check = () => undefined) {
+    const progress = async () => (states.length > 1 ? states.shift() : states[0]);
+    const ignore = () => undefined;
+    const listener = { onStep: ignore, onProgress: ignore, onStall: ignore };
+    return new Run({ lock: { check }, progress }, createEnvironment(), listener);
+  }
+
+  test("runs no further step once it has lost the lock", async () => {
+    const ran = [];
+    const steps = ["first", "second"].map((text) => ({ text, run: () => ran.push(text) }));
+    const check = () => (ran.length > 0 ? Promise.reject(new Failure("lost")) : undefined);
+
+    await expect(createRun([done], check).carryOut(steps)).rejects.toThrow("lost");
+    expect(ran).toEqual(["first"]);
+  });
+
+  test("ends at once on what cannot heal, and waits for the rest", async () => {
+    await expect(createRun([stuck(true), done]).wait(true)).rejects.toThrow(
+      "etcd cannot start: invalid image name",
+    );
+    await expect(createRun([stuck(false), done]).wait(true)).resolves.toBeUndefined();
+  });
+
+  test("repairs a pod only under the lock", async () => {
+    const ran = [];
+    const states = () => [stuck(false, [{ run: () => ran.push("delete") }]), done];
+
+    await createRun(states()).wait(false);
+    expect(ran).toEqual([]);
+    await createRun(states()).wait(true);
+    expect(ran).toEqual(["delete"]);
+  });
+
+  test("stops a step that waits for what cannot heal", async () => {
+    const run = (signal) => new Promise((_, reject) => signal.addEventListener("abort", reject));
+    const running = createRun([stuck(true)]).runStep({ isWatched: true, run });
+    await expect(running).rejects.toThrow("etcd cannot start");
+  });
+});
+
+test("the log of a crash is shown once, without secrets", async () => {
+  const host = createMemoryHost();
+  const output = new Output(host, [{ name: ".env", text: "ROOT_PASSWORD=first-k3y-Zq\n" }]);
+  const log = ["login with first-k3y-Zq failed", "secretAccessKey=second-k3y-Xv", "panic: no etcd"];
+  const causes = [{ component: "proxy", reason: "exited with 2", readLog: async () => log }];
+
+  await output.progress({ ready: [], waiting: ["proxy"], causes });
+  await output.progress({ ready: [], waiting: ["proxy"], causes });
+  expect(host.written.errors.match(/proxy: exited with 2|panic: no etcd|k3y/g)).toEqual([
+    "proxy: exited with 2",
+    "panic: no etcd",
+  ]);
+});
+
+test.each([
+  ["failing", { request: "passed" }, "Milvus is serving."],
+  ["failing", { request: "passed", metadata: "failed" }, "not fully serving"],
+  ["failing", { health: "failed" }, "is not serving"],
+  ["stopped", {}, "is not serving"],
+  ["running", { health: "passed", request: "unknown" }, "could not see"],
+  ["unseen", {}, "could not see"],
+])("the last line for %s with %j", (status, outcomes, sentence) => {
+  const checks = Object.entries(outcomes).map(([name, outcome]) => ({ name, outcome }));
+  expect(describeService({ status, checks })).toContain(sentence);
+});

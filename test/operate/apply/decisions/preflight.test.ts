@@ -1,0 +1,135 @@
+/** What the checks on Kubernetes conclude. test/live/bad-edits-kubernetes.test.ts asks a real node. */
+import { expect, test } from "vitest";
+import { judgeRights } from "../../../../src/operate/apply/kubernetes/checks/access.ts";
+import { judgeAdmission } from "../../../../src/operate/apply/kubernetes/checks/admission.ts";
+import { judgeTrial, planTrials } from "../../../../src/operate/apply/kubernetes/checks/images.ts";
+import { checkNodes } from "../../../../src/operate/apply/kubernetes/checks/nodes.ts";
+import { planRollout } from "../../../../src/operate/apply/kubernetes/checks/planned-rollout.ts";
+import { checkQuotas } from "../../../../src/operate/apply/kubernetes/checks/quotas.ts";
+
+function workload({
+  memory = "1Gi",
+  replicas = 1,
+  type = "Recreate",
+  image = "a",
+  ready = replicas,
+  ...pod
+} = {}) {
+  const containers = [{ name: "main", image, resources: { limits: { memory } } }];
+  return {
+    apiVersion: "apps/v1",
+    kind: "Deployment",
+    metadata: { name: "proxy" },
+    spec: {
+      replicas,
+      strategy: { type },
+      template: { spec: { containers, initContainers: containers, ...pod } },
+    },
+    status: { observedGeneration: 1, replicas, updatedReplicas: replicas, readyReplicas: ready },
+  };
+}
+
+function situation(before, after, ...others) {
+  const [old, wanted] = [workload(before), workload(after)];
+  const metadata = { ownerReferences: [{ kind: "ReplicaSet", name: "proxy-abc" }] };
+  const pods = Array(old.spec.replicas).fill({
+    kind: "Pod",
+    metadata,
+    spec: old.spec.template.spec,
+  });
+  return {
+    objects: [wanted],
+    removed: [],
+    forbidden: [],
+    live: [old, ...pods, ...others],
+    rollouts: [planRollout(wanted, old)],
+  };
+}
+
+test.each([
+  [{}, { memory: "3Gi" }, "2Gi", undefined],
+  [{}, { memory: "4Gi" }, "2Gi", "the namespace then needs 5Gi"],
+  [{}, { replicas: 4 }, "2Gi", "the namespace then needs 5Gi"],
+  [{}, { memory: "3Gi", type: "RollingUpdate" }, "2Gi", "with its further pod, needs 5Gi"],
+  [{ ready: 0 }, { memory: "3Gi", type: "RollingUpdate" }, "2Gi", undefined],
+  [{}, { image: "b" }, "6Gi", "the namespace then needs 6Gi"],
+  [{ replicas: 2 }, {}, "6Gi", undefined],
+])("from %j to %j, with %s of 4Gi used", (before, after, used, problem) => {
+  const quota = {
+    kind: "ResourceQuota",
+    metadata: { name: "team" },
+    spec: { hard: { memory: "4Gi" } },
+    status: { used: { memory: used } },
+  };
+  const { refusals } = checkQuotas(situation(before, after, quota));
+  expect(refusals.map(({ reason }) => reason)).toEqual(
+    problem ? [expect.stringContaining(problem)] : [],
+  );
+});
+
+test.each([
+  [{ memory: "8Gi" }, undefined],
+  [{ memory: "9Gi" }, "requests 9Gi of memory, and the largest node has 8Gi"],
+  [{ memory: "9Gi", tolerations: [{ key: "large", operator: "Exists" }] }, undefined],
+  [{ nodeSelector: { pool: "large" } }, "do not tolerate large"],
+  [{ nodeSelector: { pool: "none" } }, "none is labelled pool=none"],
+])("a node for %j", (after, problem) => {
+  const node = (pool, memory, taints) => ({
+    kind: "Node",
+    metadata: { labels: { pool } },
+    spec: { taints },
+    status: { allocatable: { memory } },
+  });
+  const nodes = [
+    node("small", "8Gi"),
+    node("large", "64Gi", [{ key: "large", effect: "NoSchedule" }]),
+  ];
+  expect(checkNodes(situation({}, after, ...nodes))).toEqual({
+    warnings: problem ? [expect.stringContaining(problem)] : [],
+  });
+});
+
+test("a check that lacks a right is named, and stops nothing", () => {
+  const blind = { ...situation({}, { memory: "640Gi" }), forbidden: ["nodes", "resourcequotas"] };
+  for (const check of [checkNodes, checkQuotas])
+    expect(check(blind)).toEqual({ unchecked: [expect.stringContaining("you may not list")] });
+});
+
+const kindsIn = (findings) =>
+  findings &&
+  Object.keys(findings)
+    .filter((key) => findings[key].length > 0)
+    .join();
+
+test.each([
+  ["rejected", 'violates PodSecurity "restricted:latest"', "refusals"],
+  ["rejected", "failed quota: team: must specify limits.cpu", "refusals"],
+  ["rejected", "exceeded quota: team", ""],
+  ["rejected", "admission webhook denied the request: no bare pods", "warnings"],
+  ["forbidden", "you may not create pods", "unchecked"],
+])("the dry run of a pod is %s: %s", (cause, message, kind) => {
+  expect(kindsIn(judgeAdmission([{ cause, message }]))).toBe(kind);
+});
+
+test.each([
+  ["create configmaps", "warnings"],
+  ["delete ingresses", "refusals"],
+])("without the right to %s", (right, kind) => {
+  expect(kindsIn(judgeRights([{ cause: "forbidden", message: `you may not ${right}` }]))).toBe(
+    kind,
+  );
+});
+
+test.each([
+  [1, "ContainerCreating", undefined],
+  [1, "CreateContainerConfigError", ""],
+  [1, "ErrImagePull", "refusals"],
+  [0, "ErrImagePull", "warnings"],
+])("with %i ready pods, the trial of a new image shows %s", (ready, reason, kind) => {
+  expect(planTrials(situation({ ready }, { memory: "2Gi" }), "shop")).toEqual([]);
+  const [trial, ...others] = planTrials(situation({ ready }, { image: "b" }), "shop");
+  expect(others).toEqual([]);
+
+  const containerStatuses = [{ name: "trial", restartCount: 0, state: { waiting: { reason } } }];
+  expect(kindsIn(judgeTrial(trial, { status: { containerStatuses } }, 0))).toBe(kind);
+});

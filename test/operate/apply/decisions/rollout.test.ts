@@ -1,0 +1,253 @@
+/** Which pods `apply` replaces on Kubernetes, when it stops waiting, and when it allows an older Milvus. */
+
+import { describe, expect, test } from "vitest";
+import { known } from "../../../../src/compiler/read/value.ts";
+import { readDowngrade } from "../../../../src/operate/apply/kubernetes/downgrade.ts";
+import { judgeResource } from "../../../../src/operate/apply/kubernetes/operator-rollout.ts";
+import { progressOf } from "../../../../src/operate/apply/kubernetes/rollout.ts";
+
+const now = 1000;
+const ago = (seconds) => new Date((now - seconds) * 1000).toISOString();
+const namespaceWith = (tools = {}, more = {}) => ({
+  name: "shop",
+  instance: "shop",
+  kubectl: (...words) => words,
+  advice: (words) => words.join(" "),
+  tools: { environment: { machine: { now: () => now } }, ...tools },
+  ...more,
+});
+const namespace = namespaceWith();
+
+const status = (phase, isReady, seconds, container) => ({
+  phase,
+  conditions: [
+    { type: "Ready", status: isReady ? "True" : "False", lastTransitionTime: ago(seconds) },
+  ],
+  containerStatuses: [{ name: "main", ready: isReady, restartCount: 1, ...container }],
+});
+const lastState = { terminated: { exitCode: 2 } };
+const running = { started: true, state: { running: {} }, lastState };
+const states = {
+  ready: status("Running", true, 500, running),
+  electing: status("Running", false, 5, running),
+  hanging: status("Running", false, 500, running),
+  crashing: status("Running", false, 5, {
+    state: { waiting: { reason: "CrashLoopBackOff" } },
+    lastState,
+  }),
+  pending: status("Pending", false, 5, { state: { waiting: { reason: "ContainerCreating" } } }),
+  misnamed: status("Pending", false, 5, { state: { waiting: { reason: "InvalidImageName" } } }),
+};
+const specWith = (image) => ({
+  containers: [{ name: "main", image, envFrom: [{ secretRef: { name: "keys" } }] }],
+});
+
+const etcd = {
+  kind: "StatefulSet",
+  metadata: { name: "etcd", uid: "etcd", generation: 2 },
+  spec: { replicas: 3, template: { spec: specWith("new") } },
+  status: { observedGeneration: 2, currentRevision: "old", updateRevision: "new" },
+};
+
+/** Each is `REVISION STATE [terminating | foreign]`. */
+const members = (text) =>
+  text.split(", ").map((member, index) => {
+    const [revision, state, mark] = member.split(" ");
+    const metadata = {
+      name: `etcd-${index}`,
+      uid: `uid-${index}`,
+      resourceVersion: "7",
+      labels: { "controller-revision-hash": revision },
+      ownerReferences: [
+        { kind: "StatefulSet", name: "etcd", uid: mark === "foreign" ? "other" : "etcd" },
+      ],
+      deletionTimestamp: mark === "terminating" ? ago(1) : undefined,
+    };
+    return { kind: "Pod", metadata, spec: specWith(revision), status: states[state] };
+  });
+
+const texts = ({ steps }) => steps.map(({ text }) => text);
+
+describe("a StatefulSet", () => {
+  test.each([
+    ["old ready, old ready, old ready", []],
+    ["old ready, old ready, bad crashing", [2]],
+    ["old crashing, old crashing, old crashing", [0]],
+    ["old pending, old pending, old pending", [0]],
+    ["old crashing terminating, old crashing, old crashing", []],
+    ["new crashing, old crashing, old crashing", [1]],
+    ["old hanging, old crashing, old ready", [1]],
+    ["old ready, old electing, new ready", []],
+    ["old hanging, old hanging, new crashing", []],
+    ["old hanging, old hanging, new electing", []],
+    ["old hanging", [0]],
+    ["bad electing", [0]],
+    ["new crashing", []],
+    ["old crashing foreign", []],
+  ])("with %s loses the pods %j", (pods, deleted) => {
+    const progress = progressOf(namespace, [etcd], [etcd, ...members(pods)]);
+    expect(texts(progress)).toEqual(deleted.map((index) => `delete pod etcd-${index}`));
+  });
+
+  test.each([
+    ["has not seen the change", { status: { ...etcd.status, observedGeneration: 1 } }],
+    ["is updated by hand", { spec: { ...etcd.spec, updateStrategy: { type: "OnDelete" } } }],
+  ])("that %s keeps its pods", (_, fields) => {
+    expect(
+      texts(progressOf(namespace, [etcd], [{ ...etcd, ...fields }, ...members("old crashing")])),
+    ).toEqual([]);
+  });
+
+  test("loses only the very pod that was judged", async () => {
+    const inputs = [];
+    const attempt = (_, { input }) => {
+      inputs.push(JSON.parse(input));
+      return { status: 1, errors: "Error from server (Conflict)" };
+    };
+    await progressOf(
+      namespaceWith({ attempt }),
+      [etcd],
+      [etcd, ...members("old crashing")],
+    ).steps[0].run();
+    expect(inputs).toEqual([{ preconditions: { uid: "uid-0", resourceVersion: "7" } }]);
+  });
+
+  test.each([
+    ["new misnamed", true],
+    ["old misnamed", false],
+    ["new crashing", false],
+  ])("with %s ends the wait: %s", (pods, ends) => {
+    const { causes } = progressOf(namespace, [etcd], [etcd, ...members(pods)]);
+    expect(causes.map(({ isPermanent }) => isPermanent === true)).toEqual([ends]);
+  });
+
+  test("shows the reason of a crash, without the stack and the values of Secrets", async () => {
+    const read = () =>
+      `panic: hunter222 is wrong\n${"goroutine 1 [running]:\n\tmain.go:1\n".repeat(50)}`;
+    const find = () => [{ data: { key: btoa("hunter222") } }];
+    const [cause] = progressOf(
+      namespaceWith({ read }, { find }),
+      [etcd],
+      [etcd, ...members("new crashing")],
+    ).causes;
+    expect(await cause.readLog()).toEqual(["panic: HIDDEN is wrong"]);
+  });
+});
+
+describe("the operator", () => {
+  const resource = (current, rollingId, updated = {}) => ({
+    metadata: {
+      name: "shop",
+      uid: "shop",
+      generation: 3,
+      annotations: { "milvus.io/querynode-current-group-id": current },
+      labels: rollingId ? { "milvus.io/querynode-rolling-id": rollingId } : {},
+    },
+    spec: { components: { image: "common", queryNode: { replicas: 1, image: "own" } } },
+    status: {
+      observedGeneration: rollingId ? 1 : 3,
+      conditions: [
+        { type: "MilvusReady", status: "True" },
+        { type: "MilvusUpdated", status: "False", ...updated },
+      ],
+    },
+  });
+  const deployment = (id, pods, image = "own") => {
+    const [name, replicas] = [`shop-milvus-querynode-${id}`, pods.length];
+    const readyReplicas = pods.filter((state) => state === "ready").length;
+    return [
+      {
+        kind: "Deployment",
+        metadata: { name, ownerReferences: [{ uid: "shop" }] },
+        spec: { replicas, template: { spec: specWith(image) } },
+        status: { observedGeneration: 1, replicas, updatedReplicas: replicas, readyReplicas },
+      },
+      ...pods.map((state) => ({
+        kind: "Pod",
+        metadata: { ownerReferences: [{ kind: "ReplicaSet", name: `${name}-abc` }] },
+        spec: specWith(image),
+        status: states[state],
+      })),
+    ];
+  };
+
+  test.each([
+    [
+      "an undo",
+      "0",
+      "2",
+      ["crashing", "crashing"],
+      ["scale deployment/shop-milvus-querynode-1 --replicas=1"],
+    ],
+    ["a rollout that goes well", "0", "3", ["ready"], []],
+    ["a pod that is starting", "1", "2", ["pending"], []],
+    ["a bad edit", "1", "3", ["crashing"], []],
+    ["a correction", "1", "2", ["crashing"], ["label milvus/shop milvus.io/querynode-rolling-id-"]],
+    ["an unknown state", undefined, "2", ["crashing"], []],
+  ])("after %s", async (_, current, rollingId, pods, steps) => {
+    const live = [...deployment(0, ["ready"]), ...deployment(1, pods)];
+    expect(texts(await judgeResource(namespace, resource(current, rollingId), live))).toEqual(
+      steps,
+    );
+  });
+
+  test.each([
+    ["True", ["ready"], []],
+    ["True", [], ["milvus/shop"]],
+    ["False", ["ready"], ["milvus/shop"]],
+  ])("calls it ready, with StorageReady %s and the pods %j", async (status, pods, waiting) => {
+    const live = resource("0", undefined, { status: "True" });
+    live.status.conditions.push({ type: "StorageReady", status });
+    const running = [...deployment(0, pods), ...deployment(1, [])];
+    expect((await judgeResource(namespace, live, running)).waiting).toEqual(waiting);
+  });
+
+  test("says which store it cannot use", async () => {
+    const live = resource("0");
+    live.status.conditions.push({ type: "StorageReady", status: "False", message: "no bucket" });
+    const { causes } = await judgeResource(namespace, live, []);
+    expect(causes.map(({ reason }) => reason)).toEqual(["StorageReady is not true: no bucket"]);
+  });
+
+  test.each([
+    ["own", []],
+    ["older", ["milvus/shop"]],
+  ])("never calls mixed images updated, so the image %s decides", async (image, waiting) => {
+    const live = resource("0", undefined, { reason: "MilvusUpgradingImage" });
+    expect((await judgeResource(namespace, live, deployment(0, ["ready"], image))).waiting).toEqual(
+      waiting,
+    );
+  });
+});
+
+test.each([
+  ["pending", 1, true],
+  ["pending", 2, false],
+  ["misnamed", 2, true],
+  ["crashing", 1, false],
+  ["ready", 1, false],
+])(
+  "a newer Milvus that is %s, with %i revisions, can be undone: %s",
+  async (state, count, isHarmless) => {
+    const spec = {
+      containers: [
+        { name: "main", image: "milvusdb/milvus:v2.6.27", args: ["milvus", "run", "standalone"] },
+      ],
+    };
+    const workload = { ...etcd, spec: { template: { spec } } };
+    const pod = { ...structuredClone(members(`new ${state}`)[0]), spec };
+    if (pod.status.phase === "Pending") pod.status.containerStatuses[0].restartCount = 0;
+    const revision = {
+      metadata: { ownerReferences: [{ uid: "etcd" }] },
+      data: { spec: workload.spec },
+    };
+    const readAs = () => ({ items: Array(count).fill(revision) });
+
+    const view = { milvus: known("2.6.20"), workloads: [] };
+    const downgrade = await readDowngrade({ view }, namespaceWith({ readAs }), [workload], [pod]);
+    expect([downgrade.isHarmless, downgrade.refusals.length]).toEqual([
+      isHarmless,
+      isHarmless ? 0 : 1,
+    ]);
+  },
+);

@@ -1,0 +1,160 @@
+/** A computer with a program, on which `apply` runs against tools in memory. Time passes only while it waits. */
+import { posix } from "node:path";
+import { applyProgram } from "../../../src/cli/apply/apply.ts";
+import { destroyProgram } from "../../../src/cli/apply/destroy.ts";
+import { parseArguments } from "../../../src/cli/arguments.ts";
+import { apply } from "../../../src/cli/commands/apply.ts";
+import { destroy } from "../../../src/cli/commands/destroy.ts";
+import { createMemoryHost } from "../../support/memory-host.ts";
+import { Docker } from "./docker.ts";
+import { Helm } from "./helm.ts";
+import { Kubernetes } from "./kubernetes.ts";
+
+export const targets = ["compose", "k8s", "helm", "operator"];
+export const onKubernetes = targets.slice(1);
+
+export function program(
+  target,
+  statements = "",
+  { mode = "standalone", version = "2.6.27", block = "" } = {},
+) {
+  return `cluster shop ${mode} <
+  milvus ${version}
+  ${statements}
+  target ${target} { out "deploy"; ${block} }
+>
+`;
+}
+
+export class World {
+  time = Date.parse("2026-03-01T12:00:00Z") / 1000;
+  readonly kubernetes = new Kubernetes(this);
+  readonly helm = new Helm(this);
+  readonly docker = new Docker(this);
+  host = createMemoryHost();
+  /** The calls of the last run, without the options for the context. */
+  calls = [];
+  /** The objects and containers that the last run has changed. */
+  changed = [];
+  /** Gets each call and its number. `lost` and `killed` happen after the call has taken effect. */
+  fault: (call: string, index: number) => "refused" | "lost" | "ctrl-c" | "killed" | undefined =
+    () => undefined;
+  #processId = 100;
+
+  constructor(text, files = {}) {
+    this.clone(text, files);
+  }
+
+  /** A checkout without earlier output. */
+  clone(text, files = {}, variables = {}) {
+    this.variables = variables;
+    this.host = createMemoryHost({ files: { "cluster.mvs": text, ...files }, variables });
+  }
+
+  /** A world in the same state, which is quicker than the runs that led to it. */
+  copy() {
+    const { "cluster.mvs": text, ...files } = this.host.files();
+    const copy = new World(text, files);
+    copy.time = this.time;
+    for (const tool of ["kubernetes", "helm", "docker"])
+      Object.assign(copy[tool], structuredClone({ ...this[tool], world: undefined }), {
+        world: copy,
+      });
+    return copy;
+  }
+
+  edit(text) {
+    this.host.writeFile("cluster.mvs", text);
+  }
+
+  read(cwd, path) {
+    return this.host.files()[posix.join(cwd ?? ".", path)];
+  }
+
+  /** `answer` is what the user types, or a function that returns it. Without it, there is no terminal. */
+  apply(words = ["--yes"], answer = undefined) {
+    return this.#run(apply, applyProgram, words, answer);
+  }
+
+  destroy(words) {
+    return this.#run(destroy, destroyProgram, words, undefined);
+  }
+
+  async #run(command, carryOut, words, answer) {
+    const controller = new AbortController();
+    const processId = ++this.#processId;
+    const user = {
+      name: "ada",
+      processId,
+      canAnswer: answer !== undefined,
+      interruption: controller.signal,
+      answer: async () => (typeof answer === "function" ? answer() : answer),
+      isRunning: (id) => id === processId || id < 100,
+    };
+    [this.calls, this.changed] = [[], []];
+    Object.assign(this.host.written, { output: "", errors: "" });
+
+    const call = parseArguments(command, words, this.host);
+    const exit = await carryOut(call, this.#machine(controller), user);
+    const { output, errors } = this.host.written;
+    const changed = this.changed.filter((name) => !name.includes("milvusc-lock"));
+    const steps = output.match(/(?<=^\+ ).*/gm) ?? [];
+    return { exit, output, errors, said: output + errors, changed, steps };
+  }
+
+  now() {
+    return new Date(this.time * 1000).toISOString().replace(".000", "");
+  }
+
+  pass(seconds) {
+    this.time += seconds;
+    this.kubernetes.reconcile();
+  }
+
+  /** All that a finished run leaves behind, without times and counters. */
+  state() {
+    return [this.kubernetes.state(), this.helm.state(), this.docker.state()];
+  }
+
+  #machine(controller) {
+    const failed = { status: 1, output: "", errors: "connection refused" };
+    let isKilled = false;
+    const run = async (name, all, { input, cwd, onLine }) => {
+      const words = all.filter((word) => !/^--(?:kube-)?context=/.test(word));
+      const text = [name, ...words].join(" ");
+      this.contexts?.push(all.find((word) => !words.includes(word))?.split("=")[1] ?? text);
+      const fault = isKilled ? "refused" : this.fault(text, this.calls.push(text) - 1);
+      if (fault === "ctrl-c") controller.abort();
+      isKilled ||= fault === "killed";
+
+      const tool = { kubectl: this.kubernetes, helm: this.helm, docker: this.docker }[name];
+      if (tool === undefined) return { status: "missing", output: "", errors: "" };
+      let ended = failed;
+      try {
+        const output = fault === "refused" ? "" : tool.run(words, { input, cwd, fault });
+        if (fault === undefined) ended = { status: 0, output: output ?? "", errors: "" };
+      } catch (error) {
+        if (typeof error !== "string") throw error;
+        ended = { ...failed, errors: error };
+      }
+      if (ended.errors) onLine?.(ended.errors);
+      return ended;
+    };
+    return {
+      name: "laptop",
+      run,
+      now: () => this.time,
+      wait: async (seconds) => this.pass(seconds),
+      answers: async () => true,
+      realPath: (path) => path,
+      statusOf: (path) =>
+        this.host.kindOf(path) === "nothing" && !path.startsWith("/other") ? null : {},
+      ...Object.fromEntries(
+        ["flags", "pageSize", "listeners", "spaceAt", "hasFiles", "filledSince"].map((fact) => [
+          fact,
+          () => undefined,
+        ]),
+      ),
+    };
+  }
+}

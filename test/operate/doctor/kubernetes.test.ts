@@ -1,0 +1,265 @@
+/** A Helm release against its files, and an etcd that has lost disks. */
+import { describe, expect, test } from "vitest";
+import { doctor } from "../../../src/index.ts";
+import { analyse } from "../../../src/operate/doctor/analyse.ts";
+import { printObservations } from "../../../src/operate/doctor/observations.ts";
+import { clock } from "./milvus.ts";
+import { observeWith } from "./support.ts";
+
+const values = {
+  image: { all: { tag: "v2.6.27" } },
+  cluster: { enabled: false },
+  pulsarv3: { enabled: false },
+  standalone: { resources: { limits: { memory: "4Gi" } } },
+  extraConfigFiles: { "user.yaml": "log:\n  level: warn\n" },
+};
+const place = "# milvusc:place release=shop namespace=shop chart=5.0.19\n";
+const deployed = { revision: 1, status: "deployed", chart: "milvus-5.0.19" };
+
+function pod(name, image, { args = [], memory = undefined } = {}) {
+  const running = { startedAt: new Date((clock - 3600) * 1000).toISOString() };
+  return {
+    metadata: {
+      name,
+      labels: { "app.kubernetes.io/instance": "shop" },
+      ownerReferences: [{ kind: "StatefulSet", name: name.replace(/-\d$/, "") }],
+    },
+    spec: { containers: [{ name: "main", image, args, resources: { limits: { memory } } }] },
+    status: { containerStatuses: [{ name: "main", ready: true, state: { running } }] },
+  };
+}
+
+const milvus = (tag = "v2.6.27", memory = "4Gi") =>
+  pod("milvus-0", `milvusdb/milvus:${tag}`, { args: ["milvus", "run", "standalone"], memory });
+
+async function examine({
+  installed = values,
+  defaults = {},
+  history = [deployed],
+  pods = [milvus()],
+  written = values,
+  header = "",
+  inside = () => "",
+}) {
+  const answer = (words) => {
+    if (words[0] === "helm" && words.includes("history")) return history;
+    if (words[0] === "helm")
+      return words.includes("--all") ? { ...defaults, ...installed } : installed;
+    if (words.includes("exec")) return inside(words);
+    return words.includes("logs") ? "" : { items: words.includes("pods") ? pods : [] };
+  };
+  const files = { "values.yaml": place + header + JSON.stringify(written, null, 2) };
+  const { seen, calls } = await observeWith(answer, ["values.yaml"], { files });
+  const saved = printObservations(seen);
+  const { diagnostics, notLookedAt } = await doctor(saved);
+  const finding = (code) => diagnostics.find((diagnostic) => diagnostic.code === code);
+  return { finding, notLookedAt, saved, seen, calls };
+}
+
+describe("a Helm release", () => {
+  const drift = async (more, options = {}) =>
+    (await examine({ installed: { ...values, ...more }, ...options })).finding("drifted-release")
+      ?.seen;
+  const memory = (limit) => ({ standalone: { resources: { limits: { memory: limit } } } });
+
+  test("each value of a hotfix is named", async () => {
+    const hotfix = {
+      ...memory("9Gi"),
+      log: { level: "debug" },
+      extraConfigFiles: { "user.yaml": "log: { level: warn }\nproxy: { maxTaskNum: 9 }" },
+    };
+    expect(await drift(hotfix, { history: [{ ...deployed, chart: "milvus-5.0.20" }] })).toEqual([
+      "the chart is milvus-5.0.20 in the release, and milvus-5.0.19 in the files",
+      "standalone.resources.limits.memory is 9Gi in the release, and 4Gi in the files",
+      "proxy.maxTaskNum in user.yaml is 9 in the release, and not set in the files",
+      "log.level is debug in the release, and not set in the files",
+    ]);
+  });
+
+  test.each([
+    ["the same values", {}, {}],
+    ["another spelling", memory("4096Mi"), {}],
+    ["a default that only the release repeats", { log: { level: "info" } }, {}],
+    [
+      "a default that only the files repeat",
+      {},
+      { written: { ...values, log: { level: "info" } }, defaults: { log: { level: "info" } } },
+    ],
+    ["the repair of a first installation", { etcd: { initialClusterState: "new" } }, {}],
+    [
+      "the file of passwords",
+      { minio: { odd: "hunter22" } },
+      { header: "# milvusc:passwords p.yaml\n# milvusc:password-keys minio.odd\n" },
+    ],
+    [
+      "the file of passwords of milvusc 0.8",
+      {
+        extraEnv: [
+          { name: "TZ", value: "UTC" },
+          { name: "MODEL_KEY", value: "hunter22" },
+        ],
+      },
+      { header: "# milvusc:passwords p.yaml\n" },
+    ],
+  ])("%s is no drift", async (_, more, options) => {
+    expect(await drift(more, options)).toBeUndefined();
+  });
+
+  test("a password differs without being shown or saved", async () => {
+    const more = {
+      minio: { secretKey: "hunter22" },
+      extraEnv: [{ name: "DB_PASS", value: "hunter22" }],
+    };
+    const { finding, saved } = await examine({ installed: { ...values, ...more } });
+    expect(finding("drifted-release").seen[0]).toMatch(/^minio.secretKey is \(not shown\) in/);
+    expect(saved).not.toContain("hunter22");
+  });
+
+  test("a failed upgrade is reported, and the files are held against the revision before", async () => {
+    const failed = {
+      ...deployed,
+      revision: 2,
+      status: "failed",
+      description: "conflict with kubectl",
+    };
+    const { finding, calls } = await examine({ history: [deployed, failed] });
+    expect(finding("failed-release")).toMatchObject({
+      message: "revision 2 of the release shop has failed",
+      commands: ["helm -n shop history shop"],
+    });
+    expect(finding("failed-release").seen).toContain("conflict with kubectl");
+    expect(calls.map((words) => words.join(" "))).toContain(
+      "helm --namespace=shop get values shop --revision 1 --output=json",
+    );
+  });
+
+  test.each([
+    [60, undefined],
+    [7200, "revision 2 of the release shop was never finished"],
+  ])("an upgrade that has been pending for %i seconds", async (age, message) => {
+    const updated = new Date((clock - age) * 1000).toISOString();
+    const history = [deployed, { ...deployed, revision: 2, status: "pending-upgrade", updated }];
+    expect((await examine({ history })).finding("failed-release")?.message).toBe(message);
+  });
+
+  test.each([
+    [{ status: "missing" }, "helm is not installed"],
+    [{ status: 1, errors: "Error: release: not found" }, "Helm has no such release"],
+  ])("without an answer of Helm, the pods are still compared", async (history, why) => {
+    const { finding, notLookedAt } = await examine({ history, pods: [milvus("v2.6.28", "8Gi")] });
+    expect(notLookedAt).toContainEqual({ what: "the Helm release shop", why });
+    expect(finding("drifted-pod").seen).toEqual([
+      "milvus runs v2.6.28, and the files say v2.6.27",
+      "milvus has a memory limit of 8Gi, and the files say 4Gi",
+    ]);
+  });
+});
+
+describe("an empty etcd beside minio(4)", () => {
+  const id = "451000000000000001";
+  const folder = "/export/milvus-bucket/file/insert_log";
+  const pods = [
+    milvus(),
+    pod("etcd-0", "milvusdb/etcd"),
+    ...[0, 1, 2, 3].map((ordinal) => pod(`minio-${ordinal}`, "minio/minio")),
+  ];
+  /** For each drive: its collections, or undefined if it cannot be read. */
+  const withDrives = (drives, written = values) =>
+    examine({
+      pods,
+      written,
+      inside(words) {
+        if (words.includes("etcdctl"))
+          return words.at(-1).endsWith("/session/") ? '{"Address":"a:1"}' : "";
+        const ids = words.includes("ls") && drives[words[3].at(-1)];
+        return ids ? `/export:\n.minio.sys\nmilvus-bucket\n\n${folder}:\n${ids.join("\n")}\n` : "";
+      },
+    });
+
+  test("the finding says how long the objects last", async () => {
+    const { finding } = await withDrives([[], [id], [id], undefined]);
+    expect(finding("missing-data").seen.at(-1)).toBe(
+      "Milvus deletes these objects 168 hours after its start, which is in 167 hours",
+    );
+  });
+
+  test("a setting changes that time", async () => {
+    const extraConfigFiles = { "user.yaml": "dataCoord: { gc: { scanInterval: 1 } }" };
+    const { finding } = await withDrives([[id], [id], [id], [id]], { ...values, extraConfigFiles });
+    expect(finding("missing-data").seen.at(-1)).toMatch(
+      /60 minutes after its start, so it may have begun$/,
+    );
+  });
+
+  test("what one drive still has of a dropped collection does not count", async () => {
+    const { finding, notLookedAt } = await withDrives([[id], [], [], []]);
+    expect(finding("missing-data")).toBeUndefined();
+    expect(notLookedAt.map(({ what }) => what).join()).not.toContain("belong together");
+  });
+
+  test("with too few drives, or without the files, the report says that it has not compared", async () => {
+    const { notLookedAt, seen } = await withDrives([[id], [id], undefined, undefined]);
+    const what = "whether etcd and the objects belong together";
+    expect(notLookedAt).toContainEqual({
+      what,
+      why: expect.stringContaining("could not read both"),
+    });
+    expect((await analyse({ ...seen, files: undefined })).notLookedAt).toContainEqual({
+      what,
+      why: "the doctor needs the files to compare them",
+    });
+  });
+});
+
+describe("the network policies of the files", () => {
+  const policy = (spec) => ({
+    apiVersion: "networking.k8s.io/v1",
+    kind: "NetworkPolicy",
+    metadata: { name: "etcd", namespace: "shop" },
+    spec: { podSelector: {}, ...spec },
+  });
+  const rule = { from: [{ podSelector: {} }], ports: [{ port: 2379 }] };
+  const stored = { ...rule, ports: [{ port: 2379, protocol: "TCP" }] };
+
+  async function examinePolicies(networkpolicies) {
+    const workload = { metadata: milvus().metadata, spec: { template: milvus() } };
+    const lists = {
+      pods: { items: [milvus()] },
+      statefulsets: { items: [workload] },
+      networkpolicies,
+    };
+    const answer = (words) =>
+      words.includes("get") ? (lists[words[words.indexOf("get") + 1]] ?? { items: [] }) : "";
+    const files = {
+      "values.yaml": place + JSON.stringify(values),
+      "network-policies.yaml": JSON.stringify(policy({ ingress: [rule] })),
+    };
+    const { seen } = await observeWith(answer, Object.keys(files), { files });
+    const { diagnostics, notLookedAt } = await doctor(printObservations(seen));
+    return { findings: diagnostics.filter(({ code }) => code === "drifted-policy"), notLookedAt };
+  }
+
+  test.each([
+    ["the server's defaults", [policy({ ingress: [stored], policyTypes: ["Ingress"] })], []],
+    ["a deleted one", [], [{ message: "the namespace lacks network policies of the files: etcd" }]],
+    [
+      "an added rule",
+      [policy({ ingress: [stored, {}] })],
+      [{ seen: ["etcd has the added ingress rule {}, which allows everything"] }],
+    ],
+    [
+      "an added selector",
+      [policy({ ingress: [{ ...stored, from: [{ podSelector: {}, namespaceSelector: {} }] }] })],
+      [{ message: "the network policy etcd differs from the files" }],
+    ],
+  ])("%s", async (_, items, expected) => {
+    expect((await examinePolicies({ items })).findings).toMatchObject(expected);
+  });
+
+  test("without the right to list them, they are not called missing", async () => {
+    const errors = 'User "ada" cannot list resource "networkpolicies"';
+    const { findings, notLookedAt } = await examinePolicies({ status: 1, errors });
+    expect(findings).toEqual([]);
+    expect(notLookedAt.map(({ what }) => what)).toContain("networkpolicies");
+  });
+});

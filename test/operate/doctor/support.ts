@@ -1,0 +1,103 @@
+/** Observations from the live tests, and a Docker that answers from memory. */
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { parseArguments } from "../../../src/cli/arguments.ts";
+import { doctor } from "../../../src/cli/commands/doctor.ts";
+import { observe } from "../../../src/cli/doctor/observe.ts";
+import { createMemoryHost } from "../../support/memory-host.ts";
+import { clock, createMilvus, reply } from "./milvus.ts";
+
+const folder = join(import.meta.dirname, "../../../fixtures/observations");
+
+/** A name starts with the first finding, or with the status if nothing is wrong. Release 0.4 saved those in `0.4/`. */
+export const savedNames = ["0.4/", ""].flatMap((prefix) =>
+  readdirSync(join(folder, prefix))
+    .filter((name) => name.endsWith(".json"))
+    .map((name) => prefix + name.replace(/\.json$/, ""))
+    .sort(),
+);
+
+export function savedText(name: string): string {
+  return readFileSync(join(folder, `${name}.json`), "utf8");
+}
+
+export function inspected(
+  service: string,
+  image: string,
+  { env = [], command = [], ...more } = {},
+) {
+  return {
+    Id: Buffer.from(service.padEnd(8)).toString("hex"),
+    Name: `/work-${service}-1`,
+    Image: "sha256:1",
+    Created: "2026-03-01T11:00:00Z",
+    State: { Status: "running", StartedAt: "2026-03-01T11:00:00Z" },
+    Config: {
+      Image: image,
+      Cmd: command,
+      Env: env,
+      Labels: {
+        "com.docker.compose.project": "work",
+        "com.docker.compose.service": service,
+        "com.docker.compose.project.working_dir": "/work",
+      },
+    },
+    NetworkSettings: {
+      Networks: { work_default: { Aliases: [service], IPAddress: "172.18.0.2" } },
+    },
+    ...more,
+  };
+}
+
+/** Observes with a machine whose programs answer by `answer(words, input)`: a text, JSON, or how the program ended. */
+export async function observeWith(answer, words = [], { machine: own, ...options } = {}) {
+  const calls = [];
+  let now = clock;
+  const machine = {
+    name: "here",
+    now: () => now,
+    wait: async (seconds) => {
+      now += seconds;
+    },
+    answers: async () => true,
+    filledSince: () => undefined,
+    flags: () => undefined,
+    pageSize: () => undefined,
+    listeners: () => undefined,
+    spaceAt: () => undefined,
+    statusOf: () => null,
+    hasFiles: () => undefined,
+    realPath: (path) => path,
+    async run(program, given, { onLine, input }) {
+      calls.push([program, ...given]);
+      const found = answer([program, ...given], input) ?? "";
+      if (found.status !== undefined) return { output: "", errors: "", ...found };
+      const output = typeof found === "string" ? found : JSON.stringify(found);
+      for (const line of onLine ? output.split("\n") : []) onLine(line);
+      return { status: 0, output, errors: "" };
+    },
+    ...own,
+  };
+  const call = parseArguments(doctor, words, createMemoryHost(options));
+  const seen = await observe(call, machine, { onSubject() {}, onProgress() {} });
+  return { seen, calls };
+}
+
+/** The answers of a Docker with these containers. `logs` has lines by service. */
+export function docker(containers, logs = {}, milvus = createMilvus()) {
+  return ([program, verb, ...rest], input) => {
+    if (program !== "docker") return { status: "missing" };
+    if (verb === "info") return { ServerVersion: "28.2.2" };
+    if (verb === "ps") return containers.map(({ Id }) => Id).join("\n");
+    if (verb === "container") return containers;
+    if (verb === "image") return [{ Id: "sha256:1", Config: {} }];
+    if (input !== undefined) return milvus.curl(input);
+    if (verb === "exec" && rest.includes("curl")) return reply(200, "OK");
+    if (verb === "exec")
+      return rest.at(-1).endsWith("/session/") ? '{"Address":"172.18.0.2:1"}' : "";
+    const service = containers.find(({ Id }) => Id === rest.at(-1))?.Name.split("-")[1];
+    return (logs[service] ?? [])
+      .map((line, index) => `2026-03-01T11:59:50.${100 + index}000000Z ${line}`)
+      .join("\n");
+  };
+}

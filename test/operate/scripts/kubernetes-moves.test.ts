@@ -1,0 +1,212 @@
+/** Which changes get a script on Kubernetes, and what it is told to do. test/live/ runs the scripts. */
+import { spawnSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { milvusc } from "../../support/command-line.ts";
+import { edited, kubernetesMoves, on, scriptedPlainly } from "./kubernetes-scripts.ts";
+import { jobOf } from "./shell-text.ts";
+
+const callsOf = ({ files }, name) =>
+  [...jobOf(files["move.sh"] ?? "").matchAll(new RegExp(`^ +${name} (.*)`, "gm"))].map(
+    ([, rest]) => rest,
+  );
+
+/** The name, and the new size and class. */
+const plannedIn = (built) =>
+  callsOf(built, "plan_pvcs").map((call) => call.split(" ", 3).join(" "));
+
+test.each([
+  ["k8s", ["data-etcd 10Gi fast", "data-minio 100Gi fast", "data-standalone 50Gi fast"]],
+  ["helm", ["a-milvus 50Gi fast", "a-minio 100Gi fast", "data-a-etcd 10Gi fast"]],
+  ["operator", ["a-data 50Gi fast", "a-minio 100Gi fast", "data-a-etcd 10Gi fast"]],
+])("%s: another class moves each PVC, before or after a build", async (target, calls) => {
+  const stores = "storage rocksmq, etcd, minio";
+  const [before, after] = [on(target, "", stores), on(target, "storage-class fast", stores)];
+  const first = await scriptedPlainly(before, after);
+  expect([first.exit, plannedIn(first).sort()]).toEqual([1, calls]);
+  expect(first.files).toEqual({ ...first.old, "move.sh": expect.any(String) });
+
+  // A build without --script still writes the files. Its advice must work afterwards.
+  const built = await milvusc(["build"], { files: first.old });
+  expect(built.exit).toBe(0);
+  const [, advice] = /`milvusc (build .*--script move.sh)`/.exec(built.errors);
+  const second = await milvusc(advice.split(" "), { files: built.files });
+  expect([second.exit, plannedIn(second).sort()]).toEqual([0, calls]);
+});
+
+test.each([
+  ["helm", "network-policies.yaml"],
+  ["operator", "services.yaml"],
+])("%s: a move names the files from their own folder", async (target, file) => {
+  const [before, after] = ["", "storage-class fast"].map((setting) =>
+    on(target, setting).replace('out "."', 'out "deploy"'),
+  );
+  const moved = await scriptedPlainly(before, after);
+  expect(callsOf(moved, "cd")).toContain("deploy");
+  expect(callsOf(moved, "kubectl apply -f")).toContain(file);
+});
+
+test("only the PVC that shrinks is moved, and keeps its class", async () => {
+  const moved = await scriptedPlainly(on("k8s"), on("k8s", "", "storage minio { disk 20Gi }"));
+  expect(plannedIn(moved)).toEqual(["data-minio 20Gi ''"]);
+});
+
+test.each([
+  ["k8s", "etcd", "data-etcd 200Gi ''"],
+  ["helm", "minio", "a-minio 200Gi ''"],
+])("%s: a disk of %s that grows gets a script only on request", async (target, store, call) => {
+  const moved = await scriptedPlainly(
+    on(target),
+    on(target, "", `storage ${store} { disk 200Gi }`),
+  );
+  expect([moved.exit, plannedIn(moved)]).toEqual([1, [call]]);
+  expect(moved.files).toEqual({ ...moved.old, "move.sh": expect.any(String) });
+
+  const built = await milvusc(["build"], { files: moved.old });
+  expect([built.exit, built.errors]).toEqual([0, expect.not.stringContaining("move.sh")]);
+});
+
+test("each member of etcd is restored under its own name", async () => {
+  const { files } = await scriptedPlainly(...kubernetesMoves["more replicas"]);
+  expect(files["move.sh"]).toContain("advertise-peer-urls=http://$(POD_NAME).etcd-headless:2380'");
+  const back = await scriptedPlainly(...kubernetesMoves["more replicas"].toReversed());
+  expect(back.files["move.sh"]).toContain("'--initial-cluster=$(POD_NAME)=http://localhost:2380'");
+  expect(back.files["move.sh"]).toMatch(/replace_files .*poddisruptionbudget-etcd.yaml/);
+});
+
+test("the chart's MinIO changes between a Deployment and a StatefulSet", async () => {
+  const programs = kubernetesMoves["more replicas with Helm"];
+  const [more, fewer] = [
+    await scriptedPlainly(...programs),
+    await scriptedPlainly(...programs.toReversed()),
+  ];
+  expect(callsOf(more, "move_buckets")).toEqual(["deployment/a-minio statefulset/a-minio"]);
+  expect(callsOf(fewer, "check_buckets")).toEqual([
+    "statefulset/a-minio deployment/a-minio 1 100Gi ''",
+  ]);
+  // The policies of a single MinIO would keep the copying pod out.
+  const policies = (moved) => jobOf(moved.files["move.sh"]).includes("try_policies");
+  expect([policies(more), policies(fewer)]).toEqual([true, false]);
+});
+
+test("from Compose, each drive of MinIO goes to the pod with its number", async () => {
+  const moved = await scriptedPlainly(...kubernetesMoves["from Compose"]);
+  const pods = [0, 1, 2, 3].map((n) => `minio-${n} * from_source minio-${n} /data`);
+  const words = callsOf(moved, "send_volumes").find((call) => call.startsWith("minio"));
+  const input = moved.files["move.sh"].replace(
+    /main "\$@"\n$/,
+    `send() { echo "$@"; }; send_volumes ${words}`,
+  );
+  expect(spawnSync("sh", { input, encoding: "utf8" }).stdout.trim().split("\n")).toEqual(pods);
+  expect(callsOf(moved, "restore_etcd")).toEqual(["etcd 3 from_source etcd-0 /etcd"]);
+});
+
+test("the script knows all new files, and pipes get the way to it", async () => {
+  const files = await edited(...kubernetesMoves["another class"]);
+  const { output } = await milvusc(["diff", ".", "cluster.mvs", "--format", "json"], { files });
+  const [build, run] = JSON.parse(output).differences[0].procedure.commands;
+  const script = (await milvusc(build.split(" ").slice(1), { files })).files["move.sh"];
+  expect(run).toBe("sh move.sh");
+  const built = (await milvusc(["build"], { files })).files;
+  expect(script).toContain(/milvusc:hash (\w+)/.exec(built["statefulset-minio.yaml"])[1]);
+  const diffed = await milvusc(["diff", ".", "cluster.mvs", "--script", "move.sh"], { files });
+  expect(diffed.files["move.sh"]).toBe(script);
+});
+
+test("from Compose, another folder is refused with the way on", async () => {
+  const { exit, files, old, errors } = await scriptedPlainly(
+    on("compose"),
+    on("k8s").replace('"."', '"k8s"'),
+  );
+  expect([exit, files]).toEqual([1, old]);
+  expect(errors).toContain('write `target k8s { out "." }`');
+});
+
+const fast = "storage-class fast";
+
+test.each([
+  ["etcd of a chart", on("helm"), on("helm", "", "storage etcd(3)"), "no safe way"],
+  ["MinIO of the operator", on("operator"), on("operator", "", "storage minio(4)"), "no safe way"],
+  ["no class any more with Helm", on("helm", fast), on("helm"), "name of the default class"],
+  ["a class and a version", on("k8s"), on("k8s", fast).replace("2.6.27", "2.6.26"), "two steps"],
+  [
+    "replicas and the mode",
+    on("k8s"),
+    on("k8s", "", "storage etcd(3)", "distributed"),
+    "two steps",
+  ],
+  ["another namespace", on("k8s"), on("k8s", "namespace b"), "with a backup"],
+  ["from Compose to other stores", on("compose"), on("k8s", "", "storage etcd(3)"), "two steps"],
+  ["from Compose to Helm", on("compose"), on("helm"), "with a backup"],
+  ...["pulsar", "kafka"].map((queue) => [
+    `${queue} from Compose`,
+    ...["compose", "k8s"].map((target) => on(target, "", `storage ${queue}`)),
+    "with a backup",
+  ]),
+])("no script: %s", async (_, before, after, advice) => {
+  const { files, errors } = await scriptedPlainly(before, after);
+  expect([files["move.sh"], errors]).toEqual([undefined, expect.stringContaining(advice)]);
+});
+
+test("the opening plan names what is copied and deleted", async () => {
+  const { files } = await scriptedPlainly(
+    on("k8s"),
+    on("k8s", "storage-class minio fast", "storage minio(4)"),
+  );
+  const [plan] = files["move.sh"].split("set -e");
+  expect(plan).toMatch(/DELETES.*\n# {3}statefulset\/minio with its PVCs/);
+  expect(plan).not.toContain("PVC data-minio");
+});
+
+test("MinIO's parity is counted for each erasure set", () => {
+  const script =
+    ". src/operate/scripts/kubernetes/move/members.sh; for n in 1 4 6 16 18 32; do data_drives $n; done";
+  expect(spawnSync("sh", ["-c", script], { encoding: "utf8" }).stdout).toBe(
+    "1\n2\n3\n12\n10\n24\n",
+  );
+});
+
+describe("the tasks of the pod", () => {
+  /** Runs them with two folders in place of the volumes. */
+  function runTasks(task, change = "") {
+    const root = mkdtempSync(join(tmpdir(), "milvusc-tasks-"));
+    onTestFinished(() => rmSync(root, { recursive: true }));
+    for (const folder of ["from/a b", "from/lost+found", "to/lost+found"])
+      mkdirSync(join(root, folder), { recursive: true });
+    for (const name of [".hidden", "-x", "a b/new\nline", "lost+found/junk"])
+      writeFileSync(join(root, "from", name), name);
+    const script = `${readFileSync("src/operate/scripts/shell/file-tasks.sh", "utf8")}\n${change}\n${task}`;
+    const inRoot = script.replace(/(?<= )\/(from|to)\b/g, `${root}/$1`);
+    const { status, stdout } = spawnSync("bash", ["-c", inRoot], { encoding: "utf8" });
+    return [status, stdout];
+  }
+  const isLinux = process.platform === "linux";
+
+  test.runIf(isLinux)("a copy has all files but lost+found, by both ways", () => {
+    const same = `[ "$(digest /from '*')" = "$(digest /to '*')" ]; cd /to; find . -type f | wc -l`;
+    // The name with a line break counts twice.
+    expect(runTasks(`copy >/dev/null; ${same}`)).toEqual([0, "4\n"]);
+    expect(runTasks(`pack '*' | unpack; ${same}`)).toEqual([0, "4\n"]);
+  });
+
+  test.runIf(isLinux).each([
+    [
+      "a changed byte",
+      "copy",
+      "diff() { printf .hiddeN > /to/.hidden; command diff $@; }",
+      "differs",
+    ],
+    ["a missing file", "copy", "diff() { rm /to/-x; command diff $@; }", "differs"],
+    ["a target with files", "copy", "touch /to/own", "not empty"],
+    ["too little room", "fits 'PVC p' $(measure p) 1", "", "PVC p needs 1 MiB"],
+  ])("%s fails", (_, task, change, message) => {
+    expect(runTasks(task, change)).toEqual([1, expect.stringContaining(message)]);
+  });
+
+  test.runIf(isLinux)("a checksum notices a stream that has lost a byte", () => {
+    const compare = `[ "$(digest /from '*')" != "$(digest /to '*')" ]`;
+    expect(runTasks(`pack '*' | unpack; truncate -s -1 /to/.hidden; ${compare}`)).toEqual([0, ""]);
+  });
+});

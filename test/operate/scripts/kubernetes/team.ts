@@ -1,0 +1,261 @@
+/** People with checkouts of one program, who run the real scripts against one `Cluster` with rows. */
+import { spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { createServer } from "node:net";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { expect, onTestFinished } from "vitest";
+import { milvusc } from "../../../support/command-line.ts";
+import { on, scriptedPlainly } from "../kubernetes-scripts.ts";
+import { savedPlan, upgradeScript } from "../upgrade-scripts.ts";
+import { Cluster, Refusal } from "./cluster.ts";
+import { helm, installOperator } from "./helm.ts";
+import { kubectl } from "./kubectl.ts";
+import { Neighbours } from "./neighbours.ts";
+
+export const program = (settings = "", stores = "etcd, minio") =>
+  on("k8s", settings, `storage ${stores}`)
+    .replace('out "."', 'out "deploy"')
+    .replace("2.6.27", "2.6.26");
+export const fastEtcd = program("storage-class etcd fast");
+export const long = { timeout: 900_000 };
+
+const built = async (text) => (await milvusc(["build"], { files: { "cluster.mvs": text } })).files;
+const pathOf = (name) =>
+  spawnSync("sh", ["-c", `command -v ${name}`], { encoding: "utf8" }).stdout.trim();
+/** The awk of macOS, where it is installed. */
+const oldestAwk = pathOf("original-awk") || pathOf("awk");
+const stores = ["etcd", "minio"];
+
+const standIns = {
+  helm: '#!/bin/sh\nexec kubectl helm "$@"',
+  "upgrade-parent": "#!/bin/sh\nexec helm upgrade a values.yaml -f values.yaml",
+  milvusc: `#!/bin/sh
+    for last; do :; done
+    case $* in
+      upgrade*) mkdir -p "\${last%/*}"; cp ../upgrade.sh "$last" ;;
+      *--stage*) mkdir -p "$last" && cp staged/deploy/* "$last" ;;
+      *) cp upgraded/deploy/* deploy ;;
+    esac`,
+};
+
+/** The owner of a parent chart upgrades it when a script asks for that. */
+const withOwner = (text) => text.replaceAll("read -r _ </dev/tty", "upgrade-parent");
+
+function writeFiles(folder, files) {
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), withOwner(text), { mode: 0o755 });
+  }
+}
+
+export class Team {
+  cluster = new Cluster();
+  neighbours = new Neighbours(this.cluster);
+  root = mkdtempSync(join(tmpdir(), "milvusc-team-"));
+  /** What each store must have, after its name. */
+  rows = "rows";
+  #folders = 0;
+
+  static #create(asOnMac = false) {
+    const team = new Team();
+    onTestFinished(() => rmSync(team.root, { recursive: true }));
+    const bin = join(team.root, "bin");
+    writeFiles(bin, { ...standIns, ...(asOnMac && { sh: '#!/bin/sh\nexec bash "$@"' }) });
+    symlinkSync(join(import.meta.dirname, "kubectl.sh"), join(bin, "kubectl"));
+    if (asOnMac) symlinkSync(oldestAwk, join(bin, "awk"));
+    return team;
+  }
+
+  /** With `asOnMac`, `sh` is bash and awk is the original one. */
+  static async with(text = program(), asOnMac = false) {
+    const team = Team.#create(asOnMac);
+    kubectl(team.cluster, ["apply", "-k", "deploy"], team.checkout(await built(text)));
+    team.insert("");
+    return team;
+  }
+
+  /** With a release of the chart in helm.ts. */
+  static async withChart(text) {
+    const team = Team.#create();
+    const folder = team.checkout({ ...(await built(text)), chart: "" });
+    helm(team.cluster, ["upgrade", "a", "chart", "-f", "deploy/values.yaml"], folder);
+    team.#fillChart(folder, "network-policies.yaml");
+    return team;
+  }
+
+  /** With the operator in helm.ts. */
+  static async withOperator(text) {
+    const team = Team.#create();
+    const folder = team.checkout(await built(text));
+    installOperator(team.cluster);
+    kubectl(team.cluster, ["apply", "-f", "deploy/milvus.yaml"], folder);
+    team.#fillChart(folder, "services.yaml");
+    return team;
+  }
+
+  #fillChart(folder, otherFile) {
+    const path = join(folder, "deploy", otherFile);
+    if (existsSync(path)) kubectl(this.cluster, ["apply", "-f", path]);
+    this.cluster.pvc("data-a-etcd-0").rows = "etcd rows";
+    this.cluster.pvc("a-minio").rows = "minio rows";
+  }
+
+  checkout(files, staged = {}) {
+    const folder = join(this.root, `checkout-${++this.#folders}`);
+    writeFiles(folder, files);
+    writeFiles(join(folder, "staged"), staged);
+    return folder;
+  }
+
+  /** A new checkout with move.sh. */
+  async move(after = fastEtcd, before = program()) {
+    return this.checkout((await scriptedPlainly(before, after)).files, await built(after));
+  }
+
+  /** A new checkout with each step of a plan as a script, such as copy.sh. */
+  async upgrade(text = program(), isRolling = false) {
+    const files = await built(text);
+    const words = ["--to", "2.6.27", ...(isRolling ? ["--rolling"] : [])];
+    const { output } = await milvusc(["upgrade", ...words], { files });
+    const blocks = output.match(/sh upgrade\.sh (?!check|restore).*/g);
+    return this.#withPlan(text, await upgradeScript(files, ...words), blocks, isRolling);
+  }
+
+  /** The same with the plan that milvusc 0.9.0 has printed. */
+  async savedUpgrade() {
+    return this.#withPlan(program(), await upgradeScript({}), savedPlan("k8s"), false);
+  }
+
+  async #withPlan(text, script, blocks, isRolling) {
+    const files = { ...(await built(text)), "upgrade.sh": script };
+    const names = isRolling
+      ? ["save", "next", "cancel", "clean"]
+      : ["copy", "cancel", "next", "rollback", "clean"];
+    const scripts = names.map((name, at) => [`${name}.sh`, blocks[at]]);
+    const folder = this.checkout({ ...files, ...Object.fromEntries(scripts) }, files);
+    writeFiles(join(folder, "upgraded"), await built(text.replace("2.6.26", "2.6.27")));
+    return folder;
+  }
+
+  /**
+   * Before each request, `intercept(text, process)` may wait, change the cluster, or return what becomes of the request:
+   * `refused`, `lost` if only its answer is, or `killed`. After each, every store must have a complete copy,
+   * and the neighbours must be unchanged.
+   */
+  async run(folder, command, intercept = () => undefined) {
+    const ran = { output: "", requests: [] };
+    const problems = [];
+    const kill = () => process.kill(-child.pid, "SIGKILL");
+    const answer = async ([cwd, input, ...args]) => {
+      const text = `${args.join(" ").replace(/--(?:context|namespace) \w+ /g, "")} ${input}`;
+      ran.requests.push(text);
+      const fate = await intercept(text, child);
+      if (fate === "killed") kill();
+      if (fate === "killed" || fate === "refused")
+        throw new Refusal("Error from server (Forbidden): injected");
+      const printed =
+        args[0] === "helm"
+          ? helm(this.cluster, args.slice(1), cwd)
+          : kubectl(this.cluster, args, cwd, input);
+      this.#checkCopies(text);
+      this.neighbours.check(text);
+      if (fate === "lost") throw new Refusal("Unable to connect to the server: EOF");
+      return printed;
+    };
+    const server = createServer((socket) => {
+      let call = "";
+      const reply = (status, text) => socket.end(`${status} ${Buffer.byteLength(text)}\n${text}`);
+      socket.on("error", () => socket.destroy());
+      socket.on("data", async (data) => {
+        call += data;
+        if (!call.endsWith("\0end of call\0")) return;
+        try {
+          reply(0, await answer(call.split("\0").slice(0, -2)));
+        } catch (error) {
+          if (!(error instanceof Refusal)) problems.push(error);
+          reply(1, `${error.message}\n`);
+        }
+      });
+    });
+    await once(server.listen(0, "127.0.0.1"), "listening");
+    const env = {
+      PATH: `${this.root}/bin:${process.env.PATH}`,
+      TMPDIR: this.root,
+      WAIT: "3",
+      STAND_IN_PORT: server.address().port,
+    };
+    const child = spawn("/bin/sh", ["-c", `exec env ${command} 2>&1 </dev/null`], {
+      cwd: folder,
+      env,
+      detached: true,
+    });
+    child.stdout.on("data", (data) => {
+      ran.output += data;
+    });
+    [ran.status] = await once(child, "close");
+    server.close();
+    if (problems.length > 0) throw new Error(ran.output, { cause: problems[0] });
+    return ran;
+  }
+
+  async succeed(folder, command, intercept) {
+    const ran = await this.run(folder, command, intercept);
+    expect(ran.status, ran.output).toBe(0);
+    return ran;
+  }
+
+  async fail(folder, command, message, intercept) {
+    const ran = await this.run(folder, command, intercept);
+    expect(ran.output).toMatch(message);
+    expect(ran.status, ran.output).not.toBe(0);
+    return ran;
+  }
+
+  #checkCopies(request) {
+    const volumes = [...this.cluster.objects.values()].filter(
+      (one) => !one.metadata.deletionTimestamp,
+    );
+    for (const store of stores)
+      if (this.rows && !volumes.some(({ rows }) => rows?.startsWith(`${store} ${this.rows}`)))
+        throw new Error(`${store} has no complete copy after: ${request}`);
+  }
+
+  #volumesOf(store) {
+    const length = this.cluster.get(`statefulset/${store}`).spec.replicas;
+    return Array.from({ length }, (_, number) => this.cluster.pvc(`data-${store}-${number}`));
+  }
+
+  insert(more) {
+    this.rows += more;
+    for (const store of stores)
+      for (const pvc of this.#volumesOf(store)) pvc.rows = `${store} ${this.rows}`;
+  }
+
+  get lock() {
+    return this.cluster.objects.get("configmap/milvusc-lock-a")?.data;
+  }
+
+  /** Milvus and its stores run with all rows, and nothing is locked. */
+  expectRunning() {
+    expect([this.cluster.objects.has("pod/standalone-0"), this.lock]).toEqual([true, undefined]);
+    for (const store of stores)
+      expect([...new Set(this.#volumesOf(store).map(({ rows }) => rows))]).toEqual([
+        `${store} ${this.rows}`,
+      ]);
+  }
+}
+
+/** An interceptor for the first request that matches. `fate` may be a function. */
+export function at(pattern, fate) {
+  let isDone = false;
+  return (text, child) => {
+    if (isDone || !pattern.test(text)) return undefined;
+    isDone = true;
+    return typeof fate === "function" ? fate(child) : fate;
+  };
+}
+
+export const deletingEtcd = /^delete --raw \S*claims\/data-etcd-0 /;
+export const creatingEtcd = /^create -f - --field-manager=\S+ api.*name: data-etcd-0\n/s;

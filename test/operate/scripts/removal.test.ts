@@ -1,0 +1,98 @@
+/** The commands that remove a cluster, and those that enlarge its claims. */
+import { expect, test } from "vitest";
+import { parseAllDocuments } from "yaml";
+import { milvusc } from "../../support/command-line.ts";
+import { build, run } from "./machine.ts";
+
+const backup = 'backup { to s3 "s3.example.com:443" { bucket dumps; credentials secret d } }';
+const cluster = (body, mode = "standalone", name = "a") =>
+  `cluster ${name} ${mode} < milvus 2.6.27; ${body} >\n`;
+
+async function afterEdit(target, before, after) {
+  const { files } = await build(before, { targets: [target] });
+  return { old: files, ...(await build(after, { targets: [target], files })) };
+}
+
+async function removed(target, text) {
+  const ran = await afterEdit(target, text, "// Gone.\n");
+  const [, stop, erase] = /keep its data:\n(.*)To DELETE(.*)To delete its files/s.exec(ran.errors);
+  return { ...ran, stop, erase };
+}
+
+test("without the only cluster, a build prints the commands and deletes no file", async () => {
+  const { exit, old, files, stop, erase } = await removed("compose", cluster(""));
+  expect([exit, files]).toEqual([0, { ...old, "a.mvs": "// Gone.\n" }]);
+  expect(stop).toContain(" a down");
+  expect(erase).toContain("docker volume rm");
+});
+
+test("a program that never had a cluster is still a mistake", async () => {
+  const { files } = await build(cluster(""), { name: "other.mvs" });
+  const { exit, errors } = await build("", { files });
+  expect([exit, errors]).toEqual([2, expect.stringContaining("no cluster found")]);
+});
+
+test.each(["helm", "operator"])("%s: each object of the files is deleted", async (target) => {
+  const { old, stop } = await removed(target, cluster(`${backup}; monitor`));
+  const objects = parseAllDocuments(old["network-policies.yaml"] ?? old["services.yaml"])
+    .map((document) => document.toJS())
+    .map(({ kind, metadata }) => `${kind.toLowerCase()}/${metadata.name}`);
+  expect(objects).toContain("cronjob/backup");
+  expect(stop.match(/\b[a-z]+\/[\w-]+/g).sort()).toEqual(objects.sort());
+  expect(stop).toMatch(/^\(set -e$/m);
+});
+
+test("k8s: the objects of the files are deleted by their names, except the namespace", async () => {
+  const { old, stop, erase } = await removed("k8s", cluster(`${backup}; monitor`));
+  const objects = Object.keys(old)
+    .flatMap((name) => /^([a-z]+)-(.*)\.yaml$/.exec(name)?.slice(1).join("/") ?? [])
+    .filter((name) => name !== "namespace/a");
+  expect((stop + erase).match(/\b[a-z]+\/[\w-]+/g).sort()).toEqual(objects.sort());
+  expect(stop + erase).not.toContain(" -l ");
+  expect(stop).not.toContain("configmap/data-check");
+});
+
+test("a renamed cluster keeps the objects that it has taken over", async () => {
+  const body = `${backup}; target helm { namespace shared }`;
+  const renamed = cluster(`${body}; allow data-left-behind "empty"`, "standalone", "b");
+  const { errors } = await afterEdit("helm", cluster(body), renamed);
+  expect(errors).toContain("networkpolicy/a-etcd");
+  expect(errors.split("still runs")[1]).not.toContain("cronjob/backup");
+});
+
+test.each([
+  ["k8s", "data-standalone"],
+  ["helm", "a-milvus"],
+  ["operator", "a-data"],
+])("%s: the data includes the claim of the standalone, %s", async (target, claim) => {
+  const { erase } = await removed(target, cluster(""));
+  expect(/claims='(.*)'/.exec(erase)[1].split("|")).toContain(claim);
+});
+
+const claims =
+  "data-etcd-0 data-etcd-1 data-etcd-2 data-etcd-other-0 data-a-etcd-0 a-minio export-a-minio-0";
+
+test.each([
+  ["k8s", "etcd(3)", "pvc/data-etcd-0 pvc/data-etcd-1 pvc/data-etcd-2", "statefulset/etcd"],
+  ["helm", "etcd(3)", "pvc/data-a-etcd-0", "statefulset a-etcd"],
+  ["operator", "minio(4)", "pvc/export-a-minio-0", "statefulset a-minio"],
+])("%s: a larger disk of %s enlarges %s", async (target, store, enlarged, next) => {
+  const [before, after] = ["", "{ disk 200Gi }"].map((disk) => cluster(`storage ${store} ${disk}`));
+  const { old, errors } = await afterEdit(target, before, after);
+  const [, command, rest] = /Resize the PVCs with `(.*?)`(.*)/.exec(errors);
+  const kubectl = `kubectl() { if [ "$3" = get ]; then printf 'pvc/%s\\n' ${claims}; else echo "$@"; fi; }`;
+  expect(run({ old, now: {} }, [kubectl, command]).output).toBe(
+    `--namespace a patch ${enlarged} -p {"spec":{"resources":{"requests":{"storage":"200Gi"}}}}\n`,
+  );
+  expect(rest).toContain(next);
+});
+
+test("a narrow terminal does not break that command", async () => {
+  const { files } = await build(cluster(""), { targets: ["k8s"] });
+  const { output } = await milvusc(["diff", ".", "b.mvs"], {
+    files: { ...files, "b.mvs": cluster("storage etcd { disk 20Gi }") },
+    isTerminal: true,
+    columns: 60,
+  });
+  expect(output).toMatch(/^ +`kubectl --namespace a patch .*"20Gi"}}}}'`,$/m);
+});

@@ -1,0 +1,174 @@
+/** `--script`, and what a terminal shows in place of the commands. */
+import { expect, test } from "vitest";
+import { milvusc } from "../../support/command-line.ts";
+import { build, program } from "./machine.ts";
+import { buildWords, importWith, moves, scripted, switches } from "./scripts.ts";
+
+const [before, after] = [program(""), program('target compose { data etcd "./new" }')];
+
+async function edited() {
+  return { ...(await build(before)).files, "a.mvs": after };
+}
+
+test("a refused build writes only the script", async () => {
+  const { exit, errors } = await scripted(before, after);
+  expect(exit).toBe(1);
+  expect(errors).toMatch(/^No deployment files were written\.\n.*\ncreated move.sh\n$/ms);
+  expect(errors).not.toContain("docker");
+});
+
+test("one script moves all clusters of a build", async () => {
+  const { files } = await scripted(...moves["two clusters"]);
+  expect(files["move.sh"]).toMatch(/^ {2}run_job .* move_cluster_a move_cluster_x$/m);
+});
+
+test("a plain build has one script for all its folders, which builds what it was written for", async () => {
+  const text = (more) =>
+    ["a", "b"]
+      .map((name, at) =>
+        program(`${more}; expose client ${19530 + at}; target compose { out "${name}" }`, name),
+      )
+      .join("");
+  const first = await milvusc(["build"], { files: { "cluster.mvs": text("storage etcd") } });
+  const files = { ...first.files, "cluster.mvs": text("storage etcd(3)") };
+  const script = (await milvusc(["build", "--script", "move.sh"], { files })).files["move.sh"];
+  const builds = [...script.matchAll(/milvusc (build .*) --stage .*\n.*\n *new_hash=(.*)/g)];
+  expect(builds).toHaveLength(2);
+  for (const [, words, stamp] of builds) {
+    const staged = await milvusc([...words.split(" "), "--stage", "new"], { files });
+    expect(staged.files["new/compose.yaml"]).toContain(stamp);
+  }
+});
+
+test("a line break in a name does not end a comment", async () => {
+  const { files } = await scripted(before, after, { file: "a\necho run.sh" });
+  const [header] = files["a\necho run.sh"].split("\nset -eu\n");
+  expect(
+    header
+      .trim()
+      .split("\n")
+      .filter((line) => line !== "" && !line.startsWith("#")),
+  ).toEqual([]);
+});
+
+test("only a script that nobody has edited is replaced", async () => {
+  const { files } = await scripted(before, after);
+  const again = (text) =>
+    milvusc([...buildWords, "--script", "move.sh", "--force"], {
+      files: { ...files, "a.mvs": program("storage etcd(3)"), "move.sh": text },
+    });
+  expect((await again(files["move.sh"])).errors).toContain("updated move.sh");
+  for (const [text, reason] of [
+    ["echo mine\n", "not written by --script"],
+    [`${files["move.sh"]}echo mine\n`, "edited"],
+  ]) {
+    const ran = await again(text);
+    expect([ran.exit, ran.files["move.sh"]]).toEqual([1, text]);
+    expect(ran.errors).toContain(reason);
+  }
+});
+
+test("a link is not replaced, and no script takes the name of an emitted file", async () => {
+  const options = { files: await edited(), links: { "move.sh": "elsewhere" } };
+  expect((await milvusc([...buildWords, "--script", "move.sh"], options)).errors).toContain(
+    "move.sh exists already",
+  );
+  for (const name of ["-", "backup.sh", "compose.next.yaml"])
+    expect((await milvusc([...buildWords, "--script", name], options)).exit).toBe(2);
+});
+
+test("a later build leaves the script alone", async () => {
+  const { old, now } = await scripted(before, after);
+  const ran = await milvusc(buildWords, { files: { ...now, "move.sh": old["move.sh"] } });
+  expect([ran.exit, ran.files["move.sh"]]).toEqual([0, old["move.sh"]]);
+});
+
+test.each([
+  [program("standalone { memory 8Gi }"), 0, "there are no commands that move data"],
+  [program("storage minio(4)", "b"), 1, "this change needs steps by hand"],
+])("without commands there is no script: %s", async (text, exit, reason) => {
+  const ran = await scripted(before, text);
+  expect([ran.exit, ran.files["move.sh"]]).toEqual([exit, undefined]);
+  expect(ran.errors).toContain(`move.sh was not written: ${reason}`);
+});
+
+test.each([[buildWords], [["diff", ".", "a.mvs"]]])(
+  "%s: a terminal gets sentences and the flag, and a pipe gets the commands",
+  async (words) => {
+    const files = await edited();
+    const shown = await milvusc(words, { files, isTerminal: true });
+    const text = shown.output + shown.errors;
+    expect(text).toContain("  etcd: from a_etcd to ./new\n");
+    expect(text).toContain("--script move.sh");
+    expect(text).not.toContain("docker");
+    const piped = await milvusc(words, { files });
+    const [commands] = /^\(set -e$.*?^\)$/ms.exec(piped.output + piped.errors);
+    expect(commands).toMatch(/--script move.sh.*\nsh move.sh\n/s);
+    expect(commands).not.toMatch(/^ *(?:#|$)/m);
+  },
+);
+
+test("diff writes the script of build, and its JSON is the same with and without it", async () => {
+  const [files, words] = [await edited(), ["diff", ".", "a.mvs", "--format", "json"]];
+  const ran = await milvusc([...words, "--script", "move.sh"], { files, isTerminal: true });
+  expect(ran.files["move.sh"]).toBe((await scripted(before, after)).files["move.sh"]);
+  expect(ran.output).toBe((await milvusc(words, { files })).output);
+  expect(Object.keys(JSON.parse(ran.output).differences[0].procedure)).toEqual([
+    "title",
+    "commands",
+  ]);
+});
+
+test.each(Object.entries(switches))(
+  "%s: the script has each command of the report",
+  async (name, given) => {
+    const { errors } = await importWith(given, []);
+    const printed = [...errors.matchAll(/^ {2}\(set -e\n(.*?)^ {2}\)$/gms)].map(
+      ([, lines]) => lines,
+    );
+    const ran = await importWith(given, ["--script", "switch.sh"]);
+    const bodies = [
+      ...ran.files["switch.sh"].matchAll(/^(?:switch|compare|go_back)\(\) .\n(.*?)^[)}]$/gms),
+    ];
+    // An import of Helm or the operator changes nothing, so it has no way back.
+    const hasWayBack = name.startsWith("Compose");
+    expect(printed).toHaveLength(hasWayBack ? 2 : 1);
+    for (const [index, block] of printed.entries()) {
+      // The script has a lock of its own.
+      const commands = block
+        .replace(/^ {2}lock=.*? HUP INT TERM\n/ms, "")
+        .split("\n")
+        .filter(Boolean);
+      expect(bodies[index][1].split("\n").filter((line) => commands.includes(line))).toEqual(
+        commands,
+      );
+    }
+    expect(ran.errors).toMatch(/created switch.sh\n$/);
+    if (hasWayBack)
+      expect(ran.errors).toMatch(/then run: sh switch.sh\n.*Run: sh switch.sh back\n/s);
+  },
+);
+
+const [compose] = Object.values(switches);
+const out = ["--out", "cluster.mvs"];
+
+test("after an import on a terminal, the same command with --script works", async () => {
+  const first = await importWith(compose, out, { isTerminal: true });
+  expect(first.errors).toContain("run this command again with --script switch.sh");
+  expect(first.errors).not.toContain("(set -e");
+  const again = (files) => importWith(compose, [...out, "--script", "switch.sh"], { files });
+  expect((await again(first.files)).errors).toMatch(
+    /\nunchanged cluster.mvs\ncreated switch.sh\n$/,
+  );
+
+  const own = `${first.files["cluster.mvs"]}// mine\n`;
+  const kept = await again({ ...first.files, "cluster.mvs": own });
+  expect(kept.files["cluster.mvs"]).toBe(own);
+  expect(kept.errors).toContain("warning: cluster.mvs was kept");
+});
+
+test("an import writes nothing if a file is in the way of its script", async () => {
+  const files = { ...compose[0], "switch.sh": "echo mine\n" };
+  const ran = await importWith(compose, [...out, "--script", "switch.sh"], { files });
+  expect([ran.exit, ran.files]).toEqual([1, files]);
+});

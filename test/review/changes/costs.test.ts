@@ -1,0 +1,53 @@
+/** `diff` says what an edit costs: each smaller amount with both figures, and the pods that another chart may replace. */
+import { expect, test } from "vitest";
+import { milvusc } from "../../support/command-line.ts";
+
+async function diff(before, after, target, ...flags) {
+  const files = { "old.mvs": `cluster a ${before}`, "new.mvs": `cluster a ${after}` };
+  return await milvusc(["diff", "old.mvs", "new.mvs", "--target", target, ...flags], { files });
+}
+
+const sized = (settings) => `standalone < milvus 2.6.27; standalone { ${settings} } >`;
+
+test.each(["compose", "k8s", "helm", "operator"])("%s names smaller amounts", async (target) => {
+  const [large, small] = [sized("memory 16Gi; cpu 4"), sized("memory 8Gi; cpu 1500m")];
+  expect((await diff(large, small, target)).output).toContain(
+    "standalone: memory limit from 16Gi to 8Gi, CPU limit from 4 to 1500m  (new.mvs:1:",
+  );
+  expect((await diff(small, large, target)).output).not.toContain(" from ");
+});
+
+test("a smaller request is named beside an unchanged limit", async () => {
+  const { output } = await diff(sized("memory 8Gi..16Gi"), sized("memory 4Gi..16Gi"), "k8s");
+  expect(output).toContain("standalone: memory request from 8Gi to 4Gi  (");
+});
+
+test.each([
+  ["pulsar(3)", /pulsarv3.broker: memory limit from none to \w+, .*heap from 4Gi to \d+Mi/],
+  ["kafka(3)", /kafka: memory limit from none to \w+, heap from 4Gi to \w+/],
+])("the step from the chart's defaults to ours shows the heap of %s", async (queue, line) => {
+  const program = (defaults) =>
+    `distributed < milvus 2.6.27; storage ${queue}; target helm { defaults ${defaults} } >`;
+  expect((await diff(program("chart"), program("milvusc"), "helm")).output).toMatch(line);
+});
+
+test("another chart is never `nothing changes`", async () => {
+  const program = (chart) =>
+    `distributed < milvus 2.5.27; proxy x2; target helm { chart ${chart} } >`;
+  const ran = await diff(program("4.2.57"), program("4.2.58"), "helm", "--fail-on", "restart");
+  expect(ran.exit).toBe(1);
+  expect(ran.output).toMatch(
+    /outage\n {2}mixCoordinator.*chart 4.2.57 becomes 4.2.58 {2}\(new.mvs/,
+  );
+  expect(ran.output).toMatch(/rolling restart\n {2}proxy, /);
+});
+
+test("a message names a field as a program or its section does", async () => {
+  const program = (rest) => `standalone < milvus 2.6.27; attu ${rest} >`;
+  const { output } = await diff(
+    program("{ stop-timeout 20s }"),
+    program("{ stop-timeout 90s }; expose attu 3000"),
+    "k8s",
+  );
+  expect(output).toMatch(/Deployment attu: stop timeout, delay before the stop changed/);
+});

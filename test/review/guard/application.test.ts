@@ -1,0 +1,295 @@
+/** A build beside an application, whose data counts as much as that of Milvus. */
+import { describe, expect, test } from "vitest";
+import { milvuscOn } from "../../support/command-line.ts";
+import { createMemoryHost } from "../../support/memory-host.ts";
+import { built, diffOn, standalone } from "../changes/support.ts";
+
+const application = `services:
+  app: { image: example/app }
+  db: { image: postgres, volumes: ["pg:/var/lib/postgresql"] }
+volumes: { pg: {} }
+`;
+const including = `include: [milvus/compose.yaml]\n${application}`;
+const program = (more = "", settings = 'project "shop"') =>
+  standalone(
+    `${more}; target compose { ${settings}; network default { members standalone } }`.replace(
+      /^; |(?<={ ); /g,
+      "",
+    ),
+  );
+
+/** The application is in shop/. */
+function shop(files) {
+  const host = createMemoryHost({
+    files: Object.fromEntries(Object.entries(files).map(([name, text]) => [`shop/${name}`, text])),
+  });
+  const build = (text, out = "shop", ...more) => {
+    host.writeFile("c.mvs", text);
+    return milvuscOn(host, ["build", "c.mvs", "--target", "compose", "--out", out, ...more]);
+  };
+  return { host, build };
+}
+
+describe("the application has the main file", () => {
+  test.each([
+    ["compose.yaml", "replaced"],
+    ["docker-compose.yml", "hidden"],
+  ])("%s is not %s, even with --force", async (name, fate) => {
+    const { exit, errors, files } = await shop({ [name]: application }).build(
+      standalone(),
+      "shop",
+      "--force",
+    );
+    expect(exit).toBe(1);
+    expect(errors).toContain(`would be ${fate}, and nothing would use the volume shop_pg`);
+    expect(errors).toMatch(
+      /project "shop".*--out shop\/milvus.*include: \[milvus\/compose.yaml\]/s,
+    );
+    expect(errors).not.toMatch(/--force|delete them|allow data/);
+    expect(Object.keys(files).sort()).toEqual(["c.mvs", `shop/${name}`]);
+  });
+
+  test("without volumes, the recipe takes the place of the advice to use --force", async () => {
+    const { exit, errors } = await shop({
+      "compose.yaml": "services: { app: { image: a } }",
+    }).build(standalone());
+    expect(exit).toBe(1);
+    expect(errors).toContain("include: [milvus/compose.yaml]");
+    expect(errors).not.toContain("--force");
+  });
+});
+
+describe("the application is in the override file", () => {
+  const files = { "compose.override.yaml": application };
+
+  test("a first build keeps its project, or stops", async () => {
+    const { build } = shop(files);
+    const { exit, errors } = await build(standalone());
+    expect(exit).toBe(1);
+    expect(errors).toContain("the volume shop_pg becomes the volume a_pg");
+    expect(errors).toContain('project "shop"');
+    expect(await build(program())).toMatchObject({
+      exit: 0,
+      errors: expect.not.stringContaining("warning"),
+    });
+  });
+
+  test.each([
+    ["names the project", { "compose.override.yaml": `name: a\n${application}` }],
+    [
+      "has a volume with a fixed name",
+      { "compose.override.yaml": application.replace("pg: {}", "pg: { name: pg }") },
+    ],
+    ["has a project in .env", { ...files, ".env": "COMPOSE_PROJECT_NAME=store" }],
+  ])("nothing is renamed if it %s", async (_, all) => {
+    expect((await shop(all).build(standalone())).exit).toBe(0);
+  });
+
+  test("another project gets no commands that would leave its volume behind", async () => {
+    const { host, build } = shop(files);
+    await build(program());
+    const { exit, errors } = await build(program("", 'project "store"'));
+    expect(exit).toBe(1);
+    expect(errors).toContain("the volume shop_pg becomes the volume store_pg");
+    expect(errors).not.toContain("(set -e");
+    expect((await diffOn(host, "shop", "c.mvs")).data).toContain("moved-neighbour");
+  });
+
+  test("a move of Milvus' own data has commands", async () => {
+    const { build } = shop(files);
+    await build(program());
+    expect((await build(program("storage etcd(3)"))).errors).toContain("(set -e");
+  });
+
+  test("a subfolder would take its relative folder away", async () => {
+    const { host, build } = shop({
+      "compose.override.yaml": application.replace('"pg:', '"./pg:'),
+    });
+    await build(program());
+    host.writeFile("shop/a/compose.override.yaml", host.files()["shop/compose.override.yaml"]);
+    const { errors } = await build(program() + standalone("expose client 19531", "b"));
+    expect(errors).toContain("the folder ./pg becomes the folder ./a/pg");
+  });
+
+  test("it may supply the server of an external store", async () => {
+    const store = `services:
+  s3: { image: "chrislusf/seaweedfs:4.18", command: server -s3, volumes: [./s3:/data], networks: [backend] }`;
+    const { build } = shop({ "compose.override.yaml": store });
+    for (const more of ["", "; standalone { memory 8Gi }"])
+      expect(
+        await build(
+          program(`external s3 "s3:8333" { bucket vectors; credentials secret s3 }${more}`),
+        ),
+      ).toMatchObject({
+        exit: 0,
+        errors: expect.not.stringContaining("moves data"),
+      });
+  });
+
+  test.each(["chrislusf/seaweedfs:4.18", "dxflrs/garage:v2.2.0"])(
+    "the server of an external store, %s, must share a network with Milvus",
+    async (image) => {
+      const store = `services: { s3: { image: "${image}" } }`;
+      const text = standalone('external s3 "s3:8333" { bucket vectors; credentials secret s3 }');
+      const { exit, errors } = await shop({ "compose.override.yaml": store }).build(text);
+      expect(exit).toBe(0);
+      expect(errors).toContain("Add `backend` to the `networks` of s3.");
+    },
+  );
+
+  test("a new store does not take over a service with its name", async () => {
+    const { build } = shop({ "compose.override.yaml": application.replace("db:", "kafka:") });
+    await build(program());
+    const { errors } = await build(
+      program('storage kafka; allow data-left-behind for kafka "new"'),
+    );
+    expect(errors).toContain("the cluster has a service kafka too");
+  });
+});
+
+describe("the application includes the output", () => {
+  test("the recipe builds without a warning, and diff sees a move from both files", async () => {
+    const { host, build } = shop({ "compose.yaml": including });
+    const data = (place) => program("", `project "shop"; data etcd "${place}"`);
+    expect(await build(data("./one"), "shop/milvus")).toMatchObject({
+      exit: 0,
+      errors: expect.not.stringContaining("warning"),
+    });
+    expect((await build(data("./two"), "shop/milvus")).errors).toMatch(
+      /--out shop\/milvus --script move.sh/,
+    );
+    await build(data("./two"), "next/milvus");
+    host.writeFile("next/compose.yaml", including);
+    const { changes } = await diffOn(host, "shop/compose.yaml", "next/compose.yaml");
+    expect(changes[0].message).toBe("the folder ./milvus/one is no longer used");
+  });
+
+  test("its project counts, whatever the program says", async () => {
+    const { build } = shop({ "compose.yaml": including });
+    expect((await build(standalone(), "shop/milvus")).errors).toMatch(
+      /runs in the project shop.*`project "shop"`/,
+    );
+    const { errors } = await build(standalone("storage etcd(3)"), "shop/milvus");
+    expect(errors).toContain("would work on another one");
+    expect(errors).not.toContain("(set -e");
+    expect((await build(program(), "shop/milvus")).exit).toBe(0);
+  });
+
+  test.each([
+    ["service minio", application.replace("db:", "minio:")],
+    ["volume shop_etcd", application.replaceAll("pg:", "etcd:")],
+  ])("its %s is not taken over, also before the include is written", async (what, text) => {
+    const { build } = shop({ "compose.yaml": text });
+    expect(await build(program(), "shop/milvus")).toMatchObject({
+      exit: 1,
+      errors: expect.stringContaining(`has a ${what} too`),
+    });
+    expect((await build(standalone(), "shop/milvus")).exit).toBe(0);
+  });
+
+  test("its network is not the one of the stores", async () => {
+    const text = including.replace("example/app", "example/app, networks: [backend]");
+    const { errors } = await shop({ "compose.yaml": text }).build(program(), "shop/milvus");
+    expect(errors).toContain(
+      'network "backend" is private to the cluster, but lets app reach etcd',
+    );
+  });
+});
+
+describe.each([
+  ["an override file", "compose.override.yaml", "", "shop"],
+  ["an include", "compose.yaml", "include: [milvus/compose.yaml]\n", "shop/milvus"],
+])("a client in %s", (_, name, start, out) => {
+  const dialling = (host, comment = "") => ({
+    [name]: `${comment}${start}services: { app: { image: app, environment: { MILVUS_URI: "http://${host}:19530" } } }`,
+  });
+  const apart = standalone('target compose { project "shop" }');
+
+  test.each([
+    ["127.0.0.1", program(), /its own container.*Set MILVUS_URI to http:\/\/standalone:19530/s],
+    ["standalone", apart, /shares no network.*`network default { members standalone }`/s],
+    ["localhost", apart, /Connect to standalone:19530, and write `network default/],
+  ])(
+    "gets the right address in place of %s, also if no file changes",
+    async (host, text, warning) => {
+      const { build } = shop(dialling(host));
+      for (const ran of [await build(text, out), await build(text, out)])
+        expect(ran).toMatchObject({ exit: 0, errors: expect.stringMatching(warning) });
+    },
+  );
+
+  test.each([
+    ["a right address", dialling("standalone")],
+    ["an allow comment", dialling("localhost", '# milvusc: allow unreachable-milvus "a tunnel"\n')],
+  ])("gets no warning with %s", async (_, files) => {
+    expect((await shop(files).build(program(), out)).errors).not.toContain("warning");
+  });
+});
+
+describe("a removed cluster", () => {
+  const others = standalone("expose client 19532", "b") + standalone("expose client 19533", "c");
+
+  async function removed(cluster, target = "compose", files = {}) {
+    const { host, build } = await built(cluster + others, target, files);
+    host.writeFile("c.mvs", others);
+    const { differences } = await diffOn(host, "o", "c.mvs");
+    const { errors } = await build();
+    const { removal } = differences.find((one) => one.cluster === "a");
+    expect(errors).toContain(`keep its data:\n\n${removal.stop.join("\n")}\n\nTo DELETE`);
+    return { stop: removal.stop.join("\n"), erase: removal.erase.join("\n") };
+  }
+
+  test("on Compose, only its own volumes and folders are deleted", async () => {
+    const { stop, erase } = await removed(
+      standalone('target compose { data etcd "./my etcd"; data minio external "kept" }'),
+    );
+    expect(stop).toBe("docker compose --project-name a down");
+    expect(erase).toBe(
+      "docker volume rm --force a_standalone a_data-check\nsudo rm -rf 'o/a/my etcd'",
+    );
+  });
+
+  test("an application in its project goes on running", async () => {
+    const { stop, erase } = await removed(standalone(), "compose", {
+      "o/a/compose.override.yaml": `name: a\n${application}`,
+    });
+    expect(stop).toMatch(/for name in [\w -]*standalone/);
+    expect(stop + erase).not.toMatch(/ down|\bdb\b|pg/);
+  });
+
+  test.each([
+    ["k8s", "kubectl --namespace a delete --ignore-not-found statefulset/"],
+    ["helm", "helm uninstall a --namespace a"],
+    ["operator", "kubectl --namespace a delete milvus a"],
+  ])("on %s, the claims are deleted separately", async (target, command) => {
+    const { stop, erase } = await removed(standalone(), target);
+    expect(stop).toContain(command);
+    expect(stop.replaceAll('"pvcDeletion":false', "")).not.toContain("pvc");
+    expect(erase).toMatch(/^claims=.*etcd.*get pvc/s);
+  });
+});
+
+describe("the remedy comes before the way to give up data", () => {
+  test("in a refusal", async () => {
+    const { host, build } = await built(standalone());
+    host.writeFile("c.mvs", standalone("storage etcd(3)"));
+    const { errors } = await build();
+    expect(errors).not.toContain("fix:");
+    expect(errors).toMatch(
+      /follow the steps below.*\(set -e.*\n {2}allow data-left-behind for etcd "REASON"\n$/s,
+    );
+  });
+
+  test("when the objects move to an external store", async () => {
+    const { host, build } = await built(standalone());
+    const external = 'external s3 "store.test:9000" { bucket "shop"; credentials secret "s" }';
+    host.writeFile("c.mvs", standalone(external));
+    const { errors } = await build();
+    expect(errors).toMatch(/Only the objects move.*Copy all of minio/s);
+    expect(errors).not.toMatch(/cannot be copied|Copy the objects first|ACCEPT/);
+    host.writeFile("c.mvs", standalone(`${external}; allow data-left-behind "copied"`));
+    expect((await build()).errors).toMatch(
+      /If you have copied.*rm -f \/data\/is.*To start empty.*\/data-check\/held/s,
+    );
+  });
+});

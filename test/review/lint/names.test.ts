@@ -1,0 +1,35 @@
+/** Findings call a service what the file calls it, also those that come from the decompiled program. */
+import { expect, test } from "vitest";
+import { fileRules } from "../../../src/compiler/rules/file-rules.ts";
+import { rules } from "../../../src/compiler/rules/index.ts";
+import { yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
+import { check, importDeployment } from "../../../src/index.ts";
+import { wrong } from "../../compiler/rules/yaml-cases.ts";
+
+const renamed = (example) => ({
+  name: "compose.yaml",
+  text: yamlOf(example).replace(/(?<=^ {2}|[{,] )standalone:/gm, "vectors:"),
+});
+
+/** `standalone` as a name. The mode follows "a" or `run`, and statements are in backticks. */
+const namesOurs = ({ message }) => /(?<!\ba |\brun |[`"])\bstandalone\b/.test(message);
+
+test("no example of a rule calls the service `vectors` standalone", async () => {
+  const messages = [];
+  for (const { code, yaml } of [...rules, ...fileRules])
+    for (const example of [yaml.examples?.wrong, ...(wrong[code] ?? [])]) {
+      if (typeof example !== "object") continue;
+      const found = await check([renamed(example)], { environment: "production" });
+      messages.push(...found.filter(namesOurs).map(({ message }) => `${code}: ${message}`));
+    }
+  expect(messages).toEqual([]);
+});
+
+test("check and import name the service of an open port", async () => {
+  const source = renamed({ standalone: "ports: [9091:9091]" });
+  const { diagnostics } = await importDeployment([source], { project: "shop" });
+  for (const found of [await check([source]), diagnostics])
+    expect(found.map(({ message }) => message)).toContain(
+      "the metrics port of vectors is open to other hosts",
+    );
+});

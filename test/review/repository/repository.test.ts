@@ -1,0 +1,299 @@
+/** `diff DIR --against REF` in a repository with Compose, Flux, Argo CD and a program. */
+import { cpSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, beforeEach, describe, expect, test } from "vitest";
+import { createRepository } from "../../support/repository.ts";
+
+const { top, git, read, write, edit, move, remove, commit, milvusc } = createRepository();
+cpSync(join(import.meta.dirname, "../../../fixtures/gitops"), top, { recursive: true });
+commit();
+git("tag", "first");
+beforeEach(() => {
+  git("checkout", "--force", "--quiet", "-B", "main", "first");
+  git("clean", "-dffxq");
+});
+afterAll(() => remove("."));
+
+const diff = (path = ".", ...flags: string[]) =>
+  milvusc("diff", path, "--against", "main", "--fail-on", "data", ...flags);
+const [compose, flux, argo, program] = [
+  "shop/compose.yaml",
+  "flux/milvus.yaml",
+  "argo/application.yaml",
+  "search/cluster.mvs",
+];
+const allUnchanged = "0 4 deployments: nothing changes\n";
+
+describe.each([compose, flux, argo, program])("%s", (file) => {
+  test("fails for a renamed bucket, as a folder and as a file", async () => {
+    edit(file, "-vectors", "-other");
+    expect(await diff()).toMatch(
+      /^1 .*data at risk.*-vectors.* becomes .*\n3 other deployments: nothing changes\n$/s,
+    );
+    expect(await diff(file)).toMatch(/^1 .*data at risk.*-vectors.* becomes /s);
+  });
+
+  test("fails if it is deleted", async () => {
+    remove(file);
+    expect(await diff()).toMatch(/^1 .*data at risk.*the deployment is no longer in the files/s);
+  });
+
+  test("passes if it is moved, unless the bucket is renamed too", async () => {
+    const moved = `deploy/prod/renamed.${file.split(".")[1]}`;
+    move(file, moved);
+    expect(await diff()).toBe(allUnchanged);
+    edit(moved, "-vectors", "-other");
+    expect(await diff()).toMatch(/^1 .*-vectors.* becomes /s);
+  });
+});
+
+test("an edit of the applications passes in one line", async () => {
+  for (const file of [compose, flux, "app/settings.yaml"]) edit(file, "1.4.0", "1.5.0");
+  const line = "0 4 deployments: no change to Milvus found; 2 files not followed\n";
+  expect(await diff()).toBe(line);
+  expect(await diff(".", "--format", "markdown")).toBe(line);
+  expect(JSON.parse((await diff(".", "--format", "json")).slice(2)).differences).toHaveLength(4);
+});
+
+test("a move into the named folder, or out of it, is followed", async () => {
+  move(flux, "deploy/milvus.yaml");
+  expect(await diff("flux")).toBe("0 deploy/milvus.yaml (milvus), helm: nothing changes\n");
+  edit("deploy/milvus.yaml", "-vectors", "-other");
+  expect(await diff("deploy")).toMatch(/^1 .*flux-vectors/s);
+});
+
+test("a Compose file that moves leaves its project and its folders behind", async () => {
+  edit(compose, "name: shop\n", "");
+  commit();
+  move(compose, "store/compose.yaml");
+  expect(await diff()).toMatch(/^1 .*project shop becomes store/s);
+});
+
+test("a new compose.yaml is compared with the docker-compose.yml that it hides", async () => {
+  move(compose, "shop/docker-compose.yml");
+  commit();
+  write(compose, read("shop/docker-compose.yml").replace("-vectors", "-other"));
+  expect(await diff()).toMatch(/^1 .*shop-vectors/s);
+});
+
+test("an imported file can be deleted, in the same commit or later", async () => {
+  edit(compose, /^ {2}web:.*\n.*\n.*\n/m.exec(read(compose))[0], "");
+  move(compose, "shop/old.yaml");
+  commit();
+  expect(await milvusc("import", "shop/old.yaml", "--out", "shop/shop.mvs")).toMatch(/^0 /);
+  const text = read("shop/old.yaml");
+  remove("shop/old.yaml");
+  expect(await diff()).toMatch(/^0 shop, compose: outage/);
+  write("shop/old.yaml", text);
+  commit();
+  remove("shop/old.yaml");
+  expect(await diff()).toMatch(/^0 /);
+});
+
+test("a cluster that moves to another program is not said to be removed", async () => {
+  write(
+    program,
+    `${read(program)}cluster second standalone < milvus 2.6.27; expose client 19531 >`,
+  );
+  commit();
+  const [first, second] = read(program).split(/(?=cluster second)/);
+  write(program, first);
+  write("second.mvs", second);
+  expect(await diff()).not.toMatch(/^1 |no longer built|DELETE/);
+});
+
+test("--cluster compares that cluster alone", async () => {
+  write("new.mvs", "cluster fresh standalone < milvus 2.6.27 >");
+  edit(flux, "-vectors", "-other");
+  expect(await diff(".", "--cluster", "fresh")).toBe("0 fresh, compose: new\n");
+  expect(await diff(".", "--cluster", "serch")).toMatch(/^2 .*Did you mean "search"/s);
+});
+
+describe("a release of Flux or Argo CD", () => {
+  test.each([
+    [flux, "name: milvus,", "name: vectors,", "release milvus becomes vectors"],
+    [flux, "  interval:", "  targetNamespace: other\n  interval:", "becomes"],
+    [argo, "namespace: documents", "namespace: other", "namespace documents becomes other"],
+    [argo, "    helm:", "    helm:\n      releaseName: other", "release documents becomes other"],
+    [argo, "kubernetes.default.svc", "other.example.com", "moves from the Kubernetes cluster"],
+    [
+      flux,
+      "  values:",
+      "  valuesFrom: [{ kind: Secret, name: more }]\n  values:",
+      "valuesFrom changed",
+    ],
+  ])("in %s: %s becomes %j", async (file, old, now, message) => {
+    edit(file, old, now);
+    expect(await diff()).toMatch(new RegExp(`^1 .*${message}`, "s"));
+  });
+
+  test("takes its namespace from the kustomization that lists it", async () => {
+    write("flux/kustomization.yaml", "namespace: images\nresources: [./milvus.yaml]\n");
+    expect(await diff()).toBe(allUnchanged);
+    edit("flux/kustomization.yaml", "images", "other");
+    expect(await diff()).toMatch(/^1 .*namespace images becomes other/s);
+  });
+
+  test("with values from a Secret passes unless the edit may decide where data is", async () => {
+    edit(flux, "  values:", "  valuesFrom: [{ kind: Secret, name: more }]\n  values:");
+    commit();
+    edit(flux, "    cluster:", "    log: { level: warn }\n    cluster:");
+    expect(await diff()).toMatch(/^0 .*outage\nwarning: .*not read: valuesFrom/);
+    edit(flux, "    cluster:", "    externalS3: { bucketName: other }\n    cluster:");
+    expect(await diff()).toMatch(/^1 .*externalS3.bucketName changed/s);
+  });
+
+  test("is read together with its files of values", async () => {
+    edit(
+      argo,
+      "      valuesObject:",
+      "      valueFiles: [$values/argo/milvus-values.yaml]\n      valuesObject:",
+    );
+    write("argo/milvus-values.yaml", "etcd: { replicaCount: 1 }\nqueryNode: { replicas: 1 }\n");
+    commit();
+    expect(await diff()).toBe(allUnchanged);
+    edit("argo/milvus-values.yaml", "Count: 1", "Count: 3");
+    for (const path of [".", argo])
+      expect(await diff(path)).toMatch(/^1 .*etcd\(1\).* becomes etcd\(3\)/s);
+  });
+
+  test("says that it does not compare the templates of another chart", async () => {
+    edit(flux, "5.0.19", "5.0.25");
+    expect(await diff()).toMatch(
+      /^0 .*\nwarning: chart 5.0.19 becomes 5.0.25: its templates are not compared/,
+    );
+    edit(flux, "    image: { all: { tag: v2.6.27 } }\n", "");
+    commit();
+    edit(flux, "5.0.25", "5.0.26");
+    expect(await diff()).toMatch(/^1 .*chart 5.0.25 becomes 5.0.26, whose Milvus is not known/s);
+  });
+
+  test("is compared with its overlay", async () => {
+    const patch =
+      "apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata: { name: milvus }\n";
+    write("prod/patch.yaml", `${patch}spec:\n  values:\n    minio: { bucketName: one }\n`);
+    commit();
+    edit("prod/patch.yaml", "one", "two");
+    expect(await diff()).toMatch(/^1 prod\/patch.yaml/);
+  });
+
+  test("is told from another in the same file, in any order", async () => {
+    const other = read(argo).replaceAll("documents", "mail").replace("argo-", "mail-");
+    const own = read(argo);
+    write(argo, `${own}---\n${other}`);
+    commit();
+    write(argo, `${other}---\n${own}`);
+    for (const path of [".", argo]) expect(await diff(path)).toMatch(/^0 /);
+    write(argo, other);
+    for (const path of [".", argo])
+      expect(await diff(path)).toMatch(
+        /^1 .*\(documents\), helm: data at risk.*no longer in the files/s,
+      );
+  });
+});
+
+describe.each([
+  [
+    "a template",
+    "t/compose.yaml",
+    "services:\n  m:\n    image: milvusdb/milvus:{{ tag }}\n    x: {{ one }}\n",
+  ],
+  [
+    "another chart",
+    "t/values.yaml",
+    "milvus:\n  image: { repository: bitnami/milvus, tag: one }\n",
+  ],
+  [
+    "a missing base",
+    "t/compose.yaml",
+    "services:\n  m:\n    extends: { file: milvus.yml, service: one }\n",
+  ],
+])("a deployment that cannot be read: %s", (_, file, text) => {
+  test("passes only while it is unchanged", async () => {
+    write(file, text);
+    expect(await diff()).toMatch(/^0 .*: new\n/);
+    commit();
+    expect(await diff()).toBe(`0 5 deployments: nothing changes; not fully read: ${file}\n`);
+    expect(await diff(file)).toMatch(/^0 .*its files are unchanged\nwarning: .*cannot be read/);
+    edit(file, "one", "two");
+    expect(await diff(".", "--format", "json")).toMatch(/^1 .*"unknown-data"/s);
+    expect(await diff(file)).toMatch(/^1 /);
+    const [comment] = /# milvusc: allow[^`]+/.exec(await diff());
+    write(file, `${comment}\n${read(file)}`);
+    expect(await diff()).toMatch(/^0 .*Allowed: REASON/s);
+  });
+});
+
+test("a program with errors passes only while it is unchanged, and can be repaired", async () => {
+  const good = read(program);
+  write(program, "cluster search standalone < milvus");
+  expect(await diff()).toMatch(/^1 error/);
+  commit();
+  expect(await diff()).toBe(`0 4 deployments: nothing changes; not fully read: ${program}\n`);
+  write(program, good.replace("-vectors", "-other"));
+  expect(await diff()).toMatch(/^1 .*compared with commit.*search-vectors/s);
+});
+
+test("a tracked file counts in a folder that Git ignores, and an untracked one does not", async () => {
+  write(".gitignore", "shop/\n");
+  write("shop/copy.yaml", read(compose).replace("command: [milvus", "commnd: [milvus"));
+  expect(await milvusc("check", "--all", ".")).toMatch(/^0 /);
+  edit(compose, "command: [milvus", "commnd: [milvus");
+  expect(await milvusc("check", "--all", ".")).toMatch(/^1 .*shop\/compose.yaml/s);
+  edit(compose, "-vectors", "-other");
+  expect(await diff()).toMatch(/^1 .*shop-vectors/s);
+});
+
+test("CI is told about the deployments that check skips beside a program", async () => {
+  for (const format of ["pretty", "github"])
+    expect(await milvusc("check", ".", "--format", format)).toMatch(
+      /add --all to check 3 YAML deployments too\n$/,
+    );
+});
+
+describe("the project file", () => {
+  test("excludes a deployment only from the next change on", async () => {
+    write(".milvusc.yaml", "exclude: [flux/]\n");
+    expect(await diff()).toMatch(
+      /^0 4 deployments: nothing changes\nwarning: .* now excludes flux\//,
+    );
+    edit(flux, "-vectors", "-other");
+    expect(await diff()).toMatch(/^1 .*now excludes flux\/.*flux-vectors/s);
+  });
+
+  test.each([flux, program])("accepts the deletion of %s, as the help says", async (file) => {
+    remove(file);
+    write(
+      ".milvusc.yaml",
+      `allow:\n  - { code: data-left-behind, paths: [${file}], reason: retired }\n`,
+    );
+    expect(await diff()).toMatch(/^0 .*Allowed: retired/s);
+    expect(await milvusc("check", "--all", ".")).not.toContain("unused-allow");
+  });
+
+  test("does not accept a second change with the same entry", async () => {
+    write(
+      ".milvusc.yaml",
+      "allow:\n  - { code: data-left-behind, paths: [flux/], reason: copied }\n",
+    );
+    edit(flux, "-vectors", "-other");
+    for (const path of [".", flux]) expect(await diff(path)).toMatch(/^0 .*Allowed: copied/s);
+    commit();
+    edit(flux, "-other", "-third");
+    for (const path of [".", flux]) expect(await diff(path)).toMatch(/^1 /);
+  });
+
+  test("names the chart of each side", async () => {
+    write("h/values.yaml", "queryNode: { replicas: 2 }\n");
+    write(".milvusc.yaml", "chart: 5.0.19\n");
+    commit();
+    write(".milvusc.yaml", "chart: 4.2.58\n");
+    for (const path of [".", "h/values.yaml"])
+      expect(await diff(path)).toMatch(/^1 h\/values.yaml.*Milvus 2\.6\.\d+ becomes 2\.5/s);
+  });
+
+  test("stops the comparison if it has a mistake", async () => {
+    write(".milvusc.yaml", "exlude: [flux/]\n");
+    for (const path of [".", flux]) expect(await diff(path)).toMatch(/^1 .*invalid-project-file/);
+  });
+});

@@ -1,0 +1,130 @@
+/** Small repositories in memory, and what `diff` says about an edit of them. */
+import { expect, test } from "vitest";
+import { milvuscOn } from "../../support/command-line.ts";
+import { createMemoryHost } from "../../support/memory-host.ts";
+
+export type Files = Record<string, string>;
+/** For each path: `[from, to]` replaces a text, a string is the whole new text, and `null` deletes the file. */
+export type Edits = Record<string, [string, string] | string | null>;
+
+export function applied(files: Files, edits: Edits): Files {
+  const result = { ...files };
+  for (const [path, edit] of Object.entries(edits)) {
+    if (edit === null) delete result[path];
+    else if (typeof edit === "string") result[path] = edit;
+    else {
+      expect(files[path]).toContain(edit[0]);
+      result[path] = files[path].replace(edit[0], () => edit[1]);
+    }
+  }
+  return result;
+}
+
+export async function diffOf(files: Files, edits: Edits) {
+  const below = (folder: string, all: Files) =>
+    Object.entries(all).map(([path, text]) => [`${folder}/${path}`, text]);
+  const host = createMemoryHost({
+    files: Object.fromEntries([...below("old", files), ...below("new", applied(files, edits))]),
+  });
+  const words = ["diff", "old", "new", "--fail-on", "data"];
+  const { exit, output, errors } = await milvuscOn(host, words);
+  const json = (await milvuscOn(host, [...words, "--format", "json"])).output;
+  const report = json === "" ? { differences: [] } : JSON.parse(json);
+  const changes = report.differences.flatMap((one) => one.changes);
+  const classes = Object.fromEntries(
+    (report.files ?? []).map((file) => [file.path.slice(4), file.class]),
+  );
+  return { exit, text: output + errors, json, changes, classes };
+}
+
+/**
+ * `silent`: one line says that nothing changes. `counted`: one line counts files that were not followed.
+ * `named`: it passes, and names an edited file. `passes`: it may say more.
+ * Anything else is a key that is not understood, or the code of another finding.
+ */
+export type Case = [title: string, edits: Edits, result: string];
+
+export function expectCases(files: Files, cases: Case[]) {
+  test.each(cases)("%s", async (_, edits, result) => {
+    const { exit, text, changes, classes } = await diffOf(files, edits);
+    const isOk = ["silent", "counted", "named", "passes"].includes(result);
+    expect(exit, text).toBe(isOk ? 0 : 1);
+    if (result === "silent")
+      expect(text.replace(/^warning: the same before and after.*\n/m, "")).toMatch(
+        /^.*nothing changes.*\n$/,
+      );
+    if (result === "counted")
+      expect(text.replace(/^warning: the same before and after.*\n/m, "")).toMatch(
+        /^.*no change to Milvus found; \d+ files? not followed.*\n$/,
+      );
+    if (result === "named") {
+      expect(text).toMatch(/changed, but not compared: /);
+      expect(text).not.toContain("nothing changes");
+      expect(Object.values(classes)).toContain("perhaps-input");
+    }
+    if (isOk) return;
+    const found = changes
+      .filter(({ rank }) => rank === "data")
+      .map(({ code, object }) => (code === "unexplained-change" ? object : code));
+    expect(found, text).toContain(result);
+  });
+}
+
+export const resource = `apiVersion: milvus.io/v1beta1
+kind: Milvus
+metadata: {name: shop}
+spec:
+  mode: standalone
+  components: {image: "milvusdb/milvus:v2.6.27"}
+  config: {minio: {bucketName: photos}}
+`;
+
+export const values = `image: {all: {tag: v2.6.27}}
+cluster: {enabled: false}
+pulsarv3: {enabled: false}
+etcd: {replicaCount: 1}
+minio: {mode: standalone}
+`;
+
+export const application = `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: app, labels: {tier: web}}
+spec:
+  template:
+    spec:
+      containers: [{name: app, image: "shop/app:1.4", env: [{name: MILVUS_URI, value: "http://milvus:19530"}]}]
+`;
+
+export function release(more = "", own = values) {
+  return `apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: {name: milvus, namespace: search}
+spec:
+  interval: 10m
+  chart:
+    spec: {chart: milvus, version: 5.0.19, sourceRef: {kind: HelmRepository, name: zilliztech}}
+${more}  values:
+${own.replace(/^(?=.)/gm, "    ")}`;
+}
+
+export const compose = `name: shop
+services:
+  etcd:
+    image: coreos/etcd:v3.5.18
+    command: etcd --data-dir /etcd
+    volumes: ["./etcd:/etcd"]
+  minio:
+    image: minio/minio:RELEASE.2024-12-18T13-15-44Z
+    command: minio server /data
+    environment: {MINIO_ROOT_PASSWORD: first}
+    volumes: ["./minio:/data"]
+  milvus:
+    image: milvusdb/milvus:v2.6.27
+    command: [milvus, run, standalone]
+    environment: {ETCD_ENDPOINTS: "etcd:2379", MINIO_ADDRESS: "minio:9000"}
+    volumes: ["./milvus:/var/lib/milvus"]
+    mem_limit: 8g
+  app:
+    image: shop/app:1.4
+    depends_on: [milvus]
+`;
