@@ -38,6 +38,7 @@ import type { Document } from "./compiler/syntax/ast.ts";
 import { parse as parseSource } from "./compiler/syntax/parse.ts";
 import { print } from "./compiler/syntax/print.ts";
 import type { Diagnosis } from "./operate/doctor/diagnosis.ts";
+import { comparisonCodes } from "./review/changes/diagnostics.ts";
 import type { TargetEntry } from "./review/changes/platform.ts";
 import type {
   Diffed,
@@ -361,7 +362,14 @@ async function loadCheck(all: readonly Target[], plan: Plan, clusters?: readonly
       .map(({ name }) => name);
 
   return (resolution: Resolution): Checked =>
-    checkAll(resolution, { rules, targets, namedTargets, checkAs: plan.environment, checkMerged });
+    checkAll(resolution, {
+      rules,
+      targets,
+      namedTargets,
+      checkAs: plan.environment,
+      checkMerged,
+      comparisonCodes,
+    });
 }
 
 /** Whether the deployment should be checked against this target. */

@@ -16,7 +16,6 @@ import { withoutCovered, withoutGuesses } from "../base/diagnostics/guesses.ts";
 import { mergeSimilar } from "../base/diagnostics/merge.ts";
 import { groupBy } from "../base/text/lists.ts";
 import type { FileKeysReader, Load, SourceFile } from "../base/text/source.ts";
-import { changeCodes, unexplainedCode } from "../review/changes/diagnostics.ts";
 import { type FileCache, load } from "./bind/load.ts";
 import { type BodyCache, type BoundCluster, bindProgram } from "./bind/program.ts";
 import { adaptedToIr } from "./compat/diagnostics.ts";
@@ -118,6 +117,8 @@ export interface CheckPlan {
   readonly checkAs?: Deployment["environment"] | undefined;
   /** Only needed for programs with own values. */
   readonly checkMerged?: CheckMerged | undefined;
+  /** The codes that only a comparison with earlier files reports. An `allow` for them does not count as unused. */
+  readonly comparisonCodes?: readonly string[];
 }
 
 export interface Checked {
@@ -147,8 +148,8 @@ export function check({ resolved, diagnostics }: Resolution, plan: CheckPlan): C
     return named.length > 0 ? named : targetsWithBlocks(deployment);
   };
   const otherCodes = [
-    ...Object.keys({ ...changeCodes, ...passwordFileCodes }),
-    unexplainedCode,
+    ...Object.keys(passwordFileCodes),
+    ...(plan.comparisonCodes ?? []),
     "ambiguous-host",
   ];
   const checked = runRules(resolved, diagnostics, {

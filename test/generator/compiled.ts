@@ -9,6 +9,7 @@ import type { Deployment } from "../../src/compiler/model/schema.ts";
 import { readYamlKeys } from "../../src/compiler/read/config-keys.ts";
 import { readOwnValues } from "../../src/compiler/read/own-values.ts";
 import { rules } from "../../src/compiler/rules/index.ts";
+import { comparisonCodes } from "../../src/review/changes/diagnostics.ts";
 import { knownCodes } from "../../src/review/codes.ts";
 import { targets } from "../../targets/all.ts";
 import { type Cluster, printProgram } from "./tree.ts";
@@ -44,6 +45,7 @@ export function compileWith(files: Readonly<Record<string, string>>, text: strin
     readValues: readOwnValues,
   });
   return check(resolution, {
+    comparisonCodes,
     rules,
     targets: ({ targets: blocks }) =>
       targets.filter(({ name }) => checked.includes(name) && Object.hasOwn(blocks, name)),

@@ -6,6 +6,7 @@ import { type Checked, check, type Resolution, resolve } from "../../src/compile
 import { readOwnValues } from "../../src/compiler/read/own-values.ts";
 import { rules } from "../../src/compiler/rules/index.ts";
 import type { Environment, Rule } from "../../src/compiler/rules/rule.ts";
+import { comparisonCodes } from "../../src/review/changes/diagnostics.ts";
 import { knownCodes } from "../../src/review/codes.ts";
 
 export interface CompileOptions {
@@ -43,6 +44,7 @@ export function checkResolution(
   { checkAs, rules: chosen = rules }: CompileOptions = {},
 ): Checked {
   return check(resolution, {
+    comparisonCodes,
     rules: chosen,
     targets: () => [],
     ...(checkAs === undefined ? {} : { checkAs }),

@@ -11,6 +11,7 @@ import { readYamlKeys } from "../../src/compiler/read/config-keys.ts";
 import { readOwnValues } from "../../src/compiler/read/own-values.ts";
 import { rules } from "../../src/compiler/rules/index.ts";
 import type { Environment, Rule } from "../../src/compiler/rules/rule.ts";
+import { comparisonCodes } from "../../src/review/changes/diagnostics.ts";
 import { knownCodes } from "../../src/review/codes.ts";
 import { loadMergedCheck } from "../../src/review/on-demand.ts";
 import { targets } from "../../targets/all.ts";
@@ -57,6 +58,7 @@ export function checkFixture(
   checkAs?: Environment,
 ): Checked {
   return check(resolution, {
+    comparisonCodes,
     rules: rules,
     checkMerged,
     ...(checkAs === undefined ? {} : { checkAs }),
@@ -69,7 +71,7 @@ export function checkForAllTargets(
   resolution: Resolution,
   chosen: readonly Rule[] = rules,
 ): Checked {
-  return check(resolution, { rules: chosen, targets: () => targets, checkMerged });
+  return check(resolution, { comparisonCodes, rules: chosen, targets: () => targets, checkMerged });
 }
 
 /** The files of a cluster for one target. Empty if the target does not support the cluster. */

@@ -100,3 +100,5 @@ export const changeCodes = defineCodes({
     },
   },
 });
+
+export const comparisonCodes: readonly string[] = [...Object.keys(changeCodes), unexplainedCode];

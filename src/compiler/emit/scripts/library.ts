@@ -4,20 +4,21 @@
  */
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
-import type { Commands } from "../../../review/changes/shell.ts";
+
+type Lines = readonly string[];
 
 /** Each list has the parts of one section. A part is mostly the lines of a `.sh` file. */
 export interface Library {
   readonly name: string;
   /** The scripts that have it, as the end of a sentence. */
   readonly scope: string;
-  readonly globals: readonly Commands[];
-  readonly deletions: readonly Commands[];
-  readonly functions: readonly Commands[];
+  readonly globals: readonly Lines[];
+  readonly deletions: readonly Lines[];
+  readonly functions: readonly Lines[];
 }
 
 /** The lines of a `.sh` file without its first one, which is for ShellCheck. */
-export function linesOf(source: string): Commands {
+export function linesOf(source: string): Lines {
   return source.trimEnd().split(/\r?\n/).slice(1);
 }
 
@@ -45,7 +46,7 @@ function withChecksum(library: Library): string {
   ].join("\n");
 }
 
-const globalsHeading: Commands = [
+const globalsHeading: Lines = [
   "# ---- The global variables",
   "#",
   "# Functions share only these. Other variables are temporary or, if in capitals, come from the environment.",
