@@ -2,7 +2,7 @@
  * The public API: `import { check } from "milvusc"`. Its functions access no files and no network, so they also work in
  * editors and web pages. The command line uses them too.
  */
-import packageJson from "../package.json" with { type: "json" };
+
 import { targetEntries } from "../targets/index.ts";
 import {
   type Diagnostic,
@@ -17,29 +17,17 @@ import { type Fixed, fixAttempts } from "./base/diagnostics/fix.ts";
 import { mergeSimilar } from "./base/diagnostics/merge.ts";
 import type { PrettyStyle } from "./base/diagnostics/render/style.ts";
 import type { Load, LoadProblem, SourceFile, Span } from "./base/text/source.ts";
+import { toolVersion } from "./base/version.ts";
 import { loaderOf } from "./compiler/bind/loader.ts";
 import { isIr } from "./compiler/compat/diagnostics.ts";
-import {
-  bind,
-  type Checked,
-  check as checkAll,
-  deployAll,
-  type Resolution,
-  resolve,
-} from "./compiler/compile.ts";
+import type { Resolution } from "./compiler/compile.ts";
 import type { OutputFile } from "./compiler/emit/artifact.ts";
 import type { Output } from "./compiler/emit/produce.ts";
-import type { Target, TargetSummary } from "./compiler/emit/target.ts";
 import type { Resolved } from "./compiler/model/origins.ts";
-import type { Deployment } from "./compiler/model/schema.ts";
-import { outOf } from "./compiler/model/target-settings.ts";
-import { rules } from "./compiler/rules/index.ts";
 import type { Document } from "./compiler/syntax/ast.ts";
 import { parse as parseSource } from "./compiler/syntax/parse.ts";
 import { print } from "./compiler/syntax/print.ts";
 import type { Diagnosis } from "./operate/doctor/diagnosis.ts";
-import { comparisonCodes } from "./review/changes/diagnostics.ts";
-import type { TargetEntry } from "./review/changes/platform.ts";
 import type {
   Diffed,
   DiffOptions,
@@ -49,8 +37,9 @@ import type {
 } from "./review/changes/reported.ts";
 import type { Imported, ServiceOptions } from "./review/import/imported.ts";
 import { isYaml } from "./review/lint/diagnostics.ts";
-import { allParts, loadCodes, loadMergedCheck, partsFor } from "./review/on-demand.ts";
+import { loadCodes } from "./review/on-demand.ts";
 import { phaseOf } from "./review/program-codes.ts";
+import { compile, createCompiler, loadTargets, requireTargets } from "./review/programs.ts";
 
 export type {
   Diagnosis,
@@ -75,7 +64,10 @@ export type {
   Span,
 };
 
-export const version: string = packageJson.version;
+/** @internal */
+export { compile, createCompiler, loadTargets };
+
+export const version: string = toolVersion;
 
 export interface CheckOptions {
   /** The files that programs can import: a map from path to content, or a function that loads a file. */
@@ -216,23 +208,6 @@ export async function fix(
   };
 }
 
-/**
- * Preloads all targets and the YAML reader, and returns a synchronous compile function for repeated use.
- * @internal
- */
-export async function createCompiler(options: Plan) {
-  requireTargets(options.targets ?? []);
-  const parts = await allParts();
-  const plan = { ...options, withBlocks: true };
-  const checkFor = await loadCheck(await loadTargets(targetEntries), plan);
-
-  // `sources` and `imports` take precedence over `files`, because a fix may have changed them.
-  return (sources: readonly SourceFile[], imports: readonly SourceFile[] = []): Checked => {
-    const load = loaderOf([...sources, ...imports], plan.files);
-    return checkFor(withIrs(resolve(sources, { ...plan, ...parts, load }), plan));
-  };
-}
-
 /** Checks programs for the given targets, and generates the files of their clusters. */
 export async function build(sources: readonly SourceFile[], options: BuildOptions): Promise<Built> {
   const { resolved, diagnostics } = await compile(sources, options);
@@ -321,80 +296,4 @@ export async function render(
       return renderSarif(diagnostics, (await import("./review/codes.ts")).allCodes(), version);
     }
   }
-}
-
-interface Plan extends CheckOptions {
-  /** In addition to `targets`, checks every target for which the program has a `target` block. */
-  readonly withBlocks?: boolean;
-  /** The same for the blocks that have `out`. */
-  readonly withOuts?: boolean;
-  /** @internal */
-  readonly irs?: readonly Resolution[];
-  readonly withoutRegistry?: boolean | undefined;
-}
-
-/**
- * Resolves and checks programs. Targets and the YAML reader are loaded on demand to keep startup fast.
- * @internal
- */
-export async function compile(sources: readonly SourceFile[], plan: Plan): Promise<Checked> {
-  requireTargets(plan.targets ?? []);
-  const load = loaderOf(sources, plan.files);
-  const programs = bind(sources, { ...plan, load });
-  const parts = await partsFor(programs);
-  const resolution = withIrs(deployAll(programs, { ...plan, ...parts, load }), plan);
-
-  const { resolved } = resolution;
-  plan.onResolved?.(resolved);
-  const needed = targetEntries.filter((entry) =>
-    resolved.some(({ deployment }) => isFor(entry, deployment, plan)),
-  );
-  const checkFor = await loadCheck(await loadTargets(needed), plan, resolved);
-  return checkFor(resolution);
-}
-
-async function loadCheck(all: readonly Target[], plan: Plan, clusters?: readonly Resolved[]) {
-  const checkMerged = all.length > 0 ? await loadMergedCheck(plan, clusters) : undefined;
-  const targets = (one: Deployment) => all.filter((target) => isFor(target, one, plan));
-  const namedTargets = (deployment: Deployment): readonly string[] =>
-    all
-      .filter((target) => isFor(target, deployment, { ...plan, withBlocks: false }))
-      .map(({ name }) => name);
-
-  return (resolution: Resolution): Checked =>
-    checkAll(resolution, {
-      rules,
-      targets,
-      namedTargets,
-      checkAs: plan.environment,
-      checkMerged,
-      comparisonCodes,
-    });
-}
-
-/** Whether the deployment should be checked against this target. */
-function isFor({ name }: TargetSummary, deployment: Deployment, plan: Plan): boolean {
-  const { targets = [], cluster = deployment.name, withBlocks, withOuts } = plan;
-  if (cluster !== deployment.name) return false;
-  if (targets.includes(name)) return true;
-  if (withOuts) return outOf(deployment, name) !== undefined;
-  return withBlocks === true && Object.hasOwn(deployment.targets, name);
-}
-
-/** @internal */
-export function loadTargets(entries: readonly TargetEntry[]): Promise<Target[]> {
-  return Promise.all(entries.map((entry) => entry.load()));
-}
-
-function withIrs(resolution: Resolution, { irs = [] }: Plan): Resolution {
-  const all = [resolution, ...irs];
-  return {
-    resolved: all.flatMap((one) => one.resolved),
-    diagnostics: all.flatMap((one) => one.diagnostics),
-  };
-}
-
-function requireTargets(names: readonly string[]): void {
-  const unknown = names.find((name) => !targetEntries.some((entry) => entry.name === name));
-  if (unknown !== undefined) throw new RangeError(`unknown target "${unknown}"`);
 }

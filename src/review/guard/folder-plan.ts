@@ -5,10 +5,10 @@
 import { targetEntries } from "../../../targets/index.ts";
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { type Host, UsageError } from "../../base/host/host.ts";
+import { toolVersion } from "../../base/version.ts";
 import { produceAll } from "../../compiler/emit/produce.ts";
 import { readStamp } from "../../compiler/emit/stamp.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
-import { version } from "../../index.ts";
 import { sourceFrom } from "../repository/files/folders.ts";
 import { contentOf } from "../repository/files/sources.ts";
 import { compareFolder, type FolderComparison } from "./compare.ts";
@@ -101,9 +101,7 @@ async function emit(host: Host, build: FolderBuild): Promise<BuildOutput> {
   );
   const sourceOf = (cluster: Resolved): string => sourceFrom(host, folder, cluster);
   return {
-    files: produceAll(clusters, emitters, { toolVersion: version, sourceOf }).flatMap(
-      ({ files }) => files,
-    ),
+    files: produceAll(clusters, emitters, { toolVersion, sourceOf }).flatMap(({ files }) => files),
     sources: clusters.map(sourceOf),
     targets: targets.map(({ name }) => name),
     names: declared,

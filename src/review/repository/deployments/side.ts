@@ -4,10 +4,10 @@ import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
 import type { Files } from "../../../base/host/host.ts";
 import type { Load, SourceFile } from "../../../base/text/source.ts";
 import type { Resolved } from "../../../compiler/model/origins.ts";
-import { build } from "../../../index.ts";
 import type { YamlFolder } from "../../changes/files/snapshot.ts";
 import { isYaml } from "../../lint/diagnostics.ts";
 import { phaseOf } from "../../program-codes.ts";
+import { compile } from "../../programs.ts";
 import { folderWith, readFolder } from "../files/folders.ts";
 import { refuseEmptyPipes } from "../files/pipes.ts";
 import { Sources } from "../files/sources.ts";
@@ -74,7 +74,7 @@ export async function compiled(
     if ("name" in file) texts.push(file.text);
     return file;
   };
-  const { resolved, diagnostics } = await build(files, { files: load, targets: [] });
+  const { resolved, diagnostics } = await compile(files, { files: load });
   // The old side is already deployed even if it breaks a rule, so only errors of syntax and meaning count there.
   const isFromRule = ({ code }: Diagnostic) => phaseOf(code) >= 2;
   const errors = [...sources.diagnostics, ...diagnostics].filter(

@@ -3,8 +3,8 @@ import { targetEntries } from "../../../../targets/index.ts";
 import type { Commit, Files } from "../../../base/host/host.ts";
 import { pathWord, shellWord } from "../../../base/text/shell.ts";
 import type { Resolved } from "../../../compiler/model/origins.ts";
-import { build } from "../../../index.ts";
 import type { Snapshot } from "../../changes/files/snapshot.ts";
+import { compile } from "../../programs.ts";
 import { isYamlName } from "../files/folders.ts";
 import { contentOf, Sources } from "../files/sources.ts";
 
@@ -57,7 +57,7 @@ export async function movedClusters(
   const clustersIn = async (host: Files, path: string) => {
     if (host.kindFollowingLinks(path) !== "file") return [];
     const sources = new Sources(host, root);
-    return (await build(sources.open([path]), { files: sources.load, targets: [] })).resolved;
+    return (await compile(sources.open([path]), { files: sources.load })).resolved;
   };
   const moved: Resolved[] = [];
   for (const path of git.changedPaths().filter((one) => one.endsWith(".mvs"))) {

@@ -1,0 +1,4 @@
+/** The release of milvusc. */
+import packageJson from "../../package.json" with { type: "json" };
+
+export const toolVersion: string = packageJson.version;
