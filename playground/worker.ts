@@ -9,7 +9,7 @@ import { highlights } from "../src/editor/highlight.ts";
 import type { Facts } from "../src/editor/pasted.ts";
 import { clusterSummaries, filesFor, pictureFor, statementOf } from "../src/editor/preview.ts";
 import { type Analysis, Program } from "../src/editor/program.ts";
-import { targetEntries } from "../targets/index.ts";
+import { targetEntries } from "../src/review/targets.ts";
 
 const noFile = { problem: "missing", text: "the playground has only one file" } as const;
 

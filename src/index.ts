@@ -3,7 +3,6 @@
  * editors and web pages. The command line uses them too.
  */
 
-import { targetEntries } from "../targets/index.ts";
 import {
   type Diagnostic,
   type Edit,
@@ -28,6 +27,7 @@ import type { Document } from "./compiler/syntax/ast.ts";
 import { parse as parseSource } from "./compiler/syntax/parse.ts";
 import { print } from "./compiler/syntax/print.ts";
 import type { Diagnosis } from "./operate/doctor/diagnosis.ts";
+import { loadPlatform } from "./operate/platforms/index.ts";
 import type {
   Diffed,
   DiffOptions,
@@ -40,6 +40,7 @@ import { isYaml } from "./review/lint/diagnostics.ts";
 import { loadCodes } from "./review/on-demand.ts";
 import { phaseOf } from "./review/program-codes.ts";
 import { compile, createCompiler, loadTargets, requireTargets } from "./review/programs.ts";
+import { targetEntries } from "./review/targets.ts";
 
 export type {
   Diagnosis,
@@ -250,6 +251,7 @@ export async function diff(
     input(after, loaderOf(after, files), Infinity),
     options,
     targetEntries,
+    loadPlatform,
   );
 }
 
@@ -275,7 +277,13 @@ export async function importDeployment(
   const { importFiles } = await import("./review/import/import.ts");
   const given = { load: loaderOf(sources, files), milvus, chart, place, external, scripts };
   const check = () => checkYaml(sources, { ...options, merge: true });
-  return await importFiles(sources, { entries: targetEntries, toolVersion: version, given, check });
+  return await importFiles(sources, {
+    entries: targetEntries,
+    loadPlatform,
+    toolVersion: version,
+    given,
+    check,
+  });
 }
 
 /** Formats diagnostics as terminal text, JSON, SARIF or GitHub annotations. */

@@ -4,7 +4,7 @@ import { join, posix, relative, sep } from "node:path";
 import { expect, test } from "vitest";
 import { roles } from "../src/compiler/catalog/milvus/roles.ts";
 import { products } from "../src/compiler/catalog/products.ts";
-import { targetEntries } from "../targets/index.ts";
+import { targetEntries } from "../src/review/targets.ts";
 
 const root = join(import.meta.dirname, "..");
 
@@ -17,9 +17,6 @@ const base = ["src/base/text", "src/base/diagnostics", "src/compiler/model"];
 const podFields = "grammar/pod-fields.ts";
 const reading = [...base, "src/compiler/catalog", "src/compiler/read"];
 const finding = [...reading, "src/compiler/read/find"];
-
-/** The parts of a target that know about components. Its emitter does not. */
-const targetPart = /^targets\/[^/]+\/(read|platform|import)\b/;
 
 /** What each module may import. A module is a folder or a file. */
 const modules: Readonly<Record<string, Allowed>> = {
@@ -99,6 +96,8 @@ const modules: Readonly<Record<string, Allowed>> = {
       "src/compiler/emit",
       "src/review/changes",
       podFields,
+      "src/compiler/emit/scripts",
+      "src/operate/platforms/index.ts",
     ],
     packages: ["@noble/hashes/sha2.js", "@noble/hashes/utils.js"],
   },
@@ -142,12 +141,12 @@ const modules: Readonly<Record<string, Allowed>> = {
       "src/compiler/emit",
       "src/compiler/catalog/charts",
       "src/compiler/catalog/outbound.ts",
-      "src/operate/scripts",
       podFields,
+      "src/compiler/emit/scripts",
     ],
   },
-  "targets/*/read": { modules: [...finding, "src/compiler/catalog/charts"] },
-  "targets/*/platform": {
+  "src/review/readers": { modules: [...finding, "src/compiler/catalog/charts"] },
+  "src/operate/platforms": {
     modules: [
       ...reading,
       "src/compiler/syntax",
@@ -157,19 +156,26 @@ const modules: Readonly<Record<string, Allowed>> = {
       "targets",
     ],
   },
-  "targets/*/import": {
+  "src/review/importers": {
     modules: [
       ...reading,
       "src/compiler/catalog/charts",
       "src/compiler/emit",
       "src/review/changes",
       "src/review/import",
-      "src/operate/scripts",
       "targets",
-      "targets/*/read",
+      "src/review/readers",
     ],
   },
   "targets/index.ts": { modules: ["*"] },
+  "src/review/targets.ts": { modules: ["*"] },
+  "src/review/programs.ts": { modules: ["*"] },
+  "src/operate/platforms/index.ts": { modules: ["*"] },
+  "src/base/version.ts": { modules: ["package.json"] },
+  "src/compiler/emit/scripts": {
+    modules: [...base, "src/compiler/catalog", "src/compiler/emit"],
+    packages: ["@noble/hashes/sha2.js", "@noble/hashes/utils.js"],
+  },
   "targets/all.ts": { modules: ["*"] },
   "src/editor": {
     modules: [
@@ -182,7 +188,7 @@ const modules: Readonly<Record<string, Allowed>> = {
       "src/compiler/graph",
       "src/compiler/read",
       "src/review/import",
-      "targets/index.ts",
+      "src/review/targets.ts",
       "src/review/codes.ts",
       "src/index.ts",
       "grammar",
@@ -195,7 +201,7 @@ const modules: Readonly<Record<string, Allowed>> = {
       "src/base/diagnostics",
       "src/editor",
       "src/index.ts",
-      "targets/index.ts",
+      "src/review/targets.ts",
     ],
     packages: [
       "@codemirror/autocomplete",
@@ -223,9 +229,9 @@ const modules: Readonly<Record<string, Allowed>> = {
       "src/compiler/emit",
       "src/review/changes",
       "src/review/lint",
-      "targets/index.ts",
-      "targets/*/read",
-      "targets/*/platform",
+      "src/review/targets.ts",
+      "src/review/readers",
+      "src/operate/platforms",
     ],
     packages: ["zod/mini"],
   },
@@ -243,8 +249,8 @@ const modules: Readonly<Record<string, Allowed>> = {
       "src/base/host/host.ts",
       "src/review/codes.ts",
       "src/review/program-codes.ts",
-      "src/index.ts",
-      "targets/index.ts",
+      "src/review/targets.ts",
+      "src/review/programs.ts",
     ],
     packages: ["ignore"],
   },
@@ -259,10 +265,10 @@ const modules: Readonly<Record<string, Allowed>> = {
       "src/review/repository",
       "src/base/host",
       "src/base/host/host.ts",
-      "src/index.ts",
-      "targets/index.ts",
+      "src/review/targets.ts",
       "targets",
-      "targets/*/read",
+      "src/review/readers",
+      "src/base/version.ts",
     ],
   },
   "src/operate/apply": {
@@ -279,7 +285,8 @@ const modules: Readonly<Record<string, Allowed>> = {
       "src/base/host",
       "src/base/host/host.ts",
       "targets",
-      "targets/*/read",
+      "src/review/readers",
+      "src/operate/platforms/index.ts",
     ],
     packages: ["zod/mini"],
   },
@@ -306,7 +313,6 @@ const modules: Readonly<Record<string, Allowed>> = {
       "src/compiler/compat",
       "src/compiler/rules",
       "src/compiler/emit",
-      "src/review/changes",
     ],
   },
   "src/review/on-demand.ts": { modules: ["*"] },
@@ -327,8 +333,12 @@ const modules: Readonly<Record<string, Allowed>> = {
 
 const bans: readonly { pattern: RegExp; instead: string; except?: RegExp }[] = [
   { pattern: /(?<!-)\bconsole\./, instead: "write through src/base/host" },
-  { pattern: /\bprocess\.\w/, instead: "ask src/base/host", except: /^src\/(?:host|cli)\// },
-  { pattern: /\bDate\.now\b|\bnew Date\b/, instead: "ask src/base/host", except: /^src\/host\// },
+  { pattern: /\bprocess\.\w/, instead: "ask src/base/host", except: /^src\/(?:base\/host|cli)\// },
+  {
+    pattern: /\bDate\.now\b|\bnew Date\b/,
+    instead: "ask src/base/host",
+    except: /^src\/base\/host\//,
+  },
   { pattern: /\bMath\.random\b/, instead: "nothing: output is deterministic" },
   { pattern: /^export default\b/m, instead: "a named export" },
   { pattern: /^(?:export )?(?:const )?enum\b/m, instead: "a union of literals" },
@@ -359,8 +369,6 @@ const product = sources("src", "grammar", "targets", "playground", "editors").fi
 );
 
 function moduleOf(path: string): string {
-  const [, part] = targetPart.exec(path) ?? [];
-  if (part !== undefined) return `targets/*/${part}`;
   const names = Object.keys(modules).sort((a, b) => b.length - a.length);
   return names.find((name) => path === name || path.startsWith(`${name}/`)) ?? path;
 }
@@ -385,7 +393,10 @@ test("modules import only what the table allows", () => {
       const imported = posix.join(posix.dirname(source.path), name);
       const other = moduleOf(imported);
       const [own, theirs] = [source.path, imported].map(
-        (path) => /^targets\/(\w+)\//.exec(path)?.[1],
+        (path) =>
+          /(?:^targets|\/readers|\/importers|\/platforms)\/(compose|k8s|helm|operator)\b/.exec(
+            path,
+          )?.[1],
       );
       if (own && theirs && own !== theirs)
         return [`${source.path}: imports ${imported}, which belongs to another target`];
@@ -458,7 +469,6 @@ test("no emitter compares a component's name, role or product", () => {
   const inTargets = product.filter(
     ({ path, text }) =>
       path.startsWith("targets/") &&
-      !targetPart.test(path) &&
       !path.endsWith("/names.ts") &&
       literals.test(withoutComments(text).replace(/\bmode [!=]== "standalone"/g, "")),
   );
@@ -469,7 +479,7 @@ test("comparing, upgrading and importing name no target", () => {
   const names = targetEntries.map(({ name }) => name).join("|");
   const branch = new RegExp(`(?:[!=]==|case) "(?:${names})"`);
   const general = product.filter(({ path }) =>
-    /^src\/(?:changes|operations\/upgrade|import)\//.test(path),
+    /^src\/(?:review\/changes|operate\/scripts\/upgrade|review\/import)\//.test(path),
   );
   expect(general.filter(({ text }) => branch.test(text)).map(({ path }) => path)).toEqual([]);
 });

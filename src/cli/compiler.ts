@@ -1,5 +1,5 @@
 /** Glue between the commands and the public API: converts options and prints diagnostics. */
-import { targetEntries } from "../../targets/index.ts";
+
 import type { Diagnostic } from "../base/diagnostics/diagnostic.ts";
 import type { PrettyStyle } from "../base/diagnostics/render/style.ts";
 import type { Host, Terminal } from "../base/host/host.ts";
@@ -7,6 +7,7 @@ import type { Resolved } from "../compiler/model/origins.ts";
 import { build, type CheckOptions, render } from "../index.ts";
 import type { TargetEntry } from "../review/changes/platform.ts";
 import { Sources } from "../review/repository/files/sources.ts";
+import { targetEntries } from "../review/targets.ts";
 import { unknownName } from "./arguments.ts";
 import { type Call, exitCodes, UsageError } from "./command.ts";
 

@@ -1,6 +1,7 @@
 /** Generates help texts from the command objects. Also has layout helpers for other terminal output. */
-import { targetEntries } from "../../targets/index.ts";
+
 import { wrap } from "../base/diagnostics/render/style.ts";
+import { targetEntries } from "../review/targets.ts";
 import type { Command } from "./command.ts";
 
 export function commandHelp({ name, summary, usage, about, options, examples }: Command): string {

@@ -1,6 +1,5 @@
 /** What is shown beside a hand-written YAML file: its findings, its picture and the program that `import` writes. */
 
-import { targetEntries } from "../../targets/index.ts";
 import type { Diagnostic } from "../base/diagnostics/diagnostic.ts";
 import type { SourceFile } from "../base/text/source.ts";
 import { lineName, lineNamed, stableVersion } from "../compiler/catalog/version.ts";
@@ -12,6 +11,7 @@ import { resolvedOf } from "../compiler/read/value.ts";
 import type { View } from "../compiler/read/view.ts";
 import { check, importDeployment, type OutputFile } from "../index.ts";
 import { decompile, resolveProgram } from "../review/import/decompile.ts";
+import { targetEntries } from "../review/targets.ts";
 
 /** What a file may lack, named as the flags of `import`. */
 export type Facts = {

@@ -1,5 +1,5 @@
 /** What is shown beside a program: a summary and a picture of each cluster, and its files for one target. */
-import { targetEntries } from "../../targets/index.ts";
+
 import type { Diagnostic } from "../base/diagnostics/diagnostic.ts";
 import { counted } from "../base/text/lists.ts";
 import { type Span, spanInFile } from "../base/text/source.ts";
@@ -9,6 +9,7 @@ import { pictureSvg } from "../compiler/graph/picture/svg.ts";
 import type { Resolved } from "../compiler/model/origins.ts";
 import { deployedBy, isLoopback } from "../compiler/model/queries.ts";
 import { build, type OutputFile } from "../index.ts";
+import { targetEntries } from "../review/targets.ts";
 import type { Analysis } from "./program.ts";
 
 export interface ClusterSummary {

@@ -1,5 +1,5 @@
 /** The parts of the compiler that only some programs need. They are loaded late, so that the others start fast. */
-import { targetEntries } from "../../targets/index.ts";
+
 import { argumentOf, type Body, entriesOf, textArgument } from "../compiler/bind/bound.ts";
 import type { BoundProgram, CheckMerged, ResolvePlan } from "../compiler/compile.ts";
 import type { Resolved } from "../compiler/model/origins.ts";
@@ -7,6 +7,7 @@ import { hasOwnSettings } from "../compiler/model/own-values.ts";
 import { hasOwnParts } from "../compiler/resolve/own-values.ts";
 import type { OwnLintPlan } from "./merged/findings.ts";
 import { programCodes } from "./program-codes.ts";
+import { targetEntries } from "./targets.ts";
 
 export type Parts = Pick<ResolvePlan, "readKeys" | "readValues" | "knownCodes">;
 

@@ -1,5 +1,5 @@
 /** The codes that every run needs, by phase. codes.ts adds the rules for YAML files, which take time to load. */
-import { targetEntries } from "../../targets/index.ts";
+
 import type { CodeTable } from "../base/diagnostics/define.ts";
 import { bindCodes } from "../compiler/bind/diagnostics.ts";
 import { irCodes } from "../compiler/compat/diagnostics.ts";
@@ -13,6 +13,7 @@ import { ruleCodes } from "../compiler/rules/run.ts";
 import { syntaxCodes } from "../compiler/syntax/diagnostics.ts";
 import { changeCodes, unexplainedCode } from "./changes/diagnostics.ts";
 import { fileCodes, projectCodes } from "./lint/diagnostics.ts";
+import { targetEntries } from "./targets.ts";
 
 export type Group = readonly [name: string, table: CodeTable];
 

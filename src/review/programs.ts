@@ -2,7 +2,7 @@
  * Runs the compiler as the commands and the API do: with its targets, with the codes of the reviewer for `allow`, and
  * with the check that reads the output of own values back.
  */
-import { targetEntries } from "../../targets/index.ts";
+
 import type { Load, SourceFile } from "../base/text/source.ts";
 import { loaderOf } from "../compiler/bind/loader.ts";
 import {
@@ -21,6 +21,7 @@ import { rules } from "../compiler/rules/index.ts";
 import { comparisonCodes } from "./changes/diagnostics.ts";
 import type { TargetEntry } from "./changes/platform.ts";
 import { allParts, loadMergedCheck, partsFor } from "./on-demand.ts";
+import { targetEntries } from "./targets.ts";
 
 /** `CheckOptions` in src/index.ts describes the fields that the public API has. */
 interface Plan {

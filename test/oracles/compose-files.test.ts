@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { findDeployments } from "../../src/compiler/read/find/deployments.ts";
 import { readFiles } from "../../src/compiler/read/read.ts";
 import { currentText } from "../../src/compiler/read/value.ts";
-import { targetEntries } from "../../targets/index.ts";
+import { targetEntries } from "../../src/review/targets.ts";
 import { findCompose } from "./compose-tool.ts";
 import { lastLines, oracleFolder, run, withOracle } from "./support.ts";
 

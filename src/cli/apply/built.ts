@@ -1,5 +1,5 @@
 /** Makes the one cluster that `apply` works on out of a build, and opens the installer of its target. */
-import { targetEntries } from "../../../targets/index.ts";
+
 import { HostError } from "../../base/host/host.ts";
 import { listed } from "../../base/text/lists.ts";
 import type { Load, SourceFile } from "../../base/text/source.ts";
@@ -12,6 +12,7 @@ import { realFolder } from "../../review/guard/destinations.ts";
 import type { NewFiles } from "../../review/guard/file-states.ts";
 import { readFolder } from "../../review/repository/files/folders.ts";
 import { contentOf } from "../../review/repository/files/sources.ts";
+import { targetEntries } from "../../review/targets.ts";
 import type { PlannedBuild } from "../build/folders.ts";
 import { type Call, UsageError } from "../command.ts";
 import { type Deployment, readDeployment } from "../doctor/deployment.ts";

@@ -2,6 +2,7 @@ import { type Diagnostic, hasErrors } from "../../base/diagnostics/diagnostic.ts
 import type { Host } from "../../base/host/host.ts";
 import { isFormat1, readStamp } from "../../compiler/emit/stamp.ts";
 import { compile } from "../../index.ts";
+import { loadPlatform } from "../../operate/platforms/index.ts";
 import { buildCommand } from "../../review/changes/shell.ts";
 import { attributesFor } from "../../review/guard/line-ends.ts";
 import { folderErrors, missingOutAdvice } from "../../review/guard/out/errors.ts";
@@ -52,6 +53,7 @@ export async function planFolders(call: Call): Promise<PlannedBuild | undefined>
   });
   const request: BuildRequest = {
     host,
+    loadPlatform,
     operands,
     sources,
     programFiles,

@@ -1,11 +1,11 @@
 /** Ends a build with what the user does next. Each target knows its own steps. */
 
-import { targetEntries } from "../../../targets/index.ts";
 import { pathWord } from "../../base/text/shell.ts";
 import type { Difference } from "../../review/changes/difference.ts";
 import type { NewFiles } from "../../review/guard/file-states.ts";
 import type { FolderPlan } from "../../review/guard/folder-plan.ts";
 import { contentOf } from "../../review/repository/files/sources.ts";
+import { targetEntries } from "../../review/targets.ts";
 import type { Call } from "../command.ts";
 import { defaultPrograms } from "../default-program.ts";
 

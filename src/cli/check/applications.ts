@@ -1,5 +1,5 @@
 /** `check` of a program whose Compose file runs in one project with the user's own files. */
-import { targetEntries } from "../../../targets/index.ts";
+
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import type { Host } from "../../base/host/host.ts";
 import { isFromSource, readStamp } from "../../compiler/emit/stamp.ts";
@@ -10,6 +10,7 @@ import { destinationsOf, fileOf } from "../../review/guard/destinations.ts";
 import { checkMergedProject } from "../../review/guard/merged-project.ts";
 import { checkTakenNames } from "../../review/guard/taken-names.ts";
 import { hasApplication, readFolder, sourceFrom } from "../../review/repository/files/folders.ts";
+import { targetEntries } from "../../review/targets.ts";
 
 /** The clusters must have no errors. `root` is the value of `--root`. */
 export async function checkApplications(

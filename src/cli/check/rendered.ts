@@ -1,5 +1,5 @@
 /** Checks what Helm or Kustomize makes of a folder, and leads each finding back to a file that the user can edit. */
-import { targetEntries } from "../../../targets/index.ts";
+
 import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
 import { coversCode } from "../../base/diagnostics/former-codes.ts";
 import { createRenderer } from "../../base/host/render.ts";
@@ -15,6 +15,7 @@ import type { Root } from "../../review/repository/inputs/input.ts";
 import { kustomizationIn } from "../../review/repository/inputs/neighbourhood.ts";
 import { findInManifests } from "../../review/repository/render/origin.ts";
 import { renderOne } from "../../review/repository/render/render.ts";
+import { targetEntries } from "../../review/targets.ts";
 import type { YamlRun } from "./run.ts";
 
 interface AnyRender {

@@ -1,6 +1,5 @@
 /** `check` of YAML files: runs the rules, and decides what to say about files that have no Milvus or cannot be read. */
 
-import { targetEntries } from "../../../targets/index.ts";
 import {
   type Diagnostic,
   sortDiagnostics,
@@ -19,6 +18,7 @@ import { uncheckedNote } from "../../review/lint/unread.ts";
 import type { SearchedFolder } from "../../review/repository/deployments/indirect.ts";
 import { fileOptionsOf } from "../../review/repository/deployments/options.ts";
 import type { FileListing } from "../../review/repository/files/walk.ts";
+import { targetEntries } from "../../review/targets.ts";
 import { isMinor } from "./minor.ts";
 import type { YamlRun } from "./run.ts";
 import type { Tally } from "./summary.ts";

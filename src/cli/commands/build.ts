@@ -1,7 +1,8 @@
 /** `milvusc build`: compiles programs to deployment files. */
-import { targetEntries } from "../../../targets/index.ts";
+
 import { build as buildSources, parse } from "../../index.ts";
 import { Sources } from "../../review/repository/files/sources.ts";
+import { targetEntries } from "../../review/targets.ts";
 import { writeOutput } from "../build/stream.ts";
 import {
   type Call,

@@ -1,6 +1,7 @@
 /** `milvusc completion`: completion scripts, generated from the command objects. */
-import { targetEntries } from "../../../targets/index.ts";
+
 import { shellWord } from "../../base/text/shell.ts";
+import { targetEntries } from "../../review/targets.ts";
 import { type Call, type Choices, type Command, exitCodes } from "../command.ts";
 import { topicNames } from "../explain/topic.ts";
 

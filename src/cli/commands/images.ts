@@ -1,5 +1,5 @@
 /** `milvusc images`: lists the container images of clusters. */
-import { targetEntries } from "../../../targets/index.ts";
+
 import { hasErrors, isError } from "../../base/diagnostics/diagnostic.ts";
 import { compareText, groupBy, listed, uniqueBy } from "../../base/text/lists.ts";
 import type { Yaml } from "../../compiler/emit/artifact.ts";
@@ -18,6 +18,7 @@ import type { Deployment } from "../../compiler/model/schema.ts";
 import { type Built, build, loadTargets } from "../../index.ts";
 import type { OwnImages } from "../../review/merged/images.ts";
 import { Sources } from "../../review/repository/files/sources.ts";
+import { targetEntries } from "../../review/targets.ts";
 import {
   type Call,
   type Command,

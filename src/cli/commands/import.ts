@@ -1,13 +1,15 @@
 /** `milvusc import`: writes the program for a hand-written deployment. */
-import { targetEntries } from "../../../targets/index.ts";
+
 import type { Host } from "../../base/host/host.ts";
 import { pathWord } from "../../base/text/shell.ts";
 import type { SourceFile } from "../../base/text/source.ts";
 import type { Given } from "../../compiler/read/view.ts";
 import { version } from "../../index.ts";
+import { loadPlatform } from "../../operate/platforms/index.ts";
 import { outValue, realFolder } from "../../review/guard/destinations.ts";
 import { folderWith } from "../../review/repository/files/folders.ts";
 import { contentOf, Sources } from "../../review/repository/files/sources.ts";
+import { targetEntries } from "../../review/targets.ts";
 import {
   type Call,
   type Command,
@@ -125,6 +127,7 @@ async function run(call: Call): Promise<number> {
   const { importFiles } = await import("../../review/import/import.ts");
   const imported = await importFiles(files, {
     entries: targetEntries,
+    loadPlatform,
     toolVersion: version,
     given,
     surroundings: loadAbove && { load: loadAbove, foldersIn, path: folder },
@@ -194,7 +197,7 @@ async function checkProgram(
     throw new UsageError(`${program} must have exactly one cluster until the switch is done`);
 
   const { recheckProgram } = await import("../../review/import/recheck.ts");
-  const plan = { entries: targetEntries, toolVersion: version, given };
+  const plan = { entries: targetEntries, loadPlatform, toolVersion: version, given };
   const recheck = await recheckProgram(oldFiles, cluster, plan);
   await report(host, recheck.errors);
   host.writeError(recheck.report);

@@ -1,5 +1,5 @@
 /** `milvusc upgrade`: prints the steps for upgrading to another Milvus version. */
-import { targetEntries } from "../../../targets/index.ts";
+
 import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
 import { createCache } from "../../base/text/once.ts";
 import { pathWord } from "../../base/text/shell.ts";
@@ -26,6 +26,7 @@ import type { Compile } from "../../operate/scripts/upgrade/rewrite.ts";
 import type { OutputLocation, TargetEntry } from "../../review/changes/platform.ts";
 import { destinationsOf } from "../../review/guard/destinations.ts";
 import { contentOf, Sources, standardInput } from "../../review/repository/files/sources.ts";
+import { targetEntries } from "../../review/targets.ts";
 import {
   type Call,
   type Command,

@@ -2,6 +2,7 @@
 
 import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
 import { HostError } from "../../base/host/host.ts";
+import { loadPlatform } from "../../operate/platforms/index.ts";
 import type { Difference } from "../../review/changes/difference.ts";
 import { doubtText, type FolderComparison } from "../../review/guard/compare.ts";
 import { destinationsOf, isSameFolder } from "../../review/guard/destinations.ts";
@@ -54,6 +55,7 @@ async function requestFor(call: Call, file: string): Promise<OutputRequest> {
   const { side } = await compiled(programFiles, sources, false);
   return {
     host,
+    loadPlatform,
     sources,
     programFiles,
     operands: [file],

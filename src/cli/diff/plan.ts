@@ -1,5 +1,6 @@
 /** Turns the command line of `diff` into the plan of a comparison. */
 import { type GitHost, trackedBelow } from "../../base/host/git.ts";
+import { loadPlatform } from "../../operate/platforms/index.ts";
 import { createSession, type DiffPlan, type Session } from "../../review/repository/session.ts";
 import type { Call } from "../command.ts";
 import { namedTargets } from "../compiler.ts";
@@ -11,6 +12,7 @@ export function sessionOf(call: Call, git?: GitHost): Session {
   const plan: DiffPlan = {
     disk: call.host,
     git,
+    loadPlatform,
     tracking: (folder) => trackedBelow(call.host, folder),
     root: call.value("root"),
     cluster: call.value("cluster"),

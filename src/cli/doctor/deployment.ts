@@ -1,6 +1,5 @@
 /** Finds the files of the deployment that `doctor` is to look at, and reads all that they refer to. */
 
-import { targetEntries } from "../../../targets/index.ts";
 import { listed, uniqueBy } from "../../base/text/lists.ts";
 import type { Load, SourceFile } from "../../base/text/source.ts";
 import { readStamp } from "../../compiler/emit/stamp.ts";
@@ -17,6 +16,7 @@ import { sourcesOf } from "../../review/changes/files/snapshot.ts";
 import { destinationsOf, isSameFolder } from "../../review/guard/destinations.ts";
 import { folderWith, readFolder } from "../../review/repository/files/folders.ts";
 import { Sources } from "../../review/repository/files/sources.ts";
+import { targetEntries } from "../../review/targets.ts";
 import { type Call, UsageError } from "../command.ts";
 import { report } from "../compiler.ts";
 import { defaultPrograms } from "../default-program.ts";

@@ -1,9 +1,9 @@
 /** What an editor shows beside a program: a summary above each cluster, and a panel with its picture and files. */
 import type { CodeLens } from "vscode-languageserver/node";
-import { targetEntries } from "../../../targets/index.ts";
 import { isError } from "../../base/diagnostics/diagnostic.ts";
 import { clusterSummaries, filesFor, pictureFor } from "../../editor/preview.ts";
 import type { Analysis } from "../../editor/program.ts";
+import { targetEntries } from "../../review/targets.ts";
 import { rangeOf } from "./files.ts";
 import type { Preview, PreviewParams } from "./preview-messages.ts";
 

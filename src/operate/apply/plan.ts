@@ -8,6 +8,7 @@ import { type Change, isAtLeastRank, type Rank } from "../../review/changes/kind
 import type { ClusterView } from "../../review/changes/pair.ts";
 import { noteOf, titles } from "../../review/changes/render.ts";
 import { unreadOnBothSides } from "../../review/changes/unread-parts.ts";
+import { loadPlatform } from "../platforms/index.ts";
 import { Failure } from "../running/tools.ts";
 import type { Built, Findings, Installed } from "./installer.ts";
 import {
@@ -58,7 +59,7 @@ export async function planOf(built: Built, installed: Installed): Promise<Plan> 
     diagnostics: [],
   };
 
-  const forget = (await snapshot.entry.platform()).forget?.(built.view);
+  const forget = (await loadPlatform(snapshot.entry)).forget?.(built.view);
   const refusals = joinRefusals(installed.refusals, refuseChanges(difference, forget));
 
   return {
@@ -161,7 +162,7 @@ async function compareSides(
 
   const views = [old.value, now.value] as const;
   const harmless = unreadOnBothSides(...views).map(({ why }) => why);
-  const { changes } = compareViews(...views, await snapshot.entry.platform(), harmless);
+  const { changes } = compareViews(...views, await loadPlatform(snapshot.entry), harmless);
   // The cluster does not record an `allow`, so none counts as used up here. The guard of the build sees to that.
   const explained = changes.map((change) =>
     withCauseAndAcceptance(change, withoutFiles(snapshot), snapshot, views),

@@ -1,10 +1,10 @@
 /** Reads the deployment files that observations carry. */
 
-import { targetEntries } from "../../../targets/index.ts";
 import type { Result } from "../../base/diagnostics/diagnostic.ts";
 import { readView } from "../../compiler/read/read.ts";
 import type { Given, View } from "../../compiler/read/view.ts";
 import { type Environment, readVariables } from "../../review/readers/compose/variables.ts";
+import { targetEntries } from "../../review/targets.ts";
 import type { Files } from "./observations.ts";
 
 export function givenOf(files: Files | undefined, project: string | undefined): Given {

@@ -1,7 +1,8 @@
 /** The findings of `milvusc check` that may say why a cluster does not work. */
-import { targetEntries } from "../../../targets/index.ts";
+
 import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
 import { textOfSpan } from "../../base/text/source.ts";
+import { targetEntries } from "../../review/targets.ts";
 import type { Diagnosis } from "./diagnosis.ts";
 import { givenOf } from "./files.ts";
 import { safeguarded } from "./safeguard.ts";

@@ -5,7 +5,7 @@ import { readStamp } from "../../compiler/emit/stamp.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
 import { baseName } from "./files/snapshot.ts";
 import { compareVersions, type DiffSide } from "./files/versions.ts";
-import type { TargetEntry } from "./platform.ts";
+import type { LoadPlatform, TargetEntry } from "./platform.ts";
 import { reportOf } from "./render.ts";
 import type { Diffed, DiffOptions } from "./reported.ts";
 
@@ -27,6 +27,7 @@ export async function diffInputs(
   after: DiffInput,
   options: DiffOptions,
   entries: readonly TargetEntry[],
+  loadPlatform: LoadPlatform,
 ): Promise<Diffed> {
   const [old, now] = [
     await diffSideOf(before, options, entries),
@@ -36,7 +37,13 @@ export async function diffInputs(
   if (errors.length > 0) return { differences: [], diagnostics: errors };
   const { targets = [], cluster } = options;
   const files = after.sources.map(({ name }) => name);
-  const request = { entries, targets, cluster, rebuild: { files, options: {}, out: "." } };
+  const request = {
+    entries,
+    loadPlatform,
+    targets,
+    cluster,
+    rebuild: { files, options: {}, out: "." },
+  };
   const { value, diagnostics } = await compareVersions(old.value, now.value, request);
   const unread = value.flatMap((one) => one.diagnostics);
   return { differences: value.map(reportOf), diagnostics: [...diagnostics, ...unread] };

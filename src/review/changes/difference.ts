@@ -32,6 +32,7 @@ import { movedNeighbour } from "./kinds/neighbours.ts";
 import { unexplainedChange } from "./kinds/unexplained.ts";
 import { passwordWarnings, spanOfCausingOwnValue } from "./own-values.ts";
 import { type ClusterView, checksData } from "./pair.ts";
+import type { LoadPlatform } from "./platform.ts";
 import { consentsFor, procedureFor } from "./procedures/procedure.ts";
 import { pvcProcedure } from "./procedures/pvcs.ts";
 import { reclaimStep } from "./procedures/reclaim.ts";
@@ -91,8 +92,9 @@ export async function comparePair(
   pair: SnapshotPair,
   rebuild: Rebuild,
   earlier: readonly Snapshot[],
+  loadPlatform: LoadPlatform,
 ): Promise<Difference> {
-  const own = await compareCluster(pair, rebuild, earlier);
+  const own = await compareCluster(pair, rebuild, earlier, loadPlatform);
   const { before, after } = pair;
   const now = after?.resolved && after.baseFolder ? (await sideOf(after)).value : undefined;
   if (after === undefined || now === undefined) return own;
@@ -100,7 +102,7 @@ export async function comparePair(
   const effect = await effectOnApplication(
     after,
     [old, now],
-    await after.entry.platform(),
+    await loadPlatform(after.entry),
     rebuild,
   );
   const added = effect.found.map((one) =>
@@ -124,6 +126,7 @@ async function compareCluster(
   pair: SnapshotPair,
   rebuild: Rebuild,
   earlier: readonly Snapshot[],
+  loadPlatform: LoadPlatform,
 ): Promise<Difference> {
   const { before, after } = pair;
   const { cluster, target } = after ?? before;
@@ -181,7 +184,7 @@ async function compareCluster(
       ? unreadOnBothSides(old.value, now.value)
       : harmlessUnread(withFileReader(before, old.value), withFileReader(after, now.value));
   const harmlessReasons = [...new Set(reasons.map(({ why }) => why))];
-  const platform = await after.entry.platform();
+  const platform = await loadPlatform(after.entry);
   const { comparison, changes: viewChanges } = compareViews(old.value, now.value, platform, [
     ...harmlessReasons,
     ...findHarmlessScripts(old.value, now.value),
@@ -234,7 +237,7 @@ async function compareCluster(
       consents,
       ...pvcProcedure(comparison, difference.changes, rebuild, platform),
     };
-  const procedure = procedureFor(comparison, rebuild, platform, await before.entry.platform());
+  const procedure = procedureFor(comparison, rebuild, platform, await loadPlatform(before.entry));
   const movesToOtherTarget = procedure.script !== undefined && before.target !== after.target;
   const isMovedInPlace = procedure.script !== undefined && !comparison.isOtherInstallation;
   const shortcut = isMovedInPlace ? " `milvusc apply --move` runs the steps for you." : "";

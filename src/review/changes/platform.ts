@@ -1,6 +1,6 @@
 /**
  * Defines `Platform`, through which `diff`, `build` and `upgrade` get the shell commands and the advice that differ
- * between Compose, plain Kubernetes, Helm and the operator. Each target implements it in targets/NAME/. The methods run
+ * between Compose, plain Kubernetes, Helm and the operator. src/operate/platforms/ implements it. The methods run
  * nothing: "applies the files" means that the returned commands do so.
  *
  * A `View` describes what a set of files deploys. A `Rebuild` has the arguments of the `milvusc build` that writes the
@@ -21,8 +21,10 @@ import type { ScriptPlatform, Step } from "./step.ts";
 /** An entry in the list of targets. It loads each part of its target only when that part is needed. */
 export interface TargetEntry extends TargetSummary, Format {
   load(): Promise<Target>;
-  platform(): Promise<Platform>;
 }
+
+/** Platforms belong to the operating part, so the caller of a comparison passes this function in. */
+export type LoadPlatform = (target: TargetEntry) => Promise<Platform>;
 
 /**
  * The commands run in the folder of the emitted files. If a method gets a `Rebuild`, its commands run where that build

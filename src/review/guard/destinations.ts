@@ -2,13 +2,14 @@
  * Converts between `out` settings and paths. In a program, `target compose { out "deploy" }` names the output folder of
  * a cluster, relative to the program's file. That folder is the cluster's "destination".
  */
-import { targetEntries } from "../../../targets/index.ts";
+
 import type { Host } from "../../base/host/host.ts";
 import { positionAt } from "../../base/text/lines.ts";
 import type { Span } from "../../base/text/source.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
 import { outOf } from "../../compiler/model/target-settings.ts";
 import type { TargetEntry } from "../changes/platform.ts";
+import { targetEntries } from "../targets.ts";
 
 /** Where the files of one cluster go, for one target. */
 export interface Destination {

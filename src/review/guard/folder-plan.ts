@@ -2,7 +2,7 @@
  * Plans a build for one output folder, without writing anything: which files change, what that does to the running
  * clusters, and whether the build must be refused.
  */
-import { targetEntries } from "../../../targets/index.ts";
+
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { type Host, UsageError } from "../../base/host/host.ts";
 import { toolVersion } from "../../base/version.ts";
@@ -11,6 +11,7 @@ import { readStamp } from "../../compiler/emit/stamp.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
 import { sourceFrom } from "../repository/files/folders.ts";
 import { contentOf } from "../repository/files/sources.ts";
+import { targetEntries } from "../targets.ts";
 import { compareFolder, type FolderComparison } from "./compare.ts";
 import { destinationsOf, isSameFolder } from "./destinations.ts";
 import {

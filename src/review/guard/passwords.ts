@@ -1,6 +1,5 @@
 /** Verifies the files that `passwords` names, for `check` and `build`. A checkout without such a file is normal. */
 
-import { targetEntries } from "../../../targets/index.ts";
 import { createReport } from "../../base/diagnostics/define.ts";
 import { createCollector, type Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { askGitIfPresent } from "../../base/host/git-command.ts";
@@ -11,6 +10,7 @@ import type { SourceFile } from "../../base/text/source.ts";
 import { passwordFileCodes } from "../../compiler/emit/own-values/codes.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
 import { hasParentChart, passwordsOf } from "../../compiler/model/own-values.ts";
+import { targetEntries } from "../targets.ts";
 import { destinationsOf, fromHere, realFolder } from "./destinations.ts";
 
 /** The folder of the files of one cluster and target. */

@@ -9,7 +9,7 @@ import type { SourceFile } from "../../base/text/source.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
 import type { Given } from "../../compiler/read/view.ts";
 import type { YamlFolder } from "../changes/files/snapshot.ts";
-import type { TargetEntry } from "../changes/platform.ts";
+import type { LoadPlatform, TargetEntry } from "../changes/platform.ts";
 import { readFolder } from "../repository/files/folders.ts";
 import type { Sources } from "../repository/files/sources.ts";
 import { type Destination, destinationsOf, fileOf } from "./destinations.ts";
@@ -26,6 +26,7 @@ interface BuildArguments {
 
 export interface BuildRequest extends BuildArguments {
   readonly host: Host;
+  readonly loadPlatform: LoadPlatform;
   readonly sources: Sources;
   readonly programFiles: readonly SourceFile[];
   /** When to work out what the new files do to a running cluster. `diff` also lists the unchanged clusters. */

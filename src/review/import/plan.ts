@@ -4,6 +4,7 @@ import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import type { SourceFile } from "../../base/text/source.ts";
 import type { Surroundings } from "../../compiler/read/other-projects.ts";
 import type { Given } from "../../compiler/read/view.ts";
+import type { LoadPlatform } from "../changes/platform.ts";
 import type { Script } from "../changes/procedures/script.ts";
 import type { Imported } from "./imported.ts";
 import type { ImportEntry, OldFiles } from "./importer.ts";
@@ -11,6 +12,7 @@ import type { ScriptAdvice } from "./report.ts";
 
 export interface ImportPlan {
   readonly entries: readonly ImportEntry[];
+  readonly loadPlatform: LoadPlatform;
   readonly toolVersion: string;
   readonly given: Given;
   /** The findings of `check` about the files. */

@@ -28,7 +28,7 @@ export interface Recheck {
 export async function recheckProgram(
   sources: readonly SourceFile[],
   cluster: Resolved,
-  plan: Pick<ImportPlan, "entries" | "given" | "toolVersion">,
+  plan: Pick<ImportPlan, "entries" | "loadPlatform" | "given" | "toolVersion">,
 ): Promise<Recheck> {
   const program = cluster.origins.placeOf([]).source;
   const names = sources.map(({ name }) => (name === "-" ? "the piped file" : name)).join(", ");
@@ -52,7 +52,7 @@ export async function recheckProgram(
   const before = withGroupsApart(view);
   const after = await readBack(produce(cluster, target, plan), entry, before, plan.given);
   const snapshot = generated(cluster, { entry, target }, "");
-  const risks = compareForSwitch(before, after, await entry.platform())
+  const risks = compareForSwitch(before, after, await plan.loadPlatform(entry))
     .filter(({ rank }) => rank === "data")
     .map((change) => withCauseAndAcceptance(change, undefined, snapshot));
   if (risks.length === 0)

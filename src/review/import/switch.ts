@@ -57,7 +57,7 @@ export async function planSwitch(
     ...importer.entriesOf(view, workload),
   ]);
   const risks = [
-    ...movedData(before, after, await entry.platform()),
+    ...movedData(before, after, await plan.loadPlatform(entry)),
     ...unsure(differences, before, program.covers),
   ];
   if (risks.length > 0) return risks;

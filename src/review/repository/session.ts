@@ -9,6 +9,7 @@ import type { Given } from "../../compiler/read/view.ts";
 import type { Difference } from "../changes/difference.ts";
 import type { YamlFolder } from "../changes/files/snapshot.ts";
 import type { DiffSide, OutputPlacement } from "../changes/files/versions.ts";
+import type { LoadPlatform } from "../changes/platform.ts";
 import { ProjectFiles } from "./files/project-versions.ts";
 import type { ProjectsView } from "./files/projects.ts";
 import type { Tracking } from "./files/walk.ts";
@@ -19,6 +20,7 @@ export interface DiffPlan {
   /** Set if the old side is in a commit. */
   readonly git: Commit | undefined;
   readonly tracking: Tracking;
+  readonly loadPlatform: LoadPlatform;
   /** The folder that imports must stay in. */
   readonly root: string | undefined;
   readonly cluster: string | undefined;

@@ -14,7 +14,7 @@ import { ruleCodes } from "../../../src/compiler/rules/run.ts";
 import { syntaxCodes } from "../../../src/compiler/syntax/diagnostics.ts";
 import { changeCodes } from "../../../src/review/changes/diagnostics.ts";
 import { allCodes } from "../../../src/review/codes.ts";
-import { targetEntries } from "../../../targets/index.ts";
+import { targetEntries } from "../../../src/review/targets.ts";
 
 const root = join(import.meta.dirname, "../../..");
 

@@ -1,6 +1,6 @@
 import { readView } from "../../../src/compiler/read/read.ts";
 import { unreadClausesOf } from "../../../src/compiler/read/view.ts";
-import { targetEntries } from "../../../targets/index.ts";
+import { targetEntries } from "../../../src/review/targets.ts";
 
 /** A standalone as people write it, without any finding. */
 export const compose = `services:

@@ -7,7 +7,7 @@ import { rules } from "../../../src/compiler/rules/index.ts";
 import { values, yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
 import { check } from "../../../src/index.ts";
 import { decompile } from "../../../src/review/import/decompile.ts";
-import { targetEntries } from "../../../targets/index.ts";
+import { targetEntries } from "../../../src/review/targets.ts";
 
 const sourcesOf = (example) => [{ name: "compose.yaml", text: yamlOf(example) }];
 const found = async (example) =>

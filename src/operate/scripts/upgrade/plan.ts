@@ -12,6 +12,7 @@ import { comparisonOf } from "../../../review/changes/pair.ts";
 import type { Platform, ProcedureObstacle, TargetEntry } from "../../../review/changes/platform.ts";
 import type { Step } from "../../../review/changes/step.ts";
 import { isSameDisk } from "../../../review/changes/stores.ts";
+import { loadPlatform } from "../../platforms/index.ts";
 import { withoutContext } from "../kubernetes/workloads.ts";
 import { handOver } from "./handover.ts";
 import { createCopyingJob, type UpgradeJob } from "./job.ts";
@@ -79,7 +80,7 @@ export async function loadTarget(
     invariant(value !== undefined, `${entry.name} cannot read its own output`);
     return withoutContext(value);
   };
-  return { platform: await entry.platform(), viewOf };
+  return { platform: await loadPlatform(entry), viewOf };
 }
 
 export function planUpgrade(request: UpgradeRequest, options: PlanOptions): Plan | Refusal {

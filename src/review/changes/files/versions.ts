@@ -18,7 +18,7 @@ import type { Resolved } from "../../../compiler/model/origins.ts";
 import { isSame } from "../../../compiler/read/fields.ts";
 import { comparePair, type Difference } from "../difference.ts";
 import { isUnaccepted, summarize } from "../kind.ts";
-import type { TargetEntry } from "../platform.ts";
+import type { LoadPlatform, TargetEntry } from "../platform.ts";
 import { removalFor } from "../procedures/removal.ts";
 import { differenceWithoutSecrets } from "../secrets.ts";
 import type { Rebuild } from "../shell.ts";
@@ -42,6 +42,7 @@ export type DiffSide = Clusters | YamlFolder;
 export interface ComparisonRequest {
   /** All targets, the default one first. */
   readonly entries: readonly TargetEntry[];
+  readonly loadPlatform: LoadPlatform;
   /** The targets of `--target`. If this is empty, the old files or the program's `target` blocks decide. */
   readonly targets: readonly string[];
   readonly cluster?: string | undefined;
@@ -100,14 +101,24 @@ export async function compareVersions(
     };
     const options = { ...selection, ...request.rebuild.options };
     const out = outOf(pair.after ?? pair.before, request);
-    const difference = await comparePair(pair, { ...request.rebuild, options, out }, earlier);
+    const difference = await comparePair(
+      pair,
+      { ...request.rebuild, options, out },
+      earlier,
+      request.loadPlatform,
+    );
     const more = request.targets.length === 0 ? await risksOnOtherTargets(difference, request) : [];
     // `build` reports the rule `shared-data-folder` instead.
     const shared =
       request.isBuild || pair.after === undefined ? [] : await sharedDisks(pair.after, later);
     differences.push({
       ...difference,
-      removal: await removalFor(difference, later, { ...request.rebuild, out }),
+      removal: await removalFor(
+        difference,
+        later,
+        { ...request.rebuild, out },
+        request.loadPlatform,
+      ),
       warnings: [...difference.warnings, ...more, ...shared],
     });
   }
@@ -368,6 +379,7 @@ async function risksOnOtherTargets(
   for (const { name } of request.entries.filter((one) => one.name !== target)) {
     const { value } = await compareVersions([old], [now], {
       entries: request.entries,
+      loadPlatform: request.loadPlatform,
       targets: [name],
       rebuild: request.rebuild,
     });

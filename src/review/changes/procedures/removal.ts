@@ -3,6 +3,7 @@
 import type { Difference } from "../difference.ts";
 import { applicationAbove } from "../files/above.ts";
 import { type Snapshot, sideOf } from "../files/snapshot.ts";
+import type { LoadPlatform } from "../platform.ts";
 import type { ReportedRemoval } from "../reported.ts";
 import type { Rebuild } from "../shell.ts";
 import type { Step } from "../step.ts";
@@ -16,6 +17,7 @@ export async function removalFor(
   { before, after, changes }: Pick<Difference, "before" | "after" | "changes">,
   later: readonly Snapshot[],
   rebuild: Rebuild,
+  loadPlatform: LoadPlatform,
 ): Promise<ReportedRemoval | undefined> {
   const isGone =
     !after || changes.some(({ code, allowed }) => code === "renamed-cluster" && allowed);
@@ -33,7 +35,7 @@ export async function removalFor(
     above?.neighbours ?? [],
     ...staying.map((one) => one.workloads),
   ].flat();
-  const commands = (await before.entry.platform()).remove(view, {
+  const commands = (await loadPlatform(before.entry)).remove(view, {
     isShared,
     others,
     staying,

@@ -38,7 +38,7 @@ import type { EarlierFiles } from "./search.ts";
  * after `out` has changed. `cluster` is the value of `--cluster`, and `entries` are the known file formats.
  */
 export async function compareWithFolder(
-  { host, root, environment, given }: BuildRequest,
+  { host, root, environment, given, loadPlatform }: BuildRequest,
   { folder, present, program, clusters, cluster, targets, operands }: FolderBuild,
   formerFolder: string | undefined,
 ): Promise<Result<readonly Difference[]>> {
@@ -49,6 +49,7 @@ export async function compareWithFolder(
   const options = { root: root ? [root] : [], as: environment ? [environment] : [] };
   const result = await compareVersions(outputFolders?.[0] ?? present, program, {
     entries: present.entries,
+    loadPlatform,
     targets: targets.map(({ name }) => name),
     cluster,
     sources: clusters.map((one) => sourceFrom(host, formerFolder ?? folder, one)),
@@ -92,6 +93,7 @@ export async function compareWithEarlier(
   ];
   const { value, diagnostics } = await compareVersions(old, [resolved], {
     entries: old.entries,
+    loadPlatform: request.loadPlatform,
     targets: [target],
     sources: [earlier.stamp.source],
     outputFolders: [old, now],

@@ -73,13 +73,14 @@ export async function moveAdvice(
 
 /** The risks to data for which the build would be refused even if `out` had not changed. */
 async function otherLosses(
-  { host, root, program }: BuildRequest,
+  { host, root, program, loadPlatform }: BuildRequest,
   former: EmittedFiles,
   { resolved, target }: Destination,
 ): Promise<readonly string[]> {
   const old = readFolder(host, former.folder, root);
   const { value: differences } = await compareVersions(old, program, {
     entries: old.entries,
+    loadPlatform,
     targets: [target.name],
     cluster: resolved.deployment.name,
     sources: [sourceFrom(host, former.folder, resolved), former.stamp.source],

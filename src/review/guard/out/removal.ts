@@ -27,11 +27,12 @@ export async function planRemoval(
   request: BuildRequest,
   removed: EmittedFiles,
 ): Promise<RemovedCluster> {
-  const { host, operands } = request;
+  const { host, operands, loadPlatform } = request;
   const { folder } = removed;
   const rebuild = { files: operands, options: {}, out: folder };
   const before = await readEmitted(request, removed);
-  const difference = before && (await comparePair({ before, after: undefined }, rebuild, []));
+  const difference =
+    before && (await comparePair({ before, after: undefined }, rebuild, [], loadPlatform));
   const files = fileNamesOf(host, removed).map((name) => pathWord(host.paths.join(folder, name)));
   const steps = [
     ...(difference ? await stopAndErase(request, difference, rebuild) : []),
@@ -42,7 +43,7 @@ export async function planRemoval(
 
 /** The steps that stop the cluster and erase its data. They spare what the remaining clusters use. */
 async function stopAndErase(
-  { host, program, root }: BuildRequest,
+  { host, program, root, loadPlatform }: BuildRequest,
   difference: Difference,
   rebuild: Rebuild,
 ): Promise<readonly Step[]> {
@@ -56,6 +57,6 @@ async function stopAndErase(
     if (isSamePlace(old, (await sideOf(snapshot)).value)) return [];
     remaining.push(snapshot);
   }
-  const removal = await removalFor(difference, remaining, rebuild);
+  const removal = await removalFor(difference, remaining, rebuild, loadPlatform);
   return removal === undefined ? [] : removalSteps(removal);
 }

@@ -3,13 +3,13 @@
  * inventory also has the landmarks: files such as kustomizations, which may take part in deploying Milvus.
  */
 
-import { targetEntries } from "../../../../targets/index.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
 import { loaderOf } from "../../../compiler/bind/loader.ts";
 import { readStamp } from "../../../compiler/emit/stamp.ts";
 import type { Resolved } from "../../../compiler/model/origins.ts";
 import type { FoundDeployment } from "../../../compiler/read/find/found.ts";
 import type { YamlFolder } from "../../changes/files/snapshot.ts";
+import { targetEntries } from "../../targets.ts";
 import { folderWith, readFolder } from "../files/folders.ts";
 import { isInside, Sources } from "../files/sources.ts";
 import { type FileListing, programsIn, walk } from "../files/walk.ts";

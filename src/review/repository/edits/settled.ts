@@ -191,6 +191,7 @@ async function compareIgnoring(
     { before: replaced, after },
     { files: [], options: {}, out: "." },
     [],
+    session.loadPlatform,
   );
   return await session.projects.applyAllows({ ...again, before });
 }

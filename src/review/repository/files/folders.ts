@@ -1,12 +1,12 @@
 /** Reads the YAML files that `build` and `diff` compare, from the disk or from a commit. */
 
-import { targetEntries } from "../../../../targets/index.ts";
 import { type EntryKind, type Files, HostError } from "../../../base/host/host.ts";
 import type { Load } from "../../../base/text/source.ts";
 import type { Resolved } from "../../../compiler/model/origins.ts";
 import type { Given } from "../../../compiler/read/view.ts";
 import { levelsAbove } from "../../changes/files/above.ts";
 import type { YamlFolder } from "../../changes/files/snapshot.ts";
+import { targetEntries } from "../../targets.ts";
 import { contentOf, isInside, standardInput } from "./sources.ts";
 
 /** Returns a program's path relative to the output folder, so that it does not depend on the current folder. */

@@ -4,13 +4,14 @@
  *
  * Only a folder has the field `prefix`: its path as messages show it, such as `deploy/`. Its `path` is absolute.
  */
-import { targetEntries } from "../../../../targets/index.ts";
+
 import type { Result } from "../../../base/diagnostics/diagnostic.ts";
 import type { Commit } from "../../../base/host/host.ts";
 import type { Resolved } from "../../../compiler/model/origins.ts";
 import { asDeleted, type Difference } from "../../changes/difference.ts";
 import type { YamlFolder } from "../../changes/files/snapshot.ts";
 import { compareVersions } from "../../changes/files/versions.ts";
+import { targetEntries } from "../../targets.ts";
 import type { InventoryItem } from "../deployments/inventory.ts";
 import { folderText, sourceFrom } from "../files/folders.ts";
 import type { OutputLocations, Session, Versions } from "../session.ts";
@@ -29,6 +30,7 @@ export async function compare(session: Session, versions: Versions): Promise<Com
   const clusters = "prefix" in after ? [] : after;
   const { value, diagnostics } = await compareVersions(before, after, {
     entries: targetEntries,
+    loadPlatform: session.loadPlatform,
     targets,
     cluster,
     outputFolders,

@@ -1,10 +1,11 @@
 /** Finds the old version of a file or cluster that was moved or renamed since the commit of `diff --against`. */
-import { targetEntries } from "../../../../targets/index.ts";
+
 import type { Commit, Files } from "../../../base/host/host.ts";
 import { pathWord, shellWord } from "../../../base/text/shell.ts";
 import type { Resolved } from "../../../compiler/model/origins.ts";
 import type { Snapshot } from "../../changes/files/snapshot.ts";
 import { compile } from "../../programs.ts";
+import { targetEntries } from "../../targets.ts";
 import { isYamlName } from "../files/folders.ts";
 import { contentOf, Sources } from "../files/sources.ts";
 
