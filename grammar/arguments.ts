@@ -1,4 +1,6 @@
-/** Argument types, with the descriptions used in messages and the reference. src/compiler/bind/evaluate.ts parses them. */
+/**
+ * Argument types, with the descriptions used in messages and the reference. src/compiler/bind/evaluate.ts parses them.
+ */
 export const argumentTypes = {
   alias: 'a host name such as "milvus.example.com"',
   amount: "a count such as 3000 or 50M",

@@ -3,8 +3,8 @@ import { common, mount, sizes } from "./component-settings.ts";
 import { entry } from "./entry.ts";
 
 /**
- * The statement for each Milvus role, such as `querynode x2 { memory 8Gi }`. src/compiler/catalog/milvus/roles.ts lists the
- * roles.
+ * The statement for each Milvus role, such as `querynode x2 { memory 8Gi }`. src/compiler/catalog/milvus/roles.ts lists
+ * the roles.
  */
 export const roleStatement = entry(
   "a Milvus role and its number of replicas, or a range such as `x2..8` for autoscaling",

@@ -1,7 +1,7 @@
 /**
  * The compiler pipeline: `bind` turns files into clusters, `deployAll` turns those into deployments, and `check` turns
- * deployments into diagnostics. Output files are created in src/compiler/emit/produce.ts, so that checking does not load the
- * code that prints files.
+ * deployments into diagnostics. Output files are created in src/compiler/emit/produce.ts, so that checking does not
+ * load the code that prints files.
  */
 
 import {

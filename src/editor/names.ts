@@ -99,7 +99,9 @@ function loadFile({ load: read }: Analysis, parts: readonly SourceFile[]): Loade
   return load(parts, read, new Map()).value;
 }
 
-/** Finds where a cluster is declared. If the name is declared twice, the first wins, as in src/compiler/bind/program.ts. */
+/**
+ * Finds where a cluster is declared. If the name is declared twice, the first wins, as in src/compiler/bind/program.ts.
+ */
 function declarationOf(file: LoadedFile, name: string): Span | undefined {
   const clusters = visibleFiles(file)
     .reverse()

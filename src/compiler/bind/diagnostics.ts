@@ -1,4 +1,6 @@
-/** Diagnostic codes for wrong names, types and references. Checks of the resolved deployment are in src/compiler/rules. */
+/**
+ * Diagnostic codes for wrong names, types and references. Checks of the resolved deployment are in src/compiler/rules.
+ */
 import { defineCodes, message, type Report } from "../../base/diagnostics/define.ts";
 
 export type BindReport = Report<typeof bindCodes>;

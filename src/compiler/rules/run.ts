@@ -60,7 +60,10 @@ export interface RulePlan {
   readonly limits: readonly Finding[];
   readonly merged?: ReadonlyMap<Resolved, MergedFindings>;
   readonly targetsOf: TargetsOf;
-  /** Codes that src/review/changes reports, such as `data-left-behind`. An `allow` for them is not flagged as unused here. */
+  /**
+   * Codes that src/review/changes reports, such as `data-left-behind`. An `allow` for them is not flagged as unused
+   * here.
+   */
   readonly otherCodes?: readonly string[];
 }
 

@@ -1,4 +1,7 @@
-/** The syntax tree of a source file. All statements have the same shape here; src/compiler/bind gives them their meaning. */
+/**
+ * The syntax tree of a source file. All statements have the same shape here; src/compiler/bind gives them their
+ * meaning.
+ */
 import type { SourceFile, Span } from "../../base/text/source.ts";
 
 /** A word or a quoted string. `text` is its value, with quotes removed and escapes resolved. */

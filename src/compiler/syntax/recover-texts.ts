@@ -198,8 +198,8 @@ function bareText(reporter: Reporter, token: IToken, place: Place): IToken[] {
   const takesRange = /^(?:cpu|memory|proxy|[a-z]+node)$/.test(place.statement ?? "");
   if (most !== undefined && takesRange)
     return replaced(reporter, token, "range", `${least}..${most}`);
-  // Do not suggest quotes for `expose client 8080:19530`. The real mistake is the container port, which src/compiler/bind
-  // reports as `invalid-value`.
+  // Do not suggest quotes for `expose client 8080:19530`. The real mistake is the container port, which
+  // src/compiler/bind reports as `invalid-value`.
   const isPublished = place.statement === "expose" && /^[\d.]+(?::\d+)+$/.test(token.image);
   if (isPublished) return [retyped(token, Text, quoted(token.image))];
   return replaced(reporter, token, "bare", token.image);

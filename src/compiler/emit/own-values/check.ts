@@ -1,4 +1,7 @@
-/** Reports keys that both the program and its own values set. What the merged result does is checked in src/review/merged/. */
+/**
+ * Reports keys that both the program and its own values set. What the merged result does is checked in
+ * src/review/merged/.
+ */
 
 import { createReport, type Report, writeFix } from "../../../base/diagnostics/define.ts";
 import {

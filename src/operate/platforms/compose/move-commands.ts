@@ -1,4 +1,6 @@
-/** The script that moves the data of a Compose project. It calls the functions of src/operate/scripts/docker/move.sh. */
+/**
+ * The script that moves the data of a Compose project. It calls the functions of src/operate/scripts/docker/move.sh.
+ */
 
 import { pathWord, shellWord } from "../../../base/text/shell.ts";
 import type { Comparison } from "../../../review/changes/pair.ts";
