@@ -1,7 +1,7 @@
 /** Differences between texts are minimal, readable and correct. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { unifiedDifference } from "../../src/cli/unified-diff.ts";
+import { unifiedDifference } from "../../src/base/text/unified-diff.ts";
 import { runs } from "../generator/runs.ts";
 
 const difference = (before: string, after: string) => unifiedDifference(before, after, "a", "b");

@@ -4,6 +4,7 @@ import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
 import { createCache } from "../../base/text/once.ts";
 import { pathWord } from "../../base/text/shell.ts";
 import { type Load, type SourceFile, textOfSpan } from "../../base/text/source.ts";
+import { unifiedDifference } from "../../base/text/unified-diff.ts";
 import {
   compareVersions,
   lineName,
@@ -39,7 +40,6 @@ import {
 } from "../command.ts";
 import { namedTargets, report, selectClusters, styleOf } from "../compiler.ts";
 import { withDefaultProgram } from "../default-program.ts";
-import { unifiedDifference } from "../unified-diff.ts";
 import { writeAll } from "../write.ts";
 
 const formats = ["pretty", "json", "markdown"] as const;

@@ -1,8 +1,8 @@
 /** What `apply` refuses, and how it keeps its lock, whatever the target is. */
 import { describe, expect, test } from "vitest";
-import { describeService } from "../../../../src/cli/apply/finding.ts";
 import { Output } from "../../../../src/cli/apply/output.ts";
 import { Run } from "../../../../src/operate/apply/carry-out.ts";
+import { describeService } from "../../../../src/operate/apply/flow/finding.ts";
 import { isAbandoned } from "../../../../src/operate/apply/locks.ts";
 import { reachesRank } from "../../../../src/operate/apply/plan.ts";
 import { refuseChanges } from "../../../../src/operate/apply/refusals.ts";

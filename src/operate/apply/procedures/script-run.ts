@@ -9,10 +9,10 @@ import { Failure, Interruption, Tools } from "../../../operate/running/tools.ts"
 import { renderUpgradeScript } from "../../../operate/scripts/scripts.ts";
 import { scriptName } from "../../../operate/scripts/upgrade/commands.ts";
 import type { UpgradeJob } from "../../../operate/scripts/upgrade/job.ts";
-import { conclude } from "../finding.ts";
-import { catchFailure } from "../session.ts";
+import { conclude } from "../flow/finding.ts";
+import { reportRows } from "../flow/rows.ts";
+import { catchFailure } from "../flow/session.ts";
 import type { Cluster, Procedure } from "./cluster.ts";
-import { reportRows } from "./rows.ts";
 import { Declined, Refused, Tasks } from "./tasks.ts";
 
 const pollSeconds = 3;

@@ -1,6 +1,8 @@
 /** Gives the edited program another version of Milvus, to learn what an upgrade needs in between. */
 
 import { listed } from "../../../base/text/lists.ts";
+import { unifiedDifference } from "../../../base/text/unified-diff.ts";
+import { compilerFor, openProgram } from "../../../cli/commands/upgrade.ts";
 import type { RoleName } from "../../../compiler/catalog/lines.ts";
 import { lineName, lineNamed, lineOf } from "../../../compiler/catalog/version.ts";
 import type { Refusal } from "../../../operate/apply/installer.ts";
@@ -14,8 +16,6 @@ import {
 import { rewrite, sameClusterIn } from "../../../operate/scripts/upgrade/rewrite.ts";
 import { type ClusterVersion, successorsAt } from "../../../operate/scripts/upgrade/versions.ts";
 import { Sources } from "../../../review/repository/files/sources.ts";
-import { compilerFor, openProgram } from "../../commands/upgrade.ts";
-import { unifiedDifference } from "../../unified-diff.ts";
 import { applyCommand, type Cluster } from "./cluster.ts";
 
 export interface Program extends Pick<UpgradeRequest, "platform" | "viewOf" | "compile"> {

@@ -7,7 +7,7 @@ import { mentionCopies } from "../../../operate/apply/procedures/state.ts";
 import { renderPlan } from "../../../operate/apply/render.ts";
 import type { Outcome } from "../../../operate/apply/report.ts";
 import { loadTarget } from "../../../operate/scripts/upgrade/plan.ts";
-import { isAgreed, refuse, type Session } from "../session.ts";
+import { isAgreed, refuse, type Session } from "../flow/session.ts";
 import {
   applyCommand,
   type Cluster,

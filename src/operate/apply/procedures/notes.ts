@@ -5,7 +5,7 @@ import type { Destruction } from "../../../operate/apply/installer.ts";
 import { type Plan, withFindings } from "../../../operate/apply/plan.ts";
 import { describeCopy, mentionCopies } from "../../../operate/apply/procedures/state.ts";
 import { Failure } from "../../../operate/running/tools.ts";
-import type { Session } from "../session.ts";
+import type { Session } from "../flow/session.ts";
 import { openReader } from "./cluster.ts";
 
 /** Returns the plan with a line on the copies that exist, and one on an upgrade that makes none. */

@@ -1,14 +1,14 @@
 /** The procedure of `milvusc destroy`: read, show, ask, lock, remove, and look again. */
 
-import type { Machine } from "../../base/host/machine.ts";
-import type { User } from "../../base/host/user.ts";
-import type { Destruction } from "../../operate/apply/installer.ts";
-import { renderDestruction, renderSections } from "../../operate/apply/render.ts";
-import type { Outcome } from "../../operate/apply/report.ts";
-import { Failure } from "../../operate/running/tools.ts";
-import type { Call } from "../command.ts";
+import type { Machine } from "../../../base/host/machine.ts";
+import type { User } from "../../../base/host/user.ts";
+import type { Call } from "../../../cli/command.ts";
+import { Failure } from "../../running/tools.ts";
+import type { Destruction } from "../installer.ts";
+import { withKeptCopies } from "../procedures/notes.ts";
+import { renderDestruction, renderSections } from "../render.ts";
+import type { Outcome } from "../report.ts";
 import { createRun } from "./finding.ts";
-import { withKeptCopies } from "./procedures/notes.ts";
 import {
   isAgreed,
   refuse,

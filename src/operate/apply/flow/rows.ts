@@ -1,14 +1,14 @@
 /** Counts the rows before and after an upgrade or a move. */
 
 import { HostError, UsageError } from "../../../base/host/host.ts";
+import { retyped } from "../../../cli/command.ts";
+import { collect } from "../../../cli/doctor/observe.ts";
 import {
   countRows,
   countSeconds,
   explainMissingClient,
 } from "../../../operate/apply/procedures/rows.ts";
-import { retyped } from "../../command.ts";
-import { collect } from "../../doctor/observe.ts";
-import type { Session } from "../session.ts";
+import type { Session } from "./session.ts";
 
 /** Returns the numbers of collections and rows as a phrase, or why they are unknown. */
 export async function describeRows({

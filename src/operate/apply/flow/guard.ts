@@ -2,14 +2,15 @@
  * Decides when the guard of the build stops `apply`. The guard compares with earlier output, which may never have been
  * applied. So it has the last word only where the cluster cannot show where its data is.
  */
-import type { Refusal } from "../../operate/apply/installer.ts";
-import type { Plan } from "../../operate/apply/plan.ts";
-import { seriesCodes } from "../../operate/apply/refusals.ts";
-import type { Outcome } from "../../operate/apply/report.ts";
-import { changeCodes } from "../../review/changes/diagnostics.ts";
-import { type BuildPlan, planBuild } from "../../review/guard/plan.ts";
-import { printLines, printPlan, printRefusal } from "../build/report.ts";
-import { report } from "../compiler.ts";
+
+import { printLines, printPlan, printRefusal } from "../../../cli/build/report.ts";
+import { report } from "../../../cli/compiler.ts";
+import { changeCodes } from "../../../review/changes/diagnostics.ts";
+import { type BuildPlan, planBuild } from "../../../review/guard/plan.ts";
+import type { Refusal } from "../installer.ts";
+import type { Plan } from "../plan.ts";
+import { seriesCodes } from "../refusals.ts";
+import type { Outcome } from "../report.ts";
 import type { Session } from "./session.ts";
 
 /** Returns the build without the refusals that rest on earlier output. */

@@ -1,13 +1,14 @@
 /** The tasks that a script hands over to `apply`. src/operate/scripts/shell/steps.sh lists them. */
+
+import { writeFolders } from "../../../cli/build/folders.ts";
 import type { Installer, Refusal } from "../../../operate/apply/installer.ts";
 import { withEarlierRemnants } from "../../../operate/apply/kubernetes/operator/remnants.ts";
 import type { Plan } from "../../../operate/apply/plan.ts";
 import { Failure } from "../../../operate/running/tools.ts";
-import { writeFolders } from "../../build/folders.ts";
-import { createRun } from "../finding.ts";
-import { catchFailure, isAgreed, requireSamePlan } from "../session.ts";
+import { createRun } from "../flow/finding.ts";
+import { describeRows } from "../flow/rows.ts";
+import { catchFailure, isAgreed, requireSamePlan } from "../flow/session.ts";
 import { type Cluster, type Procedure, readSettledPlan } from "./cluster.ts";
-import { describeRows } from "./rows.ts";
 
 export class Declined extends Error {}
 

@@ -1,5 +1,5 @@
 /** The options with which `apply` upgrades a cluster, rolls it back, moves its data, or deletes a copy. */
-import { type Call, type Option, UsageError } from "../../command.ts";
+import { type Call, type Option, UsageError } from "../command.ts";
 
 export const procedureOptions: readonly Option[] = [
   {

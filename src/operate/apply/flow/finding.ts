@@ -1,12 +1,13 @@
 /** Asks the doctor about the cluster, while `apply` waits and when it ends. */
-import { Run } from "../../operate/apply/carry-out.ts";
-import type { Outcome } from "../../operate/apply/report.ts";
-import { analyse } from "../../operate/doctor/analyse.ts";
-import type { Diagnosis } from "../../operate/doctor/diagnosis.ts";
-import { renderReport } from "../../operate/doctor/report.ts";
-import { type Failure, Interruption } from "../../operate/running/tools.ts";
-import { retyped } from "../command.ts";
-import { observe } from "../doctor/observe.ts";
+
+import { retyped } from "../../../cli/command.ts";
+import { observe } from "../../../cli/doctor/observe.ts";
+import { analyse } from "../../doctor/analyse.ts";
+import type { Diagnosis } from "../../doctor/diagnosis.ts";
+import { renderReport } from "../../doctor/report.ts";
+import { type Failure, Interruption } from "../../running/tools.ts";
+import { Run } from "../carry-out.ts";
+import type { Outcome } from "../report.ts";
 import type { Session } from "./session.ts";
 
 /** For so long after the last pod is ready, Milvus may still be finding its roles and stores. */

@@ -1,22 +1,17 @@
 /** What each command that changes a cluster does: open it, refuse, ask, hold the lock, and report how it ended. */
 
-import type { Machine } from "../../base/host/machine.ts";
-import type { User } from "../../base/host/user.ts";
-import type { Built, Installer, Refusal } from "../../operate/apply/installer.ts";
-import {
-  type Outcome,
-  type Report,
-  renderJsonReport,
-  renderMarkdownReport,
-} from "../../operate/apply/report.ts";
-import { type Environment, Failure, Interruption } from "../../operate/running/tools.ts";
-import { type PlannedBuild, planFolders } from "../build/folders.ts";
-import { printErrors } from "../build/report.ts";
-import { type Call, exitCodes } from "../command.ts";
-import { withDefaultProgram } from "../default-program.ts";
-import { onlyOutput, subjectOf } from "./built.ts";
-import { checkOptions } from "./options.ts";
-import { Output } from "./output.ts";
+import type { Machine } from "../../../base/host/machine.ts";
+import type { User } from "../../../base/host/user.ts";
+import { onlyOutput, subjectOf } from "../../../cli/apply/built.ts";
+import { checkOptions } from "../../../cli/apply/options.ts";
+import { Output } from "../../../cli/apply/output.ts";
+import { type PlannedBuild, planFolders } from "../../../cli/build/folders.ts";
+import { printErrors } from "../../../cli/build/report.ts";
+import { type Call, exitCodes } from "../../../cli/command.ts";
+import { withDefaultProgram } from "../../../cli/default-program.ts";
+import { type Environment, Failure, Interruption } from "../../running/tools.ts";
+import type { Built, Installer, Refusal } from "../installer.ts";
+import { type Outcome, type Report, renderJsonReport, renderMarkdownReport } from "../report.ts";
 
 export interface Session {
   readonly call: Call;

@@ -10,7 +10,7 @@ import type {
   ProcedureState,
 } from "../../../operate/apply/procedures/state.ts";
 import type { UpgradeContext } from "../../../review/changes/platform.ts";
-import type { Session } from "../session.ts";
+import type { Session } from "../flow/session.ts";
 
 export interface Cluster extends Session {
   readonly reader: ProcedureReader;

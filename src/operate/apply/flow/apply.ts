@@ -1,17 +1,19 @@
 /** The procedure of `milvusc apply`: read, check, show, ask, lock, try, run, wait, and ask the doctor. */
 
-import type { Machine } from "../../base/host/machine.ts";
-import type { User } from "../../base/host/user.ts";
-import type { Refusal } from "../../operate/apply/installer.ts";
-import { type Plan, planOf, reachesRank, withFindings } from "../../operate/apply/plan.ts";
-import { settledCodes, settlePlan } from "../../operate/apply/procedures/decisions.ts";
-import { renderPlan } from "../../operate/apply/render.ts";
-import type { Outcome } from "../../operate/apply/report.ts";
-import { ranks } from "../../review/changes/kind.ts";
-import { isChange } from "../build/files.ts";
-import { writeFolders } from "../build/folders.ts";
-import type { Call } from "../command.ts";
-import { tokenOf } from "../doctor/client.ts";
+import type { Machine } from "../../../base/host/machine.ts";
+import type { User } from "../../../base/host/user.ts";
+import { chooseProcedure } from "../../../cli/apply/procedure-options.ts";
+import { isChange } from "../../../cli/build/files.ts";
+import { writeFolders } from "../../../cli/build/folders.ts";
+import type { Call } from "../../../cli/command.ts";
+import { tokenOf } from "../../../cli/doctor/client.ts";
+import { ranks } from "../../../review/changes/kind.ts";
+import type { Refusal } from "../installer.ts";
+import { type Plan, planOf, reachesRank, withFindings } from "../plan.ts";
+import { settledCodes, settlePlan } from "../procedures/decisions.ts";
+import { withUpgradeNotes } from "../procedures/notes.ts";
+import { renderPlan } from "../render.ts";
+import type { Outcome } from "../report.ts";
 import { conclude, createRun } from "./finding.ts";
 import {
   isStoppedByEarlierOutput,
@@ -21,9 +23,7 @@ import {
   reportBuild,
   warnOfEarlierOutput,
 } from "./guard.ts";
-import { withUpgradeNotes } from "./procedures/notes.ts";
-import { chooseProcedure } from "./procedures/options.ts";
-import { describeRows, reportRows } from "./procedures/rows.ts";
+import { describeRows, reportRows } from "./rows.ts";
 import {
   catchFailure,
   isAgreed,
@@ -50,7 +50,7 @@ async function applyCluster(session: Session): Promise<Outcome> {
 
   const option = chooseProcedure(call);
   if (option !== undefined) {
-    const { runProcedure } = await import("./procedures/procedure.ts");
+    const { runProcedure } = await import("../procedures/procedure.ts");
     const outcome = await runProcedure(session, option);
     if (outcome !== undefined) return outcome;
   }
