@@ -21,7 +21,7 @@ const finding = [...reading, "src/compiler/read/find"];
 /** What each module may import. A module is a folder or a file. */
 const modules: Readonly<Record<string, Allowed>> = {
   grammar: { modules: [], packages: ["chevrotain"] },
-  "src/base/text": { modules: [] },
+  "src/base/text": { modules: [], packages: ["diff"] },
   "src/base/diagnostics": { modules: ["src/base/text"], packages: ["get-east-asian-width"] },
   "src/compiler/syntax": {
     modules: ["src/base/text", "src/base/diagnostics", "grammar"],
@@ -90,6 +90,8 @@ const modules: Readonly<Record<string, Allowed>> = {
   },
   "src/operate/scripts": {
     modules: [
+      "src/review/programs.ts",
+      "src/review/repository",
       ...reading,
       "src/compiler/syntax",
       "src/compiler/rules",
@@ -273,6 +275,7 @@ const modules: Readonly<Record<string, Allowed>> = {
   },
   "src/operate/apply": {
     modules: [
+      "src/review/guard",
       ...reading,
       "src/compiler/catalog/charts",
       "src/compiler/emit",
@@ -324,7 +327,6 @@ const modules: Readonly<Record<string, Allowed>> = {
     packages: [
       "node:",
       "chevrotain",
-      "diff",
       "vscode-languageserver/node",
       "vscode-languageserver-textdocument",
     ],

@@ -10,10 +10,10 @@ import { generated, sideOf, type YamlFolder } from "../../review/changes/files/s
 import type { TargetEntry } from "../../review/changes/platform.ts";
 import { realFolder } from "../../review/guard/destinations.ts";
 import type { NewFiles } from "../../review/guard/file-states.ts";
+import type { PlannedBuild } from "../../review/guard/plan.ts";
 import { readFolder } from "../../review/repository/files/folders.ts";
 import { contentOf } from "../../review/repository/files/sources.ts";
 import { targetEntries } from "../../review/targets.ts";
-import type { PlannedBuild } from "../build/folders.ts";
 import { type Call, UsageError } from "../command.ts";
 import { type Deployment, readDeployment } from "../doctor/deployment.ts";
 

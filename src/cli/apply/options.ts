@@ -1,4 +1,4 @@
-/** The options that `apply` and `destroy` share. */
+/** The options of `apply` and `destroy`. */
 import { parseDuration } from "../../compiler/model/quantity.ts";
 import { type Call, type Option, targetOption, UsageError } from "../command.ts";
 
@@ -22,6 +22,18 @@ export const clusterOptions: readonly Option[] = [
     value: "TIME",
     summary: "how long to wait for each step, and for the cluster (default: 20m)",
   },
+];
+
+export const procedureOptions: readonly Option[] = [
+  {
+    name: "upgrade",
+    value: "METHOD",
+    choices: ["copy", "rolling", "in-place"],
+    summary: "go to the program's newer Milvus: copy (allows a rollback), rolling or in-place",
+  },
+  { name: "rollback", summary: "after the edit is undone, bring back the copy of an upgrade" },
+  { name: "move", summary: "copy the data to where the edited program has it" },
+  { name: "delete-copy", summary: "delete the copies that upgrades and moves have left" },
 ];
 
 const weekSeconds = 7 * 24 * 3600;

@@ -5,6 +5,7 @@ import type { PrettyStyle } from "../../base/diagnostics/render/style.ts";
 import { hideSecrets } from "../../base/diagnostics/secrets/hide.ts";
 import type { Host } from "../../base/host/host.ts";
 import type { SourceFile } from "../../base/text/source.ts";
+import type { Printer } from "../../operate/apply/flow/request.ts";
 import type { Cause, Progress, Refusal } from "../../operate/apply/installer.ts";
 import { renderRefusal } from "../../operate/apply/render.ts";
 import { Failure } from "../../operate/running/tools.ts";
@@ -13,7 +14,7 @@ import { styleOf } from "../compiler.ts";
 const mostNames = 4;
 const longestLogLine = 300;
 
-export class Output {
+export class Output implements Printer {
   readonly style: PrettyStyle;
   readonly #host: Host;
   readonly #sources: SourceFile[];

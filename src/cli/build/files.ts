@@ -4,15 +4,11 @@ import { type Host, HostError } from "../../base/host/host.ts";
 import { counted, groupBy, uniqueBy } from "../../base/text/lists.ts";
 import { unifiedDifference } from "../../base/text/unified-diff.ts";
 import { readStamp } from "../../compiler/emit/stamp.ts";
-import { editedReason, type FileState } from "../../review/guard/file-states.ts";
+import { editedReason, type FileState, isChange } from "../../review/guard/file-states.ts";
 import { folderText, isYamlName } from "../../review/repository/files/folders.ts";
 import { isInside } from "../../review/repository/files/sources.ts";
 import { isInHook } from "../command.ts";
 import { writeAll } from "../write.ts";
-
-export function isChange({ state }: FileState): boolean {
-  return state === "new" || state === "changed" || state === "removed";
-}
 
 export function reportRefused(host: Host, folder: string, states: readonly FileState[]): boolean {
   const refused = states.filter(({ state }) => state === "refused");

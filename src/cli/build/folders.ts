@@ -1,19 +1,20 @@
-import { type Diagnostic, hasErrors } from "../../base/diagnostics/diagnostic.ts";
+import { hasErrors } from "../../base/diagnostics/diagnostic.ts";
 import type { Host } from "../../base/host/host.ts";
 import { isFormat1, readStamp } from "../../compiler/emit/stamp.ts";
 import { compile } from "../../index.ts";
 import { loadPlatform } from "../../operate/platforms/index.ts";
 import { buildCommand } from "../../review/changes/shell.ts";
+import { isChange } from "../../review/guard/file-states.ts";
 import { attributesFor } from "../../review/guard/line-ends.ts";
 import { folderErrors, missingOutAdvice } from "../../review/guard/out/errors.ts";
 import { checkPasswordFiles, type OutputFolder } from "../../review/guard/passwords.ts";
-import { type BuildPlan, planBuild } from "../../review/guard/plan.ts";
+import { type BuildPlan, type PlannedBuild, planBuild } from "../../review/guard/plan.ts";
 import { type BuildRequest, folderBuildsOf } from "../../review/guard/request.ts";
 import { Sources } from "../../review/repository/files/sources.ts";
 import { type Call, exitCodes, isInHook, retyped, UsageError } from "../command.ts";
 import { namedTargets, optionsOf, report, selectClusters } from "../compiler.ts";
 import { targetList } from "../help.ts";
-import { isChange, reportMoved, showDifferences, write } from "./files.ts";
+import { reportMoved, showDifferences, write } from "./files.ts";
 import { nextSteps } from "./next-steps.ts";
 import { printErrors, printLines, printPlan, printRefusal, removalLines } from "./report.ts";
 
@@ -33,13 +34,6 @@ export async function buildFolders(call: Call): Promise<number> {
   else await carryOut(call, plan);
   if (has("script")) await writeScript(call, plan);
   return plan.isRefused ? exitCodes.errors : exitCodes.success;
-}
-
-export interface PlannedBuild {
-  readonly request: BuildRequest;
-  readonly plan: BuildPlan;
-  /** The warnings and notes of the program. */
-  readonly diagnostics: readonly Diagnostic[];
 }
 
 /** Compiles, and asks the guard. Undefined after an error, which has been printed. */

@@ -1,7 +1,6 @@
 /** `milvusc apply`: builds, compares with what is installed, asks, installs, and waits until Milvus serves. */
 import { createMachine } from "../../base/host/machine.ts";
-import { clusterOptions } from "../apply/options.ts";
-import { procedureOptions } from "../apply/procedure-options.ts";
+import { clusterOptions, procedureOptions } from "../apply/options.ts";
 import { type Command, environmentOption, formatOption, rootOption } from "../command.ts";
 import { failOnOption } from "../diff/fail-on.ts";
 
@@ -44,7 +43,7 @@ export const apply: Command = {
     "in CI": "milvusc apply --cluster prod --context prod --yes",
   },
   run: async (call) => {
-    const { applyProgram } = await import("../../operate/apply/flow/apply.ts");
+    const { applyProgram } = await import("../apply/run.ts");
     const { createUser } = await import("../../base/host/user.ts");
     return await applyProgram(call, createMachine(call.host.variable("PATH") ?? ""), createUser());
   },

@@ -27,7 +27,7 @@ export const destroy: Command = {
     "see what would be removed, and what stays": "milvusc destroy --dry-run",
   },
   run: async (call) => {
-    const { destroyProgram } = await import("../../operate/apply/flow/destroy.ts");
+    const { destroyProgram } = await import("../apply/run.ts");
     const { createUser } = await import("../../base/host/user.ts");
     const searched = call.host.variable("PATH") ?? "";
     return await destroyProgram(call, createMachine(searched), createUser());

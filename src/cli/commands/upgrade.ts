@@ -1,9 +1,8 @@
 /** `milvusc upgrade`: prints the steps for upgrading to another Milvus version. */
 
 import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
-import { createCache } from "../../base/text/once.ts";
 import { pathWord } from "../../base/text/shell.ts";
-import { type Load, type SourceFile, textOfSpan } from "../../base/text/source.ts";
+import { textOfSpan } from "../../base/text/source.ts";
 import { unifiedDifference } from "../../base/text/unified-diff.ts";
 import {
   compareVersions,
@@ -14,7 +13,6 @@ import {
 } from "../../compiler/catalog/version.ts";
 import { isWrittenAt, readStamp } from "../../compiler/emit/stamp.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
-import { createCompiler } from "../../index.ts";
 import { scriptName } from "../../operate/scripts/upgrade/commands.ts";
 import {
   loadTarget,
@@ -22,8 +20,8 @@ import {
   planUpgrade,
   type Refusal,
 } from "../../operate/scripts/upgrade/plan.ts";
+import { compilerFor, openProgram } from "../../operate/scripts/upgrade/program.ts";
 import { renderJson, renderMarkdown, renderPretty } from "../../operate/scripts/upgrade/render.ts";
-import type { Compile } from "../../operate/scripts/upgrade/rewrite.ts";
 import type { OutputLocation, TargetEntry } from "../../review/changes/platform.ts";
 import { destinationsOf } from "../../review/guard/destinations.ts";
 import { contentOf, Sources, standardInput } from "../../review/repository/files/sources.ts";
@@ -204,29 +202,6 @@ function locate(
       folder === parent ? [target] : all.filter((name) => hasFiles(`${parent}${name}/`, name)),
   };
   return { folder, rebuild: { files: call.operands, options, out } };
-}
-
-/** Returns the files of a program. `load` adds each file that they import to `sources`. */
-export function openProgram(
-  opened: Sources,
-  operands: readonly string[],
-): { sources: readonly SourceFile[]; load: Load } {
-  const sources = opened.open(operands);
-  const load: Load = (file, from) => {
-    const found = opened.load(file, from);
-    if (!("problem" in found) && !sources.includes(found)) sources.push(found);
-    return found;
-  };
-  return { sources, load };
-}
-
-/** Returns a function that checks `sources[0]` like `check --target`. The other sources override its imported files. */
-export async function compilerFor(files: Load, targets: readonly string[]): Promise<Compile> {
-  const compile = await createCompiler({ files, targets });
-
-  // Most steps of a plan edit nothing, and ask about the same sources again.
-  const results = createCache<ReturnType<Compile>>();
-  return (sources) => results(sources, () => compile(sources.slice(0, 1), sources.slice(1)));
 }
 
 function difference(before: string, after: string, file: string): string {

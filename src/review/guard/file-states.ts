@@ -224,3 +224,7 @@ async function obsoleteFiles(
 function isSkipped(path: string): boolean {
   return /(?:^|\/)(?:\.env|\.milvusc-[^/]*)$/.test(path);
 }
+
+export function isChange({ state }: FileState): boolean {
+  return state === "new" || state === "changed" || state === "removed";
+}

@@ -3,6 +3,8 @@
  * files that a build would write with the earlier ones, and returns one plan. It neither prints nor writes: `build`
  * carries the plan out, and a plain `diff` shows it.
  */
+
+import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { type FolderPlan, planFolder } from "./folder-plan.ts";
 import { leftFolders, removedClusters } from "./out/left-folders.ts";
 import type { RemovedCluster } from "./out/removal.ts";
@@ -41,4 +43,11 @@ export async function planBuild(request: BuildRequest): Promise<BuildPlan> {
   }
   const isRefused = errors.length > 0 || folders.some(({ refusal }) => refusal !== undefined);
   return { folders, removed, errors, warnings, isRefused };
+}
+
+export interface PlannedBuild {
+  readonly request: BuildRequest;
+  readonly plan: BuildPlan;
+  /** The warnings and notes of the program. */
+  readonly diagnostics: readonly Diagnostic[];
 }

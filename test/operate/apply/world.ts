@@ -1,10 +1,9 @@
 /** A computer with a program, on which `apply` runs against tools in memory. Time passes only while it waits. */
 import { posix } from "node:path";
+import { applyProgram, destroyProgram } from "../../../src/cli/apply/run.ts";
 import { parseArguments } from "../../../src/cli/arguments.ts";
 import { apply } from "../../../src/cli/commands/apply.ts";
 import { destroy } from "../../../src/cli/commands/destroy.ts";
-import { applyProgram } from "../../../src/operate/apply/flow/apply.ts";
-import { destroyProgram } from "../../../src/operate/apply/flow/destroy.ts";
 import { createMemoryHost } from "../../support/memory-host.ts";
 import { Docker } from "./docker.ts";
 import { Helm } from "./helm.ts";

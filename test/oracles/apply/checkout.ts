@@ -5,12 +5,11 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { createMachine } from "../../../src/base/host/machine.ts";
 import { createNodeHost } from "../../../src/base/host/node.ts";
 import { createUser } from "../../../src/base/host/user.ts";
+import { applyProgram, destroyProgram } from "../../../src/cli/apply/run.ts";
 import { parseArguments } from "../../../src/cli/arguments.ts";
 import { apply } from "../../../src/cli/commands/apply.ts";
 import { destroy } from "../../../src/cli/commands/destroy.ts";
 import { run } from "../../../src/cli/run.ts";
-import { applyProgram } from "../../../src/operate/apply/flow/apply.ts";
-import { destroyProgram } from "../../../src/operate/apply/flow/destroy.ts";
 import { oracleFolder } from "../support.ts";
 
 const user = createUser();

@@ -1,13 +1,7 @@
 /** The procedure of `milvusc apply`: read, check, show, ask, lock, try, run, wait, and ask the doctor. */
 
-import type { Machine } from "../../../base/host/machine.ts";
-import type { User } from "../../../base/host/user.ts";
-import { chooseProcedure } from "../../../cli/apply/procedure-options.ts";
-import { isChange } from "../../../cli/build/files.ts";
-import { writeFolders } from "../../../cli/build/folders.ts";
-import type { Call } from "../../../cli/command.ts";
-import { tokenOf } from "../../../cli/doctor/client.ts";
-import { ranks } from "../../../review/changes/kind.ts";
+import type { Rank } from "../../../review/changes/kind.ts";
+import { isChange } from "../../../review/guard/file-states.ts";
 import type { Refusal } from "../installer.ts";
 import { type Plan, planOf, reachesRank, withFindings } from "../plan.ts";
 import { settledCodes, settlePlan } from "../procedures/decisions.ts";
@@ -29,26 +23,17 @@ import {
   isAgreed,
   refuse,
   requireSamePlan,
-  runSession,
   type Session,
   withLock,
 } from "./session.ts";
 
-/** Returns the exit code of `milvusc apply`. */
-export async function applyProgram(call: Call, machine: Machine, user: User): Promise<number> {
-  // A missing variable must end the run now, and not when the doctor needs it.
-  tokenOf(call);
-  chooseProcedure(call);
-  return await runSession(call, { machine, user }, applyCluster);
-}
-
-async function applyCluster(session: Session): Promise<Outcome> {
-  const { call, output, installer, planned, report } = session;
+export async function applyCluster(session: Session): Promise<Outcome> {
+  const { request, output, installer, planned, report } = session;
   const build = await planWithoutEarlierOutput(session);
   if (build.isRefused) return await refuseBuild(session, build);
   await reportBuild(session, build);
 
-  const option = chooseProcedure(call);
+  const option = request.procedure;
   if (option !== undefined) {
     const { runProcedure } = await import("../procedures/procedure.ts");
     const outcome = await runProcedure(session, option);
@@ -66,18 +51,19 @@ async function applyCluster(session: Session): Promise<Outcome> {
   report.plan = checked;
   output.print(renderPlan(checked, report.folder, output.style));
 
-  const refusals = checked.refusals.length > 0 ? checked.refusals : refuseRank(call, plan);
+  const refusals =
+    checked.refusals.length > 0 ? checked.refusals : refuseRank(request.failOn, plan);
   if (refusals.length > 0) return refuse(session, refusals);
-  if (call.has("dry-run")) return "planned";
+  if (request.isDryRun) return "planned";
 
   return plan.steps.length > 0 ? await changeCluster(session, plan) : await keepCluster(session);
 }
 
-async function readPlan({ call, installer, output, built }: Session): Promise<Plan> {
+async function readPlan({ request, installer, output, built }: Session): Promise<Plan> {
   const installed = await installer.read();
   output.hideSecretsOf(installed.sources ?? []);
   const plan = await planOf(built, installed);
-  const isInPlace = call.value("upgrade") === "in-place";
+  const isInPlace = request.procedure === "--upgrade in-place";
   return isInPlace ? settlePlan(plan, installed.refusals, settledCodes.upgrade) : plan;
 }
 
@@ -90,8 +76,7 @@ async function checkPlan(session: Session, plan: Plan): Promise<Plan> {
   return willRun ? withFindings(warned, await session.installer.check()) : warned;
 }
 
-function refuseRank(call: Call, plan: Plan): readonly Refusal[] {
-  const limit = ranks.find((rank) => rank === call.value("fail-on"));
+function refuseRank(limit: Rank | undefined, plan: Plan): readonly Refusal[] {
   if (limit === undefined || !reachesRank(plan, limit)) return [];
 
   const remedy = ["To make these changes, run `milvusc apply` without --fail-on."];
@@ -99,11 +84,12 @@ function refuseRank(call: Call, plan: Plan): readonly Refusal[] {
 }
 
 async function changeCluster(session: Session, shown: Plan): Promise<Outcome> {
-  const { call, output, installer, planned } = session;
+  const { request, builder, output, installer } = session;
   if (!(await isAgreed(session, `Apply this to ${installer.subject}?`))) return "declined";
   output.print("\n");
 
-  const rowsBefore = call.value("upgrade") === "in-place" ? await describeRows(session) : undefined;
+  const rowsBefore =
+    request.procedure === "--upgrade in-place" ? await describeRows(session) : undefined;
   const { refusals, failure } = await withLock(session, async () => {
     const plan = await readPlan(session);
     requireSamePlan(summarizePlan(shown), summarizePlan(plan));
@@ -112,7 +98,7 @@ async function changeCluster(session: Session, shown: Plan): Promise<Outcome> {
     if (refusals.length > 0) return { refusals, failure: undefined };
 
     output.clearProgress();
-    writeFolders(call.host, planned.plan);
+    builder.writeFiles();
     return { refusals, failure: await catchFailure(createRun(session).carryOut(plan.steps)) };
   });
 
@@ -134,12 +120,12 @@ async function tryOut({ installer, output, report }: Session): Promise<readonly 
 
 /** It still waits, because an earlier run may have been interrupted while it waited. */
 async function keepCluster(session: Session): Promise<Outcome> {
-  const { call, output, planned } = session;
+  const { builder, output, planned } = session;
   const hasNewFiles = planned.plan.folders.some(({ states }) => states.some(isChange));
   if (hasNewFiles) {
     output.print("\nThe cluster stays as it is, and only the files are written.\n");
     if (!(await isAgreed(session, "Write the files?"))) return "declined";
-    writeFolders(call.host, planned.plan);
+    builder.writeFiles();
   }
 
   return await conclude(session, "unchanged", await catchFailure(createRun(session).wait(false)));

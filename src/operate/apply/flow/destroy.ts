@@ -1,30 +1,15 @@
 /** The procedure of `milvusc destroy`: read, show, ask, lock, remove, and look again. */
 
-import type { Machine } from "../../../base/host/machine.ts";
-import type { User } from "../../../base/host/user.ts";
-import type { Call } from "../../../cli/command.ts";
 import { Failure } from "../../running/tools.ts";
 import type { Destruction } from "../installer.ts";
 import { withKeptCopies } from "../procedures/notes.ts";
 import { renderDestruction, renderSections } from "../render.ts";
 import type { Outcome } from "../report.ts";
 import { createRun } from "./finding.ts";
-import {
-  isAgreed,
-  refuse,
-  requireSamePlan,
-  runSession,
-  type Session,
-  withLock,
-} from "./session.ts";
+import { isAgreed, refuse, requireSamePlan, type Session, withLock } from "./session.ts";
 
-/** Returns the exit code of `milvusc destroy`. */
-export function destroyProgram(call: Call, machine: Machine, user: User): Promise<number> {
-  return runSession(call, { machine, user }, destroyCluster);
-}
-
-async function destroyCluster(session: Session): Promise<Outcome> {
-  const { call, output, installer, built } = session;
+export async function destroyCluster(session: Session): Promise<Outcome> {
+  const { request, output, installer, built } = session;
   const { cluster, target } = built.snapshot;
   const locked = await installer.lock.refusal();
   if (locked) return refuse(session, [locked]);
@@ -33,9 +18,9 @@ async function destroyCluster(session: Session): Promise<Outcome> {
   output.print(`${cluster}, ${target}: ${chooseHeading(plan)}\n`);
   output.print(renderDestruction(plan, output.style));
   if (plan.refusals.length > 0) return refuse(session, plan.refusals);
-  if (call.has("dry-run") || plan.steps.length === 0) {
+  if (request.isDryRun || plan.steps.length === 0) {
     printDataDeletions(session, plan);
-    return call.has("dry-run") ? "planned" : "unchanged";
+    return request.isDryRun ? "planned" : "unchanged";
   }
 
   if (!(await isAgreed(session, `Remove ${cluster} from ${installer.subject}?`))) return "declined";

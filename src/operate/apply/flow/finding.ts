@@ -1,7 +1,5 @@
 /** Asks the doctor about the cluster, while `apply` waits and when it ends. */
 
-import { retyped } from "../../../cli/command.ts";
-import { observe } from "../../../cli/doctor/observe.ts";
 import { analyse } from "../../doctor/analyse.ts";
 import type { Diagnosis } from "../../doctor/diagnosis.ts";
 import { renderReport } from "../../doctor/report.ts";
@@ -77,16 +75,14 @@ export async function conclude(
 
 /** Returns what `milvusc doctor` finds now. */
 export async function diagnose(session: Session): Promise<Diagnosis> {
-  const { call, environment, built, installer, output } = session;
+  const { host, doctor, built, installer, output } = session;
   output.activity("asking the doctor");
 
   const options = installer.doctorOptions;
-  const main = built.files.slice(0, 1).map(({ path }) => call.host.paths.join(built.folder, path));
+  const main = built.files.slice(0, 1).map(({ path }) => host.paths.join(built.folder, path));
   // Compose's folder may also have the files of an application.
   const operands = options.project === undefined ? [built.folder] : main;
-  const quiet = { onSubject: () => undefined, onProgress: () => undefined };
-  const doctor = retyped(call, { operands, options });
-  return await analyse(await observe(doctor, environment.machine, quiet));
+  return await analyse(await doctor.observe(operands));
 }
 
 /** `running`: all is up and no check has failed, but the doctor could not make each of them, and says so. */

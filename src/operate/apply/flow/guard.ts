@@ -3,8 +3,6 @@
  * applied. So it has the last word only where the cluster cannot show where its data is.
  */
 
-import { printLines, printPlan, printRefusal } from "../../../cli/build/report.ts";
-import { report } from "../../../cli/compiler.ts";
 import { changeCodes } from "../../../review/changes/diagnostics.ts";
 import { type BuildPlan, planBuild } from "../../../review/guard/plan.ts";
 import type { Refusal } from "../installer.ts";
@@ -29,8 +27,8 @@ export function isStoppedByEarlierOutput({ planned }: Session, plan: Plan): bool
 }
 
 /** Returns a refusal if a stopped cluster would get another release series. Only earlier output has its version. */
-export function refuseUnseenUpgrade({ call, planned }: Session, plan: Plan): readonly Refusal[] {
-  const isInPlace = call.value("upgrade") === "in-place";
+export function refuseUnseenUpgrade({ request, planned }: Session, plan: Plan): readonly Refusal[] {
+  const isInPlace = request.procedure === "--upgrade in-place";
   if (plan.presence === "whole" || plan.refusals.length > 0 || isInPlace) return [];
 
   const upgrade = planned.plan.folders
@@ -72,10 +70,7 @@ export function warnOfEarlierOutput(session: Session, plan: Plan): readonly stri
 
 /** Returns the outcome of a run that the guard refuses, and prints the guard's findings. */
 export async function refuseBuild(session: Session, build: BuildPlan): Promise<Outcome> {
-  const { call } = session;
-  await printPlan(call, build, []);
-  await printRefusal(call, build);
-  printLines(call.host, ["Nothing was applied. The options above are those of `milvusc build`."]);
+  await session.builder.printRefusal(build);
 
   const refusals = build.folders
     .flatMap(({ diagnostics }) => diagnostics)
@@ -91,13 +86,9 @@ export async function refuseBuild(session: Session, build: BuildPlan): Promise<O
 }
 
 /** Prints the warnings of the build. The changes from earlier output are left out, as the plan replaces them. */
-export async function reportBuild({ call, planned }: Session, build: BuildPlan): Promise<void> {
+export async function reportBuild({ builder, planned }: Session, build: BuildPlan): Promise<void> {
   const ofGuard = build.folders
     .flatMap((folder) => folder.diagnostics)
     .filter(({ code }) => !Object.hasOwn(changeCodes, code) && code !== "unused-allow");
-  await report(call.host, [...planned.diagnostics, ...ofGuard]);
-  printLines(
-    call.host,
-    build.warnings.map((warning) => `warning: ${warning}`),
-  );
+  await builder.printWarnings([...planned.diagnostics, ...ofGuard], build.warnings);
 }

@@ -1,8 +1,6 @@
 /** Counts the rows before and after an upgrade or a move. */
 
 import { HostError, UsageError } from "../../../base/host/host.ts";
-import { retyped } from "../../../cli/command.ts";
-import { collect } from "../../../cli/doctor/observe.ts";
 import {
   countRows,
   countSeconds,
@@ -11,16 +9,9 @@ import {
 import type { Session } from "./session.ts";
 
 /** Returns the numbers of collections and rows as a phrase, or why they are unknown. */
-export async function describeRows({
-  call,
-  environment,
-  installer,
-  output,
-}: Session): Promise<string> {
+export async function describeRows({ doctor, output }: Session): Promise<string> {
   output.activity("counting the rows");
-  const quiet = { onSubject: () => undefined, onProgress: () => undefined };
-  const doctor = retyped(call, { operands: [], options: installer.doctorOptions });
-  const collected = await collect(doctor, environment.machine, quiet).catch((error: unknown) => {
+  const collected = await doctor.collect().catch((error: unknown) => {
     if (error instanceof UsageError || error instanceof HostError) return error;
     throw error;
   });

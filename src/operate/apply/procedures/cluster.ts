@@ -1,6 +1,5 @@
 /** What all procedures know of their cluster: its state, its copies, and the program's plan against it. */
 
-import { pathWord } from "../../../base/text/shell.ts";
 import type { Refusal } from "../../../operate/apply/installer.ts";
 import { type Plan, planOf } from "../../../operate/apply/plan.ts";
 import { settlePlan } from "../../../operate/apply/procedures/decisions.ts";
@@ -84,9 +83,6 @@ export async function readSettledPlan(session: Session, codes: readonly string[]
 }
 
 /** Returns the command that runs `apply` on the same cluster with this option. */
-export function applyCommand({ call }: Session, option: string): string {
-  const options = ["cluster", "target", "out", "context", "root"].flatMap((name) =>
-    call.values(name).map((value) => `--${name} ${pathWord(value)}`),
-  );
-  return ["milvusc apply", ...call.operands.map(pathWord), ...options, option].join(" ").trim();
+export function applyCommand({ request }: Session, option: string): string {
+  return ["milvusc apply", ...request.selection, option].join(" ").trim();
 }

@@ -58,12 +58,12 @@ export async function decideRollback(cluster: Cluster): Promise<Decision> {
 }
 
 async function describeLoss(
-  { call, copies, reader }: Cluster,
+  { request, copies, reader }: Cluster,
   version: string,
   image: string,
 ): Promise<string> {
   const copy = copies.find((candidate) => candidate.version === version);
-  if (copy && call.has("dry-run")) return `All writes since ${copy.time ?? "the copy"} are lost.`;
+  if (copy && request.isDryRun) return `All writes since ${copy.time ?? "the copy"} are lost.`;
 
   const time = copy && (copy.time ?? (await reader.readCopyTime?.(version, image)));
   return time

@@ -7,6 +7,7 @@ import { mentionCopies } from "../../../operate/apply/procedures/state.ts";
 import { renderPlan } from "../../../operate/apply/render.ts";
 import type { Outcome } from "../../../operate/apply/report.ts";
 import { loadTarget } from "../../../operate/scripts/upgrade/plan.ts";
+import type { ProcedureOption } from "../flow/request.ts";
 import { isAgreed, refuse, type Session } from "../flow/session.ts";
 import {
   applyCommand,
@@ -28,7 +29,7 @@ interface Choice {
   decide(cluster: Cluster): Promise<Decision> | Decision;
 }
 
-const choices: Readonly<Record<string, Choice>> = {
+const choices: Readonly<Partial<Record<ProcedureOption, Choice>>> = {
   "--upgrade copy": { jobs: ["upgrade"], decide: decideCopy },
   "--upgrade rolling": { jobs: ["rolling upgrade"], decide: decideRolling },
   "--rollback": { jobs: ["upgrade", "rolling upgrade"], decide: decideRollback },
@@ -37,7 +38,10 @@ const choices: Readonly<Record<string, Choice>> = {
 };
 
 /** Returns how the procedure has ended. Undefined if a plain `apply` does the rest, as for `--upgrade in-place`. */
-export async function runProcedure(session: Session, option: string): Promise<Outcome | undefined> {
+export async function runProcedure(
+  session: Session,
+  option: ProcedureOption,
+): Promise<Outcome | undefined> {
   const cluster = await readCluster(session);
   const choice = choices[option];
   const { name } = session.built.resolved.deployment;
@@ -56,7 +60,7 @@ export async function runProcedure(session: Session, option: string): Promise<Ou
   const plan = await readPlan(cluster, decision);
   const refusals = await showPlan(cluster, decision, plan);
   if (refusals.length > 0) return refuse(session, refusals);
-  if (session.call.has("dry-run")) return "planned";
+  if (session.request.isDryRun) return "planned";
 
   const unattended = refuseUnattended(session, decision);
   if (unattended) return refuse(session, [unattended]);
@@ -65,18 +69,19 @@ export async function runProcedure(session: Session, option: string): Promise<Ou
 }
 
 async function readCluster(session: Session): Promise<Cluster> {
-  const { built, call } = session;
+  const { built } = session;
+  const { operands, root } = session.planned.request;
   const reader = await openReader(session);
   const [state, copies] = await Promise.all([reader.readState(), reader.readCopies()]);
 
   const { platform, viewOf } = await loadTarget(built.snapshot.entry);
   const view = viewOf(built.resolved);
   const options = {
-    root: call.values("root"),
+    root: root === undefined ? [] : [root],
     cluster: [built.resolved.deployment.name],
     target: [view.target],
   };
-  const rebuild = { files: call.operands, options, out: built.folder };
+  const rebuild = { files: operands, options, out: built.folder };
   const emitted = {
     platform,
     rebuild,
@@ -91,7 +96,7 @@ async function readCluster(session: Session): Promise<Cluster> {
 /** A repeated command ends well. But other changes would be made without the protection that the user has asked for. */
 async function skipProcedure(
   cluster: Cluster,
-  option: string,
+  option: ProcedureOption,
   why: string,
 ): Promise<Outcome | undefined> {
   const plan = option === "--delete-copy" ? undefined : await readSettledPlan(cluster, []);

@@ -31,7 +31,7 @@ export async function runScript(
   procedure: Procedure,
   { plan, command }: { readonly plan: Plan | undefined; readonly command: string },
 ): Promise<Outcome | undefined> {
-  const { call, environment, installer, output, reader, state, built } = cluster;
+  const { host, environment, installer, output, reader, state, built } = cluster;
   const { interruption } = environment.user;
   const tasks = new Tasks(cluster, procedure, plan);
   output.print("\n");
@@ -39,11 +39,11 @@ export async function runScript(
   if (built.view.target === "helm" && procedure.settles) await addChartRepository(cluster);
   if (interruption.aborted) throw new Interruption();
 
-  const script = startScript(procedure.script, procedure.words, call.host.cwd, {
+  const script = startScript(procedure.script, procedure.words, host.cwd, {
     ...reader.variables,
-    PATH: call.host.variable("PATH"),
+    PATH: host.variable("PATH"),
     MILVUSC_APPLY: command,
-    MILVUSC_FOLDER: call.host.paths.resolve(call.host.cwd, installer.folder ?? built.folder),
+    MILVUSC_FOLDER: host.paths.resolve(host.cwd, installer.folder ?? built.folder),
     MILVUSC_KILLED: state.lock?.procedure.isUnfinished ? "yes" : undefined,
     TAKE_OVER: state.lock?.run,
     REHEARSE: undefined,

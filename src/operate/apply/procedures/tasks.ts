@@ -1,6 +1,5 @@
 /** The tasks that a script hands over to `apply`. src/operate/scripts/shell/steps.sh lists them. */
 
-import { writeFolders } from "../../../cli/build/folders.ts";
 import type { Installer, Refusal } from "../../../operate/apply/installer.ts";
 import { withEarlierRemnants } from "../../../operate/apply/kubernetes/operator/remnants.ts";
 import type { Plan } from "../../../operate/apply/plan.ts";
@@ -56,20 +55,20 @@ export class Tasks {
   }
 
   writeFiles(): void {
-    const { call, output, planned } = this.#cluster;
+    const { builder, output } = this.#cluster;
     output.clearProgress();
-    if (!this.#hasWritten) writeFolders(call.host, planned.plan);
+    if (!this.#hasWritten) builder.writeFiles();
     this.#hasWritten = true;
   }
 
   /** Shows the progress. Throws a `Failure` at the time limit. */
   async watchStart(): Promise<void> {
-    const { call, environment, installer, output } = this.#cluster;
+    const { request, environment, installer, output } = this.#cluster;
     // A request can fail because the script replaces an object at that moment.
     await catchFailure(installer.progress().then((progress) => output.progress(progress)));
 
     const { machine, seconds } = environment;
-    const hasLimit = !this.#procedure.isRolling || call.has("timeout");
+    const hasLimit = !this.#procedure.isRolling || request.hasOwnTimeout;
     const isLate = this.#startedAt !== undefined && machine.now() > this.#startedAt + seconds;
     if (hasLimit && isLate) throw new Failure(`Milvus is not ready after ${seconds} seconds`);
   }

@@ -143,8 +143,8 @@ function findOtherRoles({ emitted, state }: Cluster): ProcedureObstacle | undefi
   return gone.length === 0 ? undefined : { reason: `the program no longer has ${listed(gone)}` };
 }
 
-function findOverlay({ call, built }: Cluster): ProcedureObstacle | undefined {
-  const [overlay] = built.view.values === undefined ? findOverlays(call.host, built) : [];
+function findOverlay({ host, built }: Cluster): ProcedureObstacle | undefined {
+  const [overlay] = built.view.values === undefined ? findOverlays(host, built) : [];
   return (
     overlay && { reason: `its script would apply the roles without the overlay ${overlay.file}` }
   );

@@ -2,7 +2,6 @@
 
 import { listed } from "../../../base/text/lists.ts";
 import { unifiedDifference } from "../../../base/text/unified-diff.ts";
-import { compilerFor, openProgram } from "../../../cli/commands/upgrade.ts";
 import type { RoleName } from "../../../compiler/catalog/lines.ts";
 import { lineName, lineNamed, lineOf } from "../../../compiler/catalog/version.ts";
 import type { Refusal } from "../../../operate/apply/installer.ts";
@@ -16,6 +15,8 @@ import {
 import { rewrite, sameClusterIn } from "../../../operate/scripts/upgrade/rewrite.ts";
 import { type ClusterVersion, successorsAt } from "../../../operate/scripts/upgrade/versions.ts";
 import { Sources } from "../../../review/repository/files/sources.ts";
+import { compilerFor, openProgram } from "../../scripts/upgrade/program.ts";
+import { upgradeOptions } from "../flow/request.ts";
 import { applyCommand, type Cluster } from "./cluster.ts";
 
 export interface Program extends Pick<UpgradeRequest, "platform" | "viewOf" | "compile"> {
@@ -23,10 +24,11 @@ export interface Program extends Pick<UpgradeRequest, "platform" | "viewOf" | "c
 }
 
 /** Returns the program with a compiler for its edits. */
-export async function compileProgram({ call, built, emitted }: Cluster): Promise<Program> {
+export async function compileProgram({ host, planned, built, emitted }: Cluster): Promise<Program> {
   const file = built.resolved.origins.placeOf([]).source.name;
-  const operands = call.operands.length === 1 ? call.operands : [file];
-  const { sources, load } = openProgram(new Sources(call.host, call.value("root")), operands);
+  const { operands: named, root } = planned.request;
+  const operands = named.length === 1 ? named : [file];
+  const { sources, load } = openProgram(new Sources(host, root), operands);
   const compile = await compilerFor(load, [built.view.target]);
 
   const resolved = sameClusterIn(compile(sources).resolved, built.resolved) ?? built.resolved;
@@ -92,7 +94,8 @@ export async function withNextEdit(
 ): Promise<readonly Refusal[]> {
   const from = findOldestVersion(cluster.state.roles);
   const risk = refusals.find(({ code }) => code === "data-left-behind");
-  if (risk === undefined || from === undefined || !cluster.call.has("upgrade")) return refusals;
+  const isUpgrade = upgradeOptions.some((option) => option === cluster.request.procedure);
+  if (risk === undefined || from === undefined || !isUpgrade) return refusals;
 
   const edit = await describeNextEdit(cluster, from);
   const remedy =

@@ -1,0 +1,77 @@
+/** Turns the command line of `apply` and `destroy` into what the operating part takes. */
+import type { Machine } from "../../base/host/machine.ts";
+import { pathWord } from "../../base/text/shell.ts";
+import type {
+  Builder,
+  Doctor,
+  ProcedureOption,
+  Request,
+} from "../../operate/apply/flow/request.ts";
+import type { Installer } from "../../operate/apply/installer.ts";
+import { ranks } from "../../review/changes/kind.ts";
+import type { BuildPlan } from "../../review/guard/plan.ts";
+import { writeFolders } from "../build/folders.ts";
+import { printLines, printPlan, printRefusal } from "../build/report.ts";
+import { type Call, retyped, UsageError } from "../command.ts";
+import { report } from "../compiler.ts";
+import { collect, observe } from "../doctor/observe.ts";
+import { procedureOptions } from "./options.ts";
+
+export function readRequest(call: Call): Request {
+  const options = ["cluster", "target", "out", "context", "root"].flatMap((name) =>
+    call.values(name).map((value) => `--${name} ${pathWord(value)}`),
+  );
+
+  return {
+    procedure: chooseProcedure(call),
+    isDryRun: call.has("dry-run"),
+    isApproved: call.has("yes"),
+    failOn: ranks.find((rank) => rank === call.value("fail-on")),
+    hasOwnTimeout: call.has("timeout"),
+    selection: [...call.operands.map(pathWord), ...options],
+  };
+}
+
+/** Returns the procedure that was asked for, as in `--upgrade copy`. Throws a `UsageError` for several. */
+export function chooseProcedure(call: Call): ProcedureOption | undefined {
+  const [option, other] = procedureOptions.filter(({ name }) => call.has(name));
+  if (option === undefined) return undefined;
+
+  const rival = other?.name ?? (call.has("fail-on") ? "fail-on" : undefined);
+  if (rival !== undefined) throw new UsageError(`--${option.name} does not work with --${rival}`);
+
+  const method = option.value ? ` ${call.value(option.name)}` : "";
+  return `--${option.name}${method}` as ProcedureOption;
+}
+
+export function createBuilder(call: Call, plan: BuildPlan): Builder {
+  const { host } = call;
+  return {
+    writeFiles: () => writeFolders(host, plan),
+
+    async printWarnings(diagnostics, warnings) {
+      await report(host, diagnostics);
+      printLines(
+        host,
+        warnings.map((warning) => `warning: ${warning}`),
+      );
+    },
+
+    async printRefusal(build) {
+      await printPlan(call, build, []);
+      await printRefusal(call, build);
+      printLines(host, ["Nothing was applied. The options above are those of `milvusc build`."]);
+    },
+  };
+}
+
+export function createDoctor(call: Call, machine: Machine, installer: Installer): Doctor {
+  const quiet = { onSubject: () => undefined, onProgress: () => undefined };
+  const callWith = (operands: readonly string[]): Call =>
+    retyped(call, { operands, options: installer.doctorOptions });
+
+  return {
+    observe: (paths) => observe(callWith(paths), machine, quiet),
+    collect: () => collect(callWith([]), machine, quiet),
+  };
+}

@@ -1,0 +1,61 @@
+/** What `apply` and `destroy` get from the command line: the user's choices, and the means to print and to write. */
+import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
+import type { PrettyStyle } from "../../../base/diagnostics/render/style.ts";
+import type { SourceFile } from "../../../base/text/source.ts";
+import type { Rank } from "../../../review/changes/kind.ts";
+import type { BuildPlan } from "../../../review/guard/plan.ts";
+import type { Collected } from "../../doctor/collect/inside/inside.ts";
+import type { Observations } from "../../doctor/observations.ts";
+import type { Failure } from "../../running/tools.ts";
+import type { Progress, Refusal } from "../installer.ts";
+
+export const upgradeOptions = [
+  "--upgrade copy",
+  "--upgrade rolling",
+  "--upgrade in-place",
+] as const;
+
+/** A procedure has the name of the option that asks for it. */
+export type ProcedureOption =
+  (typeof upgradeOptions)[number] | "--rollback" | "--move" | "--delete-copy";
+
+export interface Request {
+  readonly procedure: ProcedureOption | undefined;
+  readonly isDryRun: boolean;
+  /** Set by `--yes`. */
+  readonly isApproved: boolean;
+  /** The mildest rank of a change that is refused. */
+  readonly failOn: Rank | undefined;
+  readonly hasOwnTimeout: boolean;
+  /** The operands and options that choose this cluster, quoted for a shell. Printed commands repeat them. */
+  readonly selection: readonly string[];
+}
+
+/** All that a run prints. It hides secrets. */
+export interface Printer {
+  readonly style: PrettyStyle;
+  hideSecretsOf(sources: readonly SourceFile[]): void;
+  print(text: string): void;
+  error(text: string): void;
+  refusals(refusals: readonly Refusal[]): void;
+  failure(failure: Failure): void;
+  progress(progress: Progress): Promise<void>;
+  /** Shows a line until the next one comes, on a terminal only. */
+  activity(line: string): void;
+  clearProgress(): void;
+}
+
+/** The work that a run shares with `milvusc build`. */
+export interface Builder {
+  writeFiles(): void;
+  printWarnings(diagnostics: readonly Diagnostic[], warnings: readonly string[]): Promise<void>;
+  printRefusal(build: BuildPlan): Promise<void>;
+}
+
+/** The work that a run shares with `milvusc doctor`. */
+export interface Doctor {
+  /** Returns what the doctor sees of the cluster, compared with these files or folders. */
+  observe(paths: readonly string[]): Promise<Observations>;
+  /** Returns the same without files, but with its passwords and a client. */
+  collect(): Promise<Collected>;
+}
