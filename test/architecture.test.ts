@@ -321,6 +321,7 @@ const modules: Readonly<Record<string, Allowed>> = {
   "src/review/on-demand.ts": { modules: ["*"] },
   "src/review/codes.ts": { modules: ["*"] },
   "src/review/program-codes.ts": { modules: ["*"] },
+  "src/operate/codes.ts": { modules: ["*"] },
   "src/index.ts": { modules: ["*"] },
   "src/cli": {
     modules: ["*"],

@@ -4,6 +4,7 @@ import { Workspace } from "../../src/compiler/model/schema.ts";
 import { dictionaryPage } from "./dictionary.ts";
 import { factsPage } from "./facts.ts";
 import { commandsPage, rulesPage } from "./pages.ts";
+import { refusalsPage } from "./refusals.ts";
 import { troubleshootingPage } from "./troubleshooting.ts";
 
 export function generate(): Record<string, string> {
@@ -14,6 +15,7 @@ export function generate(): Record<string, string> {
   return {
     "docs/deploy/dictionary.md": dictionaryPage(),
     "docs/reference/commands.md": commandsPage(),
+    "docs/reference/refusals.md": refusalsPage(),
     "docs/reference/rules.md": rulesPage(),
     "docs/troubleshoot/troubleshooting.md": troubleshootingPage(),
     "src/compiler/catalog/checked.md": factsPage(),

@@ -4,7 +4,7 @@ import { removedCodes, renamedCodes } from "../../src/base/diagnostics/former-co
 import { groupBy, uniqueBy } from "../../src/base/text/lists.ts";
 import type { Command } from "../../src/cli/command.ts";
 import { commands as registry } from "../../src/cli/commands/index.ts";
-import { allChanges } from "../../src/cli/explain/topic.ts";
+import { allChanges } from "../../src/operate/codes.ts";
 import { allCodes, type Code } from "../../src/review/codes.ts";
 
 const commands: readonly Command[] = await Promise.all(

@@ -1,15 +1,17 @@
-/** The site's page for each code of `check` and each kind of change of `diff`, made from the rule itself. */
+/** The site's page for each code of `check`, kind of change and refusal, made from the rule itself. */
 import { environments } from "../../grammar/vocabulary.ts";
 import { renderPretty } from "../../src/base/diagnostics/render/pretty.ts";
-import { allChanges } from "../../src/cli/explain/topic.ts";
 import { fileRules } from "../../src/compiler/rules/file-rules.ts";
 import { check } from "../../src/index.ts";
+import { type RefusalKind, refusalKinds } from "../../src/operate/apply/codes/index.ts";
+import { allChanges } from "../../src/operate/codes.ts";
 import type { ChangeKind } from "../../src/review/changes/kind.ts";
 import { allCodes, type Code } from "../../src/review/codes.ts";
 import { escaped, fenced, page } from "./pages.ts";
 
 export async function rulePages(): Promise<Record<string, string>> {
   const pages: Record<string, string> = {};
+  for (const kind of refusalKinds) pages[`rules/${kind.code}.md`] = refusalPage(kind);
   for (const kind of allChanges) pages[`rules/${kind.code}.md`] = changePage(kind);
   // A change that `build` refuses is a code too. As in `milvusc explain`, the code's description wins.
   for (const code of allCodes()) pages[`rules/${code.code}.md`] = await codePage(code);
@@ -48,7 +50,19 @@ function changePage(kind: ChangeKind): string {
   ]);
 }
 
-function opening({ code, summary, why, help }: Code | ChangeKind, level: string): string[] {
+function refusalPage(kind: RefusalKind): string {
+  return page(
+    opening(
+      kind,
+      "This is one of the [refusals](../reference/refusals.md) of `apply` and `destroy`.",
+    ),
+  );
+}
+
+function opening(
+  { code, summary, why, help }: Code | ChangeKind | RefusalKind,
+  level: string,
+): string[] {
   return [
     `# ${code}`,
     `**Reported if** ${escaped(summary)}.`,

@@ -44,7 +44,7 @@ describe.each(releases)("%s", (release) => {
 test("explain takes the codes of all releases", async () => {
   for (const code of new Set(releases.flatMap(codesOf))) {
     const { exit, output } = await milvusc(["explain", code]);
-    const shown = doctorCodes.has(code) ? code : /Wrong:|no longer reported/;
+    const shown = doctorCodes.has(code) ? code : /wrong \(-\)|no longer reported/;
     expect([exit, output]).toEqual([0, expect.stringMatching(shown)]);
   }
 });

@@ -1,5 +1,11 @@
 /** Creates unified diffs, the format of `diff -u` and `patch`. */
-import { FILE_HEADERS_ONLY, formatPatch, type StructuredPatch, structuredPatch } from "diff";
+import {
+  diffLines,
+  FILE_HEADERS_ONLY,
+  formatPatch,
+  type StructuredPatch,
+  structuredPatch,
+} from "diff";
 
 /** Beyond this many edits, a minimal diff takes too long, so the whole text is shown as replaced. */
 const editLimit = 400;
@@ -22,6 +28,19 @@ export function unifiedDifference(
     );
   // Print carriage returns as `\r`, so that a change of line endings is visible.
   return formatPatch(patch, FILE_HEADERS_ONLY).replace(/^([-+].*)\r$/gm, "$1\\r");
+}
+
+/** Returns the lines of two short texts once, with `-` or `+` before those that only one has. */
+export function markedDifference(before: string, after: string): string[] {
+  return diffLines(`${before.trim()}\n`, `${after.trim()}\n`).flatMap(
+    ({ added, removed, value }) => {
+      const mark = added ? "+" : removed ? "-" : " ";
+      return value
+        .slice(0, -1)
+        .split("\n")
+        .map((line) => `${mark} ${line}`.trimEnd());
+    },
+  );
 }
 
 function replacement(removal: StructuredPatch, addition: StructuredPatch): StructuredPatch {

@@ -10,10 +10,10 @@ import { generalStatement, nested } from "../../compiler/bind/dictionary/term.ts
 import { helpForUnmodelled } from "../../compiler/bind/dictionary/unmodelled.ts";
 import { keyNames } from "../../compiler/catalog/configuration.ts";
 import { lineName, stableVersion } from "../../compiler/catalog/version.ts";
+import { codeNames } from "../../operate/codes.ts";
 import { block, page, table } from "../help.ts";
 import { type Section, sectionsOf } from "./manual-sections.ts";
 import { manual } from "./page.ts";
-import { codeNames } from "./topic.ts";
 
 type Heading = Pick<Section, "page" | "title">;
 

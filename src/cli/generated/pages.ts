@@ -62,6 +62,7 @@ import passwords_md from "../../../docs/operate/passwords.md?raw";
 import podman_md from "../../../docs/deploy/podman.md?raw";
 import production_md from "../../../docs/configure/production.md?raw";
 import reference_md from "../../../docs/reference/reference.md?raw";
+import refusals_md from "../../../docs/reference/refusals.md?raw";
 import removing_md from "../../../docs/operate/removing.md?raw";
 import rules_md from "../../../docs/reference/rules.md?raw";
 import scaling_md from "../../../docs/operate/scaling.md?raw";
@@ -145,6 +146,7 @@ export const pages: Readonly<Record<string, string>> = {
   "podman": podman_md,
   "production": production_md,
   "reference": reference_md,
+  "refusals": refusals_md,
   "removing": removing_md,
   "rules": rules_md,
   "scaling": scaling_md,
@@ -172,5 +174,5 @@ export const parts: Readonly<Record<string, string>> = {
   "Operate": "how-to apply scaling stopping passwords connecting disks moving-data upgrades backups standby monitoring adopting removing lock",
   "Your YAML": "checking-yaml changes existing-deployments hooks-and-ci",
   "Troubleshoot": "doctor data-check troubleshooting",
-  "Reference": "commands reference rules api compatibility verification",
+  "Reference": "commands reference rules refusals api compatibility verification",
 };

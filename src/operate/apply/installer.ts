@@ -8,6 +8,7 @@ import type { Snapshot } from "../../review/changes/files/snapshot.ts";
 import type { Change } from "../../review/changes/kind.ts";
 import type { ClusterView } from "../../review/changes/pair.ts";
 import { type Command, commandText, type Tools } from "../running/tools.ts";
+import type { RefusalCode } from "./codes/index.ts";
 
 /** One cluster for one target, as this build makes it. The files need not be on the disk yet. */
 export interface Built {
@@ -112,7 +113,7 @@ export const nothingInstalled: Installed = {
 };
 
 export interface Refusal {
-  readonly code: string;
+  readonly code: RefusalCode;
   readonly reason: string;
   /** Sentences, and indented commands. */
   readonly remedy: readonly string[];

@@ -4,6 +4,7 @@ import { uniqueBy } from "../../base/text/lists.ts";
 import type { Difference } from "../../review/changes/difference.ts";
 import { type Change, isUnaccepted, summarize } from "../../review/changes/kind.ts";
 import { allowancesFor } from "../../review/changes/report.ts";
+import { refusalCodeOf } from "./codes/index.ts";
 import type { Refusal } from "./installer.ts";
 
 export const downgradeCodes = ["older-milvus", "older-patch"];
@@ -73,7 +74,9 @@ function refuseVersion(changes: readonly Change[]): readonly Refusal[] {
   return upgrade === undefined ? [] : [refuseSeries(upgrade)];
 }
 
-function refuseSeries({ code, object, message }: Change): Refusal {
+function refuseSeries(change: Change): Refusal {
+  const { object, message } = change;
+  const code = refusalCodeOf(change);
   const reason = `the program has another release series than the cluster (${object}: ${message})`;
   if (code !== "other-milvus-line") {
     const advice = "Milvus needs another edit first. This command shows it:";
@@ -111,7 +114,8 @@ function lacksStep({ code, rank, needsManualStep, allowed }: Change): boolean {
 }
 
 function refuseStep(change: Change, forget: string | undefined): Refusal {
-  const { code, object, message, help = "Undo the change." } = change;
+  const { object, message, help = "Undo the change." } = change;
+  const code = refusalCodeOf(change);
   const reason = `${object}: ${message}`;
 
   if (object === "ConfigMap data-check" && forget !== undefined) {

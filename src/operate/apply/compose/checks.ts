@@ -167,12 +167,12 @@ async function refuseMissingObjects(
 
   const refusals = [
     ...networks.map((name) => ({
-      code: "missing-network",
+      code: "missing-network" as const,
       reason: `the network ${name} does not exist`,
       remedy: ["Start the project that creates it, or correct the name in `join`."],
     })),
     ...volumes.map((name) => ({
-      code: "missing-volume",
+      code: "missing-volume" as const,
       reason: `the volume ${name} does not exist`,
       remedy: ["Create it, or correct the name in `data`."],
     })),

@@ -5,6 +5,7 @@
 
 import { changeCodes } from "../../../review/changes/diagnostics.ts";
 import { type BuildPlan, planBuild } from "../../../review/guard/plan.ts";
+import { refusalCodeOf } from "../codes/index.ts";
 import type { Refusal } from "../installer.ts";
 import type { Plan } from "../plan.ts";
 import { seriesCodes } from "../refusals.ts";
@@ -43,7 +44,7 @@ export function refuseUnseenUpgrade({ request, planned }: Session, plan: Plan): 
     "Start the cluster with its old version, edit the version again, and run `milvusc apply --upgrade copy`.",
     "If there is no data that you need, run `milvusc apply --upgrade in-place`.",
   ];
-  return [{ code: upgrade.code, reason, remedy }];
+  return [{ code: refusalCodeOf(upgrade), reason, remedy }];
 }
 
 /** Returns the warnings for earlier output that points to a cluster in another place. */
@@ -75,8 +76,12 @@ export async function refuseBuild(session: Session, build: BuildPlan): Promise<O
   const refusals = build.folders
     .flatMap(({ diagnostics }) => diagnostics)
     .filter(({ severity }) => severity === "error")
-    .map(({ code, message, help }) => ({ code, reason: message, remedy: help ? [help] : [] }));
-  const forFiles = {
+    .map((error) => ({
+      code: refusalCodeOf(error),
+      reason: error.message,
+      remedy: error.help ? [error.help] : [],
+    }));
+  const forFiles: Refusal = {
     code: "files-in-the-way",
     reason: "the build would overwrite files that were edited, or that milvusc did not write",
     remedy: ["Run `milvusc build`, which names the files."],

@@ -20,7 +20,7 @@ export function checkKinds({ objects, unknownKinds }: Situation): Partial<Findin
   const unknown = objects.filter(({ kind }) => unknownKinds.includes(kind));
   const refusals = [...groupBy(unknown, ({ apiVersion }) => apiVersion)].map(
     ([apiVersion, same]) => ({
-      code: "missing-crd",
+      code: "missing-crd" as const,
       reason: `Kubernetes has no CRD for ${listed([...new Set(same.map(({ kind }) => kind))])} of ${apiVersion}`,
       remedy: [
         remediesByGroup[apiVersion.replace(/\/.*/, "")] ??

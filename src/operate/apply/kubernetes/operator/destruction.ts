@@ -115,7 +115,7 @@ function refuseResource(live: KubeObject, ofStores: readonly KubeObject[]): read
     ["inCluster", "persistence"]
       .filter((section) => fieldsOf(fieldsOf(store)[section]).pvcDeletion === true)
       .map((section) => ({
-        code: "deleted-claim",
+        code: "deleted-claim" as const,
         reason: `the operator would delete the PVCs of ${field} together with ${titleOf(live)}`,
         remedy: [`Set \`spec.dependencies.${field}.${section}.pvcDeletion\` to false first.`],
       })),
@@ -128,7 +128,7 @@ function refuseResource(live: KubeObject, ofStores: readonly KubeObject[]): read
         metadata.annotations?.["helm.sh/resource-policy"] !== "keep",
     )
     .map((claim) => ({
-      code: "deleted-claim",
+      code: "deleted-claim" as const,
       reason: `Helm would delete ${titleOf(claim)} together with its store`,
       remedy: [
         "Add `helm.sh/resource-policy: keep` to `persistence.annotations` of that store, and apply that first.",

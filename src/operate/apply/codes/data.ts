@@ -1,0 +1,51 @@
+/** The refusals that protect the data of a cluster. */
+
+export const dataRefusals = {
+  "data-left-behind": {
+    summary: "Milvus would look for its data in another place",
+    why: "The cluster would start healthy, but without its collections.",
+    help:
+      "Undo the edit. If `milvusc apply --move` can copy the data, the refusal says so. To give the data up, " +
+      "write the `allow` that it prints.",
+  },
+  "second-milvus": {
+    summary: "the Compose project has a Milvus that is not in its files",
+    why: "Two Milvus on the same stores damage the data.",
+    help: "If the program replaces that Milvus, stop it with the printed command.",
+  },
+  "shared-bucket": {
+    summary: "another Milvus uses the same bucket and prefix",
+    why: "Each would delete the other's objects.",
+    help: "Give this cluster another `bucket` or `root-path`.",
+  },
+  "shared-root-path": {
+    summary: "another Milvus uses the same prefix in etcd",
+    why: "Each would overwrite the other's metadata.",
+    help: "Give this cluster's etcd another `root-path`.",
+  },
+  "unkept-data": {
+    summary: "a container has data that is on no volume",
+    why: "`destroy` removes the container, and the data would go with it.",
+    help: "Move the data to a disk first. To give it up, remove the container yourself.",
+  },
+  "data-in-pod": {
+    summary: "a store has no PVC",
+    why: "`destroy` removes its pods, and the data would go with them.",
+    help: "Restore a backup into a cluster with disks. To give the data up, delete the cluster by hand.",
+  },
+  "deleted-claim": {
+    summary: "a PVC would be deleted together with its owner",
+    why: "Kubernetes, Helm or the operator is set to delete that PVC when its workload or release goes.",
+    help: "Change the setting that the refusal names, so that the PVC is kept.",
+  },
+  "dissolved-etcd": {
+    summary: "etcd's members leave their cluster when they stop",
+    why: "After `destroy`, they would not start on their data again.",
+    help: "Write `set etcd.removeMemberOnContainerTermination false` in `target helm`, and run `milvusc apply` first.",
+  },
+  "protected-role": {
+    summary: "an old role must stop, but `apply` may not remove it",
+    why: "It must not run beside its successors. But its PVCs would go with it, or GitOps owns it.",
+    help: "Remove the role in a way that keeps its PVCs, and apply again.",
+  },
+} as const;

@@ -1,0 +1,49 @@
+/** The registry of the codes with which `apply` and `destroy` refuse. `explain` and the manual's tables print it. */
+import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
+import type { Change } from "../../../review/changes/kind.ts";
+import { dataRefusals } from "./data.ts";
+import { ownerRefusals } from "./owners.ts";
+import { prerequisiteRefusals } from "./prerequisites.ts";
+import { procedureRefusals } from "./procedures.ts";
+
+const groups = {
+  data: dataRefusals,
+  "upgrades and moves": procedureRefusals,
+  "other owners and jobs": ownerRefusals,
+  prerequisites: prerequisiteRefusals,
+} as const;
+
+type Group = keyof typeof groups;
+
+/** The code of a kind of change or of a diagnostic, which has its description there. */
+type ForwardedCode = string & { readonly isForwarded: true };
+
+export type RefusalCode = { [Name in Group]: keyof (typeof groups)[Name] }[Group] | ForwardedCode;
+
+interface Description {
+  /** When the run is refused, as a clause. */
+  readonly summary: string;
+  /** What would happen otherwise. */
+  readonly why: string;
+  /** The remedy in general. A refusal prints it with the names of its cluster. */
+  readonly help: string;
+}
+
+export interface RefusalKind extends Description {
+  readonly code: string;
+  readonly group: string;
+}
+
+export const refusalKinds: readonly RefusalKind[] = Object.entries(groups).flatMap(
+  ([group, table]) =>
+    Object.entries<Description>(table).map(([code, description]) => ({
+      code,
+      group,
+      ...description,
+    })),
+);
+
+/** Returns the code with which a change or an error of the build is refused. */
+export function refusalCodeOf(cause: Change | Diagnostic): RefusalCode {
+  return cause.code as ForwardedCode;
+}

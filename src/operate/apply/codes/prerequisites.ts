@@ -1,0 +1,94 @@
+/** The refusals that come from the checks before the first change. */
+
+export const prerequisiteRefusals = {
+  "exceeded-rank": {
+    summary: "the plan reaches the rank of `--fail-on`",
+    why: "You have asked to make no change of this rank.",
+    help: "Read the plan. To make its changes, run `milvusc apply` without `--fail-on`.",
+  },
+  "missing-secret": {
+    summary: "a Secret, a variable or a mounted file does not exist",
+    why: "The new containers could not start without it.",
+    help: "Create what the refusal names, and apply again.",
+  },
+  "missing-secret-key": {
+    summary: "a Secret lacks a key that the program names",
+    why: "Kubernetes does not start a container whose key is missing.",
+    help: "Add the key, or name another one in the program.",
+  },
+  "invalid-passwords": {
+    summary: "the file of `passwords` is missing, or has other keys than the program names",
+    why: "The chart or the operator would use its public default passwords.",
+    help: "Write the keys that `passwords` names into the file, as nested YAML.",
+  },
+  "missing-network": {
+    summary: "the Docker network of `join` does not exist",
+    why: "Compose does not create an external network.",
+    help: "Start the project that creates it, or correct the name.",
+  },
+  "missing-volume": {
+    summary: "the external volume of `data` does not exist",
+    why: "Compose does not create an external volume.",
+    help: "Create the volume, or correct the name.",
+  },
+  "missing-crd": {
+    summary: "Kubernetes has no CRD for an emitted object",
+    why: "The run would stop at that object, with a part of the change made.",
+    help: "Install the CRD, or remove the statement that asks for the object.",
+  },
+  "missing-chart": {
+    summary: "the chart's file is not available",
+    why: "Helm plans and installs from that file.",
+    help: "Get the chart as the refusal says. See also `milvusc explain helm`.",
+  },
+  "missing-right": {
+    summary: "your Kubernetes account lacks a right that a step needs",
+    why: "The run would stop at that step, with a part of the change made.",
+    help: "Ask an administrator for the rights that the refusal lists.",
+  },
+  "unpullable-image": {
+    summary: "a new image cannot be pulled",
+    why: "The old container would stop, and the new one would not start.",
+    help: "Correct the version or `image`. For a private registry, log in, or add a `pull-secret`.",
+  },
+  "occupied-host-port": {
+    summary: "another container or program uses a host port",
+    why: "The container that publishes this port would not start.",
+    help: "Free the port, or choose another one with `expose`.",
+  },
+  "too-few-processors": {
+    summary: "a CPU limit is above the engine's number of processors",
+    why: "Docker refuses to create such a container.",
+    help: "Lower `cpu`, or give the engine more processors.",
+  },
+  "exceeded-quota": {
+    summary: "the cluster needs more than a ResourceQuota of the namespace allows",
+    why: "Kubernetes would accept the workloads, but create no pods or PVCs for them.",
+    help: "Raise the quota, or ask for less in the program.",
+  },
+  "refused-pod": {
+    summary: "an admission policy, such as Pod Security, denies a new pod",
+    why: "Kubernetes would accept the workload, and could stop an old pod that it cannot replace.",
+    help: "Change the program as the quoted policy asks, or ask an administrator for an exception.",
+  },
+  "rejected-object": {
+    summary: "the API server rejects an object in a dry run, for example for a taken node port",
+    why: "The real request would fail too, with a part of the change made.",
+    help: "Change the program as the server's message says.",
+  },
+  "rejected-release": {
+    summary: "Helm's dry run of the release fails",
+    why: "The real upgrade would fail too.",
+    help: "Correct the value that Helm's message names.",
+  },
+  "docker-snap": {
+    summary: "Docker is installed as Ubuntu's snap",
+    why: "The snap starts no container that has `no-new-privileges`.",
+    help: "Install Docker from a package.",
+  },
+  "remote-mount": {
+    summary: "the host of a remote engine lacks a mounted file",
+    why: "Docker looks for the file on the engine's host, and not on yours.",
+    help: "Run `milvusc apply` on that host, or copy the file to the same path there.",
+  },
+} as const;
