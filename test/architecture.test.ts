@@ -273,6 +273,23 @@ const modules: Readonly<Record<string, Allowed>> = {
       "src/base/version.ts",
     ],
   },
+  "src/review/check": {
+    modules: [
+      ...finding,
+      "src/compiler/bind",
+      "src/compiler/compat",
+      "src/compiler/rules",
+      "src/compiler/emit",
+      "src/review/changes",
+      "src/review/lint",
+      "src/review/repository",
+      "src/review/guard",
+      "src/review/codes.ts",
+      "src/review/targets.ts",
+      "src/base/host",
+      "src/base/host/host.ts",
+    ],
+  },
   "src/operate/apply": {
     modules: [
       "src/review/guard",

@@ -2,34 +2,7 @@
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { summaryText } from "../../base/diagnostics/render/limit.ts";
 import { counted } from "../../base/text/lists.ts";
-
-export interface Tally {
-  /** IR files count as programs. */
-  programs: number;
-  /** The deployments in YAML files, and the number of these files. */
-  deployments: number;
-  files: number;
-  /** Files that deploy Milvus or may do so, and could not be read. */
-  unchecked: number;
-  /** Named files without Milvus. */
-  foreign: number;
-  /** Named files that the project file leaves out. */
-  excluded: number;
-  /** Deployments in YAML files that lie beside programs, and were not asked for. */
-  skipped: number;
-}
-
-export function emptyTally(): Tally {
-  return {
-    programs: 0,
-    deployments: 0,
-    files: 0,
-    unchecked: 0,
-    foreign: 0,
-    excluded: 0,
-    skipped: 0,
-  };
-}
+import type { Tally } from "../../review/check/run.ts";
 
 export function summaryOf(tally: Tally, diagnostics: readonly Diagnostic[]): string {
   const { programs, deployments, files, unchecked, foreign, excluded, skipped } = tally;

@@ -1,25 +1,21 @@
 /** `milvusc check`: reports problems and fixes them with `--fix`. */
-import { type Diagnostic, hasErrors } from "../../base/diagnostics/diagnostic.ts";
-import type { FixStatus } from "../../base/diagnostics/render/fixes.ts";
+import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import type { Host } from "../../base/host/host.ts";
 import { counted } from "../../base/text/lists.ts";
 import type { SourceFile } from "../../base/text/source.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
 import { check as checkSources, type Fixed, fix } from "../../index.ts";
-import { checkPasswordsOf } from "../../review/guard/passwords.ts";
-import { refuseEmptyPipes } from "../../review/repository/files/pipes.ts";
-import { Projects } from "../../review/repository/files/projects.ts";
-import { Sources } from "../../review/repository/files/sources.ts";
-import { checkWithComposeFiles } from "../check/compose-files.ts";
-import { checkFolder, checkNamed } from "../check/search.ts";
-import { isHandWritten, select } from "../check/select.ts";
-import { emptyTally, summaryOf, type Tally } from "../check/summary.ts";
+import { type CheckOutcome, type CompiledPrograms, checkPaths } from "../../review/check/check.ts";
+import type { CheckRequest } from "../../review/check/run.ts";
+import type { Sources } from "../../review/repository/files/sources.ts";
+import { summaryOf } from "../check/summary.ts";
 import {
   type Call,
   type Command,
   environmentOption,
   exitCodes,
   formatOption,
+  isInHook,
   retyped,
   rootOption,
   targetsOption,
@@ -29,6 +25,7 @@ import {
   exitOf,
   type Format,
   formats,
+  namedTargets,
   optionsOf,
   report,
   styleOf,
@@ -95,74 +92,40 @@ export const check: Command = {
 };
 
 async function checkFiles(call: Call): Promise<number> {
-  const { host } = call;
   if (call.has("fix") && call.operands.includes("-"))
     throw new UsageError("--fix cannot change standard input");
   if (call.has("unsafe-fixes") && !call.has("fix"))
     throw new UsageError("--unsafe-fixes needs --fix");
-  const sources = new Sources(host, call.value("root"));
-  const projects = new Projects(host);
-  const { environment } = optionsOf(call, sources);
-  const [milvus, chart] = [versionOption(call, "milvus"), versionOption(call, "chart")];
-  const run = {
-    host,
-    sources,
-    projects,
+
+  const outcome = await checkPaths(requestOf(call), (files, sources) =>
+    compile(call, files, sources),
+  );
+  return await finish(call, outcome);
+}
+
+function requestOf(call: Call): CheckRequest {
+  return {
+    host: call.host,
+    paths: call.operands,
+    isInHook: isInHook(call.host),
     flags: {
-      environment,
-      milvus,
-      chart,
+      environment: call.value("as") as CheckRequest["flags"]["environment"],
+      targets: namedTargets(call).map(({ name }) => name),
+      milvus: versionOption(call, "milvus"),
+      chart: versionOption(call, "chart"),
+      all: call.has("all"),
       merge: call.has("merge"),
       noRender: call.has("no-render"),
       root: call.value("root"),
     },
   };
-  const { names, folders, projectFolders, excluded } = await select(call, sources, projects);
-  const tally = emptyTally();
-  if (projects.diagnostics.length > 0) return await finish(call, projects.diagnostics, tally);
-  const files = sources.open(names);
-  refuseEmptyPipes(host, files);
-  const programs = files.filter((one) => !isHandWritten(one));
-  const outcomes = await checkNamed(call, files.filter(isHandWritten), run);
-  const whole: string[] = [];
-  for (const folder of folders) {
-    const found = await checkFolder(call, folder, run);
-    if (found.outcome) outcomes.push(found.outcome);
-    if (found.skipped === 0) whole.push(folder.path);
-    tally.skipped += found.skipped ?? 0;
-    programs.push(...(found.programs ?? []));
-  }
-  const checked = await checkPrograms(call, sources, programs);
-  const diagnostics = [
-    ...projects.applyAllows(checked.diagnostics),
-    ...outcomes.flatMap((one) => one.diagnostics),
-    ...projects.warnings,
-    ...[...folders, ...projectFolders].flatMap(({ path, listing }) =>
-      projects.unusedOverrides(
-        path,
-        listing.folders.flatMap(({ files }) => files),
-      ),
-    ),
-    ...projects.unusedAllows(
-      whole,
-      outcomes.flatMap((one) => one.partial),
-    ),
-  ];
-  for (const key of ["deployments", "files", "unchecked", "foreign"] as const)
-    for (const outcome of outcomes) tally[key] += outcome[key];
-  tally.unchecked += sources.diagnostics.length;
-  const total = { ...tally, programs: programs.length, excluded };
-  return await finish(call, diagnostics, total, {
-    fixStatus: checked.fixStatus,
-    minor: outcomes.flatMap((outcome) => outcome.minor),
-  });
 }
 
-async function checkPrograms(
+async function compile(
   call: Call,
-  sources: Sources,
   files: readonly SourceFile[],
-): Promise<{ diagnostics: readonly Diagnostic[]; fixStatus?: FixStatus }> {
+  sources: Sources,
+): Promise<CompiledPrograms> {
   const progress = createProgress(call.host, files.length);
   let clusters: readonly Resolved[] = [];
   const onResolved = (resolved: readonly Resolved[]) => {
@@ -171,23 +134,21 @@ async function checkPrograms(
   const options = { ...optionsOf(call, sources), onProgress: progress.step, onResolved };
   const unsafeFixes = call.has("unsafe-fixes");
   const fixed = call.has("fix") ? await fix(files, { ...options, unsafeFixes }) : undefined;
-  const found = fixed
+  const diagnostics = fixed
     ? writeFixed(call.host, sources, files, fixed)
     : await checkSources(files, options);
   progress.end();
-  const ofPasswords = await checkPasswordsOf(call.host, clusters);
-  const ofProjects = hasErrors(found) ? [] : await checkWithComposeFiles(call, clusters);
-  const diagnostics = [...sources.diagnostics, ...found, ...ofPasswords, ...ofProjects];
+
   const isPretty = (call.value("format") ?? "pretty") === "pretty";
-  if (!isPretty || found.every(({ fixes }) => fixes.length === 0)) return { diagnostics };
+  if (!isPretty || diagnostics.every(({ fixes }) => fixes.length === 0))
+    return { diagnostics, clusters };
   const { fixStatusOf } = await import("../check/fix-status.ts");
   const writable = (fixed?.sources ?? files).filter((source) => sources.pathOf(source));
-  return { diagnostics, fixStatus: await fixStatusOf(found, writable, optionsOf(call, sources)) };
-}
-
-interface Presentation {
-  readonly fixStatus?: FixStatus | undefined;
-  readonly minor?: readonly Diagnostic[];
+  return {
+    diagnostics,
+    clusters,
+    fixStatus: await fixStatusOf(diagnostics, writable, optionsOf(call, sources)),
+  };
 }
 
 /**
@@ -196,9 +157,7 @@ interface Presentation {
  */
 async function finish(
   call: Call,
-  diagnostics: readonly Diagnostic[],
-  tally: Tally,
-  { fixStatus, minor = [] }: Presentation = {},
+  { diagnostics, tally, fixStatus, minor }: CheckOutcome,
 ): Promise<number> {
   const { host } = call;
   const format = (call.value("format") ?? "pretty") as Format;

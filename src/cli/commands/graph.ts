@@ -80,7 +80,7 @@ async function deployedOn(
   const { startsInstead } = target;
   if (!isValid || isKubernetes(target.name)) return { table: target.reach(cluster), startsInstead };
 
-  const { outputsBesideApplications } = await import("../check/applications.ts");
+  const { outputsBesideApplications } = await import("../../review/check/applications.ts");
   const { mergedProjectOf } = await import("../../review/guard/merged-project.ts");
   const [output] = await outputsBesideApplications(call.host, cluster, call.value("root"));
   const project = output && (await mergedProjectOf(output));

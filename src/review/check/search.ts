@@ -1,14 +1,12 @@
 /** Checks the YAML files of a folder, or those that are named. The code for YAML is loaded only if there are any. */
 
+import { UsageError } from "../../base/host/host.ts";
 import type { SourceFile } from "../../base/text/source.ts";
-import { topOf } from "../../review/repository/files/sources.ts";
-import { programsIn } from "../../review/repository/files/walk.ts";
-import { type Call, isInHook, UsageError } from "../command.ts";
-import type { YamlRun } from "./run.ts";
+import { topOf } from "../repository/files/sources.ts";
+import { programsIn } from "../repository/files/walk.ts";
+import type { CheckRun, YamlRun } from "./run.ts";
 import { isUnevaluated, type SelectedFolder } from "./select.ts";
 import type { YamlInput, YamlOutcome } from "./yaml.ts";
-
-type Run = Omit<YamlRun, "chosenBy">;
 
 interface FolderResult {
   readonly outcome?: YamlOutcome | undefined;
@@ -18,17 +16,13 @@ interface FolderResult {
   readonly programs?: readonly SourceFile[];
 }
 
-export async function checkFolder(
-  call: Call,
-  folder: SelectedFolder,
-  run: Run,
-): Promise<FolderResult> {
+export async function checkFolder(folder: SelectedFolder, run: CheckRun): Promise<FolderResult> {
   const { sources, projects } = run;
   const { path, listing, wantsYaml } = folder;
   // The search also tells which `allow` is meant for a deployment that is skipped.
   if (!wantsYaml) return { skipped: (await search(folder, run))?.deployments ?? 0 };
   const isShared =
-    call.operands.length > 1 &&
+    run.paths.length > 1 &&
     listing.folders.some(({ files }) => files.some((name) => sources.isOpen(name)));
   const outcome = await search(folder, run);
   if (listing.hasPrograms || outcome?.hasMilvus || isShared) return { outcome, skipped: 0 };
@@ -42,15 +36,15 @@ export async function checkFolder(
 
 async function search(
   { path, listing, wantsYaml }: SelectedFolder,
-  run: Run,
+  run: CheckRun,
 ): Promise<YamlOutcome | undefined> {
   const { host, sources, projects, flags } = run;
   if (listing.folders.length + listing.templates.length + listing.closed.length === 0)
     return undefined;
 
-  const { discover } = await import("../../review/repository/deployments/discover.ts");
+  const { discover } = await import("../repository/deployments/discover.ts");
   const { addLandmark, addLandmarksIn, needsTools, noLandmarks } = await import(
-    "../../review/repository/deployments/landmarks.ts"
+    "../repository/deployments/landmarks.ts"
   );
   // Deployments that are only counted start no tool.
   const landmarks = noLandmarks();
@@ -77,14 +71,13 @@ async function search(
 
 /** The YAML files that the command line names. */
 export async function checkNamed(
-  call: Call,
   files: readonly SourceFile[],
-  run: Run,
+  run: CheckRun,
 ): Promise<YamlOutcome[]> {
   const unreadable = run.sources.takeDiagnostics(({ name }) => /\.ya?ml$/i.test(name));
   if (files.length + unreadable.length === 0) return [];
   // A hook names the changed files, which may well be a single one.
-  const chosenBy = isInHook(call.host) ? "hook" : call.operands.length === 1 ? "only" : "user";
+  const chosenBy = run.isInHook ? "hook" : run.paths.length === 1 ? "only" : "user";
   const unevaluated = files.filter(isUnevaluated);
   const groups = [files.filter((file) => !unevaluated.includes(file))];
   return [await checkYaml({ groups, unevaluated, unreadable }, { ...run, chosenBy })];

@@ -4,24 +4,24 @@ import type { Host } from "../../base/host/host.ts";
 import { readStamp } from "../../compiler/emit/stamp.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
 import { dockerNetworksOf, outOf } from "../../compiler/model/target-settings.ts";
-import type { Call } from "../command.ts";
+import type { CheckRequest } from "./run.ts";
 
 const mainNames = ["compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml"];
 const names = mainNames.flatMap((name) => [name, name.replace(".", ".override.")]);
 
 /** Checks clusters without errors together with the Compose files that add to their output. */
 export async function checkWithComposeFiles(
-  call: Call,
+  { host, flags }: CheckRequest,
   clusters: readonly Resolved[],
 ): Promise<readonly Diagnostic[]> {
-  const targets = call.values("target");
+  const { targets, root } = flags;
   if (targets.length > 0 && !targets.includes("compose")) return [];
 
-  const candidates = clusters.filter((cluster) => mayHaveApplication(call.host, cluster));
+  const candidates = clusters.filter((cluster) => mayHaveApplication(host, cluster));
   if (candidates.length === 0) return [];
 
   const { checkApplications } = await import("./applications.ts");
-  return await checkApplications(call.host, candidates, call.value("root"));
+  return await checkApplications(host, candidates, root);
 }
 
 /** Looks in the output folder, or else in that of the program, and above it. */

@@ -4,8 +4,8 @@ import type { Host } from "../../base/host/host.ts";
 import { groupBy } from "../../base/text/lists.ts";
 import { type SourceFile, spanOf } from "../../base/text/source.ts";
 import { folderOf } from "../../compiler/read/find/units.ts";
-import type { LintResult } from "../../review/lint/lint.ts";
-import { uncheckedNote } from "../../review/lint/unread.ts";
+import type { LintResult } from "../lint/lint.ts";
+import { uncheckedNote } from "../lint/unread.ts";
 
 /** Leaves one note for each chart, and one for the templates of each other folder. */
 export function withSharedNotes(results: readonly LintResult[], host: Host): readonly LintResult[] {

@@ -11,17 +11,16 @@ import { type SourceFile, spanOf } from "../../base/text/source.ts";
 import { loaderOf } from "../../compiler/bind/loader.ts";
 import { isFor } from "../../compiler/read/allow.ts";
 import { deploysMilvus, mentionsMilvus } from "../../compiler/read/find/signs.ts";
-import { knownCodes } from "../../review/codes.ts";
-import { mergeRepeats } from "../../review/lint/clusters.ts";
-import { type LintResult, lintGroups, noMilvus } from "../../review/lint/lint.ts";
-import { uncheckedNote } from "../../review/lint/unread.ts";
-import type { SearchedFolder } from "../../review/repository/deployments/indirect.ts";
-import { fileOptionsOf } from "../../review/repository/deployments/options.ts";
-import type { FileListing } from "../../review/repository/files/walk.ts";
-import { targetEntries } from "../../review/targets.ts";
+import { knownCodes } from "../codes.ts";
+import { mergeRepeats } from "../lint/clusters.ts";
+import { type LintResult, lintGroups, noMilvus } from "../lint/lint.ts";
+import { uncheckedNote } from "../lint/unread.ts";
+import type { SearchedFolder } from "../repository/deployments/indirect.ts";
+import { fileOptionsOf } from "../repository/deployments/options.ts";
+import type { FileListing } from "../repository/files/walk.ts";
+import { targetEntries } from "../targets.ts";
 import { isMinor } from "./minor.ts";
-import type { YamlRun } from "./run.ts";
-import type { Tally } from "./summary.ts";
+import type { Tally, YamlRun } from "./run.ts";
 import { templateNote, withSharedNotes } from "./unchecked.ts";
 
 export interface YamlInput {

@@ -3,17 +3,11 @@
 import { trackedBelow } from "../../base/host/git.ts";
 import type { SourceFile } from "../../base/text/source.ts";
 import { isIr } from "../../compiler/compat/diagnostics.ts";
-import { isProjectFile, isYaml } from "../../review/lint/diagnostics.ts";
-import { programsAbove, usersOfOwnFiles } from "../../review/repository/files/own-files.ts";
-import type { Projects } from "../../review/repository/files/projects.ts";
-import { type Sources, standardInput } from "../../review/repository/files/sources.ts";
-import {
-  type FileListing,
-  isTemplateName,
-  programsIn,
-  walk,
-} from "../../review/repository/files/walk.ts";
-import type { Call } from "../command.ts";
+import { isProjectFile, isYaml } from "../lint/diagnostics.ts";
+import { programsAbove, usersOfOwnFiles } from "../repository/files/own-files.ts";
+import { standardInput } from "../repository/files/sources.ts";
+import { type FileListing, isTemplateName, programsIn, walk } from "../repository/files/walk.ts";
+import type { CheckRun } from "./run.ts";
 
 export interface SelectedFolder {
   readonly path: string;
@@ -33,8 +27,8 @@ export interface Selection {
 }
 
 /** This also reads the project files. */
-export async function select(call: Call, sources: Sources, projects: Projects): Promise<Selection> {
-  const { host } = call;
+export async function select(run: CheckRun): Promise<Selection> {
+  const { host, sources, projects, flags } = run;
   const tracking = (folder: string) => trackedBelow(host, folder);
   const selection: Selection = { names: [], folders: [], projectFolders: [], excluded: 0 };
   // A file of own values is checked through its programs.
@@ -42,11 +36,11 @@ export async function select(call: Call, sources: Sources, projects: Projects): 
     const users = usersOfOwnFiles(host, programsAbove(host, path))(path);
     return users.length > 0 ? users : [path];
   };
-  for (const path of call.operands) {
+  for (const path of run.paths) {
     const kind = path === standardInput ? "other" : host.kindFollowingLinks(path);
     if (kind === "directory") {
       const listing = await walk(host, path, projects, tracking);
-      const wantsYaml = !listing.hasPrograms || call.has("all") || (await projects.load(path))?.all;
+      const wantsYaml = !listing.hasPrograms || flags.all || (await projects.load(path))?.all;
       selection.folders.push({ path, listing, wantsYaml: wantsYaml === true });
       if (listing.hasPrograms) selection.names.push(...programsIn(path, sources, projects));
       continue;

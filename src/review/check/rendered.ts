@@ -7,15 +7,15 @@ import { type SourceFile, type Span, spanOf } from "../../base/text/source.ts";
 import { allowsInText, isFor } from "../../compiler/read/allow.ts";
 import type { YamlNode } from "../../compiler/read/node.ts";
 import type { View } from "../../compiler/read/view.ts";
-import { knownCodes } from "../../review/codes.ts";
-import { lintGroups } from "../../review/lint/lint.ts";
-import { fileOptionsOf } from "../../review/repository/deployments/options.ts";
-import type { Tree } from "../../review/repository/files/tree.ts";
-import type { Root } from "../../review/repository/inputs/input.ts";
-import { kustomizationIn } from "../../review/repository/inputs/neighbourhood.ts";
-import { findInManifests } from "../../review/repository/render/origin.ts";
-import { renderOne } from "../../review/repository/render/render.ts";
-import { targetEntries } from "../../review/targets.ts";
+import { knownCodes } from "../codes.ts";
+import { lintGroups } from "../lint/lint.ts";
+import { fileOptionsOf } from "../repository/deployments/options.ts";
+import type { Tree } from "../repository/files/tree.ts";
+import type { Root } from "../repository/inputs/input.ts";
+import { kustomizationIn } from "../repository/inputs/neighbourhood.ts";
+import { findInManifests } from "../repository/render/origin.ts";
+import { renderOne } from "../repository/render/render.ts";
+import { targetEntries } from "../targets.ts";
 import type { YamlRun } from "./run.ts";
 
 interface AnyRender {

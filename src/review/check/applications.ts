@@ -5,12 +5,12 @@ import type { Host } from "../../base/host/host.ts";
 import { isFromSource, readStamp } from "../../compiler/emit/stamp.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
 import { dockerNetworksOf } from "../../compiler/model/target-settings.ts";
-import { generated, type Snapshot } from "../../review/changes/files/snapshot.ts";
-import { destinationsOf, fileOf } from "../../review/guard/destinations.ts";
-import { checkMergedProject } from "../../review/guard/merged-project.ts";
-import { checkTakenNames } from "../../review/guard/taken-names.ts";
-import { hasApplication, readFolder, sourceFrom } from "../../review/repository/files/folders.ts";
-import { targetEntries } from "../../review/targets.ts";
+import { generated, type Snapshot } from "../changes/files/snapshot.ts";
+import { destinationsOf, fileOf } from "../guard/destinations.ts";
+import { checkMergedProject } from "../guard/merged-project.ts";
+import { checkTakenNames } from "../guard/taken-names.ts";
+import { hasApplication, readFolder, sourceFrom } from "../repository/files/folders.ts";
+import { targetEntries } from "../targets.ts";
 
 /** The clusters must have no errors. `root` is the value of `--root`. */
 export async function checkApplications(

@@ -3,15 +3,15 @@ import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
 import { pathWord } from "../../base/text/shell.ts";
 import { type SourceFile, spanOf } from "../../base/text/source.ts";
-import type { LintResult } from "../../review/lint/lint.ts";
-import { uncheckedNote } from "../../review/lint/unread.ts";
+import type { LintResult } from "../lint/lint.ts";
+import { uncheckedNote } from "../lint/unread.ts";
 import {
   type IndirectDeployments,
   indirectDeployments,
   type SearchedFolder,
   type TemplatedDeployment,
-} from "../../review/repository/deployments/indirect.ts";
-import type { Tree } from "../../review/repository/files/tree.ts";
+} from "../repository/deployments/indirect.ts";
+import type { Tree } from "../repository/files/tree.ts";
 import {
   type CheckedRender,
   createRenderCheck,

@@ -1,0 +1,91 @@
+/** `check` of files and folders: selects the programs and the YAML deployments, and gathers their findings. */
+import { type Diagnostic, hasErrors } from "../../base/diagnostics/diagnostic.ts";
+import type { FixStatus } from "../../base/diagnostics/render/fixes.ts";
+import type { SourceFile } from "../../base/text/source.ts";
+import type { Resolved } from "../../compiler/model/origins.ts";
+import { checkPasswordsOf } from "../guard/passwords.ts";
+import { refuseEmptyPipes } from "../repository/files/pipes.ts";
+import { Projects } from "../repository/files/projects.ts";
+import { Sources } from "../repository/files/sources.ts";
+import { checkWithComposeFiles } from "./compose-files.ts";
+import { type CheckRequest, emptyTally, type Tally } from "./run.ts";
+import { checkFolder, checkNamed } from "./search.ts";
+import { isHandWritten, select } from "./select.ts";
+
+export interface CompiledPrograms {
+  readonly diagnostics: readonly Diagnostic[];
+  readonly clusters: readonly Resolved[];
+  readonly fixStatus?: FixStatus | undefined;
+}
+
+/** The caller compiles, because it may also fix the files and show its progress. */
+export type Compile = (files: readonly SourceFile[], sources: Sources) => Promise<CompiledPrograms>;
+
+export interface CheckOutcome {
+  readonly diagnostics: readonly Diagnostic[];
+  /** Those of the diagnostics that need only a line for each code. */
+  readonly minor: readonly Diagnostic[];
+  readonly tally: Tally;
+  readonly fixStatus?: FixStatus | undefined;
+}
+
+export async function checkPaths(request: CheckRequest, compile: Compile): Promise<CheckOutcome> {
+  const { host, flags } = request;
+  const [sources, projects] = [new Sources(host, flags.root), new Projects(host)];
+  const run = { ...request, sources, projects };
+  const tally = emptyTally();
+
+  const { names, folders, projectFolders, excluded } = await select(run);
+  if (projects.diagnostics.length > 0)
+    return { diagnostics: projects.diagnostics, minor: [], tally };
+
+  const files = sources.open(names);
+  refuseEmptyPipes(host, files);
+  const programs = files.filter((file) => !isHandWritten(file));
+
+  const outcomes = await checkNamed(files.filter(isHandWritten), run);
+  const wholeFolders: string[] = [];
+  for (const folder of folders) {
+    const result = await checkFolder(folder, run);
+    if (result.outcome) outcomes.push(result.outcome);
+    if (result.skipped === 0) wholeFolders.push(folder.path);
+    tally.skipped += result.skipped ?? 0;
+    programs.push(...(result.programs ?? []));
+  }
+
+  const compiled = await compile(programs, sources);
+  const ofPrograms = projects.applyAllows([
+    ...sources.diagnostics,
+    ...compiled.diagnostics,
+    ...(await checkPasswordsOf(host, compiled.clusters)),
+    ...(hasErrors(compiled.diagnostics) ? [] : await checkWithComposeFiles(run, compiled.clusters)),
+  ]);
+
+  const ofProjects = [
+    ...projects.warnings,
+    ...[...folders, ...projectFolders].flatMap(({ path, listing }) =>
+      projects.unusedOverrides(
+        path,
+        listing.folders.flatMap(({ files }) => files),
+      ),
+    ),
+    ...projects.unusedAllows(
+      wholeFolders,
+      outcomes.flatMap(({ partial }) => partial),
+    ),
+  ];
+
+  for (const key of ["deployments", "files", "unchecked", "foreign"] as const)
+    for (const outcome of outcomes) tally[key] += outcome[key];
+  tally.unchecked += sources.diagnostics.length;
+  return {
+    diagnostics: [
+      ...ofPrograms,
+      ...outcomes.flatMap(({ diagnostics }) => diagnostics),
+      ...ofProjects,
+    ],
+    minor: outcomes.flatMap(({ minor }) => minor),
+    tally: { ...tally, programs: programs.length, excluded },
+    fixStatus: compiled.fixStatus,
+  };
+}

@@ -1,0 +1,54 @@
+/** What `check` is asked for, what all its steps share, and what they count. */
+import type { Host } from "../../base/host/host.ts";
+import type { FileChoice } from "../repository/deployments/options.ts";
+import type { Projects } from "../repository/files/projects.ts";
+import type { Sources } from "../repository/files/sources.ts";
+
+export interface CheckRequest {
+  readonly host: Host;
+  /** The named files and folders. */
+  readonly paths: readonly string[];
+  readonly isInHook: boolean;
+  readonly flags: FileChoice["flags"] & {
+    readonly all: boolean;
+    readonly merge: boolean;
+    readonly noRender: boolean;
+    readonly root: string | undefined;
+    readonly targets: readonly string[];
+  };
+}
+
+export interface CheckRun extends CheckRequest {
+  readonly sources: Sources;
+  readonly projects: Projects;
+}
+
+export type YamlRun = CheckRun & Pick<FileChoice, "chosenBy">;
+
+export interface Tally {
+  /** IR files count as programs. */
+  programs: number;
+  /** The deployments in YAML files, and the number of these files. */
+  deployments: number;
+  files: number;
+  /** Files that deploy Milvus or may do so, and could not be read. */
+  unchecked: number;
+  /** Named files without Milvus. */
+  foreign: number;
+  /** Named files that the project file leaves out. */
+  excluded: number;
+  /** Deployments in YAML files that lie beside programs, and were not asked for. */
+  skipped: number;
+}
+
+export function emptyTally(): Tally {
+  return {
+    programs: 0,
+    deployments: 0,
+    files: 0,
+    unchecked: 0,
+    foreign: 0,
+    excluded: 0,
+    skipped: 0,
+  };
+}
