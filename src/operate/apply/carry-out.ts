@@ -1,7 +1,10 @@
 /** Runs the steps of a plan, and waits until the workloads are ready. */
 
 import { type Environment, Failure, Interruption } from "../running/tools.ts";
-import type { Installer, Progress, Step } from "./installer.ts";
+import type { Installer, Progress } from "./installer.ts";
+import { executeStep } from "./steps/execute.ts";
+import { printStep } from "./steps/print.ts";
+import type { Step } from "./steps/step.ts";
 
 export interface Listener {
   onStep(text: string): void;
@@ -70,15 +73,18 @@ export class Run {
   /** The caller holds the lock. */
   async runStep(step: Step): Promise<void> {
     await this.#installer.lock.check();
-    this.#listener.onStep(step.text);
-    await (step.isWatched ? this.#watch(step) : step.run());
+    this.#listener.onStep(printStep(step));
+    this.#installer.forgetProgress?.();
+
+    if (step.action === "start-services") await this.#watch(step);
+    else await executeStep(this.#installer.tools, step);
   }
 
   /** Runs a step, and reports the progress until it ends. */
   async #watch(step: Step): Promise<void> {
     const stop = new AbortController();
     let isOver = false;
-    const running = step.run(stop.signal);
+    const running = executeStep(this.#installer.tools, step, stop.signal);
     const end = Promise.allSettled([running]).then(() => {
       isOver = true;
     });

@@ -7,8 +7,9 @@ import type { YamlFile } from "../../compiler/read/node.ts";
 import type { Snapshot } from "../../review/changes/files/snapshot.ts";
 import type { Change } from "../../review/changes/kind.ts";
 import type { ClusterView } from "../../review/changes/pair.ts";
-import { type Command, commandText, type Tools } from "../running/tools.ts";
+import type { Tools } from "../running/tools.ts";
 import type { RefusalCode } from "./codes/index.ts";
+import type { Step } from "./steps/step.ts";
 
 /** One cluster for one target, as this build makes it. The files need not be on the disk yet. */
 export interface Built {
@@ -32,6 +33,8 @@ export interface Installer {
   /** The options with which `milvusc doctor` looks at this cluster. */
   readonly doctorOptions: Readonly<Record<string, string>>;
   readonly lock: Lock;
+  /** The tools that run the steps. */
+  readonly tools: Tools;
   read(): Promise<Installed>;
   /** Looks for what would stop the steps of the last `read`, such as a taken port. It pulls and creates nothing. */
   check(): Promise<Findings>;
@@ -41,6 +44,8 @@ export interface Installer {
    */
   tryOut(): Promise<Findings>;
   progress(): Promise<Progress>;
+  /** Drops what `progress` has cached. It is called before each step. */
+  forgetProgress?(): void;
   /** Reads what `destroy` would remove. */
   readDestruction(): Promise<Destruction>;
 }
@@ -117,21 +122,6 @@ export interface Refusal {
   readonly reason: string;
   /** Sentences, and indented commands. */
   readonly remedy: readonly string[];
-}
-
-export interface Step {
-  /** The command as the user would type it. */
-  readonly text: string;
-  /** It runs only when the steps before it have brought the cluster up. */
-  readonly needsReadyCluster?: true;
-  /** It waits for containers itself, so their progress is shown while it runs. */
-  readonly isWatched?: true;
-  /** `signal` ends a watched step that waits for something which cannot heal. */
-  run(signal?: AbortSignal): Promise<void>;
-}
-
-export function stepOf(tools: Tools, command: Command, cwd?: string): Step {
-  return { text: commandText(command), run: (signal) => tools.change(command, { cwd, signal }) };
 }
 
 export interface Progress {

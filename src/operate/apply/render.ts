@@ -4,8 +4,10 @@ import { type PrettyStyle, paint } from "../../base/diagnostics/render/style.ts"
 import { renderPretty } from "../../review/changes/render.ts";
 import { folderText } from "../../review/repository/files/folders.ts";
 import { foldVersionLabels } from "./fields.ts";
-import type { Destruction, Refusal, Step } from "./installer.ts";
+import type { Destruction, Refusal } from "./installer.ts";
 import type { Plan } from "./plan.ts";
+import { printStep } from "./steps/print.ts";
+import type { Step } from "./steps/step.ts";
 
 export type Section = readonly [title: string, lines: readonly string[]];
 
@@ -64,8 +66,8 @@ export function renderRefusal({ code, reason, remedy }: Refusal, style: PrettySt
 }
 
 function listSteps({ steps, refusals }: Pick<Plan, "steps" | "refusals">): readonly string[] {
-  const toLines = ({ text, needsReadyCluster }: Step): readonly string[] =>
-    needsReadyCluster ? ["# When all is ready:", text] : [text];
+  const toLines = (step: Step): readonly string[] =>
+    step.needsReadyCluster ? ["# When all is ready:", printStep(step)] : [printStep(step)];
   return refusals.length > 0 ? [] : steps.flatMap(toLines);
 }
 

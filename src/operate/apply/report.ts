@@ -6,6 +6,7 @@ import { renderMarkdown, reportOf, withCode } from "../../review/changes/render.
 import type { Refusal } from "./installer.ts";
 import type { Plan } from "./plan.ts";
 import { listSections } from "./render.ts";
+import { printStep } from "./steps/print.ts";
 
 export type Outcome =
   "planned" | "unchanged" | "applied" | "refused" | "declined" | "failed" | "interrupted";
@@ -38,7 +39,7 @@ export function renderJsonReport(report: Report, hide: Hide): string {
     kept,
     unchecked,
     notes,
-    steps: plan?.refusals.length === 0 ? plan.steps.map(({ text }) => text) : [],
+    steps: plan?.refusals.length === 0 ? plan.steps.map((step) => printStep(step)) : [],
     refusals,
     failure,
   };

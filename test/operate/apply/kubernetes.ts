@@ -209,7 +209,7 @@ export class Kubernetes {
     if (verb === "apply" && words.includes("--dry-run=server"))
       return JSON.stringify({ items: JSON.parse(input).items.map((item) => this.#merged(item)) });
     if (words.includes("--dry-run=server")) return "";
-    if (verb === "delete" && first === "--raw") return this.#removeByUid(JSON.parse(input));
+    if (verb === "delete" && first === "-f") return this.#delete(JSON.parse(input).items, words);
     if (verb === "logs") return "";
     if (verb === "exec") throw 'cannot create resource "pods/exec"';
     if (verb === "get")
@@ -243,12 +243,19 @@ export class Kubernetes {
     this.put(this.#merged(object));
   }
 
-  #removeByUid({ preconditions }) {
-    for (const [title, { metadata }] of this.objects)
-      if (
-        [metadata, ...(metadata.ownerReferences ?? [])].some(({ uid }) => uid === preconditions.uid)
-      )
-        this.remove(title);
+  #delete(items, options) {
+    for (const object of items.flatMap((item) => this.objects.get(titleOf(item)) ?? [])) {
+      if (object.metadata.finalizers?.length > 0) {
+        object.metadata.deletionTimestamp = this.world.now();
+        continue;
+      }
+      this.remove(titleOf(object));
+      if (options.includes("--cascade=orphan")) continue;
+
+      const isOwned = ({ metadata }) =>
+        metadata.ownerReferences?.some(({ uid }) => uid === object.metadata.uid);
+      this.#delete([...this.objects.values()].filter(isOwned), options);
+    }
   }
 
   #merged(object) {

@@ -50,6 +50,7 @@ class Compose implements Installer {
   readonly subject: string;
   readonly folder: string;
   readonly doctorOptions: Installer["doctorOptions"];
+  readonly tools: Installer["tools"];
   readonly lock: ProjectLock;
   readonly #project: Project;
   /** From the last `read`. */
@@ -72,6 +73,7 @@ class Compose implements Installer {
     this.subject = subjectOf({ platform, place: name, files: undefined });
     this.folder = folder;
     this.doctorOptions = { engine: engine.program, project: name, ...(context && { context }) };
+    this.tools = engine.tools;
     this.lock = new ProjectLock(engine, name, images);
     this.#project = project;
     this.#watch = this.#createWatch([]);

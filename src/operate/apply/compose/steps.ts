@@ -1,13 +1,10 @@
 /** The commands that change a Compose project. None of them deletes a volume. */
 import { composeUp } from "../../../compiler/emit/steps.ts";
-import { reportsOnlyAbsence } from "../../running/docker/engine.ts";
 import type { Network } from "../../running/docker/objects.ts";
-import { commandText, Failure } from "../../running/tools.ts";
-import { type Step, stepOf } from "../installer.ts";
+import { commandStep, type Step } from "../steps/step.ts";
 import { isStore } from "./leftovers.ts";
 import { type EngineContainer, type Project, selectServices } from "./project.ts";
 
-const retrySeconds = 5;
 const idLength = 12;
 
 /** Returns the steps that stop containers. Milvus stops before its stores, so that it can still write to them. */
@@ -78,25 +75,14 @@ export function removeNetworks(project: Project, networks: readonly Network[]): 
   );
 }
 
-/** An ID is never used twice, so the command reaches only what the plan saw. An object that is gone is no error. */
 function runOnIds(
   { engine }: Project,
   verb: readonly string[],
   ids: readonly string[],
 ): readonly Step[] {
   const shortIds = ids.map((id) => id.slice(0, idLength));
-  const step = stepOf(engine.tools, [engine.program, ...verb, ...shortIds]);
-  const run = async (): Promise<void> => {
-    try {
-      await step.run();
-    } catch (error) {
-      const isGone =
-        error instanceof Failure &&
-        reportsOnlyAbsence(error.details.filter((line) => !shortIds.includes(line)));
-      if (!isGone) throw error;
-    }
-  };
-  return ids.length === 0 ? [] : [{ ...step, run }];
+  const command = [engine.program, ...verb];
+  return ids.length === 0 ? [] : [{ action: "run-on-ids", command, ids: shortIds }];
 }
 
 /** Returns the step that gives services new containers, although Compose sees no reason. */
@@ -113,39 +99,13 @@ export function recreateServices(
     "--no-deps",
     ...services,
   ];
-  return services.length === 0 ? [] : [stepOf(engine.tools, command, folder)];
+  return services.length === 0 ? [] : [commandStep(command, folder)];
 }
 
-/**
- * Returns the step that runs `up`. Compose gives up as soon as a container restarts or is unhealthy, and does not start
- * those that depend on it. That is normal on a busy machine and after an undo, so the step tries again.
- */
+/** Returns the step that runs `up`. */
 export function startServices(project: Project): Step {
   const { engine, folder: cwd, hasDockerCompose } = project;
-  const { tools, program } = engine;
-  const { machine, seconds } = tools.environment;
   const up = composeUp.slice(1).filter((word) => hasDockerCompose || word !== "--wait");
-  const command = [program, ...up, ...selectServices(project)];
-
-  const run = async (signal?: AbortSignal): Promise<void> => {
-    const deadline = machine.now() + seconds;
-    for (;;) {
-      try {
-        return await tools.change(command, {
-          cwd,
-          signal,
-          seconds: Math.ceil(deadline - machine.now()),
-        });
-      } catch (error) {
-        const mayHeal =
-          error instanceof Failure && error.details.some((line) => line.endsWith(" is unhealthy"));
-        if (!mayHeal) throw error;
-
-        await machine.wait(retrySeconds);
-        tools.stopIfInterrupted();
-        if (signal?.aborted || machine.now() >= deadline) throw error;
-      }
-    }
-  };
-  return { text: commandText(command), isWatched: true, run };
+  const command = [engine.program, ...up, ...selectServices(project)];
+  return { action: "start-services", command, cwd };
 }

@@ -8,6 +8,7 @@ import { settledCodes, settlePlan } from "../procedures/decisions.ts";
 import { withUpgradeNotes } from "../procedures/notes.ts";
 import { renderPlan } from "../render.ts";
 import type { Outcome } from "../report.ts";
+import { printStep } from "../steps/print.ts";
 import { conclude, createRun } from "./finding.ts";
 import {
   isStoppedByEarlierOutput,
@@ -133,5 +134,5 @@ async function keepCluster(session: Session): Promise<Outcome> {
 
 function summarizePlan({ difference, fields, removed, refusals, steps }: Plan): unknown {
   const changes = difference.changes.map(({ object, message }) => [object, message]);
-  return [changes, fields, removed, refusals, steps.map(({ text }) => text)];
+  return [changes, fields, removed, refusals, steps.map((step) => printStep(step))];
 }

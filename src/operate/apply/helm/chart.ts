@@ -10,7 +10,8 @@ import type { KubeObject } from "../../running/kubernetes/objects.ts";
 import { errorLines, forbiddenError, unknownKindError } from "../../running/kubernetes/reader.ts";
 import { parsed } from "../../running/output.ts";
 import { failureOf, parseOutput, type Tools } from "../../running/tools.ts";
-import { type Built, type Refusal, type Step, stepOf } from "../installer.ts";
+import type { Built, Refusal } from "../installer.ts";
+import { commandStep, type Step } from "../steps/step.ts";
 
 export interface Rendering {
   /** The values as Helm would store them. */
@@ -105,7 +106,7 @@ export async function planRepository(
   if (await lists(chartName, "search", "repo", chartName, "--version", chart.version)) return [];
 
   const isAdded = await lists(repositoryName, "repo", "list");
-  return [stepOf(tools, isAdded ? ["helm", "repo", "update", repositoryName] : addRepository)];
+  return [commandStep(isAdded ? ["helm", "repo", "update", repositoryName] : addRepository)];
 }
 
 /** Returns a refusal if the program has no chart file where Helm would look for it. */

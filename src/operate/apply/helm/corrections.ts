@@ -9,12 +9,10 @@ import {
 } from "../../running/kubernetes/objects.ts";
 import { hasSameRules } from "../../running/kubernetes/policies.ts";
 import { printObjects } from "../../running/kubernetes/reader.ts";
-import { commandText } from "../../running/tools.ts";
-import type { Step } from "../installer.ts";
 import type { Namespace } from "../kubernetes/namespace.ts";
 import { referTo, replacementStep } from "../kubernetes/removal.ts";
+import { commandStep, type Step } from "../steps/step.ts";
 import { selectChanged } from "./differences.ts";
-import { recordSteps } from "./record.ts";
 
 export interface Upgrade {
   readonly namespace: Namespace;
@@ -61,14 +59,7 @@ function keepReplicas({
       object.spec?.replicas !== undefined && now && now.spec?.replicas === undefined;
     return isWorkload(object) && losesCount && Number(findSame(live, object)?.spec?.replicas) > 1;
   });
-  if (counted.length === 0) return [];
-  if (!isServerSide)
-    return recordSteps(
-      namespace,
-      release.base.revision,
-      counted.map(withoutCount),
-      "without `replicas`",
-    );
+  if (counted.length === 0 || !isServerSide) return [];
 
   // A field stays as long as it has another owner: kubernetes.io/docs/reference/using-api/server-side-apply.
   const counts = live
@@ -88,13 +79,8 @@ function keepReplicas({
     "-f",
     "-",
   ];
-  const text = `${commandText(command)}  # keeps \`replicas\` of ${counts.map(referTo).join(", ")}`;
-  return [
-    {
-      text,
-      run: () => namespace.tools.change(command, { input: printObjects(counts, namespace.name) }),
-    },
-  ];
+  const comment = `keeps \`replicas\` of ${counts.map(referTo).join(", ")}`;
+  return [{ action: "run", command, input: printObjects(counts, namespace.name), comment }];
 }
 
 function withoutCount(object: KubeObject): KubeObject {
@@ -114,7 +100,7 @@ export function removeFailedFields({
   isServerSide,
 }: Upgrade): readonly Step[] {
   if (isServerSide) return [];
-  const { tools, name } = namespace;
+  const { name } = namespace;
 
   const hasOtherField = (failed: KubeObject): boolean => {
     const now = findSame(rendered, failed);
@@ -128,18 +114,23 @@ export function removeFailedFields({
     const failed = selectChanged(release.objects, objects).map(withoutCount).filter(hasOtherField);
     if (failed.length === 0) return [];
 
-    const apply = ["kubectl", "apply", "-f", "-"];
     const input = printObjects(
       rendered.filter((object) => findSame(failed, object)),
       name,
     );
-    const run = async (): Promise<void> => {
-      const record = ["kubectl", "apply", "set-last-applied", "--create-annotation", "-f", "-"];
-      await tools.change(record, { input: printObjects(failed, name) });
-      await tools.change(apply, { input });
-      await tools.change(["kubectl", "annotate", "-f", "-", `${lastAppliedKey}-`], { input });
-    };
-    const purpose = `${failed.map(referTo).join(", ")} without the fields of revision ${revision}`;
-    return { text: `${commandText(apply)}  # ${purpose}`, run };
+    const names = failed.map(referTo).join(", ");
+    return [
+      {
+        ...commandStep(["kubectl", "apply", "set-last-applied", "--create-annotation", "-f", "-"]),
+        input: printObjects(failed, name),
+        comment: `${names} as in revision ${revision}`,
+      },
+      {
+        ...commandStep(["kubectl", "apply", "-f", "-"]),
+        input,
+        comment: `${names} without the fields of revision ${revision}`,
+      },
+      { ...commandStep(["kubectl", "annotate", "-f", "-", `${lastAppliedKey}-`]), input },
+    ];
   });
 }

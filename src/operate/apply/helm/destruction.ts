@@ -2,15 +2,16 @@
 
 import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
 import { sideOf } from "../../../review/changes/files/snapshot.ts";
-import { helmCommand, type Release } from "../../running/helm/release.ts";
+import { helmCommand } from "../../running/helm/release.ts";
 import {
   findSame,
   isWorkload,
   type KubeObject,
   titleOf,
 } from "../../running/kubernetes/objects.ts";
+import { printObjects } from "../../running/kubernetes/reader.ts";
 import { Failure } from "../../running/tools.ts";
-import { type Built, type Destruction, type Refusal, type Step, stepOf } from "../installer.ts";
+import type { Built, Destruction, Refusal } from "../installer.ts";
 import {
   adviseDeletion,
   readOwnObjects,
@@ -21,7 +22,8 @@ import {
 import { viewObjects } from "../kubernetes/installed-side.ts";
 import type { Namespace } from "../kubernetes/namespace.ts";
 import { readRole } from "../kubernetes/pruning/leftovers.ts";
-import { deletionSteps } from "../kubernetes/removal.ts";
+import { deletionSteps, referTo } from "../kubernetes/removal.ts";
+import { commandStep, type Step } from "../steps/step.ts";
 import { asValuesFile, type Seen } from "./installed.ts";
 import {
   hasKeepPolicy,
@@ -29,7 +31,6 @@ import {
   type ReleaseLeftovers,
   sortReleaseLeftovers,
 } from "./leftovers.ts";
-import { recordSteps } from "./record.ts";
 
 /** Returns what `destroy` does. The caller has made sure that the release is ours. */
 export async function readReleaseDestruction(
@@ -54,8 +55,8 @@ export async function readReleaseDestruction(
     release?.attempts.find(({ revision }) => revision === release.latest.revision) ?? release;
   const doomed = (latest?.objects ?? []).filter((object) => !hasKeepPolicy(object));
   const leftovers = sortReleaseLeftovers(live, doomed, [], namespace, true);
-  const spared = doomed.filter(
-    (object) => findSame(live, object) && !findSame(leftovers.going, object),
+  const spared = live.filter(
+    (object) => findSame(doomed, object) && !leftovers.going.includes(object),
   );
 
   const views = [built.view, installed, viewObjects(live)].filter((view) => view !== undefined);
@@ -89,7 +90,7 @@ export async function readReleaseDestruction(
     ],
     steps: [
       ...own.steps.first,
-      ...(release ? planUninstall(namespace, release, leftovers, spared) : []),
+      ...(release ? planUninstall(namespace, leftovers, spared) : []),
       ...own.steps.last,
     ],
     dataDeletions: adviseDeletion(namespace, claims),
@@ -99,24 +100,30 @@ export async function readReleaseDestruction(
 /** Milvus needs its stores to shut down. The release goes last, so that a second run knows what is left. */
 function planUninstall(
   namespace: Namespace,
-  { latest }: Release,
-  { going, closed, forgotten }: ReleaseLeftovers,
+  { going, closed }: ReleaseLeftovers,
   spared: readonly KubeObject[],
 ): readonly Step[] {
-  const protectedObjects = spared.map(({ metadata, ...object }) => ({
-    ...object,
-    metadata: { ...metadata, annotations: { ...metadata.annotations, [policyKey]: "keep" } },
-  }));
   const roles = going.filter(readRole);
-  const others = going.filter(
-    (object) => !roles.includes(object) && (isWorkload(object) || forgotten.includes(object)),
-  );
+  const others = going.filter((object) => !roles.includes(object) && !closed.includes(object));
+  const deletions = [closed, roles, others].flatMap((objects) => deletionSteps(namespace, objects));
 
+  // A hook may delete anything.
+  const uninstall = [...helmCommand(namespace, "uninstall"), "--no-hooks"];
+  if (spared.length === 0) return [...deletions, commandStep(uninstall)];
+
+  const copies = spared.map(({ metadata: { uid, resourceVersion, ...metadata }, ...object }) => ({
+    ...object,
+    metadata,
+  }));
   return [
-    ...recordSteps(namespace, latest.revision, protectedObjects, `with \`${policyKey}: keep\``),
-    ...[closed, roles, others].flatMap((objects) => deletionSteps(namespace, objects)),
-    // A hook may delete anything.
-    stepOf(namespace.tools, [...helmCommand(namespace, "uninstall"), "--no-hooks"]),
+    ...deletions,
+    commandStep([...uninstall, "--keep-history"]),
+    {
+      ...commandStep(["kubectl", "create", "-f", "-"]),
+      input: printObjects(copies, namespace.name),
+      comment: `puts ${spared.map(referTo).join(", ")} back`,
+    },
+    commandStep(uninstall),
   ];
 }
 

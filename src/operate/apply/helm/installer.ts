@@ -14,7 +14,6 @@ import {
   nothingInstalled,
   type Progress,
   type Refusal,
-  type Step,
 } from "../installer.ts";
 import { objectsOf, readApplied } from "../kubernetes/applied.ts";
 import { createPreflight, type Preflight } from "../kubernetes/checks/preflight.ts";
@@ -37,6 +36,7 @@ export async function openHelm(built: Built, environment: Environment): Promise<
 class Helm implements Installer {
   readonly subject: string;
   readonly doctorOptions: Installer["doctorOptions"];
+  readonly tools: Installer["tools"];
   readonly lock: NamespaceLock;
   readonly #preflight: Preflight;
   readonly #built: Built;
@@ -49,6 +49,7 @@ class Helm implements Installer {
   constructor(built: Built, namespace: Namespace) {
     this.subject = namespace.subject;
     this.doctorOptions = namespace.doctorOptions;
+    this.tools = namespace.tools;
     this.lock = new NamespaceLock(namespace, true);
     this.#preflight = createPreflight(namespace);
     this.#built = built;
@@ -107,7 +108,6 @@ class Helm implements Installer {
       ...plan,
       refusals: [plan, ...findings].flatMap(({ refusals }) => refusals),
       unchecked: [plan, ...findings].flatMap(({ unchecked = [] }) => unchecked),
-      steps: plan.steps.map((step) => this.#forgetAwaited(step)),
     };
   }
 
@@ -124,12 +124,8 @@ class Helm implements Installer {
     return await readReleaseDestruction(this.#built, this.#namespace, seen);
   }
 
-  #forgetAwaited(step: Step): Step {
-    const run = (): Promise<void> => {
-      this.#awaited = undefined;
-      return step.run();
-    };
-    return { ...step, run };
+  forgetProgress(): void {
+    this.#awaited = undefined;
   }
 }
 

@@ -13,7 +13,7 @@ import { fieldsOf, isSame } from "../../../compiler/read/fields.ts";
 import type { Change } from "../../../review/changes/kind.ts";
 import { findSame, type KubeObject, titleOf } from "../../running/kubernetes/objects.ts";
 import { changedFields } from "../fields.ts";
-import { type Built, type Installed, type Refusal, type Step, stepOf } from "../installer.ts";
+import type { Built, Installed, Refusal } from "../installer.ts";
 import { type Applied, wakeAutoscaled } from "../kubernetes/applied.ts";
 import { refuseOwnedClaims } from "../kubernetes/destruction.ts";
 import { readDowngrade } from "../kubernetes/downgrade.ts";
@@ -25,6 +25,7 @@ import { progressOf } from "../kubernetes/rollout.ts";
 import type { WithPasswords } from "../passwords.ts";
 import { compareFiles } from "../plan.ts";
 import { downgradeCodes } from "../refusals.ts";
+import { commandStep, type Step } from "../steps/step.ts";
 import { type Rendering, renderChart } from "./chart.ts";
 import {
   describeObjects,
@@ -203,7 +204,6 @@ async function planSteps(
   { closed, stopped, forgotten, unprotected }: ReleaseLeftovers,
   { patches }: PatchPlan,
 ): Promise<readonly Step[]> {
-  const { tools } = namespace;
   const { first, upgrade, last } = rendering
     ? await planUpgrade(namespace, { layout, folder, seen, rendered, unprotected, setUp })
     : noUpgrade;
@@ -217,8 +217,8 @@ async function planSteps(
     ...deletionSteps(namespace, closed),
     ...stopSteps(namespace, running),
     ...upgrade,
-    ...(applied.differs ? [stepOf(tools, applyFile(objectsFile), folder)] : []),
-    ...patches.map((patch) => stepOf(tools, patchCommand(layout, patch))),
+    ...(applied.differs ? [commandStep(applyFile(objectsFile), folder)] : []),
+    ...patches.map((patch) => commandStep(patchCommand(layout, patch))),
     ...applied.steps.afterApply,
     ...seen.live.flatMap((object) => wakeAutoscaled(namespace, object, [...rendered, ...beside])),
     ...deletionSteps(namespace, forgotten),

@@ -6,14 +6,13 @@ import { isPending } from "../../running/helm/history.ts";
 import type { Release } from "../../running/helm/release.ts";
 import type { KubeObject } from "../../running/kubernetes/objects.ts";
 import { printObjects } from "../../running/kubernetes/reader.ts";
-import { type Command, commandText, type Tools } from "../../running/tools.ts";
-import { type Step, stepOf } from "../installer.ts";
+import type { Command, Tools } from "../../running/tools.ts";
 import type { Namespace } from "../kubernetes/namespace.ts";
 import { deletionSteps, referTo } from "../kubernetes/removal.ts";
+import { commandStep, type Step } from "../steps/step.ts";
 import { prepareFields, removeFailedFields } from "./corrections.ts";
 import type { Seen } from "./installed.ts";
 import { policyKey } from "./leftovers.ts";
-import { nameRecord } from "./record.ts";
 
 export interface UpgradeRequest {
   readonly layout: Installation;
@@ -45,7 +44,7 @@ export async function planUpgrade(
     ...upgradeCommand(layout, true),
     ...(await chooseMethod(tools, layout, isServerSide)),
   ];
-  const plain = stepOf(tools, command, folder);
+  const plain = commandStep(command, folder);
   if (release === undefined) return { ...noUpgrade, upgrade: [plain] };
 
   const upgrade = { namespace, release, rendered, live, isServerSide };
@@ -62,7 +61,7 @@ export async function planUpgrade(
   const options = setUp.flatMap(({ path, value }) => ["--set", `${path.join(".")}=${value}`]);
   return {
     first: [...first, ...deletionSteps(namespace, jobs)],
-    upgrade: [stepOf(tools, [...command, ...options], folder)],
+    upgrade: [commandStep([...command, ...options], folder)],
     // As permanent values, they would keep an etcd member with a new disk from joining.
     last: [{ ...plain, needsReadyCluster: true }, ...cleaning],
   };
@@ -89,24 +88,15 @@ async function chooseMethod(
 /** Helm does nothing while it has the record of a run that was killed. */
 function unblock(namespace: Namespace, { latest }: Release): readonly Step[] {
   if (!isPending(latest)) return [];
-  const record = nameRecord(namespace, latest.revision);
-  return [
-    stepOf(namespace.tools, namespace.kubectl("delete", "secret", record, "--ignore-not-found")),
-  ];
+  const record = `sh.helm.release.v1.${namespace.instance}.v${latest.revision}`;
+  return [commandStep(namespace.kubectl("delete", "secret", record, "--ignore-not-found"))];
 }
 
 /** An upgrade reads this annotation from the live object. */
 function protect(namespace: Namespace, objects: readonly KubeObject[]): readonly Step[] {
   if (objects.length === 0) return [];
 
-  const annotation = ["--overwrite", `${policyKey}=keep`];
-  const text = commandText(namespace.kubectl("annotate", ...objects.map(referTo), ...annotation));
-  const input = printObjects(objects, namespace.name);
-  return [
-    {
-      text,
-      run: () =>
-        namespace.tools.change(["kubectl", "annotate", "-f", "-", ...annotation], { input }),
-    },
-  ];
+  const command = ["kubectl", "annotate", "-f", "-", "--overwrite", `${policyKey}=keep`];
+  const comment = objects.map(referTo).join(", ");
+  return [{ action: "run", command, input: printObjects(objects, namespace.name), comment }];
 }

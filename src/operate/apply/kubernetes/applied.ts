@@ -6,9 +6,9 @@ import type { Change } from "../../../review/changes/kind.ts";
 import { type DryRun, dryRunApply } from "../../running/kubernetes/dry-run.ts";
 import { findSame, type KubeObject, pluralize, titleOf } from "../../running/kubernetes/objects.ts";
 import { printObjects } from "../../running/kubernetes/reader.ts";
-import { commandText } from "../../running/tools.ts";
 import { changedFields } from "../fields.ts";
-import { objectChange, type Refusal, type Step, stepOf } from "../installer.ts";
+import { objectChange, type Refusal } from "../installer.ts";
+import { commandStep, type Step } from "../steps/step.ts";
 import { assembleInstalled } from "./installed-side.ts";
 import type { Namespace } from "./namespace.ts";
 import {
@@ -255,13 +255,13 @@ function planSteps(
   };
 }
 
-function keepReplicas({ tools, name }: Namespace, updates: readonly Update[]): readonly Step[] {
+function keepReplicas({ name }: Namespace, updates: readonly Update[]): readonly Step[] {
   if (updates.length === 0) return [];
 
   const records = updates.map(({ live }) => forgetCount(live));
   const command = ["kubectl", "apply", "set-last-applied", "-f", "-"];
-  const text = `${commandText(command)}  # ${records.map(referTo).join(", ")} without \`replicas\``;
-  return [{ text, run: () => tools.change(command, { input: printObjects(records, name) }) }];
+  const comment = `${records.map(referTo).join(", ")} without \`replicas\``;
+  return [{ action: "run", command, input: printObjects(records, name), comment }];
 }
 
 /** Returns the step that starts an autoscaled workload without replicas, which its autoscaler leaves alone. */
@@ -278,5 +278,5 @@ export function wakeAutoscaled(
     .map(({ spec }) =>
       namespace.kubectl("scale", referTo(live), `--replicas=${spec?.minReplicas ?? 1}`),
     )
-    .map((command) => stepOf(namespace.tools, command));
+    .map((command) => commandStep(command));
 }

@@ -8,7 +8,8 @@ import {
   type KubeObject,
   titleOf,
 } from "../../running/kubernetes/objects.ts";
-import type { Destruction, Refusal, Step } from "../installer.ts";
+import type { Destruction, Refusal } from "../installer.ts";
+import type { Step } from "../steps/step.ts";
 import { viewObjects } from "./installed-side.ts";
 import type { Namespace } from "./namespace.ts";
 import {

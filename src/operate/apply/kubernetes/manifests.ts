@@ -6,15 +6,9 @@ import { fileOf } from "../../../compiler/read/node.ts";
 import { isWorkload, type KubeObject } from "../../running/kubernetes/objects.ts";
 import { printObjects } from "../../running/kubernetes/reader.ts";
 import type { Environment } from "../../running/tools.ts";
-import {
-  type Built,
-  type Installed,
-  type Installer,
-  nothingInstalled,
-  type Step,
-  stepOf,
-} from "../installer.ts";
+import { type Built, type Installed, type Installer, nothingInstalled } from "../installer.ts";
 import { downgradeCodes } from "../refusals.ts";
+import { commandStep, type Step } from "../steps/step.ts";
 import { installedFile, objectsOf, readApplied } from "./applied.ts";
 import { createPreflight, type Preflight } from "./checks/preflight.ts";
 import { readManifestDestruction } from "./destruction.ts";
@@ -42,6 +36,7 @@ export async function openManifests(
   return {
     subject: namespace.subject,
     doctorOptions: namespace.doctorOptions,
+    tools: namespace.tools,
     lock: new NamespaceLock(namespace, hasNamespace),
     read: async () =>
       refusal
@@ -80,7 +75,7 @@ async function readManifests(
 
   const apply = overlay
     ? overlayStep(namespace, wanted, overlay)
-    : stepOf(namespace.tools, applyFolder, built.folder);
+    : commandStep(applyFolder, built.folder);
   const { first, afterApply, last } = applied.steps;
   const update = applied.differs ? [apply] : progressOf(namespace, wanted, running).steps;
   return {
@@ -110,14 +105,11 @@ async function readManifests(
   };
 }
 
-function overlayStep(
-  { tools, name }: Namespace,
-  objects: readonly KubeObject[],
-  { file }: Overlay,
-): Step {
-  const command = ["kubectl", "apply", "-f", "-"];
+function overlayStep({ name }: Namespace, objects: readonly KubeObject[], { file }: Overlay): Step {
   return {
-    text: `${command.join(" ")}  # these files, with the changes of ${file}`,
-    run: () => tools.change(command, { input: printObjects(objects, name) }),
+    action: "run",
+    command: ["kubectl", "apply", "-f", "-"],
+    input: printObjects(objects, name),
+    comment: `these files, with the changes of ${file}`,
   };
 }

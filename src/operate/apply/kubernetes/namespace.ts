@@ -15,13 +15,8 @@ import {
   printObjects,
   type Reading,
 } from "../../running/kubernetes/reader.ts";
-import {
-  type Command,
-  commandText,
-  type Environment,
-  Failure,
-  Tools,
-} from "../../running/tools.ts";
+import { type Command, type Environment, Failure, Tools } from "../../running/tools.ts";
+import { printCommand } from "../steps/print.ts";
 import { instanceLabel, type Owner } from "./pruning/ownership.ts";
 
 export { instanceLabel };
@@ -72,10 +67,8 @@ export class Namespace {
   }
 
   /** The command for the user to paste, with the context if `--context` has named one. */
-  advice([program = "", ...words]: Command): string {
-    const { context } = this.tools.environment;
-    const option = program === "helm" ? "--kube-context" : "--context";
-    return commandText([program, ...(context ? [option, context] : []), ...words]);
+  advice(command: Command): string {
+    return printCommand(command, this.tools.environment.context);
   }
 
   async list(kinds: string, ...options: readonly string[]): Promise<readonly KubeObject[]> {

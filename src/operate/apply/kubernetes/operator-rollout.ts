@@ -1,14 +1,19 @@
 /** Says how far the Milvus operator has got with a resource. */
 
 import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
-import { conditionOf, isWorkload, type KubeObject } from "../../running/kubernetes/objects.ts";
+import {
+  conditionOf,
+  isObserved,
+  isWorkload,
+  type KubeObject,
+} from "../../running/kubernetes/objects.ts";
 import { Failure } from "../../running/tools.ts";
 import type { Progress } from "../installer.ts";
 import { freeRollout } from "./checks/operator-pairs.ts";
 import { listRoles, type Role, selectDeployments } from "./checks/operator-workloads.ts";
 import { parsePodSpec } from "./checks/pods.ts";
 import type { Namespace } from "./namespace.ts";
-import { isObserved, progressOf, readRunning } from "./rollout.ts";
+import { progressOf, readRunning } from "./rollout.ts";
 
 /** Returns the live resource, if there is one. */
 export async function findResource(

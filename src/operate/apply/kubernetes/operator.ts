@@ -3,17 +3,11 @@
 import type { Files } from "../../../base/host/host.ts";
 import { applyFile } from "../../../compiler/emit/steps.ts";
 import { findSame, type KubeObject } from "../../running/kubernetes/objects.ts";
-import { commandText, type Environment } from "../../running/tools.ts";
-import {
-  type Built,
-  type Installed,
-  type Installer,
-  nothingInstalled,
-  type Step,
-  stepOf,
-} from "../installer.ts";
+import type { Environment } from "../../running/tools.ts";
+import { type Built, type Installed, type Installer, nothingInstalled } from "../installer.ts";
 import { withPasswords } from "../passwords.ts";
 import { downgradeCodes } from "../refusals.ts";
+import { commandStep, type Step } from "../steps/step.ts";
 import { installedFile, objectsOf, readApplied } from "./applied.ts";
 import { createPreflight, type Preflight } from "./checks/preflight.ts";
 import { readDowngrade } from "./downgrade.ts";
@@ -43,6 +37,7 @@ export async function openOperator(
   return {
     subject: namespace.subject,
     doctorOptions: namespace.doctorOptions,
+    tools: namespace.tools,
     lock: new NamespaceLock(namespace, true),
     read: async () =>
       refusals.length > 0
@@ -86,7 +81,7 @@ async function readOperator(
   const owners = live ? [] : otherInstallerRefusals(namespace, running);
   const applyBeside = built.files
     .slice(1, 2)
-    .map(({ path }) => stepOf(namespace.tools, applyFile(path), built.folder));
+    .map(({ path }) => commandStep(applyFile(path), built.folder));
 
   return {
     before: written && [installedFile([written]), installedFile(applied.before.filter(isBeside))],
@@ -106,7 +101,7 @@ async function readOperator(
     steps: [
       ...applied.steps.first,
       ...(applied.outdated.includes(resource)
-        ? [resourceStep(built, namespace)]
+        ? [resourceStep(built)]
         : (await judgeResource(namespace, live, running)).steps),
       ...(applied.outdated.some(isBeside) ? applyBeside : []),
       ...remnants.steps,
@@ -121,17 +116,13 @@ async function readOperator(
   };
 }
 
-function resourceStep({ view, files, folder: cwd }: Built, { tools }: Namespace): Step {
+function resourceStep({ view, files, folder: cwd }: Built): Step {
   const file = files[0]?.path ?? "";
-  if (view.passwords === undefined) return stepOf(tools, applyFile(file), cwd);
+  if (view.passwords === undefined) return commandStep(applyFile(file), cwd);
 
   const patch = [
     ...["kubectl", "patch", "--local", "-f", file, "--type", "merge"],
     ...["--patch-file", view.passwords.replace(/^-/, "./-"), "-o", "yaml"],
   ];
-  const apply = ["kubectl", "apply", "-f", "-"];
-  return {
-    text: `${commandText(patch)} | ${commandText(apply)}`,
-    run: async () => await tools.change(apply, { input: await tools.read(patch, { cwd }) }),
-  };
+  return { action: "run", command: ["kubectl", "apply", "-f", "-"], cwd, input: patch };
 }

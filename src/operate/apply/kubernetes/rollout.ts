@@ -3,11 +3,12 @@ import { fieldsOf } from "../../../compiler/read/fields.ts";
 import {
   conditionOf,
   findSame,
+  isObserved,
   isWorkload,
   type KubeObject,
 } from "../../running/kubernetes/objects.ts";
-import { commandText, failureOf } from "../../running/tools.ts";
-import type { Progress, Step } from "../installer.ts";
+import type { Progress } from "../installer.ts";
+import { identify, type Step } from "../steps/step.ts";
 import { findCauses } from "./checks/causes.ts";
 import { isBroken, isReady, isTerminating, listContainers, selectPods } from "./checks/pods.ts";
 import type { Namespace } from "./namespace.ts";
@@ -60,11 +61,6 @@ export function progressOf(
 
 export function isComplete(job: KubeObject): boolean {
   return conditionOf(job, "Complete")?.status === "True";
-}
-
-/** Whether the controller has seen the last change. Until then, the status is that of the earlier pods. */
-export function isObserved({ metadata, status }: KubeObject): boolean {
-  return Number(status?.observedGeneration ?? 0) >= (metadata.generation ?? 1);
 }
 
 function rollsByItself({ spec }: KubeObject): boolean {
@@ -120,26 +116,6 @@ export function findStuckPod(
   return outdated.find((pod) => revision(pod) !== currentRevision || isLongUnready(pod, now));
 }
 
-/** The server refuses if the pod was replaced, or has changed since it was judged. The next poll then judges anew. */
-function replacePod(
-  namespace: Namespace,
-  { metadata: { name, uid, resourceVersion } }: KubeObject,
-): Step {
-  const command = [
-    "kubectl",
-    "delete",
-    "--raw",
-    `/api/v1/namespaces/${namespace.name}/pods/${name}`,
-    "-f",
-    "-",
-  ];
-  const input = JSON.stringify({ preconditions: { uid, resourceVersion } });
-  return {
-    text: commandText(namespace.kubectl("delete", "pod", name)),
-    async run(): Promise<void> {
-      const ended = await namespace.tools.attempt(command, { input });
-      if (ended.status !== 0 && !/\((?:Conflict|NotFound)\)/.test(ended.errors))
-        throw failureOf(command, ended);
-    },
-  };
+function replacePod({ name }: Namespace, pod: KubeObject): Step {
+  return { action: "replace-pod", pod: identify(pod, name), version: pod.metadata.resourceVersion };
 }

@@ -144,7 +144,7 @@ async function showPlan(
     difference: { ...base.difference, changes, rank, note: procedure.heading },
     notes: [...base.notes, ...ofState, ...procedure.notes],
     removed: procedure.deleted ?? base.removed,
-    steps: procedure.steps.map((text) => ({ text, run: () => Promise.resolve() })),
+    steps: procedure.steps.map((description) => ({ action: "script", description })),
   };
 
   output.print(renderPlan(report.plan, report.folder, output.style));

@@ -12,6 +12,8 @@ import type { UpgradeJob } from "../../../operate/scripts/upgrade/job.ts";
 import { conclude } from "../flow/finding.ts";
 import { reportRows } from "../flow/rows.ts";
 import { catchFailure } from "../flow/session.ts";
+import { executeStep } from "../steps/execute.ts";
+import { printStep } from "../steps/print.ts";
 import type { Cluster, Procedure } from "./cluster.ts";
 import { Declined, Refused, Tasks } from "./tasks.ts";
 
@@ -62,9 +64,10 @@ async function addChartRepository({ built, environment, output }: Cluster): Prom
   const layout = layOutRelease(built.resolved, built.view.target);
   if (chartFile(layout) !== undefined) return;
 
-  for (const step of await planRepository(new Tools(environment), layout)) {
-    output.print(`+ ${step.text}\n`);
-    await step.run();
+  const tools = new Tools(environment);
+  for (const step of await planRepository(tools, layout)) {
+    output.print(`+ ${printStep(step)}\n`);
+    await executeStep(tools, step);
   }
 }
 

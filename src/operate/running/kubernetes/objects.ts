@@ -20,6 +20,7 @@ export interface KubeObject {
     readonly generation?: number;
     readonly creationTimestamp?: string;
     readonly deletionTimestamp?: string;
+    readonly finalizers?: readonly string[];
     readonly labels?: Texts;
     readonly annotations?: Texts;
     readonly ownerReferences?: readonly { kind: string; name: string; uid?: string }[];
@@ -42,6 +43,7 @@ export const kubeObject: z.ZodMiniType<KubeObject> = z.looseObject({
     generation: z.exactOptional(z.number()),
     creationTimestamp: text,
     deletionTimestamp: text,
+    finalizers: z.exactOptional(z.array(z.string())),
     labels: texts,
     annotations: texts,
     ownerReferences: z.exactOptional(
@@ -70,6 +72,11 @@ export function findSame(all: readonly KubeObject[], wanted: KubeObject): KubeOb
 
 export function isWorkload({ kind }: KubeObject): boolean {
   return kind === "Deployment" || kind === "StatefulSet";
+}
+
+/** Whether the controller has seen the last change. Until then, the status is that of the earlier pods. */
+export function isObserved({ metadata, status }: KubeObject): boolean {
+  return Number(status?.observedGeneration ?? 0) >= (metadata.generation ?? 1);
 }
 
 export function conditionOf({ status }: KubeObject, type: string): Fields | undefined {

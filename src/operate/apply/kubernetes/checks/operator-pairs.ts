@@ -2,11 +2,12 @@
  * The operator moves query nodes from one Deployment to a second, and does nothing while a pod of either is not ready
  * (zilliztech/milvus-operator#340). `imageUpdateMode: force` would end that wait, but also stop all healthy pods.
  */
-import { conditionOf, type KubeObject } from "../../../running/kubernetes/objects.ts";
-import { type Command, commandText, failureOf } from "../../../running/tools.ts";
-import type { Cause, Progress, Step } from "../../installer.ts";
+import { conditionOf, isObserved, type KubeObject } from "../../../running/kubernetes/objects.ts";
+import type { Command } from "../../../running/tools.ts";
+import type { Cause, Progress } from "../../installer.ts";
+import type { Step } from "../../steps/step.ts";
 import type { Namespace } from "../namespace.ts";
-import { isLongUnready, isObserved } from "../rollout.ts";
+import { isLongUnready } from "../rollout.ts";
 import { type Role, selectDeployments } from "./operator-workloads.ts";
 import {
   hasEnded,
@@ -41,8 +42,7 @@ export async function freeRollout(
   const outdated = blocking.find(
     ({ metadata }) => (metadata.name === `${role.name}-1` ? "1" : "0") !== currentId,
   );
-  if (outdated)
-    return { steps: [unlessChanged(namespace, outdated, removeOnePod(namespace, outdated))] };
+  if (outdated) return { steps: [unlessChanged(outdated, removeOnePod(namespace, outdated))] };
 
   // The label has the generation that began the rollout. While it is there, the operator ignores a correction.
   // The operator's own defaults can raise the generation too. The rollout then goes on without the label.
@@ -51,9 +51,7 @@ export async function freeRollout(
   // With an autoscaler, the operator needs the label to stop the old pods.
   if (!isSuperseded || Number(role.fields.replicas) < 0) return {};
   return {
-    steps: [
-      unlessChanged(namespace, resource, namespace.kubectl("label", `milvus/${name}`, `${label}-`)),
-    ],
+    steps: [unlessChanged(resource, namespace.kubectl("label", `milvus/${name}`, `${label}-`))],
   };
 }
 
@@ -99,17 +97,6 @@ function advise(namespace: Namespace, deployment: KubeObject): Cause {
   return { component: deployment.metadata.name, reason };
 }
 
-/** The server refuses if the object has changed since it was judged. The next poll then judges anew. */
-function unlessChanged({ tools }: Namespace, { metadata }: KubeObject, command: Command): Step {
-  return {
-    text: commandText(command),
-    async run(): Promise<void> {
-      const ended = await tools.attempt([
-        ...command,
-        `--resource-version=${metadata.resourceVersion}`,
-      ]);
-      if (ended.status !== 0 && !/\(Conflict\)|Expected resource version/.test(ended.errors))
-        throw failureOf(command, ended);
-    },
-  };
+function unlessChanged({ metadata }: KubeObject, command: Command): Step {
+  return { action: "repair", command, version: metadata.resourceVersion };
 }

@@ -8,7 +8,8 @@ import {
   type KubeObject,
   titleOf,
 } from "../../../running/kubernetes/objects.ts";
-import { type Built, type Destruction, type Refusal, type Step, stepOf } from "../../installer.ts";
+import type { Built, Destruction, Refusal } from "../../installer.ts";
+import { commandStep, type Step } from "../../steps/step.ts";
 import {
   adviseDeletion,
   readOwnObjects,
@@ -21,7 +22,7 @@ import type { Namespace } from "../namespace.ts";
 import { findResource } from "../operator-rollout.ts";
 import { managerLabel } from "../pruning/ownership.ts";
 import { managedRefusals, otherInstallerRefusals } from "../refusals.ts";
-import { deletionSteps, referTo, waitForNone, waitForPods } from "../removal.ts";
+import { awaitSteps, deletionSteps, referTo } from "../removal.ts";
 import { isOwnedBy } from "./remnants.ts";
 
 /** For each field of `dependencies`, the end of the name of its Helm release. */
@@ -148,18 +149,9 @@ function deleteResource(
     listStores(live).map(([field]) => [field, { inCluster }]),
   );
   const patch = JSON.stringify({ metadata: { uid: live.metadata.uid }, spec: { dependencies } });
-  const tieStores = stepOf(
-    namespace.tools,
+  const tieStores = commandStep(
     namespace.kubectl("patch", referTo(live), "--type=merge", "-p", patch),
   );
 
-  const deletions = deletionSteps(namespace, [live]).map((step) => ({
-    ...step,
-    run: async (): Promise<void> => {
-      await step.run();
-      await waitForNone(namespace, "not yet removed by the operator", () => namespace.find([live]));
-      await waitForPods(namespace, workloads);
-    },
-  }));
-  return [tieStores, ...deletions];
+  return [tieStores, ...deletionSteps(namespace, [live]), ...awaitSteps(namespace, workloads)];
 }

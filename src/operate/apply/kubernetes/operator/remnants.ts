@@ -1,13 +1,12 @@
 /** Removes what the operator leaves in its own objects after it has left the resource, such as a variable. */
 import { leftovers } from "../../../../../targets/operator/leftovers.ts";
-import { fieldsOf } from "../../../../compiler/read/fields.ts";
+import { fieldsOf, isSame } from "../../../../compiler/read/fields.ts";
 import type { View } from "../../../../compiler/read/view.ts";
 import type { Change } from "../../../../review/changes/kind.ts";
 import { type KubeObject, titleOf } from "../../../running/kubernetes/objects.ts";
-import { type Step, stepOf } from "../../installer.ts";
+import { commandStep, identify, type Step } from "../../steps/step.ts";
 import type { Namespace } from "../namespace.ts";
-import { deletionSteps, waitForNone } from "../removal.ts";
-import { isObserved } from "../rollout.ts";
+import { deletionSteps } from "../removal.ts";
 
 export interface Remnants
   extends Record<"fields" | "removed" | "kept" | "unchecked", readonly string[]> {
@@ -57,10 +56,10 @@ export async function planRemnants(
   const { prunes } = namespace.tools.environment;
 
   const deletions = deletionSteps(namespace, prunes ? ingresses : []);
-  const patches = edits.map(({ verb, kind, names, options }) => ({
-    ...stepOf(namespace.tools, namespace.kubectl(verb, kind.toLowerCase(), ...names, ...options)),
-    restsOnOldResource: true,
-  }));
+  const patches = edits.map(({ verb, kind, names, options }) =>
+    commandStep(namespace.kubectl(verb, kind.toLowerCase(), ...names, ...options)),
+  );
+  const afterOperator = identify(live, namespace.name);
   return {
     fields: edits.flatMap(({ kind, names, what }) =>
       names.map((name) => `${kind} ${name}: loses ${what}`),
@@ -70,7 +69,7 @@ export async function planRemnants(
     unchecked: forbidden.map(
       (resource) => `what the operator has left: you may not list ${resource}`,
     ),
-    steps: [...deletions, ...patches].map((step) => afterOperator(namespace, live, step)),
+    steps: [...deletions, ...patches].map((step) => ({ ...step, afterOperator })),
     isSettled: ({ code, object }) =>
       code === "left-in-place" &&
       forbidden.length === 0 &&
@@ -87,7 +86,8 @@ export function withEarlierRemnants(
   current: readonly Step[],
 ): readonly Step[] {
   const forgotten = earlier.filter(
-    (step) => "restsOnOldResource" in step && !current.some(({ text }) => text === step.text),
+    (step) =>
+      step.action === "run" && step.afterOperator && !current.some((other) => isSame(other, step)),
   );
   return [...forgotten, ...current];
 }
@@ -95,18 +95,4 @@ export function withEarlierRemnants(
 /** Returns whether Kubernetes deletes the object together with `owner`. */
 export function isOwnedBy({ metadata }: KubeObject, owner: KubeObject): boolean {
   return metadata.ownerReferences?.some(({ uid }) => uid === owner.metadata.uid) ?? false;
-}
-
-/** While the operator still works from the old resource, it puts back what the step removes. */
-function afterOperator(namespace: Namespace, resource: KubeObject, step: Step): Step {
-  const run = async (): Promise<void> => {
-    await waitForNone(namespace, "not yet seen by the operator", async () =>
-      (await namespace.find([resource])).filter((current) => !isObserved(current)),
-    );
-
-    // A rollback creates the resource anew, and nothing is left in that one.
-    const [current] = await namespace.find([resource]);
-    if (current?.metadata.uid === resource.metadata.uid) await step.run();
-  };
-  return { ...step, run };
 }
