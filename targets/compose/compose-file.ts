@@ -3,7 +3,7 @@ import { nonEmpty, noted, type Yaml } from "../../src/compiler/emit/artifact.ts"
 import type { Component, Deployment, Job } from "../../src/compiler/model/schema.ts";
 import { projectOf } from "../../src/compiler/model/target-settings.ts";
 import { balancer } from "./balancer.ts";
-import { withDataCheck } from "./data-check.ts";
+import { hasInlineScript, withDataCheck } from "./data-check.ts";
 import type { Layout } from "./layout.ts";
 import { usesComposeSecrets } from "./mounts.ts";
 import { configName } from "./names.ts";
@@ -32,13 +32,16 @@ export function composeFile(layout: Layout): ReadonlyMap<string, Yaml> {
   ];
   const { blocks, services } = share(withLabels(withDataCheck(all, layout), deployment));
   const texts = [milvusSettings(deployment), front?.configuration].flatMap((one) => one ?? []);
-  const sections = {
-    services: section(services),
+  const declarations = {
     networks: section(networkDeclarations(layout)),
     volumes: section(volumeDeclarations(layout)),
     configs: section(configs(layout, front)),
     secrets: section(usesComposeSecrets(deployment) ? secretDeclarations(deployment) : undefined),
   };
+  // Nobody reads on after the hundreds of lines of the script.
+  const sections = hasInlineScript(layout)
+    ? { ...declarations, services: section(services) }
+    : { services: section(services), ...declarations };
   const name = renderPlace(projectOf(deployment));
   return new Map<string, Yaml>([
     ["name", name],

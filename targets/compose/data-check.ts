@@ -41,6 +41,20 @@ const mountedFile = `/${checkFileName}`;
 const restartWithoutCrlf = String.raw`# Git on Windows may have changed the line ends of this file to CRLF.
 if grep -qs $'\r' "$0"; then exec bash -c "$(tr -d '\r' <"$0")" data-check "$@"; fi # runs it with LF`;
 
+export function hasInlineScript({ deployment, hasCheckFile }: Layout): boolean {
+  return !hasCheckFile && dataCheckName(deployment) !== undefined;
+}
+
+/** Returns the header's line on where the script is. */
+export function scriptLines(layout: Layout): readonly string[] {
+  if (layout.hasCheckFile) return [`Needs ${checkFileName} in the same folder.`];
+  if (!hasInlineScript(layout)) return [];
+  return [
+    "Script: the data check, which starts Milvus only on its own data. " +
+      `\`target compose { data-check-script file }\` moves it into ${checkFileName}.`,
+  ];
+}
+
 /** The script as a file beside compose.yaml, if the program asks for that. */
 export function checkFile(layout: Layout): readonly Artifact[] {
   if (!layout.hasCheckFile) return [];

@@ -2,7 +2,7 @@
 
 import { once } from "../../src/base/text/once.ts";
 import { Noted, noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
-import { printYaml } from "../../src/compiler/emit/yaml.ts";
+import { printYaml, unwrap } from "../../src/compiler/emit/yaml.ts";
 import type { Component } from "../../src/compiler/model/schema.ts";
 
 /** Fields of a service or of its environment, without undefined values. */
@@ -46,7 +46,7 @@ export function share(all: readonly Service[]): Shared {
     blocks.set(`x-${group}`, noted(merged.block, { gap: true }));
     for (const [at, name] of names.entries()) services.set(name, merged.services[at]);
   }
-  const common = shareDefaults(services);
+  const common = shareDefaults(services, blocks, all);
   for (const { name, before } of all)
     services.set(name, noted(services.get(name), { gap: true, ...(before && { before }) }));
   return { blocks: new Map([...common, ...blocks]), services };
@@ -63,23 +63,53 @@ const defaultKeys = [
 ];
 
 /**
- * Makes `x-defaults` for the services outside a group. A group's block does not merge it: parsers limit aliases inside
- * aliases, and would take a large cluster for an attack.
+ * Makes the blocks of groups, and the services outside a group, merge their defaults. Returns `x-defaults` if several
+ * such services exist. Otherwise the first block defines the anchor: `docker compose config` would print a new key.
  */
-function shareDefaults(services: Map<string, Yaml>): Fields {
-  const single = [...services].filter(
-    (entry): entry is [string, Map<string, Yaml>] =>
-      entry[1] instanceof Map && entry[1].has("logging"),
+function shareDefaults(
+  services: Map<string, Yaml>,
+  blocks: Map<string, Yaml>,
+  all: readonly Service[],
+): Fields {
+  const singles = [...services]
+    .filter(([, fields]) => fields instanceof Map && fields.has("logging"))
+    .map(([name, fields]) => ({ section: services, name, fields: fields as Fields, notes: {} }));
+  const groups = [...blocks]
+    .filter(([name]) => countAliases(name, blocks.size, all) <= mostAliases)
+    .map(([name, block]) => {
+      const [fields, notes] = unwrap(block);
+      return { section: blocks, name, fields: fields as Fields, notes };
+    });
+
+  const hasOwnKey = singles.length > 1;
+  const candidates = [...groups, ...singles];
+  const models = (hasOwnKey ? singles : candidates).map(({ fields }) => fields);
+  const defaults = commonFields(models, defaultKeys);
+  if (defaults.size === 0) return new Map();
+
+  // A merge cannot take a key away.
+  const heirs = candidates.filter(({ fields }) =>
+    [...defaults.keys()].every((key) => fields.has(key)),
   );
-  const merged = split(
-    "defaults",
-    single.map(([, fields]) => fields),
-    new Map(),
-    defaultKeys,
+  for (const [index, { section, name, fields, notes }] of heirs.entries()) {
+    const mergeSource = index === 0 && !hasOwnKey ? defaults : undefined;
+    section.set(
+      name,
+      noted(inheriting(fields, defaults), { ...notes, merge: "defaults", mergeSource }),
+    );
+  }
+  return new Map(
+    hasOwnKey ? [["x-defaults", noted(defaults, { anchor: "defaults", gap: true })]] : [],
   );
-  if (merged === undefined) return new Map();
-  for (const [at, [name]] of single.entries()) services.set(name, merged.services[at]);
-  return new Map([["x-defaults", noted(merged.block, { gap: true })]]);
+}
+
+/** The package `yaml` takes more for an attack. So the block of a large group repeats the defaults. */
+const mostAliases = 100;
+
+/** Returns at least what `yaml` counts for a block that merges the defaults: its uses, times their earlier uses. */
+function countAliases(block: string, blockCount: number, all: readonly Service[]): number {
+  const isMember = ({ group }: Service): boolean => `x-${group}` === block;
+  return (1 + all.filter(isMember).length) * (1 + blockCount + all.findIndex(isMember));
 }
 
 interface Merged {
@@ -118,21 +148,31 @@ function split(
   given: Fields = new Map(),
   keys: Iterable<string> = services[0]?.keys() ?? [],
 ): Merged | undefined {
-  const block = new Map<string, Yaml>();
-  for (const key of keys) {
-    const value = given.get(key) ?? mostFrequent(services.map((service) => service.get(key)));
-    if (value !== undefined) block.set(key, value);
-  }
+  const block = commonFields(services, keys, given);
   if (block.size === 0) return undefined;
-  const mergedBy = (service: Fields) =>
-    [...service].map(([key, value]): [string, Yaml] => {
-      const isShared = block.has(key) && areAlike([block.get(key), value]);
-      return [key, isShared ? noted(value, { merged: true }) : value];
-    });
   return {
     block: noted(block, { anchor: name }),
-    services: services.map((service) => noted(new Map(mergedBy(service)), { merge: name })),
+    services: services.map((service) => noted(inheriting(service, block), { merge: name })),
   };
+}
+
+function commonFields(services: readonly Fields[], keys: Iterable<string>, given?: Fields): Fields {
+  const block = new Map<string, Yaml>();
+  for (const key of keys) {
+    const value = given?.get(key) ?? mostFrequent(services.map((service) => service.get(key)));
+    if (value !== undefined) block.set(key, value);
+  }
+  return block;
+}
+
+/** Returns the fields, with those that `block` has too marked as `merged`. */
+function inheriting(fields: Fields, block: Fields): Fields {
+  return new Map(
+    [...fields].map(([key, value]) => {
+      const isShared = block.has(key) && areAlike([block.get(key), value]);
+      return [key, isShared ? noted(value, { merged: true }) : value];
+    }),
+  );
 }
 
 /** The most frequent value; undefined if a service has none or all values differ. */

@@ -18,9 +18,8 @@ import { contextOf } from "../../src/compiler/model/target-settings.ts";
 import { attach } from "./attachment.ts";
 import { backupLines, backupScript } from "./backup.ts";
 import { composeFile } from "./compose-file.ts";
-import { checkFile } from "./data-check.ts";
+import { checkFile, scriptLines } from "./data-check.ts";
 import { type Layout, layOut } from "./layout.ts";
-import { checkFileName } from "./names.ts";
 import { nextSteps, requiredVariables } from "./next-steps.ts";
 import { reachOf } from "./reach.ts";
 import { summary } from "./summary.ts";
@@ -89,7 +88,7 @@ function composeHeader(layout: Layout, hasConfigs: boolean): readonly string[] {
     ...(values === "" ? [] : [`Before the first start: set ${values} in .env (see .env.example).`]),
     ...(needsLogin(deployment) ? ["Before the first start: docker login, for your registry."] : []),
     ...secretFileLines(deployment),
-    ...(layout.hasCheckFile ? [`Needs ${checkFileName} in the same folder.`] : []),
+    ...scriptLines(layout),
     `Start:  ${printAction(composeUp, context)}`,
     `Stop:   ${toolText("docker", context)} compose down      (keeps the data)`,
     "Manual: milvusc explain compose",

@@ -20,6 +20,8 @@ export interface Notes {
   readonly alias?: string;
   /** Prints `<<: *name`, which merges the anchored map into this one. */
   readonly merge?: string;
+  /** Defines the anchor of `merge` in place: prints `<<: &name`, and this map. */
+  readonly mergeSource?: Yaml;
   /** The value is inherited through `<<`, so it is not printed. */
   readonly merged?: true;
 }

@@ -7,7 +7,8 @@ export interface Stamp {
   readonly source: string;
   readonly target: string;
   readonly cluster: string;
-  readonly milvusVersion: string;
+  /** Only the main file has it. Up to milvusc 0.10, each file had. */
+  readonly milvusVersion: string | undefined;
   readonly hash: string;
   /** Path of the file when it was written, to detect copies. Format 1, from the first release, has none. */
   readonly path: string | undefined;
@@ -25,7 +26,7 @@ export function readStamp(text: string): Stamp | undefined {
   const found = head.exec(withPlainLines(text));
   if (found === null) return undefined;
   // In format 1, the operator's services.yaml names no target.
-  const [, source = "", target = "operator", cluster = "", milvusVersion = "", hash = ""] = found;
+  const [, source = "", target = "operator", cluster = "", milvusVersion, hash = ""] = found;
   return { source, target, cluster, milvusVersion, hash, path: found[6] };
 }
 

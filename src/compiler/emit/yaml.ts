@@ -31,10 +31,15 @@ function printNoted(noted: Noted, indent: string): string {
 
 function printBare(value: Bare, notes: Notes, indent: string, after: string): string {
   if (isPrimitive(value)) return printPrimitive(value, notes, indent, after);
-  const start = notes.merge === undefined ? "" : `\n${indent}<<: *${notes.merge}`;
-  const block = notes.flow ? "" : start + printBlock(value, indent);
+  const block = notes.flow ? "" : printMerge(notes, indent) + printBlock(value, indent);
   // Put the trailing comment on the key's line. Below a block, it would seem to belong to the next key.
   return block === "" ? ` ${printFlow(value)}${after}` : after + block;
+}
+
+function printMerge({ merge, mergeSource }: Notes, indent: string): string {
+  if (merge === undefined) return "";
+  if (mergeSource === undefined) return `\n${indent}<<: *${merge}`;
+  return `\n${indent}<<: &${merge}${printValue(mergeSource, indent + step)}`;
 }
 
 function printBlock(collection: List | Entries, indent: string): string {

@@ -27,6 +27,7 @@ export function undoUpgrade(
   states: readonly FileState[],
   { before, changes, cluster, target }: Difference,
 ): readonly string[] {
+  const version = before?.stamp?.milvusVersion ?? "as it was";
   if (!before?.stamp || !changes.some(({ code }) => code === "other-milvus-line")) return [];
   const own = states.filter((file) => {
     const stamp = readStamp(file.after ?? file.before ?? "");
@@ -39,7 +40,7 @@ export function undoUpgrade(
   const [replaced, added] = [pathsOf("changed", "removed"), pathsOf("new")];
   if (replaced.length === 0) return [];
   return [
-    `\`build\` will refuse to go back to Milvus ${before.stamp.milvusVersion}. As long as you have neither applied ` +
+    `\`build\` will refuse to go back to Milvus ${version}. As long as you have neither applied ` +
       "nor committed the new files, Git can take them back:",
     `  git restore ${replaced.join(" ")}${added.length > 0 ? ` && rm ${added.join(" ")}` : ""}`,
   ];

@@ -39,7 +39,8 @@ function snapshotOf(
   baseFolder: YamlFolder,
 ): Snapshot {
   const first = files[0] as FolderFile;
-  const stamp = files.map(stampOf).find(Boolean);
+  const stamps = files.flatMap((file) => stampOf(file) ?? []);
+  const stamp = stamps.find(({ milvusVersion }) => milvusVersion !== undefined) ?? stamps[0];
   const cluster = stamp?.cluster ?? first.name;
   return {
     target: entry.name,

@@ -1,0 +1,51 @@
+/** What a reviewer of the output sees in a pull request. */
+import { expect, test } from "vitest";
+import { parse } from "yaml";
+import { readStamp } from "../../src/compiler/emit/stamp.ts";
+import { build, diff } from "../../src/index.ts";
+
+async function filesOf(target: string, body: string, version = "2.6.27") {
+  const text = `cluster a distributed < milvus ${version}; ${body} >`;
+  return (await build([{ name: "a.mvs", text }], { targets: [target] })).files;
+}
+
+test.each(["compose", "k8s", "helm", "operator"])(
+  "%s: only the main header has the version",
+  async (target) => {
+    const body = "target compose { data-check-script file }";
+    const [, ...before] = await filesOf(target, body, "2.6.26");
+    const [main, ...after] = await filesOf(target, body);
+    const contentOf = (text: string) => text.replace(/^#.*\n/gm, "");
+    const same = after.filter(
+      ({ text }, index) => contentOf(text) === contentOf(before[index].text),
+    );
+
+    expect(readStamp(main.text)?.milvusVersion).toBe("2.6.27");
+    expect(same).not.toEqual([]);
+    expect(before).toEqual(expect.arrayContaining(same));
+  },
+);
+
+test("a downgrade is found by the main header, if the image does not tell its version", async () => {
+  const folderOf = async (version: string) =>
+    (await filesOf("k8s", 'storage pulsar; roles { image "example.com/milvus:ours" }', version))
+      .map(({ path, text }) => ({ name: path, text }))
+      .reverse();
+  const result = await diff(await folderOf("2.6.27"), await folderOf("2.5.27"));
+  expect(JSON.stringify(result)).toContain('"older-milvus"');
+});
+
+test.each(["storage pulsar, minio(4), etcd(3); proxy x2", "storage minio(4), etcd(3)", ""])(
+  "the Compose file has its defaults once, and its declarations before the script: %s",
+  async (body) => {
+    const [{ text }] = await filesOf("compose", body);
+    expect(text.match(/restart: unless-stopped|driver: json-file/g)).toHaveLength(2);
+    expect(Object.keys(parse(text, { merge: true })).at(-1)).toBe("services");
+    expect(text).toMatch(/^# Script: the data check.*data-check-script file/m);
+  },
+);
+
+test("a parser that limits aliases reads a large cluster", async () => {
+  const [{ text }] = await filesOf("compose", "storage kafka(5), minio(16), etcd(7)");
+  expect(parse(text, { merge: true }).services["minio-15"].restart).toBe("unless-stopped");
+});
