@@ -24,11 +24,20 @@ export function commandHelp({ name, summary, usage, about, options, examples }: 
   ]);
 }
 
-export function overview(commands: readonly Command[]): string {
+export function overview(
+  commands: readonly Command[],
+  groups: Readonly<Record<string, readonly string[]>>,
+): string {
+  const width = Math.max(...commands.map(({ name }) => name.length));
+  const sections = Object.entries(groups).map(([title, names]) => {
+    const members = names.flatMap((name) => commands.filter((command) => command.name === name));
+    return block(title, table(members.map(({ name, summary }) => [name.padEnd(width), summary])));
+  });
+
   return page([
     "milvusc compiles a description of Milvus clusters (FILE.mvs) into deployment files.",
     block("Usage", ["milvusc COMMAND …", "milvusc COMMAND --help", "milvusc --version"]),
-    block("Commands", table(commands.map(({ name, summary }) => [name, summary]))),
+    ...sections,
     block("First steps", ["milvusc init", "milvusc apply", "milvusc doctor"]),
     "Without FILE, a command takes cluster.mvs, or the only program of this folder. `-` is\n" +
       "standard input. Exit codes: 0 success, 1 errors in a file, 2 invalid command line,\n" +

@@ -4,7 +4,7 @@ import { version } from "../index.ts";
 import { parseArguments, unknownName } from "./arguments.ts";
 import { reportBug } from "./bug.ts";
 import { type Command, exitCodes, UsageError } from "./command.ts";
-import { commands } from "./commands/index.ts";
+import { commandGroups, commands } from "./commands/index.ts";
 
 export async function run(words: readonly string[], host: Host): Promise<number> {
   try {
@@ -45,7 +45,7 @@ async function help(
   const { commandHelp, overview } = await import("./help.ts");
   const text =
     name === undefined
-      ? overview(await Promise.all(Object.values(commands).map((load) => load())))
+      ? overview(await Promise.all(Object.values(commands).map((load) => load())), commandGroups)
       : commandHelp(await findCommand(name));
   if (word === undefined) host.writeError(text);
   else host.writeOutput(text);

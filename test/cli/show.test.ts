@@ -22,7 +22,7 @@ describe("explain", () => {
   test("lists all codes, each once", async () => {
     const { exit, output } = await milvusc(["explain", "--all"]);
     expect(exit).toBe(0);
-    const [list] = output.split("Pages of the manual:");
+    const [list] = output.split("Refusals of apply");
     const codes = [...list.matchAll(/^ {2}([a-z0-9-]+) /gm)].map(([, code]) => code);
     expect(codes).toContain("duplicate-host-port");
     expect(codes).toContain("invalid-body");
@@ -38,11 +38,9 @@ Why: \`< >\` marks the body of a cluster, \`{ }\` the settings of one statement.
 
 Help: Write the statements of the cluster between \`<\` and \`>\`.
 
-Wrong:
-  cluster a standalone { milvus 2.6.27; tls off }
-
-Right:
-  cluster a standalone < milvus 2.6.27; tls off >
+Example, wrong (-) and right (+):
+  - cluster a standalone { milvus 2.6.27; tls off }
+  + cluster a standalone < milvus 2.6.27; tls off >
 
 Source: the language: milvusc explain language
 `);

@@ -1,4 +1,4 @@
-/** All commands, in the order of the help text. Each is loaded only when it is used. */
+/** All commands. Each is loaded only when it is used. */
 import type { Command } from "../command.ts";
 
 export const commands = {
@@ -20,6 +20,14 @@ export const commands = {
   lsp: async () => (await import("./lsp.ts")).lsp,
   completion: async () => (await import("./completion.ts")).completion(loadCommands),
 } as const;
+
+/** The sections of `milvusc --help`. */
+export const commandGroups: Readonly<Record<string, readonly (keyof typeof commands)[]>> = {
+  "Compile a program": ["init", "check", "build", "fmt", "graph", "compare", "images"],
+  "Review existing files": ["diff", "import"],
+  "Operate a cluster": ["apply", "doctor", "destroy", "upgrade"],
+  "Help and editors": ["explain", "lsp", "completion"],
+};
 
 function loadCommands(): Promise<readonly Command[]> {
   return Promise.all(Object.values(commands).map((load) => load()));

@@ -115,6 +115,19 @@ function severityText({ severity, severities }: Code): string {
   return environments.map((name) => `${severities[name]} in ${name}`).join(", ");
 }
 
+const contextLines = 3;
+
+/** Far from a change, only the two outer levels are shown, which name the services. */
 function exampleBlock(title: string, before: string, after: string): string {
-  return block(title, markedDifference(before, after));
+  const lines = markedDifference(before, after);
+  const isShown = lines.map((line, index) => {
+    const neighbours = lines.slice(Math.max(index - contextLines, 0), index + contextLines + 1);
+    return !line.startsWith("     ") || neighbours.some((neighbour) => /^[-+]/.test(neighbour));
+  });
+
+  const shown = lines.flatMap((line, index) => {
+    if (isShown[index]) return line;
+    return isShown[index - 1] ? line.replace(/\S.*/, "...") : [];
+  });
+  return block(title, shown);
 }

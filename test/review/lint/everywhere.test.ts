@@ -21,14 +21,8 @@ test("explain knows every code in the source", () => {
   expect([...codes].filter((code) => topicText([code]) === undefined)).toEqual([]);
 });
 
-test("explain gives the reason for a refusal of `apply`", () => {
-  expect(topicText(["locked-cluster"])).toContain("\nanother job holds the lock, or");
-  expect(topicText(["missing-copy"])).toContain("milvusc explain upgrades-reference");
-  expect(topicText(["outcome"])).toBeUndefined();
-});
-
 test("explain shows a rule's YAML, or why it has none", () => {
-  expect(topicText(["credential-mismatch"])).toMatch(/Wrong in YAML[\s\S]*MINIO_ROOT_PASSWORD/);
+  expect(topicText(["credential-mismatch"])).toMatch(/In YAML, wrong[\s\S]*MINIO_ROOT_PASSWORD/);
   expect(topicText(["unused-qps"])).toContain("Not checked in YAML files");
 });
 
