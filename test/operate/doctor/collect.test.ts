@@ -87,7 +87,7 @@ describe("commands", () => {
           words[1] === "exec" ? words.at(words[2] === "--interactive" ? 4 : 3) : [],
         ),
       ),
-    ).toEqual(new Set(["curl", "etcdctl", "grep", "ls"]));
+    ).toEqual(new Set(["curl", "etcdctl", "grep", "ls", "sh"]));
   });
 
   const run = (script, limits) =>

@@ -60,6 +60,8 @@ export const helmCommands = {
 
 /** What `exec` runs in the cluster's containers. */
 export const insideCommands = {
+  /** The script runs several of the commands below. */
+  batch: ["sh", "-c", "COMMANDS"],
   fetch: ["curl", "--silent", "--include", "--max-time", "5", "--noproxy", "*", "URL"],
   requests: ["curl", "--disable", "--silent", "--fail-early", "--config", "-"],
   space: ["df", "-Pk", "PATH…"],

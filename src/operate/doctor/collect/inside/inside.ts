@@ -8,6 +8,7 @@ import { filled, insideCommands } from "../commands.ts";
 import type { Session } from "../session.ts";
 import { askClientPort, askCollections, askMetricsPort, type FindDatabases } from "./ask-milvus.ts";
 import { askEmbeddedEtcd, askEtcd, askObjectStore, askPort } from "./ask-stores.ts";
+import { inBatches } from "./batch.ts";
 import { compareContents, databasesIn } from "./contents.ts";
 import type { Inside } from "./fetch.ts";
 import { probeStores } from "./probe-stores.ts";
@@ -36,7 +37,7 @@ export async function lookInside(
   const running = members.filter(
     ({ state, memoryLimit = leastMemory }) => state === "running" && memoryLimit >= leastMemory,
   );
-  const inside: Inside = { ...access, running };
+  const inside: Inside = { ...access, exec: inBatches(access.exec), running };
   const withRole = (...roles: readonly string[]): Container[] =>
     running.filter((one) => roles.includes(identityOf(one).role));
   const embedsEtcd = ({ variables }: Container): boolean =>
