@@ -2,7 +2,7 @@
 import { spawn } from "node:child_process";
 import * as fs from "node:fs";
 import * as net from "node:net";
-import { hostname } from "node:os";
+import { hostname, tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 
@@ -18,7 +18,12 @@ export interface Limits {
   readonly cwd?: string | undefined;
   /** Interrupts the program as Ctrl-C would, so that it can clean up. */
   readonly signal?: AbortSignal | undefined;
+  /** The program gets our standard input and standard error, so that it can ask the user. */
+  readonly isInteractive?: boolean;
 }
+
+/** Each tool and script gets these. Preferences in kuberc would make `delete` ask, and `apply` merge in another way. */
+export const toolVariables = { KUBERC: "off" } as const;
 
 export interface Ended {
   /** `missing`: the program is not installed. `late` and `long`: it was ended at a limit. */
@@ -55,10 +60,13 @@ export interface Machine {
   /** When the folder was created, unless it is empty. */
   filledSince(path: string): number | undefined;
   realPath(path: string): string;
+  /** The same private folder at each call. It is deleted when this process ends. */
+  temporaryFolder(): string;
 }
 
 /** `searched` is the PATH in which programs are looked for. */
 export function createMachine(searched: string): Machine {
+  let temporary: string | undefined;
   return {
     name: hostname(),
     now: () => Date.now() / 1000,
@@ -86,7 +94,14 @@ export function createMachine(searched: string): Machine {
         return fs.readdirSync(path).length > 0 ? (birthtimeMs || ctimeMs) / 1000 : undefined;
       }),
     realPath: (path) => attempt(() => fs.realpathSync.native(path)) ?? path,
+    temporaryFolder: () => (temporary ??= createTemporaryFolder()),
   };
+}
+
+function createTemporaryFolder(): string {
+  const folder = fs.mkdtempSync(join(tmpdir(), "milvusc-"));
+  process.once("exit", () => fs.rmSync(folder, { recursive: true, force: true }));
+  return folder;
 }
 
 /** Returns seconds since 1970 as a time in UTC, such as `2026-12-24T09:30:00Z`. */
@@ -164,19 +179,20 @@ function run(
   program: string,
   words: readonly string[],
   searched: string,
-  { seconds, bytes, onLine, input, cwd, signal }: Limits,
+  { seconds, bytes, onLine, input, cwd, signal, isInteractive }: Limits,
 ): Promise<Ended> {
   return new Promise((resolve) => {
-    const env = { ...process.env, PATH: searched };
+    const env = { ...process.env, ...toolVariables, PATH: searched };
     const child = spawn(program, words, {
       env,
       cwd,
+      stdio: isInteractive ? ["inherit", "pipe", "inherit"] : "pipe",
       windowsHide: true,
     });
     const interrupt = (): void => void child.kill("SIGINT");
     signal?.addEventListener("abort", interrupt);
     // A program that ends before it has read its input says why in its exit code.
-    child.stdin.on("error", () => undefined).end(input);
+    child.stdin?.on("error", () => undefined).end(input);
     const texts = { stdout: "", stderr: "" };
     let count = 0;
     const end = (status: Ended["status"]): void => {
@@ -184,14 +200,14 @@ function run(
       signal?.removeEventListener("abort", interrupt);
       // A plugin that the program has started may still hold the pipes, so they are not waited for.
       if (typeof status !== "number") child.kill("SIGKILL");
-      child.stdout.destroy();
-      child.stderr.destroy();
+      child.stdout?.destroy();
+      child.stderr?.destroy();
       resolve({ status, output: texts.stdout, errors: texts.stderr });
     };
     const timer = setTimeout(() => end("late"), seconds * 1000);
     for (const name of ["stdout", "stderr"] as const) {
       let rest = "";
-      child[name].setEncoding("utf8").on("data", (chunk: string) => {
+      child[name]?.setEncoding("utf8").on("data", (chunk: string) => {
         count += chunk.length;
         if (onLine === undefined) texts[name] += chunk;
         else {
@@ -203,7 +219,7 @@ function run(
         }
         if (count > bytes) end("long");
       });
-      child[name].on("end", () => rest && onLine?.(rest));
+      child[name]?.on("end", () => rest && onLine?.(rest));
     }
     child.on("error", () => end("missing"));
     child.on("close", (status) => end(status ?? 1));

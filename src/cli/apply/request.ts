@@ -66,7 +66,7 @@ export function createBuilder(call: Call, plan: BuildPlan): Builder {
 }
 
 export function createDoctor(call: Call, machine: Machine, installer: Installer): Doctor {
-  const quiet = { onSubject: () => undefined, onProgress: () => undefined };
+  const quiet = { onSubject: () => undefined, onProgress: () => undefined, isLoggedIn: true };
   const callWith = (operands: readonly string[]): Call =>
     retyped(call, { operands, options: installer.doctorOptions });
 

@@ -12,7 +12,7 @@ import type { Collected } from "../../operate/doctor/collect/inside/inside.ts";
 import { hostPath } from "../../operate/doctor/collect/inspect.ts";
 import { currentContext, observeKubernetes } from "../../operate/doctor/collect/kubernetes.ts";
 import { observeRelease } from "../../operate/doctor/collect/release.ts";
-import { createSessions } from "../../operate/doctor/collect/session.ts";
+import { createSessions, limits } from "../../operate/doctor/collect/session.ts";
 import {
   isMilvus,
   type Picked,
@@ -25,6 +25,7 @@ import type { Observations } from "../../operate/doctor/observations.ts";
 import { redact } from "../../operate/doctor/redact.ts";
 import { type Inspected, labelOf } from "../../operate/running/docker/objects.ts";
 import { isFromCheckout } from "../../operate/running/docker/origin.ts";
+import { logIn } from "../../operate/running/kubernetes/login.ts";
 import { contentOf } from "../../review/repository/files/sources.ts";
 import { type Call, UsageError } from "../command.ts";
 import { tokenOf, writeIfSafe } from "./client.ts";
@@ -35,6 +36,8 @@ export interface Listener {
   /** Called once, before anything of the cluster is asked. */
   onSubject(subject: string): void;
   onProgress(done: number, all: number): void;
+  /** Set by `apply`, which has let the user log in already. */
+  readonly isLoggedIn?: boolean;
 }
 
 /** What was collected, and the view of the deployment's files. */
@@ -122,6 +125,11 @@ async function onKubernetes(
   listener.onSubject(subjectOf({ platform, place: namespace, files }));
   const release = call.value("release") ?? (deployment && placeIn(deployment, "release"));
   const session = open("kubectl", [...options, `--namespace=${namespace}`]);
+  if (current.needsLogin && current.context !== undefined && !listener.isLoggedIn) {
+    session.note("the login", await logIn(session.machine, current.context));
+    session.extend(limits.allSeconds);
+  }
+
   const view = deployment?.view;
   const helm = open("helm", [
     ...(named === undefined ? [] : [`--kube-context=${named}`]),

@@ -150,9 +150,13 @@ export function parseOutput<T>(schema: z.ZodMiniType<T>, command: Command, text:
 }
 
 export function failureOf(command: Command, ended: Ended): Failure {
+  const lines = ended.errors
+    .split("\n")
+    .filter((line) => line.trim() !== "")
+    .slice(-shownLines);
+  // A tool that does not answer may have asked for a new login.
   if (typeof ended.status !== "number")
-    return new Failure(whyOf(command[0] ?? "", ended), [commandText(command)]);
+    return new Failure(whyOf(command[0] ?? "", ended), [commandText(command), ...lines]);
 
-  const lines = ended.errors.split("\n").filter((line) => line.trim() !== "");
-  return new Failure(`\`${commandText(command)}\` failed`, lines.slice(-shownLines));
+  return new Failure(`\`${commandText(command)}\` failed`, lines);
 }

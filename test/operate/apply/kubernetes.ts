@@ -214,7 +214,7 @@ export class Kubernetes {
     if (verb === "exec") throw 'cannot create resource "pods/exec"';
     if (verb === "get")
       return first === "-f" ? this.#find(JSON.parse(input).items) : this.#list(first, rest);
-    if (verb === "create" && first === "namespace") {
+    if (verb === "create" && JSON.parse(input).kind === "Namespace") {
       this.hasNamespace = true;
       return "";
     }

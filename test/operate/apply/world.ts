@@ -145,6 +145,7 @@ export class World {
       now: () => this.time,
       wait: async (seconds) => this.pass(seconds),
       answers: async () => true,
+      temporaryFolder: () => "/tmp/run",
       realPath: (path) => path,
       statusOf: (path) =>
         this.host.kindOf(path) === "nothing" && !path.startsWith("/other") ? null : {},

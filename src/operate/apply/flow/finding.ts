@@ -68,6 +68,11 @@ export async function conclude(
   if (isDone) return success;
 
   const service = describeService(diagnosis);
+  if (failure === undefined && diagnosis.status === "unseen") {
+    output.error(`\nAll workloads are ready. ${service} Run \`milvusc doctor\` later.\n`);
+    return success;
+  }
+
   report.failure = `${failure?.message ?? "the doctor finds a fault"}. ${service}`;
   output.error(`\nThe cluster is not finished. ${service}\n${advice.join("\n")}\n`);
   return "failed";

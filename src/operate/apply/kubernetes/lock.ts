@@ -43,7 +43,9 @@ export class NamespaceLock implements Lock {
 
     // The server refuses to create the lock twice, or to replace another version than the one that was read.
     const command = this.#namespace.kubectl(lock ? "replace" : "create", "-f", "-");
-    const input = JSON.stringify(this.#newLock(lock?.metadata.resourceVersion));
+    const input = JSON.stringify(
+      this.#namespace.withLabels(this.#newLock(lock?.metadata.resourceVersion)),
+    );
     this.#isTried = true;
     let ended = await tools.attempt(command, { input });
     if (this.#mayCreateNamespace && ended.errors.includes(`namespaces "${name}" not found`)) {
@@ -68,9 +70,9 @@ export class NamespaceLock implements Lock {
   }
 
   async #createNamespace(): Promise<void> {
-    const { tools, name } = this.#namespace;
-    const command = ["kubectl", "create", "namespace", name, "--save-config"];
-    const ended = await tools.attempt(command);
+    const { tools } = this.#namespace;
+    const command = ["kubectl", "create", "-f", "-", "--save-config"];
+    const ended = await tools.attempt(command, { input: JSON.stringify(this.#namespace.object) });
     if (ended.status !== 0 && !ended.errors.includes("AlreadyExists"))
       throw failureOf(command, ended);
   }

@@ -7,8 +7,10 @@ import type { View } from "../../../compiler/read/view.ts";
 import { subjectOf } from "../../doctor/analyse.ts";
 import { containersOf } from "../../doctor/collect/pods.ts";
 import { identityOf } from "../../doctor/system.ts";
-import { kubeconfig, type Pod } from "../../running/kubernetes/kinds.ts";
-import type { KubeObject } from "../../running/kubernetes/objects.ts";
+import type { Pod } from "../../running/kubernetes/kinds.ts";
+import { readOwnLabels } from "../../running/kubernetes/labels.ts";
+import { hasLoginHelper, kubeconfig, logIn } from "../../running/kubernetes/login.ts";
+import { type KubeObject, kubeObject } from "../../running/kubernetes/objects.ts";
 import {
   parseObjects,
   parseReading,
@@ -32,6 +34,7 @@ export class Namespace {
   /** Undefined in a pod, where kubectl needs none. */
   readonly context: string | undefined;
   readonly owner: Owner;
+  readonly #view: View;
 
   /** Each call names the context, so that `kubectl config use-context` in another terminal cannot redirect one. */
   constructor(view: View, environment: Environment, context: string | undefined) {
@@ -40,6 +43,7 @@ export class Namespace {
     this.name = view.place.namespace?.text ?? "default";
     this.instance = view.place.release?.text ?? label ?? "";
     this.context = context;
+    this.#view = view;
     this.owner = {
       target: view.target,
       namespace: this.name,
@@ -62,6 +66,15 @@ export class Namespace {
     return { namespace: name, release: instance, ...(context && { context }) };
   }
 
+  /** The Namespace to create if it is missing: that of the files, or else one with the program's labels. */
+  get object(): KubeObject {
+    const written = this.#view.files
+      .flatMap(({ documents }) => documents)
+      .find(({ value }) => fieldsOf(value).kind === "Namespace");
+    const plain = { apiVersion: "v1", kind: "Namespace", metadata: { name: this.name } };
+    return written ? kubeObject.parse(written.value) : this.withLabels(plain);
+  }
+
   kubectl(...words: readonly string[]): Command {
     return ["kubectl", "--namespace", this.name, ...words];
   }
@@ -69,6 +82,12 @@ export class Namespace {
   /** The command for the user to paste, with the context if `--context` has named one. */
   advice(command: Command): string {
     return printCommand(command, this.tools.environment.context);
+  }
+
+  /** Returns an object that is in no file, such as the lock, with the program's labels beside its own. */
+  withLabels(object: KubeObject): KubeObject {
+    const labels = { ...readOwnLabels(this.#view, object.kind), ...object.metadata.labels };
+    return { ...object, metadata: { ...object.metadata, labels } };
   }
 
   async list(kinds: string, ...options: readonly string[]): Promise<readonly KubeObject[]> {
@@ -136,12 +155,15 @@ export function nameChartObjects(
 }
 
 export async function openNamespace(view: View, environment: Environment): Promise<Namespace> {
-  if (environment.context !== undefined)
-    return new Namespace(view, environment, environment.context);
-
   const command = ["kubectl", "config", "view", "--output=json"];
   const config = await new Tools(environment).readAs(kubeconfig, command);
-  return new Namespace(view, environment, config["current-context"] || undefined);
+  const context = environment.context ?? (config["current-context"] || undefined);
+
+  if (context !== undefined && hasLoginHelper(config, context)) {
+    const { status } = await logIn(environment.machine, context, environment.user.interruption);
+    if (status !== 0) throw new Failure(`kubectl could not log in to the context ${context}`);
+  }
+  return new Namespace(view, environment, context);
 }
 
 interface MilvusContainer {

@@ -2,13 +2,8 @@
 
 import type * as z from "zod/mini";
 import type { View } from "../../../compiler/read/view.ts";
-import {
-  type Event,
-  kinds,
-  kubeconfig,
-  type Pod,
-  type Workload,
-} from "../../running/kubernetes/kinds.ts";
+import { type Event, kinds, type Pod, type Workload } from "../../running/kubernetes/kinds.ts";
+import { hasLoginHelper, kubeconfig } from "../../running/kubernetes/login.ts";
 import { kubeObject } from "../../running/kubernetes/objects.ts";
 import { oneOrList } from "../../running/kubernetes/reader.ts";
 import { parsed } from "../../running/output.ts";
@@ -26,10 +21,12 @@ import { type Session, timeOf } from "./session.ts";
 /** The context and namespace that kubectl uses by itself. This reads only its configuration. */
 export async function currentContext(
   session: Session,
-): Promise<{ context?: string | undefined; namespace?: string | undefined }> {
+): Promise<{ context?: string | undefined; namespace?: string | undefined; needsLogin: boolean }> {
   const { output } = await session.run(kubernetesCommands.context);
-  const [current] = kubeconfig.safeParse(parsed(output)).data?.contexts ?? [];
-  return { context: current?.name, namespace: current?.context?.namespace };
+  const { data: config = {} } = kubeconfig.safeParse(parsed(output));
+  const [current] = config.contexts ?? [];
+  const needsLogin = hasLoginHelper(config, current?.name);
+  return { context: current?.name, namespace: current?.context?.namespace, needsLogin };
 }
 
 export interface Request {
@@ -49,48 +46,41 @@ export async function observeKubernetes(
   const list = <T>(kind: z.ZodMiniType<T>, resource: string) =>
     readList(session, kind, resource, kubernetesCommands.get, [resource]);
   const writtenPolicies = listWrittenPolicies(view, namespace);
-  const [
-    allPods,
-    deployments = [],
-    sets = [],
-    claims = [],
-    services,
-    warnings = [],
-    locks = [],
-    policies,
-  ] = await Promise.all([
-    list(kinds.pod, "pods"),
-    list(kinds.workload, "deployments"),
-    list(kinds.workload, "statefulsets"),
-    list(kinds.claim, "persistentvolumeclaims"),
-    list(kinds.service, "services"),
-    readList(session, kinds.event, "events", kubernetesCommands.warnings),
-    readList(
-      session,
-      kinds.configMap,
-      "the lock of a move or an upgrade",
-      kubernetesCommands.locks,
-    ),
-    writtenPolicies.length > 0 ? list(kubeObject, "networkpolicies") : undefined,
-  ]);
+  const [allPods, deployments, sets, claims = [], services, warnings = [], locks = [], policies] =
+    await Promise.all([
+      list(kinds.pod, "pods"),
+      list(kinds.workload, "deployments"),
+      list(kinds.workload, "statefulsets"),
+      list(kinds.claim, "persistentvolumeclaims"),
+      list(kinds.service, "services"),
+      readList(session, kinds.event, "events", kubernetesCommands.warnings),
+      readList(
+        session,
+        kinds.configMap,
+        "the lock of a move or an upgrade",
+        kubernetesCommands.locks,
+      ),
+      writtenPolicies.length > 0 ? list(kubeObject, "networkpolicies") : undefined,
+    ]);
   const at = session.machine.now();
+  const allWorkloads = [...(deployments ?? []), ...(sets ?? [])];
   const asPod = ({ metadata, spec }: Workload): Pod => ({
     metadata,
     spec: spec?.template?.spec ?? {},
   });
-  const isOurs = selector([...(allPods ?? []), ...[...deployments, ...sets].map(asPod)], release);
+  const isOurs = selector([...(allPods ?? []), ...allWorkloads.map(asPod)], release);
   const pods = (allPods ?? []).filter((one) => isOurs(one) && !one.metadata.deletionTimestamp);
   const containers = pods
     .flatMap((one) => withoutSidecars(containersOf(one, at)))
     .filter((one) => !isPastTask(one, at));
-  const workloads = [...deployments, ...sets].filter((one) => isOurs(asPod(one)));
-  if (allPods !== undefined && pods.length + workloads.length === 0)
+  const workloads = allWorkloads.filter((one) => isOurs(asPod(one)));
+  if (allPods && deployments && sets && pods.length + workloads.length === 0)
     session.gaps.push({
       what: release ?? "Milvus",
       why: `the namespace ${namespace} has no pods, Deployments or StatefulSets of it`,
     });
   const living = (allPods ?? []).filter(({ metadata }) => !metadata.deletionTimestamp);
-  const routes = services && routesOf(services, pods, living, namespace);
+  const routes = services && allPods && routesOf(services, pods, living, namespace);
   const objects: Objects = {
     workloads: workloads.map(({ kind = "", metadata, spec, status }) => ({
       kind,
@@ -134,13 +124,17 @@ export async function observeKubernetes(
   const readLog = async (container: Container): Promise<void> => {
     const { name, pod, state, restarts } = container;
     const digest = createDigest(false);
+    // Each line of the log has a time. Any other comes from kubectl or its login helper.
+    const onLine = (line: string): void => {
+      if (/^\d{4}-\d\d-\d\dT/.test(line)) digest.add(line);
+    };
     const values = [name, pod?.container ?? "", linesFor(container)];
     // While a container waits for its restart, the plain log is that of its last run.
     if (restarts > 0 && state === "running")
-      await session.run(kubernetesCommands.formerLogs, values, { onLine: digest.add });
+      await session.run(kubernetesCommands.formerLogs, values, { onLine });
     session.note(
       `the log of ${nameOf(container)}`,
-      await session.run(kubernetesCommands.logs, values, { onLine: digest.add }),
+      await session.run(kubernetesCommands.logs, values, { onLine }),
     );
     Object.assign(container, digest.result(container));
   };
@@ -176,10 +170,7 @@ export async function observeKubernetes(
     files,
     containers: allPods && containers,
     objects,
-    procedure: procedureInNamespace(
-      { locks, workloads: [...deployments, ...sets], claims },
-      release,
-    ),
+    procedure: procedureInNamespace({ locks, workloads: allWorkloads, claims }, release),
   } as const;
   return { seen: { ...seen, notLookedAt: session.gaps }, secrets, client, session };
 }

@@ -8,6 +8,7 @@ import {
   forbiddenError,
   parseObjects,
   printObjects,
+  startsError,
   unknownKindError,
 } from "./reader.ts";
 
@@ -58,12 +59,11 @@ export async function dryRunApply(
 export function parseErrors(command: Command, ended: Ended): readonly DryRunError[] {
   // kubectl quotes each patch, which may hold a password.
   const lines = errorLines(ended).filter((line) => !line.startsWith("{"));
-  const texts = lines
-    .join("\n")
-    .split(/\n(?=Error from server|error[: ]|The \w+ "|resource mapping not found)/);
+  const starts = lines.flatMap((line, index) => (index === 0 || startsError(line) ? index : []));
+  const texts = starts.map((start, index) => lines.slice(start, starts[index + 1]).join("\n"));
 
   const errors = texts.flatMap((text) => parseError(text) ?? []);
-  if (ended.status === 1 && errors.length === texts.length) return errors;
+  if (ended.status === 1 && errors.length > 0 && errors.length === texts.length) return errors;
 
   const { message, details } = failureOf(command, { ...ended, errors: lines.join("\n") });
   throw new Failure(
@@ -88,7 +88,7 @@ function parseError(text: string): DryRunError | undefined {
     return { cause: "no-namespace", title, message: "the namespace does not exist yet" };
 
   const isRejection =
-    /\((?:Invalid|Forbidden|BadRequest)\)| is invalid|denied the request|ValidationError/.test(
+    /\((?:Invalid|Forbidden|BadRequest)\)| is invalid|denied (?:the )?request|ValidationError/.test(
       text,
     );
   if (!isRejection) return undefined;

@@ -121,11 +121,6 @@ export const kinds = {
   secret: z.object({ data: texts }),
 };
 
-export const kubeconfig = z.object({
-  "current-context": text,
-  contexts: z.nullish(list({ name: text, context: section({ namespace: text }) })),
-});
-
 export type Metadata = z.infer<typeof metadata>;
 export type ContainerSpec = z.infer<typeof container>;
 export type Pod = z.infer<typeof kinds.pod>;

@@ -45,10 +45,22 @@ export function printObjects(objects: readonly KubeObject[], namespace: string):
 export const forbiddenError = /cannot (\w+) resource "([^"]+)"/;
 export const unknownKindError = /no matches for kind "([^"]+)"/;
 
-/** Returns kubectl's errors without its warnings and its log. */
+/** How kubectl and Helm begin an error. In a list of several, kubectl leaves its `error:` out. */
+const errorStarts = [
+  /^(?:Error from server|[Ee]rror: |error (?:when|validating|parsing) |resource mapping not found)/,
+  /^The (?:\S+ "[^"]*" is invalid|request is invalid|connection to the server)/,
+  /^(?:[Uu]nable to (?:connect to the server|recognize|decode)|\w+ error when reading response)/,
+];
+
+export function startsError(line: string): boolean {
+  return errorStarts.some((start) => start.test(line));
+}
+
+/** Returns the tool's errors. It prints them when it ends, so the lines of a login helper come before. */
 export function errorLines({ errors }: Ended): readonly string[] {
+  const lines = errors.split("\n");
   const noise = /^(?:Warning: |[EWI]\d{4} |ensure CRDs are installed|\s*$)/;
-  return errors.split("\n").filter((line) => !noise.test(line));
+  return lines.slice(Math.max(0, lines.findIndex(startsError))).filter((line) => !noise.test(line));
 }
 
 /** Returns what a `kubectl get` has found. It goes on after a missing right or CRD. Any other error throws. */

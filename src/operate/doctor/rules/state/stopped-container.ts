@@ -34,9 +34,10 @@ function isNeeded(role: string, milvus: readonly Member[]): boolean {
   return ["proxy", "querynode", "datanode"].includes(role);
 }
 
-/** The Deployments and StatefulSets of the cluster that have no pod. */
+/** The Deployments and StatefulSets of the cluster that have no pod. None if the pods could not be listed. */
 function withoutPodsOf(system: System): Objects["workloads"] {
-  const { members, objects, at } = system;
+  const { containers, members, objects, at } = system;
+  if (containers === undefined) return [];
   return (objects?.workloads ?? []).filter(({ name, milvusRole, wanted, createdAt }) => {
     if (members.some(({ service }) => service === name)) return false;
     // Its pods are being created. The operator starts some Deployments at 0.
