@@ -20,3 +20,9 @@ export function markObject(
 ): string {
   return `${target}/${instance}:${kind}/${namespace}/${name}`;
 }
+
+/** Returns whether two marks name the same object of the same cluster. A restore may have changed the namespace. */
+export function isSameMark(first: string, second: string): boolean {
+  const withoutNamespace = (mark: string): string => mark.replace(/\/[^/]*(?=\/[^/]*$)/, "");
+  return withoutNamespace(first) === withoutNamespace(second);
+}

@@ -46,8 +46,8 @@ export interface Installer {
   progress(): Promise<Progress>;
   /** Drops what `progress` has cached. It is called before each step. */
   forgetProgress?(): void;
-  /** Reads what `destroy` would remove. */
-  readDestruction(): Promise<Destruction>;
+  /** Reads what `destroy` would remove. `recorded` also has the data that the cluster has left behind. */
+  readDestruction(recorded?: OwnData): Promise<Destruction>;
 }
 
 export interface Findings {
@@ -65,8 +65,17 @@ export interface Destruction extends Findings {
   readonly kept: readonly string[];
   /** After the last step, the containers are gone. */
   readonly steps: readonly Step[];
-  /** The commands with which the user can delete the data. */
-  readonly dataDeletions: readonly string[];
+  readonly data: OwnData;
+  /** The steps with which the user can delete the data. They are only printed. */
+  readonly dataDeletions: readonly Step[];
+}
+
+/** The data that is proven to be of this cluster. */
+export interface OwnData {
+  readonly claims?: readonly { readonly name: string; readonly uid?: string | undefined }[];
+  readonly volumes?: readonly string[];
+  /** Absolute paths on the engine's host. */
+  readonly folders?: readonly string[];
 }
 
 export interface Lock {

@@ -9,27 +9,25 @@ import type {
   RemovalContext,
   RoleComponents,
 } from "../../review/changes/platform.ts";
-import { type Commands, indented } from "../../review/changes/shell.ts";
-import { deleteClaims } from "../scripts/kubernetes/claims.ts";
+import { type Commands, indented, untilFailure } from "../../review/changes/shell.ts";
+import { enlargeClaims } from "../scripts/kubernetes/claims.ts";
 import { deletions } from "../scripts/kubernetes/deletions.ts";
 import type { Installer } from "../scripts/kubernetes/installer.ts";
 import { adoptWith } from "../scripts/kubernetes/move/adopt.ts";
 import { moveWith } from "../scripts/kubernetes/move/move.ts";
 import { ownNames } from "../scripts/kubernetes/own-workloads.ts";
+import { deleteOwnClaims, deleteOwnObjects, listRemovable } from "../scripts/kubernetes/removal.ts";
 import { rollingCommands, waitForRole } from "../scripts/kubernetes/rolling.ts";
 import { upgradeWith } from "../scripts/kubernetes/upgrade/upgrading.ts";
 import {
   autoscaled,
   deleteGone,
-  deleteNamed,
-  deleteObjects,
-  enlargeClaims,
+  instanceOf,
   isMilvus,
   kubectl,
   leftObjects,
   placeSettings,
   resourceOf,
-  unsharedObjects,
   wakeAutoscaled,
 } from "../scripts/kubernetes/workloads.ts";
 import { wrappedCommand } from "../scripts/upgrade/commands.ts";
@@ -71,26 +69,15 @@ export const platform: Platform = {
   rolling: { ...rollingCommands, replace: replaceRoles },
 };
 
-/** Deletes the objects of the files by their names, except those that another cluster of the namespace has too. */
-function removal(view: View, context: RemovalContext): ReturnType<Platform["remove"]> {
-  const withWorkloads = (cluster: View): View => ({
-    ...cluster,
-    others: {
-      ...Object.fromEntries(cluster.workloads.map(({ name }) => [name, {}])),
-      ...cluster.others,
-    },
-  });
-  const all = withWorkloads(view);
-  const staying = context.staying.map(withWorkloads);
-
+function removal(view: View, { staying }: RemovalContext): ReturnType<Platform["remove"]> {
+  const titles = listRemovable(view, staying);
   // These stay until the data goes, because one of the ConfigMaps is the record of the data check.
-  const isKept = (name: string) => /^(?:ConfigMap|ServiceAccount) /.test(name);
-  const running = Object.entries(all.others).filter(([name]) => !isKept(name));
-  const kept = unsharedObjects(all, staying).filter(isKept);
+  const kept = titles.filter((title) => /^(?:ConfigMap|ServiceAccount) /.test(title));
+  const running = titles.filter((title) => !kept.includes(title));
 
   return {
-    stop: deleteObjects({ ...view, others: Object.fromEntries(running) }, { ...context, staying }),
-    erase: [...deleteClaims(view), ...(kept.length === 0 ? [] : [deleteNamed(view, kept)])],
+    stop: untilFailure(deleteOwnObjects(view, running)),
+    erase: untilFailure([...deleteOwnClaims(view), ...deleteOwnObjects(view, kept)]),
   };
 }
 
@@ -128,12 +115,6 @@ function replaceRoles(before: View, after: View, roles: readonly RoleComponents[
     }),
     ...deleteGone(before, after),
   ];
-}
-
-function instanceOf({ workloads }: View): string {
-  return (
-    textAt(workloads.find(isMilvus)?.node, "metadata", "labels", "app.kubernetes.io/instance") ?? ""
-  );
 }
 
 function deletion(view: View, workloads: readonly Workload[]): string {

@@ -7,19 +7,25 @@ import { shellWord, toolText } from "../../base/text/shell.ts";
 import { changedPaths } from "../../compiler/read/fields.ts";
 import { entriesAt, get, textAt } from "../../compiler/read/node.ts";
 import type { View, Workload } from "../../compiler/read/view.ts";
-import type { Platform, ProcedureObstacle } from "../../review/changes/platform.ts";
-import { type Commands, untilFailure } from "../../review/changes/shell.ts";
-import { deleteClaims } from "../scripts/kubernetes/claims.ts";
+import type { Platform, ProcedureObstacle, RemovalContext } from "../../review/changes/platform.ts";
+import { type Commands, indented, refuse, untilFailure } from "../../review/changes/shell.ts";
+import { enlargeClaims, listCreatedClaims } from "../scripts/kubernetes/claims.ts";
 import { deletions } from "../scripts/kubernetes/deletions.ts";
 import type { Installer } from "../scripts/kubernetes/installer.ts";
 import { moveWith } from "../scripts/kubernetes/move/move.ts";
+import { ownWorkloads } from "../scripts/kubernetes/own-workloads.ts";
+import {
+  deleteOwnClaims,
+  deleteOwnObjects,
+  labelPath,
+  listRemovable,
+  setDeletionPolicies,
+} from "../scripts/kubernetes/removal.ts";
 import { rollingCommands } from "../scripts/kubernetes/rolling.ts";
 import { upgradeWith } from "../scripts/kubernetes/upgrade/upgrading.ts";
 import {
   applyOthers,
   deleteGone,
-  deleteObjects,
-  enlargeClaims,
   isMilvus,
   kubectl,
   leftObjects,
@@ -58,22 +64,17 @@ export const platform: Platform = {
       after.stores.flatMap(({ placement, product }) => (placement === "deployed" ? product : [])),
     ),
   deletions,
-  remove: (view, context) => ({
-    stop: untilFailure([
-      ...tieStoresToResource(view),
-      `${on(view, "delete")} --ignore-not-found`,
-      ...deleteObjects(view, context),
-    ]),
-    erase: deleteClaims(view),
-  }),
+  remove,
   move: (comparison, rebuild) => moveWith(installer, comparison, rebuild),
   enlarge: enlargeClaims,
   recreate: orphanOwners,
   whyNotRecreated,
   upgrade: {
-    ...upgradeWith(installer, ([view], remove) => [
-      ...tieStoresToResource(view),
-      `${remove} milvus/${releaseOf(view)}`,
+    ...upgradeWith({ ...installer, start: startWithObjectStore }, ([view], removeObject) => [
+      `found=$(${on(view, "get")} --ignore-not-found -o name)`,
+      `[ -z "$found" ] || ${tieStoresToResource(view)}`,
+      `${removeObject} milvus/${releaseOf(view)}`,
+      ...nameObjectStore(view).map((store) => `stop_workload ${store}`),
     ]),
     isDocumented: () => true,
     prerequisite: ({ operator }) =>
@@ -175,15 +176,70 @@ function patch(view: View, spec: object): string {
 }
 
 /**
- * By default, the operator leaves the stores running when their resource is deleted. The live resource may have
- * `pvcDeletion` although the files do not, and `Delete` would then take the claims too.
+ * The object store is only stopped. These commands cannot tell whether Helm would keep its PVC, or whether the operator
+ * could install it again: see targets/operator/silo.ts.
  */
-function tieStoresToResource(view: View): Commands {
+function tieStoresToResource(view: View): string {
   const stores = entriesAt(view.root, "spec", "dependencies")
     .filter(([, node]) => get(node, "inCluster") !== undefined)
-    .map(([name]) => [name, { inCluster: { deletionPolicy: "Delete", pvcDeletion: false } }]);
+    .map(([name]) => name);
+  return patch(view, { dependencies: setDeletionPolicies(stores, ["storage"]) });
+}
+
+/** Returns the workload of the object store, unless that is external. */
+function nameObjectStore(view: View): readonly string[] {
+  const workloads = view.workloads.filter(({ product }) => product === "minio");
+  return ownWorkloads({ ...view, workloads }).stores.map(shellWord);
+}
+
+function startWithObjectStore(before: View, after: View): Commands {
   return [
-    `found=$(${on(view, "get")} --ignore-not-found -o name)`,
-    `[ -z "$found" ] || ${patch(view, { dependencies: Object.fromEntries(stores) })}`,
+    ...nameObjectStore(after).map((store) => `start_workload ${store}`),
+    ...installer.start(before, after),
   ];
+}
+
+function remove(view: View, { staying }: RemovalContext): ReturnType<Platform["remove"]> {
+  const [tool, name] = [kubectl(view), releaseOf(view)];
+  const ifPresent = (object: string, command: string): string =>
+    `[ -z "$(${tool} get ${object} --ignore-not-found -o name)" ] || ${tool} ${command}`;
+
+  const stopStore = nameObjectStore(view).flatMap((store) => [
+    ifPresent(store, `scale ${store} --replicas=0`),
+    "echo 'The object store stays installed, with 0 replicas. milvusc apply starts it again.'",
+  ]);
+  const uninstallStore = nameObjectStore(view).flatMap((store) => [
+    `replicas=$(${tool} get ${store} --ignore-not-found -o jsonpath='{.spec.replicas}')`,
+    `[ "$replicas" != 0 ] || ${toolText("helm", view.context)} uninstall ${name}-minio --namespace ${view.place.namespace?.text} --no-hooks --wait`,
+  ]);
+  // The operator gives this PVC no label, and nothing else would show later whose it is.
+  const labelClaim = listCreatedClaims(view)
+    .filter(({ pattern }) => pattern === `${name}-data`)
+    .map(() =>
+      ifPresent(
+        `pvc ${name}-data`,
+        `label --overwrite pvc ${name}-data app.kubernetes.io/instance=${name}`,
+      ),
+    );
+
+  const fields = `{.kind} ${labelPath("managed-by")} {.spec.dependencies.*.persistence.pvcDeletion}`;
+  return {
+    stop: untilFailure([
+      `found=$(${on(view, "get")} --ignore-not-found -o jsonpath='${fields}')`,
+      "case $found in",
+      `*true*) ${refuse("The operator would delete a PVC. First set persistence.pvcDeletion to false.")} ;;`,
+      "'Milvus milvusc '*)",
+      ...indented([
+        tieStoresToResource(view),
+        on(view, "delete"),
+        ...labelClaim,
+        ...stopStore,
+        ";;",
+      ]),
+      `?*) ${refuse("milvusc has not installed this resource, so it stays.")} ;;`,
+      "esac",
+      ...deleteOwnObjects(view, listRemovable(view, staying)),
+    ]),
+    erase: untilFailure([...uninstallStore, ...deleteOwnClaims(view)]),
+  };
 }

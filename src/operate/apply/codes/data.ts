@@ -38,6 +38,11 @@ export const dataRefusals = {
     why: "Kubernetes, Helm or the operator is set to delete that PVC when its workload or release goes.",
     help: "Change the setting that the refusal names, so that the PVC is kept.",
   },
+  "unstartable-store": {
+    summary: "the operator would install an object store that cannot start",
+    why: "From 1.3.11, the operator installs a new object store with Silo's chart. That runs `silo server`, which MinIO's image lacks.",
+    help: "Give `storage minio` the `image` of Silo that the refusal names, or use `external s3`.",
+  },
   "dissolved-etcd": {
     summary: "etcd's members leave their cluster when they stop",
     why: "After `destroy`, they would not start on their data again.",

@@ -1,13 +1,13 @@
 /** Plans `destroy` on Docker and Podman: our containers and networks go, and all data stays. */
 
 import { listed } from "../../../base/text/lists.ts";
-import { pathWord, shellWord, toolText } from "../../../base/text/shell.ts";
 import { textAt } from "../../../compiler/read/node.ts";
 import { isWithin } from "../../../compiler/read/paths.ts";
 import { currentText, resolvedOf } from "../../../compiler/read/value.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import { absolutePath } from "../../doctor/running.ts";
-import type { Destruction, Refusal } from "../installer.ts";
+import type { Destruction, OwnData, Refusal } from "../installer.ts";
+import { commandStep } from "../steps/step.ts";
 import { describeTakeOver, refuseOtherProject } from "./checkouts.ts";
 import { findOrphans, readRunning } from "./comparison.ts";
 import {
@@ -30,7 +30,7 @@ import { writeRunningFile } from "./running-file.ts";
 import { removeContainers, removeNetworks } from "./steps.ts";
 
 /** Returns what `destroy` removes, and what it leaves. */
-export async function planDestruction(project: Project): Promise<Destruction> {
+export async function planDestruction(project: Project, recorded: OwnData): Promise<Destruction> {
   const { name, whole, emitted, engine, built } = project;
   const [inventory, volumeNames] = await Promise.all([
     takeInventory(project),
@@ -52,16 +52,15 @@ export async function planDestruction(project: Project): Promise<Destruction> {
     project,
     writeRunningFile(project, built.view, ours, inventory.networks),
   );
-  const volumes = findVolumes(project, inventory, ours).filter((volume) =>
+  const volumes = findVolumes(project, inventory, ours, recorded).filter((volume) =>
     volumeNames.includes(volume),
   );
-  const folders = findFolders(project, inventory, ours, running);
+  const folders = findFolders(project, inventory, ours, running, recorded);
 
   const dependents = application.filter(({ waitsFor }) =>
     waitsFor?.some(({ workload }) => nameServices(ours).includes(workload)),
   );
   const ofProject = refuseOtherProject(project, inventory);
-  const program = toolText(engine.program, engine.tools.environment.context);
   return {
     refusals: [...ofProject, ...refuseDataLoss(running, ours)],
     warnings: [
@@ -83,10 +82,11 @@ export async function planDestruction(project: Project): Promise<Destruction> {
       ...networks.kept,
     ],
     steps: [...removeContainers(project, ours), ...removeNetworks(project, networks.removed)],
+    data: { volumes, folders },
     dataDeletions: [
-      ...(volumes.length > 0 ? [`${program} volume rm ${volumes.map(shellWord).join(" ")}`] : []),
+      ...(volumes.length > 0 ? [commandStep([engine.program, "volume", "rm", ...volumes])] : []),
       ...(folders.length > 0
-        ? [`sudo rm -rf ${folders.map(pathWord).join(" ")}  # on the engine's host`]
+        ? [{ ...commandStep(["sudo", "rm", "-rf", ...folders]), comment: "on the engine's host" }]
         : []),
     ],
   };
@@ -124,6 +124,7 @@ function findVolumes(
   { whole, emitted, name }: Project,
   inventory: Inventory,
   ours: readonly EngineContainer[],
+  { volumes = [] }: OwnData,
 ): readonly string[] {
   const written = listServices(whole).flatMap((service) =>
     service.mounts
@@ -143,6 +144,7 @@ function findVolumes(
 
   const all = new Set([
     ...written.map(({ volume }) => volume),
+    ...volumes,
     ...mounted.map(({ source }) => source),
   ]);
   return [...all].filter((volume) => !foreign.includes(volume)).sort();
@@ -154,6 +156,7 @@ function findFolders(
   inventory: Inventory,
   ours: readonly EngineContainer[],
   running: View | undefined,
+  { folders = [] }: OwnData,
 ): readonly string[] {
   const stored = (running?.stores ?? [])
     .filter(({ placement }) => placement !== "external")
@@ -166,6 +169,7 @@ function findFolders(
 
   const all = new Set([
     ...stored.map((path) => absolutePath(path, files.folder)),
+    ...folders,
     ...records.map(({ source }) => source),
   ]);
   return [...all].filter((folder) => !needed.some((path) => isWithin(path, folder))).sort();

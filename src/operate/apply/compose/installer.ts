@@ -5,6 +5,7 @@ import { containerOf } from "../../doctor/collect/inspect.ts";
 import { pickCrashLines, searchedLines } from "../../running/crash-log.ts";
 import { isOneOff, projectLabel } from "../../running/docker/objects.ts";
 import type { Environment } from "../../running/tools.ts";
+import type { OwnData } from "../installer.ts";
 import {
   type Built,
   type Destruction,
@@ -116,8 +117,8 @@ class Compose implements Installer {
     return this.#watch.assess(containers, engine.tools.environment.machine.now());
   }
 
-  readDestruction(): Promise<Destruction> {
-    return planDestruction(this.#project);
+  readDestruction(recorded: OwnData = {}): Promise<Destruction> {
+    return planDestruction(this.#project, recorded);
   }
 
   #createWatch(earlier: readonly EngineContainer[]): Watch {

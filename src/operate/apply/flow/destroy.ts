@@ -5,6 +5,7 @@ import type { Destruction } from "../installer.ts";
 import { withKeptCopies } from "../procedures/notes.ts";
 import { renderDestruction, renderSections } from "../render.ts";
 import type { Outcome } from "../report.ts";
+import { printStep } from "../steps/print.ts";
 import { createRun } from "./finding.ts";
 import { isAgreed, refuse, requireSamePlan, type Session, withLock } from "./session.ts";
 
@@ -20,6 +21,8 @@ export async function destroyCluster(session: Session): Promise<Outcome> {
   if (plan.refusals.length > 0) return refuse(session, plan.refusals);
   if (request.isDryRun || plan.steps.length === 0) {
     printDataDeletions(session, plan);
+    if (plan.dataDeletions.length > 0)
+      printRestart(session, "To start it again instead, with its data:");
     return request.isDryRun ? "planned" : "unchanged";
   }
 
@@ -27,8 +30,8 @@ export async function destroyCluster(session: Session): Promise<Outcome> {
   output.print("\n");
   await withLock(session, () => remove(session, plan));
 
-  output.print(`\n${cluster} is removed. \`milvusc apply\` starts it again, with its data.\n`);
   printDataDeletions(session, plan);
+  printRestart(session, `${cluster} is removed. To start it again, with its data:`);
   return "applied";
 }
 
@@ -52,7 +55,16 @@ async function remove(session: Session, shown: Destruction): Promise<void> {
     ]);
 }
 
-function printDataDeletions({ output }: Session, { dataDeletions }: Destruction): void {
+function printDataDeletions(
+  { output, environment }: Session,
+  { dataDeletions }: Destruction,
+): void {
   const title = "To delete the data for good, once the cluster is removed:";
-  output.print(renderSections([[title, dataDeletions]], output.style));
+  const commands = dataDeletions.map((step) => printStep(step, environment.context));
+  output.print(renderSections([[title, commands]], output.style));
+}
+
+/** It comes last, because people paste the last command that they see. */
+function printRestart({ output, request }: Session, title: string): void {
+  output.print(`\n${title} \`${["milvusc apply", ...request.selection].join(" ")}\`\n`);
 }

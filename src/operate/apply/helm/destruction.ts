@@ -11,22 +11,18 @@ import {
 } from "../../running/kubernetes/objects.ts";
 import { printObjects } from "../../running/kubernetes/reader.ts";
 import { Failure } from "../../running/tools.ts";
-import type { Built, Destruction, Refusal } from "../installer.ts";
-import {
-  adviseDeletion,
-  readOwnObjects,
-  refuseDataInPods,
-  refuseOwnedClaims,
-  selectClaims,
-} from "../kubernetes/destruction.ts";
+import type { Built, Destruction, OwnData, Refusal } from "../installer.ts";
+import { readOwnObjects, refuseDataInPods, refuseOwnedClaims } from "../kubernetes/destruction.ts";
 import { viewObjects } from "../kubernetes/installed-side.ts";
 import type { Namespace } from "../kubernetes/namespace.ts";
+import { isClaim, sortClaims } from "../kubernetes/pruning/claims.ts";
 import { readRole } from "../kubernetes/pruning/leftovers.ts";
-import { deletionSteps, referTo } from "../kubernetes/removal.ts";
+import { awaitSteps, deletionSteps, referTo } from "../kubernetes/removal.ts";
 import { commandStep, type Step } from "../steps/step.ts";
 import { asValuesFile, type Seen } from "./installed.ts";
 import {
   hasKeepPolicy,
+  isOfRelease,
   policyKey,
   type ReleaseLeftovers,
   sortReleaseLeftovers,
@@ -37,6 +33,7 @@ export async function readReleaseDestruction(
   built: Built,
   namespace: Namespace,
   seen: Seen,
+  recorded: OwnData,
 ): Promise<Destruction> {
   const { release, live, running, forbidden } = seen;
   if (forbidden.length > 0) throw namespace.lackOfRights("get", forbidden);
@@ -54,16 +51,24 @@ export async function readReleaseDestruction(
   const latest =
     release?.attempts.find(({ revision }) => revision === release.latest.revision) ?? release;
   const doomed = (latest?.objects ?? []).filter((object) => !hasKeepPolicy(object));
-  const leftovers = sortReleaseLeftovers(live, doomed, [], namespace, true);
+  const leftovers = sortReleaseLeftovers(
+    live.filter((object) => !isClaim(object)),
+    doomed,
+    [],
+    namespace,
+    true,
+  );
   const spared = live.filter(
     (object) => findSame(doomed, object) && !leftovers.going.includes(object),
   );
 
   const views = [built.view, installed, viewObjects(live)].filter((view) => view !== undefined);
-  const claims = [
-    ...selectClaims(running, views).filter((claim) => !findSame(live, claim)),
-    ...live.filter(isClaim),
-  ];
+  const { claims, data, kept } = sortClaims(running, {
+    owner: namespace.owner,
+    own: [...live.filter((object) => isOfRelease(object, namespace)), ...own.objects],
+    views,
+    recorded,
+  });
   const workloads = leftovers.going.filter(isWorkload);
   return {
     removed: [
@@ -71,19 +76,13 @@ export async function readReleaseDestruction(
       ...leftovers.going.map(titleOf),
       ...own.removed,
     ],
-    kept: [
-      ...new Set([
-        ...claims.map((claim) => `${titleOf(claim)}: holds data`),
-        ...leftovers.kept,
-        ...own.kept,
-      ]),
-    ],
+    kept: [...kept, ...leftovers.kept, ...own.kept],
+    data,
     unchecked: own.unchecked,
     warnings: [],
     refusals: [
       ...own.refusals,
-      ...leftovers.refusals,
-      ...spared.filter(isClaim).map(refuseDoomedClaim),
+      ...spared.filter((object) => !canBePutBack(object, namespace)).map(refuseDoomed),
       ...refuseDataInPods(installed),
       ...refuseOwnedClaims(running, live.filter(isWorkload)),
       ...workloads.filter(dissolvesEtcd).map(refuseDissolution),
@@ -93,7 +92,7 @@ export async function readReleaseDestruction(
       ...(release ? planUninstall(namespace, leftovers, spared) : []),
       ...own.steps.last,
     ],
-    dataDeletions: adviseDeletion(namespace, claims),
+    dataDeletions: deletionSteps(namespace, claims),
   };
 }
 
@@ -111,6 +110,7 @@ function planUninstall(
   const uninstall = [...helmCommand(namespace, "uninstall"), "--no-hooks"];
   if (spared.length === 0) return [...deletions, commandStep(uninstall)];
 
+  // Helm has no option that spares an object. Until these are back, its history still has them.
   const copies = spared.map(({ metadata: { uid, resourceVersion, ...metadata }, ...object }) => ({
     ...object,
     metadata,
@@ -118,6 +118,7 @@ function planUninstall(
   return [
     ...deletions,
     commandStep([...uninstall, "--keep-history"]),
+    ...awaitSteps(namespace, spared),
     {
       ...commandStep(["kubectl", "create", "-f", "-"]),
       input: printObjects(copies, namespace.name),
@@ -127,16 +128,20 @@ function planUninstall(
   ];
 }
 
-function isClaim({ kind }: KubeObject): boolean {
-  return kind === "PersistentVolumeClaim";
+/** These kinds hold all that they are. The deletion of a PVC or of a custom resource may take more with it. */
+function canBePutBack(object: KubeObject, namespace: Namespace): boolean {
+  const isPlain =
+    ["Secret", "ConfigMap"].includes(object.kind) || object.apiVersion.startsWith("rbac.");
+  return isPlain && isOfRelease(object, namespace);
 }
 
-function refuseDoomedClaim(claim: KubeObject): Refusal {
+function refuseDoomed(object: KubeObject): Refusal {
   return {
-    code: "deleted-claim",
-    reason: `Helm would delete ${titleOf(claim)} together with the release`,
+    code: isClaim(object) ? "deleted-claim" : "foreign-object",
+    reason: `Helm would delete ${titleOf(object)} together with the release`,
     remedy: [
       `Give it the annotation \`${policyKey}: keep\` in the values, and run \`milvusc apply\` first.`,
+      "If nobody needs it, delete it.",
     ],
   };
 }

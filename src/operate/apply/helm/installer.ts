@@ -5,6 +5,7 @@ import type { Installation } from "../../../compiler/emit/charts/installation.ts
 import { readManifest } from "../../running/helm/release.ts";
 import type { KubeObject } from "../../running/kubernetes/objects.ts";
 import type { Environment } from "../../running/tools.ts";
+import type { OwnData } from "../installer.ts";
 import {
   type Built,
   type Destruction,
@@ -111,7 +112,7 @@ class Helm implements Installer {
     };
   }
 
-  async readDestruction(): Promise<Destruction> {
+  async readDestruction(recorded: OwnData = {}): Promise<Destruction> {
     const ofParent = refuseParent(
       this.#layout,
       "Turn its dependency milvus off, and upgrade that release.",
@@ -121,7 +122,7 @@ class Helm implements Installer {
     const seen = await lookAtRelease(this.#namespace);
     const ofOwner = refuseRelease(seen, this.#namespace, this.lock.followsKilledRun);
     if (ofOwner.length > 0) return refuseDestruction(ofOwner);
-    return await readReleaseDestruction(this.#built, this.#namespace, seen);
+    return await readReleaseDestruction(this.#built, this.#namespace, seen, recorded);
   }
 
   forgetProgress(): void {
@@ -137,6 +138,7 @@ function refuseDestruction(refusals: readonly Refusal[]): Destruction {
     removed: [],
     kept: [],
     steps: [],
+    data: {},
     dataDeletions: [],
   };
 }

@@ -35,6 +35,13 @@ export function markRelease({ name, instance }: Place): Readonly<Record<string, 
   return { "meta.helm.sh/release-name": instance, "meta.helm.sh/release-namespace": name };
 }
 
+/** Returns whether an object that a revision names is still that of the release. */
+export function isOfRelease({ metadata }: KubeObject, place: Place): boolean {
+  return Object.entries(markRelease(place)).every(
+    ([key, value]) => metadata.annotations?.[key] === value,
+  );
+}
+
 /** Returns whether the object tells Helm never to delete it. */
 export function hasKeepPolicy({ metadata }: KubeObject): boolean {
   return metadata.annotations?.[policyKey] === "keep";
@@ -52,13 +59,8 @@ export function sortReleaseLeftovers(
   prunes: boolean,
 ): ReleaseLeftovers {
   const isRecorded = (object: KubeObject): boolean => findSame(recorded, object) !== undefined;
-  const isMarked = ({ metadata }: KubeObject): boolean =>
-    Object.entries(markRelease(place)).every(
-      ([key, value]) => metadata.annotations?.[key] === value,
-    );
-  const left = live.filter(
-    (object) => !findSame(wanted, object) && !object.metadata.deletionTimestamp,
-  );
+  const isMarked = (object: KubeObject): boolean => isOfRelease(object, place);
+  const left = live.filter((object) => !findSame(wanted, object));
   const own = left.filter(isMarked);
   const foreign = left.filter(
     (object) => !isMarked(object) && isRecorded(object) && !hasKeepPolicy(object),

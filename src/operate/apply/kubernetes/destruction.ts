@@ -2,16 +2,12 @@
 
 import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
 import type { View } from "../../../compiler/read/view.ts";
-import {
-  findSame,
-  isWorkload,
-  type KubeObject,
-  titleOf,
-} from "../../running/kubernetes/objects.ts";
-import type { Destruction, Refusal } from "../installer.ts";
+import { isWorkload, type KubeObject, titleOf } from "../../running/kubernetes/objects.ts";
+import type { Destruction, OwnData, Refusal } from "../installer.ts";
 import type { Step } from "../steps/step.ts";
 import { viewObjects } from "./installed-side.ts";
 import type { Namespace } from "./namespace.ts";
+import { isClaim, sortClaims } from "./pruning/claims.ts";
 import {
   deletesClaims,
   explainProtection,
@@ -21,9 +17,8 @@ import {
   readRole,
   splitByOwnership,
 } from "./pruning/leftovers.ts";
-import { componentLabel, instanceLabel, isComponent } from "./pruning/ownership.ts";
 import { managedRefusals, otherInstallerRefusals } from "./refusals.ts";
-import { deletionSteps, referTo } from "./removal.ts";
+import { deletionSteps } from "./removal.ts";
 
 export interface OwnObjects
   extends Pick<Destruction, "removed" | "kept" | "unchecked" | "refusals"> {
@@ -46,7 +41,9 @@ export async function readOwnObjects(namespace: Namespace): Promise<OwnObjects> 
     objects: own,
     removed: going.map(titleOf),
     kept: [
-      ...staying.map((object) => `${titleOf(object)}: ${explainProtection(object)}`),
+      ...staying
+        .filter((object) => !isClaim(object))
+        .map((object) => `${titleOf(object)}: ${explainProtection(object)}`),
       ...doubts,
     ],
     unchecked,
@@ -62,6 +59,7 @@ export async function readOwnObjects(namespace: Namespace): Promise<OwnObjects> 
 export async function readManifestDestruction(
   view: View,
   namespace: Namespace,
+  recorded: OwnData,
 ): Promise<Destruction> {
   const [own, all] = await Promise.all([
     readOwnObjects(namespace),
@@ -69,18 +67,21 @@ export async function readManifestDestruction(
   ]);
   const workloads = own.objects.filter(isWorkload);
   const installed = viewObjects(own.objects);
-  const mounted = selectClaims(all, [view, ...(installed ? [installed] : [])]);
-  const claims = all.filter(
-    (object) => mounted.includes(object) || isComponentClaim(object, namespace.instance),
-  );
-  const unlisted = claims.filter((claim) => !findSame(own.objects, claim));
+  const views = installed ? [view, installed] : [view];
+  const { claims, data, kept } = sortClaims(all, {
+    owner: namespace.owner,
+    own: own.objects,
+    views,
+    recorded,
+  });
   const records = own.objects.filter(
     (object) => object.kind === "ConfigMap" && explainProtection(object),
   );
 
   return {
     ...own,
-    kept: [...unlisted.map((claim) => `${titleOf(claim)}: holds data`), ...own.kept],
+    data,
+    kept: [...kept, ...own.kept],
     refusals: [
       ...own.refusals,
       ...(own.objects.length === 0 ? otherInstallerRefusals(namespace, all) : []),
@@ -89,50 +90,8 @@ export async function readManifestDestruction(
     ],
     warnings: [],
     steps: [...own.steps.first, ...own.steps.last],
-    dataDeletions: adviseDeletion(namespace, [...claims, ...records]),
+    dataDeletions: deletionSteps(namespace, [...claims, ...records]),
   };
-}
-
-/** Returns whether a StatefulSet of this cluster has made the PVC. It may have left the program long ago. */
-export function isComponentClaim(
-  { kind, metadata: { name, labels } }: KubeObject,
-  instance: string,
-): boolean {
-  const component = /^[a-z]+-(.+)-\d+$/.exec(name)?.[1];
-  if (kind !== "PersistentVolumeClaim" || component === undefined) return false;
-  return (
-    labels?.[instanceLabel] === instance &&
-    labels[componentLabel] === component &&
-    isComponent(component)
-  );
-}
-
-/** Returns the command with which the user deletes these objects, if there are any. */
-export function adviseDeletion(
-  namespace: Namespace,
-  objects: readonly KubeObject[],
-): readonly string[] {
-  return objects.length === 0
-    ? []
-    : [namespace.advice(namespace.kubectl("delete", ...objects.map(referTo)))];
-}
-
-/** Returns the PVCs that the workloads of these views have created. */
-export function selectClaims(
-  objects: readonly KubeObject[],
-  views: readonly View[],
-): readonly KubeObject[] {
-  const names = views
-    .flatMap(({ workloads, neighbours }) => [...workloads, ...neighbours])
-    .flatMap(({ mounts }) => mounts)
-    .filter(({ kind, isExternal }) => kind === "claim" && !isExternal)
-    .map(({ source }) => source.text);
-
-  return objects.filter(
-    ({ kind, metadata: { name } }) =>
-      kind === "PersistentVolumeClaim" &&
-      (names.includes(name) || names.includes(name.replace(/-\d+$/, ""))),
-  );
 }
 
 /** Returns a refusal if a store has no PVC. `workloads` has the stores that no Milvus uses any more. */
@@ -168,7 +127,7 @@ export function refuseOwnedClaims(
   deleted: readonly KubeObject[],
 ): readonly Refusal[] {
   const owners = objects
-    .filter(({ kind }) => kind === "PersistentVolumeClaim")
+    .filter(isClaim)
     .flatMap(({ metadata }) => metadata.ownerReferences ?? [])
     .map(({ uid }) => uid);
 

@@ -44,7 +44,7 @@ export async function openManifests(
         : await readManifests(built, namespace, wanted, overlays[0], preflight),
     check: preflight.check,
     tryOut: preflight.tryOut,
-    readDestruction: () => readManifestDestruction(built.view, namespace),
+    readDestruction: (recorded = {}) => readManifestDestruction(built.view, namespace, recorded),
     progress: async () => progressOf(namespace, wanted, await readRunning(namespace)),
   };
 }

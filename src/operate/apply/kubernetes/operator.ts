@@ -16,6 +16,7 @@ import { findOverlays } from "./manifests/find-overlays.ts";
 import { refuseOverlay } from "./manifests/overlay.ts";
 import { type Namespace, openNamespace } from "./namespace.ts";
 import { readOperatorDestruction } from "./operator/destruction.ts";
+import { planObjectStore } from "./operator/object-store.ts";
 import { planRemnants } from "./operator/remnants.ts";
 import { findResource, judgeResource, progressOfResource } from "./operator-rollout.ts";
 import { checkSecrets, milvusWorkloads, otherInstallerRefusals } from "./refusals.ts";
@@ -45,7 +46,8 @@ export async function openOperator(
         : await readOperator(built, namespace, preflight),
     check: preflight.check,
     tryOut: preflight.tryOut,
-    readDestruction: () => readOperatorDestruction(built, namespace, resource),
+    readDestruction: (recorded = {}) =>
+      readOperatorDestruction(built, namespace, resource, recorded),
     progress: () => progressOfResource(namespace, resource),
   };
 }
@@ -78,6 +80,7 @@ async function readOperator(
     milvusWorkloads(namespace, running),
     running,
   );
+  const store = await planObjectStore(built.view, namespace, resource, running);
   const owners = live ? [] : otherInstallerRefusals(namespace, running);
   const applyBeside = built.files
     .slice(1, 2)
@@ -90,10 +93,11 @@ async function readOperator(
     fields: [...applied.fields, ...remnants.fields],
     removed: [...applied.removed, ...remnants.removed],
     kept: [...applied.kept, ...remnants.kept],
-    unchecked: [applied, remnants, secrets, sharing].flatMap(({ unchecked }) => unchecked),
+    unchecked: [applied, remnants, store, secrets, sharing].flatMap(({ unchecked }) => unchecked),
     notes: [],
     refusals: [
       ...(owners.length > 0 ? owners : applied.refusals),
+      ...store.refusals,
       ...downgrade.refusals,
       ...sharing.refusals,
       ...secrets.refusals,
@@ -104,6 +108,7 @@ async function readOperator(
         ? [resourceStep(built)]
         : (await judgeResource(namespace, live, running)).steps),
       ...(applied.outdated.some(isBeside) ? applyBeside : []),
+      ...store.steps,
       ...remnants.steps,
       ...applied.steps.afterApply,
       ...applied.steps.last,

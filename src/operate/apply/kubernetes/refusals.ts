@@ -4,7 +4,7 @@ import { listed } from "../../../base/text/lists.ts";
 import { layOut } from "../../../compiler/emit/kubernetes/layout.ts";
 import { listRequiredObjects } from "../../../compiler/emit/kubernetes/requirements.ts";
 import { withoutGivenLogins } from "../../../compiler/emit/own-values/passwords.ts";
-import { ownerKey } from "../../../compiler/model/owner-mark.ts";
+import { isSameMark, ownerKey } from "../../../compiler/model/owner-mark.ts";
 import { fieldsOf } from "../../../compiler/read/fields.ts";
 import { objectsView } from "../../../compiler/read/kubernetes/objects.ts";
 import { nodeOf } from "../../../compiler/read/node.ts";
@@ -62,10 +62,8 @@ export function foreignRefusals(
     const ours = findSame(wanted, object)?.metadata;
     const { labels, annotations } = object.metadata;
 
-    const [ourOwner, theirOwner] = [ours?.annotations, annotations].map(
-      (all) => all?.[ownerKey]?.split(":")[0],
-    );
-    if (ourOwner !== undefined && theirOwner !== undefined) return ourOwner !== theirOwner;
+    const [ourMark, theirMark] = [ours?.annotations?.[ownerKey], annotations?.[ownerKey]];
+    if (ourMark !== undefined && theirMark !== undefined) return !isSameMark(ourMark, theirMark);
     return [managerLabel, instanceLabel].some(
       (label) => ours?.labels?.[label] !== undefined && labels?.[label] !== ours.labels[label],
     );

@@ -1,4 +1,6 @@
 /** Writes a step as the command that the user would type. Nothing reads that text back. */
+
+import { inContext } from "../../../base/text/shell.ts";
 import { type Command, commandText } from "../../running/tools.ts";
 import type { ObjectId, Step } from "./step.ts";
 
@@ -37,17 +39,9 @@ export function printStep(step: Step, context?: string): string {
   }
 }
 
-const contextOptions: Readonly<Record<string, string>> = {
-  kubectl: "--context",
-  helm: "--kube-context",
-  docker: "--context",
-  podman: "--connection",
-};
-
 /** Returns a command for the user to paste. */
-export function printCommand([program = "", ...words]: Command, context?: string): string {
-  const option = contextOptions[program];
-  return commandText([program, ...(context && option ? [option, context] : []), ...words]);
+export function printCommand(command: Command, context?: string): string {
+  return commandText(command[0] === "sudo" ? command : inContext(command, context));
 }
 
 /** Returns a command of kubectl for each namespace of the objects. */

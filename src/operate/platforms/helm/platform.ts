@@ -1,6 +1,6 @@
 /** The commands that operate a release of the Milvus chart. */
 
-import { shellWord, toolText } from "../../../base/text/shell.ts";
+import { shellWord } from "../../../base/text/shell.ts";
 import { chartFor } from "../../../compiler/catalog/charts/index.ts";
 import { compareVersions } from "../../../compiler/catalog/version.ts";
 import { writtenChartOf } from "../../../compiler/model/target-settings.ts";
@@ -8,18 +8,22 @@ import { textAt } from "../../../compiler/read/node.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import type { Platform, RoleComponents } from "../../../review/changes/platform.ts";
 import { type Commands, untilFailure } from "../../../review/changes/shell.ts";
-import { deleteClaims } from "../../scripts/kubernetes/claims.ts";
+import { enlargeClaims } from "../../scripts/kubernetes/claims.ts";
 import { deletions } from "../../scripts/kubernetes/deletions.ts";
 import { chartMemberMove } from "../../scripts/kubernetes/move/chart.ts";
 import { moveWith } from "../../scripts/kubernetes/move/move.ts";
 import { chartDeployments, ownNames } from "../../scripts/kubernetes/own-workloads.ts";
+import {
+  deleteOwnClaims,
+  deleteOwnObjects,
+  listRemovable,
+  uninstallRelease,
+} from "../../scripts/kubernetes/removal.ts";
 import { rollingCommands, waitForRole } from "../../scripts/kubernetes/rolling.ts";
 import { upgradeWith } from "../../scripts/kubernetes/upgrade/upgrading.ts";
 import {
   applyOthers,
   deleteGone,
-  deleteObjects,
-  enlargeClaims,
   isMilvus,
   kubectl,
   leftObjects,
@@ -43,8 +47,11 @@ export const platform: Platform = {
   deletions,
   remove: (view, context) => ({
     // The policies protect the stores until their pods are gone.
-    stop: untilFailure([uninstall(view), ...deleteObjects(view, context)]),
-    erase: deleteClaims(view),
+    stop: untilFailure([
+      ...uninstall(view),
+      ...deleteOwnObjects(view, listRemovable(view, context.staying)),
+    ]),
+    erase: untilFailure(deleteOwnClaims(view)),
   }),
   move: (comparison, rebuild) =>
     moveWith({ ...installer, memberMove: chartMemberMove }, comparison, rebuild),
@@ -103,8 +110,7 @@ function replaceRoles(before: View, after: View, roles: readonly RoleComponents[
 }
 
 /** The release of a parent chart has other things than Milvus, which must go on running. */
-function uninstall(view: View): string {
-  if (view.hasParent) return `echo 'First turn the dependency milvus off.'; ${byOwner(view)}`;
-  const helm = toolText("helm", view.context);
-  return `${helm} uninstall ${releaseOf(view)} --namespace ${view.place.namespace?.text} --wait --ignore-not-found`;
+function uninstall(view: View): Commands {
+  if (!view.hasParent) return uninstallRelease(view);
+  return [`echo 'First turn the dependency milvus off.'; ${byOwner(view)}`];
 }

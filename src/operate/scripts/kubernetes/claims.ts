@@ -1,12 +1,11 @@
-/**
- * Lists and deletes the PersistentVolumeClaims (PVCs) of a cluster. They are selected by name, because the PVCs of
- * other applications may have the same labels.
- */
+/** Lists the PersistentVolumeClaims (PVCs) that the files of a cluster name. */
 
+import { uniqueBy } from "../../../base/text/lists.ts";
 import { shellWord } from "../../../base/text/shell.ts";
-import type { Mount, View } from "../../../compiler/read/view.ts";
+import { parseBytes } from "../../../compiler/model/quantity.ts";
+import type { Mount, View, Workload } from "../../../compiler/read/view.ts";
 import type { Commands } from "../../../review/changes/shell.ts";
-import { isMilvus, kubectl } from "./workloads.ts";
+import { instanceOf, isMilvus, kubectl } from "./workloads.ts";
 
 /** Returns the PVC names of the stores and of `more`, without the pod's number: `data-etcd` for `data-etcd-0`. */
 export function claimsOf({ stores }: View, more: readonly Mount[] = []): readonly string[] {
@@ -14,18 +13,50 @@ export function claimsOf({ stores }: View, more: readonly Mount[] = []): readonl
   return [...new Set([...disks, ...more].map(({ source }) => source.text))];
 }
 
-/** Returns commands that delete the PVCs of the stores, and the PVCs that the files create for Milvus itself. */
-export function deleteClaims(view: View): Commands {
-  const own = view.workloads
-    .filter(isMilvus)
-    .flatMap(({ mounts }) => mounts)
-    .filter(({ kind, isExternal }) => kind === "claim" && !isExternal);
-  const claims = claimsOf(view, own);
-  if (claims.length === 0) return [];
-  return [
-    `claims=${shellWord(claims.join("|"))}`,
-    `for one in $(${kubectl(view)} get pvc -o name | grep -Ex ".*/($claims)(-[0-9]+)?"); do`,
-    `  ${kubectl(view)} delete $one`,
-    "done",
-  ];
+export interface CreatedClaim {
+  /** A regular expression for the whole name, for JavaScript and for `grep -E`. */
+  readonly pattern: string;
+  /** The cluster or the Helm release that its label names. */
+  readonly instance: string;
+}
+
+/** The number of a StatefulSet's member. A longer one is a date, as in the name of somebody's copy. */
+export const ordinal = "[0-9]{1,3}";
+
+/** Returns the PVCs that the files create, directly or through a StatefulSet. */
+export function listCreatedClaims(view: View): readonly CreatedClaim[] {
+  const claims = [...view.workloads, ...view.neighbours].flatMap((workload) => {
+    const hasOwnRelease = view.target === "operator" && !isMilvus(workload);
+    const instance = instanceOf(view) + (hasOwnRelease ? `-${workload.product}` : "");
+    return workload.mounts
+      .filter(({ kind, isExternal }) => kind === "claim" && !isExternal)
+      .map((mount) => ({ pattern: matchClaims(view, workload, mount), instance }));
+  });
+  return uniqueBy(claims, ({ pattern }) => pattern);
+}
+
+function matchClaims(view: View, workload: Workload, { source }: Mount): string {
+  const name = source.text.replace(/[^\w-]/g, "\\$&");
+  const isSingleMinio =
+    workload.product === "minio" && workload.values?.value("mode")?.text !== "distributed";
+  const isNumbered = view.values
+    ? !isMilvus(workload) && !isSingleMinio
+    : !Object.hasOwn(view.others, `PersistentVolumeClaim ${source.text}`);
+  return isNumbered ? `${name}-${ordinal}` : name;
+}
+
+/**
+ * Returns commands that enlarge a workload's PVCs. The commands look the PVCs up, because a chart may run another
+ * number of replicas for each part of a store.
+ */
+export function enlargeClaims(view: View, before: Workload, after: Workload): Commands {
+  return after.mounts.flatMap((mount) => {
+    const { kind, isExternal, source, size } = mount;
+    if (kind !== "claim" || isExternal || size === undefined) return [];
+    const old = before.mounts.find((one) => one.source.text === source.text);
+    if ((parseBytes(old?.size?.text ?? "") ?? Infinity) >= (parseBytes(size.text) ?? 0)) return [];
+    const claims = `${kubectl(view)} get pvc -o name | grep -Ex ${shellWord(`.*/${matchClaims(view, after, mount)}`)}`;
+    const patch = JSON.stringify({ spec: { resources: { requests: { storage: size.text } } } });
+    return `${kubectl(view)} patch $(${claims}) -p ${shellWord(patch)}`;
+  });
 }

@@ -1,17 +1,16 @@
 /**
- * Builds the kubectl commands that the manifests, Helm and the operator share: to scale, list and delete objects, and
- * to enlarge PVCs. A `View` describes a cluster as its deployment files have it. `View.others` holds the objects that
+ * Builds the kubectl commands that the manifests, Helm and the operator share: to scale, list and delete objects.
+ * A `View` describes a cluster as its deployment files have it. `View.others` holds the objects that
  * are not workloads, by names such as `Service milvus`.
  */
 
-import { groupBy } from "../../../base/text/lists.ts";
 import { shellWord, toolText } from "../../../base/text/shell.ts";
-import { parseBytes } from "../../../compiler/model/quantity.ts";
 import { fieldsOf } from "../../../compiler/read/fields.ts";
+import { textAt } from "../../../compiler/read/node.ts";
 import type { View, Workload } from "../../../compiler/read/view.ts";
 import type { Level } from "../../../compiler/syntax/edit.ts";
 import { printText } from "../../../compiler/syntax/print.ts";
-import type { Leftover, RemovalContext } from "../../../review/changes/platform.ts";
+import type { Leftover } from "../../../review/changes/platform.ts";
 import type { Commands } from "../../../review/changes/shell.ts";
 
 /** Returns `kubectl --namespace NAME`. If the files name no namespace, that of the current context applies. */
@@ -28,6 +27,17 @@ export function withoutContext(view: View): View {
 /** Returns the name of the Helm release or of the operator's resource, quoted for the shell. */
 export function releaseOf({ place: { release } }: View): string {
   return release?.kind === "known" ? shellWord(release.text) : "NAME";
+}
+
+/** Returns the name of the Helm release, the operator's resource or the cluster. */
+export function instanceOf({ place, workloads }: View): string {
+  const label = textAt(
+    workloads.find(isMilvus)?.node,
+    "metadata",
+    "labels",
+    "app.kubernetes.io/instance",
+  );
+  return place.release?.text ?? label ?? "";
 }
 
 /**
@@ -96,7 +106,7 @@ function goneObjects(before: View, after: Pick<View, "others">): readonly string
     .filter((name) => !/^(?:Namespace |PersistentVolume|Secret |ConfigMap data-check)/.test(name));
 }
 
-export function deleteNamed(view: View, names: readonly string[]): string {
+function deleteNamed(view: View, names: readonly string[]): string {
   const resources = names.map((name) => resourceOf({ name }));
   return `${kubectl(view)} delete --ignore-not-found ${resources.join(" ")}`;
 }
@@ -104,55 +114,6 @@ export function deleteNamed(view: View, names: readonly string[]): string {
 export function deleteGone(before: View, after: View): Commands {
   const gone = goneObjects(before, after);
   return gone.length === 0 ? [] : [deleteNamed(after, gone)];
-}
-
-/**
- * Deletes the objects that a removed cluster has beside its Helm values or its Milvus resource, unless another cluster
- * in the namespace has them too. Each kind has its own command, because kubectl deletes nothing if one kind is unknown.
- * Custom resources come last, because their definitions may not be installed.
- */
-export function deleteObjects(view: View, { staying }: RemovalContext): Commands {
-  const unshared = unsharedObjects(view, staying);
-  const names = goneObjects(view, { others: {} }).filter((name) => unshared.includes(name));
-  const custom = customKinds(view);
-  const byKind = groupBy(names, (name) => name.replace(/ .*/, ""));
-  return [...byKind]
-    .sort(([one], [other]) => Number(custom.includes(one)) - Number(custom.includes(other)))
-    .map(([, group]) => deleteNamed(view, group));
-}
-
-/** The names of the objects in `view.others` that no cluster of `staying` has in the same namespace. */
-export function unsharedObjects(view: View, staying: readonly View[]): readonly string[] {
-  const neighbours = staying.filter(
-    ({ place }) => place.namespace?.text === view.place.namespace?.text,
-  );
-  return Object.keys(view.others).filter(
-    (name) => !neighbours.some(({ others }) => Object.hasOwn(others, name)),
-  );
-}
-
-/** The kinds in the files that Kubernetes itself lacks, such as PodMonitor. */
-function customKinds({ others }: View): readonly string[] {
-  const kinds = Object.values(others)
-    .map(fieldsOf)
-    .filter(({ apiVersion }) => /\.coreos\.com\/|^gateway\./.test(String(apiVersion)))
-    .map(({ kind }) => String(kind));
-  return [...new Set(kinds)];
-}
-
-/**
- * Returns commands that enlarge a workload's PVCs. The commands look the PVCs up, because a chart may run another
- * number of replicas for each part of a store.
- */
-export function enlargeClaims(view: View, before: Workload, after: Workload): Commands {
-  return after.mounts.flatMap(({ kind, isExternal, source, size }) => {
-    if (kind !== "claim" || isExternal || size === undefined) return [];
-    const old = before.mounts.find((one) => one.source.text === source.text);
-    if ((parseBytes(old?.size?.text ?? "") ?? Infinity) >= (parseBytes(size.text) ?? 0)) return [];
-    const claims = `${kubectl(view)} get pvc -o name | grep -Ex ${shellWord(`.*/${source.text}(-[0-9]+)?`)}`;
-    const patch = JSON.stringify({ spec: { resources: { requests: { storage: size.text } } } });
-    return `${kubectl(view)} patch $(${claims}) -p ${shellWord(patch)}`;
-  });
 }
 
 /** Reports the objects that the new files lack, and that keep acting until they are deleted, such as an Ingress. */

@@ -14,6 +14,7 @@ import {
 import { sortLeftoverNetworks } from "../../../../src/operate/apply/compose/networks.ts";
 import { Watch } from "../../../../src/operate/apply/compose/progress.ts";
 import { addDependents, removeContainers } from "../../../../src/operate/apply/compose/steps.ts";
+import { printStep } from "../../../../src/operate/apply/steps/print.ts";
 import { containerOf } from "../../../../src/operate/doctor/collect/inspect.ts";
 import { pickCrashLines } from "../../../../src/operate/running/crash-log.ts";
 import { chooseEngine, Engine } from "../../../../src/operate/running/docker/engine.ts";
@@ -149,7 +150,7 @@ describe("leftovers", () => {
     proxy.raw.Dependencies = ["etcd"];
     const going = addDependents([etcd], [proxy, create("minio")]);
     const steps = removeContainers({ engine: new Engine("podman", {}) }, going);
-    expect(steps.map(({ text }) => text)).toEqual([
+    expect(steps.map((step) => printStep(step))).toEqual([
       "podman stop proxy",
       "podman stop etcd",
       "podman rm proxy",

@@ -78,19 +78,26 @@ describe("a run", () => {
     causes: [{ component: "etcd", reason: "invalid image name", isPermanent }],
   });
 
-  function createRun(states, check = () => undefined) {
+  function createRun(states, change = undefined, check = () => undefined) {
     const progress = async () => (states.length > 1 ? states.shift() : states[0]);
     const ignore = () => undefined;
     const listener = { onStep: ignore, onProgress: ignore, onStall: ignore };
-    return new Run({ lock: { check }, progress }, createEnvironment(), listener);
+    const environment = createEnvironment();
+    return new Run(
+      { lock: { check }, progress, tools: { change, environment } },
+      environment,
+      listener,
+    );
   }
 
   test("runs no further step once it has lost the lock", async () => {
     const ran = [];
-    const steps = ["first", "second"].map((text) => ({ text, run: () => ran.push(text) }));
+    const steps = ["first", "second"].map((word) => ({ action: "run", command: [word] }));
     const check = () => (ran.length > 0 ? Promise.reject(new Failure("lost")) : undefined);
 
-    await expect(createRun([done], check).carryOut(steps)).rejects.toThrow("lost");
+    await expect(
+      createRun([done], (command) => ran.push(...command), check).carryOut(steps),
+    ).rejects.toThrow("lost");
     expect(ran).toEqual(["first"]);
   });
 
@@ -103,17 +110,21 @@ describe("a run", () => {
 
   test("repairs a pod only under the lock", async () => {
     const ran = [];
-    const states = () => [stuck(false, [{ run: () => ran.push("delete") }]), done];
+    const states = () => [stuck(false, [{ action: "run", command: ["delete"] }]), done];
 
-    await createRun(states()).wait(false);
+    await createRun(states(), (command) => ran.push(...command)).wait(false);
     expect(ran).toEqual([]);
-    await createRun(states()).wait(true);
+    await createRun(states(), (command) => ran.push(...command)).wait(true);
     expect(ran).toEqual(["delete"]);
   });
 
   test("stops a step that waits for what cannot heal", async () => {
-    const run = (signal) => new Promise((_, reject) => signal.addEventListener("abort", reject));
-    const running = createRun([stuck(true)]).runStep({ isWatched: true, run });
+    const change = (_, { signal }) =>
+      new Promise((_, reject) => signal.addEventListener("abort", reject));
+    const running = createRun([stuck(true)], change).runStep({
+      action: "start-services",
+      command: [],
+    });
     await expect(running).rejects.toThrow("etcd cannot start");
   });
 });

@@ -8,8 +8,7 @@ import {
   sortReleaseLeftovers,
 } from "../../../../src/operate/apply/helm/leftovers.ts";
 import { planPatches } from "../../../../src/operate/apply/helm/patches.ts";
-import { replaceDocuments } from "../../../../src/operate/apply/helm/record.ts";
-import { parseManifest, readRelease } from "../../../../src/operate/running/helm/release.ts";
+import { readRelease } from "../../../../src/operate/running/helm/release.ts";
 import { titleOf } from "../../../../src/operate/running/kubernetes/objects.ts";
 import { Tools } from "../../../../src/operate/running/tools.ts";
 import { graceFields } from "../../../../targets/helm/header.ts";
@@ -141,18 +140,6 @@ test("a replaced chart file is a change, but what only an installation renders i
     hasOtherTemplates([etcd(state, "new"), object("Job", "init")], [etcd(state, "existing")]),
   ).toBe(false);
   expect(hasOtherTemplates([etcd("TZ", "UTC")], [etcd("TZ", "CET")])).toBe(true);
-});
-
-test("an edit of Helm's record keeps the text of all other objects", () => {
-  const other =
-    "---\napiVersion: v1\nkind: ConfigMap\nmetadata: { name: x }\ndata:\n  a: |\n    ---\n";
-  const edited = object("Deployment", "x");
-  const manifest = replaceDocuments(
-    `---\napiVersion: v1\nkind: Deployment\nmetadata: { name: x }\n${other}`,
-    [edited],
-  );
-  expect(manifest.endsWith(other)).toBe(true);
-  expect(parseManifest(manifest)).toEqual([edited, ...parseManifest(other)]);
 });
 
 test("the dry run removes the fields that Helm would remove, so that the server can object", () => {

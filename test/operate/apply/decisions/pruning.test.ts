@@ -2,7 +2,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import {
-  isComponentClaim,
   refuseDataInPods,
   refuseOwnedClaims,
 } from "../../../../src/operate/apply/kubernetes/destruction.ts";
@@ -12,7 +11,6 @@ import {
   sortLeftovers,
 } from "../../../../src/operate/apply/kubernetes/pruning/leftovers.ts";
 import { decideOwnership } from "../../../../src/operate/apply/kubernetes/pruning/ownership.ts";
-import { deletionSteps } from "../../../../src/operate/apply/kubernetes/removal.ts";
 import { nameResource, titleOf } from "../../../../src/operate/running/kubernetes/objects.ts";
 import { emit, find, ownerOf, unmarked, withMetadata } from "./objects.ts";
 
@@ -55,12 +53,17 @@ describe.each(["k8s", "helm", "operator"])("ownership on %s", async (target) => 
     );
   });
 
-  test("those of another cluster, target or namespace are not", () => {
+  test("those of another cluster or target are not", () => {
     expect(listOwn(both, { ...ownerOf(target), instance: "sho", fullName: "sho-milvus" })).toEqual(
       [],
     );
     expect(listOwn(objects, ownerOf(target === "k8s" ? "helm" : "k8s"))).toEqual([]);
-    expect(listOwn(objects, { ...ownerOf(target), namespace: "staging" })).toEqual([]);
+  });
+
+  test("a restore into another namespace changes nothing", () => {
+    expect(listOwn(objects, { ...ownerOf(target), namespace: "staging" })).toEqual(
+      objects.map(titleOf),
+    );
   });
 });
 
@@ -145,27 +148,6 @@ describe("what has left the program", async () => {
     const { lifted, last } = sort(plain, await emit("", { block: "network-policies off" }));
     expect([lifted.length, last]).toEqual([5, []]);
   });
-
-  test("each deletion names its UID; pods go first, then the policy that denies all", async () => {
-    const calls = [];
-    const attempt = async (_, { input }) => {
-      calls.push(JSON.parse(input).preconditions.uid);
-      return { status: 0 };
-    };
-    const namespace = {
-      name: "shop",
-      kubectl: (...words) => words,
-      list: async () => calls.push("wait") && [],
-      tools: { attempt, stopIfInterrupted: () => {}, environment: { machine: { now: () => 0 } } },
-    };
-    const titles = ["NetworkPolicy attu", "NetworkPolicy shop-default-deny", "Deployment attu"];
-    const [step] = deletionSteps(
-      namespace,
-      titles.map((uid) => withMetadata(find(rich, uid), { uid })),
-    );
-    await step.run();
-    expect(calls).toEqual([titles[2], "wait", titles[1], titles[0]]);
-  });
 });
 
 describe("destroy", () => {
@@ -188,21 +170,6 @@ describe("destroy", () => {
       );
     },
   );
-
-  test.each([
-    ["data-standalone-0", "standalone", true],
-    ["data-standalone-0-spare", "standalone", false],
-    ["data-shop-etcd-0", "etcd", false],
-    ["data-postgres-0", "postgres", false],
-  ])("whether %s is the data of a former component", (name, component, expected) => {
-    const labels = {
-      "app.kubernetes.io/instance": "shop",
-      "app.kubernetes.io/component": component,
-    };
-    expect(
-      isComponentClaim({ kind: "PersistentVolumeClaim", metadata: { name, labels } }, "shop"),
-    ).toBe(expected);
-  });
 
   test("refuses a PVC that would go with its owner", () => {
     const owner = { kind: "Milvus", metadata: { name: "shop", uid: "1" } };

@@ -1,5 +1,5 @@
 /** What the operator leaves behind is also removed if the script of an upgrade or a move applies the resource. */
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import {
   planRemnants,
   withEarlierRemnants,
@@ -16,36 +16,27 @@ const deployment = {
   metadata: { name: "shop-milvus-standalone", ownerReferences: [{ uid: "first" }] },
 };
 
-async function planRemoval(laterUid) {
-  const change = vi.fn();
+async function planRemoval() {
   const namespace = {
-    tools: { change, environment: { machine: { now: () => 0 } } },
+    tools: { environment: {} },
     kubectl: (...words) => ["kubectl", ...words],
     tryList: async () => ({ objects: [deployment], forbidden: [] }),
-    find: async () => [resource([], laterUid)],
   };
 
   const live = resource([{ name: "OLD", value: "1" }]);
   const resources = { live, written: live, wanted: resource([]) };
-  const { steps } = await planRemnants({ workloads: [] }, namespace, resources);
-  return { steps, change };
+  return await planRemnants({ workloads: [] }, namespace, resources);
 }
 
 test("a later plan keeps the removal of a variable, once, and no other earlier step", async () => {
-  const { steps } = await planRemoval("first");
-  const earlier = [{ text: "kubectl apply -f milvus.yaml" }, ...steps];
+  const { steps } = await planRemoval();
+  const earlier = [{ action: "run", command: ["kubectl", "apply"] }, ...steps];
 
   expect(withEarlierRemnants(earlier, [])).toMatchObject([
-    { text: expect.stringMatching(/patch deployment.*OLD/) },
+    {
+      command: expect.arrayContaining(["patch", expect.stringContaining("OLD")]),
+      afterOperator: { uid: "first" },
+    },
   ]);
   expect(withEarlierRemnants(earlier, earlier)).toEqual(earlier);
-});
-
-test.each([
-  ["first", 1],
-  ["recreated", 0],
-])("the %s resource gets %i patches", async (uid, patches) => {
-  const { steps, change } = await planRemoval(uid);
-  await steps[0].run();
-  expect(change).toHaveBeenCalledTimes(patches);
 });

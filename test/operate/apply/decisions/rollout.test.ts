@@ -5,6 +5,7 @@ import { known } from "../../../../src/compiler/read/value.ts";
 import { readDowngrade } from "../../../../src/operate/apply/kubernetes/downgrade.ts";
 import { judgeResource } from "../../../../src/operate/apply/kubernetes/operator-rollout.ts";
 import { progressOf } from "../../../../src/operate/apply/kubernetes/rollout.ts";
+import { printStep } from "../../../../src/operate/apply/steps/print.ts";
 
 const now = 1000;
 const ago = (seconds) => new Date((now - seconds) * 1000).toISOString();
@@ -66,7 +67,8 @@ const members = (text) =>
     return { kind: "Pod", metadata, spec: specWith(revision), status: states[state] };
   });
 
-const texts = ({ steps }) => steps.map(({ text }) => text);
+const texts = ({ steps }) =>
+  steps.map((step) => printStep(step).replace("kubectl --namespace shop ", ""));
 
 describe("a StatefulSet", () => {
   test.each([
@@ -98,18 +100,10 @@ describe("a StatefulSet", () => {
     ).toEqual([]);
   });
 
-  test("loses only the very pod that was judged", async () => {
-    const inputs = [];
-    const attempt = (_, { input }) => {
-      inputs.push(JSON.parse(input));
-      return { status: 1, errors: "Error from server (Conflict)" };
-    };
-    await progressOf(
-      namespaceWith({ attempt }),
-      [etcd],
-      [etcd, ...members("old crashing")],
-    ).steps[0].run();
-    expect(inputs).toEqual([{ preconditions: { uid: "uid-0", resourceVersion: "7" } }]);
+  test("loses only the very pod that was judged", () => {
+    expect(progressOf(namespace, [etcd], [etcd, ...members("old crashing")]).steps).toMatchObject([
+      { action: "replace-pod", pod: { uid: "uid-0" }, version: "7" },
+    ]);
   });
 
   test.each([

@@ -1,28 +1,23 @@
 /** Plans `destroy` for the operator's resource. Source: `Finalize` in the operator's pkg/controllers/milvus.go. */
 
 import { type Fields, fieldsOf } from "../../../../compiler/read/fields.ts";
+import type { View } from "../../../../compiler/read/view.ts";
 import { reader } from "../../../../review/readers/operator/reader.ts";
-import {
-  findSame,
-  isWorkload,
-  type KubeObject,
-  titleOf,
-} from "../../../running/kubernetes/objects.ts";
-import type { Built, Destruction, Refusal } from "../../installer.ts";
+import { parseStoredManifest } from "../../../running/helm/stored-manifest.ts";
+import { isWorkload, type KubeObject, titleOf } from "../../../running/kubernetes/objects.ts";
+import { setDeletionPolicies } from "../../../scripts/kubernetes/removal.ts";
+import { hasKeepPolicy } from "../../helm/leftovers.ts";
+import type { Built, Destruction, OwnData, Refusal } from "../../installer.ts";
 import { commandStep, type Step } from "../../steps/step.ts";
-import {
-  adviseDeletion,
-  readOwnObjects,
-  refuseDataInPods,
-  refuseOwnedClaims,
-  selectClaims,
-} from "../destruction.ts";
+import { readOwnObjects, refuseDataInPods, refuseOwnedClaims } from "../destruction.ts";
 import { installedFile } from "../installed-side.ts";
 import type { Namespace } from "../namespace.ts";
 import { findResource } from "../operator-rollout.ts";
+import { isClaim, sortClaims } from "../pruning/claims.ts";
 import { managerLabel } from "../pruning/ownership.ts";
 import { managedRefusals, otherInstallerRefusals } from "../refusals.ts";
-import { awaitSteps, deletionSteps, referTo } from "../removal.ts";
+import { awaitSteps, deletionSteps, referTo, stopSteps } from "../removal.ts";
+import { findInstallObstacle, selectReleased, selectStoreWorkloads } from "./object-store.ts";
 import { isOwnedBy } from "./remnants.ts";
 
 /** For each field of `dependencies`, the end of the name of its Helm release. */
@@ -34,11 +29,21 @@ const releaseSuffixes = {
   tei: "tei",
 };
 
+interface Store {
+  /** Its key in `dependencies`. */
+  readonly field: string;
+  readonly release: string;
+  readonly workloads: readonly KubeObject[];
+  /** Why it must not be uninstalled. */
+  readonly risk: string | undefined;
+}
+
 /** Returns what `destroy` does to the resource, its stores, and the objects beside it. */
 export async function readOperatorDestruction(
   { view }: Built,
   namespace: Namespace,
   resource: KubeObject,
+  recorded: OwnData,
 ): Promise<Destruction> {
   const [live, own, all] = await Promise.all([
     findResource(namespace, resource),
@@ -46,47 +51,102 @@ export async function readOperatorDestruction(
     namespace.list("deployments,statefulsets,persistentvolumeclaims"),
   ]);
   const installed = live && reader.read([installedFile([live])], {}).value;
-  const claims = selectClaims(all, [installed ?? view]).filter(
-    (claim) => !findSame(own.objects, claim),
+  const stores = await readStores(namespace, installed ?? view, live ?? resource, all);
+
+  const going = live ? stores.filter(({ risk }) => risk === undefined) : [];
+  const staying = stores.filter((store) => !going.includes(store));
+  // Without the resource, only the stop that `destroy` has left shows whose a store is.
+  const stopped = staying.filter(
+    (store) => store.field === "storage" && (live || isStopped(store)),
   );
 
-  const stores = listStores(live ?? resource);
-  const releases = stores.map(([, suffix]) => `${namespace.instance}-${suffix}`);
-  const ofStores = all.filter(({ metadata }) =>
-    releases.some((release) => release === metadata.annotations?.["meta.helm.sh/release-name"]),
-  );
-  const orphans = live ? [] : ofStores.filter(isWorkload);
-  const workloads = live
-    ? all.filter(
-        (object) => isWorkload(object) && (isOwnedBy(object, live) || ofStores.includes(object)),
-      )
-    : [];
+  const roles = all.filter((object) => live && isWorkload(object) && isOwnedBy(object, live));
+  const workloads = [...roles, ...going.flatMap((store) => store.workloads)];
+  const resting = stopped.flatMap((store) => store.workloads);
   const deleted = live ? [live, ...workloads] : [];
+  const { claims, data, kept } = sortClaims(all, {
+    owner: namespace.owner,
+    own: [...own.objects, ...workloads, ...resting],
+    views: [installed ?? view],
+    recorded,
+  });
 
   return {
     removed: [...deleted.map(titleOf), ...own.removed],
     kept: [
-      ...claims.map((claim) => `${titleOf(claim)}: holds data`),
-      ...orphans.map(
-        (store) => `${titleOf(store)}: its resource is gone, so remove it with \`helm uninstall\``,
-      ),
+      ...kept,
+      ...staying.flatMap((store) => describeStaying(store, stopped.includes(store))),
       ...own.kept,
     ],
     refusals: [
       ...own.refusals,
-      ...(live ? refuseResource(live, ofStores) : otherInstallerRefusals(namespace, all)),
+      ...(live ? refuseResource(live, stores) : otherInstallerRefusals(namespace, all)),
       ...refuseDataInPods(installed),
-      ...refuseOwnedClaims(all, deleted),
+      ...refuseOwnedClaims(all, [...deleted, ...resting]),
     ],
     warnings: [],
     unchecked: own.unchecked,
     steps: [
       ...own.steps.first,
-      ...(live ? deleteResource(namespace, live, workloads) : []),
+      ...(live ? deleteResource(namespace, live, stores) : []),
+      ...awaitSteps(namespace, workloads),
+      ...stopSteps(namespace, live ? resting : []),
       ...own.steps.last,
     ],
-    dataDeletions: adviseDeletion(namespace, claims),
+    data,
+    dataDeletions: [
+      ...deletionSteps(namespace, claims),
+      ...stopped.map(({ release }) =>
+        commandStep(["helm", "uninstall", release, "--namespace", namespace.name, "--no-hooks"]),
+      ),
+    ],
   };
+}
+
+async function readStores(
+  namespace: Namespace,
+  view: View,
+  resource: KubeObject,
+  all: readonly KubeObject[],
+): Promise<readonly Store[]> {
+  const stores = listStores(resource).map(async ([field, suffix]): Promise<Store> => {
+    const release = `${namespace.instance}-${suffix}`;
+    const workloads = selectStoreWorkloads(view, all, release);
+    const isObjectStore = field === "storage" && workloads.length > 0;
+    const obstacle = isObjectStore ? await findInstallObstacle(namespace, resource) : undefined;
+    const risk = obstacle?.reason ?? (await explainClaimLoss(namespace, release, all));
+    return { field, release, workloads, risk };
+  });
+  return await Promise.all(stores);
+}
+
+/** A single MinIO has its PVC in its release. Helm takes the policy from its record, not from the live PVC. */
+async function explainClaimLoss(
+  namespace: Namespace,
+  release: string,
+  all: readonly KubeObject[],
+): Promise<string | undefined> {
+  const [claim] = selectReleased(all, release).filter(isClaim);
+  if (claim === undefined) return undefined;
+
+  const { objects } = await namespace.tryList("secrets", `--selector=owner=helm,name=${release}`);
+  const manifest = await parseStoredManifest(objects);
+  if (manifest === undefined)
+    return `Helm may delete ${titleOf(claim)} with its release, whose record cannot be read`;
+
+  const doomed = manifest.find((object) => isClaim(object) && !hasKeepPolicy(object));
+  return doomed && `Helm would delete ${titleOf(doomed)} with its release`;
+}
+
+function isStopped({ workloads }: Store): boolean {
+  return workloads.length > 0 && workloads.every(({ spec }) => spec?.replicas === 0);
+}
+
+function describeStaying({ release, workloads, risk }: Store, isOurs: boolean): readonly string[] {
+  if (isOurs) return [`Helm release ${release}: only stopped${risk ? `, because ${risk}` : ""}`];
+
+  const advice = risk ? `but ${risk}` : "so remove it with `helm uninstall`";
+  return workloads.map((workload) => `${titleOf(workload)}: its resource is gone, ${advice}`);
 }
 
 function readDependencies({ spec }: KubeObject): Fields {
@@ -104,7 +164,7 @@ function listStores(resource: KubeObject): readonly (readonly [field: string, su
   });
 }
 
-function refuseResource(live: KubeObject, ofStores: readonly KubeObject[]): readonly Refusal[] {
+function refuseResource(live: KubeObject, stores: readonly Store[]): readonly Refusal[] {
   if (live.metadata.labels?.[managerLabel] !== "milvusc") {
     const remedy = ["To take it over, run `milvusc apply` first."];
     return [
@@ -121,20 +181,12 @@ function refuseResource(live: KubeObject, ofStores: readonly KubeObject[]): read
         remedy: [`Set \`spec.dependencies.${field}.${section}.pvcDeletion\` to false first.`],
       })),
   );
-  // A single MinIO has its PVC in its release.
-  const released = ofStores
-    .filter(
-      ({ kind, metadata }) =>
-        kind === "PersistentVolumeClaim" &&
-        metadata.annotations?.["helm.sh/resource-policy"] !== "keep",
-    )
-    .map((claim) => ({
-      code: "deleted-claim" as const,
-      reason: `Helm would delete ${titleOf(claim)} together with its store`,
-      remedy: [
-        "Add `helm.sh/resource-policy: keep` to `persistence.annotations` of that store, and apply that first.",
-      ],
-    }));
+  const remedy = [
+    "Add `helm.sh/resource-policy: keep` to `persistence.annotations` of that store, and apply that first.",
+  ];
+  const released = stores.flatMap(({ field, risk }): readonly Refusal[] =>
+    risk && field !== "storage" ? [{ code: "deleted-claim", reason: risk, remedy }] : [],
+  );
   return [...managedRefusals([live]), ...settings, ...released];
 }
 
@@ -142,16 +194,15 @@ function refuseResource(live: KubeObject, ofStores: readonly KubeObject[]): read
 function deleteResource(
   namespace: Namespace,
   live: KubeObject,
-  workloads: readonly KubeObject[],
+  stores: readonly Store[],
 ): readonly Step[] {
-  const inCluster = { deletionPolicy: "Delete", pvcDeletion: false };
-  const dependencies = Object.fromEntries(
-    listStores(live).map(([field]) => [field, { inCluster }]),
+  const dependencies = setDeletionPolicies(
+    stores.map(({ field }) => field),
+    stores.filter(({ risk }) => risk).map(({ field }) => field),
   );
   const patch = JSON.stringify({ metadata: { uid: live.metadata.uid }, spec: { dependencies } });
-  const tieStores = commandStep(
-    namespace.kubectl("patch", referTo(live), "--type=merge", "-p", patch),
-  );
-
-  return [tieStores, ...deletionSteps(namespace, [live]), ...awaitSteps(namespace, workloads)];
+  return [
+    commandStep(namespace.kubectl("patch", referTo(live), "--type=merge", "-p", patch)),
+    ...deletionSteps(namespace, [live]),
+  ];
 }

@@ -89,14 +89,13 @@ export function splitByOwnership(
   objects: readonly KubeObject[],
   owner: Owner,
 ): { readonly own: readonly KubeObject[]; readonly doubts: readonly string[] } {
-  const present = objects.filter(({ metadata }) => metadata.deletionTimestamp === undefined);
   // A StatefulSet gives its labels to its PVCs, and the scripts give them to their copies.
-  const doubtful = present
+  const doubtful = objects
     .filter(({ kind }) => kind !== "PersistentVolumeClaim")
     .filter((object) => decideOwnership(object, owner) === "doubtful");
 
   return {
-    own: present.filter((object) => decideOwnership(object, owner) === "own"),
+    own: objects.filter((object) => decideOwnership(object, owner) === "own"),
     doubts: doubtful.map(
       (object) => `${titleOf(object)}: has this cluster's labels, but may be somebody's copy`,
     ),

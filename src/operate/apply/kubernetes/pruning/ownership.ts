@@ -9,7 +9,7 @@ import {
 } from "../../../../compiler/emit/charts/slots.ts";
 import { truncateName } from "../../../../compiler/emit/kubernetes/objects.ts";
 import { componentLabel as metricLabel } from "../../../../compiler/model/monitoring.ts";
-import { markObject, ownerKey } from "../../../../compiler/model/owner-mark.ts";
+import { isSameMark, markObject, ownerKey } from "../../../../compiler/model/owner-mark.ts";
 import { fieldsOf, listOf } from "../../../../compiler/read/fields.ts";
 import { type KubeObject, lastAppliedOf } from "../../../running/kubernetes/objects.ts";
 
@@ -36,7 +36,8 @@ export function decideOwnership(object: KubeObject, owner: Owner): Ownership {
   if (ownerReferences.length > 0 || labels[managerLabel] !== "milvusc") return "foreign";
 
   const mark = annotations[ownerKey];
-  if (mark !== undefined) return mark === markObject(object.kind, name, owner) ? "own" : "foreign";
+  if (mark !== undefined)
+    return isSameMark(mark, markObject(object.kind, name, owner)) ? "own" : "foreign";
 
   // Most objects beside the operator's resource have no label for the instance. An alias shows it in its selector.
   const hints = [name, ...Object.values(fieldsOf(object.spec?.selector))];

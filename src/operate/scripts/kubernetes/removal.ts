@@ -1,0 +1,116 @@
+/**
+ * The commands that `build` and `diff` print for a removed cluster. These never see the cluster, so each command proves
+ * for itself what is ours. test/oracles/apply/ownership.test.ts holds them and `destroy` to one table of cases.
+ */
+import { groupBy } from "../../../base/text/lists.ts";
+import { shellWord, toolText } from "../../../base/text/shell.ts";
+import { ownerKey } from "../../../compiler/model/owner-mark.ts";
+import { fieldsOf } from "../../../compiler/read/fields.ts";
+import type { View } from "../../../compiler/read/view.ts";
+import { type Commands, refuse } from "../../../review/changes/shell.ts";
+import { listCreatedClaims } from "./claims.ts";
+import { instanceOf, kubectl, releaseOf, resourceOf } from "./workloads.ts";
+
+/** Returns the JSONPath of a label such as `app.kubernetes.io/instance`. */
+export function labelPath(name: string): string {
+  return String.raw`{.metadata.labels.app\.kubernetes\.io/${name}}`;
+}
+
+/** Returns the objects in the files that a stopped cluster does not need, and that no cluster of `staying` has. */
+export function listRemovable(view: View, staying: readonly View[]): readonly string[] {
+  const neighbours = staying.filter(
+    ({ place }) => place.namespace?.text === view.place.namespace?.text,
+  );
+  const shared = neighbours.flatMap(listTitles);
+  const titles = listTitles(view).filter(
+    (title) => !shared.includes(title) && !/^(?:Namespace |PersistentVolume|Secret )/.test(title),
+  );
+
+  // kubectl fails for a kind whose definition is not installed, so those come last.
+  const isCustom = (title: string): boolean =>
+    /\.coreos\.com\/|^gateway\./.test(String(fieldsOf(view.others[title]).apiVersion));
+  return titles.toSorted((first, second) => Number(isCustom(first)) - Number(isCustom(second)));
+}
+
+function listTitles({ workloads, others }: View): readonly string[] {
+  const titles = new Set([...workloads.map(({ name }) => name), ...Object.keys(others)]);
+  return [...titles].filter((title) => /^[A-Z]\w+ \S+$/.test(title));
+}
+
+/** Returns commands that delete those of the objects which have their own mark, or no mark and our labels. */
+export function deleteOwnObjects(view: View, titles: readonly string[]): Commands {
+  if (titles.length === 0) return [];
+
+  const instance = shellWord(instanceOf(view));
+  const fields = `{.metadata.ownerReferences[*].kind}${labelPath("managed-by")},{.metadata.annotations.${ownerKey}},${labelPath("instance")}`;
+  const proofs = [
+    `milvusc,${view.target}/${instance}:*/"\${one#*/}",*`,
+    `milvusc,,${instance}`,
+    // Most objects beside the operator's resource have no label for the instance.
+    ...(view.target === "operator" ? ["milvusc,,"] : []),
+  ];
+  const kinds = [...groupBy(titles, (title) => title.replace(/ .*/, "")).values()];
+  return [
+    "delete_own() { for one; do",
+    `  proof=$(${kubectl(view)} get "$one" --ignore-not-found -o jsonpath='${fields}')`,
+    "  case $proof in",
+    `    ${proofs.join(" | ")}) ${kubectl(view)} delete "$one" ;;`,
+    '    ?*) echo "$one is not of this cluster, and stays." ;;',
+    "  esac",
+    "done; }",
+    ...kinds.map((names) => `delete_own ${names.map((name) => resourceOf({ name })).join(" ")}`),
+  ];
+}
+
+/** Returns commands that delete the PVCs which the files create, if they have our label and nothing mounts them. */
+export function deleteOwnClaims(view: View): Commands {
+  const claims = [...groupBy(listCreatedClaims(view), ({ instance }) => instance)];
+  if (claims.length === 0) return [];
+
+  const fields = `{range .items[*]}{.metadata.name} ${labelPath("instance")} {.metadata.labels.release}{"\\n"}{end}`;
+  return [
+    `claims=$(${kubectl(view)} get pvc -o jsonpath='${fields}')`,
+    `mounted=$(${kubectl(view)} get deployments,statefulsets,pods -o jsonpath='{.items[*].spec..claimName}')`,
+    'delete_pvcs() { echo "$claims" | grep -E "^($2) " | while read -r name instance rest; do',
+    '  case "$instance, $mounted " in',
+    '    *" $name "*) echo "PVC $name is still mounted, and stays." ;;',
+    `    "$1",*) ${kubectl(view)} delete pvc "$name" ;;`,
+    '    *) echo "PVC $name lacks the label of this cluster, and stays." ;;',
+    "  esac",
+    "done; }",
+    ...claims.map(
+      ([instance, all]) =>
+        `delete_pvcs ${shellWord(instance)} ${shellWord(all.map(({ pattern }) => pattern).join("|"))}`,
+    ),
+  ];
+}
+
+/** Returns commands that uninstall the release, if Helm's record shows Milvus' chart and keeps each PVC. */
+export function uninstallRelease(view: View): Commands {
+  const helm = toolText("helm", view.context);
+  const [release, namespace] = [releaseOf(view), `--namespace ${view.place.namespace?.text}`];
+  return [
+    `found=$(${helm} list ${namespace} --deployed --failed --pending --short --filter ${shellWord(`^${instanceOf(view)}$`)})`,
+    `[ -z "$found" ] || { ${helm} get manifest ${release} ${namespace}; echo ---; } | awk '`,
+    String.raw`  /Source: milvus\// { ours = 1 } /^kind: PersistentVolumeClaim/ { claim = 1 } /resource-policy.*keep/ { kept = 1 }`,
+    "  /^---/ { lost += claim > kept; claim = kept = 0 } END { exit ours == 0 || lost }' ||",
+    `  ${refuse("The release stays: it has another chart, or a PVC without helm.sh/resource-policy: keep.")}`,
+    `${helm} uninstall ${release} ${namespace} --no-hooks --wait --ignore-not-found`,
+  ];
+}
+
+/**
+ * Returns the `spec.dependencies` with which the operator uninstalls the `stores` of a deleted resource, except the
+ * `retained` ones. Both are keys such as `etcd`. The live resource may have `pvcDeletion` although the files do not,
+ * and `Delete` would then take the PVCs too.
+ */
+export function setDeletionPolicies(
+  stores: readonly string[],
+  retained: readonly string[],
+): object {
+  const entries = stores.map((store) => {
+    const deletionPolicy = retained.includes(store) ? "Retain" : "Delete";
+    return [store, { inCluster: { deletionPolicy, pvcDeletion: false } }];
+  });
+  return Object.fromEntries(entries);
+}

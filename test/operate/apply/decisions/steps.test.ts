@@ -1,0 +1,88 @@
+/** The executor of steps, on a namespace in memory. */
+import { expect, test } from "vitest";
+import { deletionSteps } from "../../../../src/operate/apply/kubernetes/removal.ts";
+import { executeStep } from "../../../../src/operate/apply/steps/execute.ts";
+import { identify } from "../../../../src/operate/apply/steps/step.ts";
+import { World } from "../world.ts";
+
+function createNamespace(...objects) {
+  const world = new World("");
+  const { kubernetes } = world;
+  for (const [kind, name, metadata, spec] of objects)
+    kubernetes.put({ kind, metadata: { name, ...metadata }, spec });
+  world.changed = [];
+
+  const call = async ([, ...words], options = {}) => kubernetes.run(words, options);
+  const machine = { now: () => world.time, wait: (seconds) => (world.time += seconds) };
+  const environment = { machine, seconds: 5, onOutput() {} };
+  const tools = { read: call, change: call, environment, stopIfInterrupted() {} };
+  const live = [...kubernetes.objects.values()];
+  return { world, live, execute: (step) => executeStep(tools, step) };
+}
+
+const deletionOf = (objects) => deletionSteps({ name: "shop" }, objects)[0];
+
+test("workloads go first, and then the policy that denies all", async () => {
+  const { world, live, execute } = createNamespace(
+    ["NetworkPolicy", "allow", {}, { ingress: [{}] }],
+    ["NetworkPolicy", "deny", {}, {}],
+    ["Job", "init"],
+  );
+  await execute(deletionOf(live));
+  expect(world.changed).toEqual(["Job init", "NetworkPolicy deny", "NetworkPolicy allow"]);
+});
+
+test("a ConfigMap stays as long as a pod of the deleted workload runs", async () => {
+  const { world, live, execute } = createNamespace(
+    ["Job", "init"],
+    ["ConfigMap", "settings"],
+    [
+      "Pod",
+      "init-1",
+      {
+        finalizers: ["a.test/slow"],
+        ownerReferences: [{ kind: "Job", name: "init", uid: "uid-0" }],
+      },
+    ],
+  );
+  await expect(execute(deletionOf(live.slice(0, 2)))).rejects.toThrow(
+    "still running after 5 seconds: Pod init-1",
+  );
+  expect(world.changed).toEqual(["Job init"]);
+});
+
+test("a namesake stays, and an object that is gone is no error", async () => {
+  const { world, live, execute } = createNamespace(["Service", "attu"]);
+  world.kubernetes.remove("Service attu");
+  await execute(deletionOf(live));
+
+  world.kubernetes.put({ kind: "Service", metadata: { name: "attu" } });
+  await expect(execute(deletionOf(live))).rejects.toThrow("Service attu was replaced");
+  expect(world.kubernetes.objects.has("Service attu")).toBe(true);
+});
+
+test.each([
+  ["1", ["Pod etcd-0"]],
+  ["0", []],
+])("a pod is replaced only in the version that was judged (%s)", async (version, changed) => {
+  const { world, live, execute } = createNamespace(["Pod", "etcd-0"]);
+  await execute({ action: "replace-pod", pod: identify(live[0], "shop"), version });
+  expect(world.changed).toEqual(changed);
+});
+
+test("a step waits for the operator, and is skipped for a resource that was created anew", async () => {
+  const {
+    world,
+    live: [resource, ingress],
+    execute,
+  } = createNamespace(["Milvus", "shop"], ["Ingress", "shop"]);
+  const afterOperator = identify(resource, "shop");
+  const step = { ...deletionOf([ingress]), afterOperator };
+  await expect(execute(step)).rejects.toThrow("not yet seen by the operator");
+
+  resource.status = { observedGeneration: 1 };
+  await execute({ ...step, afterOperator: { ...afterOperator, uid: "earlier" } });
+  expect(world.changed).toEqual([]);
+  await execute(step);
+  expect(world.changed).toEqual(["Ingress shop"]);
+});
