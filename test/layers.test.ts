@@ -23,7 +23,7 @@ test("each source file is in a layer", () => {
 
 test("no import runs upwards", () => {
   const upwards = sources.flatMap((path) =>
-    (readFileSync(path, "utf8").match(/(?<=(?:from|import\()\s*")\.[^"]+/g) ?? [])
+    (readFileSync(path, "utf8").match(/(?<=(?:from|import\(?)\s*")\.[^"]+/g) ?? [])
       .map((name) => posix.join(path, "..", name))
       .filter((imported) => layerOf(imported) > layerOf(path))
       .map((imported) => `${path} imports ${imported}`),
