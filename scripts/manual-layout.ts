@@ -1,34 +1,51 @@
-/** The layout of docs/: one folder for each part. `milvusc explain`, the site's sidebar and the tests read it here. */
-import { readdirSync, readFileSync } from "node:fs";
+/** The layout of docs/, as its README lists it. `milvusc explain`, the site's sidebar and the tests read it here. */
+import { readFileSync } from "node:fs";
+import { basename } from "node:path";
 
-export interface Entry {
+export interface Page {
   readonly title: string;
   readonly name: string;
+  /** From the top of the repository. */
+  readonly path: string;
 }
 
-/** The entries of the list in a folder's README, in their order. */
-function entriesOf(folder: string): Entry[] {
-  const links = readFileSync(`${folder}/README.md`, "utf8").matchAll(/^\* \[(.+?)\]\(([\w-]+)/gm);
-  return [...links].map(([, title = "", name = ""]) => ({ title, name }));
+export interface Part {
+  readonly title: string;
+  readonly pages: readonly Page[];
 }
 
-/** The parts, each with the guides that its README lists. */
-export function manualParts(): (Entry & { readonly guides: readonly Entry[] })[] {
-  return entriesOf("docs").map((part) => ({ ...part, guides: entriesOf(`docs/${part.name}`) }));
+/** Returns the parts and their pages, in reading order. */
+export function manualParts(): Part[] {
+  const [, ...sections] = readFileSync("docs/README.md", "utf8").split(/^## /m);
+
+  return sections.map((section) => ({
+    title: section.slice(0, section.indexOf("\n")),
+    pages: [...section.matchAll(/^\* \[(.+?)\]\((.+?)\)/gm)].map(([, title = "", file = ""]) => ({
+      title,
+      name: basename(file, ".md"),
+      path: `docs/${file}`,
+    })),
+  }));
 }
 
 /** The path of each page, by its base name. */
 export function pagePaths(): Record<string, string> {
-  const pages = manualParts().flatMap((part) =>
-    readdirSync(`docs/${part.name}`)
-      .filter((file) => file.endsWith(".md") && file !== "README.md")
-      .map((file) => [file.slice(0, -".md".length), `docs/${part.name}/${file}`] as const),
-  );
-  return Object.fromEntries(pages.sort(([a], [b]) => (a < b ? -1 : 1)));
+  const pages = manualParts().flatMap((part) => part.pages);
+  pages.sort((a, b) => (a.name < b.name ? -1 : 1));
+  return Object.fromEntries(pages.map(({ name, path }) => [name, path]));
 }
 
 export function readPage(name: string): string {
   const path = pagePaths()[name];
   if (path === undefined) throw new Error(`the manual has no page ${name}`);
   return readFileSync(path, "utf8");
+}
+
+/** Returns where the site has a Markdown file of the repository. The site's root is docs/. */
+export function sitePath(path: string): string {
+  return path
+    .replace(/^docs\/README\.md/, "contents.md")
+    .replace(/^examples\/README\.md/, "examples.md")
+    .replace(/^CHANGELOG\.md/, "changelog.md")
+    .replace(/^docs\//, "");
 }

@@ -1,6 +1,7 @@
 /** Builds the site in site/ or the given folder: the manual with VitePress, and the playground below it. */
 import { execFileSync, execSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { dirname } from "node:path";
 import { generatedBy } from "./load-generator.mjs";
 
 const [folder = "site"] = process.argv.slice(2);
@@ -9,9 +10,10 @@ const run = (...words) => execFileSync(process.execPath, words, { stdio: "inheri
 const pages = "website/pages";
 rmSync(pages, { recursive: true, force: true });
 cpSync("docs", pages, { recursive: true });
-mkdirSync(`${pages}/rules`);
-for (const [path, text] of Object.entries(await generatedBy("site")))
+for (const [path, text] of Object.entries(await generatedBy("site"))) {
+  mkdirSync(dirname(`${pages}/${path}`), { recursive: true });
   writeFileSync(`${pages}/${path}`, text);
+}
 
 // The generator is a package of its own, so that installing milvusc from a clone or from Git does not install it.
 const vitepress = "website/node_modules/vitepress/bin/vitepress.js";

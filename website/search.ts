@@ -11,8 +11,8 @@ interface SearchSection {
 }
 
 export function searchSections(file: string): SearchSection[] {
-  // A README only lists pages, which the search finds by themselves. The changelog tells of the past.
-  if (["README.md", "changelog.md"].includes(basename(file))) return [];
+  // The contents only list pages, and a README is the front page or describes source. The changelog tells of the past.
+  if (["README.md", "contents.md", "changelog.md"].includes(basename(file))) return [];
   const all = sectionsOf(file, readFileSync(file, "utf8"));
   // Examples would match the name of any statement, and rank above the page that explains it.
   const hasExamples = basename(dirname(file)) === "rules" || basename(file) === "examples.md";
@@ -33,7 +33,7 @@ export function searchSections(file: string): SearchSection[] {
  * outrank the guide. VitePress copies this function's source into the page, so it can use nothing from outside.
  */
 export function weighResult(address: string): number {
-  return /\/(?:rules|reference)\/|-reference\.|troubleshooting\./.test(address) ? 0.7 : 1;
+  return /\/(?:rules|reference)\/|troubleshooting\./.test(address) ? 0.7 : 1;
 }
 
 /** The results show titles as HTML. */

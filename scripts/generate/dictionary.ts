@@ -26,7 +26,7 @@ export function dictionaryPage(): string {
 # Kubernetes' words in milvusc
 
 If you type a word of Kubernetes, the chart or the operator, the error shows the statement to write, with your values.
-\`milvusc explain WORD\` knows more words than this page, also fields that need [your own values or a patch](../configure/own-settings.md).
+\`milvusc explain WORD\` knows more words than this page, also fields that need [an override](../configure/own-settings.md).
 
 ## In the \`target\` block
 

@@ -5,9 +5,10 @@ import { dictionaryPage } from "./dictionary.ts";
 import { factsPage } from "./facts.ts";
 import { commandsPage, rulesPage } from "./pages.ts";
 import { refusalsPage } from "./refusals.ts";
+import { requirementsPage } from "./requirements.ts";
 import { troubleshootingPage } from "./troubleshooting.ts";
 
-export function generate(): Record<string, string> {
+export async function generate(): Promise<Record<string, string>> {
   const schema = {
     title: "milvusc IR, version 1",
     ...z.toJSONSchema(Workspace, { reused: "ref" }),
@@ -16,6 +17,7 @@ export function generate(): Record<string, string> {
     "docs/deploy/dictionary.md": dictionaryPage(),
     "docs/reference/commands.md": commandsPage(),
     "docs/reference/refusals.md": refusalsPage(),
+    "docs/reference/requirements.md": await requirementsPage(),
     "docs/reference/rules.md": rulesPage(),
     "docs/troubleshoot/troubleshooting.md": troubleshootingPage(),
     "src/compiler/catalog/checked.md": factsPage(),

@@ -9,16 +9,16 @@ import { MvsParser } from "../../grammar/productions.ts";
 
 export function generate(): Record<string, string> {
   const productions = toProductions(new MvsParser().getSerializedGastProductions());
-  const [before, after] = readFileSync("docs/configure/language-reference.md", "utf8").split(
+  const [before, after] = readFileSync("docs/configure/language.md", "utf8").split(
     /(?<=```ebnf\n)[^`]*/,
   );
   if (after === undefined)
-    throw new Error("docs/configure/language-reference.md has no ebnf block for the grammar");
+    throw new Error("docs/configure/language.md has no ebnf block for the grammar");
   return {
     "grammar/generated/mvs.tmLanguage.json": deriveTextMate(),
     "grammar/generated/tree-sitter/grammar.js": deriveTreeSitter(productions),
     "grammar/generated/tree-sitter/queries/highlights.scm": deriveHighlights(),
     "docs/reference/reference.md": deriveReference(),
-    "docs/configure/language-reference.md": `${before}${deriveEbnf(productions)}${after}`,
+    "docs/configure/language.md": `${before}${deriveEbnf(productions)}${after}`,
   };
 }

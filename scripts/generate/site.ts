@@ -1,14 +1,28 @@
 /** The pages that the site adds to docs/, or shows in another form. `npm run site` writes them, and Git has none. */
 import { readdirSync, readFileSync } from "node:fs";
-import { extname } from "node:path";
+import { extname, posix } from "node:path";
+import redirects from "../../website/redirects.json" with { type: "json" };
+import { pagePaths, sitePath } from "../manual-layout.ts";
 import { fenced, page } from "./pages.ts";
 import { rulePages } from "./rule-pages.ts";
 
+/** The manual, and the files outside it to which former pages have moved, such as the changelog. */
+const publishedFiles = new Set([
+  ...Object.values(pagePaths()),
+  ...Object.values(redirects).flatMap((targets) => Object.values(targets).map(withoutAnchor)),
+  "examples/README.md",
+]);
+
 export async function generate(): Promise<Record<string, string>> {
   const rules = await rulePages();
+  const pages = [...publishedFiles].map((path) => [
+    sitePath(path),
+    withSiteLinks(read(path), path),
+  ]);
+
   return {
+    ...Object.fromEntries(pages),
     "README.md": frontPage(),
-    "changelog.md": withSiteLinks(read("CHANGELOG.md")),
     "examples.md": examplesPage(),
     "reference/rules.md": read("docs/reference/rules.md").replace(
       /`([a-z\d-]+)`(?= \|)/g,
@@ -21,19 +35,24 @@ export async function generate(): Promise<Record<string, string>> {
 /** The README without the part for contributors. It has no outline, so that its code fits. */
 function frontPage(): string {
   const readme = read("README.md").replace(/^## Work on milvusc$.*/ms, "");
-  return `---\naside: false\n---\n\n${withSiteLinks(readme)}`;
+  return `---\naside: false\n---\n\n${withSiteLinks(readme, "README.md")}`;
 }
 
 function read(path: string): string {
   return readFileSync(path, "utf8");
 }
 
-/** The site's root is docs/, with the examples and the changelog beside its parts. */
-function withSiteLinks(markdown: string): string {
-  return markdown
-    .replace(/\]\((?:\.\.\/)?docs\//g, "](./")
-    .replaceAll("](examples/README.md)", "](./examples.md)")
-    .replaceAll("](CHANGELOG.md)", "](./changelog.md)");
+function withoutAnchor(link: string): string {
+  return link.replace(/#.*/, "");
+}
+
+/** Rewrites the links of the repository's file `path`. A link to a file that the site lacks becomes plain text. */
+function withSiteLinks(markdown: string, path: string): string {
+  return markdown.replace(/\[([^[\]]+)\]\((?!\w+:|#)([^)\s]+)\)/g, (_, words, link) => {
+    const target = posix.join(posix.dirname(path), link);
+    if (!target.startsWith("docs/") && !publishedFiles.has(withoutAnchor(target))) return words;
+    return `[${words}](./${posix.relative(posix.dirname(sitePath(path)), sitePath(target))})`;
+  });
 }
 
 /** The table of examples/README.md, and then the files of each example. */
@@ -49,5 +68,8 @@ function examplesPage(): string {
     ]);
     return [`## ${name}`, ...shown];
   });
-  return page([withSiteLinks(readme.replace(row, "| [$1](#$1)")), ...sections]);
+  return page([
+    withSiteLinks(readme.replace(row, "| [$1](#$1)"), "examples/README.md"),
+    ...sections,
+  ]);
 }

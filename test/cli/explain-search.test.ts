@@ -59,10 +59,12 @@ describe("a word that is no name", () => {
 
   test.each([
     ["restart", "stopping"],
-    ["scale", "scaling"],
-    ["increase memory", "scaling"],
+    ["scale", "sizes"],
+    ["increase memory", "sizes"],
     ["renew certificate", "security"],
-    ["unlock", "lock"],
+    ["unlock", "apply"],
+    ["change port", "connecting"],
+    ["rotate secret", "passwords"],
     ["subnet", "compose"],
     ["backup", "backups"],
   ])("the last line for %s names the guide %s", async (words, name) => {
@@ -82,7 +84,7 @@ describe("a word that is no name", () => {
   test.each([
     ["disk", /^Recipes:\n(?:.+\n)*.*Grow a disk\n/, "querynode disk"],
     ["password", /^Recipes:\n(?:.+\n)*.*forgotten password/, "authorization root"],
-    ["mmap", /\n {2}configuration\b/, "queryNode.mmap.mmapEnabled"],
+    ["mmap", /\n {2}sizes\b/, "queryNode.mmap.mmapEnabled"],
     ["out", /target compose out /, "out-of-memory"],
   ])("finds %s in the manual", async (word, pattern, setting) => {
     const { exit, output } = await explain(word);

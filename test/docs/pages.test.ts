@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { lexer, walkTokens } from "marked";
 import { expect, test } from "vitest";
-import { manualParts, pagePaths } from "../../scripts/manual-layout.ts";
+import { pagePaths } from "../../scripts/manual-layout.ts";
 import { commands } from "../../src/cli/commands/index.ts";
 import { roles } from "../../src/compiler/catalog/milvus/roles.ts";
 import { products } from "../../src/compiler/catalog/products.ts";
@@ -35,18 +35,22 @@ test("the pages that comments name exist", () => {
   const named = product.flatMap(
     (path) => own(read(path)).match(/(?<![\w/])docs\/(?!design\/)[a-z/-]+\.md(?:#[\w-]+)?/g) ?? [],
   );
-  expect(named).toContain("docs/configure/language-reference.md");
+  expect(named).toContain("docs/configure/language.md");
   expect(named.filter((link) => !leadsSomewhere(link))).toEqual([]);
 });
 
-test("the README of each part lists its guides, and no base name is used twice", () => {
-  const listed = manualParts().flatMap((part) =>
-    part.guides.map(({ name }) => `docs/${part.name}/${name}.md`),
-  );
-  const pages = manual.filter((path) => !path.endsWith("/README.md"));
-  const guideOf = (path) => path.replace(/-reference\.md$/, ".md");
-  expect(pages.filter((path) => !listed.includes(guideOf(path)))).toEqual([]);
-  expect(Object.values(pagePaths()).sort()).toEqual(pages.sort());
+test("the README lists each page, and no base name is used twice", () => {
+  expect(["docs/README.md", ...Object.values(pagePaths())].sort()).toEqual(manual.toSorted());
+});
+
+test("each guide ends in its limits", () => {
+  const isGuide = (path) =>
+    !/README|reference\/|tutorial|glossary|how-to/.test(path) && !read(path).startsWith("<!-- Gen");
+  const lastHeading = (path) =>
+    read(path)
+      .match(/^##+ .*/gm)
+      .at(-1);
+  expect(manual.filter((path) => isGuide(path) && lastHeading(path) !== "## Limits")).toEqual([]);
 });
 
 const programs = blocks.filter(

@@ -84,6 +84,7 @@ const expectations = {
   "Open the web UIs": {
     has: { "compose.yaml": ['"127.0.0.1:9091:9091"', '"127.0.0.1:3000:3000"'] },
   },
+  "Change the port": { has: { "compose.yaml": ['"127.0.0.1:19531:19530"'] } },
   "Raise the gRPC limit": { has: { "compose.yaml": [String(256 * 2 ** 20)] } },
   "Grow a disk": {
     program: programOf("standalone", version, stores, k8s),
@@ -151,8 +152,9 @@ const expectations = {
   },
 };
 
-/** These change no files, so only test/live/recipes.test.ts can follow them. */
+/** These change no files, so only the tests in test/live/ can follow them. */
 const needCluster = [
+  "Change a Secret",
   "Stop a cluster",
   "Remove a cluster",
   "Roll back an upgrade",
@@ -168,7 +170,7 @@ const recipes = [
     heading,
     blocks: recipe(page, heading),
   })),
-];
+].filter(({ blocks }) => blocks.length > 0);
 
 test("the index links to each recipe", () => {
   const index = readFileSync("docs/operate/how-to.md", "utf8").replace(/\.\.\/\w+\//g, "");
@@ -176,11 +178,12 @@ test("the index links to each recipe", () => {
   expect(recipes.filter((one) => !isLinked(one))).toEqual([]);
 });
 
-test.each(
-  recipes.filter(({ heading, blocks }) => blocks.length > 0 && !needCluster.includes(heading)),
-)("$page: $heading", async ({ heading, blocks }) => {
-  const { has, ...situation } = expectations[heading];
-  const result = await follow(blocks, situation);
-  for (const [name, texts] of Object.entries(has))
-    for (const text of texts) expect(result[name], name).toContain(text);
-});
+test.each(recipes.filter(({ heading }) => !needCluster.includes(heading)))(
+  "$page: $heading",
+  async ({ heading, blocks }) => {
+    const { has, ...situation } = expectations[heading];
+    const result = await follow(blocks, situation);
+    for (const [name, texts] of Object.entries(has))
+      for (const text of texts) expect(result[name], name).toContain(text);
+  },
+);

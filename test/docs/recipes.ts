@@ -3,19 +3,19 @@ import { lexer } from "marked";
 import { readPage } from "../../scripts/manual-layout.ts";
 
 export const recipePages = [
-  "adopting",
   "connecting",
   "disks",
   "moving-data",
   "passwords",
-  "removing",
-  "scaling",
   "stopping",
   "upgrades",
 ];
 
 /** Recipes on pages whose other sections are no recipes. */
 export const singleRecipes = {
+  "Add query nodes": "sizes",
+  "Give Milvus more memory": "sizes",
+  "Adopt the Milvus of `standalone_embed.sh`": "existing-deployments",
   "Set a configuration key": "configuration",
   "Change Pulsar's retention": "configuration",
   "Renew a certificate": "security",
@@ -27,13 +27,13 @@ export interface Block {
   readonly text: string;
 }
 
-/** The blocks of each `##` section, by its heading. */
+/** The blocks of each section, by its heading. */
 export function recipesIn(page: string): Map<string, Block[]> {
   const recipes = new Map<string, Block[]>();
   let blocks: Block[] = [];
   for (const token of lexer(readPage(page))) {
     if (token.type === "code") blocks.push({ lang: token.lang, text: token.text });
-    if (token.type !== "heading" || token.depth !== 2) continue;
+    if (token.type !== "heading") continue;
     blocks = [];
     recipes.set(token.text, blocks);
   }

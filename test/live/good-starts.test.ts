@@ -168,10 +168,7 @@ function ofDistributed(): void {
 
   test("one replaced member of each store starts, and an etcd with only new members is refused", async () => {
     await cluster.shell(`${down} && docker volume rm ${name}_etcd-0 ${name}_minio-0`);
-    const manual = readFileSync(
-      join(import.meta.dirname, "../../docs/deploy/compose-reference.md"),
-      "utf8",
-    );
+    const manual = readFileSync(join(import.meta.dirname, "../../docs/deploy/compose.md"), "utf8");
     await cluster.shell(`set -e\n${/## Replace a replica.*?```sh\n(.*?)```/s.exec(manual)?.[1]}`);
     await cluster.expectRows();
     await cluster.shell(`${down} && docker volume rm ${name}_etcd-0 ${name}_etcd-1 ${name}_etcd-2`);

@@ -93,7 +93,7 @@ await withClusters(() => {
       reader.shell(`docker inspect --format '{{.${field}}}' "$(docker compose ps -q ${service})"`);
     const etcd = await inspect("etcd", "Id");
 
-    await reader.follow(...recipe("scaling", "Give Milvus more memory"));
+    await reader.follow(...recipe("sizes", "Give Milvus more memory"));
     expect(Number(await inspect("standalone", "HostConfig.Memory"))).toBe(8 * 2 ** 30);
 
     const milvus = await inspect("standalone", "Id");
@@ -110,6 +110,13 @@ await withClusters(() => {
     await reader.follow(stop);
     expect(await reader.cluster.containers()).toEqual([""]);
     await reader.follow(start);
+    await reader.shell("docker compose stop");
+    await reader.follow(start);
+    await reader.hasRows();
+
+    reader.port += 1;
+    reader.words.set("127.0.0.1:19531", `127.0.0.1:${reader.port}`);
+    await reader.follow(...recipe("connecting", "Change the port"));
     await reader.hasRows();
   });
 
@@ -273,7 +280,7 @@ await withClusters(() => {
       await reader.fill();
 
       const [look, program, change, tidy] = recipe(
-        "adopting",
+        "existing-deployments",
         "Adopt the Milvus of `standalone_embed.sh`",
       );
       const seen = await reader.follow(look);

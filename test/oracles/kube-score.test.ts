@@ -20,7 +20,7 @@ function findKubeScore(): Availability<string> {
   return built.status === 0 ? { oracle: path } : { reason: lastLines(built) };
 }
 
-/** These checks are ignored for whole programs. docs/deploy/kubernetes-reference.md has the reasons. */
+/** These checks are ignored for whole programs. targets/k8s/README.md has the reasons. */
 const pulls = "container-image-pull-policy";
 const sizes = "container-resources";
 

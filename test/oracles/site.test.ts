@@ -80,6 +80,27 @@ withOracle("site", findBrowser, (command) => {
       expect(textOf(`rules/${code}.html`), code).toMatch(/Wrong.*Right|Before.*After/s);
   });
 
+  test.for([
+    ["operate/lock.html", "operate/apply.html#unlock-a-cluster"],
+    ["operate/", "contents.html#operate"],
+    ["deploy/podman.html#selinux", "deploy/compose.html#selinux"],
+    ["deploy/helm-reference.html#flux", "deploy/gitops.html#flux-with-the-chart"],
+    ["existing/changes.html#ranks", "existing/changes.html#the-impact-of-a-change"],
+    ["reference/compatibility.html#from-09", "changelog.html#updating-from-09"],
+    ["reference/verification-reference.html#speed", "bench/index.html#speed"],
+  ])(
+    "the former address %s leads to %s",
+    { timeout: 120_000 },
+    async ([former, current], { onTestFinished }) => {
+      const page = await browser.newPage();
+      onTestFinished(() => page.close());
+
+      await page.goto(address + former, { waitUntil: "commit" });
+      await page.locator(`main [id="${current.split("#")[1]}"]`).waitFor();
+      expect(page.url()).toBe(address + current);
+    },
+  );
+
   describe.each(screens)("on $name", ({ width, height }) => {
     async function open(onTestFinished) {
       const page = await browser.newPage({ viewport: { width, height } });
@@ -98,10 +119,12 @@ withOracle("site", findBrowser, (command) => {
       ["argocd", "deploy/gitops"],
       ["backup", "operate/backups"],
       ["restart", "operate/stopping"],
-      ["scale", "operate/scaling"],
-      ["increase memory", "operate/scaling"],
+      ["scale", "configure/sizes"],
+      ["increase memory", "configure/sizes"],
       ["renew certificate", "configure/security"],
-      ["unlock", "operate/lock"],
+      ["unlock", "operate/apply"],
+      ["change port", "operate/connecting"],
+      ["exceeded-quota", "rules/exceeded-quota"],
     ])(
       "the first result for %s is %s",
       { timeout: 120_000 },

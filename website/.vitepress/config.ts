@@ -4,6 +4,7 @@ import { defineConfig } from "vitepress";
 import mvs from "../../grammar/generated/mvs.tmLanguage.json" with { type: "json" };
 import milvusc from "../../package.json" with { type: "json" };
 import { followGitHub, labelCells } from "../markdown.ts";
+import { writeRedirects } from "../redirects.ts";
 import { searchSections, weighResult } from "../search.ts";
 import { sidebar } from "../sidebar.ts";
 
@@ -19,6 +20,7 @@ export default defineConfig({
   head: [["link", { rel: "icon", href: "data:," }]],
   srcDir: "pages",
   rewrites: (path) => path.replace(/README\.md$/, "index.md"),
+  buildEnd: ({ outDir, site }) => writeRedirects(outDir, site.base),
   metaChunk: true,
   ignoreDeadLinks: "localhostLinks",
   markdown: {

@@ -1,8 +1,9 @@
 /** Output of `milvusc explain` for the pages of the manual. */
 import { own } from "../../../grammar/entry.ts";
 import { wrap } from "../../base/diagnostics/render/style.ts";
-import { pages, parts } from "../generated/pages.ts";
+import { changelog, pages, parts } from "../generated/pages.ts";
 import { block, page, table } from "../help.ts";
+import { formerPages, type Successor } from "./former-pages.ts";
 import { keywordsComment } from "./manual-sections.ts";
 
 /** The page that treats a statement, where the two have different names. */
@@ -22,9 +23,6 @@ const pagesOfStatements: Readonly<Record<string, string>> = {
   "target operator": "operator",
 };
 
-/** Pages that a release had and that were renamed or merged, with the page that has their content now. */
-export const formerPages: Readonly<Record<string, string>> = {};
-
 /** The text of each page, by its name. */
 export const manual = pages;
 
@@ -34,9 +32,7 @@ export function pageNames(): string[] {
 
 /** `explain` alone. It fits a terminal of 24 lines and 80 columns. */
 export function overview(): string {
-  const details = pageNames().flatMap((name) => /^(.+)-reference$/.exec(name)?.[1] ?? []);
-  const rows = Object.entries({ ...parts, Details: `NAME-reference, for ${details.join(" ")}` });
-  const lines = rows.flatMap(([title, names]) =>
+  const lines = Object.entries(parts).flatMap(([title, names]) =>
     wrap(names, 64).map((line, at) => (at === 0 ? title : "").padEnd(14) + line),
   );
   return page([
@@ -44,7 +40,8 @@ export function overview(): string {
     table([
       ["milvusc explain PAGE", "prints a page, such as how-to"],
       ["milvusc explain NAME", "describes a statement or a code, such as storage"],
-      ["milvusc explain WORD", "finds recipes, headings and settings, such as disk"],
+      ["milvusc explain WORD", "finds recipes and settings, such as disk"],
+      ["milvusc explain changelog", "prints what is new, and how to update"],
       ["milvusc explain --all", "lists all statements, codes and pages"],
     ]).join("\n"),
   ]);
@@ -59,16 +56,29 @@ export function pageList(): string {
 }
 
 /** Takes `helm`, and also the path of its file, which the headers of earlier releases give without a folder. */
-export function pageText(word: string, former = formerPages): string | undefined {
+export function pageText(word: string): string | undefined {
   const name = /^(?:docs\/(?:[a-z]+\/)?)?(.*)\.md$/.exec(word)?.[1] ?? word;
-  const successor = own(former, name);
-  if (successor !== undefined)
-    return `The page ${name} is now part of ${successor}.\n\n${pageText(successor)}`;
+  if (name === "changelog") return forTerminal(changelog);
+
+  const successor = own(formerPages, name);
+  if (successor !== undefined) return successorText(name, successor);
+
   const text = own(pages, name);
   if (text === undefined) return undefined;
   const statement = Object.keys(pagesOfStatements).find((one) => pagesOfStatements[one] === name);
   const settings = statement ? `\nAll settings: milvusc explain ${statement}\n` : "";
   return forTerminal(text.replace(keywordsComment, "").replace(/^<!--.*-->\s*/, "")) + settings;
+}
+
+function successorText(name: string, successor: Successor): string {
+  const text = pageText(successor.page) ?? "";
+  const section = text
+    .split(/^(?=## )/m)
+    .find((part) => part.startsWith(`## ${successor.heading}\n`));
+
+  return section === undefined
+    ? `The page ${name} is now part of ${successor.page}.\n\n${text}`
+    : `${section}The whole page, with its limits: milvusc explain ${successor.page}\n`;
 }
 
 /** The last line of a statement's explanation, or "" if no page treats the statement. */
@@ -84,7 +94,7 @@ function forTerminal(text: string): string {
     if (words === undefined) return whole;
     const [file = ""] = address.split("#");
     if (file === "") return words;
-    const name = /^(?:\.\.\/[a-z]+\/)?([a-z-]+)\.md$/.exec(file)?.[1];
+    const name = /^(?:[a-z.]+\/)*([a-z-]+|CHANGELOG)\.md$/.exec(file)?.[1]?.toLowerCase();
     return `${words} (${name ? `milvusc explain ${name}` : address.replace(/^\.\.\//, "")})`;
   });
 }

@@ -35,4 +35,4 @@ export function webUiHint(role: string): string {
 
 export const literalKafkaUser =
   "To keep Kafka's user in the program, set `kafka.saslUsername` in `config`: " +
-  "see `milvusc explain security-reference`.";
+  "see `milvusc explain security`.";

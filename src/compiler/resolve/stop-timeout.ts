@@ -33,11 +33,7 @@ export function withStopTimeout(
   const wanted = numberOf(written, "time");
   const own = ownTimeout(component, configuration, milvusVersion);
   if (own === undefined || own.seconds <= (wanted ?? component.stopSeconds)) {
-    record.writtenOr(
-      path,
-      written?.words,
-      "see `milvusc explain sizes-reference`, The time to stop",
-    );
+    record.writtenOr(path, written?.words, "see `milvusc explain sizes`, The time to stop");
     if (wanted !== undefined)
       return { ...component, stopSeconds: Math.ceil(wanted), isStopSet: true };
     return own === undefined ? component : { ...component, isStopSet: true };

@@ -16,9 +16,7 @@ const check = (sources) => compileSources(sources).diagnostics;
 const findErrors = (body: string, mode?: string) => check(program(body, mode)).filter(isError);
 
 const listed = readFileSync("test/compiler/bind/guesses.txt", "utf8").trim().split("\n");
-const [, section] = readFileSync("docs/configure/language-reference.md", "utf8").split(
-  "## Guesses",
-);
+const [, section] = readFileSync("grammar/README.md", "utf8").split("## Guesses");
 const pairs = [
   ...listed.map((line) => line.split("  ⇒  ")),
   ...[...section.matchAll(/^\| `(.*)` \| `(.*)` \|$/gm)].map((row) => row.slice(1)),

@@ -1,11 +1,11 @@
-/** Misspelt words and values in the table of docs/configure/language-reference.md are fixed. */
+/** Misspelt words and values in the table of grammar/README.md are fixed. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { applyFixes } from "../../../src/base/diagnostics/fix.ts";
 import { phaseOf } from "../../../src/review/program-codes.ts";
 import { compileSources, described } from "../../support/compile.ts";
 
-const page = readFileSync("docs/configure/language-reference.md", "utf8");
+const page = readFileSync("grammar/README.md", "utf8");
 const table = page.slice(page.indexOf("Mistakes in words and values"));
 const rows = table
   .slice(0, table.indexOf("\n\nA bracket"))

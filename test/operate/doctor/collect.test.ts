@@ -60,7 +60,7 @@ describe("commands", () => {
     const all = [engineCommands, kubernetesCommands, helmCommands, insideCommands].flatMap(
       Object.values,
     );
-    const section = readFileSync("docs/troubleshoot/doctor-reference.md", "utf8")
+    const section = readFileSync("src/operate/doctor/README.md", "utf8")
       .split("## What it runs")[1]
       .split("\n## ")[0];
     const listed = [...section.matchAll(/```text\n(.*?)```/gs)].flatMap(([, block]) =>

@@ -10,9 +10,9 @@ import { isThere, run, withOracle } from "../support.ts";
 import { findHelms, objectsIn, template } from "./render.ts";
 
 const page = readFileSync(
-  join(import.meta.dirname, "../../../docs/deploy/helm-reference.md"),
+  join(import.meta.dirname, "../../../docs/deploy/gitops.md"),
   "utf8",
-);
+).split("## Flux with the chart")[1];
 
 function kustomize(files: Record<string, string>) {
   const folder = mkdtempSync(join(tmpdir(), "milvusc-flux-"));

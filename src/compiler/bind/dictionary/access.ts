@@ -6,7 +6,7 @@ const ingress = 'target TARGET > ingress "HOST"';
 
 const publicByDefault =
   "A load balancer accepts all addresses, unless it has `source-ranges` or the annotation that makes it internal: " +
-  "see `milvusc explain kubernetes-reference`.";
+  "see `milvusc explain kubernetes`.";
 
 /** The rows for `labels` and `annotations` in the block of one kind of object. */
 function metadataTerms(block: string, subject: string): readonly Term[] {
@@ -58,7 +58,7 @@ export const accessTerms: readonly Term[] = [
   {
     words: "| internal scheme",
     in: "service ingress",
-    note: "Each cloud has an annotation for it: see `milvusc explain kubernetes-reference`.",
+    note: "Each cloud has an annotation for it: see `milvusc explain kubernetes`.",
   },
   {
     words: "| ports containerPort targetPort",

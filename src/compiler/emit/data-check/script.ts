@@ -1,5 +1,5 @@
 /**
- * Makes the script of the data check for one cluster. docs/troubleshoot/data-check-reference.md has its rules.
+ * Makes the script of the data check for one cluster. src/compiler/emit/data-check/README.md has its rules.
  *
  * The script is the numbered files of this folder, in their order. Of them it keeps the parts between `#if` and `#end`
  * that the cluster needs, and fills in each `@word@`. Two rules hold in these files:

@@ -1,6 +1,6 @@
 /**
  * Every command that `doctor` can run. Only `requests` can write, and it does so only for `--write`. A word in capitals
- * is replaced by one argument, or with `…` by several. docs/troubleshoot/doctor-reference.md has the same lists,
+ * is replaced by one argument, or with `…` by several. src/operate/doctor/README.md has the same lists,
  * and a test compares them.
  */
 

@@ -17,7 +17,7 @@ export const lostEtcdMember = defineSystemRule({
   why: "etcd accepts an empty member only as a new one. Until then, one more failure may stop Milvus.",
   help:
     "Remove the member from etcd, and add it again with an empty volume. It copies the data from the others. " +
-    "For Compose, `milvusc explain compose-reference` has the commands.",
+    "For Compose, `milvusc explain compose` has the commands.",
   source: "etcd.io/docs/v3.5/op-guide/runtime-configuration",
   messages: {
     lost: message`${"who"} has lost its data, and cannot rejoin etcd`,

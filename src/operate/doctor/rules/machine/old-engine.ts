@@ -1,3 +1,4 @@
+import { minimumVersions } from "../../../../compiler/catalog/minimum-versions.ts";
 import { compareVersions } from "../../../../compiler/catalog/version.ts";
 import { get } from "../../../../compiler/read/node.ts";
 import { loggedByUnready } from "../../evidence/evidence.ts";
@@ -32,8 +33,15 @@ export const oldEngine = defineSystemRule({
     if (found.length > 0) report("threads", findingOf(found, system));
     if (found.length > 0 || system.file === undefined || isServing(system)) return;
     const old = { at: undefined, seen: [], severity: "warning" } as const;
-    if (tool === "docker" && isBefore(version, "20.10.10") && !isBefore(version, "10.0.0"))
-      report("old", { ...old, params: { what: `Docker ${version}`, least: "20.10.10" } });
+    if (
+      tool === "docker" &&
+      isBefore(version, minimumVersions.docker) &&
+      !isBefore(version, "10.0.0")
+    )
+      report("old", {
+        ...old,
+        params: { what: `Docker ${version}`, least: minimumVersions.docker },
+      });
     if (composeVersion === "none" && system.members.length === 0)
       report("missing", {
         ...old,
@@ -46,14 +54,14 @@ export const oldEngine = defineSystemRule({
     // podman-compose has versions of its own, from 1.0.
     if (
       inline &&
-      isBefore(composeVersion, "2.23.1") &&
+      isBefore(composeVersion, minimumVersions.compose) &&
       (tool === "docker" || !isBefore(composeVersion, "2.0.0"))
     )
       report("old", {
         at: inline.keyAt,
         seen: [],
         why: "Older releases of Compose reject a config that has its `content` in the file.",
-        params: { what: `Compose ${composeVersion}`, least: "2.23.1" },
+        params: { what: `Compose ${composeVersion}`, least: minimumVersions.compose },
       });
   },
 });

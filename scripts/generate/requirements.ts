@@ -1,0 +1,79 @@
+/** Generates docs/reference/requirements.md: the minimum versions, and what each target deploys. */
+import milvusc from "../../package.json" with { type: "json" };
+import { minimumVersions } from "../../src/compiler/catalog/minimum-versions.ts";
+import { isUndeployable, products } from "../../src/compiler/catalog/products.ts";
+import { stableVersion } from "../../src/compiler/catalog/version.ts";
+import { build } from "../../src/index.ts";
+import { oldestMinor } from "../../targets/k8s/target.ts";
+import { page, table } from "./pages.ts";
+
+const targets = ["compose", "k8s", "helm", "operator"] as const;
+
+const tools = [
+  ["Node", milvusc.engines.node.replace(">=", ""), "milvusc itself, its hooks and the Action"],
+  [
+    "Docker",
+    minimumVersions.docker,
+    "`compose`. Older releases keep current images from starting threads",
+  ],
+  ["Docker Compose", minimumVersions.compose, "`compose`, whose file has `configs` with `content`"],
+  [
+    "podman-compose",
+    minimumVersions.podmanCompose,
+    "`compose` on Podman. Older releases run health checks in a shell, which etcd's image lacks",
+  ],
+  ["Podman", minimumVersions.podman, "only `host.docker.internal`"],
+  ["Kubernetes", `1.${oldestMinor}`, "`k8s`, whose pods use `preStop: sleep`"],
+  ["Helm", minimumVersions.helm, "`helm`"],
+  [
+    "Milvus operator",
+    minimumVersions.operator,
+    "`operator`. Release 1.3.0, for example, rejects `spread`",
+  ],
+  [
+    "Prometheus operator",
+    minimumVersions.prometheusOperator,
+    "only `monitor` with Pulsar, whose bookies may send no Content-Type",
+  ],
+  ["pymilvus", minimumVersions.pymilvus, "only `standby.py`"],
+  ["milvus-backup", minimumVersions.milvusBackup, "only `standby.py seed`"],
+];
+
+/** The start of a cluster for each statement that a standalone of the default version cannot have. */
+const specialClusters: Readonly<Record<string, string>> = {
+  "storage natsmq": "standalone < milvus 2.5.27",
+  "storage woodpecker(4)": "distributed < milvus 3.0.6",
+};
+
+export async function requirementsPage(): Promise<string> {
+  const stores = products
+    .filter(
+      ({ kind, name }) => ["metadata", "objects", "queue"].includes(kind) && !isUndeployable(name),
+    )
+    .map(({ name }) => `storage ${name}`);
+  const statements = [...stores, "storage woodpecker(4)", "attu"];
+
+  return page([
+    "# Versions and targets",
+    "## Minimum versions\n<!-- keywords: requirements, prerequisites, supported versions -->",
+    table(["tool", "at least", "needed for"], tools),
+    "## What each target deploys\n<!-- keywords: support matrix -->",
+    table(["statement", ...targets], await Promise.all(statements.map(supportRow))),
+    "Where a target cannot deploy an object store, run the store yourself, and name it with `external s3`.",
+  ]);
+}
+
+/** Builds the statement for each target, so that the table says what the compiler does. */
+async function supportRow(statement: string): Promise<string[]> {
+  const start = specialClusters[statement] ?? `standalone < milvus ${stableVersion}`;
+  const source = { name: "a.mvs", text: `cluster a ${start}; ${statement} >` };
+
+  const cells = targets.map(async (target) => {
+    const { diagnostics } = await build([source], { targets: [target] });
+    const error = diagnostics.find(({ severity }) => severity === "error");
+    if (error === undefined) return "yes";
+    if (error.code === `unsupported-by-${target}`) return "no";
+    throw new Error(`${source.text}: ${error.message}`);
+  });
+  return [`\`${statement}\``, ...(await Promise.all(cells))];
+}
