@@ -16,6 +16,7 @@ import { compareValues, fieldsOf, isEmptyValue } from "../../compiler/read/field
 import { get, type YamlNode } from "../../compiler/read/node.ts";
 import { ownValuesOf } from "../../compiler/read/own-values.ts";
 import type { View } from "../../compiler/read/view.ts";
+import { withoutHeldValues } from "../running/helm/held-replicas.ts";
 
 const maybeText = z.optional(z.string());
 
@@ -59,7 +60,7 @@ const setUpKeys = ["initialClusterState", "initialize"];
 export function valueDifferences(installed: InstalledValues, view: View): ValueDifference[] {
   const top = view.hasParent ? [keyOfParent(view)] : [];
   const files = treeOf(view.root);
-  const passed = treeOf(get(installed.passed, ...top));
+  const passed = withoutHeldValues(fieldsOf(treeOf(get(installed.passed, ...top))));
   const computed = treeOf(get(installed.computed, ...top));
 
   return compareValues(passed, files).flatMap(({ path, before, after }) => {

@@ -1,5 +1,7 @@
 /** The steps around `helm upgrade` for the fields that Helm alone would get wrong. */
 import { compareValues, fieldsOf, without } from "../../../compiler/read/fields.ts";
+import type { View } from "../../../compiler/read/view.ts";
+import { holdOption, isDeploymentOf } from "../../running/helm/held-replicas.ts";
 import type { Release } from "../../running/helm/release.ts";
 import {
   findSame,
@@ -9,6 +11,7 @@ import {
 } from "../../running/kubernetes/objects.ts";
 import { hasSameRules } from "../../running/kubernetes/policies.ts";
 import { printObjects } from "../../running/kubernetes/reader.ts";
+import type { Command } from "../../running/tools.ts";
 import type { Namespace } from "../kubernetes/namespace.ts";
 import { referTo, replacementStep } from "../kubernetes/removal.ts";
 import { commandStep, type Step } from "../steps/step.ts";
@@ -45,31 +48,42 @@ export function prepareFields(upgrade: Upgrade): readonly Step[] {
   return [...replacements, ...keepReplicas(upgrade)];
 }
 
-/** When a count becomes a range, Helm removes `replicas`, and the server would set it to 1. */
-function keepReplicas({
-  namespace,
-  release,
-  rendered,
-  live,
-  isServerSide,
-}: Upgrade): readonly Step[] {
-  const counted = release.objects.filter((object) => {
-    const now = findSame(rendered, object);
-    const losesCount =
-      object.spec?.replicas !== undefined && now && now.spec?.replicas === undefined;
-    return isWorkload(object) && losesCount && Number(findSame(live, object)?.spec?.replicas) > 1;
+/** Returns the live workloads whose count becomes a range. Helm removes `replicas`, and the server would set it to 1. */
+function selectLosingCount({ release, rendered, live }: Upgrade): readonly KubeObject[] {
+  return live.filter(isWorkload).filter((workload) => {
+    const now = findSame(rendered, workload);
+    const hadCount =
+      findSame(release.objects, workload)?.spec?.replicas !== undefined ||
+      release.heldRoles.some((role) => isDeploymentOf(role, workload));
+    return (
+      hadCount && now && now.spec?.replicas === undefined && Number(workload.spec?.replicas) > 1
+    );
   });
+}
+
+/** Returns the options with which an upgrade on the client keeps those counts. The groups of a role share one value. */
+export function holdReplicas(upgrade: Upgrade, { workloads }: View): Command {
+  const counted = upgrade.isServerSide ? [] : selectLosingCount(upgrade);
+  return workloads.flatMap(({ name, component }) => {
+    const counts = counted
+      .filter((workload) => isDeploymentOf(component, workload))
+      .map(({ spec }) => Number(spec?.replicas));
+    return counts.length === 0 ? [] : holdOption(name, component, Math.max(...counts));
+  });
+}
+
+function keepReplicas(upgrade: Upgrade): readonly Step[] {
+  const { namespace, isServerSide } = upgrade;
+  const counted = selectLosingCount(upgrade);
   if (counted.length === 0 || !isServerSide) return [];
 
   // A field stays as long as it has another owner: kubernetes.io/docs/reference/using-api/server-side-apply.
-  const counts = live
-    .filter((object) => findSame(counted, object))
-    .map(({ apiVersion, kind, metadata: { name }, spec }) => ({
-      apiVersion,
-      kind,
-      metadata: { name },
-      spec: { replicas: spec?.replicas },
-    }));
+  const counts = counted.map(({ apiVersion, kind, metadata: { name }, spec }) => ({
+    apiVersion,
+    kind,
+    metadata: { name },
+    spec: { replicas: spec?.replicas },
+  }));
   const command = [
     "kubectl",
     "apply",

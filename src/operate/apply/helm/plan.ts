@@ -19,8 +19,8 @@ import { refuseOwnedClaims } from "../kubernetes/destruction.ts";
 import { readDowngrade } from "../kubernetes/downgrade.ts";
 import { installedFile } from "../kubernetes/installed-side.ts";
 import type { Namespace } from "../kubernetes/namespace.ts";
-import { readRole } from "../kubernetes/pruning/leftovers.ts";
-import { deletionSteps, stopSteps } from "../kubernetes/removal.ts";
+import { isVanishing, readRole } from "../kubernetes/pruning/leftovers.ts";
+import { awaitSteps, deletionSteps, stopSteps } from "../kubernetes/removal.ts";
 import { progressOf } from "../kubernetes/rollout.ts";
 import type { WithPasswords } from "../passwords.ts";
 import { compareFiles } from "../plan.ts";
@@ -163,6 +163,7 @@ async function decideUpgrade(situation: Situation): Promise<Decision> {
     isSame(release.values, early?.values ?? values) &&
     (early === undefined ||
       (early.objects !== undefined && !hasOtherTemplates(release.objects, early.objects))) &&
+    !seen.live.some(isVanishing) &&
     drift.changes.length + drift.unchecked.length === 0;
   const { setUp, areStoresEmpty } = chooseSetUp(situation, isCurrent);
 
@@ -198,17 +199,21 @@ function chooseSetUp(
 }
 
 async function planSteps(
-  { built: { folder }, namespace, layout, seen, beside, applied }: Situation,
+  { built: { folder, view }, namespace, layout, seen, beside, applied }: Situation,
   { rendering, setUp }: Decision,
   rendered: readonly KubeObject[],
-  { closed, stopped, forgotten, unprotected }: ReleaseLeftovers,
+  { going, closed, stopped, forgotten, unprotected }: ReleaseLeftovers,
   { patches }: PatchPlan,
 ): Promise<readonly Step[]> {
   const { first, upgrade, last } = rendering
-    ? await planUpgrade(namespace, { layout, folder, seen, rendered, unprotected, setUp })
+    ? await planUpgrade(namespace, { layout, view, folder, seen, rendered, unprotected, setUp })
     : noUpgrade;
   // After an interrupted run, a role may have no replicas while its pods are still ending.
   const running = stopped.filter(({ spec }) => rendering || spec?.replicas !== 0);
+  const deletedByHelm = going.filter(
+    (object) => !closed.includes(object) && !forgotten.includes(object),
+  );
+  const vanishing = seen.live.filter((object) => isVanishing(object) && findSame(rendered, object));
 
   return [
     ...(rendering?.steps ?? []),
@@ -216,6 +221,7 @@ async function planSteps(
     ...applied.steps.first,
     ...deletionSteps(namespace, closed),
     ...stopSteps(namespace, running),
+    ...awaitSteps(namespace, vanishing),
     ...upgrade,
     ...(applied.differs ? [commandStep(applyFile(objectsFile), folder)] : []),
     ...patches.map((patch) => commandStep(patchCommand(layout, patch))),
@@ -225,6 +231,7 @@ async function planSteps(
     ...(rendering ? [] : progressOf(namespace, rendered, seen.running).steps),
     ...last,
     ...applied.steps.last,
+    ...awaitSteps(namespace, deletedByHelm),
   ];
 }
 

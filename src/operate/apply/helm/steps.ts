@@ -2,6 +2,7 @@
 import { type SetUpValue, upgradeCommand } from "../../../../targets/helm/header.ts";
 import { withRepeatedLogin } from "../../../../targets/helm/stores.ts";
 import type { Installation } from "../../../compiler/emit/charts/installation.ts";
+import type { View } from "../../../compiler/read/view.ts";
 import { isPending } from "../../running/helm/history.ts";
 import type { Release } from "../../running/helm/release.ts";
 import type { KubeObject } from "../../running/kubernetes/objects.ts";
@@ -10,13 +11,14 @@ import type { Command, Tools } from "../../running/tools.ts";
 import type { Namespace } from "../kubernetes/namespace.ts";
 import { deletionSteps, referTo } from "../kubernetes/removal.ts";
 import { commandStep, type Step } from "../steps/step.ts";
-import { prepareFields, removeFailedFields } from "./corrections.ts";
+import { holdReplicas, prepareFields, removeFailedFields } from "./corrections.ts";
 import type { Seen } from "./installed.ts";
 import { policyKey } from "./leftovers.ts";
 
 export interface UpgradeRequest {
   readonly layout: Installation;
   readonly folder: string;
+  readonly view: View;
   readonly seen: Seen;
   readonly rendered: readonly KubeObject[];
   /** The live objects that Helm must not delete. */
@@ -39,17 +41,18 @@ export async function planUpgrade(
   const { tools } = namespace;
 
   const isServerSide = upgradesOnServer(release, layout);
+  const upgrade = release && { namespace, release, rendered, live, isServerSide };
   // The lock has created the namespace by then.
   const command = [
     ...upgradeCommand(layout, true),
     ...(await chooseMethod(tools, layout, isServerSide)),
+    ...(upgrade ? holdReplicas(upgrade, request.view) : []),
   ];
   const plain = commandStep(command, folder);
-  if (release === undefined) return { ...noUpgrade, upgrade: [plain] };
+  if (upgrade === undefined) return { ...noUpgrade, upgrade: [plain] };
 
-  const upgrade = { namespace, release, rendered, live, isServerSide };
   const first = [
-    ...unblock(namespace, release),
+    ...unblock(namespace, upgrade.release),
     ...protect(namespace, unprotected),
     ...prepareFields(upgrade),
   ];

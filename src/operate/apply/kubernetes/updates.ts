@@ -11,6 +11,7 @@ import {
 } from "../../running/kubernetes/objects.ts";
 import { hasSameRules, normalizeRules } from "../../running/kubernetes/policies.ts";
 import { undoOperatorRewrites } from "./operator/rewrites.ts";
+import { isVanishing } from "./pruning/leftovers.ts";
 
 export interface Update {
   readonly wanted: KubeObject;
@@ -55,6 +56,8 @@ function chooseStep(
   live: KubeObject,
   { objects, errors }: DryRun,
 ): Update["step"] {
+  if (isVanishing(live) && !isWorkload(live)) return "recreate";
+
   // kubectl keeps a rule that somebody has added.
   if (wanted.kind === "NetworkPolicy") {
     const answer = findSame(objects, wanted);

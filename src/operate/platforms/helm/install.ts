@@ -54,9 +54,9 @@ function renderObjects(view: View, folder: string): Commands {
 }
 
 /** Applies the values, and waits for Milvus. `waking` scales up the roles whose replicas the values do not set. */
-export function installChart(view: View, waking: Commands = []): Commands {
+export function installChart(view: View, waking: Commands = [], options = ""): Commands {
   if (view.hasParent) return [byOwner(view), ...waking];
-  return withOrWithoutRelease(upgradeAndWait(view, waking), [
+  return withOrWithoutRelease(upgradeAndWait(view, waking, options), [
     `apply_chart ${view.chart?.text}`,
     ...waking,
     "await_milvus",
@@ -80,10 +80,10 @@ export function byOwner(view: View): string {
   return `echo ${shellWord(request)}; read -r _ </dev/tty`;
 }
 
-function upgradeAndWait(view: View, waking: Commands): Commands {
+function upgradeAndWait(view: View, waking: Commands, options = ""): Commands {
   return [
     ...(waking.length === 0 ? [] : [...upgradeRelease(view, ""), ...waking]),
-    ...upgradeRelease(view, " --wait --timeout 1h"),
+    ...upgradeRelease(view, ` --wait --timeout 1h${options}`),
   ];
 }
 

@@ -34,7 +34,7 @@ import {
 } from "../../scripts/kubernetes/workloads.ts";
 import { wrappedCommand } from "../../scripts/upgrade/commands.ts";
 import { byOwner, installChart, installer, startRelease } from "./install.ts";
-import { changedPatches, droppedCounts } from "./steps.ts";
+import { changedPatches, droppedCounts, holdCounts } from "./steps.ts";
 
 export const platform: Platform = {
   name: "Helm",
@@ -104,7 +104,7 @@ function replaceRoles(before: View, after: View, roles: readonly RoleComponents[
     ...installer.prepare(after),
     ...applyOthers(after),
     ...roles.flatMap(replaceRole),
-    ...installChart(after),
+    ...installChart(after, [], holdCounts(after)),
     ...deleteGone(before, after),
   ];
 }

@@ -5,6 +5,7 @@ import { parseYaml, YamlProblem } from "../../../compiler/read/yaml.ts";
 import type { KubeObject } from "../kubernetes/objects.ts";
 import { forbiddenError } from "../kubernetes/reader.ts";
 import { type Command, Failure, failureOf, parseOutput, type Tools } from "../tools.ts";
+import { listHeldRoles, withoutHeldCount, withoutHeldValues } from "./held-replicas.ts";
 import {
   type History,
   history,
@@ -25,6 +26,8 @@ export interface Release extends History {
   /** The values and the objects are those of `base`. */
   readonly values: Fields;
   readonly objects: readonly KubeObject[];
+  /** The roles whose count an upgrade has held. `values` and `objects` do not show that count. */
+  readonly heldRoles: readonly string[];
   /** The other revisions that did not finish. Each may have applied a part of its objects. */
   readonly attempts: readonly Attempt[];
   /** Whether Helm 4 applies it on the server. */
@@ -67,10 +70,13 @@ export async function readRelease(place: ReleasePlace): Promise<Release | undefi
     ...attempts,
   ]);
 
+  const passed = parseOutput(values, get("values"), withoutNullValues(valuesText));
+  const heldRoles = listHeldRoles(passed);
   return {
     ...known,
-    values: parseOutput(values, get("values"), withoutNullValues(valuesText)),
-    objects,
+    values: withoutHeldValues(passed),
+    objects: objects.map((object) => withoutHeldCount(object, heldRoles)),
+    heldRoles,
     attempts: attempted,
     isServerSide: applyMethod === "ssa",
   };

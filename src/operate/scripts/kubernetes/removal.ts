@@ -1,6 +1,6 @@
 /**
  * The commands that `build` and `diff` print for a removed cluster. These never see the cluster, so each command proves
- * for itself what is ours. test/oracles/apply/ownership.test.ts holds them and `destroy` to one table of cases.
+ * for itself what is ours. test/oracles/apply/ownership.ts holds them and `destroy` to one table of cases.
  */
 import { groupBy } from "../../../base/text/lists.ts";
 import { shellWord, toolText } from "../../../base/text/shell.ts";

@@ -13,7 +13,7 @@ import { readOwnObjects, refuseDataInPods, refuseOwnedClaims } from "../destruct
 import { installedFile } from "../installed-side.ts";
 import type { Namespace } from "../namespace.ts";
 import { findResource } from "../operator-rollout.ts";
-import { isClaim, sortClaims } from "../pruning/claims.ts";
+import { isClaim, sortClaims, usesClaim } from "../pruning/claims.ts";
 import { managerLabel } from "../pruning/ownership.ts";
 import { managedRefusals, otherInstallerRefusals } from "../refusals.ts";
 import { awaitSteps, deletionSteps, referTo, stopSteps } from "../removal.ts";
@@ -55,9 +55,14 @@ export async function readOperatorDestruction(
 
   const going = live ? stores.filter(({ risk }) => risk === undefined) : [];
   const staying = stores.filter((store) => !going.includes(store));
-  // Without the resource, only the stop that `destroy` has left shows whose a store is.
+  // Without the resource, only the record or the stop that `destroy` has left shows whose a store is.
+  const known = all.filter(({ metadata }) =>
+    recorded.claims?.some(({ uid }) => uid === metadata.uid),
+  );
+  const isRecorded = ({ workloads }: Store): boolean =>
+    workloads.some((workload) => known.some((claim) => usesClaim(workload, claim)));
   const stopped = staying.filter(
-    (store) => store.field === "storage" && (live || isStopped(store)),
+    (store) => store.field === "storage" && (live || isStopped(store) || isRecorded(store)),
   );
 
   const roles = all.filter((object) => live && isWorkload(object) && isOwnedBy(object, live));
@@ -90,7 +95,10 @@ export async function readOperatorDestruction(
       ...own.steps.first,
       ...(live ? deleteResource(namespace, live, stores) : []),
       ...awaitSteps(namespace, workloads),
-      ...stopSteps(namespace, live ? resting : []),
+      ...stopSteps(
+        namespace,
+        resting.filter(({ spec }) => spec?.replicas !== 0),
+      ),
       ...own.steps.last,
     ],
     data,

@@ -113,6 +113,11 @@ export function explainProtection(object: KubeObject): string | undefined {
   return manager && `${manager} owns it`;
 }
 
+/** Returns whether an object without data is being deleted. If the files have it, it must be created again. */
+export function isVanishing(object: KubeObject): boolean {
+  return object.metadata.deletionTimestamp !== undefined && explainProtection(object) === undefined;
+}
+
 /** Returns whether a StatefulSet takes its PVCs with it when it is stopped or deleted. */
 export function deletesClaims({ spec }: KubeObject): boolean {
   return Object.values(fieldsOf(spec?.persistentVolumeClaimRetentionPolicy)).includes("Delete");

@@ -139,6 +139,9 @@ compare_fields() {
       for (field in fields) {
         if (!exists[owner[field]] || field ~ /^configmap\/data-check |annotations\.checksum\//) continue
         if (field ~ /(persistence|volumes|volumeClaimTemplates).*(size|storage|storageClass(Name)?)$/) continue
+        # An autoscaler owns these counts: see held_replicas.
+        if (field ~ /\.replicasHeldFor$/ || (field ~ /^values .*\.replicas$/ && installed[field "HeldFor"] != "")) continue
+        if (field ~ / spec\.replicas$/ && new[field] == "" && old[field] != "") continue
         now = normal(field, installed[field])
         if (now == normal(field, old[field]) || now == normal(field, new[field])) continue
         isHarmless = field ~ /\.(cpu|memory|image|tag|replicas|m..Replicas|replicaCount|enabled|type|length)$/

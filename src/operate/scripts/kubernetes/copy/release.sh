@@ -45,6 +45,14 @@ apply_chart() (
   kube apply --validate=false -f "$work/objects.yaml"
 )
 
+# held_replicas SECTION ROLE DEPLOYMENT: prints the option with which `milvusc apply` keeps the count of an autoscaled
+# role, if the release has it. Without it, Helm would scale the role to 1.
+held_replicas() (
+  helm get values "$instance" --namespace "$namespace" | grep -q "replicasHeldFor: $2\$" || return 0
+  count=$(field "$3" '{.spec.replicas}')
+  echo "--set=$1.replicas=${count:-1},$1.replicasHeldFor=$2"
+)
+
 await_milvus() (
   names=$(milvus_workloads)
   for name in $names; do kube rollout status "$name" --timeout=1h; done
