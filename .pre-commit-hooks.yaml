@@ -1,25 +1,35 @@
+# `always_run`: pre-commit names no deleted file, and would skip a commit that only deletes.
+# `verbose`: pre-commit would hide the new warnings of a hook that passes.
+
 # Checks all files together, because two clusters can conflict and programs can name other files, also YAML.
 - id: milvusc-check
   name: milvusc check
   description: check files and suggest fixes; args are files and folders
-  entry: milvusc check
+  entry: milvusc check --against HEAD --tracked
   args: [.]
   language: node
-  files: \.(mvs|ya?ml)$
+  always_run: true
   pass_filenames: false
   verbose: true
 
-# Set `files` if your deployment has other names. A file without Milvus passes.
-# Without `verbose`, pre-commit hides the warnings of a hook that passes, also those that can lose data.
+# Checks each deployment that a changed file belongs to. Any other file passes in silence.
 - id: milvusc-check-yaml
   name: milvusc check (YAML)
   description: check Compose files, manifests, Helm values and resources that deploy Milvus
-  entry: milvusc check
+  entry: milvusc check --against HEAD --tracked --related
   language: node
-  files: (?i)(milvus.*|(compose|values)[^/]*)\.ya?ml$
-  exclude: (^|/)templates/
+  always_run: true
   require_serial: true
   verbose: true
+
+- id: milvusc-diff
+  name: milvusc diff
+  description: stop an edit that puts the data of a running cluster at risk
+  entry: milvusc diff . --against HEAD --tracked
+  args: [--fail-on, data]
+  language: node
+  always_run: true
+  pass_filenames: false
 
 - id: milvusc-fmt
   name: milvusc fmt

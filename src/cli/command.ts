@@ -82,6 +82,10 @@ export const rootOption: Option = {
   summary:
     "allow imports and `out` only in this folder (default: the current one, or the file's if it is elsewhere)",
 };
+export const trackedOption: Option = {
+  name: "tracked",
+  summary: "ignore the files that Git does not track, unless they are named",
+};
 export const environmentOption: Option = {
   name: "as",
   value: "ENVIRONMENT",

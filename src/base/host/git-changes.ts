@@ -22,6 +22,8 @@ export function changesSince(
     const [tag, id] = [record.charAt(0), record.slice(2)];
     const path = host.paths.join(top, id);
     if (tag === "?") {
+      // The host may hide untracked files.
+      if (host.kindOf(path) === "nothing") continue;
       // `git diff` calls a file deleted that has only left the index.
       const state = files.has(id) ? "edited" : "added";
       files.set(id, { id, state, kind: host.kindOf(path) === "link" ? "link" : undefined });

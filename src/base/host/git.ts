@@ -23,6 +23,18 @@ export function forkOf(host: Host, ref: string): Fork | "merged" | "unrelated" {
   return { commit, isBranch: /^refs\/(?:heads|remotes)\//.test(name) };
 }
 
+/** Whether `ref` is HEAD, and the branch has no commit yet. */
+export function isUnborn(host: Host, ref: string): boolean {
+  return ref === "HEAD" && commitNamed(host, ref) === "";
+}
+
+/** Returns what to compare with: for a branch, where the checkout left it. Undefined before the first commit. */
+export function baseCommitOf(host: Host, ref: string): string | undefined {
+  if (ref === "HEAD") return isUnborn(host, ref) ? undefined : ref;
+  const fork = forkOf(host, ref);
+  return typeof fork !== "string" && fork.isBranch ? fork.commit : ref;
+}
+
 /** The last commit up to `ref` in which one of the files, or any program, was different. Undefined if there is none. */
 export function commitBeforeEdit(
   host: Host,

@@ -1,13 +1,16 @@
 /** `milvusc check`: reports problems and fixes them with `--fix`. */
-import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
+import type { Diagnostic, Harm } from "../../base/diagnostics/diagnostic.ts";
 import type { Host } from "../../base/host/host.ts";
 import { counted } from "../../base/text/lists.ts";
 import type { SourceFile } from "../../base/text/source.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
 import { check as checkSources, type Fixed, fix } from "../../index.ts";
-import { type CheckOutcome, type CompiledPrograms, checkPaths } from "../../review/check/check.ts";
+import type { ComparedOutcome } from "../../review/check/changes.ts";
+import { type Compile, type CompiledPrograms, checkPaths } from "../../review/check/check.ts";
 import type { CheckRequest } from "../../review/check/run.ts";
+import { verdictOf } from "../../review/check/verdict.ts";
 import type { Sources } from "../../review/repository/files/sources.ts";
+import { oldFindingsLine } from "../check/old-findings.ts";
 import { summaryOf } from "../check/summary.ts";
 import {
   type Call,
@@ -19,10 +22,10 @@ import {
   retyped,
   rootOption,
   targetsOption,
+  trackedOption,
   UsageError,
 } from "../command.ts";
 import {
-  exitOf,
   type Format,
   formats,
   namedTargets,
@@ -63,10 +66,17 @@ export const check: Command = {
       choices: ["data", "start"],
       summary: "exit with code 1 on warnings that can lose `data`, or also stop the `start`",
     },
+    {
+      name: "against",
+      value: "REV",
+      summary: "only count the warnings that this Git commit has too, unless they fail the run",
+    },
+    { name: "related", summary: "check the whole YAML deployments that the named files belong to" },
+    trackedOption,
     { name: "all", summary: "in a folder with .mvs files, check the YAML deployments too" },
     {
       name: "verbose",
-      summary: "in a folder or a hook, show the minor findings of YAML files in full too",
+      summary: "in a folder, show the minor findings of YAML files in full too",
     },
     { name: "no-render", summary: "never start kustomize or helm to check an overlay or a chart" },
     environmentOption,
@@ -84,12 +94,19 @@ export const check: Command = {
     "check one file": "milvusc check cluster.mvs",
     "check all deployments in a repository": "milvusc check",
     "check a file that you already have": "milvusc check docker-compose.yml",
+    "see what your edits have added": "milvusc check --against HEAD",
     "fix all files in this folder": "milvusc check --fix .",
     "check a cluster for production": "milvusc check --as production cluster.mvs",
     "report for code scanning": "milvusc check --format sarif . > milvusc.sarif",
   },
-  run: (call) => checkFiles(call.operands.length > 0 ? call : retyped(call, { operands: ["."] })),
+  run: (call) => checkFiles(withDefaultOperand(call)),
 };
+
+function withDefaultOperand(call: Call): Call {
+  // For a commit that only deletes, a hook names no file.
+  const isComplete = call.operands.length > 0 || (call.has("related") && isInHook(call.host));
+  return isComplete ? call : retyped(call, { operands: ["."] });
+}
 
 async function checkFiles(call: Call): Promise<number> {
   if (call.has("fix") && call.operands.includes("-"))
@@ -97,9 +114,22 @@ async function checkFiles(call: Call): Promise<number> {
   if (call.has("unsafe-fixes") && !call.has("fix"))
     throw new UsageError("--unsafe-fixes needs --fix");
 
-  const outcome = await checkPaths(requestOf(call), (files, sources) =>
-    compile(call, files, sources),
-  );
+  const [option] = ["against", "related", "tracked"].filter((name) => call.has(name));
+  if (option !== undefined && call.operands.includes("-"))
+    throw new UsageError(`--${option} needs files, not standard input`);
+
+  const request = requestOf(call);
+  const compile: Compile = (files, sources) => compileAndFix(call, files, sources);
+  if (option === undefined) return await finish(call, await checkPaths(request, compile));
+
+  const { checkChanges } = await import("../../review/check/changes.ts");
+  const outcome = await checkChanges(request, {
+    against: call.value("against"),
+    isRelated: call.has("related"),
+    isTracked: call.has("tracked"),
+    compile,
+    compileOld: (files, sources) => compileOnly(call, files, sources),
+  });
   return await finish(call, outcome);
 }
 
@@ -121,7 +151,18 @@ function requestOf(call: Call): CheckRequest {
   };
 }
 
-async function compile(
+async function compileOnly(
+  call: Call,
+  files: readonly SourceFile[],
+  sources: Sources,
+): Promise<CompiledPrograms> {
+  const clusters: Resolved[] = [];
+  const onResolved = (resolved: readonly Resolved[]) => clusters.push(...resolved);
+  const options = { ...optionsOf(call, sources), onResolved };
+  return { diagnostics: await checkSources(files, options), clusters };
+}
+
+async function compileAndFix(
   call: Call,
   files: readonly SourceFile[],
   sources: Sources,
@@ -155,29 +196,25 @@ async function compile(
  * Prints the diagnostics and the last line, and returns the exit code. A pipe gets no line if all was checked and is
  * well.
  */
-async function finish(
-  call: Call,
-  { diagnostics, tally, fixStatus, minor }: CheckOutcome,
-): Promise<number> {
+async function finish(call: Call, outcome: ComparedOutcome): Promise<number> {
   const { host } = call;
+  const { diagnostics, tally, fixStatus } = outcome;
   const format = (call.value("format") ?? "pretty") as Format;
-  if (format !== "pretty") await report(host, diagnostics, format);
-  const shown = format === "pretty" ? diagnostics : [];
-  if (shown.length > 0 || host.errors.isTerminal || tally.skipped > 0) {
-    const { renderReport } = await import("../../base/diagnostics/render/pretty.ts");
-    const folded = new Set(format === "pretty" ? minor.filter((one) => mayFold(call, one)) : []);
-    const inFull = shown.filter((one) => !folded.has(one));
-    const [style, summary] = [styleOf(host, host.errors), summaryOf(tally, diagnostics)];
-    host.writeError(renderReport(inFull, style, summary, fixStatus, [...folded]));
-  }
-  const risks = { data: ["data"], start: ["data", "start"] }[call.value("fail-on") ?? ""] ?? [];
-  const isRisky = diagnostics.some(({ harm = "" }) => risks.includes(harm));
-  return isRisky ? exitCodes.errors : exitOf(diagnostics, call.has("strict"));
-}
+  const isPretty = format === "pretty";
+  const { hasFailed, inFull, folded, old } = verdictOf(outcome, {
+    isStrict: call.has("strict"),
+    failOn: call.value("fail-on") as Harm | undefined,
+    foldsMinor: isPretty && !call.has("verbose") && !call.has("against"),
+  });
 
-/** What fails the command is always shown in full. */
-function mayFold(call: Call, { severity }: Diagnostic): boolean {
-  return !call.has("verbose") && !(call.has("strict") && severity === "warning");
+  if (!isPretty) await report(host, inFull, format);
+  if ((isPretty && diagnostics.length > 0) || host.errors.isTerminal || tally.skipped > 0) {
+    const { renderReport } = await import("../../base/diagnostics/render/pretty.ts");
+    const [style, summary] = [styleOf(host, host.errors), summaryOf(tally, diagnostics)];
+    host.writeError(renderReport(isPretty ? inFull : [], style, summary, fixStatus, folded));
+  }
+  if (old.length > 0) host.writeError(`${oldFindingsLine(call, old, outcome)}\n`);
+  return hasFailed ? exitCodes.errors : exitCodes.success;
 }
 
 function writeFixed(

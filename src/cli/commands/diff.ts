@@ -1,5 +1,7 @@
 /** `milvusc diff`: shows what a change would do to a running cluster. */
 
+import { isUnborn } from "../../base/host/git.ts";
+import { withTrackedFiles } from "../../base/host/git-tracked.ts";
 import { escaped } from "../../base/text/markdown.ts";
 import { isAtLeastRank, type Rank } from "../../review/changes/kind.ts";
 import {
@@ -23,6 +25,8 @@ import {
   rootOption,
   scriptOption,
   targetsOption,
+  trackedOption,
+  UsageError,
 } from "../command.ts";
 import { report, styleOf } from "../compiler.ts";
 import { outcomeOf } from "../diff/engine.ts";
@@ -55,6 +59,7 @@ export const diff: Command = {
       value: "REF",
       summary: "compare with the files as they are in this Git commit, branch or tag",
     },
+    trackedOption,
     targetsOption(
       "compare for this output format (default: those with `out`, or each block, or compose)",
     ),
@@ -78,8 +83,19 @@ export const diff: Command = {
     "protect a hand-written file": "milvusc diff docker-compose.yml --against main --fail-on data",
     "compare two files for Kubernetes": "milvusc diff old.mvs new.mvs --target k8s",
   },
-  run: diffFiles,
+  run: (call) => (call.has("tracked") ? diffTracked(call) : diffFiles(call)),
 };
+
+async function diffTracked(call: Call): Promise<number> {
+  const { host, operands } = call;
+  const ref = call.value("against");
+  if (ref === undefined) throw new UsageError("--tracked needs --against");
+  if (!isUnborn(host, ref))
+    return await diffFiles({ ...call, host: withTrackedFiles(host, operands) });
+
+  host.writeError("there is no commit yet, so nothing was compared\n");
+  return exitCodes.success;
+}
 
 async function diffFiles(call: Call): Promise<number> {
   const outcome = await outcomeOf(call);

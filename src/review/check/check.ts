@@ -25,19 +25,21 @@ export interface CheckOutcome {
   readonly diagnostics: readonly Diagnostic[];
   /** Those of the diagnostics that need only a line for each code. */
   readonly minor: readonly Diagnostic[];
+  /** The files of each YAML deployment, with the main one first. */
+  readonly units: readonly (readonly string[])[];
   readonly tally: Tally;
   readonly fixStatus?: FixStatus | undefined;
 }
 
 export async function checkPaths(request: CheckRequest, compile: Compile): Promise<CheckOutcome> {
-  const { host, flags } = request;
+  const { host, flags, scope } = request;
   const [sources, projects] = [new Sources(host, flags.root), new Projects(host)];
   const run = { ...request, sources, projects };
   const tally = emptyTally();
 
   const { names, folders, projectFolders, excluded } = await select(run);
   if (projects.diagnostics.length > 0)
-    return { diagnostics: projects.diagnostics, minor: [], tally };
+    return { diagnostics: projects.diagnostics, minor: [], units: [], tally };
 
   const files = sources.open(names);
   refuseEmptyPipes(host, files);
@@ -48,7 +50,9 @@ export async function checkPaths(request: CheckRequest, compile: Compile): Promi
   for (const folder of folders) {
     const result = await checkFolder(folder, run);
     if (result.outcome) outcomes.push(result.outcome);
-    if (result.skipped === 0) wholeFolders.push(folder.path);
+    // An `allow` may be meant for a program that the scope leaves out.
+    if (result.skipped === 0 && !(scope && folder.listing.hasPrograms))
+      wholeFolders.push(folder.path);
     tally.skipped += result.skipped ?? 0;
     programs.push(...(result.programs ?? []));
   }
@@ -73,7 +77,7 @@ export async function checkPaths(request: CheckRequest, compile: Compile): Promi
       wholeFolders,
       outcomes.flatMap(({ partial }) => partial),
     ),
-  ];
+  ].filter(({ primary }) => scope?.covers(primary.source.name) ?? true);
 
   for (const key of ["deployments", "files", "unchecked", "foreign"] as const)
     for (const outcome of outcomes) tally[key] += outcome[key];
@@ -85,6 +89,7 @@ export async function checkPaths(request: CheckRequest, compile: Compile): Promi
       ...ofProjects,
     ],
     minor: outcomes.flatMap(({ minor }) => minor),
+    units: outcomes.flatMap(({ units }) => units),
     tally: { ...tally, programs: programs.length, excluded },
     fixStatus: compiled.fixStatus,
   };

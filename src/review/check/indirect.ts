@@ -13,10 +13,12 @@ import {
 } from "../repository/deployments/indirect.ts";
 import type { Tree } from "../repository/files/tree.ts";
 import {
+  anchorOf,
   type CheckedRender,
   createRenderCheck,
   type FailedRender,
   type RenderCheck,
+  renderInputsOf,
 } from "./rendered.ts";
 import type { YamlRun } from "./run.ts";
 import { templateNote } from "./unchecked.ts";
@@ -32,9 +34,9 @@ export async function withIndirect(
   const { tree, templates } = indirect;
   const render = createRenderCheck(tree, run);
 
-  let all = await withOverlays(results, indirect, render);
+  let all = await withOverlays(results, indirect, render, run);
   for (const template of templates.filter(({ main }) => !folder.isLeftOut(tree.nameOf(main))))
-    all = await withTemplate(all, tree, template, render);
+    all = await withTemplate(all, tree, template, render, run);
   return all;
 }
 
@@ -47,16 +49,20 @@ async function withTemplate(
   tree: Tree,
   { main, parts, roots }: TemplatedDeployment,
   render: RenderCheck,
+  run: YamlRun,
 ): Promise<readonly LintResult[]> {
   const source = tree.source(main);
   if (source === undefined) return results;
+
+  const isPart = ({ state, sources }: LintResult) =>
+    state !== "foreign" && [main, ...parts].includes(tree.absolute(sources[0].name));
+  const renderInputs = [...parts, ...roots.flatMap((root) => renderInputsOf(tree, root, run))];
+  if (run.scope?.includes(main, renderInputs) === false) return results;
 
   const renders = [];
   for (const root of roots) renders.push(await render(root));
   const [checked, failed] = [renders.filter(isRendered), renders.filter((one) => "why" in one)];
 
-  const isPart = ({ state, sources }: LintResult) =>
-    state !== "foreign" && [main, ...parts].includes(tree.absolute(sources[0].name));
   const [first] = checked;
   if (first === undefined) {
     const isOtherChart = results.some((result) => isPart(result) && result.isOtherChart);
@@ -66,7 +72,12 @@ async function withTemplate(
 
     // The rules that hold for any values have already run on a template that is valid YAML.
     const earlier = results.filter(isPart).flatMap(({ diagnostics }) => diagnostics.slice(1));
-    const own = { state: "unchecked", sources: [source], diagnostics: [note, ...earlier] } as const;
+    const own = {
+      state: "unchecked",
+      sources: [source],
+      diagnostics: [note, ...earlier],
+      renderInputs,
+    } as const;
     return failure || !results.some(isPart)
       ? [...results.filter((result) => !isPart(result)), own]
       : results;
@@ -80,7 +91,13 @@ async function withTemplate(
     // With some values, a chart may well have no Milvus.
     ...failed.filter(({ hasFailed }) => hasFailed).map((one) => chartNote(one.anchor, one, tree)),
   ];
-  const own = { state: "checked", sources: [source], diagnostics, view: first.view } as const;
+  const own = {
+    state: "checked",
+    sources: [source],
+    diagnostics,
+    view: first.view,
+    renderInputs,
+  } as const;
   return [...results.filter((result) => !isPart(result)), own];
 }
 
@@ -88,17 +105,23 @@ async function withOverlays(
   results: readonly LintResult[],
   { tree, overlays }: IndirectDeployments,
   render: RenderCheck,
+  run: YamlRun,
 ): Promise<readonly LintResult[]> {
   const added: LintResult[] = [];
-  const covered = new Set<string>();
+  // For each file that a rendered overlay has, the inputs of that overlay.
+  const covered = new Map<string, readonly string[]>();
   const pathOf = ({ sources }: LintResult) => tree.absolute(sources[0].name);
 
   for (const overlay of overlays) {
+    const renderInputs = renderInputsOf(tree, overlay, run);
+    if (run.scope?.includes(anchorOf(tree, overlay).name, renderInputs) === false) continue;
+
     const rendered = await render(overlay);
     const sources = [rendered.anchor] as const;
     if (!isRendered(rendered)) {
       const diagnostics = [failureNote(rendered, "this overlay was")];
-      if (rendered.hasFailed) added.push({ state: "unchecked", sources, diagnostics });
+      if (rendered.hasFailed)
+        added.push({ state: "unchecked", sources, diagnostics, renderInputs });
       continue;
     }
 
@@ -109,17 +132,25 @@ async function withOverlays(
     const isNew = ({ code, component }: Diagnostic) =>
       code === "partly-checked" ||
       !earlier.some((other) => other.code === code && other.component === component);
-    added.push({ state: "checked", sources, diagnostics: rendered.diagnostics.filter(isNew) });
-    for (const path of rendered.loaded) covered.add(path);
+    added.push({
+      state: "checked",
+      sources,
+      diagnostics: rendered.diagnostics.filter(isNew),
+      renderInputs,
+    });
+    for (const path of rendered.loaded) covered.set(path, renderInputs);
   }
 
   const withoutNotes = results.flatMap((result) => {
-    if (!covered.has(pathOf(result)) || result.release) return result;
+    const renderInputs = covered.get(pathOf(result));
+    if (renderInputs === undefined) return result;
+    if (result.release) return { ...result, renderInputs };
+
     const diagnostics = result.diagnostics.filter(({ code }) => code !== "partly-checked");
     // A patch is no deployment of its own.
     return result.state === "unchecked"
-      ? { ...result, state: "checked" as const, view: undefined, diagnostics }
-      : { ...result, diagnostics };
+      ? { ...result, state: "checked" as const, view: undefined, diagnostics, renderInputs }
+      : { ...result, diagnostics, renderInputs };
   });
   return [...withoutNotes, ...added];
 }

@@ -13,8 +13,9 @@ import { fileOptionsOf } from "../repository/deployments/options.ts";
 import type { Tree } from "../repository/files/tree.ts";
 import type { Root } from "../repository/inputs/input.ts";
 import { kustomizationIn } from "../repository/inputs/neighbourhood.ts";
+import type { RenderSide } from "../repository/render/copy.ts";
 import { findInManifests } from "../repository/render/origin.ts";
-import { renderOne } from "../repository/render/render.ts";
+import { filesToRender, renderOne } from "../repository/render/render.ts";
 import { targetEntries } from "../targets.ts";
 import type { YamlRun } from "./run.ts";
 
@@ -41,8 +42,12 @@ export type RenderCheck = (root: Root) => Promise<CheckedRender | FailedRender>;
 
 export function createRenderCheck(tree: Tree, run: YamlRun): RenderCheck {
   const { host, projects, flags } = run;
-  const renderer = createRenderer({ searched: host.variable("PATH") ?? "", untrusted: [tree.top] });
-  const side = { files: host, disk: host, top: tree.top };
+  const renderer = createRenderer({
+    searched: host.variable("PATH") ?? "",
+    untrusted: [tree.top],
+    commit: run.commit?.id,
+  });
+  const side = sideOf(tree, run);
 
   return async (root) => {
     const { folder, tool, missingInput } = root;
@@ -90,7 +95,25 @@ export function createRenderCheck(tree: Tree, run: YamlRun): RenderCheck {
   };
 }
 
-function anchorOf(tree: Tree, { tool, folder, valueFiles = [] }: Root): SourceFile {
+/** Returns the files that decide what the tool makes. Only a scope needs them. */
+export function renderInputsOf(tree: Tree, root: Root, run: YamlRun): readonly string[] {
+  if (run.scope === undefined) return [];
+  const loaded = filesToRender(sideOf(tree, run), { ...root, folder: tree.nameOf(root.folder) });
+  if (root.tool === "kustomize") return loaded;
+
+  // These can give a chart further values.
+  const { installers, terraform } = tree.landmarks;
+  const users = [...installers, ...terraform].filter(({ text }) =>
+    text.includes(tree.paths.basename(root.folder)),
+  );
+  return [...loaded, ...users.map(({ name }) => name)];
+}
+
+function sideOf({ top }: Tree, { host, commit }: YamlRun): RenderSide {
+  return { files: host, disk: commit?.disk ?? host, top, isIgnored: commit?.isIgnored };
+}
+
+export function anchorOf(tree: Tree, { tool, folder, valueFiles = [] }: Root): SourceFile {
   const names =
     tool === "helm" ? ["Chart.yaml", ...valueFiles] : [kustomizationIn(tree, folder) ?? ""];
   const sources = names.flatMap((name) => tree.source(tree.paths.resolve(folder, name)) ?? []);

@@ -3,12 +3,19 @@ import type { Host } from "../../base/host/host.ts";
 import type { FileChoice } from "../repository/deployments/options.ts";
 import type { Projects } from "../repository/files/projects.ts";
 import type { Sources } from "../repository/files/sources.ts";
+import type { Scope } from "./scope.ts";
 
 export interface CheckRequest {
   readonly host: Host;
   /** The named files and folders. */
   readonly paths: readonly string[];
   readonly isInHook: boolean;
+  /** Whether a folder without Milvus passes. */
+  readonly mayBeEmpty?: boolean;
+  /** Limits the result to the YAML deployments that some files belong to. */
+  readonly scope?: Scope | undefined;
+  /** Set if `host` has the files of a commit. */
+  readonly commit?: { readonly id: string; readonly disk: Host; isIgnored(path: string): boolean };
   readonly flags: FileChoice["flags"] & {
     readonly all: boolean;
     readonly merge: boolean;

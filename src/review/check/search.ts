@@ -25,7 +25,8 @@ export async function checkFolder(folder: SelectedFolder, run: CheckRun): Promis
     run.paths.length > 1 &&
     listing.folders.some(({ files }) => files.some((name) => sources.isOpen(name)));
   const outcome = await search(folder, run);
-  if (listing.hasPrograms || outcome?.hasMilvus || isShared) return { outcome, skipped: 0 };
+  if (listing.hasPrograms || outcome?.hasMilvus || isShared || run.mayBeEmpty)
+    return { outcome, skipped: 0 };
   const ignored = listing.closed.length > 0 ? [] : programsIn(path, sources, projects);
   if (ignored.length + sources.diagnostics.length > 0) return { programs: sources.open(ignored) };
   throw new UsageError(

@@ -28,7 +28,7 @@ export interface Selection {
 
 /** This also reads the project files. */
 export async function select(run: CheckRun): Promise<Selection> {
-  const { host, sources, projects, flags } = run;
+  const { host, projects, flags } = run;
   const tracking = (folder: string) => trackedBelow(host, folder);
   const selection: Selection = { names: [], folders: [], projectFolders: [], excluded: 0 };
   // A file of own values is checked through its programs.
@@ -42,7 +42,7 @@ export async function select(run: CheckRun): Promise<Selection> {
       const listing = await walk(host, path, projects, tracking);
       const wantsYaml = !listing.hasPrograms || flags.all || (await projects.load(path))?.all;
       selection.folders.push({ path, listing, wantsYaml: wantsYaml === true });
-      if (listing.hasPrograms) selection.names.push(...programsIn(path, sources, projects));
+      if (listing.hasPrograms) selection.names.push(...programsOf(path, listing, run));
       continue;
     }
     await projects.load(host.paths.dirname(path));
@@ -60,6 +60,19 @@ export async function select(run: CheckRun): Promise<Selection> {
     else selection.names.push(path);
   }
   return selection;
+}
+
+/** With a scope, only those programs count whose own values have changed. */
+function programsOf(folder: string, listing: FileListing, run: CheckRun): readonly string[] {
+  const { host, sources, projects, scope } = run;
+  const programs = programsIn(folder, sources, projects);
+  if (scope === undefined) return programs;
+
+  const changed = listing.folders
+    .flatMap(({ files }) => files)
+    .filter((name) => scope.covers(name));
+  const users = new Set(changed.flatMap(usersOfOwnFiles(host, programs)));
+  return programs.filter((name) => users.has(name));
 }
 
 /** False for programs and IR files. */

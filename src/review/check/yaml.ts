@@ -39,6 +39,8 @@ export interface YamlOutcome
   readonly diagnostics: readonly Diagnostic[];
   /** Those of the diagnostics that get only a line for each code. */
   readonly minor: readonly Diagnostic[];
+  /** The files of each deployment, with the main one first. */
+  readonly units: readonly (readonly string[])[];
   /** Whether any file deploys Milvus, be it readable or not. */
   readonly hasMilvus: boolean;
   /** The files in which findings may have been withheld. */
@@ -46,27 +48,33 @@ export interface YamlOutcome
 }
 
 export async function checkYaml(input: YamlInput, run: YamlRun): Promise<YamlOutcome> {
-  const { projects, chosenBy } = run;
+  const { projects, chosenBy, scope } = run;
+  const load = loaderOf(input.groups.flat(), run.sources.load);
+  const inScope = (results: readonly LintResult[]) => scope?.select(results) ?? results;
+  // In a hook, `--chart` says that the changed files are values of that chart.
+  const choiceOf = ({ name }: SourceFile): YamlRun =>
+    run.isInHook && scope?.covers(name) ? { ...run, chosenBy: "hook" } : run;
+
   const linted = await lintGroups(input.groups, {
     entries: targetEntries,
     knownCodes: knownCodes(),
     merge: run.flags.merge && chosenBy !== "search",
-    load: loaderOf(input.groups.flat(), run.sources.load),
-    optionsOf: (source) => fileOptionsOf(source, run),
-    templatesOf: (source) => textsBelow(run.host, run.host.paths.join(source.name, "../templates")),
+    load: scope?.recording(load) ?? load,
+    optionsOf: (source) => fileOptionsOf(source, choiceOf(source)),
+    templatesOf: (source) => templatesOf(source, run),
   });
   const evaluated = input.folder
     ? await (await import("./indirect.ts")).withIndirect(linted, input.folder, run)
     : linted;
-  const found = [
+  const found = inScope([
     ...evaluated,
     ...(input.unevaluated ?? []).map(notYaml),
     ...input.unreadable.map(notText),
-  ];
+  ]);
   const isNamed = chosenBy === "only" || chosenBy === "user";
   const results = [
     ...(isNamed ? found : withSharedNotes(found, run.host)),
-    ...(input.closed ?? []).map(closed),
+    ...inScope((input.closed ?? []).map(closed)),
   ];
   const diagnostics = results.flatMap((result) => {
     const { state, sources, view } = result;
@@ -106,15 +114,23 @@ export async function checkYaml(input: YamlInput, run: YamlRun): Promise<YamlOut
     files: namesOf(checked).length,
     unchecked: namesOf(unchecked).length,
     foreign: chosenBy === "search" ? 0 : namesOf(inState("foreign")).length,
+    units: inState("checked", "unchecked", "invalid").map((result) => namesOf([result])),
     hasMilvus: found.some(({ state }) => state !== "foreign"),
     partial: namesOf([...partial, ...unchecked]),
   };
 }
 
-function textsBelow(host: Host, path: string): readonly string[] {
+function templatesOf(values: SourceFile, { host, scope }: YamlRun): readonly string[] {
+  const templates = textsBelow(host, host.paths.join(values.name, "../templates"));
+  for (const { name } of templates) scope?.addReference(values.name, name);
+  return templates.map(({ text }) => text);
+}
+
+function textsBelow(host: Host, path: string): readonly SourceFile[] {
   const kind = host.kindOf(path);
   const reading = kind === "file" ? host.read(path) : undefined;
-  if (kind !== "directory") return reading?.kind === "text" ? [reading.text] : [];
+  if (kind !== "directory")
+    return reading?.kind === "text" ? [{ name: path, text: reading.text }] : [];
   try {
     return host.list(path).flatMap((name) => textsBelow(host, host.paths.join(path, name)));
   } catch (error) {

@@ -54,6 +54,8 @@ export interface LintResult {
   readonly base?: SourceFile | undefined;
   /** The release that these values are a part of. Helmfile can give one release several maps of values. */
   readonly release?: Installation | undefined;
+  /** The files that Helm or Kustomize gets for this deployment, if the caller needs to know. */
+  readonly renderInputs?: readonly string[];
 }
 
 /** All diagnostics, also those about files without Milvus. */

@@ -54,9 +54,9 @@ export function renderOne(
   side: RenderSide,
   root: Root,
 ): { readonly output: string; readonly loaded: ReadonlySet<string> } | Unavailable {
-  const { tool, folder } = root;
+  const { tool } = root;
   try {
-    const job = tool === "helm" ? chartJob(side, folder, root) : kustomizeJob(side, folder);
+    const job = jobOf(side, root);
     if (!renderer.has(tool)) return { unavailable: `${tool} is not on the PATH` };
 
     const result = renderer.run(job);
@@ -66,6 +66,21 @@ export function renderOne(
   } catch (error) {
     return unavailableAfter(error);
   }
+}
+
+/** Returns the absolute paths of the files that the tool would be given. Empty if it would not be started. */
+export function filesToRender(side: RenderSide, root: Root): readonly string[] {
+  try {
+    return [...jobOf(side, root).loaded];
+  } catch (error) {
+    // This throws what is no reason to skip a render.
+    unavailableAfter(error);
+    return [];
+  }
+}
+
+function jobOf(side: RenderSide, root: Root): CheckedJob {
+  return root.tool === "helm" ? chartJob(side, root.folder, root) : kustomizeJob(side, root.folder);
 }
 
 function unavailableAfter(error: unknown): Unavailable {

@@ -1,0 +1,231 @@
+/** `check --against`, and the commands of .pre-commit-hooks.yaml with the files that pre-commit would name. */
+import { cpSync, readFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { parse } from "yaml";
+import { compose } from "../../compiler/read/support.ts";
+import { createRepository } from "../../support/repository.ts";
+
+const root = join(import.meta.dirname, "../../..");
+const hooks = parse(readFileSync(join(root, ".pre-commit-hooks.yaml"), "utf8"));
+
+const open = compose.replace('"19530:19530"', '"9091:9091"');
+const broken = compose.replace("ENDPOINTS=meta", "ENDPOINTS=localhost");
+const program = "cluster dev standalone <\n  milvus 2.6.27\n  expose etcd 2379\n>\n";
+
+let repository: ReturnType<typeof createRepository>;
+beforeEach(() => {
+  repository = createRepository();
+});
+afterEach(() => {
+  vi.unstubAllEnvs();
+  rmSync(repository.top, { recursive: true });
+});
+
+function commit(files: Record<string, string>): void {
+  stage(files);
+  repository.commit();
+}
+
+function stage(files: Record<string, string> = {}): void {
+  for (const [name, text] of Object.entries(files)) repository.write(name, text);
+  repository.git("add", "--all");
+}
+
+const namesFrom = (...words: string[]) =>
+  String(repository.git(...words, "-z"))
+    .split("\0")
+    .slice(0, -1);
+
+function runHook(id: string, ...ownArguments: string[]): Promise<string> {
+  const hook = hooks.find((candidate) => candidate.id === `milvusc-${id}`);
+  const staged =
+    hook.pass_filenames === false
+      ? []
+      : namesFrom("diff", "--cached", "--name-only", "--diff-filter=d");
+  const words = ownArguments.length > 0 ? ownArguments : (hook.args ?? []);
+  vi.stubEnv("PRE_COMMIT", "1");
+  return repository.milvusc(...hook.entry.split(" ").slice(1), ...words, ...staged);
+}
+
+const codesIn = (report: string) => report.match(/(?<=(?:error|warning)\[)[\w-]+/g) ?? [];
+const findingsIn = (report: string) =>
+  JSON.parse(report.slice(2, report.lastIndexOf("\n}") + 2)).diagnostics.map(
+    ({ severity, code, message }) => `${severity} ${code} ${message}`,
+  );
+
+describe.each([
+  ["check-yaml", "my stack/db.yml", open, "exposed-metrics"],
+  ["check", "cluster.mvs", program, "exposed-store"],
+])("the hook %s", (id, name, text, code) => {
+  test("shows everything before the first commit", async () => {
+    stage({ [name]: text });
+    expect(codesIn(await runHook(id))).toContain(code);
+  });
+
+  test("counts old warnings after lines move, and its command shows them", async () => {
+    commit({ [name]: text });
+    stage({ [name]: `\n\n${text}` });
+
+    const report = await runHook(id);
+    expect(report).toMatch(/^0 checked .*\nalready in HEAD: \d warning.*`\n$/);
+    const words = /`milvusc (.*)`/.exec(report)[1].match(/'.*?'|\S+/g);
+    const full = await repository.milvusc(...words.map((word) => word.replaceAll("'", "")));
+    expect(codesIn(full)).toContain(code);
+  });
+
+  test("shows an old warning that fails the run", async () => {
+    commit({ [name]: text });
+    const report = await runHook(id, "--strict", name);
+    expect([report[0], codesIn(report).includes(code)]).toEqual(["1", true]);
+  });
+
+  test("follows a renamed file", async () => {
+    commit({ [name]: text });
+    repository.move(name, `moved/${name}`);
+    stage();
+    expect(await runHook(id)).toMatch(/^0 checked /);
+    expect(await repository.milvusc("check", "--against", "HEAD", `moved/${name}`)).toMatch(
+      /^0 checked /,
+    );
+  });
+
+  test("passes beside broken files that are not tracked", async () => {
+    stage({ "notes.yaml": "a: b\n" });
+    repository.write("scratch.mvs", "cluster <");
+    repository.write("compose.yaml", broken);
+    expect(await runHook(id)).toBe("0 ");
+  });
+});
+
+test("an import is satisfied only by a tracked file", async () => {
+  stage({ "cluster.mvs": `import "base.mvs"\n${program}` });
+  repository.write("base.mvs", "cluster base < milvus 2.6.27 >\n");
+  expect(await runHook("check")).toMatch(/^1 .*Git does not track it/);
+
+  stage();
+  expect(await runHook("check")).toMatch(/^0 /);
+});
+
+test("an untracked override hides no error", async () => {
+  stage({ "compose.yaml": broken });
+  repository.write(
+    "compose.override.yaml",
+    "services: { milvus: { environment: [ETCD_ENDPOINTS=meta:2379] } }\n",
+  );
+  expect(await repository.milvusc("check", ".")).toMatch(/^0 /);
+  expect(await runHook("check-yaml")).toMatch(/^1 /);
+});
+
+test("an old error stops only the commits that touch its deployment", async () => {
+  commit({ "a/compose.yaml": broken, "b/compose.yaml": compose });
+  stage({ "a/main.py": "print(1)\n", "a/rules.yaml": "a: [\n" });
+  expect(await runHook("check-yaml")).toBe("0 ");
+
+  stage({ "b/compose.yaml": `\n${compose}` });
+  expect(await runHook("check-yaml")).toMatch(/^0 /);
+
+  stage({ "a/.env": "A=b\n" });
+  expect(await runHook("check-yaml")).toMatch(/^1 error\[loopback-external\]/);
+});
+
+test("a warning is new in a copy, and in another deployment", async () => {
+  commit({ "a/compose.yaml": open, "b/compose.yaml": compose });
+  stage({ "c/compose.yaml": open });
+  expect(codesIn(await runHook("check"))).toEqual(["exposed-metrics"]);
+
+  repository.remove("c");
+  stage({ "a/compose.yaml": compose, "b/compose.yaml": open });
+  expect(codesIn(await runHook("check-yaml"))).toEqual(["exposed-metrics"]);
+});
+
+test("an edit of the project file checks what it applies to", async () => {
+  commit({
+    "a/compose.yaml": open,
+    ".milvusc.yaml": "allow: [{ code: exposed-metrics, reason: lab }]\n",
+  });
+  repository.remove(".milvusc.yaml");
+  stage();
+  expect(codesIn(await runHook("check-yaml"))).toEqual(["exposed-metrics"]);
+});
+
+test("own values are checked through their program", async () => {
+  commit({
+    "cluster.mvs": 'cluster dev standalone < milvus 2.6.27; target helm { values "own.yaml" } >\n',
+    "own.yaml": "log: { level: warn }\n",
+  });
+  stage({ "own.yaml": "log: [\n" });
+  expect(await runHook("check-yaml")).toMatch(/^1 .*checked 1 program/s);
+});
+
+test("--merge leaves out the other files of the commit", async () => {
+  stage({ "compose.yaml": open, "main.py": "print(1)\n", "rules.yaml": "a: b\n" });
+  expect(codesIn(await runHook("check-yaml", "--merge"))).toEqual(["exposed-metrics"]);
+});
+
+test("a branch counts from where the checkout left it, and an unknown one is an error", async () => {
+  commit({ "compose.yaml": open });
+  repository.git("branch", "work");
+  commit({ "compose.yaml": compose });
+  repository.git("switch", "--quiet", "work");
+
+  expect(await repository.milvusc("check", "--against", "main")).toMatch(/^0 checked /);
+  expect(await repository.milvusc("check", "--against", "mian")).toMatch(/^1 .*no commit.*"mian"/);
+});
+
+test("the hook diff stops a renamed data folder", async () => {
+  stage({ "compose.yaml": compose });
+  expect(await runHook("diff")).toMatch(/^0 there is no commit yet/);
+
+  repository.commit();
+  repository.write("scratch.mvs", "cluster <");
+  repository.write("compose.override.yaml", "services: { meta: { volumes: [./other:/etcd] } }\n");
+  expect(await runHook("diff")).toMatch(/^0 /);
+
+  repository.git("clean", "--force");
+  stage({ "compose.yaml": compose.replace("volumes/etcd", "volumes/meta") });
+  expect(await runHook("diff")).toMatch(/^1 .*volumes\/etcd is no longer used/s);
+});
+
+const faults: Record<string, (text: string) => string | undefined> = {
+  deleted: () => undefined,
+  "no YAML": (text) => `${text}\n]: [\n`,
+  "other names and ports": (text) => text.replace(/\b(?:etcd|minio|2379|9000)\b/g, "$&1"),
+};
+const fixtures = [
+  ...["k8s", "charts/search"].map((name) => `repository/${name}`),
+  ...["compose", "flux", "kustomize-manifests", "own-chart", "parent-chart"].map(
+    (name) => `inputs/${name}`,
+  ),
+];
+
+test.each(fixtures)(
+  "in %s, the YAML hook shows what a fault in any file adds to `check .`",
+  async (fixture) => {
+    cpSync(join(root, "fixtures", fixture), repository.top, { recursive: true });
+    repository.commit();
+    const checkAll = async () =>
+      findingsIn(await repository.milvusc("check", "--tracked", "--format", "json"));
+    const before = await checkAll();
+
+    for (const name of namesFrom("ls-files")) {
+      const original = repository.read(name);
+      for (const [fault, inject] of Object.entries(faults)) {
+        const text = inject(original);
+        if (text === original) continue;
+        if (text === undefined) repository.remove(name);
+        else repository.write(name, text);
+        repository.git("add", "--force", name);
+
+        const isCompared = (finding: string) => !finding.startsWith("note");
+        const isNew = (finding: string) => !before.includes(finding);
+        const added = (await checkAll()).filter(isCompared).filter(isNew);
+        const shown = findingsIn(await runHook("check-yaml", "--format", "json"))
+          .filter(isCompared)
+          .filter((finding) => isNew(finding) || !finding.startsWith("error"));
+        expect.soft(shown.sort(), `${name}: ${fault}`).toEqual(added.sort());
+      }
+      repository.git("reset", "--quiet", "--hard");
+    }
+  },
+);
