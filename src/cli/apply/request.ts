@@ -14,11 +14,12 @@ import { writeFolders } from "../build/folders.ts";
 import { printLines, printPlan, printRefusal } from "../build/report.ts";
 import { type Call, retyped, UsageError } from "../command.ts";
 import { report } from "../compiler.ts";
-import { collect, observe } from "../doctor/observe.ts";
+import { tokenOf } from "../doctor/client.ts";
+import { observe } from "../doctor/observe.ts";
 import { procedureOptions } from "./options.ts";
 
 export function readRequest(call: Call): Request {
-  const options = ["cluster", "target", "out", "context", "root"].flatMap((name) =>
+  const options = ["cluster", "target", "out", "context", "root", "engine"].flatMap((name) =>
     call.values(name).map((value) => `--${name} ${pathWord(value)}`),
   );
 
@@ -28,6 +29,7 @@ export function readRequest(call: Call): Request {
     isApproved: call.has("yes"),
     failOn: ranks.find((rank) => rank === call.value("fail-on")),
     hasOwnTimeout: call.has("timeout"),
+    token: tokenOf(call),
     selection: [...call.operands.map(pathWord), ...options],
   };
 }
@@ -72,6 +74,5 @@ export function createDoctor(call: Call, machine: Machine, installer: Installer)
 
   return {
     observe: (paths) => observe(callWith(paths), machine, quiet),
-    collect: () => collect(callWith([]), machine, quiet),
   };
 }

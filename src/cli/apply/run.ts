@@ -62,7 +62,7 @@ async function runSession(
     else {
       report.subject = cluster.installer.subject;
       report.folder = cluster.installer.folder ?? cluster.built.folder;
-      report.outcome = await work({ output, report, ...cluster });
+      report.outcome = await work({ request: readRequest(typed), output, report, ...cluster });
     }
   } catch (error) {
     // Ctrl-C also reaches the tools, which then fail.
@@ -85,7 +85,7 @@ async function openCluster(
   call: Call,
   computer: Pick<Environment, "machine" | "user">,
   output: Output,
-): Promise<Omit<Session, "output" | "report"> | undefined> {
+): Promise<Omit<Session, "request" | "output" | "report"> | undefined> {
   const seconds = checkOptions(call);
   const planned = await planFolders(call);
   if (planned === undefined) return undefined;
@@ -108,7 +108,6 @@ async function openCluster(
   const installer = await open(environment);
   output.print(`Looking at ${installer.subject}\n\n`);
   return {
-    request: readRequest(call),
     host: call.host,
     builder: createBuilder(call, planned.plan),
     doctor: createDoctor(call, computer.machine, installer),

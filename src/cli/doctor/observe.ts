@@ -67,7 +67,7 @@ export async function observe(
 }
 
 /** Returns what the doctor sees, with its passwords, and a client if Milvus has answered. */
-export async function collect(call: Call, machine: Machine, listener: Listener): Promise<Found> {
+async function collect(call: Call, machine: Machine, listener: Listener): Promise<Found> {
   const token = tokenOf(call);
   const all = await findDeployments(call, call.operands);
   const open = createSessions(machine, listener.onProgress);

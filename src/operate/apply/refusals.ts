@@ -1,4 +1,7 @@
-/** Decides which changes `apply` must not make. A change that needs a further step is refused, unless it is listed. */
+/**
+ * Decides which changes `apply` must not make. A change that needs a further step is refused, unless it is listed.
+ * procedures/remedies.ts adds the upgrade, rollback or move that would make it.
+ */
 
 import { uniqueBy } from "../../base/text/lists.ts";
 import type { Difference } from "../../review/changes/difference.ts";
@@ -59,10 +62,7 @@ export function downgradeRefusal(versions: string): Refusal {
   return {
     code: "older-milvus",
     reason: `the files have an older Milvus than the cluster (${versions})`,
-    remedy: [
-      "Write the installed version into the program, or pull the commit that has it.",
-      "To go back to the copy of an upgrade, run `milvusc apply --rollback`: see `milvusc explain upgrades`.",
-    ],
+    remedy: ["Write the installed version into the program, or pull the commit that has it."],
   };
 }
 
@@ -78,20 +78,10 @@ function refuseSeries(change: Change): Refusal {
   const { object, message } = change;
   const code = refusalCodeOf(change);
   const reason = `the program has another release series than the cluster (${object}: ${message})`;
-  if (code !== "other-milvus-line") {
-    const advice = "Milvus needs another edit first. This command shows it:";
-    return { code, reason, remedy: [advice, "  milvusc apply --upgrade copy --dry-run"] };
-  }
-
   return {
     code,
     reason,
-    remedy: [
-      "Choose how to upgrade (`milvusc explain upgrades`):",
-      "  milvusc apply --upgrade copy      # stops Milvus, and copies its data for a rollback",
-      "  milvusc apply --upgrade rolling   # replaces the roles one by one, on Kubernetes and for some series",
-      "  milvusc apply --upgrade in-place  # makes no copy, for data that you can make again",
-    ],
+    remedy: ["Make the upgrade on its own, with `milvusc apply --upgrade copy`."],
   };
 }
 
@@ -100,8 +90,7 @@ function refuseRisks(difference: Difference): Refusal {
     code: "data-left-behind",
     reason: `data is at risk (${summarize(difference.changes)})`,
     remedy: [
-      "Make the program match what is installed.",
-      "To move the data, run `milvusc apply --move`.",
+      "To leave the data where it is, undo the edit, or pull the commit that was applied last.",
       "If the data is already in its new location, or you want to give it up, write into the cluster:",
       ...allowancesFor(difference).map((statement) => `  ${statement}`),
     ],

@@ -29,12 +29,7 @@ async function expectNoChange(world, options, code, pattern) {
 describe.each(targets)("%s", (target) => {
   test("another series needs a choice, and in-place makes no copy", async () => {
     const world = await upgraded(target, "2.5.27", "2.6.27");
-    await expectNoChange(
-      world,
-      "--yes",
-      1,
-      /--upgrade copy.*--upgrade rolling.*--upgrade in-place/s,
-    );
+    await expectNoChange(world, "--yes", 1, /--upgrade copy.*\n.*--upgrade in-place/);
     await expectNoChange(world, "--upgrade copy --dry-run", 0, /2.5.27 to 2.6.27.*The copy needs/s);
     await expectNoChange(world, "--upgrade rolling --yes", 1, /no-rolling-upgrade/);
     await expectNoChange(world, "--rollback --yes", 1, /missing-copy/);
@@ -51,10 +46,7 @@ describe.each(targets)("%s", (target) => {
 
   test("each choice shows the edit to a version in between", async () => {
     const world = await upgraded(target, "2.5.27", "3.0.6");
-    const { said } = await world.apply();
-    expect(said.match(/milvusc (?:apply|upgrade).*/g)).toEqual([
-      "milvusc apply --upgrade copy --dry-run",
-    ]);
+    await expectNoChange(world, "--yes", 1, /\+ {2}milvus 2\.6\..*`milvusc apply --upgrade copy`/s);
 
     for (const method of ["copy", "rolling", "in-place"])
       await expectNoChange(
@@ -124,4 +116,58 @@ test("destroy names the copy that it keeps", async () => {
   const { exit, said } = await world.destroy(["--dry-run"]);
   expect(said).toMatch(/--delete-copy.*Kept:.*data-etcd-0-2-6-26: the copy of Milvus 2.6.26/s);
   expect(exit).toBe(0);
+});
+
+function putCopy(world, state, storage = "10Gi") {
+  const labels = { "milvusc/instance": "shop" };
+  world.kubernetes.put({
+    kind: "ConfigMap",
+    metadata: { name: "milvusc-upgrade-shop-2-6-26", labels },
+    data: { methods: "data-etcd-0 pvc", state },
+  });
+  world.kubernetes.put({
+    kind: "PersistentVolumeClaim",
+    metadata: { name: "data-etcd-0-2-6-26", labels },
+    spec: { resources: { requests: { storage } } },
+  });
+}
+
+test("only a ready copy is offered and planned, with its time", async () => {
+  const world = await upgraded("k8s", "2.6.27", "2.6.26");
+  putCopy(world, "changed");
+  await expectNoChange(
+    world,
+    "cluster.mvs --cluster shop",
+    1,
+    /since 2026\S+ run `milvusc apply cluster.mvs --cluster shop --rollback`/,
+  );
+  await expectNoChange(
+    world,
+    "--rollback --dry-run",
+    0,
+    /since 2026\S+ are lost. Users, roles and passwords/,
+  );
+
+  putCopy(world, "changed", "5Gi");
+  await expectNoChange(world, "--rollback --yes", 1, /data-etcd-0 had 5Gi, not 10Gi/);
+
+  putCopy(world, "restored");
+  await expectNoChange(world, "--rollback --yes", 1, /used up.*`milvus 2.6.27` again/s);
+  expect((await world.apply()).said).not.toContain("--rollback");
+});
+
+test.each([
+  ["k8s", "storage etcd(3)", true],
+  ["k8s", "config { minio.bucketName other }", false],
+  ["operator", "storage etcd(3)", false],
+])("%s: the refusal of `%s` offers --move only if that works", async (target, statement, works) => {
+  const world = await edited(program(target), program(target, statement));
+  const { said } = await world.apply();
+  const { exit } = await world.apply(["--move", "--dry-run"]);
+  expect([said.includes("--move"), exit === 0], said).toEqual([works, works]);
+  if (!works) return;
+
+  putCopy(world, "changed");
+  for (const options of ["--yes", "--move --yes"])
+    await expectNoChange(world, options, 1, /--delete-copy`.\n +Then run `milvusc apply --move`/);
 });

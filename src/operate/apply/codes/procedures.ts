@@ -27,8 +27,8 @@ export const procedureRefusals = {
     help: "Restore a backup into a new cluster.",
   },
   "not-installed": {
-    summary: "`--upgrade` finds no installed Milvus",
-    why: "An upgrade starts from the installed version.",
+    summary: "an upgrade, a rollback, a move or `--delete-copy` finds no installed Milvus",
+    why: "They ask the containers where the data is, and whether Milvus runs.",
     help: "Check the context. To start the cluster, apply the program that ran last.",
   },
   "unknown-version": {
@@ -57,14 +57,19 @@ export const procedureRefusals = {
     help: "To go on, write the new version again. To go back, run `milvusc apply --rollback`.",
   },
   "edit-not-undone": {
-    summary: "`--rollback` finds a copy, but not for the version of the program",
+    summary: "`--rollback` finds a copy, but not for the version or the disks of the program",
     why: "A rollback starts the program's Milvus on the copy.",
-    help: "Write the version that the refusal names.",
+    help: "Write the version, the size or the storage class that the refusal names.",
   },
   "missing-copy": {
     summary: "`--rollback` finds no copy that it can bring back",
     why: "Only `--upgrade copy` makes a copy, and it serves one rollback.",
     help: "Keep the newer version, or restore a backup into a new cluster.",
+  },
+  "existing-copy": {
+    summary: "a move or an upgrade finds the copy of an earlier upgrade",
+    why: "A rollback could not bring that copy back afterwards.",
+    help: "Once you need no way back, run `milvusc apply --delete-copy`.",
   },
   "needless-procedure": {
     summary: "the option has nothing to do, and the program has other changes",

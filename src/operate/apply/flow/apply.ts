@@ -5,7 +5,8 @@ import { isChange } from "../../../review/guard/file-states.ts";
 import type { Refusal } from "../installer.ts";
 import { type Plan, planOf, reachesRank, withFindings } from "../plan.ts";
 import { settledCodes, settlePlan } from "../procedures/decisions.ts";
-import { withUpgradeNotes } from "../procedures/notes.ts";
+import { adviseOnUpgrade, withUpgradeNotes } from "../procedures/notes.ts";
+import { takeBaseline, verifyResult } from "../procedures/verify.ts";
 import { renderPlan } from "../render.ts";
 import type { Outcome } from "../report.ts";
 import { printStep } from "../steps/print.ts";
@@ -18,7 +19,6 @@ import {
   reportBuild,
   warnOfEarlierOutput,
 } from "./guard.ts";
-import { describeRows, reportRows } from "./rows.ts";
 import {
   catchFailure,
   isAgreed,
@@ -54,7 +54,10 @@ export async function applyCluster(session: Session): Promise<Outcome> {
 
   const refusals =
     checked.refusals.length > 0 ? checked.refusals : refuseRank(request.failOn, plan);
-  if (refusals.length > 0) return refuse(session, refusals);
+  if (refusals.length > 0) {
+    const { withRemedies } = await import("../procedures/remedies.ts");
+    return refuse(session, await withRemedies(session, refusals));
+  }
   if (request.isDryRun) return "planned";
 
   return plan.steps.length > 0 ? await changeCluster(session, plan) : await keepCluster(session);
@@ -89,8 +92,8 @@ async function changeCluster(session: Session, shown: Plan): Promise<Outcome> {
   if (!(await isAgreed(session, `Apply this to ${installer.subject}?`))) return "declined";
   output.print("\n");
 
-  const rowsBefore =
-    request.procedure === "--upgrade in-place" ? await describeRows(session) : undefined;
+  const baseline =
+    request.procedure === "--upgrade in-place" ? await takeBaseline(session) : undefined;
   const { refusals, failure } = await withLock(session, async () => {
     const plan = await readPlan(session);
     requireSamePlan(summarizePlan(shown), summarizePlan(plan));
@@ -105,9 +108,8 @@ async function changeCluster(session: Session, shown: Plan): Promise<Outcome> {
 
   if (refusals.length > 0) return refuse(session, refusals);
 
-  const outcome = await conclude(session, "applied", failure);
-  if (rowsBefore !== undefined) await reportRows(session, rowsBefore);
-  return outcome;
+  const outcome = await conclude(session, "applied", failure, adviseOnUpgrade(session, shown));
+  return baseline ? await verifyResult(session, outcome, baseline) : outcome;
 }
 
 async function tryOut({ installer, output, report }: Session): Promise<readonly Refusal[]> {

@@ -6,7 +6,7 @@ import { renderReport } from "../../doctor/report.ts";
 import { type Failure, Interruption } from "../../running/tools.ts";
 import { Run } from "../carry-out.ts";
 import type { Outcome } from "../report.ts";
-import type { Session } from "./session.ts";
+import { type Session, withSelection } from "./session.ts";
 
 /** For so long after the last pod is ready, Milvus may still be finding its roles and stores. */
 const settlingSeconds = 60;
@@ -74,7 +74,9 @@ export async function conclude(
   }
 
   report.failure = `${failure?.message ?? "the doctor finds a fault"}. ${service}`;
-  output.error(`\nThe cluster is not finished. ${service}\n${advice.join("\n")}\n`);
+  output.error(
+    `\nThe cluster is not finished. ${service}\n${withSelection(advice.join("\n"), session.request)}\n`,
+  );
   return "failed";
 }
 

@@ -4,20 +4,13 @@ import type { PrettyStyle } from "../../../base/diagnostics/render/style.ts";
 import type { SourceFile } from "../../../base/text/source.ts";
 import type { Rank } from "../../../review/changes/kind.ts";
 import type { BuildPlan } from "../../../review/guard/plan.ts";
-import type { Collected } from "../../doctor/collect/inside/inside.ts";
 import type { Observations } from "../../doctor/observations.ts";
 import type { Failure } from "../../running/tools.ts";
 import type { Progress, Refusal } from "../installer.ts";
 
-export const upgradeOptions = [
-  "--upgrade copy",
-  "--upgrade rolling",
-  "--upgrade in-place",
-] as const;
-
 /** A procedure has the name of the option that asks for it. */
 export type ProcedureOption =
-  (typeof upgradeOptions)[number] | "--rollback" | "--move" | "--delete-copy";
+  `--upgrade ${"copy" | "rolling" | "in-place"}` | "--rollback" | "--move" | "--delete-copy";
 
 export interface Request {
   readonly procedure: ProcedureOption | undefined;
@@ -27,6 +20,8 @@ export interface Request {
   /** The mildest rank of a change that is refused. */
   readonly failOn: Rank | undefined;
   readonly hasOwnTimeout: boolean;
+  /** The login of `--token-env`. */
+  readonly token: string | undefined;
   /** The operands and options that choose this cluster, quoted for a shell. Printed commands repeat them. */
   readonly selection: readonly string[];
 }
@@ -56,6 +51,4 @@ export interface Builder {
 export interface Doctor {
   /** Returns what the doctor sees of the cluster, compared with these files or folders. */
   observe(paths: readonly string[]): Promise<Observations>;
-  /** Returns the same without files, but with its passwords and a client. */
-  collect(): Promise<Collected>;
 }

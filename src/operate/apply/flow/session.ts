@@ -21,11 +21,31 @@ export interface Session {
 }
 
 /** Returns the outcome of a run that ends before its first change, and prints why. */
-export function refuse({ output, report }: Session, refusals: readonly Refusal[]): Outcome {
-  report.refusals = refusals;
-  output.refusals(refusals);
-  output.error("\nNothing was changed.\n");
+export function refuse(session: Session, refusals: readonly Refusal[]): Outcome {
+  reportRefusals(session, refusals);
+  session.output.error("\nNothing was changed.\n");
   return "refused";
+}
+
+/** Prints the refusals, and adds them to the report. */
+export function reportRefusals(
+  { request, output, report }: Session,
+  refusals: readonly Refusal[],
+): void {
+  report.refusals = refusals.map((refusal) => ({
+    ...refusal,
+    remedy: refusal.remedy.map((line) => withSelection(line, request)),
+  }));
+  output.refusals(report.refusals);
+}
+
+/** A command that names neither a file nor a cluster. */
+const bareCommand =
+  /\bmilvusc (?:apply|destroy)(?=$|`| +#| --(?:upgrade|rollback|move|delete-copy|dry-run|no-prune|yes)\b)/g;
+
+/** Returns the advice with the user's file and options in each command, so that it works on the same cluster. */
+export function withSelection(advice: string, { selection }: Request): string {
+  return advice.replace(bareCommand, (command) => [command, ...selection].join(" "));
 }
 
 /** Returns whether the user agrees, with `--yes` or in the terminal. */

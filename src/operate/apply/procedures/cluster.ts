@@ -1,15 +1,12 @@
 /** What all procedures know of their cluster: its state, its copies, and the program's plan against it. */
 
-import type { Refusal } from "../../../operate/apply/installer.ts";
-import { type Plan, planOf } from "../../../operate/apply/plan.ts";
-import { settlePlan } from "../../../operate/apply/procedures/decisions.ts";
-import type {
-  Copy,
-  ProcedureReader,
-  ProcedureState,
-} from "../../../operate/apply/procedures/state.ts";
+import type { View } from "../../../compiler/read/view.ts";
 import type { UpgradeContext } from "../../../review/changes/platform.ts";
 import type { Session } from "../flow/session.ts";
+import type { Refusal } from "../installer.ts";
+import { type Plan, planOf } from "../plan.ts";
+import { settlePlan } from "./decisions.ts";
+import type { Copy, ProcedureReader, ProcedureState } from "./state.ts";
 
 export interface Cluster extends Session {
   readonly reader: ProcedureReader;
@@ -21,6 +18,9 @@ export interface Cluster extends Session {
 
 /** What `apply` will do for an option. */
 export interface Procedure {
+  readonly name: "upgrade" | "rollback" | "move" | "deletion";
+  /** The copy that takes the place of the data. */
+  readonly restores?: Copy;
   /** Follows the name of the cluster at the top of the plan. */
   readonly heading: string;
   readonly question: string;
@@ -41,25 +41,41 @@ export interface Procedure {
   /** What the user can do after it has ended well, and after it has stopped halfway. */
   readonly afterwards: readonly string[];
   readonly wayBack: readonly string[];
+  /** The way back if it has ended, and rows are missing. */
+  readonly afterLoss?: readonly string[];
 }
 
-/** A procedure, why there is none, or a sentence that says why the cluster needs none. */
-export type Decision = Procedure | Refusal | string;
+/** What an option leads to. `why` says why the cluster needs no procedure. */
+export type Decision =
+  | { readonly kind: "run"; readonly procedure: Procedure }
+  | { readonly kind: "refuse"; readonly refusal: Refusal }
+  | { readonly kind: "skip"; readonly why: string };
+
+export function toRun(procedure: Procedure): Decision {
+  return { kind: "run", procedure };
+}
+
+export function toRefuse(refusal: Refusal): Decision {
+  return { kind: "refuse", refusal };
+}
 
 /** Returns the reader for the platform of the session, in the context that its installer has chosen. */
-export async function openReader(session: Session): Promise<ProcedureReader> {
-  const { built, environment, installer } = session;
+export async function openReader(
+  session: Session,
+  view: View = session.built.view,
+): Promise<ProcedureReader> {
+  const { environment, installer } = session;
   const { engine, context } = installer.doctorOptions;
 
   if (engine === "docker" || engine === "podman") {
-    const { Engine } = await import("../../../operate/running/docker/engine.ts");
-    const { readOnDocker } = await import("../../../operate/apply/procedures/docker.ts");
-    return readOnDocker(built, new Engine(engine, environment));
+    const { Engine } = await import("../../running/docker/engine.ts");
+    const { readOnDocker } = await import("./docker.ts");
+    return readOnDocker(view, new Engine(engine, environment));
   }
 
-  const { Namespace } = await import("../../../operate/apply/kubernetes/namespace.ts");
-  const { readOnKubernetes } = await import("../../../operate/apply/procedures/kubernetes.ts");
-  return readOnKubernetes(built.view, new Namespace(built.view, environment, context));
+  const { Namespace } = await import("../kubernetes/namespace.ts");
+  const { readOnKubernetes } = await import("./kubernetes.ts");
+  return readOnKubernetes(view, new Namespace(view, environment, context));
 }
 
 const changedStores: Refusal = {

@@ -2,73 +2,101 @@
 
 import { listed } from "../../../base/text/lists.ts";
 import type { View } from "../../../compiler/read/view.ts";
-import { refuseRollback, settledCodes } from "../../../operate/apply/procedures/decisions.ts";
-import { createDeletionJob, withInstalledRoles } from "../../../operate/apply/procedures/jobs.ts";
-import { describeCopy } from "../../../operate/apply/procedures/state.ts";
-import { createCopyingJob } from "../../../operate/scripts/upgrade/job.ts";
-import { externalStores } from "../../../operate/scripts/upgrade/notes.ts";
-import { createRollingJob } from "../../../operate/scripts/upgrade/rolling-job.ts";
 import type { Rolling } from "../../../review/changes/platform.ts";
-import { projectVariables } from "../../../review/changes/procedures/compose-variables.ts";
-import { applyCommand, type Cluster, type Decision, type Procedure } from "./cluster.ts";
+import { createCopyingJob } from "../../scripts/upgrade/job.ts";
+import { externalStores } from "../../scripts/upgrade/notes.ts";
+import { createRollingJob } from "../../scripts/upgrade/rolling-job.ts";
+import {
+  applyCommand,
+  type Cluster,
+  type Decision,
+  type Procedure,
+  toRefuse,
+  toRun,
+} from "./cluster.ts";
+import { chooseRollback, refuseStopped, settledCodes } from "./decisions.ts";
+import { createDeletionJob, withInstalledRoles } from "./jobs.ts";
 import { renderJob } from "./script-run.ts";
+import { type Copy, describeCopy, describeStorage } from "./state.ts";
 import { compileProgram } from "./versions.ts";
 
 /** Returns the way back to the version that the program has again. */
 export async function decideRollback(cluster: Cluster): Promise<Decision> {
-  const { emitted, state, copies, built, installer } = cluster;
+  const { emitted, state, copies, built, reader } = cluster;
   const version = built.resolved.deployment.milvusVersion;
-  const refusal = refuseRollback(state, copies, version);
-  if (refusal) return refusal;
+  const choice = chooseRollback(state, copies, version);
+  if (choice.kind === "refuse" || choice.kind === "skip") return choice;
+  if (state.roles.length === 0 && state.lock?.from === undefined)
+    return toRefuse(refuseStopped(undefined));
 
-  // A copy must not replace what the old Milvus has written since an earlier rollback.
   const newer = state.roles.find((role) => role.version !== undefined && role.version !== version);
-  if (newer === undefined && state.lock?.from === undefined) return "no newer Milvus is installed";
-
   const installed = withInstalledRoles(emitted.running, newer?.version ?? version, state.roles);
   const { rolling } = emitted.platform;
-  if (rolling && state.lock?.job === "rolling upgrade" && state.lock.from !== undefined)
-    return await cancelRolling(cluster, rolling, installed);
+  if (rolling && state.lock?.job === "rolling upgrade" && choice.kind === "cancel")
+    return toRun(await cancelRolling(cluster, rolling, installed));
 
   const running = withInstalledRoles(emitted.running, version, []);
-  const loss = await describeLoss(cluster, version, projectVariables(installed).helper_image);
-  const external = externalStores(running);
+  const script = renderJob(createCopyingJob({ ...emitted, running, later: [installed] }));
+  if (choice.kind === "cancel") return toRun(cancelCopy(cluster, script));
+
+  const differences = (await reader.compareDisks?.(choice.copy)) ?? [];
+  if (differences.length === 0) return toRun(restoreCopy(cluster, choice.copy, script));
+  return toRefuse({
+    code: "edit-not-undone",
+    reason: "a rollback brings the PVCs back as they were, and the program has other ones",
+    remedy: [
+      "Write the old values as `disk` and `storage-class`, and run `milvusc apply --rollback`:",
+      ...differences.map((difference) => `  ${difference}`),
+    ],
+  });
+}
+
+function restoreCopy(cluster: Cluster, copy: Copy, script: string): Procedure {
+  const loss = `All writes since ${copy.time} are lost.`;
+  const external = externalStores(cluster.emitted.running);
   const manualTask =
     external.length > 0 ? `bring back your copy of ${listed(external)}` : undefined;
 
   return {
-    heading: `rollback to Milvus ${version}, with an outage`,
-    question: `${loss} Roll back ${installer.subject}?`,
-    notes: [loss],
+    name: "rollback",
+    restores: copy,
+    heading: `rollback to Milvus ${copy.version}, which loses the newer data`,
+    question: `${loss} Roll back ${cluster.installer.subject}?`,
+    notes: [
+      `${loss} Users, roles and passwords go back to that time too. The copy serves only this one rollback.`,
+    ],
     steps: [
       "verify the copy, and count the rows",
-      "stop Milvus, DELETE its data, and bring the copy back, unless the upgrade has not touched the data",
+      "stop Milvus, and DELETE its data",
+      `bring back ${describeCopy(copy)}`,
       ...(manualTask ? [`wait while you ${manualTask}`] : []),
-      `write the files, start Milvus ${version}, and count the rows again`,
+      `write the files, start Milvus ${copy.version}, and count the rows again`,
     ],
     manualTask,
     settles: settledCodes.rollback,
-    script: renderJob(createCopyingJob({ ...emitted, running, later: [installed] })),
+    script,
     words: ["rollback"],
     afterwards: [
-      `When you have checked your data, run \`${applyCommand(cluster, "--delete-copy")}\`.`,
+      `The copy is used up. To free its space, run \`${applyCommand(cluster, "--delete-copy")}\`.`,
     ],
     wayBack: [],
   };
 }
 
-async function describeLoss(
-  { request, copies, reader }: Cluster,
-  version: string,
-  image: string,
-): Promise<string> {
-  const copy = copies.find((candidate) => candidate.version === version);
-  if (copy && request.isDryRun) return `All writes since ${copy.time ?? "the copy"} are lost.`;
-
-  const time = copy && (copy.time ?? (await reader.readCopyTime?.(version, image)));
-  return time
-    ? `All writes since ${time} are lost.`
-    : "The copy is not complete, so the data stays as it is.";
+function cancelCopy({ built, installer }: Cluster, script: string): Procedure {
+  const version = built.resolved.deployment.milvusVersion;
+  return {
+    name: "rollback",
+    heading: `the upgrade from Milvus ${version} is cancelled`,
+    question: `Cancel the upgrade of ${installer.subject}?`,
+    notes: ["The upgrade has not touched the data, so the data stays as it is."],
+    steps: [`write the files, start Milvus ${version}, and count the rows`],
+    settles: settledCodes.rollback,
+    script,
+    words: ["cancel"],
+    afterwards: [],
+    wayBack: [],
+  };
 }
 
 async function cancelRolling(cluster: Cluster, rolling: Rolling, view: View): Promise<Procedure> {
@@ -78,6 +106,7 @@ async function cancelRolling(cluster: Cluster, rolling: Rolling, view: View): Pr
   const context = { ...cluster.emitted, ...program, rolling, before, after: { ...before, view } };
 
   return {
+    name: "rollback",
     heading: `the rolling upgrade from Milvus ${version} is cancelled`,
     question: `Cancel the upgrade of ${cluster.installer.subject}?`,
     notes: [],
@@ -98,20 +127,23 @@ async function cancelRolling(cluster: Cluster, rolling: Rolling, view: View): Pr
 
 /** Returns the deletion of all copies. It applies nothing of the program. */
 export function decideDeletion({ emitted, state, copies, installer }: Cluster): Decision {
-  if (copies.length === 0) return "the cluster has no copy";
+  if (copies.length === 0) return { kind: "skip", why: "the cluster has no copy" };
+
+  if (state.roles.length === 0) return toRefuse(refuseStopped(undefined));
 
   const version = state.roles[0]?.version ?? emitted.running.milvus.text;
   const running = withInstalledRoles(emitted.running, version, state.roles);
   const subjects = copies.map(describeCopy);
-  return {
+  return toRun({
+    name: "deletion",
     heading: "the copies are deleted, and Milvus keeps running",
     question: `DELETE ${listed(subjects)} in ${installer.subject}?`,
     notes: ["Afterwards, there is no way back but a backup."],
     steps: ["check that Milvus is running", ...subjects.map((subject) => `DELETE ${subject}`)],
-    deleted: copies.flatMap(({ objects }) => objects),
+    deleted: copies.flatMap(({ objects }) => objects.map(describeStorage)),
     script: renderJob(createDeletionJob({ ...emitted, running }, copies)),
     words: ["delete-copy"],
     afterwards: [],
     wayBack: [],
-  };
+  });
 }

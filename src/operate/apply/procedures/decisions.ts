@@ -7,7 +7,13 @@ import type { Refusal } from "../installer.ts";
 import { lockRefusal } from "../locks.ts";
 import type { Plan } from "../plan.ts";
 import { downgradeCodes, downgradeRefusal, joinRefusals, refuseChanges } from "../refusals.ts";
-import { type Copy, describeCopy, findOldestVersion, type ProcedureState } from "./state.ts";
+import {
+  type Copy,
+  describeCopy,
+  findOldestVersion,
+  isEarlier,
+  type ProcedureState,
+} from "./state.ts";
 
 /** These objects are deleted and created again. */
 const recreationCodes = ["immutable-field", "rejected-object"];
@@ -15,7 +21,13 @@ const recreationCodes = ["immutable-field", "rejected-object"];
 /** The changes and refusals for which each procedure is the needed step. */
 export const settledCodes = {
   upgrade: ["other-milvus-line"],
-  rollback: [...downgradeCodes, ...recreationCodes, "unreadable-store", "dropped-section"],
+  rollback: [
+    ...downgradeCodes,
+    ...recreationCodes,
+    "refused-claim",
+    "unreadable-store",
+    "dropped-section",
+  ],
   move: [...recreationCodes, "refused-claim", "other-project", "data-left-behind"],
 } as const;
 
@@ -75,13 +87,21 @@ export function chooseOldVersion({ lock, roles }: ProcedureState, to: string): s
   };
 }
 
+/** Returns the refusal of a procedure for a cluster without workloads. `version` ran last on its data. */
+export function refuseStopped(version: string | undefined): Refusal {
+  const program = `the program that ran last${version ? `, which has \`milvus ${version}\`` : ""}`;
+  return {
+    code: "not-installed",
+    reason: "no Milvus is installed here, and this option needs one",
+    remedy: [
+      `Start the cluster first: go back to ${program}, and run \`milvusc apply\`.`,
+      "Then make the edit again, and repeat this command.",
+    ],
+  };
+}
+
 function refuseUnknownVersion(image: string | undefined): Refusal {
-  if (image === undefined)
-    return {
-      code: "not-installed",
-      reason: "no Milvus is installed here, so its version is unknown",
-      remedy: ["Check the context. To start the cluster, apply the program that ran last."],
-    };
+  if (image === undefined) return refuseStopped(undefined);
 
   return {
     code: "unknown-version",
@@ -90,31 +110,125 @@ function refuseUnknownVersion(image: string | undefined): Refusal {
   };
 }
 
-/** Returns why the cluster cannot go back to `version`, which the program has. */
-export function refuseRollback(
-  { lock }: ProcedureState,
+export type RollbackChoice =
+  | { readonly kind: "restore"; readonly copy: Copy }
+  /** The upgrade has not touched the data. */
+  | { readonly kind: "cancel" }
+  | { readonly kind: "skip"; readonly why: string }
+  | { readonly kind: "refuse"; readonly refusal: Refusal };
+
+/** Returns what a rollback to `version`, which the program has, does. README.md has this as a table. */
+export function chooseRollback(
+  { lock, roles }: ProcedureState,
   copies: readonly Copy[],
   version: string,
-): Refusal | undefined {
-  const ofUpgrades = copies.filter((copy) => copy.version !== undefined);
-  const possible = lock?.from === undefined ? ofUpgrades.map((copy) => copy.version) : [lock.from];
-  if (possible.includes(version)) return undefined;
+): RollbackChoice {
+  const copy = copies.find((candidate) => candidate.version === version);
+  const other = roles.find(
+    (role) => role.version !== undefined && role.version !== version,
+  )?.version;
+  if (lock?.from !== undefined && lock.from !== version)
+    return refuseOtherVersion(version, `an unfinished upgrade from ${lock.from}`, [lock.from]);
+  if (lock?.from !== undefined && lock.job === "rolling upgrade") return { kind: "cancel" };
+  if (copy?.state === "unknown") return { kind: "refuse", refusal: unreadCopy };
 
-  if (possible.length === 0)
-    return {
-      code: "missing-copy",
-      reason: "the cluster has no copy from before an upgrade",
-      remedy: ["Restore a backup into a new cluster: see `milvusc explain backups`."],
-    };
+  if (lock?.from !== undefined) {
+    const isUntouched = copy?.state === "copied" && other === undefined;
+    return copy === undefined || copy.state === "making" || isUntouched
+      ? { kind: "cancel" }
+      : { kind: "restore", copy };
+  }
+  if (copy !== undefined && leadsBack(copy)) return { kind: "restore", copy };
 
+  const whySpent =
+    copy &&
+    (copy.state === "used"
+      ? `an earlier rollback has used up ${describeCopy(copy)}`
+      : `the upgrade from Milvus ${version} was cancelled, so its copy is outdated`);
+  if (whySpent && other === undefined) return { kind: "skip", why: whySpent };
+
+  const ready = copies.filter(leadsBack);
+  if (!whySpent && ready.length > 0)
+    return refuseOtherVersion(
+      version,
+      listed(ready.map(describeCopy)),
+      ready.flatMap((old) => old.version ?? []),
+    );
+
+  const reason = whySpent ?? "the cluster has no copy from before an upgrade";
+  const remedy = [
+    ...(other ? [`Write \`milvus ${other}\` again, which the cluster has.`] : []),
+    "Only a backup leads back to an older Milvus: see `milvusc explain backups`.",
+  ];
+  return { kind: "refuse", refusal: { code: "missing-copy", reason, remedy } };
+}
+
+function leadsBack({ version, state }: Copy): boolean {
+  return version !== undefined && ["ready", "restoring", "unknown"].includes(state);
+}
+
+const unreadCopy: Refusal = {
+  code: "missing-copy",
+  reason: "the state of the copy cannot be read",
+  remedy: [
+    "Pull the program's image of Milvus, whose tools read the copy, and run this command again.",
+  ],
+};
+
+function refuseOtherVersion(
+  version: string,
+  offer: string,
+  possible: readonly string[],
+): RollbackChoice {
   const statements = possible.map((old) => `\`milvus ${old}\``).join(" or ");
-  const offer =
-    lock?.from === undefined
-      ? listed(ofUpgrades.map(describeCopy))
-      : `an unfinished upgrade from ${lock.from}`;
+  const reason = `the program has Milvus ${version}, but the cluster has ${offer}`;
+  const remedy = [`Undo the edit of the upgrade, so that the program has ${statements}.`];
+  return { kind: "refuse", refusal: { code: "edit-not-undone", reason, remedy } };
+}
+
+/** Returns a refusal if a new copy of Milvus `from` would replace one that a rollback can still use. */
+export function refuseSecondCopy(
+  { lock }: ProcedureState,
+  copies: readonly Copy[],
+  from: string,
+): Refusal | undefined {
+  const copy = copies.find(({ version }) => version === from);
+  if (copy?.state === "restoring")
+    return {
+      code: "unfinished-procedure",
+      reason: `the rollback to Milvus ${from} is unfinished`,
+      remedy: [`Write \`milvus ${from}\` again, and run \`milvusc apply --rollback\`.`],
+    };
+  if (copy === undefined || !leadsBack(copy) || lock?.from !== undefined) return undefined;
+
   return {
-    code: "edit-not-undone",
-    reason: `the program has Milvus ${version}, but the cluster has ${offer}`,
-    remedy: [`Undo the edit of the upgrade, so that the program has ${statements}.`],
+    code: "existing-copy",
+    reason: `the new copy would replace ${describeCopy(copy)}`,
+    remedy: [
+      "Once you need no way back, run `milvusc apply --delete-copy`, and then `milvusc apply --upgrade copy`.",
+    ],
+  };
+}
+
+/** Returns a refusal if a move would take the way back of an upgrade away, or leave its copy under the old name. */
+export function refuseMoveBesideCopy(
+  copies: readonly Copy[],
+  isRenamed: boolean,
+): Refusal | undefined {
+  // If milvusc 0.10 has moved the data since the copy, the rollback may need a move back.
+  const lastMove = copies.find(({ version }) => version === undefined)?.time;
+  const endangered = copies.filter((copy) =>
+    isRenamed ? copy.version !== undefined : leadsBack(copy) && !isEarlier(copy.time, lastMove),
+  );
+  if (endangered.length === 0) return undefined;
+
+  const [undo, redo] = isRenamed ? ["undo the edit, and ", "edit again, and "] : ["", ""];
+  return {
+    code: "existing-copy",
+    reason: `after a move, ${listed(endangered.map(describeCopy))} could not be brought back`,
+    remedy: [
+      `The cluster has the copy of an upgrade. Once you need no way back, ${undo}run \`milvusc apply --delete-copy\`.`,
+      `Then ${redo}run \`milvusc apply --move\`.`,
+    ],
   };
 }

@@ -1,7 +1,6 @@
-/** Reads the markers and the volumes of the scripts in src/operate/scripts/docker. */
+/** Reads the markers of the scripts in src/operate/scripts/docker, and the containers of the project. */
 import * as z from "zod/mini";
 import { listed, uniqueBy } from "../../../base/text/lists.ts";
-import { lineName, lineNamed } from "../../../compiler/catalog/version.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import { containerOf } from "../../doctor/collect/inspect.ts";
@@ -12,9 +11,8 @@ import { type Inspected, isOneOff, labelOf, projectLabel } from "../../running/d
 import { parsed } from "../../running/output.ts";
 import type { Environment } from "../../running/tools.ts";
 import { isMilvus } from "../../scripts/kubernetes/workloads.ts";
-import type { Built } from "../installer.ts";
+import { readCopies } from "./docker-copies.ts";
 import {
-  type Copy,
   findRoleNamed,
   hasEnded,
   type InstalledRole,
@@ -24,69 +22,51 @@ import {
   readImageVersion,
 } from "./state.ts";
 
-const inspectedVolumes = z.array(
-  z.object({
-    Name: z.string(),
-    CreatedAt: z.optional(z.string()),
-    Labels: z.nullish(z.record(z.string(), z.string())),
-  }),
-);
 const diskUsage = z.object({ Volumes: z.array(z.object({ Name: z.string(), Size: z.string() })) });
 
-/** Returns the reader for the project of `built`. */
-export function readOnDocker(built: Built, engine: Engine): ProcedureReader {
-  const project = currentText(built.view.place.project);
+/** Returns the reader for the project of `view`. */
+export function readOnDocker(view: View, engine: Engine): ProcedureReader {
+  const project = currentText(view.place.project);
   const { context } = engine.tools.environment;
   return {
     variables: { MILVUSC_PROJECT: project, ...(context && { DOCKER_CONTEXT: context }) },
-    readCopies: () => readCopies(engine, project),
-    readState: () => readState(built.view, engine, project),
-    readCopyTime: (version, image) => readCopyTime(engine, `${project}-${version}`, image),
-    describeData: (view) => describeData(view, engine),
+    readCopies: () => readCopies(engine, project, () => findMilvusImage(view, engine, project)),
+    readState: () => readState(view, engine, project),
+    openContainers: () => openContainers(engine, project),
+    describeData: (side) => describeData(side, engine),
   };
 }
 
-async function readCopies(engine: Engine, project: string): Promise<readonly Copy[]> {
-  const { tools, program } = engine;
-  const names = (await engine.volumeNames()).filter((name) => name.startsWith(`${project}-`));
-  if (names.length === 0) return [];
-
-  const inspect = [program, "volume", "inspect", ...names];
-  return findCopies(await tools.readAs(inspectedVolumes, inspect), project);
-}
-
-/** The volume's `CreatedAt` would not do: some engines give it the time of the last change. */
-async function readCopyTime(
-  { tools, program }: Engine,
-  volume: string,
-  image: string,
-): Promise<string | undefined> {
-  const time = await tools.read([
-    ...[program, "run", "--rm", "--user=0", "--network=none", `--volume=${volume}:/from:ro`],
-    ...["--entrypoint=bash", image, "-c"],
-    "[ ! -d /from/complete ] || date -u -r /from/complete +%Y-%m-%dT%H:%M:%SZ",
-  ]);
-  return time.trim() || undefined;
-}
-
-/** Returns the copies among these volumes. Before it deletes one, the script also looks at its files. */
-export function findCopies(
-  volumes: z.infer<typeof inspectedVolumes>,
+/** Returns an image of the cluster's Milvus that the engine has, so that a plan pulls none. */
+async function findMilvusImage(
+  view: View,
+  engine: Engine,
   project: string,
-): readonly Copy[] {
-  const ofUpgrades = volumes.flatMap(({ Name, Labels }): readonly Copy[] => {
-    const [, owner, version] = /^(.+)-(\d+\.\d+\.\d+)$/.exec(Name) ?? [];
-    const isRelease = version !== undefined && lineNamed(lineName(version)) !== undefined;
-    const isCopy = isRelease && owner === project && Labels?.[projectLabel] === undefined;
-    return isCopy ? [{ version, time: undefined, objects: [`volume ${Name}`] }] : [];
-  });
+): Promise<string | undefined> {
+  const containers = await engine.containers(`${projectLabel}=${project}`);
+  const installed = containers.flatMap((container) => readRole(container, view)?.image ?? []);
+  const wanted = view.workloads.filter(isMilvus).map(({ image }) => currentText(image));
 
-  const records = volumes.filter(({ Labels }) => Labels?.["milvusc.moved"] === project);
-  const objects = records
-    .flatMap(({ Labels }) => Labels?.["milvusc.location"] ?? [])
-    .map((location) => `${location.startsWith("/") ? "the files in" : "volume"} ${location}`);
-  const ofMoves = { version: undefined, time: records[0]?.CreatedAt, objects };
-  return records.length === 0 ? ofUpgrades : [...ofUpgrades, ofMoves];
+  const images = [...new Set([...installed, ...wanted])];
+  const missing = await engine.findMissingImages(images);
+  return images.find((image) => !missing.includes(image));
+}
+
+async function openContainers(
+  engine: Engine,
+  project: string,
+): ReturnType<ProcedureReader["openContainers"]> {
+  const containers = await engine.containers(`${projectLabel}=${project}`);
+  return {
+    running: containers
+      .filter((container) => !isOneOff(container))
+      .map((container) => containerOf(container))
+      .filter(({ state }) => state === "running"),
+    exec: ({ name }, words, options) =>
+      engine.tools.attempt([engine.program, "exec", "--interactive", name, ...words], {
+        input: options?.input,
+      }),
+  };
 }
 
 async function readState(view: View, engine: Engine, project: string): Promise<ProcedureState> {

@@ -48,12 +48,12 @@ export function withInstalledRoles(
 export function createDeletionJob(context: UpgradeContext, copies: readonly Copy[]): UpgradeJob {
   const job = createCopyingJob(context);
   const commands = copies.map(({ version, objects }) => {
+    const names = objects.map(({ name }) => shellWord(name)).join(" ");
     if (job.library === "compose")
-      return version === undefined ? "delete_moved_data" : `delete_copy_volume ${version}`;
+      return version === undefined ? "delete_moved_data" : `delete_copy_volume ${version} ${names}`;
 
-    const spares = objects.map((title) => shellWord(title.replace(/^\S+ /, "")));
     return version === undefined
-      ? `delete_kept_spares ${spares.join(" ")}`
+      ? `delete_kept_spares ${names}`
       : `delete_copy_of ${version.replaceAll(".", "-")}`;
   });
   return { ...job, steps: [{ name: "delete-copy", summary: "DELETES the copies", commands }] };

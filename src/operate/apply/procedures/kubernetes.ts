@@ -1,9 +1,14 @@
 /** Reads the lock, the records and the spare PVCs of the scripts in src/operate/scripts/kubernetes. */
 
+import * as z from "zod/mini";
 import { listed } from "../../../base/text/lists.ts";
+import { parseBytes } from "../../../compiler/model/quantity.ts";
 import { fieldsOf } from "../../../compiler/read/fields.ts";
 import type { View } from "../../../compiler/read/view.ts";
+import { loadYaml } from "../../../compiler/read/yaml.ts";
+import { containersOf } from "../../doctor/collect/pods.ts";
 import { procedureInNamespace } from "../../doctor/collect/procedures.ts";
+import type { Pod } from "../../running/kubernetes/kinds.ts";
 import { type KubeObject, titleOf } from "../../running/kubernetes/objects.ts";
 import { claimsOf } from "../../scripts/kubernetes/claims.ts";
 import { chartDeployments, ownWorkloads } from "../../scripts/kubernetes/own-workloads.ts";
@@ -15,10 +20,21 @@ import {
   hasEnded,
   type InstalledRole,
   type JobLock,
+  markPassedCopies,
   type ProcedureReader,
   type ProcedureState,
+  parseCopyState,
   readImageVersion,
+  type Storage,
 } from "./state.ts";
+
+const fieldManagers = z.array(z.object({ time: z.optional(z.string()) }));
+const claimSpec = z.object({
+  spec: z.object({
+    storageClassName: z.nullish(z.string()),
+    resources: z.object({ requests: z.object({ storage: z.string() }) }),
+  }),
+});
 
 /** Returns the reader for the cluster that `view` describes. */
 export function readOnKubernetes(view: View, namespace: Namespace): ProcedureReader {
@@ -29,6 +45,8 @@ export function readOnKubernetes(view: View, namespace: Namespace): ProcedureRea
     readCopies: async () =>
       findCopies(await namespace.list("configmaps,persistentvolumeclaims", selector), instance),
     readState: () => readState(view, namespace),
+    compareDisks: async (copy) => compareDisks(view, copy, await findStorage(copy, namespace)),
+    openContainers: () => openContainers(namespace),
     describeData: async (side) =>
       describeData(side, await namespace.list("persistentvolumeclaims")),
   };
@@ -41,11 +59,25 @@ export function findCopies(objects: readonly KubeObject[], instance: string): re
     if (kind !== "ConfigMap" || owner !== instance || suffix === undefined) return [];
 
     const holders = [...(data?.methods?.matchAll(/^(\S+) (\S+)$/gm) ?? [])].map(
-      ([, claim, method]) =>
-        `${method === "pvc" ? "PersistentVolumeClaim" : "VolumeSnapshot"} ${claim}-${suffix}`,
+      ([, claim, method]): Storage => ({
+        kind: method === "pvc" ? "PersistentVolumeClaim" : "VolumeSnapshot",
+        name: `${claim}-${suffix}`,
+        claim: String(claim),
+      }),
     );
-    const version = suffix.replaceAll("-", ".");
-    return [{ version, time: metadata.creationTimestamp, objects: holders }];
+    const writes = fieldManagers.safeParse(metadata.managedFields).data ?? [];
+    return [
+      {
+        version: suffix.replaceAll("-", "."),
+        time: metadata.creationTimestamp,
+        state: parseCopyState(data?.state),
+        stateTime: writes
+          .flatMap(({ time }) => time ?? [])
+          .sort()
+          .at(-1),
+        objects: holders,
+      },
+    ];
   });
 
   // A spare in another state may have the only copy of its data.
@@ -56,9 +88,87 @@ export function findCopies(objects: readonly KubeObject[], instance: string): re
       labels?.["milvusc/spare"] === "spare" &&
       annotations?.["milvusc/state"] === "kept",
   );
-  const time = spares[0]?.metadata.creationTimestamp;
-  const ofMoves = { version: undefined, time, objects: spares.map(titleOf) };
-  return spares.length === 0 ? ofUpgrades : [...ofUpgrades, ofMoves];
+  const ofMoves: Copy = {
+    version: undefined,
+    time: spares
+      .flatMap(({ metadata }) => metadata.creationTimestamp ?? [])
+      .sort()
+      .at(-1),
+    state: "ready",
+    objects: spares.map(({ metadata: { name } }) => ({ kind: "PersistentVolumeClaim", name })),
+  };
+  return markPassedCopies(spares.length === 0 ? ofUpgrades : [...ofUpgrades, ofMoves]);
+}
+
+function findStorage({ objects }: Copy, namespace: Namespace): Promise<readonly KubeObject[]> {
+  return namespace.find(
+    objects.map(({ kind, name }) => ({
+      apiVersion: kind === "VolumeSnapshot" ? "snapshot.storage.k8s.io/v1" : "v1",
+      kind,
+      metadata: { name },
+    })),
+  );
+}
+
+/** A rollback creates each PVC as it was. Kubernetes would then refuse the program's class, and perhaps its size. */
+function compareDisks(view: View, copy: Copy, holders: readonly KubeObject[]): readonly string[] {
+  const mounts = view.workloads
+    .flatMap(({ mounts }) => mounts)
+    .filter(({ kind }) => kind === "claim");
+
+  return holders.flatMap((holder) => {
+    const claim = copy.objects.find(({ name }) => name === holder.metadata.name)?.claim;
+    const mount = mounts.find(({ source }) =>
+      [claim, claim?.replace(/-\d+$/, "")].includes(source.text),
+    );
+    const text = holder.metadata.annotations?.["milvusc/pvc"];
+    const manifest =
+      text === undefined ? holder : loadYaml({ name: "", text }).value?.documents[0]?.value;
+    const spec = claimSpec.safeParse(manifest).data?.spec;
+    if (mount === undefined || spec === undefined) return [];
+
+    const [size, storageClass] = [mount.size?.text, mount.storageClass?.text];
+    const oldSize = spec.resources.requests.storage;
+    const oldClass = spec.storageClassName
+      ? `the storage class ${spec.storageClassName}`
+      : "no storage class";
+    return [
+      ...(size && parseBytes(size) !== parseBytes(oldSize)
+        ? [`${claim} had ${oldSize}, not ${size}`]
+        : []),
+      ...(storageClass && storageClass !== spec.storageClassName
+        ? [`${claim} had ${oldClass}, not ${storageClass}`]
+        : []),
+    ];
+  });
+}
+
+async function openContainers(namespace: Namespace): ReturnType<ProcedureReader["openContainers"]> {
+  const { instance, tools } = namespace;
+  // The operator installs etcd as a release of its own.
+  const pods = (await namespace.list("pods")).filter(
+    ({ metadata: { labels, deletionTimestamp } }) =>
+      [instance, `${instance}-etcd`].some((name) => name === labels?.[instanceLabel]) &&
+      !deletionTimestamp,
+  );
+  return {
+    running: pods
+      .flatMap((pod) => containersOf(pod as Pod, tools.environment.machine.now()))
+      .filter(({ state }) => state === "running"),
+    exec: ({ name, pod }, words, options) =>
+      tools.attempt(
+        namespace.kubectl(
+          "exec",
+          "--stdin",
+          name,
+          "--container",
+          String(pod?.container),
+          "--",
+          ...words,
+        ),
+        { input: options?.input },
+      ),
+  };
 }
 
 async function readState(view: View, namespace: Namespace): Promise<ProcedureState> {

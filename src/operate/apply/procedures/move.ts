@@ -1,40 +1,62 @@
 /** `apply --move`: runs the script that `build --script` would write. */
 
 import { readStamp } from "../../../compiler/emit/stamp.ts";
-import type { Refusal } from "../../../operate/apply/installer.ts";
-import { settledCodes } from "../../../operate/apply/procedures/decisions.ts";
-import { createMoveEnding } from "../../../operate/apply/procedures/jobs.ts";
-import { renderScript } from "../../../operate/scripts/scripts.ts";
+import { currentText } from "../../../compiler/read/value.ts";
+import type { Difference } from "../../../review/changes/difference.ts";
+import { sideOf } from "../../../review/changes/files/snapshot.ts";
 import { comparisonOf } from "../../../review/changes/pair.ts";
 import type { ProcedureObstacle } from "../../../review/changes/platform.ts";
 import { joinMoves } from "../../../review/changes/procedures/joined.ts";
 import { isStep, moveFor } from "../../../review/changes/procedures/procedure.ts";
+import { buildCommand } from "../../../review/changes/shell.ts";
 import type { Step } from "../../../review/changes/step.ts";
 import { planBuild } from "../../../review/guard/plan.ts";
+import { renderScript } from "../../scripts/scripts.ts";
+import type { Refusal } from "../installer.ts";
 import {
   applyCommand,
   type Cluster,
   type Decision,
+  openReader,
   type Procedure,
   readSettledPlan,
+  toRefuse,
+  toRun,
 } from "./cluster.ts";
+import { refuseMoveBesideCopy, refuseStopped, settledCodes } from "./decisions.ts";
+import { createMoveEnding } from "./jobs.ts";
 import { renderJob } from "./script-run.ts";
 
 /** Returns the move from the earlier output to the program. Without such output, the cluster is the old side. */
 export async function decideMove(cluster: Cluster): Promise<Decision> {
-  const move = await findMove(cluster);
-  if (typeof move === "string" || "reason" in move || cluster.state.lock?.procedure.isUnfinished)
-    return move;
+  const { built, planned, state } = cluster;
+  const build = await planBuild({ ...planned.request, hasScript: true });
+  const [difference] = build.folders.flatMap(({ verdict }) => verdict?.moves ?? []);
+  const decision = await findMove(cluster, difference);
+  if (decision.kind !== "run" || state.lock?.procedure.isUnfinished) return decision;
 
-  const { installedView = cluster.built.view } = await readSettledPlan(cluster, []);
-  const data = await cluster.reader.describeData(installedView);
+  // The old side of a move from Compose to Kubernetes is on another platform, and keeps its copies.
+  const earlier = difference?.before && (await sideOf(difference.before)).value;
+  if (earlier !== undefined && earlier.target !== built.view.target) return decision;
+  if (state.roles.length === 0 && built.view.place.project === undefined)
+    return toRefuse(refuseStopped(undefined));
+
+  const isRenamed =
+    earlier !== undefined &&
+    currentText(earlier.place.project) !== currentText(built.view.place.project);
+  const copies = isRenamed
+    ? await (await openReader(cluster, earlier)).readCopies()
+    : cluster.copies;
+  const refusal = refuseMoveBesideCopy(copies, isRenamed);
+  if (refusal) return toRefuse(refusal);
+
+  const source = earlier ?? (await readSettledPlan(cluster, [])).installedView ?? built.view;
+  const data = await cluster.reader.describeData(source);
   const room = `The move needs room for a second copy of what moves. The data is in ${data}.`;
-  return { ...move, notes: [...move.notes, room] };
+  return toRun({ ...decision.procedure, notes: [...decision.procedure.notes, room] });
 }
 
-async function findMove(cluster: Cluster): Promise<Decision> {
-  const build = await planBuild({ ...cluster.planned.request, hasScript: true });
-  const [difference] = build.folders.flatMap(({ verdict }) => verdict?.moves ?? []);
+async function findMove(cluster: Cluster, difference: Difference | undefined): Promise<Decision> {
   const move = difference?.procedure ?? difference?.onRequest;
   if (move !== undefined) return describeMove(cluster, move);
 
@@ -45,7 +67,8 @@ async function findMove(cluster: Cluster): Promise<Decision> {
     const mustMove = refusals.some((refusal) =>
       settledCodes.move.some((code) => code === refusal.code),
     );
-    if (installedView === undefined || !mustMove) return "no data has to move";
+    if (installedView === undefined || !mustMove)
+      return { kind: "skip", why: "no data has to move" };
 
     const needed = moveFor(
       comparisonOf(installedView, built.view),
@@ -53,17 +76,19 @@ async function findMove(cluster: Cluster): Promise<Decision> {
       emitted.platform,
     );
     if (!isStep(needed) || needed.script === undefined) return refuseUnscripted(needed);
-    if (isOnDocker) return missingOutput;
+    if (isOnDocker) return toRefuse(missingOutput);
   } else if (isOnDocker) {
     const [hash = "none"] = listHashes(cluster);
     const script = renderJob(createMoveEnding(emitted, hash));
-    return { ...toProcedure(cluster, script, []), words: ["finish"] };
+    return toRun({ ...toProcedure(cluster, script, []), words: ["finish"] });
   }
 
   // This script compares the files with what runs.
   const catchUp = moveFor(comparisonOf(built.view, built.view), emitted.rebuild, emitted.platform);
   const decision = describeMove(cluster, catchUp);
-  return "reason" in decision ? decision : { ...decision, writesFilesFirst: true };
+  return decision.kind === "run"
+    ? toRun({ ...decision.procedure, writesFilesFirst: true })
+    : decision;
 }
 
 const missingOutput: Refusal = {
@@ -71,24 +96,27 @@ const missingOutput: Refusal = {
   reason:
     "a move on Compose needs the compose.yaml from which the cluster runs, and this checkout lacks it",
   remedy: [
-    "Undo the edit, and run `milvusc apply`, which writes that file. Then edit again, and add --move.",
+    "Undo the edit, and run `milvusc apply`, which writes the compose.yaml from which the cluster runs.",
+    "Then edit again, and run `milvusc apply --move`.",
   ],
 };
 
-function describeMove(cluster: Cluster, move: Step | ProcedureObstacle): Procedure | Refusal {
+function describeMove(cluster: Cluster, move: Step | ProcedureObstacle): Decision {
   if (!isStep(move) || move.script === undefined) return refuseUnscripted(move);
 
   const { script, summary = [] } = move;
   const { name } = cluster.built.resolved.deployment;
   const job = joinMoves([{ cluster: name, summary, script, hashes: listHashes(cluster) }]);
   const description = ["A script moves the data.", ...summary].join("\n");
-  return toProcedure(cluster, renderScript(job, { fileName: "move.sh", folder: "" }), [
-    description,
-  ]);
+  const text = renderScript(job, { fileName: "move.sh", folder: "" });
+  return toRun(toProcedure(cluster, text, [description]));
 }
 
 function toProcedure(cluster: Cluster, script: string, notes: readonly string[]): Procedure {
+  const { files, options, out } = cluster.emitted.rebuild;
+  const writeScript = buildCommand(files, { ...options, out: [out], script: ["move.sh"] });
   return {
+    name: "move",
     heading: "the data moves, with an outage",
     question: `Move the data of ${cluster.installer.subject}?`,
     notes,
@@ -103,8 +131,10 @@ function toProcedure(cluster: Cluster, script: string, notes: readonly string[])
     afterwards: [
       `When you have checked your data, run \`${applyCommand(cluster, "--delete-copy")}\`.`,
     ],
-    wayBack: [
-      "To give the move up, run `milvusc build --script move.sh`, and then `sh move.sh back`.",
+    wayBack: [`To give the move up, run \`${writeScript}\`, and then \`sh move.sh back\`.`],
+    afterLoss: [
+      "The old data is still there, so stop your clients, and do not delete it.",
+      "To go back to it, see `milvusc explain moving-data`.",
     ],
   };
 }
@@ -113,12 +143,12 @@ function listHashes({ built }: Cluster): readonly string[] {
   return built.files.flatMap(({ text }) => readStamp(text)?.hash ?? []);
 }
 
-function refuseUnscripted(move: Step | ProcedureObstacle): Refusal {
+function refuseUnscripted(move: Step | ProcedureObstacle): Decision {
   const reason = "no script can make this change";
   const backup = "Move the collections with a backup: see `milvusc explain moving-data`.";
-  return {
+  return toRefuse({
     code: "unscripted-move",
     reason: isStep(move) ? reason : `${reason}, because ${move.reason}`,
     remedy: isStep(move) ? [move.title, ...move.commands.map((line) => `  ${line}`)] : [backup],
-  };
+  });
 }

@@ -1,19 +1,22 @@
 /** What the plans of a plain `apply` and of `destroy` say about upgrades and their copies. */
 
 import { compareVersions } from "../../../compiler/catalog/version.ts";
-import type { Destruction } from "../../../operate/apply/installer.ts";
-import { type Plan, withFindings } from "../../../operate/apply/plan.ts";
-import { describeCopy, mentionCopies } from "../../../operate/apply/procedures/state.ts";
-import { Failure } from "../../../operate/running/tools.ts";
+import { Failure } from "../../running/tools.ts";
 import type { Session } from "../flow/session.ts";
-import { openReader } from "./cluster.ts";
+import type { Destruction } from "../installer.ts";
+import { type Plan, withFindings } from "../plan.ts";
+import { applyCommand, openReader } from "./cluster.ts";
+import { describeCopy, describeStorage, mentionCopies } from "./state.ts";
 
 /** Returns the plan with a line on the copies that exist, and one on an upgrade that makes none. */
 export async function withUpgradeNotes(session: Session, plan: Plan): Promise<Plan> {
-  const notes = [...plan.notes, ...warnOfUpgrade(session, plan)];
+  const notes = [...plan.notes, ...(await warnOfUpgrade(session, plan))];
   try {
     const copies = await (await openReader(session)).readCopies();
-    return { ...plan, notes: [...notes, ...mentionCopies(copies)] };
+    return {
+      ...plan,
+      notes: [...notes, ...mentionCopies(copies, applyCommand(session, "--delete-copy"))],
+    };
   } catch (error) {
     if (!(error instanceof Failure)) throw error;
     const unchecked = [`the copies of upgrades and moves: ${error.message}`];
@@ -26,20 +29,38 @@ export async function withKeptCopies(session: Session, plan: Destruction): Promi
   const copies = await (await openReader(session)).readCopies();
   if (copies.length === 0) return plan;
 
-  const kept = copies.map((copy) => `${copy.objects.join(", ")}: ${describeCopy(copy)}`);
+  const kept = copies.map(
+    (copy) => `${copy.objects.map(describeStorage).join(", ")}: ${describeCopy(copy)}`,
+  );
   const warning =
     "the copies of upgrades and moves stay, and the commands below do not delete them. " +
-    "`milvusc apply --delete-copy` does, but only while Milvus runs.";
+    `\`${applyCommand(session, "--delete-copy")}\` does, but only while Milvus runs.`;
   return { ...plan, kept: [...plan.kept, ...kept], warnings: [...plan.warnings, warning] };
 }
 
-function warnOfUpgrade({ built }: Session, { installedView, refusals }: Plan): readonly string[] {
+/** Returns the installed version, if the plan replaces it with a newer one. */
+function findUpgradedVersion({ built }: Session, { installedView }: Plan): string | undefined {
   const from = installedView?.milvus.text.match(/^\d+\.\d+\.\d+/)?.[0];
   const to = built.resolved.deployment.milvusVersion;
-  if (from === undefined || compareVersions(from, to) >= 0 || refusals.length > 0) return [];
+  return from !== undefined && compareVersions(from, to) < 0 ? from : undefined;
+}
 
+async function warnOfUpgrade(session: Session, plan: Plan): Promise<readonly string[]> {
+  const from = findUpgradedVersion(session, plan);
+  if (from === undefined || plan.refusals.length > 0) return [];
+
+  const { decideOption, readCluster } = await import("./procedure.ts");
+  const { kind } = await decideOption(await readCluster(session), "--upgrade copy");
+  const offer =
+    kind === "run" ? ` To keep one, use \`${applyCommand(session, "--upgrade copy")}\`.` : "";
+  const to = session.built.resolved.deployment.milvusVersion;
+  return [`Once Milvus ${to} has started, there is no way back to ${from}.${offer}`];
+}
+
+/** Returns how to go on after a failed plan with a newer Milvus. An undo of that edit would be refused. */
+export function adviseOnUpgrade(session: Session, plan: Plan): readonly string[] | undefined {
+  if (findUpgradedVersion(session, plan) === undefined) return undefined;
   return [
-    `Once Milvus ${to} has started, there is no way back to ${from}. ` +
-      "To keep one, use `milvusc apply --upgrade copy`.",
+    `Remove the cause, and run \`${applyCommand(session, session.request.procedure ?? "")}\` again.`,
   ];
 }

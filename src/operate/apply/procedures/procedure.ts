@@ -1,14 +1,13 @@
 /** Plans the procedure of an option such as `--upgrade copy`, shows it, asks, and has its script run. */
-import type { Refusal } from "../../../operate/apply/installer.ts";
-import { nothingInstalled } from "../../../operate/apply/installer.ts";
-import { type Plan, planOf, withFindings } from "../../../operate/apply/plan.ts";
-import { refuseLocked } from "../../../operate/apply/procedures/decisions.ts";
-import { mentionCopies } from "../../../operate/apply/procedures/state.ts";
-import { renderPlan } from "../../../operate/apply/render.ts";
-import type { Outcome } from "../../../operate/apply/report.ts";
-import { loadTarget } from "../../../operate/scripts/upgrade/plan.ts";
+
+import { loadTarget } from "../../scripts/upgrade/plan.ts";
 import type { ProcedureOption } from "../flow/request.ts";
 import { isAgreed, refuse, type Session } from "../flow/session.ts";
+import type { Refusal } from "../installer.ts";
+import { nothingInstalled } from "../installer.ts";
+import { type Plan, planOf, withFindings } from "../plan.ts";
+import { renderPlan } from "../render.ts";
+import type { Outcome } from "../report.ts";
 import {
   applyCommand,
   type Cluster,
@@ -16,10 +15,13 @@ import {
   openReader,
   type Procedure,
   readSettledPlan,
+  toRefuse,
 } from "./cluster.ts";
 import { decideDeletion, decideRollback } from "./copies.ts";
+import { refuseLocked } from "./decisions.ts";
 import { decideMove } from "./move.ts";
 import { runScript } from "./script-run.ts";
+import { mentionCopies } from "./state.ts";
 import { decideCopy, decideRolling, refuseInPlace } from "./upgrade.ts";
 import { withNextEdit } from "./versions.ts";
 
@@ -29,7 +31,7 @@ interface Choice {
   decide(cluster: Cluster): Promise<Decision> | Decision;
 }
 
-const choices: Readonly<Partial<Record<ProcedureOption, Choice>>> = {
+const choices: Readonly<Record<Exclude<ProcedureOption, "--upgrade in-place">, Choice>> = {
   "--upgrade copy": { jobs: ["upgrade"], decide: decideCopy },
   "--upgrade rolling": { jobs: ["rolling upgrade"], decide: decideRolling },
   "--rollback": { jobs: ["upgrade", "rolling upgrade"], decide: decideRollback },
@@ -43,7 +45,7 @@ export async function runProcedure(
   option: ProcedureOption,
 ): Promise<Outcome | undefined> {
   const cluster = await readCluster(session);
-  const choice = choices[option];
+  const choice = option === "--upgrade in-place" ? undefined : choices[option];
   const { name } = session.built.resolved.deployment;
 
   const obstacle =
@@ -54,21 +56,31 @@ export async function runProcedure(
 
   if (cluster.state.lock?.procedure.isUnfinished) session.installer.lock.followsKilledRun = true;
   const decision = await choice.decide(cluster);
-  if (typeof decision === "string") return await skipProcedure(cluster, option, decision);
-  if ("reason" in decision) return refuse(session, [decision]);
+  if (decision.kind === "skip") return await skipProcedure(cluster, option, decision.why);
+  if (decision.kind === "refuse") return refuse(session, [decision.refusal]);
 
-  const plan = await readPlan(cluster, decision);
-  const refusals = await showPlan(cluster, decision, plan);
+  const { procedure } = decision;
+  const plan = await readPlan(cluster, procedure);
+  const refusals = await showPlan(cluster, procedure, plan);
   if (refusals.length > 0) return refuse(session, refusals);
   if (session.request.isDryRun) return "planned";
 
-  const unattended = refuseUnattended(session, decision);
+  const unattended = refuseUnattended(session, procedure);
   if (unattended) return refuse(session, [unattended]);
-  if (!(await isAgreed(session, decision.question))) return "declined";
-  return await runScript(cluster, decision, { plan, command: applyCommand(session, option) });
+  if (!(await isAgreed(session, procedure.question))) return "declined";
+  return await runScript(cluster, procedure, { plan, command: applyCommand(session, option) });
 }
 
-async function readCluster(session: Session): Promise<Cluster> {
+/** Returns what an option would lead to. A remedy offers the option only if that is a procedure. */
+export async function decideOption(
+  cluster: Cluster,
+  option: keyof typeof choices,
+): Promise<Decision> {
+  const obstacle = refuseEngine(cluster);
+  return obstacle ? toRefuse(obstacle) : await choices[option].decide(cluster);
+}
+
+export async function readCluster(session: Session): Promise<Cluster> {
   const { built } = session;
   const { operands, root } = session.planned.request;
   const reader = await openReader(session);
@@ -125,20 +137,22 @@ async function showPlan(
   plan: Plan | undefined,
 ): Promise<readonly Refusal[]> {
   const { built, installer, output, report, state, copies } = cluster;
-  const { job, step, isUnfinished } = state.lock?.procedure ?? {};
+  const { step, isUnfinished } = state.lock?.procedure ?? {};
   // In a move to another project, the old containers still have the ports.
   const findings =
     plan?.refusals.length === 0 && plan.presence !== "none" ? await installer.check() : undefined;
   const base = withFindings(plan ?? (await planOf(built, nothingInstalled)), findings ?? {});
 
+  const otherCopies = procedure.name === "upgrade" || procedure.name === "move" ? copies : [];
   const ofState = isUnfinished
-    ? [`An unfinished ${job} has stopped at the step "${step}".`]
-    : mentionCopies(procedure.deleted || procedure.words.includes("rollback") ? [] : copies);
+    ? [`An earlier run has stopped at the step "${step}".`]
+    : mentionCopies(otherCopies, applyCommand(cluster, "--delete-copy"));
   // How each workload would be replaced says nothing if the procedure stops them all.
   const changes = base.difference.changes.filter(
     ({ rank }) => procedure.isRolling || rank !== "restart",
   );
-  const rank = procedure.isRolling || procedure.deleted ? base.difference.rank : "outage";
+  const ownRank = procedure.restores ? "data" : "outage";
+  const rank = procedure.isRolling || procedure.deleted ? base.difference.rank : ownRank;
   report.plan = {
     ...base,
     difference: { ...base.difference, changes, rank, note: procedure.heading },
@@ -157,9 +171,7 @@ function refuseEngine({ installer }: Session): Refusal | undefined {
     code: "unsupported-engine",
     reason:
       "the scripts of upgrades and moves need `docker compose`, and this project runs with podman",
-    remedy: [
-      "Make a backup, and use `--upgrade in-place`. Or set DOCKER_HOST to Podman's socket, and add `--engine docker`.",
-    ],
+    remedy: ["Set DOCKER_HOST to Podman's socket, and add `--engine docker`."],
   };
 }
 

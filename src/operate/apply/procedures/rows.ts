@@ -1,88 +1,108 @@
-/** Counts the collections and rows of a running Milvus, with the client of the doctor. */
+/** Counts the rows of each collection, and compares two counts. */
 import * as z from "zod/mini";
-import type { Request } from "../../doctor/collect/inside/rest.ts";
+import { counted } from "../../../base/text/lists.ts";
+import { errorCodes, type Request, type Result } from "../../doctor/collect/inside/rest.ts";
 import {
-  type Client,
   type Collection,
   defaultDatabase,
   fieldsIn,
+  loadStateIn,
   namesIn,
+  scratchTimeOf,
 } from "../../doctor/collect/inside/rest-api.ts";
-import type { Container } from "../../doctor/observations.ts";
-
-export const countSeconds = 30;
+import { type Connection, requestSeconds } from "./client.ts";
 
 const number = z.coerce.number();
-const counted = z.tuple([z.object({ "count(*)": number })]);
+const queriedCount = z.tuple([z.object({ "count(*)": number })]);
 const statistics = z.object({ rowCount: number });
 
-/** Returns a phrase such as `2 collections with 500 rows`, which also says what was not counted, and why. */
-export async function countRows(client: Client): Promise<string> {
-  const { api, send } = client;
-  const [named] = api.databases ? await send([api.databases], countSeconds) : [];
-  const knowsDatabases = named?.kind === "done";
-  const databases = knowsDatabases ? namesIn(named.data) : [defaultDatabase];
+export interface CollectionCount extends Collection {
+  readonly rows: number | undefined;
+  /** Only a loaded collection answers a query. The statistics lack unflushed rows, and include deleted ones. */
+  readonly isExact: boolean;
+}
 
-  const lists = await send(databases.map(api.list), countSeconds);
-  const failed = lists.find(({ kind }) => kind !== "done");
-  if (failed) return `not counted, because Milvus did not list its collections: ${failed.text}`;
+/** `isPending`: Milvus is busy or still loading, so a later count may know more. */
+export type Count = { readonly isPending: boolean } & (
+  | {
+      readonly kind: "counted";
+      readonly collections: readonly CollectionCount[];
+      readonly hasAllDatabases: boolean;
+    }
+  | { readonly kind: "unknown"; readonly why: string }
+);
+
+/** Returns the rows of each collection. If nothing lists the databases, it asks those of an `earlier` count. */
+export async function countRows(connection: Connection, earlier?: Count): Promise<Count> {
+  const { api, send } = connection;
+  const [named] = api.databases ? await send([api.databases], requestSeconds) : [];
+  const listed = named?.kind === "done" ? namesIn(named.data) : await connection.findDatabases();
+  const seenBefore = collectionsOf(earlier).map(({ dbName }) => dbName);
+  const databases = listed ?? [...new Set([defaultDatabase, ...seenBefore])];
+
+  const lists = await send(databases.map(api.list), requestSeconds);
+  const failed = lists.find(
+    ({ kind, code }) => kind !== "done" && code !== errorCodes.databaseNotFound,
+  );
+  if (failed)
+    return {
+      kind: "unknown",
+      why: "Milvus does not list its collections",
+      isPending: mayPass(failed),
+    };
+
   const collections = databases.flatMap((dbName, index) =>
-    namesIn(lists[index]?.data).map((collectionName) => ({ dbName, collectionName })),
+    namesIn(lists[index]?.data)
+      .filter((name) => scratchTimeOf(name) === undefined)
+      .map((collectionName) => ({ dbName, collectionName })),
   );
-
-  const { rows, remarks } = await countIn(collections, client);
-  const scope = knowsDatabases ? [] : ["only the default database was listed"];
-  const total =
-    count(collections.length, "collection") +
-    (rows === undefined ? "" : ` with ${count(rows, "row")}`);
-  return [total, ...remarks, ...scope].join("; ");
+  return {
+    kind: "counted",
+    hasAllDatabases: listed !== undefined,
+    ...(await countIn(collections, connection)),
+  };
 }
 
-/** Returns why Milvus has answered no request of the doctor. It quotes no answer, which may contain a password. */
-export function explainMissingClient(containers: readonly Container[]): string {
-  if (containers.some(({ request }) => request?.outcome === "login"))
-    return "Milvus needs a valid login: see --token-env NAME";
-
-  const isFailing = containers.some(
-    ({ answer, request }) => answer?.isGood === false || request?.outcome === "failed",
-  );
-  const reason = isFailing ? "the cluster is not healthy" : "Milvus could not be asked";
-  return `${reason}: see \`milvusc doctor\``;
-}
-
-/** Only a loaded collection answers a query. The statistics lack unflushed rows, and include deleted ones. */
 async function countIn(
   collections: readonly Collection[],
-  { api, send }: Client,
-): Promise<{ rows: number | undefined; remarks: readonly string[] }> {
-  const schemas = await send(collections.map(api.describe), countSeconds);
-  const toQuery = (collection: Collection, index: number): Request => {
-    const filter = matchAllRows(schemas[index]?.data);
+  { api, send }: Connection,
+): Promise<{ collections: readonly CollectionCount[]; isPending: boolean }> {
+  const ask = async (
+    some: readonly Collection[],
+    toRequest: (collection: Collection) => Request,
+  ) => {
+    const results = await send(some.map(toRequest), requestSeconds);
+    return new Map(some.map((collection, index) => [collection, results[index]]));
+  };
+
+  const states = await ask(collections, api.loadState);
+  const loaded = collections.filter(
+    (collection) => loadStateIn(states.get(collection)?.data) !== "released",
+  );
+  const schemas = await ask(loaded, api.describe);
+  const answers = await ask(loaded, (collection) => {
+    const filter = matchAllRows(schemas.get(collection)?.data);
     return api.query({ ...collection, filter, outputFields: ["count(*)"], limit: 0 });
-  };
-  const answers = await send(collections.map(toQuery), countSeconds);
-  const exact = answers.map(({ data }) => counted.safeParse(data).data?.[0]["count(*)"]);
+  });
+  const exactRows = (collection: Collection): number | undefined =>
+    queriedCount.safeParse(answers.get(collection)?.data).data?.[0]["count(*)"];
 
-  const unloaded = collections.filter((_, index) => exact[index] === undefined);
-  const stored = api.statistics ? await send(unloaded.map(api.statistics), countSeconds) : [];
-  const estimates = stored.flatMap(({ data }) => statistics.safeParse(data).data?.rowCount ?? []);
-
-  const missing = unloaded.length - estimates.length;
-  const why = answers[exact.indexOf(undefined)]?.text || "Milvus gave no number";
+  const unanswered = collections.filter((collection) => exactRows(collection) === undefined);
+  const estimates = api.statistics && (await ask(unanswered, api.statistics));
   return {
-    rows:
-      missing > 0 && missing === collections.length
-        ? undefined
-        : [...exact, ...estimates].reduce<number>((sum, rows = 0) => sum + rows, 0),
-    remarks: [
-      ...(estimates.length > 0
-        ? [`${count(estimates.length, "collection")} answered no query, so statistics were used`]
-        : []),
-      ...(missing > 0
-        ? [`the rows of ${count(missing, "collection")} were not counted: ${why}`]
-        : []),
-    ],
+    collections: collections.map((collection) => ({
+      ...collection,
+      rows:
+        exactRows(collection) ??
+        statistics.safeParse(estimates?.get(collection)?.data).data?.rowCount,
+      isExact: !unanswered.includes(collection),
+    })),
+    isPending: [...answers.values(), ...(estimates?.values() ?? [])].some(mayPass),
   };
+}
+
+function mayPass(result: Result | undefined): boolean {
+  return result !== undefined && !["done", "refused", "absent"].includes(result.kind);
 }
 
 /** Older versions need a filter. */
@@ -92,6 +112,60 @@ function matchAllRows(schema: unknown): string {
   return key.type === "VarChar" ? `${key.name} >= ""` : `${key.name} >= 0 or ${key.name} < 0`;
 }
 
-function count(amount: number, noun: string): string {
-  return `${amount} ${noun}${amount === 1 ? "" : "s"}`;
+function collectionsOf(count: Count | undefined): readonly CollectionCount[] {
+  return count?.kind === "counted" ? count.collections : [];
+}
+
+export interface CountChange {
+  /** Clients may write and delete between two counts, so `fewer` is no failure. */
+  readonly kind: "missing" | "empty" | "fewer" | "uncompared";
+  readonly before: CollectionCount;
+  readonly after?: CollectionCount;
+}
+
+/** Returns the collections that are not seen to have at least their earlier rows. Empty if a whole count is unknown. */
+export function compareCounts(earlier: Count, later: Count): readonly CountChange[] {
+  if (later.kind === "unknown") return [];
+
+  const byName = new Map(
+    later.collections.map((collection) => [nameCollection(collection), collection]),
+  );
+  return collectionsOf(earlier).flatMap((before): CountChange | [] => {
+    const after = byName.get(nameCollection(before));
+    if (after === undefined) return { kind: "missing", before };
+
+    const lacksUnflushedRows = before.isExact && !after.isExact;
+    if (before.rows === undefined || after.rows === undefined || lacksUnflushedRows)
+      return { kind: "uncompared", before, after };
+    if (after.rows >= before.rows) return [];
+    return { kind: after.rows === 0 ? "empty" : "fewer", before, after };
+  });
+}
+
+export function isLoss({ kind }: CountChange): boolean {
+  return kind === "missing" || kind === "empty";
+}
+
+export function nameCollection({ dbName, collectionName }: Collection): string {
+  return dbName === defaultDatabase ? collectionName : `${dbName}.${collectionName}`;
+}
+
+/** Returns a phrase such as `2 collections with 500 rows`, which also says what was not counted. */
+export function describeCount(count: Count): string {
+  if (count.kind === "unknown") return `not counted, because ${count.why}`;
+
+  const { collections, hasAllDatabases } = count;
+  const numbers = collections.flatMap(({ rows }) => rows ?? []);
+  const uncounted = collections.length - numbers.length;
+  const estimated = collections.filter(({ isExact }) => !isExact).length - uncounted;
+  const total = numbers.reduce((sum, rows) => sum + rows, 0);
+  return [
+    counted(collections.length, "collection") +
+      (numbers.length > 0 ? ` with ${counted(total, "row")}` : ""),
+    ...(estimated > 0
+      ? [`${counted(estimated, "collection")} answered no query, so statistics were used`]
+      : []),
+    ...(uncounted > 0 ? [`the rows of ${counted(uncounted, "collection")} were not counted`] : []),
+    ...(hasAllDatabases ? [] : ["Milvus did not list its databases"]),
+  ].join("; ");
 }

@@ -2,20 +2,20 @@
 import { chartFile } from "../../../../targets/helm/header.ts";
 import { layOutRelease } from "../../../../targets/helm/layout.ts";
 import { type RunningScript, startScript } from "../../../base/host/script.ts";
-import { planRepository } from "../../../operate/apply/helm/chart.ts";
-import type { Plan } from "../../../operate/apply/plan.ts";
-import type { Outcome } from "../../../operate/apply/report.ts";
-import { Failure, Interruption, Tools } from "../../../operate/running/tools.ts";
-import { renderUpgradeScript } from "../../../operate/scripts/scripts.ts";
-import { scriptName } from "../../../operate/scripts/upgrade/commands.ts";
-import type { UpgradeJob } from "../../../operate/scripts/upgrade/job.ts";
+import { Failure, Interruption, Tools } from "../../running/tools.ts";
+import { renderUpgradeScript } from "../../scripts/scripts.ts";
+import { scriptName } from "../../scripts/upgrade/commands.ts";
+import type { UpgradeJob } from "../../scripts/upgrade/job.ts";
 import { conclude } from "../flow/finding.ts";
-import { reportRows } from "../flow/rows.ts";
-import { catchFailure } from "../flow/session.ts";
+import { catchFailure, reportRefusals } from "../flow/session.ts";
+import { planRepository } from "../helm/chart.ts";
+import type { Plan } from "../plan.ts";
+import type { Outcome } from "../report.ts";
 import { executeStep } from "../steps/execute.ts";
 import { printStep } from "../steps/print.ts";
-import type { Cluster, Procedure } from "./cluster.ts";
+import { applyCommand, type Cluster, type Procedure } from "./cluster.ts";
 import { Declined, Refused, Tasks } from "./tasks.ts";
+import { verifyResult } from "./verify.ts";
 
 const pollSeconds = 3;
 /** What kubectl and Compose print for each object. A terminal shows these lines only while they are new. */
@@ -46,6 +46,7 @@ export async function runScript(
     PATH: host.variable("PATH"),
     MILVUSC_APPLY: command,
     MILVUSC_FOLDER: host.paths.resolve(host.cwd, installer.folder ?? built.folder),
+    MILVUSC_COPY: procedure.restores?.objects.find(({ kind }) => kind === "volume")?.name,
     MILVUSC_KILLED: state.lock?.procedure.isUnfinished ? "yes" : undefined,
     TAKE_OVER: state.lock?.run,
     REHEARSE: undefined,
@@ -109,11 +110,9 @@ async function finish(
   if (!tasks.hasInstalled) return undefined;
 
   // The data has been upgraded or moved, so a plain undo of the edit would be refused.
-  const advice = ["Remove the cause, and run `milvusc apply`."];
+  const advice = [`Remove the cause, and run \`${applyCommand(cluster, "")}\`.`];
   const outcome = await conclude(cluster, "applied", undefined, advice);
-  await reportRows(cluster, tasks.rowsBefore);
-  for (const line of procedure.afterwards) cluster.output.print(`${line}\n`);
-  return outcome;
+  return await verifyResult(cluster, outcome, tasks.baseline, procedure);
 }
 
 /** The script has printed its own error, and whether Milvus runs. */
@@ -125,15 +124,14 @@ async function explainEnd(
   const { environment, output, reader, report } = cluster;
   const isInterrupted = environment.user.interruption.aborted;
   if (error instanceof Refused) {
-    report.refusals = error.refusals;
-    output.refusals(error.refusals);
+    reportRefusals(cluster, error.refusals);
   } else if (error instanceof Failure && !isInterrupted) output.failure(error);
   else if (error !== undefined && !(error instanceof Declined) && !isInterrupted) throw error;
 
   const advise = async (): Promise<void> => {
     const { lock } = await reader.readState();
     if (!lock?.procedure.isUnfinished || !lock.isOver) return;
-    const advice = `The ${lock.job} is unfinished. To go on, run the same command again.`;
+    const advice = `The ${procedure.name} is unfinished. To go on, run the same command again.`;
     output.error(`\n${[advice, ...procedure.wayBack].join("\n")}\n`);
   };
   const unread = await catchFailure(advise());

@@ -5,7 +5,8 @@ import { releaseOf } from "../../../compiler/catalog/images.ts";
 import { roles } from "../../../compiler/catalog/milvus/roles.ts";
 import { compareVersions } from "../../../compiler/catalog/version.ts";
 import type { View } from "../../../compiler/read/view.ts";
-import type { Procedure } from "../../doctor/observations.ts";
+import type { Exec } from "../../doctor/collect/inside/fetch.ts";
+import type { Container, Procedure } from "../../doctor/observations.ts";
 import type { Environment } from "../../running/tools.ts";
 import { holderOf } from "../locks.ts";
 
@@ -13,12 +14,36 @@ import { holderOf } from "../locks.ts";
 export interface ProcedureReader {
   readCopies(): Promise<readonly Copy[]>;
   readState(): Promise<ProcedureState>;
-  /** Returns the time of a copy that does not show it, unless it is incomplete. This starts a container of `image`. */
-  readCopyTime?(version: string, image: string): Promise<string | undefined>;
+  /** Returns how the program's disks differ from those that a rollback to this copy would create, as phrases. */
+  compareDisks?(copy: Copy): Promise<readonly string[]>;
+  /** Returns the cluster's running containers, and a function that runs a command in one of them. */
+  openContainers(): Promise<{ readonly running: readonly Container[]; readonly exec: Exec }>;
   /** Returns the volumes or PVCs of the stores in `view` with their sizes, as a phrase. */
   describeData(view: View): Promise<string>;
   /** The environment variables that lead a script to this cluster. */
   readonly variables: Readonly<Record<string, string>>;
+}
+
+/** README.md has what a rollback does in each state. */
+export type CopyState = "making" | "copied" | "ready" | "restoring" | "used" | "unknown";
+
+const statesByWord: Readonly<Record<string, CopyState>> = {
+  copied: "copied",
+  changed: "ready",
+  restoring: "restoring",
+  restored: "used",
+};
+
+/** Returns the state for the word that a script has stored with a complete copy. */
+export function parseCopyState(word: string | undefined): CopyState {
+  return word ? (statesByWord[word] ?? "unknown") : "making";
+}
+
+export interface Storage {
+  readonly kind: "volume" | "folder" | "PersistentVolumeClaim" | "VolumeSnapshot";
+  readonly name: string;
+  /** The PVC of which it is a copy. */
+  readonly claim?: string;
 }
 
 export interface Copy {
@@ -26,8 +51,10 @@ export interface Copy {
   readonly version: string | undefined;
   /** In ISO 8601. The copy has all writes up to this time. */
   readonly time: string | undefined;
-  /** What holds it, such as `volume shop-2.6.26`. */
-  readonly objects: readonly string[];
+  readonly state: CopyState;
+  /** When it got that state, in ISO 8601. */
+  readonly stateTime?: string | undefined;
+  readonly objects: readonly Storage[];
 }
 
 export interface ProcedureState {
@@ -82,6 +109,29 @@ export function hasEnded(
   return isOwn && processId > 0 && !environment.user.isRunning(processId);
 }
 
+/** Returns whether both times are known, and the first is the earlier one. */
+export function isEarlier(time: string | undefined, other: string | undefined): boolean {
+  return time !== undefined && other !== undefined && Date.parse(time) < Date.parse(other);
+}
+
+/**
+ * Returns the copies, with those used up that a rollback to an even older version has passed. The scripts of
+ * milvusc 0.10 left them ready.
+ */
+export function markPassedCopies(copies: readonly Copy[]): readonly Copy[] {
+  const hasPassed = (older: Copy, copy: Copy): boolean =>
+    older.version !== undefined &&
+    copy.version !== undefined &&
+    compareVersions(older.version, copy.version) < 0 &&
+    isEarlier(copy.time, older.state === "used" ? older.stateTime : older.time);
+
+  return copies.map((copy) =>
+    copy.state === "ready" && copies.some((older) => hasPassed(older, copy))
+      ? { ...copy, state: "used" }
+      : copy,
+  );
+}
+
 /** Returns a phrase such as `the copy of Milvus 2.6.26 from 2026-12-24T09:30:00Z`. */
 export function describeCopy({ version, time }: Copy): string {
   const subject =
@@ -89,11 +139,18 @@ export function describeCopy({ version, time }: Copy): string {
   return time === undefined ? subject : `${subject} from ${time}`;
 }
 
-/** Returns the one line with which each plan mentions the copies, if there are any. */
-export function mentionCopies(copies: readonly Copy[]): readonly string[] {
+export function describeStorage({ kind, name }: Storage): string {
+  return `${kind === "folder" ? "the files in" : kind} ${name}`;
+}
+
+/** Returns the one line with which each plan mentions the copies, if there are any. `deletion` is a command. */
+export function mentionCopies(copies: readonly Copy[], deletion: string): readonly string[] {
   if (copies.length === 0) return [];
-  return [
-    `The cluster still has ${listed(copies.map(describeCopy))}. ` +
-      "Once you need no way back, run `milvusc apply --delete-copy`.",
-  ];
+
+  const isSpent = ({ state }: Copy): boolean => ["making", "copied", "used"].includes(state);
+  const subjects = copies.map(
+    (copy) => describeCopy(copy) + (isSpent(copy) ? " (no rollback can use it)" : ""),
+  );
+  const occasion = copies.every(isSpent) ? "To free the space" : "Once you need no way back";
+  return [`The cluster still has ${listed(subjects)}. ${occasion}, run \`${deletion}\`.`];
 }

@@ -1,13 +1,14 @@
 /** The tasks that a script hands over to `apply`. src/operate/scripts/shell/steps.sh lists them. */
 
-import type { Installer, Refusal } from "../../../operate/apply/installer.ts";
-import { withEarlierRemnants } from "../../../operate/apply/kubernetes/operator/remnants.ts";
-import type { Plan } from "../../../operate/apply/plan.ts";
-import { Failure } from "../../../operate/running/tools.ts";
+import { Failure } from "../../running/tools.ts";
 import { createRun } from "../flow/finding.ts";
-import { describeRows } from "../flow/rows.ts";
 import { catchFailure, isAgreed, requireSamePlan } from "../flow/session.ts";
+import type { Installer, Refusal } from "../installer.ts";
+import { withEarlierRemnants } from "../kubernetes/operator/remnants.ts";
+import type { Plan } from "../plan.ts";
 import { type Cluster, type Procedure, readSettledPlan } from "./cluster.ts";
+import type { Copy } from "./state.ts";
+import { noBaseline, takeBaseline } from "./verify.ts";
 
 export class Declined extends Error {}
 
@@ -20,7 +21,7 @@ export class Refused extends Error {
 }
 
 export class Tasks {
-  rowsBefore = "not counted, because an earlier run had stopped Milvus";
+  baseline = noBaseline;
   hasInstalled = false;
   readonly #cluster: Cluster;
   readonly #procedure: Procedure;
@@ -78,6 +79,7 @@ export class Tasks {
     const { reader, state, installer, output } = this.#cluster;
     const now = await reader.readState();
     requireSamePlan([state.roles, state.lock?.from], [now.roles, now.lock?.from]);
+    await this.#requireSameCopies();
     if (this.#shown === undefined) return;
 
     const { fields, removed } = await this.#readAcceptedPlan();
@@ -91,18 +93,27 @@ export class Tasks {
     if (this.#procedure.isRolling) await this.#count();
   }
 
+  /** On Docker, the script has created an empty volume for its own copy by now. */
+  async #requireSameCopies(): Promise<void> {
+    const { copies, reader } = this.#cluster;
+    const isComplete = ({ state }: Copy): boolean => state !== "making";
+    requireSamePlan(copies.filter(isComplete), (await reader.readCopies()).filter(isComplete));
+  }
+
   /** Only now does the user know the downtime. A rollback has no estimate, and so no second question. */
   async #prepareStop(): Promise<void> {
     if (this.#cluster.state.lock?.procedure.isUnfinished) return;
 
-    const hasEstimate = !this.#procedure.words.includes("rollback");
+    // The script of a move has no task `check`.
+    if (this.#procedure.name === "move") await this.#requireSameCopies();
+
+    const hasEstimate = this.#procedure.name !== "rollback";
     if (hasEstimate && !(await isAgreed(this.#cluster, "Stop Milvus now?"))) throw new Declined();
     await this.#count();
   }
 
   async #count(): Promise<void> {
-    this.rowsBefore = await describeRows(this.#cluster);
-    this.#cluster.output.print(`Before: ${this.rowsBefore}\n`);
+    this.baseline = await takeBaseline(this.#cluster, this.#procedure);
   }
 
   async #ask(request: string): Promise<void> {

@@ -1,18 +1,18 @@
 /** `apply --upgrade`: the program has the new version, and the cluster tells the old one. */
 
 import { listed } from "../../../base/text/lists.ts";
-import type { Refusal } from "../../../operate/apply/installer.ts";
-import { findOverlays } from "../../../operate/apply/kubernetes/manifests/find-overlays.ts";
-import { chooseOldVersion, settledCodes } from "../../../operate/apply/procedures/decisions.ts";
-import { withInstalledRoles } from "../../../operate/apply/procedures/jobs.ts";
-import { createCopyingJob } from "../../../operate/scripts/upgrade/job.ts";
-import { changeNotes, externalStores } from "../../../operate/scripts/upgrade/notes.ts";
-import { findDiskOff } from "../../../operate/scripts/upgrade/plan.ts";
-import { findBasicObstacle, findObstacle } from "../../../operate/scripts/upgrade/rolling.ts";
-import { createRollingJob, findBackup } from "../../../operate/scripts/upgrade/rolling-job.ts";
-import { restoreNotes, rollingNotes } from "../../../operate/scripts/upgrade/rolling-steps.ts";
 import type { ProcedureObstacle } from "../../../review/changes/platform.ts";
-import { applyCommand, type Cluster, type Decision } from "./cluster.ts";
+import { createCopyingJob } from "../../scripts/upgrade/job.ts";
+import { changeNotes, externalStores } from "../../scripts/upgrade/notes.ts";
+import { findDiskOff } from "../../scripts/upgrade/plan.ts";
+import { findBasicObstacle, findObstacle } from "../../scripts/upgrade/rolling.ts";
+import { createRollingJob, findBackup } from "../../scripts/upgrade/rolling-job.ts";
+import { restoreNotes, rollingNotes } from "../../scripts/upgrade/rolling-steps.ts";
+import type { Refusal } from "../installer.ts";
+import { findOverlays } from "../kubernetes/manifests/find-overlays.ts";
+import { applyCommand, type Cluster, type Decision, toRefuse, toRun } from "./cluster.ts";
+import { chooseOldVersion, refuseSecondCopy, settledCodes } from "./decisions.ts";
+import { withInstalledRoles } from "./jobs.ts";
 import { renderJob } from "./script-run.ts";
 import { compileProgram, refuseLeap, withVersion } from "./versions.ts";
 
@@ -20,14 +20,16 @@ import { compileProgram, refuseLeap, withVersion } from "./versions.ts";
 export async function decideCopy(cluster: Cluster): Promise<Decision> {
   const { emitted, state, reader, installer } = cluster;
   const versions = await chooseVersions(cluster);
-  if (typeof versions === "string" || "reason" in versions) return versions;
+  if (versions.kind !== "versions") return versions;
   const { from, to } = versions;
 
   const diskless = findDiskOff(emitted.running);
   if (diskless) {
-    const remedy = ["If you can make the data again, use `--upgrade in-place`."];
-    return { code: "diskless-store", reason: diskless.reason, remedy };
+    const remedy = ["If you can make the data again, run `milvusc apply --upgrade in-place`."];
+    return toRefuse({ code: "diskless-store", reason: diskless.reason, remedy });
   }
+  const secondCopy = refuseSecondCopy(state, cluster.copies, from);
+  if (secondCopy) return toRefuse(secondCopy);
 
   const program = await compileProgram(cluster);
   const before = withVersion(program, from);
@@ -36,9 +38,12 @@ export async function decideCopy(cluster: Cluster): Promise<Decision> {
   const external = externalStores(emitted.running);
   const manualTask =
     external.length > 0 ? `copy what Milvus has in ${listed(external)}` : undefined;
-  const rollback = `undo the edit, and run \`${applyCommand(cluster, "--rollback")}\``;
+  const wayBack = [
+    `To go back to Milvus ${from}, undo the edit, and run \`${applyCommand(cluster, "--rollback")}\`.`,
+  ];
 
-  return {
+  return toRun({
+    name: "upgrade",
     heading: `upgrade from Milvus ${from} to ${to}, with a copy and an outage`,
     question: `Upgrade ${installer.subject}?`,
     notes: [
@@ -56,11 +61,12 @@ export async function decideCopy(cluster: Cluster): Promise<Decision> {
     script: renderJob(createCopyingJob(context)),
     words: ["copy", "upgrade"],
     afterwards: [
-      `To go back to Milvus ${from}, ${rollback}.`,
+      ...wayBack,
       `When you are sure that you will not, run \`${applyCommand(cluster, "--delete-copy")}\`.`,
     ],
-    wayBack: [`To go back to Milvus ${from}, ${rollback}.`],
-  };
+    wayBack,
+    afterLoss: wayBack,
+  });
 }
 
 /** Returns the upgrade that replaces the roles one by one while Milvus runs. */
@@ -68,7 +74,7 @@ export async function decideRolling(cluster: Cluster): Promise<Decision> {
   const { emitted, state, built, installer } = cluster;
   const { platform } = emitted;
   const versions = await chooseVersions(cluster);
-  if (typeof versions === "string" || "reason" in versions) return versions;
+  if (versions.kind !== "versions") return versions;
   const { from, to } = versions;
 
   const basic = findBasicObstacle(
@@ -91,7 +97,8 @@ export async function decideRolling(cluster: Cluster): Promise<Decision> {
   const hasBegun = state.lock?.from !== undefined;
   const manualTask = hasBegun || findBackup(after) ? undefined : "back up all collections";
 
-  return {
+  return toRun({
+    name: "upgrade",
     heading: `rolling upgrade from Milvus ${from} to ${to}`,
     question: `Upgrade ${installer.subject}?`,
     notes: [
@@ -114,25 +121,26 @@ export async function decideRolling(cluster: Cluster): Promise<Decision> {
     wayBack: [
       `If no new pod has started, you can undo the edit, and run \`${applyCommand(cluster, "--rollback")}\`.`,
     ],
-  };
+  });
 }
 
 /** Returns why the cluster cannot take the program's version without a copy either. */
 export async function refuseInPlace(cluster: Cluster): Promise<Refusal | undefined> {
   if (cluster.state.roles.every(({ version }) => version === undefined)) return undefined;
   const versions = await chooseVersions(cluster);
-  return typeof versions === "object" && "reason" in versions ? versions : undefined;
+  return versions.kind === "refuse" ? versions.refusal : undefined;
 }
 
 async function chooseVersions(
   cluster: Cluster,
-): Promise<{ from: string; to: string } | Refusal | string> {
+): Promise<{ kind: "versions"; from: string; to: string } | Decision> {
   const to = cluster.built.resolved.deployment.milvusVersion;
   const from = chooseOldVersion(cluster.state, to);
-  if (typeof from !== "string") return from;
-  if (from === to) return `Milvus ${to} is installed`;
+  if (typeof from !== "string") return toRefuse(from);
+  if (from === to) return { kind: "skip", why: `Milvus ${to} is installed` };
 
-  return (await refuseLeap(cluster, from)) ?? { from, to };
+  const leap = await refuseLeap(cluster, from);
+  return leap ? toRefuse(leap) : { kind: "versions", from, to };
 }
 
 /** The program with the old version does not show a role that the same edit has removed. */
@@ -150,10 +158,13 @@ function findOverlay({ host, built }: Cluster): ProcedureObstacle | undefined {
   );
 }
 
-function refuseRolling(reason: string, help?: string): Refusal {
-  return {
+function refuseRolling(reason: string, help?: string): Decision {
+  return toRefuse({
     code: "no-rolling-upgrade",
     reason: `there is no rolling upgrade: ${reason}`,
-    remedy: [...(help ? [help] : []), "`--upgrade copy` stops Milvus, and allows a rollback."],
-  };
+    remedy: [
+      ...(help ? [help] : []),
+      "`milvusc apply --upgrade copy` stops Milvus, and allows a rollback.",
+    ],
+  });
 }

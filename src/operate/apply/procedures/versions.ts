@@ -3,21 +3,20 @@
 import { listed } from "../../../base/text/lists.ts";
 import { unifiedDifference } from "../../../base/text/unified-diff.ts";
 import type { RoleName } from "../../../compiler/catalog/lines.ts";
-import { lineName, lineNamed, lineOf } from "../../../compiler/catalog/version.ts";
-import type { Refusal } from "../../../operate/apply/installer.ts";
-import { findOldestVersion } from "../../../operate/apply/procedures/state.ts";
+import { compareVersions, lineName, lineNamed, lineOf } from "../../../compiler/catalog/version.ts";
+import { Sources } from "../../../review/repository/files/sources.ts";
 import {
   loadTarget,
   planVersions,
   type UpgradeRequest,
   upgradePath,
-} from "../../../operate/scripts/upgrade/plan.ts";
-import { rewrite, sameClusterIn } from "../../../operate/scripts/upgrade/rewrite.ts";
-import { type ClusterVersion, successorsAt } from "../../../operate/scripts/upgrade/versions.ts";
-import { Sources } from "../../../review/repository/files/sources.ts";
+} from "../../scripts/upgrade/plan.ts";
 import { compilerFor, openProgram } from "../../scripts/upgrade/program.ts";
-import { upgradeOptions } from "../flow/request.ts";
+import { rewrite, sameClusterIn } from "../../scripts/upgrade/rewrite.ts";
+import { type ClusterVersion, successorsAt } from "../../scripts/upgrade/versions.ts";
+import type { Refusal } from "../installer.ts";
 import { applyCommand, type Cluster } from "./cluster.ts";
+import { findOldestVersion } from "./state.ts";
 
 export interface Program extends Pick<UpgradeRequest, "platform" | "viewOf" | "compile"> {
   readonly current: ClusterVersion;
@@ -82,7 +81,7 @@ export async function refuseLeap(cluster: Cluster, from: string): Promise<Refusa
     reason: `Milvus cannot go from ${from} to ${to} at once, and needs ${next} first`,
     remedy: [
       ...(edit.length > 0 ? ["The next edit is:", ...edit] : [`Write \`milvus ${next}\`.`]),
-      `Run this command again. After that upgrade, go on to ${to}.`,
+      `Run \`milvusc apply ${cluster.request.procedure ?? "--upgrade copy"}\`. After that upgrade, go on to ${to}.`,
     ],
   };
 }
@@ -94,8 +93,8 @@ export async function withNextEdit(
 ): Promise<readonly Refusal[]> {
   const from = findOldestVersion(cluster.state.roles);
   const risk = refusals.find(({ code }) => code === "data-left-behind");
-  const isUpgrade = upgradeOptions.some((option) => option === cluster.request.procedure);
-  if (risk === undefined || from === undefined || !isUpgrade) return refusals;
+  const to = cluster.built.resolved.deployment.milvusVersion;
+  if (risk === undefined || from === undefined || compareVersions(from, to) >= 0) return refusals;
 
   const edit = await describeNextEdit(cluster, from);
   const remedy =

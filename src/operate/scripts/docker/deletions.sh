@@ -23,7 +23,7 @@ erase_copy() {
 
 delete_copy() {
   [ "$copy_state" != restoring ] || abort "The rollback is unfinished. Nothing was deleted."
-  state=$(project_state)
+  state=$(state_of_roles)
   [ "$state" = running ] || [ -z "$copy_state$is_unfinished" ] ||
     abort "Milvus is not running, so the copy may be all that has your data. Nothing was deleted."
   finish_job
@@ -32,9 +32,9 @@ delete_copy() {
   echo "The copy is deleted."
 }
 
-# delete_copy_volume VERSION
+# delete_copy_volume VERSION VOLUME
 delete_copy_volume() {
-  copy_volume=$project-$1 saved=$PWD/.milvus-$1
+  copy_volume=$2 saved=$PWD/.milvus-$1
   read_state
   delete_copy
   delete_saved_files
@@ -42,13 +42,14 @@ delete_copy_volume() {
 
 # DELETES the old data that record_old_location has noted, unless something has used it since.
 delete_moved_data() (
-  state=$(project_state)
+  state=$(state_of_roles)
   [ "$state" = running ] || abort "Milvus is not running, so the old data may be all that you have. Nothing was deleted."
   records=$(docker volume ls --quiet --filter "label=milvusc.moved=$project")
   for record in $records; do
     location=$(docker volume inspect --format '{{index .Labels "milvusc.location"}}' "$record")
     at_move=$(docker volume inspect --format '{{index .Labels "milvusc.fingerprint"}}' "$record")
     users=$(docker ps --all --quiet --filter "volume=$location")
+    case $location in /*) users=$users$(mounts_inside "$location") ;; esac
     now=$(fingerprint "$location")
     ask_helper 'files /from -type f -print -quit' -v "$location:/from:ro"
     if [ -z "$users" ] && { [ "$now" = "$at_move" ] || [ -z "$answer" ]; }; then

@@ -142,6 +142,7 @@ check_destination() {
   check_not_mounted "$3"
   case $3/ in "$2"/*) abort "$3 is inside $2, from which the data comes." ;; esac
   case $2/ in "$3"/*) abort "$2, from which the data comes, is inside $3." ;; esac
+  ! grep -qF -- "$tab$3/" "$work/copies" || abort "The folder of another store is inside $3. Give each store its own."
   [ "$(cut -f 2,3 "$work/copies" | tr '\t' '\n' | grep -cFx -- "$3")" = 1 ] || abort "$3 is the location of two stores."
   case $3 in /*) delete="sudo rm -r" ;; *) delete="docker volume rm" job_volumes="$job_volumes $3" ;; esac
   ask_helper '
@@ -152,6 +153,7 @@ check_destination() {
 }
 
 check_compose_move() {
+  refuse_ready_volumes
   check_milvus_image
   answer='' job_volumes=''
   while [ -z "$answer" ] && IFS=$tab read -r _ from _ <&4; do

@@ -74,6 +74,19 @@ project_state() (
   esac
 )
 
+# The same for all that a search needs: a proxy is healthy without a query node.
+state_of_roles() (
+  state=$(project_state) || exit
+  for role in mixcoord querynode streamingnode; do
+    milvus=$(echo "$own_services" | tr ' ' '\n' | grep -F $role) || continue
+    ids=$(inspect_milvus '{{.Id}}') || exit
+    # The other version of an upgrade may lack the role.
+    [ -n "$ids" ] || [ $role = querynode ] || continue
+    [ "$state" != running ] || state=$(project_state) || exit
+  done
+  echo "$state"
+)
+
 # An edit may have been built and not applied, or this checkout may be an old one.
 check_milvus_image() (
   wanted=$(old config --images)

@@ -13,6 +13,7 @@ source_lock() {
   check_milvus_image
   [ "$verb" != back ] || return 0
 
+  refuse_ready_volumes
   hotfixes=$(find_hotfixes old)
   refuse_hotfixes "$hotfixes"
   list_own_services

@@ -6,7 +6,7 @@
 #   listings     a checksum of the names and sizes in each of these folders
 #   fingerprint  shows whether the stores have run since the copy
 #   files.tar    the old files, for a rollback from another checkout
-#   state        `copied`, `changed VERSION`, `restoring` or `restored`
+#   state        `copied`, `changed VERSION`, `restoring` or `restored`. A restored copy is used up
 #
 # `milvusc apply` has no old files. It asks the containers where their data is, and starts the cluster itself.
 
@@ -30,7 +30,9 @@ lock_for_upgrade() {
   if ! is_run_by_apply; then
     if grep -qs '^The .* is unfinished' compose.yaml; then project=$(project_of old); else project=$(project_of current); fi
   fi
-  copy_volume=$project-$version job_volumes=$project-$version
+  # `milvusc apply` also finds a copy that has an earlier name of the project.
+  copy_volume=${MILVUSC_COPY:-$project-$version}
+  job_volumes=$copy_volume
   lock_project
   open_copy
 }
@@ -80,24 +82,12 @@ install_version() {
   finish_job
 }
 
-# For `milvusc apply`, this also cancels an upgrade that has not touched the data.
 roll_back_project() {
-  if is_run_by_apply; then
-    case $is_unfinished:$copy_state in
-      yes: | yes:copied)
-        enter_step "1 of 1: start Milvus $version"
-        start_old_version
-        return
-        ;;
-      # A newer Milvus has run since the last rollback.
-      :restored) copy_state=changed ;;
-      # While the container of the newer Milvus exists, somebody may have started it on the restored data.
-      yes:restored)
-        running=$(inspect_milvus '{{.Config.Image}}')
-        last_step=$(container_label "$job_marker" step)
-        case $last_step:$running in *"$helper_image"* | *:) ;; ?" of 4:"*) copy_state=restoring ;; esac
-        ;;
-    esac
+  # While the container of the newer Milvus exists, somebody may have started it on the restored data.
+  if is_run_by_apply && [ "$is_unfinished:$copy_state" = yes:restored ]; then
+    running=$(inspect_milvus '{{.Config.Image}}')
+    last_step=$(container_label "$job_marker" step)
+    case $last_step:$running in *"$helper_image"* | *:) ;; ?" of 4:"*) copy_state=restoring ;; esac
   fi
   roll_back
 }

@@ -57,6 +57,12 @@ check_no_writers() (
   done
 )
 
+# mounts_inside FOLDER: prints the mounts of the containers that use one of its subfolders.
+mounts_inside() (
+  mounts=$(docker ps --all --no-trunc --format '{{.Mounts}}') || exit
+  printf '%s\n' "$mounts" | grep -F -- "$1/" || true
+)
+
 # fingerprint LOCATION: prints a text that changes whenever a store runs there.
 fingerprint() { in_helper 'files /from -type f -printf "%p %s %T@\0" | sort -z -S 32M | cksum' -v "$1:/from:ro"; }
 

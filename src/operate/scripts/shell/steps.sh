@@ -36,3 +36,13 @@ check_step_names() (
       { echo "Usage: sh $0 STEP. The steps are: $known" >&2; exit 2; }
   done
 )
+
+# versions_after VERSION: prints those of the versions on standard input that are newer.
+versions_after() {
+  { cat && echo "$1"; } | sort -u -t . -k 1,1n -k 2,2n -k 3,3n | awk -v own="$1" 'is_newer; $0 == own { is_newer = 1 }'
+}
+
+# announce_rollback TIME: the plan of `milvusc apply` has said this already.
+announce_rollback() {
+  is_run_by_apply || echo "All writes since $1 are lost. Users and passwords go back to that time too."
+}

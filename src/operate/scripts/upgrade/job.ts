@@ -59,7 +59,8 @@ export function createCopyingJob(context: UpgradeContext): UpgradeJob {
       },
       {
         name: "copy",
-        summary: "stops Milvus, and copies its data. It DELETES an earlier copy that was not used",
+        summary:
+          "stops Milvus, and copies its data. It DELETES the copy of a cancelled or undone upgrade",
         commands: commands.copy(context, "copy"),
       },
       {

@@ -2,15 +2,20 @@
 import { expect, test } from "vitest";
 import {
   chooseOldVersion,
+  chooseRollback,
   refuseLocked,
-  refuseRollback,
+  refuseMoveBesideCopy,
+  refuseSecondCopy,
   settledCodes,
   settlePlan,
 } from "../../../../src/operate/apply/procedures/decisions.ts";
-import { findCopies as findVolumes } from "../../../../src/operate/apply/procedures/docker.ts";
+import { findCopies as findVolumes } from "../../../../src/operate/apply/procedures/docker-copies.ts";
 import { findCopies as findClaims } from "../../../../src/operate/apply/procedures/kubernetes.ts";
-import { countRows, explainMissingClient } from "../../../../src/operate/apply/procedures/rows.ts";
-import { secondApi } from "../../../../src/operate/doctor/collect/inside/rest-api.ts";
+import {
+  describeStorage,
+  markPassedCopies,
+  parseCopyState,
+} from "../../../../src/operate/apply/procedures/state.ts";
 
 const unfinished = (job, from, isOver = true) => ({
   procedure: { job, isUnfinished: true },
@@ -46,11 +51,11 @@ test("only the same job goes on, and only when its last run is over", () => {
 
 test("a rollback needs the program of its copy, and does not pass an unfinished upgrade", () => {
   const code = (versions, lock) =>
-    refuseRollback(
+    chooseRollback(
       cluster([], lock),
-      versions.map((version) => ({ version })),
+      versions.map((version) => ({ version, state: "ready" })),
       "2.6.26",
-    )?.code;
+    ).refusal?.code;
   expect(code(["2.5.27", "2.6.26"])).toBeUndefined();
   expect(code([], unfinished("upgrade", "2.6.26"))).toBeUndefined();
   expect(code([undefined])).toBe("missing-copy");
@@ -81,10 +86,9 @@ test("volumes of other projects, of Compose and of the user are no copies", () =
     { Name: "shop-milvusc-moved-1", Labels: moved("shop") },
     { Name: "shop-test-milvusc-moved-1", Labels: moved("shop-test") },
   ];
-  expect(findVolumes(volumes, "shop").flatMap(({ objects }) => objects)).toEqual([
-    "volume shop-2.6.26",
-    "volume shop_etcd",
-  ]);
+  expect(
+    findVolumes(volumes, "shop").flatMap(({ objects }) => objects.map(describeStorage)),
+  ).toEqual(["volume shop-2.6.26", "volume shop_etcd"]);
 });
 
 test("a spare that may have the only data, and a clone of a spare, are no copies", () => {
@@ -108,36 +112,59 @@ test("a spare that may have the only data, and a clone of a spare, are no copies
     spare("data-1-spare", "verified"),
     spare("my-clone", "kept"),
   ];
-  expect(findClaims(all, "shop").flatMap(({ objects }) => objects)).toEqual([
+  expect(findClaims(all, "shop").flatMap(({ objects }) => objects.map(describeStorage))).toEqual([
     "PersistentVolumeClaim data-0-2-6-26",
     "PersistentVolumeClaim data-0-spare",
   ]);
 });
 
-test("a count says which rows are estimated or missing", async () => {
-  const answers = {
-    "databases/list": ["default", "other"],
-    "collections/list default": ["loaded", "released"],
-    "collections/list other": ["forbidden"],
-    "entities/query loaded": [{ "count(*)": 500 }],
-    "collections/get_stats released": { rowCount: 20 },
-  };
-  const answer = ({ path, body }) => {
-    const words = [path.replace("/v2/vectordb/", ""), body.collectionName ?? body.dbName];
-    const data = answers[words.join(" ").trim()];
-    return data ? { kind: "done", data } : { kind: "refused", text: "denied" };
-  };
-  expect(await countRows({ api: secondApi, send: async (requests) => requests.map(answer) })).toBe(
-    "3 collections with 520 rows; 1 collection answered no query, so statistics were used; " +
-      "the rows of 1 collection were not counted: denied",
+test.each([
+  // The stored state, and the choices with the old and the new Milvus installed: afterwards, and while unfinished.
+  ["", "skip refuse cancel cancel"],
+  ["copied", "skip refuse cancel restore"],
+  ["changed", "restore restore restore restore"],
+  ["restoring", "restore restore restore restore"],
+  ["restored", "skip refuse restore restore"],
+  ["something else", "refuse refuse refuse refuse"],
+])("a rollback goes by the state `%s`", (word, expected) => {
+  const copies = [{ version: "2.6.26", state: parseCopyState(word) }];
+  const choices = [undefined, unfinished("upgrade", "2.6.26")].flatMap((lock) =>
+    ["2.6.26", "2.6.27"].map(
+      (installed) => chooseRollback(cluster([installed], lock), copies, "2.6.26").kind,
+    ),
   );
+  expect(choices.join(" ")).toBe(expected);
 });
 
+const month = (number) => `2026-0${number}-01T00:00:00Z`;
+
 test.each([
-  [{ request: { outcome: "login" } }, "needs a valid login"],
-  [{ request: { outcome: "failed" } }, "not healthy"],
-  [{ answer: { isGood: false } }, "not healthy"],
-  [{ answer: { isGood: true } }, "could not be asked"],
-])("a missing count has its own reason: %j", (milvus, reason) => {
-  expect(explainMissingClient([{}, milvus])).toContain(reason);
+  ["ready", 1, 1, "ready"],
+  ["used", 1, 2, "ready"],
+  ["used", 1, 4, "used"],
+  ["ready", 4, 4, "used"],
+])(
+  "beside an older version's %s copy from month %i, changed in %i, one from month 3 is %s",
+  (state, made, changed, expected) => {
+    const older = { version: "2.6.25", state, time: month(made), stateTime: month(changed) };
+    const copies = markPassedCopies([older, { version: "2.6.26", state: "ready", time: month(3) }]);
+    expect(copies.map((copy) => copy.state)).toEqual([state, expected]);
+  },
+);
+
+test("neither a move nor a second copy takes a way back away", () => {
+  const copy = (state) => ({ version: "2.6.26", state, time: month(2) });
+  const moved = (number) => ({ version: undefined, state: "ready", time: month(number) });
+  expect(refuseMoveBesideCopy([copy("ready"), moved(1)], false).code).toBe("existing-copy");
+  expect(refuseMoveBesideCopy([copy("ready"), moved(3)], false)).toBeUndefined();
+  expect(refuseMoveBesideCopy([copy("used")], false)).toBeUndefined();
+  expect(refuseMoveBesideCopy([copy("used")], true).remedy[0]).toContain("undo the edit");
+
+  const second = (state, lock) =>
+    refuseSecondCopy(cluster([], lock), [copy(state)], "2.6.26")?.code;
+  expect([
+    second("ready"),
+    second("used"),
+    second("ready", unfinished("upgrade", "2.6.26")),
+  ]).toEqual(["existing-copy", undefined, undefined]);
 });

@@ -140,6 +140,9 @@ case $* in
   stop*) stop "$last" ;;
   rm*) rm "$SERVICES/$last" ;;
   'volume ls --quiet') ls "$VOLUMES" ;;
+  'volume create'*) mkdir "$VOLUMES/$last"; printf '%s\n' "$@" >"$VOLUMES/$last/labels" ;;
+  'volume inspect'*) label=${4#*\"}; sed -n "s/^${label%\"*}=//p" "$VOLUMES/$last/labels" ;;
+  'volume ls --quiet --filter'*) cd "$VOLUMES" && grep -lsFx "${last#label=}" -- */labels | cut -d / -f 1 ;;
   'volume ls'*) cd "$VOLUMES" && for one in "${4##*=}"_*; do [ ! -d "$one" ] || echo "volume $one"; done ;;
   'volume rm'*)
     for one in "$MARKERS"/*/"volume=$last"; do [ ! -e "$one" ] || refuse "volume is in use"; done

@@ -136,6 +136,7 @@ test("an upgrade and a move keep each other out", async () => {
   const { output } = one.run(back);
   expect(output).toContain("locked by an unfinished move");
   one.succeed(/To finish it: (.*)/.exec(output)[1]);
+  one.succeed('echo changed >"$VOLUMES/a-2.5.27/state"');
   expect(one.run(back).output).toContain("has its data in new");
 });
 

@@ -1,6 +1,6 @@
 /** The blocks of an upgrade's plan, each pasted in a checkout of its own. */
 import { expect, test } from "vitest";
-import { at, creatingEtcd, long, program, Team } from "./team.ts";
+import { at, creatingEtcd, fastEtcd, long, program, Team } from "./team.ts";
 
 test.each(["spares", "snapshots"])("upgrade and rollback with %s", long, async (method) => {
   const team = await Team.with(program(), method === "snapshots");
@@ -61,9 +61,33 @@ test("a copy that is outdated or damaged is not used", long, async () => {
   await team.succeed(folder, "sh cancel.sh");
   team.insert(" new");
   await team.fail(folder, "sh next.sh", /may lack rows/);
+  await team.fail(folder, "sh rollback.sh", /its copy is outdated/);
+
+  await team.succeed(folder, "sh upgrade.sh copy upgrade");
   team.cluster.pvc("data-minio-0-2-6-26").rows = "damaged";
   await team.fail(folder, "sh rollback.sh", /have changed since they were verified/);
   team.expectRunning();
+});
+
+test("a copy keeps moves out, serves one rollback, and gives way to the next", long, async () => {
+  const team = await Team.with();
+  const folder = await team.upgrade();
+  const asApply = `MILVUSC_APPLY=apply sh -c 'yes ok | sh upgrade.sh rollback'`;
+  await team.succeed(folder, "sh upgrade.sh copy upgrade");
+  const upgraded = [fastEtcd, program()].map((text) => text.replace("2.6.26", "2.6.27"));
+  await team.fail(await team.move(...upgraded), "sh move.sh", /could not be brought back/);
+
+  await team.succeed(folder, "sh rollback.sh");
+  team.insert(" later");
+  await team.succeed(folder, asApply);
+  await team.succeed(folder, "kubectl apply -k upgraded/deploy");
+  for (const command of ["sh rollback.sh", asApply])
+    await team.fail(folder, command, /used the copy up/);
+  team.expectRunning();
+
+  await team.succeed(folder, "kubectl apply -k deploy");
+  await team.succeed(folder, "sh copy.sh");
+  expect(team.cluster.pvc("data-etcd-0-2-6-26").rows).toBe("etcd rows later");
 });
 
 test("a saved plan of 0.9 works, and the new script can go on with it", long, async () => {

@@ -72,7 +72,7 @@ async function compare(
 
 /** The names of Milvus' databases. Undefined if etcd cannot be read. */
 export async function databasesIn(
-  inside: Inside,
+  inside: Pick<Inside, "exec">,
   etcd: Container | undefined,
   view: View | undefined,
 ): Promise<readonly string[] | undefined> {
@@ -99,7 +99,11 @@ interface Keys {
 }
 
 /** Undefined if the root path is not certain. */
-function keysOf({ exec }: Inside, etcd: Container, view: View | undefined): Keys | undefined {
+function keysOf(
+  { exec }: Pick<Inside, "exec">,
+  etcd: Container,
+  view: View | undefined,
+): Keys | undefined {
   const store = storeOf(view, "metadata");
   if (view === undefined || store?.placement !== "deployed" || !isCertain(store)) return undefined;
   const root = `${currentText(store.names.prefix)}/`;

@@ -45,7 +45,11 @@ export const endOfReply = "\n-- end of reply --\n";
 const cutConnection: readonly Ended["status"][] = [35, 52, 55, 56];
 
 /** `origin` is such as `http://localhost:19530`. */
-export function senderFor({ exec, token }: Inside, milvus: Container, origin: string): Send {
+export function senderFor(
+  { exec, token }: Pick<Inside, "exec" | "token">,
+  milvus: Container,
+  origin: string,
+): Send {
   return async (requests, seconds) => {
     if (requests.length === 0) return [];
     const input = requests

@@ -27,12 +27,13 @@ milvus_state() (
   ready='{.metadata.deletionTimestamp}:{.status.conditions[?(@.type=="Ready")].status}'
   pods=$(milvus_pods "$role $ready") || exit
   echo "$pods" | awk '
-    $3 ~ /^:/ && match($2, /standalone|proxy|mixcoord|rootcoord/) {
+    $3 ~ /^:/ && match($2, /standalone|proxy|mixcoord|rootcoord|querynode/) {
       started = 1
       if ($3 == ":True") ready[substr($2, RSTART, RLENGTH)] = 1
     }
     END {
-      if (ready["standalone"] || (ready["proxy"] && (ready["mixcoord"] || ready["rootcoord"]))) print "runs"
+      has_coordinator = ready["mixcoord"] || ready["rootcoord"]
+      if (ready["standalone"] || (ready["proxy"] && has_coordinator && ready["querynode"])) print "runs"
       else print (started ? "is not ready" : "is stopped")
     }'
 )

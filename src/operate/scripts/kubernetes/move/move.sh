@@ -70,6 +70,7 @@ end_move() { leave_move delete_trials "$1"; }
 
 # Ends the script if it only had to check.
 finish_checks() {
+  refuse_ready_copies
   show_estimate
   hand_over stop
   [ "$verb" = check ] || return 0

@@ -81,6 +81,14 @@ check_copies() (
   [ "$uids" = "$expected" ] || fail "context $context lacks the copy that this upgrade has made. Nothing was changed."
 )
 
+# Milvus has run on the old data since these copies were made or used, so they lack rows that nobody has given up.
+refuse_outdated_copy() {
+  ! has_state copied || fail "the upgrade was cancelled, so its copy is outdated. Nothing was changed."
+  # A rollback that milvusc 0.7 began has this line in place of a lock.
+  has_state restored && ! grep -qs '^The .* is unfinished' ./*.yaml || return 0
+  check_old_version 2>/dev/null || fail "an earlier rollback has used the copy up. Nothing was changed."
+}
+
 # A rollback must not leave a store with some old and some new PVCs.
 check_same_pvcs() (
   # shellcheck disable=SC2086 # One word for each name.
@@ -103,6 +111,31 @@ read_record() {
     "") if [ -e "$folder/copies" ]; then record_files; else rm -f "$folder/state"; fi ;;
   esac
 }
+
+# Prints the versions to which a rollback can lead.
+ready_versions() (
+  all=$(kube get configmaps -l "milvusc/instance=$instance" \
+    -o jsonpath='{range .items[*]}{.metadata.name} {.data.state}{"\n"}{end}') || exit
+  echo "$all" | sed -nE "s/^milvusc-upgrade-$instance-([0-9]+)-([0-9]+)-([0-9]+) changed\$/\1.\2.\3/p"
+)
+
+# The copies of later upgrades have only data that this rollback gives up.
+use_up_later_copies() (
+  versions=$(ready_versions)
+  for later in $(echo "$versions" | versions_after "$(echo "$suffix" | tr - .)" | tr . -); do
+    write_record "milvusc-upgrade-$instance-$later" state restored
+  done
+)
+
+# For a move. `milvusc apply` has decided this already.
+refuse_ready_copies() (
+  ! is_run_by_apply && [ -z "$unfinished" ] || return 0
+  versions=$(ready_versions)
+  for earlier in $versions; do
+    fail "after a move, the copy of Milvus $earlier could not be brought back. Nothing was changed." \
+      "Delete it first, with the last step of its upgrade: sh upgrade.sh delete-copy"
+  done
+)
 
 # The script of milvusc 0.7 kept its record in files.
 record_files() {

@@ -51,6 +51,10 @@ copy_pvcs() {
   fi
 
   rm -f "$folder/checked"
+  if [ -z "$unfinished" ] && has_state restored; then
+    check_old_version
+    step_delete
+  fi
   step_copy
   end_trials
   save_old_files
@@ -77,17 +81,14 @@ finish_version() {
   step_finish
 }
 
-# Brings back the data and the old files. For `milvusc apply`, it cancels an upgrade that has not touched the data.
-bring_back_copy() {
-  if is_run_by_apply && [ -n "$unfinished" ] && ! has_state 'changed|restoring|restored'; then
-    step_start
-    hand_over write
-    hand_over install
-    exit
-  fi
-  # A newer Milvus has run since the last rollback.
-  if is_run_by_apply && [ -z "$unfinished" ] && has_state restored; then echo changed >"$folder/state"; fi
+cancel_copy() {
+  step_start
+  hand_over write
+  hand_over install
+}
 
+# Brings back the data and the old files.
+bring_back_copy() {
   [ -e "$folder/state" ] || fail "There is no complete copy. Nothing was changed."
   rebuild_old_files
   step_verify
@@ -95,8 +96,11 @@ bring_back_copy() {
   try_old_files "$folder" 'statefulset/*' 'deployment/*' 'persistentvolumeclaim/*' 'milvus/*'
 
   if ! has_state restored; then
+    made=$(field "configmap/$record" '{.metadata.creationTimestamp}')
+    announce_rollback "$made"
     hand_over stop
     step_mark restoring
+    show_step "2 of 4: remove Milvus and its stores"
     # This line makes the main file invalid, so that nobody applies it to half-restored data.
     is_run_by_apply || echo 'The rollback is unfinished. Run it again.' >>"${old_files%% *}"
     delete_own_workloads
@@ -106,7 +110,7 @@ bring_back_copy() {
     step_mark restored
   fi
   put_back_old_files
-  show_step "1 of 1: start the old Milvus"
+  show_step "4 of 4: start the old Milvus"
 }
 
 # -- The files

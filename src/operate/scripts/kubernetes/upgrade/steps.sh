@@ -156,8 +156,9 @@ step_keep() {
 }
 
 step_verify() {
-  show_step "1 of 2: verify the copy"
+  show_step "1 of 4: verify the copy"
   check_copies
+  [ -n "$unfinished" ] || refuse_outdated_copy
   check_plan
   # An interrupted rollback has deleted the workloads already.
   names=$(milvus_workloads)
@@ -175,12 +176,13 @@ step_restore() {
   note_pvcs
   check_copies
   note_unfinished "roll back" "Run the rollback again."
-  show_step "2 of 2: bring the copy back"
+  show_step "3 of 4: bring the copy back"
   has_trials=yes
   stop_milvus
   for pvc in $(pvcs_with pvc) $(pvcs_with volumesnapshot); do until_empty users_of "$pvc"; done
   for pvc in $(pvcs_with volumesnapshot); do restore_snapshot "$pvc"; done
   for pvc in $(pvcs_with pvc); do restore_pvc "$pvc"; done
   check_stopped
+  use_up_later_copies
   echo "The PVCs have the data of the copy again."
 }

@@ -30,7 +30,7 @@ export function upgradeWith(
     commands: {
       setUp: (context) => setUp(context, installer, removeWorkloads),
       copy: ({ running }, step) => [...checkPasswords(running), `copy_pvcs ${step}`],
-      cancel: ["step_start"],
+      cancel: ["cancel_copy"],
       upgrade: (before, after, first) => [
         ...checkPasswords(after),
         "need_current_copy",

@@ -1,0 +1,89 @@
+/** Connects to Milvus through the curl of its own container. Unlike the doctor, it waits for a busy host. */
+
+import { clientPort, restPort } from "../../../compiler/catalog/milvus/roles.ts";
+import type { View } from "../../../compiler/read/view.ts";
+import { databasesIn } from "../../doctor/collect/inside/contents.ts";
+import { type Result, type Send, senderFor } from "../../doctor/collect/inside/rest.ts";
+import {
+  type Client,
+  defaultDatabase,
+  firstApi,
+  secondApi,
+} from "../../doctor/collect/inside/rest-api.ts";
+import type { Container } from "../../doctor/observations.ts";
+import { settingIn } from "../../doctor/settings.ts";
+import { identityOf, servesClients } from "../../doctor/system.ts";
+import { Failure } from "../../running/tools.ts";
+import type { ProcedureReader } from "./state.ts";
+
+export const requestSeconds = 30;
+
+/** One process sends so many requests, well within the time limit of a command. */
+const requestsAtOnce = 20;
+
+export interface Connection extends Client {
+  readonly kind: "connected";
+  /** Asks etcd, for a REST API that lists no databases. */
+  findDatabases(): Promise<readonly string[] | undefined>;
+}
+
+/** `busy`: another attempt may succeed. `why` quotes no answer, which may contain a password. */
+export interface NoConnection {
+  readonly kind: "login" | "busy" | "unreachable";
+  readonly why: string;
+}
+
+/** Returns a client once Milvus has listed its collections for this token. */
+export async function connect(
+  reader: ProcedureReader,
+  view: View,
+  token: string | undefined,
+): Promise<Connection | NoConnection> {
+  const containers = await reader.openContainers().catch((error: unknown) => {
+    if (error instanceof Failure) return error;
+    throw error;
+  });
+  if (containers instanceof Failure) return { kind: "busy", why: containers.message };
+
+  const { running, exec } = containers;
+  const servers = running.filter((container) => servesClients(identityOf(container)));
+  const milvus = servers.find(({ health }) => health === "healthy") ?? servers[0];
+  if (milvus === undefined) return { kind: "unreachable", why: "Milvus is not running" };
+
+  const etcd = running.find((container) => identityOf(container).role === "metadata");
+  const findDatabases = () => databasesIn({ exec }, etcd, view);
+  for (const origin of listOrigins(milvus, view)) {
+    const send = inBatches(senderFor({ exec, token }, milvus, origin));
+    for (const api of [secondApi, firstApi]) {
+      const [list] = await send([api.list(defaultDatabase)], requestSeconds);
+      if (list?.kind === "done") return { kind: "connected", api, send, findDatabases };
+      if (list?.kind === "refused")
+        return { kind: "login", why: "Milvus needs a valid login: see --token-env NAME" };
+      if (list?.kind === "failed")
+        return { kind: "busy", why: "Milvus does not list its collections" };
+      if (list?.kind !== "absent") break;
+    }
+  }
+  return { kind: "unreachable", why: "the REST API of Milvus could not be asked" };
+}
+
+/** The same edit may turn TLS on or off, so the usual addresses follow that of the program. */
+function listOrigins(milvus: Container, view: View): ReadonlySet<string> {
+  const setting = (key: string): number => Number(settingIn(milvus, view, key));
+  const scheme = setting("common.security.tlsMode") > 0 ? "https" : "http";
+  const port = setting("proxy.http.port") || setting("proxy.port") || clientPort;
+  return new Set([
+    `${scheme}://localhost:${port}`,
+    `http://localhost:${clientPort}`,
+    `https://localhost:${restPort}`,
+  ]);
+}
+
+function inBatches(send: Send): Send {
+  return async (requests, seconds) => {
+    const results: Result[] = [];
+    for (let start = 0; start < requests.length; start += requestsAtOnce)
+      results.push(...(await send(requests.slice(start, start + requestsAtOnce), seconds)));
+    return results;
+  };
+}

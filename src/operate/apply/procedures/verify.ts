@@ -1,0 +1,188 @@
+/** Asks Milvus before and after a procedure, and decides whether its rows and its login are what they should be. */
+
+import { listed } from "../../../base/text/lists.ts";
+import { Failure } from "../../running/tools.ts";
+import { createRun } from "../flow/finding.ts";
+import type { Session } from "../flow/session.ts";
+import type { Outcome } from "../report.ts";
+import { type Connection, connect, type NoConnection } from "./client.ts";
+import { openReader, type Procedure } from "./cluster.ts";
+import {
+  type Count,
+  type CountChange,
+  compareCounts,
+  countRows,
+  describeCount,
+  isLoss,
+  nameCollection,
+} from "./rows.ts";
+
+/** For so long, a count waits for a busy Milvus, or for collections that are loading. `--timeout` replaces it. */
+const patienceSeconds = 300;
+
+/** A Milvus that is rolled back, or in which the doctor finds a fault, may never answer. */
+const shortPatienceSeconds = 20;
+
+/** What Milvus had before the procedure. */
+export interface Baseline {
+  readonly count: Count;
+  readonly hadDefaultPassword?: boolean | undefined;
+}
+
+export const noBaseline: Baseline = {
+  count: { kind: "unknown", why: "an earlier run had stopped Milvus", isPending: false },
+};
+
+type Expectation = Partial<Pick<Procedure, "restores" | "afterwards" | "afterLoss">>;
+
+export async function takeBaseline(
+  session: Session,
+  { restores }: Expectation = {},
+): Promise<Baseline> {
+  const count = await countPatiently(session, restores === undefined);
+  session.output.print(`Before: ${describeCount(count)}\n`);
+  return { count, hadDefaultPassword: restores && (await acceptsDefaultPassword(session)) };
+}
+
+/** Returns `outcome`, which is the doctor's, unless rows or root's password are lost. It prints the run's last lines. */
+export async function verifyResult(
+  session: Session,
+  outcome: Outcome,
+  baseline: Baseline,
+  expectation: Expectation = {},
+): Promise<Outcome> {
+  const { output, report } = session;
+  const { restores, afterwards = [] } = expectation;
+  const before = baseline.count;
+  const after = await countPatiently(session, outcome !== "failed", restores ? undefined : before);
+  const { failure, lines } = restores
+    ? await judgeLogin(session, baseline)
+    : judgeRows(before, after, expectation);
+
+  const counts = [`Before: ${describeCount(before)}`, `After:  ${describeCount(after)}`];
+  if (report.plan)
+    report.plan = { ...report.plan, notes: [...report.plan.notes, ...counts, ...lines] };
+  if (failure === undefined) {
+    const advice = outcome === "failed" ? (expectation.afterLoss ?? []) : afterwards;
+    output.print(`\n${[...advice, ...counts, ...lines].join("\n")}\n`);
+    return outcome;
+  }
+
+  report.failure = failure;
+  output.print(`\n${counts.join("\n")}\n\n`);
+  output.failure(new Failure(failure, lines));
+  return "failed";
+}
+
+interface Verdict {
+  readonly failure?: string;
+  readonly lines: readonly string[];
+}
+
+const restoreAdvice =
+  "To go back, restore a backup into a new cluster: see `milvusc explain backups`.";
+
+function judgeRows(
+  before: Count,
+  after: Count,
+  { afterLoss = [restoreAdvice] }: Expectation,
+): Verdict {
+  const advice = "Count them with a client.";
+  if (before.kind === "unknown" || after.kind === "unknown")
+    return { lines: [`warning: the rows were not compared. ${advice}`] };
+
+  const changes = compareCounts(before, after);
+  const losses = changes.filter(isLoss).map(describeChange);
+  if (losses.length > 0)
+    return {
+      failure: `data is missing: ${listed(losses)}`,
+      lines: ["If a client has just deleted that, nothing is wrong.", ...afterLoss],
+    };
+
+  const fewer = changes.filter(({ kind }) => kind === "fewer").map(describeChange);
+  const uncompared = changes
+    .filter(({ kind }) => kind === "uncompared")
+    .map((change) => nameCollection(change.before));
+  return {
+    lines: [
+      ...fewer.map(
+        (change) => `warning: ${change}. Check that your clients have deleted the others.`,
+      ),
+      ...(uncompared.length > 0
+        ? [`warning: the rows of ${listed(uncompared)} were not compared. ${advice}`]
+        : []),
+    ],
+  };
+}
+
+function describeChange({ before, after }: CountChange): string {
+  const fate = after ? `has ${after.rows} of its ${before.rows} rows` : "is gone";
+  return `the collection ${nameCollection(before)} ${fate}`;
+}
+
+/** The logins are in the metadata, so a rollback brings the old ones back. */
+async function judgeLogin(session: Session, { hadDefaultPassword }: Baseline): Promise<Verdict> {
+  const { authorization, rootPassword } = session.built.resolved.deployment;
+  const isDefault = await acceptsDefaultPassword(session);
+  if (isDefault === undefined && authorization)
+    return {
+      lines: [
+        "warning: the password of root was not checked. It is that from the time of the copy.",
+      ],
+    };
+  if (!isDefault) return { lines: [] };
+  if (hadDefaultPassword && rootPassword === undefined)
+    return { lines: ["warning: root still has the default password `Milvus`."] };
+
+  return {
+    failure: "the rollback is finished, but root has the default password `Milvus` again",
+    lines: [
+      "Anybody who reaches Milvus can log in. Change the password now: see `milvusc explain passwords`.",
+    ],
+  };
+}
+
+/** Returns whether Milvus needs a login, and takes the public one. Undefined if it does not tell. */
+async function acceptsDefaultPassword(session: Session): Promise<boolean | undefined> {
+  const anonymous = await connectAs(session, undefined);
+  if (anonymous.kind !== "login") return anonymous.kind === "connected" ? false : undefined;
+
+  const { kind } = await connectAs(session, "root:Milvus");
+  return kind === "connected" || kind === "login" ? kind === "connected" : undefined;
+}
+
+/** One request can fail on a busy host. */
+async function connectAs(
+  session: Session,
+  token: string | undefined,
+): Promise<Connection | NoConnection> {
+  const reader = await openReader(session);
+  const first = await connect(reader, session.built.view, token);
+  const hasAnswered = first.kind === "connected" || first.kind === "login";
+  return hasAnswered ? first : await connect(reader, session.built.view, token);
+}
+
+/** A loss against the `earlier` count is asked for again, because a new Milvus first replays its queue. */
+async function countPatiently(
+  session: Session,
+  isHealthy: boolean,
+  earlier?: Count,
+): Promise<Count> {
+  const { request, environment, output } = session;
+  const began = environment.machine.now();
+  const patience = request.hasOwnTimeout ? environment.seconds : patienceSeconds;
+
+  for (;;) {
+    output.activity("counting the rows");
+    const connection = await connectAs(session, request.token);
+    const count: Count =
+      connection.kind === "connected"
+        ? await countRows(connection, earlier)
+        : { kind: "unknown", why: connection.why, isPending: connection.kind === "busy" };
+
+    const hasLoss = earlier !== undefined && compareCounts(earlier, count).some(isLoss);
+    const limit = count.isPending && isHealthy ? patience : shortPatienceSeconds;
+    if (!(count.isPending || hasLoss) || environment.machine.now() >= began + limit) return count;
+    await createRun(session).pause();
+  }
+}

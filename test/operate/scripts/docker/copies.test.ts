@@ -1,0 +1,79 @@
+/** The life of a copy on Compose, in a saved script and as `milvusc apply` runs that script. */
+import { describe, expect, test } from "vitest";
+import { up } from "../machine.ts";
+import { inFolder, moveOf, plain, upgradeOf } from "./jobs.ts";
+import { machine } from "./machine.ts";
+
+const plan = await upgradeOf();
+const move = await moveOf(plain, inFolder);
+const rows = "volumes/a_etcd/rows";
+
+/** Runs the command with MILVUSC_APPLY, and does the tasks that it hands over. */
+function asApply(command) {
+  const files = /rollback|cancel/.test(command) ? "$OTHER" : "$BUILT";
+  return `pipes=$(mktemp -d); mkfifo $pipes/in $pipes/out
+    MILVUSC_APPLY='milvusc apply' MILVUSC_PROJECT=a MILVUSC_FOLDER=. ${command} <$pipes/in >$pipes/out &
+    while read -r line; do
+      case $line in *:task\\ write) cp "${files}/compose.yaml" . ;; *:task\\ install) ${up} ;; esac
+      case $line in milvusc:task*) echo ok >&3 ;; *) echo "$line" ;; esac
+    done 3>$pipes/in <$pipes/out
+    wait $!`;
+}
+
+describe.each([
+  ["a saved script", (steps) => `sh upgrade.sh ${steps}`],
+  ["apply", (steps) => asApply(`sh upgrade.sh ${steps}`)],
+])("%s", (_, run) => {
+  test("a copy serves one rollback", () => {
+    const host = machine(plan);
+    for (const steps of ["copy upgrade", "rollback", "rollback"]) host.succeed(run(steps));
+    expect(host.read(rows)).toBe("555\n");
+
+    host.succeed(`milvusc build; ${up}`);
+    expect(host.run(run("rollback"))).toEqual({
+      status: 1,
+      output: expect.stringContaining("used the copy up"),
+    });
+    expect([host.read(rows), host.isRunning()]).toEqual(["5556\n", true]);
+  });
+
+  test("the copy of a cancelled upgrade serves none", () => {
+    const host = machine(plan);
+    for (const steps of ["copy", "cancel"]) host.succeed(run(steps));
+    expect(host.run(run("rollback"))).toEqual({
+      status: 1,
+      output: expect.stringContaining("outdated"),
+    });
+    expect(host.read(rows)).toBe("55\n");
+  });
+});
+
+test("a ready copy keeps a move out, and its rollback uses up later copies only", () => {
+  const host = machine({ ...move, old: { ...move.old, "upgrade.sh": plan.old["upgrade.sh"] } });
+  const states = ["2.5.9", "2.5.100"].map((version) => `volumes/a-${version}/state`);
+  for (const state of states)
+    host.succeed(`mkdir -p $(dirname ../${state})/complete; echo changed >../${state}`);
+  expect(host.run("sh move.sh")).toEqual({
+    status: 1,
+    output: expect.stringContaining("could not be brought back"),
+  });
+
+  expect(host.succeed("sh upgrade.sh copy rollback")).toMatch(
+    /since 2\S+ are lost. Users and passwords/,
+  );
+  expect(states.map(host.read)).toEqual(["changed\n", "restored\n"]);
+});
+
+test.each([
+  ["deletes the old data of a move", ":", ""],
+  ["keeps old data that has changed", `echo later >../${rows}`, "later\n"],
+  ["keeps old data that a container mounts", 'echo a_etcd exited >"$SERVICES/b.web"', "5\n"],
+  ["keeps old data while Milvus is down", "docker compose stop", "5\n"],
+])("--delete-copy %s", (_, between, left) => {
+  const deletion = plan.old["upgrade.sh"].replace("run_delete_copy ;;", "delete_moved_data ;;");
+  const host = machine({ ...move, old: { ...move.old, "upgrade.sh": deletion } });
+  host.succeed(asApply("sh move.sh"));
+  host.succeed(between);
+  host.run(asApply("sh upgrade.sh delete-copy"));
+  expect(host.read(rows), host.log()).toBe(left);
+});
