@@ -71,10 +71,8 @@ export const statements = {
         ...common,
         credentials: credentials("those in the documentation of MinIO", [
           newValue,
-          "On Kubernetes, restart all pods of the object store at once, because they only accept each other " +
-            "with the same password: `kubectl delete pod -l app.kubernetes.io/name=minio` (Helm and the " +
-            "operator: `-l app=minio`).",
-          restartMilvus("up -d --wait"),
+          "On Compose, run `milvusc apply`. On Kubernetes, restart all pods of the object store at once, and " +
+            'then Milvus. The commands are under "Change a Secret" in `milvusc explain passwords`.',
         ]),
         "journal-disk": entry(
           "Pulsar with several replicas: disk that each bookie has for its journal, in addition to `disk`",

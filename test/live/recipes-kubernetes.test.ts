@@ -70,6 +70,13 @@ withOracle(
         reader.password = "NEW-PASSWORD";
         await reader.hasRows();
 
+        const [, , apply] = recipe("passwords", "Replace `minioadmin`");
+        await reader.shell(`sed -i 's/, minio$/, minio { credentials secret minio }/' cluster.mvs
+          ${kubectl} create secret generic minio --from-literal=accesskey=milvus --from-literal=secretkey=12345678`);
+        await reader.follow(apply, ...recipe("passwords", "Change a Secret"));
+        await connectTo("standalone");
+        await reader.hasRows();
+
         await reader.insert();
         const [edit, commands] = recipe("moving-data", "Go from standalone to distributed");
         await reader.follow(edit, commands);
