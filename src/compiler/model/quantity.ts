@@ -9,15 +9,21 @@ const binary: Record<string, number> = {
 };
 const decimal: Record<string, number> = { k: 1e3, M: 1e6, G: 1e9, T: 1e12, P: 1e15 };
 
-/**
- * Parses sizes such as `4Gi`, `500M` and `1024` to bytes. Rejects the unit `m` (thousandths of a byte), which
- * Kubernetes allows.
- */
+const multiples: Record<string, number> = { ...binary, ...decimal, Ei: 2 ** 60, E: 1e18 };
+const fractions: Record<string, number> = { m: 1e3, u: 1e6, n: 1e9 };
+const quantity = /^([+-]?(?:\d+(?:\.\d*)?|\.\d+))(?:([eE][+-]?\d+)|([numkMGTPE]|[KMGTPE]i))?$/;
+
+/** Returns any quantity that Kubernetes accepts, such as `4Gi`, `500m` or `1e9`, in bytes, cores or pieces. */
+export function parseQuantity(value: unknown): number | undefined {
+  const [, digits, exponent = "", unit = ""] = quantity.exec(String(value).trim()) ?? [];
+  if (digits === undefined) return undefined;
+  return (Number(digits + exponent) * (multiples[unit] ?? 1)) / (fractions[unit] ?? 1);
+}
+
+/** Returns the bytes of a size in a program, such as `4Gi` or `500M`. It has no sign, no exponent and no `m`. */
 export function parseBytes(text: string): number | undefined {
-  const match = /^(\d+(?:\.\d+)?)(Ki|Mi|Gi|Ti|Pi|k|M|G|T|P)?$/.exec(text);
-  if (match === null) return undefined;
-  const unit = match[2] === undefined ? 1 : (binary[match[2]] ?? (decimal[match[2]] as number));
-  const bytes = Math.round(Number(match[1]) * unit);
+  if (!/^\d+(?:\.\d+)?(?:[KMGTP]i|[kMGTP])?$/.test(text)) return undefined;
+  const bytes = Math.round(Number(parseQuantity(text)));
   return Number.isSafeInteger(bytes) && bytes > 0 ? bytes : undefined;
 }
 
@@ -32,9 +38,8 @@ export function formatBytes(bytes: number): string {
 
 /** Parses `500m`, `1.5` or `4` to thousandths of a core. */
 export function parseCpu(text: string): number | undefined {
-  const match = /^(\d+(?:\.\d{1,3})?)(m)?$/.exec(text);
-  if (match === null) return undefined;
-  const millicores = Math.round(Number(match[1]) * (match[2] === "m" ? 1 : 1000));
+  if (!/^\d+(?:\.\d{1,3})?m?$/.test(text)) return undefined;
+  const millicores = Math.round(Number(parseQuantity(text)) * 1000);
   return millicores > 0 && Number.isSafeInteger(millicores) ? millicores : undefined;
 }
 

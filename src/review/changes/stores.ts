@@ -4,7 +4,7 @@
  * is inside it, such as a bucket and a prefix. This file also formats stores for messages.
  */
 import { amazonRegionAt, isGlobalAmazon } from "../../compiler/catalog/stores/clouds.ts";
-import { parseBytes } from "../../compiler/model/quantity.ts";
+import { parseQuantity } from "../../compiler/model/quantity.ts";
 import { withRegistry } from "../../compiler/model/registry.ts";
 import { currentText, joined, known, resolvedOf, type Value } from "../../compiler/read/value.ts";
 import {
@@ -161,5 +161,5 @@ export function claimedBytes(workloads: readonly Workload[], name = /./): number
   const claims = workloads
     .flatMap(({ mounts }) => mounts)
     .filter(({ kind, source }) => kind === "claim" && name.test(source.text));
-  return claims.reduce((sum, { size }) => sum + (parseBytes(size?.text ?? "") ?? 0), 0);
+  return claims.reduce((sum, { size }) => sum + (parseQuantity(size?.text) ?? 0), 0);
 }

@@ -63,3 +63,10 @@ function markedText({ name, globals, deletions, functions }: Library): string {
   ];
   return parts.map((lines) => lines.join("\n")).join("\n\n");
 }
+
+/** Returns labels as the entries of a YAML map on one line, to which a script adds its own. */
+export function printLabels(labels: Readonly<Record<string, string>>): string {
+  return Object.entries(labels)
+    .map((entry) => entry.map((text) => JSON.stringify(text)).join(": "))
+    .join(", ");
+}

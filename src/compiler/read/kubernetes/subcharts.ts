@@ -1,5 +1,5 @@
 /** The charts of etcd, MinIO, Pulsar and Kafka, which both Milvus' chart and the operator install. */
-import { parseBytes } from "../../model/quantity.ts";
+import { parseQuantity } from "../../model/quantity.ts";
 import { plainWorkload } from "../cluster/cluster.ts";
 import { type Fields, fieldsOf, without, withoutPaths } from "../fields.ts";
 import { entriesAt, leavesOf, nodeOf, textAt } from "../node.ts";
@@ -273,7 +273,7 @@ function fixedOf({ product, values }: Subchart, mounts: readonly Mount[]): Field
     .filter(({ kind, isExternal }) => kind === "claim" && !isExternal)
     .map(({ path, size, storageClass }) => [
       path,
-      { size: parseBytes(size?.text ?? "") ?? size?.text, storageClass: storageClass?.text },
+      { size: parseQuantity(size?.text) ?? size?.text, storageClass: storageClass?.text },
     ]);
   const rare = leavesOf(values.node)
     .map(([path, { value }]) => [path.join("."), value] as const)

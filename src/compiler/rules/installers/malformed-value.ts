@@ -1,4 +1,5 @@
 import { longestStatefulName, reservedPrefix, unquotedTexts } from "../../catalog/charts/traps.ts";
+import { parseQuantity } from "../../model/quantity.ts";
 import { isQuoted, type Section } from "../../read/kubernetes/section.ts";
 import { isEmpty } from "../../read/kubernetes/unread-keys.ts";
 import { flagAt, get } from "../../read/node.ts";
@@ -303,7 +304,7 @@ const traps: readonly Trap[] = [
 ];
 
 function isQuantity(text: string): boolean {
-  return /^$|^[\d.]+(?:e\d+|[mkMGTPE]|[KMGTPE]i)?$|\$|\{\{/.test(text);
+  return parseQuantity(text) !== undefined || /^$|\$|\{\{/.test(text);
 }
 
 /** The name of the release or resource starts the names of all Services and StatefulSets. */

@@ -11,6 +11,7 @@ import {
   type Schema,
   valuesTypes,
 } from "../../catalog/fields.ts";
+import { parseQuantity } from "../../model/quantity.ts";
 import { isMilvusResource } from "../../read/kubernetes/objects.ts";
 import { isEmpty } from "../../read/kubernetes/unread-keys.ts";
 import { get, textAt, type YamlNode } from "../../read/node.ts";
@@ -131,7 +132,6 @@ function markBroken(map: Typed | undefined): void {
   for (let one = map; one; one = one.parent) one.isBroken = true;
 }
 
-const quantity = /^\s*[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?\s*$/;
 const oldBoolean = /^(?:[yYnN]|[yY]es|YES|[nN]o|NO|[oO]n|ON|[oO]ff|OFF)$/;
 
 function fits(node: YamlNode, types: readonly string[], isCompose: boolean): boolean {
@@ -151,7 +151,7 @@ function fits(node: YamlNode, types: readonly string[], isCompose: boolean): boo
   if (types.includes("text")) return true;
   if (isVariable(node) && (!isCompose || types.some((one) => /^[a-z=]/.test(one)))) return true;
   return types.some((one) => {
-    if (one === "quantity") return quantity.test(text);
+    if (one === "quantity") return parseQuantity(text) !== undefined;
     if (one === "base64") return isBase64(text.replace(/[\r\n]/g, ""));
     // Compose converts texts, and Kubernetes takes an empty word as the default.
     if (one === "boolean") return isCompose && /^(?:true|false)$/.test(text);

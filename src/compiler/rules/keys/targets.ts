@@ -1,8 +1,8 @@
 /** Objects that the API server accepts, although they miss the object that they are meant for. */
 
 import type { Span } from "../../../base/text/source.ts";
+import { parseQuantity } from "../../model/quantity.ts";
 import { ofKind, titleOf } from "../../read/kubernetes/objects.ts";
-import { quantityOf } from "../../read/kubernetes/resources.ts";
 import { get, itemsAt, spanOfNode, textAt, type YamlNode } from "../../read/node.ts";
 import type { View } from "../../read/view.ts";
 import { listeningOf, targetOf } from "../listening.ts";
@@ -171,7 +171,10 @@ function misfitOf(
   // A volume that names its claim is bound without a comparison.
   if (get(volume, "claimRef")) return undefined;
   const wanted = get(claim, "resources", "requests", "storage");
-  if (quantityOf(textAt(wanted) ?? "") > quantityOf(textAt(volume, "capacity", "storage") ?? ""))
+  if (
+    Number(parseQuantity(textAt(wanted))) >
+    Number(parseQuantity(textAt(volume, "capacity", "storage")))
+  )
     return [wanted as YamlNode, "it is too small"];
   const modes = itemsAt(volume, "accessModes").map(({ value }) => value);
   const mode = itemsAt(claim, "accessModes").find(({ value }) => !modes.includes(value));

@@ -1,11 +1,15 @@
-/** Finds another Milvus in the namespace that has this cluster's data. It reads workloads, so any installer counts. */
+/** Finds another Milvus that has this cluster's data. It reads workloads, so any installer counts. */
 
-import { groupBy } from "../../../base/text/lists.ts";
+import { groupBy, listed } from "../../../base/text/lists.ts";
 import type { Store, View } from "../../../compiler/read/view.ts";
 import { isSameStore, shownStore } from "../../../review/changes/stores.ts";
-import { type KubeObject, titleOf } from "../../running/kubernetes/objects.ts";
+import { reader as operatorReader } from "../../../review/readers/operator/reader.ts";
+import type { KubeObject } from "../../running/kubernetes/objects.ts";
+import { parseReading, selectServed } from "../../running/kubernetes/reader.ts";
+import { whyOf } from "../../running/output.ts";
+import type { Tools } from "../../running/tools.ts";
 import type { Built, Findings, Refusal } from "../installer.ts";
-import { viewObjects } from "./installed-side.ts";
+import { installedFile, viewObjects } from "./installed-side.ts";
 import type { Namespace } from "./namespace.ts";
 import { readRole } from "./pruning/leftovers.ts";
 import { instanceLabel } from "./pruning/ownership.ts";
@@ -25,43 +29,135 @@ const sharedStores = [
   },
 ] as const;
 
+/** So many are asked one by one. */
+const mostNamespaces = 100;
+
 /** Returns a refusal for each store that this cluster would begin to share. */
 export async function checkSharedData({ view }: Built, namespace: Namespace): Promise<Findings> {
   const none: Findings = { refusals: [], warnings: [], unchecked: [] };
   if (!sharedStores.some(({ kind }) => findExternal(view, kind))) return none;
 
-  const { objects, forbidden } = await namespace.tryList("deployments,statefulsets,configmaps");
-  if (forbidden.length > 0)
-    return {
-      ...none,
-      unchecked: [`another Milvus on the same data: you may not list ${forbidden.join(", ")}`],
-    };
+  const resources = await selectServed(namespace.tools, ["milvuses.milvus.io"]);
+  const kinds = ["deployments", "statefulsets", ...resources].join();
+  const here = await listIn(namespace.tools, namespace.name, `${kinds},configmaps`);
+  // An ordinary edit keeps its stores, and need not search a large cluster.
+  if (selectNewStores(view, namespace, here.objects).length === 0) return none;
 
-  return findSharedData(view, namespace.instance, objects);
+  const listings = [here, ...(await listElsewhere(namespace, kinds))];
+  const findings = findSharedData(
+    view,
+    namespace,
+    listings.flatMap(({ objects }) => objects),
+  );
+  const gaps = groupBy(
+    listings.flatMap(({ gap }) => gap ?? []),
+    ({ why }) => why,
+  );
+  const unchecked = [...gaps].map(
+    ([why, same]) =>
+      `another Milvus on the same data, in ${listed(same.map(({ place }) => place))}: ${why}`,
+  );
+  return { ...findings, unchecked: [...findings.unchecked, ...unchecked] };
 }
 
-/** Returns the findings for the workloads and ConfigMaps of a namespace. */
-export function findSharedData(
-  view: View,
-  instance: string,
-  objects: readonly KubeObject[],
-): Findings {
-  const configMaps = objects.filter(({ kind }) => kind === "ConfigMap");
-  const roles = objects.filter(readRole);
-  const clusters = groupBy(roles, (role) => role.metadata.labels?.[instanceLabel] ?? titleOf(role));
-  // One role is read without the stores beside it, so that each store has the address that Milvus dials.
-  const readCluster = (name: string): View | undefined =>
-    viewObjects([...(clusters.get(name) ?? []).slice(0, 1), ...configMaps]);
+interface Listing {
+  readonly objects: readonly KubeObject[];
+  readonly gap?: { readonly place: string; readonly why: string };
+}
 
-  const installed = readCluster(instance);
-  const newStores = sharedStores.filter(({ kind }) => !sharesStore(view, installed, kind));
+/** Without a `name`, it lists all namespaces. */
+async function listIn(tools: Tools, name: string | undefined, kinds: string): Promise<Listing> {
+  const scope = name === undefined ? "--all-namespaces" : `--namespace=${name}`;
+  const command = ["kubectl", "get", kinds, scope, "--output=json"];
+  const ended = await tools.attempt(command);
+  const place = name ?? "other namespaces";
+  if (typeof ended.status !== "number")
+    return { objects: [], gap: { place, why: whyOf("kubectl", ended) } };
+
+  const { objects, forbidden } = parseReading(command, ended);
+  // The operator's Deployments say as much as its resource, once they exist.
+  const needed = forbidden.filter((resource) => resource !== "milvuses");
+  const why = `you may not list ${needed.join(", ")}`;
+  return needed.length === 0 ? { objects } : { objects, gap: { place, why } };
+}
+
+/** Returns the workloads and ConfigMaps of each other namespace that has a Milvus, or may have one. */
+async function listElsewhere(
+  { tools, name }: Namespace,
+  kinds: string,
+): Promise<readonly Listing[]> {
+  const all = await listIn(tools, undefined, kinds);
+  // A user who may not list all workloads at once often has rights in a few namespaces.
+  const names = all.gap
+    ? (await listIn(tools, undefined, "namespaces")).objects.map(({ metadata }) => metadata.name)
+    : all.objects.filter(isMilvus).flatMap(({ metadata }) => metadata.namespace ?? []);
+  if (all.gap && (names.length === 0 || names.length > mostNamespaces))
+    return [{ ...all, objects: [] }];
+
+  const listings: Listing[] = [];
+  for (const other of new Set(names))
+    if (other !== name) listings.push(await listIn(tools, other, `${kinds},configmaps`));
+  return listings;
+}
+
+function isMilvus(object: KubeObject): boolean {
+  return object.kind === "Milvus" || readRole(object) !== undefined;
+}
+
+type Place = Pick<Namespace, "name" | "instance">;
+
+interface Cluster {
+  /** Such as `apps/shop`. */
+  readonly name: string;
+  readonly view: View | undefined;
+  readonly isStopped: boolean;
+}
+
+function readClusters(objects: readonly KubeObject[]): readonly Cluster[] {
+  const nameCluster = ({ kind, metadata: { namespace, name, labels } }: KubeObject): string =>
+    `${namespace}/${kind === "Milvus" ? name : (labels?.[instanceLabel] ?? name)}`;
+
+  return [...groupBy(objects.filter(isMilvus), nameCluster)].map(([name, parts]) => {
+    const roles = parts.filter(readRole);
+    const [role] = roles;
+    if (role === undefined)
+      return {
+        name,
+        view: operatorReader.read([installedFile(parts)], {}).value,
+        isStopped: false,
+      };
+
+    const configMaps = objects.filter(
+      ({ kind, metadata }) =>
+        kind === "ConfigMap" && metadata.namespace === role.metadata.namespace,
+    );
+    // One role is read without the stores beside it, so that each store has the address that Milvus dials.
+    const view = viewObjects([role, ...configMaps]);
+    return { name, view, isStopped: roles.every(({ spec }) => spec?.replicas === 0) };
+  });
+}
+
+/** Returns the external stores that the installed cluster does not use yet. */
+function selectNewStores(view: View, place: Place, objects: readonly KubeObject[]) {
+  const installed = readClusters(objects).find((cluster) => isAt(cluster, place))?.view;
+  return sharedStores.filter(
+    ({ kind }) => findExternal(view, kind) && !sharesStore(view, installed, kind),
+  );
+}
+
+function isAt(cluster: Cluster, { name, instance }: Place): boolean {
+  return cluster.name === `${name}/${instance}`;
+}
+
+/** Returns the findings for the workloads, the operator's resources and the ConfigMaps of any namespaces. */
+export function findSharedData(view: View, place: Place, objects: readonly KubeObject[]): Findings {
+  const newStores = selectNewStores(view, place, objects);
+  const neighbours = readClusters(objects).filter((cluster) => !isAt(cluster, place));
   const refusals: Refusal[] = [];
   const unchecked: string[] = [];
 
-  for (const name of [...clusters.keys()].filter((other) => other !== instance)) {
-    const neighbour = readCluster(name);
+  for (const { name, view: neighbour, isStopped } of neighbours) {
     // A stopped Milvus hands its data over, if this one gets its metadata too.
-    const isStopped = clusters.get(name)?.every(({ spec }) => spec?.replicas === 0);
     if (isStopped && sharedStores.every(({ kind }) => sharesStore(view, neighbour, kind))) continue;
 
     for (const { kind, code, remedy } of newStores) {
@@ -72,8 +168,8 @@ export function findSharedData(
       if (sharesStore(view, neighbour, kind))
         refusals.push({
           code,
-          reason: `another Milvus in this namespace, ${name}, has its ${kind} in ${shownStore(store, store)}`,
-          remedy: [remedy, "If you have renamed the cluster, give it its old name again."],
+          reason: `another Milvus, ${name}, has its ${kind} in ${shownStore(store, store)}`,
+          remedy: [remedy, "If you have changed its name or its namespace, change that back."],
         });
       else if (unread) unchecked.push(`where ${name} has its ${kind}: ${unread.why}`);
     }

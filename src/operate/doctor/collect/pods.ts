@@ -1,6 +1,6 @@
 /** Converts the pods that `kubectl get` prints. */
 
-import { parseBytes } from "../../../compiler/model/quantity.ts";
+import { parseQuantity } from "../../../compiler/model/quantity.ts";
 import type { ContainerSpec, Metadata, Pod } from "../../running/kubernetes/kinds.ts";
 import type { Container } from "../observations.ts";
 import { timeOf } from "./session.ts";
@@ -75,7 +75,7 @@ function containerOf(
     }),
     ports: [],
     networks: [{ name: "pods", aliases: [], address: status.podIP }],
-    memoryLimit: parseBytes(own.resources?.limits?.memory ?? ""),
+    memoryLimit: parseQuantity(own.resources?.limits?.memory) || undefined,
     state:
       isEvicted || terminated ? "exited" : running ? "running" : end ? "restarting" : "created",
     health: running && (own.readinessProbe || !found?.ready) ? probed : undefined,

@@ -94,7 +94,7 @@ function parseError(text: string): DryRunError | undefined {
   if (!isRejection) return undefined;
   const message = text
     .replace(/^.*"STDIN": /s, "")
-    .replace(/^.*?" is invalid: /, "")
+    .replace(/^.*?" is invalid: (?:: )?/, "")
     .replace(/Invalid value: "?[\w.]*\{.*\}"?: /g, "")
     .replace(/^error validating data: |; if you choose to ignore.*/g, "")
     .replace(/\s+/g, " ")

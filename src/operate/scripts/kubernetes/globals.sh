@@ -6,6 +6,8 @@ installer=''                # manifests, helm, parent or operator
 operator=''                 # the name of the operator's resource, if any
 own_milvus='' own_stores='' # the only workloads that the script may stop or delete
 own_backups=''              # its CronJobs
+own_labels=''               # the program's labels, as YAML, for each object that the script creates
+own_pod_labels=''           # the same for pods
 chart_version=''            # that of the running cluster
 passwords=''                # the file of passwords, if any
 suffix=''                   # the copy of a PVC is named PVC-$suffix

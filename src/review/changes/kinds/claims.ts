@@ -3,7 +3,7 @@
  * updates directly. These are the PVCs of a standalone or a single MinIO in the chart, and those of the operator's
  * etcd. Any other StatefulSet cannot change its PVCs, which refused.ts reports.
  */
-import { formatBytes, parseBytes } from "../../../compiler/model/quantity.ts";
+import { formatBytes, parseQuantity } from "../../../compiler/model/quantity.ts";
 import { isSame } from "../../../compiler/read/fields.ts";
 import type { Mount, Workload } from "../../../compiler/read/view.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
@@ -33,7 +33,7 @@ function keptClaims({ before, after, isOtherInstallation }: Comparison): readonl
 /** The claims that grow if `sign` is 1, or shrink if it is -1. */
 function resizedClaims(comparison: Comparison, sign: 1 | -1): readonly FoundChange[] {
   return keptClaims(comparison).flatMap(({ workload, before, after }) => {
-    const [from, to] = [before, after].map(({ size }) => parseBytes(size?.text ?? ""));
+    const [from, to] = [before, after].map(({ size }) => parseQuantity(size?.text));
     if (from === undefined || to === undefined || Math.sign(to - from) !== sign) return [];
     return {
       object: workload.name,

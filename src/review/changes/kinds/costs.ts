@@ -1,7 +1,6 @@
 /** Finds the further costs of a change: less memory or CPU, and the unknown templates of another chart. */
 import { javaSizes, longDefaultOf } from "../../../compiler/catalog/stores/java.ts";
-import { formatBytes, formatCpu } from "../../../compiler/model/quantity.ts";
-import { quantityOf } from "../../../compiler/read/kubernetes/resources.ts";
+import { formatBytes, formatCpu, parseQuantity } from "../../../compiler/model/quantity.ts";
 import type { Section } from "../../../compiler/read/kubernetes/section.ts";
 import { resolvedOf, type Value } from "../../../compiler/read/value.ts";
 import type { Workload } from "../../../compiler/read/view.ts";
@@ -51,7 +50,7 @@ function amountsOfSection(section: Section, usualOptions: string | undefined): A
   const [options] = heapVariables.flatMap((name) => section.value("configData", name) ?? []);
   return amountsFrom((side, resource) => {
     const value = section.value("resources", side, resource);
-    return value && quantityOf(value.text);
+    return value && parseQuantity(value.text);
   }, options?.text ?? usualOptions);
 }
 

@@ -4,7 +4,7 @@
  */
 
 import { uniqueBy } from "../../../base/text/lists.ts";
-import { parseBytes } from "../../../compiler/model/quantity.ts";
+import { parseQuantity } from "../../../compiler/model/quantity.ts";
 import type { Mount, Workload } from "../../../compiler/read/view.ts";
 import type { Change } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
@@ -45,7 +45,7 @@ export function keptPvcs({ before, after, isOtherInstallation }: Comparison): re
 }
 
 function growthOf({ before, after }: Pvc): number {
-  const [old = 0, now = 0] = [before, after].map(({ size }) => parseBytes(size?.text ?? ""));
+  const [old = 0, now = 0] = [before, after].map(({ size }) => parseQuantity(size?.text));
   return now - old;
 }
 

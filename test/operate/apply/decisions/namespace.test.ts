@@ -70,6 +70,7 @@ describe("the operator's resource", () => {
 });
 
 describe("a second Milvus", () => {
+  const place = { name: "shop", instance: "shop" };
   const bucket = (more = "") =>
     `external s3 "objects.store.svc:9000" { bucket vectors; credentials secret keys; ${more} }`;
 
@@ -82,7 +83,7 @@ describe("a second Milvus", () => {
   ])("beside `%s` with `%s`", async (theirs, ours, codes) => {
     const { refusals } = findSharedData(
       viewObjects(await emit(ours)),
-      "shop",
+      place,
       await emit(theirs, { name: "old" }),
     );
     expect(refusals.map(({ code }) => code)).toEqual(codes);
@@ -94,14 +95,27 @@ describe("a second Milvus", () => {
   ])("may follow a stopped one only with its metadata: %s", async (stores, count) => {
     const old = await emit(stores, { name: "old" });
     const stopped = old.map((object) => ({ ...object, spec: { ...object.spec, replicas: 0 } }));
-    expect(findSharedData(viewObjects(await emit(stores)), "shop", stopped).refusals).toHaveLength(
+    expect(findSharedData(viewObjects(await emit(stores)), place, stopped).refusals).toHaveLength(
       count,
     );
   });
 
+  test.each([
+    [bucket(), bucket(), ["shared-bucket"]],
+    ['external etcd "meta:2379"', 'external etcd "meta:2379"', []],
+    ["", 'external etcd "etcd.other.svc:2379"', ["shared-root-path"]],
+  ])("of the same name in another namespace, with `%s` and `%s`", async (theirs, ours, codes) => {
+    const moved = JSON.stringify(await emit(theirs)).replace(
+      /(?<="namespace":"|\.)shop\b/g,
+      "other",
+    );
+    const { refusals } = findSharedData(viewObjects(await emit(ours)), place, JSON.parse(moved));
+    expect(refusals.map(({ code }) => code)).toEqual(codes);
+  });
+
   test("is not this cluster itself", async () => {
     const objects = await emit(bucket());
-    expect(findSharedData(viewObjects(objects), "shop", objects).refusals).toEqual([]);
+    expect(findSharedData(viewObjects(objects), place, objects).refusals).toEqual([]);
   });
 });
 

@@ -1,7 +1,10 @@
 /** What the checks on Kubernetes conclude. test/live/bad-edits-kubernetes.test.ts asks a real node. */
 import { expect, test } from "vitest";
 import { judgeRights } from "../../../../src/operate/apply/kubernetes/checks/access.ts";
-import { judgeAdmission } from "../../../../src/operate/apply/kubernetes/checks/admission.ts";
+import {
+  describeConstraints,
+  judgeAdmission,
+} from "../../../../src/operate/apply/kubernetes/checks/admission.ts";
 import { judgeTrial, planTrials } from "../../../../src/operate/apply/kubernetes/checks/images.ts";
 import { checkNodes } from "../../../../src/operate/apply/kubernetes/checks/nodes.ts";
 import { planRollout } from "../../../../src/operate/apply/kubernetes/checks/planned-rollout.ts";
@@ -105,7 +108,8 @@ test.each([
   ["rejected", 'violates PodSecurity "restricted:latest"', "refusals"],
   ["rejected", "failed quota: team: must specify limits.cpu", "refusals"],
   ["rejected", "exceeded quota: team", ""],
-  ["rejected", "admission webhook denied the request: no bare pods", "warnings"],
+  ["rejected", "admission webhook denied the request: unknown registry", "refusals"],
+  ["rejected", "admission webhook does not support dry run", "unchecked"],
   ["forbidden", "you may not create pods", "unchecked"],
 ])("the dry run of a pod is %s: %s", (cause, message, kind) => {
   expect(kindsIn(judgeAdmission([{ cause, message }]))).toBe(kind);
@@ -132,4 +136,30 @@ test.each([
 
   const containerStatuses = [{ name: "trial", restartCount: 0, state: { waiting: { reason } } }];
   expect(kindsIn(judgeTrial(trial, { status: { containerStatuses } }, 0))).toBe(kind);
+});
+
+test.each([
+  ["dial tcp: i/o timeout", 20, undefined],
+  ['Back-off pulling image "b"', 20, undefined],
+  ["dial tcp: i/o timeout", 180, "refusals"],
+  ["code = NotFound", 0, "refusals"],
+])("a pull that has failed with `%s` for %i seconds", (message, seconds, kind) => {
+  const [trial] = planTrials(situation({}, { image: "b" }), "shop");
+  const state = { waiting: { reason: "ErrImagePull", message } };
+  const status = { containerStatuses: [{ name: "trial", restartCount: 0, state }] };
+  expect(kindsIn(judgeTrial(trial, { status }, 0, seconds))).toBe(kind);
+});
+
+test("a denial of the default ServiceAccount counts only if the pod has no other", () => {
+  const errors = [{ cause: "rejected", message: "the default service account is not allowed" }];
+  expect(kindsIn(judgeAdmission(errors, true))).toBe("unchecked");
+  expect(kindsIn(judgeAdmission(errors, false))).toBe("refusals");
+});
+
+test.each([
+  ["anyuid", 1],
+  ["restricted-v2", 0],
+])("a pod that OpenShift admits with %s", (name, doubts) => {
+  const pod = { metadata: { annotations: { "openshift.io/scc": name } } };
+  expect(describeConstraints([[pod, pod]])).toHaveLength(doubts);
 });

@@ -10,6 +10,7 @@ export KUBERC=off
 namespace=@namespace@
 instance=@instance@
 cronjob=@cronjob@
+own_labels=@labels@
 context=''
 
 usage() {

@@ -4,9 +4,10 @@ import { shellWord } from "../../../../base/text/shell.ts";
 import { restoreFileName } from "../../../model/schedule.ts";
 import type { Artifact } from "../../artifact.ts";
 import type { Layout } from "../../kubernetes/layout.ts";
+import { anyKind } from "../../kubernetes/metadata.ts";
 import lock from "../kubernetes/lock.sh?raw";
 import unlock from "../kubernetes/unlock.sh?raw";
-import { type Library, linesOf, scriptText } from "../library.ts";
+import { type Library, linesOf, printLabels, scriptText } from "../library.ts";
 import deletions from "./restore-deletions.sh?raw";
 import globals from "./restore-globals.sh?raw";
 import source from "./restore-job.sh?raw";
@@ -20,6 +21,7 @@ export function restoreScript({
   deployment,
   namespace,
   context,
+  options,
   name = deployment.name,
 }: Layout & { readonly name?: string }): readonly Artifact[] {
   const job = deployment.components.find(({ schedule }) => schedule !== undefined);
@@ -29,9 +31,14 @@ export function restoreScript({
     `Restore one of them:      sh ${restoreFileName} CLUSTER/BACKUP COLLECTION   as COLLECTION_restored`,
     "Manual:                   milvusc explain backups",
   ];
+  const labels = options.metadata
+    .filter(({ field, kind }) => field === "labels" && [anyKind, "configmap"].includes(kind))
+    .filter(({ components }) => components.includes(job.name))
+    .map(({ key, value }) => [key, value]);
   const start = withContext(source, context)
     .replace("@instance@", () => shellWord(name))
     .replace("@namespace@", () => shellWord(namespace))
+    .replace("@labels@", () => shellWord(printLabels(Object.fromEntries(labels))))
     .replace("@cronjob@", () => shellWord(job.name));
 
   const text = scriptText(start, [restoreLibrary()]);

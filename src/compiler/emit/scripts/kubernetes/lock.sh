@@ -64,7 +64,8 @@ write_lock() (
 data: $data" >/dev/null
   else
     printf '%s\n' "apiVersion: v1" "kind: ConfigMap" "data: $data" \
-      "metadata: {name: milvusc-lock-$instance, labels: {milvusc/lock: '$instance'}}" | kube create -f - >/dev/null
+      "metadata: {name: milvusc-lock-$instance, labels: {milvusc/lock: '$instance'${own_labels:+, $own_labels}}}" |
+      kube create -f - >/dev/null
   fi
 )
 

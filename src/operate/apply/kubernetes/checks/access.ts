@@ -2,10 +2,9 @@
 
 import { groupBy, listed } from "../../../../base/text/lists.ts";
 import { type DryRunError, parseErrors } from "../../../running/kubernetes/dry-run.ts";
-import type { KubeObject } from "../../../running/kubernetes/objects.ts";
 import { printObjects } from "../../../running/kubernetes/reader.ts";
 import type { Command } from "../../../running/tools.ts";
-import type { Findings } from "../../installer.ts";
+import type { Findings, Refusal } from "../../installer.ts";
 import type { Namespace } from "../namespace.ts";
 import type { Situation } from "./situation.ts";
 
@@ -38,8 +37,8 @@ export async function checkRights(
 ): Promise<Partial<Findings>> {
   const { removed, writesSecrets, errors } = situation;
   const name = `milvusc-dry-run-${namespace.instance}`;
-  const records = ["ConfigMap", ...(writesSecrets ? ["Secret"] : [])].map(
-    (kind): KubeObject => ({ apiVersion: "v1", kind, metadata: { name } }),
+  const records = ["ConfigMap", ...(writesSecrets ? ["Secret"] : [])].map((kind) =>
+    namespace.withLabels({ apiVersion: "v1", kind, metadata: { name } }),
   );
   const deleted = [`ConfigMap milvusc-lock-${namespace.instance}`, ...removed].map((title) =>
     title.toLowerCase().replace(" ", "/"),
@@ -56,7 +55,20 @@ export async function checkRights(
     ),
     ask(namespace.kubectl("delete", "--dry-run=server", "--ignore-not-found", ...deleted)),
   ]);
-  return judgeRights([...ofRecords, ...errors, ...ofDeletions]);
+
+  const rights = judgeRights([...ofRecords, ...errors, ...ofDeletions]);
+  return { ...rights, refusals: [...(rights.refusals ?? []), ...ofRecords.flatMap(refuseRecord)] };
+}
+
+function refuseRecord({ cause, message }: DryRunError): readonly Refusal[] {
+  // A full quota has room again when the lock of a killed run is replaced.
+  if (cause !== "rejected" || message.includes(" quota")) return [];
+
+  const reason = `the server rejects the lock or a record of this run: ${message}`;
+  const remedy = [
+    "If it requires a label, write `label object all KEY VALUE` in the `target` block.",
+  ];
+  return [{ code: "rejected-object", reason, remedy }];
 }
 
 /** Returns the findings for the server's answers. */

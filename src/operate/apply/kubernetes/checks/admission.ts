@@ -3,17 +3,25 @@
 import { groupBy, listed } from "../../../../base/text/lists.ts";
 import { fieldsOf, listOf } from "../../../../compiler/read/fields.ts";
 import { type DryRunError, parseErrors } from "../../../running/kubernetes/dry-run.ts";
-import type { KubeObject } from "../../../running/kubernetes/objects.ts";
-import { printObjects } from "../../../running/kubernetes/reader.ts";
+import { findSame, type KubeObject } from "../../../running/kubernetes/objects.ts";
+import { parseObjects, printObjects } from "../../../running/kubernetes/reader.ts";
 import type { Findings, Refusal } from "../../installer.ts";
 import type { Namespace } from "../namespace.ts";
 import { startsPods } from "./planned-rollout.ts";
-import { findTemplate, parsePodSpec } from "./pods.ts";
+import { findTemplate, parseAmount, parsePodSpec } from "./pods.ts";
 import type { Situation } from "./situation.ts";
 
 const subject = "whether the pods are admitted";
 
-/** Kubernetes' own checks treat a controller's pod like ours. A webhook may object only to pods without an owner. */
+/** The server cannot answer yet, for example because the steps have still to create the ServiceAccount. */
+const noAnswer = /looking up service account|status unknown for quota|does not support dry run/;
+const aboutAccount = /service ?account/i;
+/** All that is known of a pod which the operator has yet to make. */
+const aboutImageOrSize = /\bimages?\b|registr(?:y|ies)|usage per|limit to request ratio/i;
+
+const policyRemedy =
+  "Change the program as the policy asks, or ask the cluster's administrator for an exception.";
+
 const remedies: readonly (readonly [pattern: RegExp, remedy: string])[] = [
   [
     /violates PodSecurity/,
@@ -35,20 +43,110 @@ export async function checkAdmission(
   namespace: Namespace,
   situation: Situation,
 ): Promise<Partial<Findings>> {
-  const pods = situation.rollouts
-    .filter((rollout) => startsPods(rollout) && !rollout.isEstimate)
-    .map(({ wanted }) => makePod(wanted, situation.live));
-  if (pods.length === 0) return {};
+  const { rollouts, live } = situation;
+  const starting = rollouts.filter(startsPods);
+  const [known, estimated] = await Promise.all([
+    tryPods(
+      namespace,
+      starting.filter(({ isEstimate }) => !isEstimate).map(({ wanted }) => makePod(wanted, live)),
+    ),
+    tryPods(
+      namespace,
+      starting
+        .filter(({ isEstimate }) => isEstimate)
+        .map(({ wanted }) => namespace.withLabels(makePod(wanted, live))),
+    ),
+  ]);
 
-  const command = ["kubectl", "create", "-f", "-", "--dry-run=server", "--validate=false"];
-  const ended = await namespace.tools.attempt(command, {
-    input: printObjects(pods, namespace.name),
-  });
-  return ended.status === 0 ? {} : judgeAdmission(parseErrors(command, ended));
+  const lacksAccount = starting.some(
+    ({ wanted }) => parsePodSpec(wanted).serviceAccountName && !findAccount(wanted, live),
+  );
+  const errors = [
+    ...known.errors,
+    ...estimated.errors.filter(({ message }) => aboutImageOrSize.test(message)),
+  ];
+  const { refusals, unchecked } = judgeAdmission(errors, lacksAccount);
+  const admitted = [...known.admitted, ...estimated.admitted];
+  return {
+    refusals,
+    warnings: describeCaps(admitted),
+    unchecked: [...unchecked, ...describeConstraints(admitted)],
+  };
 }
 
-/** Returns the findings for the server's answers. */
-export function judgeAdmission(errors: readonly DryRunError[]): Findings {
+/** A pod as it was sent, and as the server would store it. */
+type Admitted = readonly [sent: KubeObject, answer: KubeObject];
+
+async function tryPods(
+  { tools, name }: Namespace,
+  pods: readonly KubeObject[],
+): Promise<{ admitted: readonly Admitted[]; errors: readonly DryRunError[] }> {
+  if (pods.length === 0) return { admitted: [], errors: [] };
+
+  const command = [
+    "kubectl",
+    "create",
+    "-f",
+    "-",
+    "--dry-run=server",
+    "--validate=false",
+    "--output=json",
+  ];
+  const ended = await tools.attempt(command, { input: printObjects(pods, name) });
+  const errors = ended.status === 0 ? [] : parseErrors(command, ended);
+
+  // kubectl prints one object after the other, also if the server refuses some.
+  const answers = ended.output
+    .split(/^(?=\{)/m)
+    .filter((text) => text.trim() !== "")
+    .flatMap((text) => parseObjects(command, text));
+  const admitted = pods.flatMap((pod): readonly Admitted[] => {
+    const answer = findSame(answers, pod);
+    return answer ? [[pod, answer]] : [];
+  });
+  return { admitted, errors };
+}
+
+/** Returns a warning for each limit that the server sets in place of the program. */
+export function describeCaps(admitted: readonly Admitted[]): readonly string[] {
+  const caps = admitted.flatMap(([sent, answer]) =>
+    parsePodSpec(sent).containers.flatMap(({ name, resources }) => {
+      const stored = parsePodSpec(answer).containers.find((container) => container.name === name);
+      return Object.entries(stored?.resources?.limits ?? {})
+        .filter(
+          ([key, amount]) =>
+            parseAmount(amount) < (parseAmount(resources?.limits?.[key]) || Infinity),
+        )
+        .map(([key, amount]) => ({ workload: nameWorkload(sent), cap: `${amount} of ${key}` }));
+    }),
+  );
+
+  return [...groupBy(caps, ({ cap }) => cap)].map(([cap, same]) => {
+    const workloads = listed([...new Set(same.map(({ workload }) => workload))]);
+    return `A LimitRange or a policy caps ${workloads} at ${cap}. If that is too little, set a limit in the program.`;
+  });
+}
+
+/** OpenShift admits our pod by the rights of the user too, and a controller's only by those of its ServiceAccount. */
+export function describeConstraints(admitted: readonly Admitted[]): readonly string[] {
+  const constraints = admitted
+    .flatMap(([, { metadata }]) => metadata.annotations?.["openshift.io/scc"] ?? [])
+    .filter((name) => !name.startsWith("restricted"));
+  return [...new Set(constraints)].map(
+    (name) =>
+      `${subject}: OpenShift has used the SCC ${name}, which their ServiceAccounts may lack`,
+  );
+}
+
+function nameWorkload({ metadata }: KubeObject): string {
+  return metadata.ownerReferences?.[0]?.name ?? metadata.name;
+}
+
+/** Returns the findings for the server's errors. With `lacksAccount`, a pod was tried without its ServiceAccount. */
+export function judgeAdmission(
+  errors: readonly DryRunError[],
+  lacksAccount = false,
+): Omit<Findings, "warnings"> {
   // A new namespace has no policies of its own. The quotas still count the old pods, so quotas.ts adds them up.
   const relevant = errors.filter(
     ({ cause, message }) => cause !== "no-namespace" && !/exceeded quota/.test(message),
@@ -57,28 +155,27 @@ export function judgeAdmission(errors: readonly DryRunError[]): Findings {
     message.replace(/^pods "[^"]+" is forbidden: /, ""),
   );
 
-  const [refusals, warnings, unchecked]: [Refusal[], string[], string[]] = [[], [], []];
+  const [refusals, unchecked]: [Refusal[], string[]] = [[], []];
   for (const [reason, same] of byReason) {
     const names = same.flatMap(
       ({ title, message }) => /([\w.-]+)-dry-run/.exec(title ?? message)?.[1] ?? [],
     );
     const pods = names.length > 0 ? `the pods of ${listed(names)}` : "the new pods";
-    const [, remedy] = remedies.find(([pattern]) => pattern.test(reason)) ?? [];
+    const [, remedy = policyRemedy] = remedies.find(([pattern]) => pattern.test(reason)) ?? [];
 
-    if (remedy)
+    const isUnknown =
+      same[0]?.cause === "forbidden" ||
+      noAnswer.test(reason) ||
+      (lacksAccount && aboutAccount.test(reason));
+    if (isUnknown) unchecked.push(`${subject}: ${reason}`);
+    else
       refusals.push({
         code: "refused-pod",
         reason: `Kubernetes would refuse ${pods}: ${reason}`,
         remedy: [remedy],
       });
-    else if (
-      same[0]?.cause === "forbidden" ||
-      /looking up service account|status unknown for quota/.test(reason)
-    )
-      unchecked.push(`${subject}: ${reason}`);
-    else warnings.push(`Kubernetes may refuse ${pods}: ${reason}`);
   }
-  return { refusals, warnings, unchecked };
+  return { refusals, unchecked };
 }
 
 /** Returns the ServiceAccount of a workload's pods, unless the steps have yet to create it. */
@@ -102,7 +199,11 @@ function makePod(workload: KubeObject, live: readonly KubeObject[]): KubeObject 
   return {
     apiVersion: "v1",
     kind: "Pod",
-    metadata: { ...fieldsOf(metadata), name: `${workload.metadata.name}-dry-run` },
+    metadata: {
+      ...fieldsOf(metadata),
+      name: `${workload.metadata.name}-dry-run`,
+      ownerReferences: [makeOwner(workload)],
+    },
     spec: {
       ...fieldsOf(spec),
       volumes,
@@ -110,4 +211,11 @@ function makePod(workload: KubeObject, live: readonly KubeObject[]): KubeObject 
       serviceAccountName: findAccount(workload, live),
     },
   };
+}
+
+/** Policies refuse a pod without an owner, or treat it differently. The server does not look the owner up. */
+function makeOwner({ apiVersion, kind, metadata: { name } }: KubeObject) {
+  const ownerKind = { Deployment: "ReplicaSet", CronJob: "Job" }[kind] ?? kind;
+  const uid = "00000000-0000-0000-0000-000000000000";
+  return { apiVersion, kind: ownerKind, name, uid, controller: true };
 }

@@ -31,6 +31,12 @@ export interface Trial {
 const pollSeconds = 1;
 const schedulingSeconds = 10;
 const pullSeconds = 600;
+/** The kubelet pulls again after 10, 20, 40 and 80 seconds. */
+const retrySeconds = 180;
+const passingFailure =
+  /timeout|timed out|deadline exceeded|context canceled|connection reset|\bEOF\b|too ?many ?requests|: 50[0234] /i;
+/** Between two attempts, an older kubelet does not repeat the cause. */
+const bareBackOff = /^Back-off pulling image "[^"]+"$/;
 const size = { cpu: "100m", memory: "64Mi", "ephemeral-storage": "16Mi" };
 
 /** Returns a trial for each image that a workload newly gets, and for each group of nodes that needs it. */
@@ -124,7 +130,7 @@ export async function tryImages(
   const hasNodes = forbidden.includes("nodes") || live.some(({ kind }) => kind === "Node");
   if (!hasNodes) return [{ unchecked: ["the new images: Kubernetes has no nodes"] }];
 
-  const pods = trials.map(({ pod }) => pod);
+  const pods = trials.map(({ pod }) => namespace.withLabels(pod));
   // A run that was killed has left its pods.
   await deletePods(
     namespace,
@@ -167,6 +173,7 @@ async function awaitTrials(
 ): Promise<readonly Partial<Findings>[]> {
   const { machine, seconds, onOutput } = namespace.tools.environment;
   const start = machine.now();
+  const firstFailures = new Map<Trial, number>();
 
   for (;;) {
     const pods = await namespace.find(trials.map(({ pod }) => pod));
@@ -174,7 +181,11 @@ async function awaitTrials(
     const isLate = waited >= Math.min(seconds, pullSeconds);
     const results = trials.map((trial) => {
       const pod = findSame(pods, trial.pod);
-      const result = pod ? judgeTrial(trial, pod, waited) : skip(trial, obstacle);
+      const failedAt = firstFailures.get(trial) ?? waited;
+      if (pod && listStatuses(pod).some(lacksImage)) firstFailures.set(trial, failedAt);
+
+      const failing = isLate ? retrySeconds : waited - failedAt;
+      const result = pod ? judgeTrial(trial, pod, waited, failing) : skip(trial, obstacle);
       return result ?? (isLate ? skip(trial, "it is still being pulled") : undefined);
     });
 
@@ -193,6 +204,7 @@ export function judgeTrial(
   trial: Trial,
   pod: KubeObject,
   waitedSeconds: number,
+  failingSeconds = 0,
 ): Partial<Findings> | undefined {
   const scheduled = conditionOf(pod, "PodScheduled")?.status;
   if (scheduled === "False" || (scheduled === undefined && waitedSeconds >= schedulingSeconds))
@@ -207,6 +219,9 @@ export function judgeTrial(
   const { waiting } = status.state ?? {};
   if (waiting === undefined || /^(?:Create|Run)Container/.test(String(waiting.reason))) return {};
   if (!lacksImage(status) || waiting.message?.includes("QPS exceeded")) return undefined;
+
+  const mayPass = [passingFailure, bareBackOff].some((form) => form.test(String(waiting.message)));
+  if (mayPass && failingSeconds < retrySeconds) return undefined;
 
   const reason = `the image ${trial.image} cannot be pulled`;
   const answer = `The node says: ${waiting.message ?? waiting.reason}`;

@@ -1,7 +1,7 @@
 /** The fields of pods and of their templates that the checks and the wait read. */
 import * as z from "zod/mini";
+import { parseQuantity } from "../../../../compiler/model/quantity.ts";
 import { type Fields, fieldsOf } from "../../../../compiler/read/fields.ts";
-import { quantityOf } from "../../../../compiler/read/kubernetes/resources.ts";
 import { conditionOf, type KubeObject, titleOf } from "../../../running/kubernetes/objects.ts";
 import { Failure } from "../../../running/tools.ts";
 
@@ -166,7 +166,7 @@ function listResources({ resources }: Container): readonly (readonly [string, nu
 
 /** Returns a quantity as a number, or 0 if there is none. */
 export function parseAmount(quantity: unknown): number {
-  return quantityOf(String(quantity)) || 0;
+  return parseQuantity(quantity) ?? 0;
 }
 
 /** Returns an amount of this resource as Kubernetes would write it, rounded. */

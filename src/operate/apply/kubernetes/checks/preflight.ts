@@ -36,7 +36,12 @@ export function createPreflight(namespace: Namespace): Preflight {
     async tryOut(): Promise<Findings> {
       // The plan is still the one that was checked, or the run would have ended.
       situation ??= await readSituation(namespace, intent);
-      return mergeFindings(await tryImages(namespace, situation));
+
+      // The policies of the whole cluster can answer only now that the lock has created the namespace.
+      const isNamespaceNew = situation.errors.some(({ cause }) => cause === "no-namespace");
+      const admission = isNamespaceNew ? await checkAdmission(namespace, situation) : {};
+      const trials = admission.refusals?.length ? [] : await tryImages(namespace, situation);
+      return mergeFindings([admission, ...trials]);
     },
   };
 }

@@ -92,9 +92,8 @@ function listNeeds(
   resource: string,
   { rollouts, objects, removed, live }: Situation,
 ): readonly Need[] {
-  const created = [...objects, ...rollouts.flatMap(listClaims)].filter(
-    (object) => !findSame(live, object),
-  );
+  const wanted = [...objects, ...rollouts.flatMap(listClaims)];
+  const created = wanted.filter((object) => !findSame(live, object));
   const deleted = live
     .filter((object) => removed.includes(titleOf(object)))
     .flatMap((object) => [object, ...selectRunningPods(object, live)]);
@@ -109,8 +108,21 @@ function listNeeds(
       .filter(({ wanted }) => isWorkload(wanted))
       .map((rollout) => measureRollout(rollout, resource, live)),
     ...created.map((object) => needOfObject(object, 1)),
+    ...wanted.flatMap((object) => measureGrowth(object, findSame(live, object), resource)),
     ...deleted.map((object) => needOfObject(object, -1)),
   ];
+}
+
+function measureGrowth(
+  wanted: KubeObject,
+  live: KubeObject | undefined,
+  resource: string,
+): readonly Need[] {
+  if (live?.kind !== "PersistentVolumeClaim") return [];
+
+  const grown = { ...live.spec, resources: wanted.spec?.resources };
+  const change = measureClaim(grown, resource) - measureObject(live, resource);
+  return change > 0 ? [{ name: titleOf(live), change, surge: 0, creates: true }] : [];
 }
 
 function measureRollout(rollout: Rollout, resource: string, all: readonly KubeObject[]): Need {

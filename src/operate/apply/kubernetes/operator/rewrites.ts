@@ -2,7 +2,7 @@
  * The operator writes its resource back from Go types. That drops `false` and 0, and respells quantities. kubectl would
  * set these fields again on each run, although they mean the same.
  */
-import { parseBytes, parseCpu } from "../../../../compiler/model/quantity.ts";
+import { parseQuantity } from "../../../../compiler/model/quantity.ts";
 import { fieldsOf, isSame, listOf } from "../../../../compiler/read/fields.ts";
 import type { KubeObject } from "../../../running/kubernetes/objects.ts";
 
@@ -45,7 +45,5 @@ function isZeroValue(value: unknown): boolean {
 /** `4096Mi` becomes `4Gi`, and `0.5` becomes `500m`. */
 function isSameQuantity(live: unknown, wanted: unknown): boolean {
   if (typeof live !== "string" || typeof wanted === "object") return false;
-  return [parseBytes, parseCpu].some(
-    (parse) => parse(live) !== undefined && parse(live) === parse(String(wanted)),
-  );
+  return parseQuantity(live) !== undefined && parseQuantity(live) === parseQuantity(wanted);
 }

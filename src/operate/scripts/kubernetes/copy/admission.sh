@@ -36,7 +36,9 @@ try_creation() (
   what=$1
   shift
   errors=$("$@" --dry-run=server 2>&1 >/dev/null) && return 0
-  others=$(printf '%s\n' "${errors:-no answer}" | sed '/^Warning:/d; /(AlreadyExists)/d; /: exceeded quota: /d')
+  # The lines of a login helper come before kubectl's first error.
+  answer=$(printf '%s\n' "$errors" | awk '/^(Error from server|error[: ]|The .* (invalid|refused)|Unable to connect)/, 0')
+  others=$(printf '%s\n' "${answer:-${errors:-no answer}}" | sed '/^Warning:/d; /(AlreadyExists)/d; /: exceeded quota: /d')
   [ -z "$others" ] || fail "Kubernetes would not accept $what:" "$others"
 )
 
@@ -49,6 +51,12 @@ metadata:
   generateName: {.metadata.name}-
   labels: {.spec.template.metadata.labels}
   annotations: {.spec.template.metadata.annotations}
+  ownerReferences:
+  - apiVersion: apps/v1
+    kind: {.kind}
+    name: {.metadata.name}
+    uid: {.metadata.uid}
+    controller: true
 spec: {.spec.template.spec}' >"$work/pod.yaml"
     volumes=$(field "$workload" '{range .spec.volumeClaimTemplates[*]}name: {.metadata.name}, {end}')
     pod=$(kubectl patch --local -f "$work/pod.yaml" -o json -p "spec: {${volumes:+volumes: [$volumes]}}")
@@ -93,8 +101,11 @@ check_quota() (
 # A function of awk, for quantities such as 10Gi and 500m.
 quantity_function() {
   echo 'function quantity(text) {
-    power = match(text, /[kKMGTP]/) ? index("KMGTP", toupper(substr(text, RSTART, 1))) : (text ~ /m$/ ? -1 : 0)
-    for (value = text / (power < 0 ? 1000 : 1); power > 0; power--) value *= (text ~ /i$/ ? 1024 : 1000)
+    power = match(text, /[numkKMGTPE]i?$/) ? index("num KMGTPE", substr(text, RSTART, 1)) - 4 : 0
+    if (text ~ /k$/) power = 1
+    value = (power ? substr(text, 1, RSTART - 1) : text) + 0
+    for (; power < 0; power++) value /= 1000
+    for (; power > 0; power--) value *= (text ~ /i$/ ? 1024 : 1000)
     return value
   }'
 }

@@ -52,7 +52,7 @@ write_record() (
   else
     create_object "apiVersion: v1
 kind: ConfigMap
-metadata: {name: $name, labels: {milvusc/instance: '$instance'}}
+metadata: {name: $name, labels: {milvusc/instance: '$instance'${own_labels:+, $own_labels}}}
 $data" >/dev/null
   fi
 )

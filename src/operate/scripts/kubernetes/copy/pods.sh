@@ -45,7 +45,7 @@ start_pod() (
 kind: Pod
 metadata:
   name: $instance-copy
-  labels: {milvusc/copy: '$instance'${pod_labels:+, $pod_labels}}
+  labels: {milvusc/copy: '$instance'${own_pod_labels:+, $own_pod_labels}${pod_labels:+, $pod_labels}}
   annotations: {karpenter.sh/do-not-disrupt: 'true'}
 spec:
 $(printf '%s\n' "$1" | sed 's/^/  /')

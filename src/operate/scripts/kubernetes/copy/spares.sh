@@ -61,7 +61,7 @@ $range.annotations}}$entries")
 # create_spare PVC MODES SIZE CLASS: replaces an unfinished or outdated one.
 create_spare() (
   delete_spare "$1"
-  create_pvc "$1-$suffix" "  labels: {milvusc/spare: '$suffix', milvusc/instance: '$instance'}" \
+  create_pvc "$1-$suffix" "  labels: {milvusc/spare: '$suffix', milvusc/instance: '$instance'${own_labels:+, $own_labels}}" \
     "$2" "$3" "$4" >/dev/null
 )
 

@@ -1,6 +1,9 @@
 /** What a job on Kubernetes tells the shell functions about its cluster. ../globals.sh describes each variable. */
+
+import { printLabels } from "../../../../compiler/emit/scripts/library.ts";
 import { textAt } from "../../../../compiler/read/node.ts";
 import type { View } from "../../../../compiler/read/view.ts";
+import { readOwnLabels } from "../../../running/kubernetes/labels.ts";
 import { ownWorkloads } from "../own-workloads.ts";
 import { isMilvus } from "../workloads.ts";
 
@@ -30,6 +33,8 @@ export function clusterVariables(
     own_stores: own.stores.join(" "),
     chart_version: view.chart?.text ?? "",
     passwords: view.passwords ?? "",
+    own_labels: printLabels(readOwnLabels(view, "ConfigMap")),
+    own_pod_labels: printLabels(readOwnLabels(view, "Pod")),
     own_backups: cronJobsOf(view).join(" "),
   };
 }

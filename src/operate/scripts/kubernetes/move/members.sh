@@ -38,7 +38,7 @@ need_members() (
   class=$(field "pvc/$data-$suffix" '{.spec.storageClassName}')
   [ "$1" != "$2" ] || need_pvcs "-$replicas" "${old% *}" "${old#* }"
   need_pvcs "$3" "$4" "$class"
-  try_creation "the new PVCs" create_pvc "$data-trial" "" "[ReadWriteOnce]" "$4" "$class"
+  try_creation "the new PVCs" create_pvc "$data-trial" "  labels: {$own_labels}" "[ReadWriteOnce]" "$4" "$class"
   users=$(users_of "$first")
   [ -z "$users" ] || need_pods $(($3 - replicas)) "${users%% *}"
 )

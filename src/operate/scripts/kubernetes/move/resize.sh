@@ -50,7 +50,8 @@ class_for() (
   owner=$(owners_of "$1")
   named=$(field "$(echo "$owner" | head -n 1)" '{.spec.volumeClaimTemplates[*].spec.storageClassName}')
   if [ -n "$named" ]; then
-    create_pvc "$1-trial" "" "[ReadWriteOnce]" "$2" "" --dry-run=server -o jsonpath='{.spec.storageClassName}'
+    create_pvc "$1-trial" "  labels: {$own_labels}" "[ReadWriteOnce]" "$2" "" \
+      --dry-run=server -o jsonpath='{.spec.storageClassName}'
   else
     field "pvc/$1" '{.spec.storageClassName}'
   fi

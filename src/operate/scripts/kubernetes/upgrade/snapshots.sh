@@ -64,7 +64,7 @@ create_snapshot() {
 kind: VolumeSnapshot
 metadata:
   $1
-  labels: {milvusc/spare: '$suffix', milvusc/instance: '$instance', milvusc/purpose: $4}
+  labels: {milvusc/spare: '$suffix', milvusc/instance: '$instance', milvusc/purpose: $4${own_labels:+, $own_labels}}
   annotations: ${5:-}
 spec:
   source: {persistentVolumeClaimName: $2}
