@@ -120,7 +120,7 @@ async function openInstaller(
   if (files !== undefined) {
     const { openCompose } = await import("../../operate/apply/compose/installer.ts");
     const paths = { ...host.paths, resolve: host.paths.resolve.bind(null, host.cwd) };
-    return await openCompose(built, environment, { files, engine: value("engine"), paths });
+    return await openCompose(built, environment, { files, engine: value("engine"), paths }, host);
   }
   if (value("engine") !== undefined) throw new UsageError("--engine is for the target compose");
 

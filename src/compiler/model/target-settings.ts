@@ -9,7 +9,11 @@ import type { Component, Deployment, TargetSetting, TemplatePart, Volume } from 
 /** A name or path, given literally or as an environment variable. */
 export type Place = string | Extract<TemplatePart, { kind: "environment" }>;
 
-function settingsNamed({ targets }: Deployment, target: string, name: string): TargetSetting[] {
+export function settingsNamed(
+  { targets }: Deployment,
+  target: string,
+  name: string,
+): TargetSetting[] {
   return (targets[target] ?? []).filter((setting) => setting.name === name);
 }
 

@@ -9,6 +9,8 @@ import type { Change } from "../../review/changes/kind.ts";
 import type { ClusterView } from "../../review/changes/pair.ts";
 import type { Tools } from "../running/tools.ts";
 import type { RefusalCode } from "./codes/index.ts";
+import type { Evidence } from "./record/history.ts";
+import type { Records } from "./record/records.ts";
 import type { Step } from "./steps/step.ts";
 
 /** One cluster for one target, as this build makes it. The files need not be on the disk yet. */
@@ -33,6 +35,7 @@ export interface Installer {
   /** The options with which `milvusc doctor` looks at this cluster. */
   readonly doctorOptions: Readonly<Record<string, string>>;
   readonly lock: Lock;
+  readonly records: Records;
   /** The tools that run the steps. */
   readonly tools: Tools;
   read(): Promise<Installed>;
@@ -94,8 +97,12 @@ export interface Lock {
 export interface Installed {
   /** What is installed, as the files that it would have come from. Undefined if nothing is. */
   readonly before: readonly YamlFile[] | undefined;
-  /** Milvus or a store is missing, so `before` takes from the new files where its data is. */
-  readonly isPartial?: boolean;
+  /** The workloads that `before` takes from the new files, because they do not exist. They show nothing. */
+  readonly missing?: readonly string[];
+  /** The pods of one of them still run, and `before` has their template. */
+  readonly hasOrphanedPods?: boolean;
+  /** `readInstalled` adds this to what the installer has read. */
+  readonly evidence?: Evidence;
   /** What is applied, if that is more than the emitted files. */
   readonly after?: readonly YamlFile[];
   /** The changes that a comparison of these files does not find. */

@@ -1,16 +1,23 @@
 /** Compares what is installed with the new files, as `diff` compares two sets of files, and makes one plan of it. */
 
+import { isAtLeast } from "../../compiler/catalog/version.ts";
 import type { YamlFile } from "../../compiler/read/node.ts";
+import { allowancesOf, usedUpHelp } from "../../review/changes/allow.ts";
 import { compareViews, worstRank } from "../../review/changes/compare.ts";
 import { type Difference, withCauseAndAcceptance } from "../../review/changes/difference.ts";
 import { type Snapshot, sideOf, withoutFiles } from "../../review/changes/files/snapshot.ts";
 import { type Change, isAtLeastRank, type Rank } from "../../review/changes/kind.ts";
 import type { ClusterView } from "../../review/changes/pair.ts";
+import type { Platform } from "../../review/changes/platform.ts";
 import { noteOf, titles } from "../../review/changes/render.ts";
 import { unreadOnBothSides } from "../../review/changes/unread-parts.ts";
 import { loadPlatform } from "../platforms/index.ts";
 import { Failure } from "../running/tools.ts";
 import type { Built, Findings, Installed } from "./installer.ts";
+import { isUsedUp, singleUseCodes } from "./record/allows.ts";
+import { findOutdatedData, type History, readHistory, type Sides } from "./record/history.ts";
+import { compareSummaries } from "./record/summary.ts";
+import { describeHistory, describeStart } from "./record/texts.ts";
 import {
   confirmableCodes,
   downgradeCodes,
@@ -25,7 +32,9 @@ export interface Plan extends Required<Pick<Installed, Lists>> {
   readonly difference: Difference;
   /** What is installed, as its files would describe it. */
   readonly installedView?: ClusterView | undefined;
-  /** How much of the cluster is installed. */
+  /** Undefined if the installer has refused before it looked. */
+  readonly history?: History | undefined;
+  /** How much of the cluster is installed. Its data may exist in any case. */
   readonly presence: "none" | "part" | "whole";
 }
 
@@ -41,12 +50,31 @@ export async function planOf(built: Built, installed: Installed): Promise<Plan> 
   const { before, after = snapshot.files, fields, steps } = installed;
   const { removed = [], kept = [], unchecked = [] } = installed;
 
-  const isSettled = (change: Change): boolean =>
-    removalCodes.includes(change.code) || installed.isSettled?.(change) === true;
+  const platform = await loadPlatform(snapshot.entry);
+  const wanted = await readSide(
+    after === snapshot.files ? snapshot : { ...snapshot, files: after },
+  );
   const compared = before && (await compareSides(snapshot, before, after));
-  const changes = [...(compared?.changes ?? []), ...installed.changes]
+  const sides = { installed: compared?.installedView, missing: installed.missing ?? [], wanted };
+  const presence = measurePresence(sides);
+  const history = installed.evidence && readHistory(installed.evidence, sides);
+
+  // Where no workload exists, only an object that cannot change is in the way.
+  const ofObjects = (compared?.changes ?? []).filter(
+    ({ code }) => presence !== "none" || installed.hasOrphanedPods || code === "immutable-field",
+  );
+  const ofHistory = history
+    ? compareWithHistory(snapshot, history, wanted, platform, presence)
+    : [];
+  const isNew = (change: Change): boolean =>
+    !ofObjects.some(({ code, object }) => code === change.code && object === change.object);
+
+  const isSettled = (change: Change): boolean =>
+    removalCodes.includes(change.code) ||
+    (installed.isSettled?.(change) === true && !undoesStart(change, history));
+  const changes = [...ofHistory.filter(isNew), ...ofObjects, ...installed.changes]
     .filter(({ code }) => !replacedCodes.includes(code))
-    .flatMap((change) => (isSettled(change) ? settle(change) : confirm(change, built)))
+    .flatMap((change) => (isSettled(change) ? settle(change) : accept(change, built, history)))
     .map(dropVersionHelp);
   const difference: Difference = {
     cluster: snapshot.cluster,
@@ -59,14 +87,19 @@ export async function planOf(built: Built, installed: Installed): Promise<Plan> 
     diagnostics: [],
   };
 
-  const forget = (await loadPlatform(snapshot.entry)).forget?.(built.view);
+  const forget = platform.forget?.(built.view);
   const refusals = joinRefusals(installed.refusals, refuseChanges(difference, forget));
 
   return {
-    difference: { ...difference, note: chooseHeading(installed, difference) },
+    difference: { ...difference, note: chooseHeading(installed, difference, presence, history) },
     installedView: compared?.installedView,
-    presence: before === undefined ? "none" : installed.isPartial ? "part" : "whole",
-    notes: [...installed.notes, ...remindOfAllows(built, changes)],
+    history,
+    presence,
+    notes: [
+      ...(history ? describeHistory(history) : []),
+      ...installed.notes,
+      ...remindOfAllows(built, changes),
+    ],
     fields,
     removed,
     kept,
@@ -74,6 +107,41 @@ export async function planOf(built: Built, installed: Installed): Promise<Plan> 
     refusals,
     steps,
   };
+}
+
+function measurePresence({ installed, missing }: Sides): Plan["presence"] {
+  const holders = installed?.stores.flatMap(({ workloads }) => workloads) ?? [];
+  const parts = (installed?.workloads ?? []).filter(
+    ({ name, product, isTask }) => !isTask && (product === "milvus" || holders.includes(name)),
+  );
+  const present = parts.filter(({ name }) => !missing.includes(name));
+
+  if (present.length === 0) return "none";
+  return present.length < parts.length ? "part" : "whole";
+}
+
+/** Returns the changes that the installed workloads cannot show. */
+function compareWithHistory(
+  snapshot: Snapshot,
+  history: History,
+  view: ClusterView,
+  platform: Platform,
+  presence: Plan["presence"],
+): readonly Change[] {
+  const { last, wanted } = history;
+  const changes = presence === "whole" ? [] : compareSummaries(last, wanted, view, platform);
+  return [...findOutdatedData(history), ...changes].map((change) =>
+    withCauseAndAcceptance(change, undefined, snapshot),
+  );
+}
+
+/** Containers that have never started do not prove that their Milvus has never run on the data. */
+function undoesStart({ code }: Change, history: History | undefined): boolean {
+  if (history === undefined || !downgradeCodes.includes(code)) return false;
+
+  const [ready, wanted] = [history.record?.ready, history.wanted.milvus];
+  const wasNewerReady = ready !== undefined && wanted !== undefined && !isAtLeast(wanted, ready);
+  return history.source !== "workloads" || wasNewerReady;
 }
 
 /** Returns the plan with the results of further checks. */
@@ -122,23 +190,38 @@ function dropVersionHelp(change: Change): Change {
   return [...downgradeCodes, ...seriesCodes].includes(change.code) ? rest : change;
 }
 
-function confirm(change: Change, { resolved }: Built): Change {
-  const allowance = resolved.deployment.allowances.find(({ code }) => code === "manual-step");
-  const isConfirmed = allowance !== undefined && confirmableCodes.includes(change.code);
-  return isConfirmed ? { ...change, rank: "outage", allowed: allowance.reason } : change;
+/** Returns the change with the `allow` that accepts it, unless that is used up. */
+function accept(
+  change: Change,
+  { resolved: { deployment } }: Built,
+  history: History | undefined,
+): Change {
+  const isConfirmable = confirmableCodes.includes(change.code);
+  if (!isConfirmable && change.allowed === undefined) return change;
+
+  const written = isConfirmable
+    ? deployment.allowances.filter(({ code }) => code === "manual-step")
+    : allowancesOf(change, deployment);
+  if (written.length === 0) return change;
+
+  const allowance = written.find((candidate) => !isUsedUp(candidate, history));
+  if (allowance === undefined)
+    return {
+      ...change,
+      allowed: undefined,
+      help: [change.help ?? [], usedUpHelp].flat().join(" "),
+    };
+  return { ...change, allowed: allowance.reason, ...(isConfirmable && { rank: "outage" }) };
 }
 
-/** In a clone without earlier output, nothing tells an `allow` that is used up from a new one. */
 function remindOfAllows({ resolved }: Built, changes: readonly Change[]): readonly string[] {
   const written = resolved.deployment.allowances.map(({ code }) => code);
   const isUsed = changes.some(({ allowed }) => allowed !== undefined);
   const verb = isUsed ? "After this run, remove" : "Remove";
 
-  return ["data-left-behind", "manual-step"]
+  return singleUseCodes
     .filter((code) => written.includes(code))
-    .map(
-      (code) => `${verb} \`allow ${code}\` from the program, or it may accept a later change too.`,
-    );
+    .map((code) => `${verb} \`allow ${code}\` from the program: it accepts no later change.`);
 }
 
 export async function compareFiles(
@@ -153,29 +236,38 @@ async function compareSides(
   after: Snapshot["files"],
 ): Promise<{ changes: readonly Change[]; installedView: ClusterView }> {
   const counterpart = after.filter((file) => "documents" in file);
-  const old = await sideOf({ ...snapshot, files: before, counterpart });
-  const now = await sideOf(after === snapshot.files ? snapshot : { ...snapshot, files: after });
-  if (old.value === undefined || now.value === undefined) {
-    const why = [...old.diagnostics, ...now.diagnostics][0]?.message ?? "no Milvus found";
-    throw new Failure(`what is installed cannot be compared with the files: ${why}`);
-  }
+  const views = [
+    await readSide({ ...snapshot, files: before, counterpart }),
+    await readSide(after === snapshot.files ? snapshot : { ...snapshot, files: after }),
+  ] as const;
 
-  const views = [old.value, now.value] as const;
   const harmless = unreadOnBothSides(...views).map(({ why }) => why);
   const { changes } = compareViews(...views, await loadPlatform(snapshot.entry), harmless);
-  // The cluster does not record an `allow`, so none counts as used up here. The guard of the build sees to that.
   const explained = changes.map((change) =>
     withCauseAndAcceptance(change, withoutFiles(snapshot), snapshot, views),
   );
-  return { changes: explained, installedView: old.value };
+  return { changes: explained, installedView: views[0] };
+}
+
+async function readSide(snapshot: Snapshot): Promise<ClusterView> {
+  const { value, diagnostics } = await sideOf(snapshot);
+  if (value !== undefined) return value;
+
+  const why = diagnostics[0]?.message ?? "no Milvus found";
+  throw new Failure(`what is installed cannot be compared with the files: ${why}`);
 }
 
 /** What the heading says in place of the rank. */
-function chooseHeading(installed: Installed, difference: Difference): string | undefined {
-  const { before, steps, refusals, fields, removed = [], unchecked = [] } = installed;
+function chooseHeading(
+  installed: Installed,
+  difference: Difference,
+  presence: Plan["presence"],
+  history: History | undefined,
+): string | undefined {
+  const { steps, refusals, fields, removed = [], unchecked = [] } = installed;
   if (difference.changes.length > 0) return noteOf(difference, titles.nothing);
   if (refusals.length > 0) return "not applied";
-  if (before === undefined) return "new";
+  if (presence === "none") return (history && describeStart(history)) ?? "new";
 
   const isUnknown = unchecked.length > 0 && fields.length + removed.length === 0;
   if (isUnknown) return "no change found in what was checked";

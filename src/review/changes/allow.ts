@@ -56,15 +56,19 @@ function acceptancesInProgram(
 ): readonly Acceptance[] {
   const used =
     before.resolved?.deployment.allowances.map(allowanceKey) ?? allowancesInHeader(before);
+  return allowancesOf(change, deployment).map((allowance) => ({
+    reason: allowance.reason,
+    isUsedUp: used.includes(allowanceKey(allowance)),
+    allowance,
+  }));
+}
+
+/** Returns the statements of a program that would accept this risk to data, used up or not. */
+export function allowancesOf(change: Change, deployment: Deployment): readonly Allowance[] {
   const names = componentsHoldingData(change, deployment).map(({ name }) => name);
   return deployment.allowances
     .filter(({ code }) => code === allowCodeOf(change))
-    .filter(({ component }) => component === undefined || names.includes(component))
-    .map((allowance) => ({
-      reason: allowance.reason,
-      isUsedUp: used.includes(allowanceKey(allowance)),
-      allowance,
-    }));
+    .filter(({ component }) => component === undefined || names.includes(component));
 }
 
 /** The header of the main file lists the `allow` statements that the program had, in all releases (emit/header.ts). */
@@ -78,7 +82,7 @@ function allowancesInHeader(snapshot: Snapshot): readonly string[] {
  * A key that is equal for the same `allow` in two builds. Only the first word of the component counts, because
  * `for pulsar` can appear as `pulsar` or as `pulsar-bookie`.
  */
-function allowanceKey({ code, component = "", reason }: Allowance): string {
+export function allowanceKey({ code, component = "", reason }: Allowance): string {
   return `${code} ${component.split("-")[0]} ${commentLine(reason).trim()}`;
 }
 

@@ -14,6 +14,8 @@ const isCurrent = ({ Config }, service) =>
 
 export class Docker {
   containers = [];
+  /** The labels of each volume, by its name. */
+  volumes = new Map();
   count = 0;
 
   constructor(world) {
@@ -74,6 +76,7 @@ export class Docker {
     }
     if (verb === "container")
       return JSON.stringify(this.containers.filter(({ Id }) => words.includes(Id)));
+    if (verb === "volume") return this.#volume(words.slice(1), valuesOf("--label="));
     if (verb === "image")
       return JSON.stringify(words.slice(2).map(() => ({ Id: "sha256:1", Config: {} })));
     if (verb === "create")
@@ -101,6 +104,15 @@ export class Docker {
       for (let number = 1; number <= (service.scale ?? service.deploy?.replicas ?? 1); number += 1)
         this.#up(`shop-${name}-${number}`, name, service, words.includes("--force-recreate"));
     return "";
+  }
+
+  #volume([verb, ...words], labels) {
+    const names = words.filter((word) => this.volumes.has(word));
+    if (verb === "create") this.volumes.set(words.at(-1), Object.fromEntries(labels));
+    if (verb === "rm") for (const name of names) this.volumes.delete(name);
+    if (verb === "inspect")
+      return JSON.stringify(names.map((Name) => ({ Name, Labels: this.volumes.get(Name) })));
+    return [...this.volumes.keys()].join("\n");
   }
 
   #foretell(name, service) {
@@ -142,6 +154,8 @@ export class Docker {
       labels,
     } = service;
     const [, amount = 0, unit] = /(\d+)([mg])/.exec(deploy?.resources?.limits?.memory ?? "") ?? [];
+    for (const volume of volumes)
+      this.volumes.set(`shop_${volume.split(":")[0]}`, compose({ project: "shop" }));
     const bindings = ports.map((port) => port.split(":").reverse());
     this.add(
       container,

@@ -8,6 +8,16 @@ export const dataRefusals = {
       "Undo the edit. If `milvusc apply --move` can copy the data, the refusal says so. To give the data up, " +
       "write the `allow` that it prints.",
   },
+  "outdated-data": {
+    summary: "the program names a volume or folder that the data was moved away from",
+    why: "Milvus would start healthy, but without the rows that were written since the move.",
+    help: "Pull the commit that has the move. To give those rows up, write the `allow` that the refusal prints.",
+  },
+  "data-in-use": {
+    summary: "a store of another Compose project mounts the same folder or volume",
+    why: "Two clusters on the same files damage the data.",
+    help: "Give this cluster its own `data`. If it replaces the other cluster, destroy that one first.",
+  },
   "second-milvus": {
     summary: "the Compose project has a Milvus that is not in its files",
     why: "Two Milvus on the same stores damage the data.",

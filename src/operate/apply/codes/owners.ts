@@ -39,7 +39,9 @@ export const ownerRefusals = {
   "foreign-project": {
     summary: "another cluster or application has the name of the Compose project",
     why: "Its containers would be replaced, and this Milvus would start on its volumes.",
-    help: "Give this cluster another `project` in `target compose`.",
+    help:
+      "Give this cluster another `project` in `target compose`. " +
+      "If it is the same cluster, write the present name as its `project`.",
   },
   "foreign-release": {
     summary: "the Helm release of this name has another chart",

@@ -1,4 +1,5 @@
 /** Tells another checkout of this cluster from another cluster with the same project name. */
+
 import { checkFileName } from "../../../../targets/compose/names.ts";
 import { listed } from "../../../base/text/lists.ts";
 import { readStamp } from "../../../compiler/emit/stamp.ts";
@@ -9,7 +10,15 @@ import { hasLostFiles, isMilvus } from "../../doctor/collect/survey.ts";
 import { labelOf } from "../../running/docker/objects.ts";
 import { isFromCheckout, listComposeFiles } from "../../running/docker/origin.ts";
 import type { Refusal } from "../installer.ts";
-import { type EngineContainer, type Inventory, nameServices, type Project } from "./project.ts";
+import { listOwnSources, resolveFolder } from "../record/docker.ts";
+import { isStore } from "./leftovers.ts";
+import {
+  type EngineContainer,
+  type Inventory,
+  isActive,
+  nameServices,
+  type Project,
+} from "./project.ts";
 
 function isFromHere(container: EngineContainer, project: Project): boolean {
   const { built, engine, paths, main } = project;
@@ -74,6 +83,41 @@ export function refuseOtherProject(
       ],
     },
   ];
+}
+
+/** Returns a refusal if a Milvus or a store outside the project writes where our stores would. */
+export function refuseDataInUse(
+  project: Project,
+  { containers, outsiders }: Inventory,
+): readonly Refusal[] {
+  const listWritten = ({ mounts }: EngineContainer): readonly string[] =>
+    mounts
+      .filter(({ kind, isReadOnly }) => kind !== "none" && !isReadOnly)
+      .map(({ kind, source }) => (kind === "folder" ? resolveFolder(project, source) : source));
+  // A stopped predecessor, as after `milvusc import`, does not block a cluster that has the data already.
+  const taken = containers.flatMap(listWritten);
+  const others = outsiders
+    .filter((other) => other.project !== project.name && !isFromHere(other, project))
+    .filter((other) => (isStore(other) || isMilvus(other.raw)) && other.startedAt !== undefined);
+
+  const refusals = listOwnSources(project).flatMap((source) =>
+    others
+      .filter((other) => isActive(other) || !taken.includes(source))
+      .filter((other) =>
+        listWritten(other).some((path) => isWithin(source, path) || isWithin(path, source)),
+      )
+      .map(
+        ({ name }): Refusal => ({
+          code: "data-in-use",
+          reason: `the container ${name}, which is not of the project ${project.name}, has its data in ${source}`,
+          remedy: [
+            "Give this cluster its own `data` in `target compose`.",
+            "If it replaces the other cluster, first remove the containers of that one.",
+          ],
+        }),
+      ),
+  );
+  return refusals.slice(0, 1);
 }
 
 /** Returns the notes of a plan about containers that another checkout has started, and about what they mount there. */

@@ -1,5 +1,7 @@
 /** Installs a Compose project with `docker compose up`. */
+
 import { nextSteps } from "../../../../targets/compose/next-steps.ts";
+import type { Host } from "../../../base/host/host.ts";
 import { subjectOf } from "../../doctor/analyse.ts";
 import { containerOf } from "../../doctor/collect/inspect.ts";
 import { pickCrashLines, searchedLines } from "../../running/crash-log.ts";
@@ -16,7 +18,8 @@ import {
   type Progress,
   type Refusal,
 } from "../installer.ts";
-import { refuseOtherProject } from "./checkouts.ts";
+import { ProjectRecords } from "../record/docker.ts";
+import { refuseDataInUse, refuseOtherProject } from "./checkouts.ts";
 import { checkHost } from "./checks.ts";
 import { type Comparison, compareProject } from "./comparison.ts";
 import { planDestruction } from "./destruction.ts";
@@ -43,8 +46,9 @@ export async function openCompose(
   built: Built,
   environment: Environment,
   request: ComposeRequest,
+  host: Host,
 ): Promise<Installer> {
-  return new Compose(await openProject(built, environment, request));
+  return new Compose(await openProject(built, environment, request), host);
 }
 
 class Compose implements Installer {
@@ -53,12 +57,13 @@ class Compose implements Installer {
   readonly doctorOptions: Installer["doctorOptions"];
   readonly tools: Installer["tools"];
   readonly lock: ProjectLock;
+  readonly records: ProjectRecords;
   readonly #project: Project;
   /** From the last `read`. */
   #comparison: Comparison | undefined;
   #watch: Watch;
 
-  constructor(project: Project) {
+  constructor(project: Project, host: Host) {
     const { name, engine, info, folder } = project;
     const { context } = engine.tools.environment;
     const platform = {
@@ -76,6 +81,7 @@ class Compose implements Installer {
     this.doctorOptions = { engine: engine.program, project: name, ...(context && { context }) };
     this.tools = engine.tools;
     this.lock = new ProjectLock(engine, name, images);
+    this.records = new ProjectRecords(project, host);
     this.#project = project;
     this.#watch = this.#createWatch([]);
   }
@@ -96,7 +102,10 @@ class Compose implements Installer {
     );
 
     const installed = planProject(project, comparison);
-    const refusals = installed.steps.length === 0 ? [] : refuseOtherProject(project, inventory);
+    const refusals =
+      installed.steps.length === 0
+        ? []
+        : [...refuseOtherProject(project, inventory), ...refuseDataInUse(project, inventory)];
     return refusals.length > 0 ? { ...installed, notes: [], refusals } : installed;
   }
 

@@ -37,7 +37,7 @@ export function planProject(project: Project, comparison: Comparison): Installed
   const steps = listSteps(project, comparison, networks.removed);
   const documents = [running?.file, wanted.merged].flatMap((file) => file ?? []);
   return {
-    isPartial: lacksContainers(comparison),
+    missing: findMissing(comparison),
     before: running && [running.file],
     ...(wanted.merged && { after: [wanted.merged] }),
     changes: findStopped(comparison).map((name) => ({
@@ -106,13 +106,9 @@ function listSteps(
   ];
 }
 
-/** Whether Milvus or a store has no container, so that the engine cannot show where its data is. */
-function lacksContainers({ running, inventory: { containers } }: Comparison): boolean {
-  const stores = running?.view?.stores.flatMap(({ workloads }) => workloads) ?? [];
-  return (
-    !containers.some(({ raw }) => isMilvus(raw)) ||
-    stores.some((name) => !containers.some(({ service }) => service === name))
-  );
+function findMissing({ running, inventory: { containers } }: Comparison): readonly string[] {
+  const names = running?.view?.workloads.map(({ name }) => name) ?? [];
+  return names.filter((name) => !containers.some(({ service }) => service === name));
 }
 
 /** The installed services that are only started. */

@@ -7,6 +7,7 @@ import { type Plan, planOf, reachesRank, withFindings } from "../plan.ts";
 import { settledCodes, settlePlan } from "../procedures/decisions.ts";
 import { adviseOnUpgrade, withUpgradeNotes } from "../procedures/notes.ts";
 import { takeBaseline, verifyResult } from "../procedures/verify.ts";
+import { explainRefusals } from "../record/texts.ts";
 import { renderPlan } from "../render.ts";
 import type { Outcome } from "../report.ts";
 import { printStep } from "../steps/print.ts";
@@ -15,10 +16,10 @@ import {
   isStoppedByEarlierOutput,
   planWithoutEarlierOutput,
   refuseBuild,
-  refuseUnseenUpgrade,
   reportBuild,
   warnOfEarlierOutput,
 } from "./guard.ts";
+import { readInstalled, recordEnd, recordStart, refreshRecord } from "./record.ts";
 import {
   catchFailure,
   isAgreed,
@@ -56,16 +57,18 @@ export async function applyCluster(session: Session): Promise<Outcome> {
     checked.refusals.length > 0 ? checked.refusals : refuseRank(request.failOn, plan);
   if (refusals.length > 0) {
     const { withRemedies } = await import("../procedures/remedies.ts");
-    return refuse(session, await withRemedies(session, refusals));
+    return refuse(session, explainRefusals(await withRemedies(session, refusals), plan));
   }
   if (request.isDryRun) return "planned";
 
-  return plan.steps.length > 0 ? await changeCluster(session, plan) : await keepCluster(session);
+  return plan.steps.length > 0
+    ? await changeCluster(session, plan)
+    : await keepCluster(session, plan);
 }
 
-async function readPlan({ request, installer, output, built }: Session): Promise<Plan> {
-  const installed = await installer.read();
-  output.hideSecretsOf(installed.sources ?? []);
+async function readPlan(session: Session): Promise<Plan> {
+  const { request, built } = session;
+  const installed = await readInstalled(session);
   const plan = await planOf(built, installed);
   const isInPlace = request.procedure === "--upgrade in-place";
   return isInPlace ? settlePlan(plan, installed.refusals, settledCodes.upgrade) : plan;
@@ -74,7 +77,6 @@ async function readPlan({ request, installer, output, built }: Session): Promise
 async function checkPlan(session: Session, plan: Plan): Promise<Plan> {
   const warned = withFindings(plan, {
     warnings: warnOfEarlierOutput(session, plan),
-    refusals: refuseUnseenUpgrade(session, plan),
   });
   const willRun = plan.steps.length > 0 && warned.refusals.length === 0;
   return willRun ? withFindings(warned, await session.installer.check()) : warned;
@@ -103,7 +105,10 @@ async function changeCluster(session: Session, shown: Plan): Promise<Outcome> {
 
     output.clearProgress();
     builder.writeFiles();
-    return { refusals, failure: await catchFailure(createRun(session).carryOut(plan.steps)) };
+    await recordStart(session, plan);
+    const failure = await catchFailure(createRun(session).carryOut(plan.steps));
+    if (failure === undefined) await recordEnd(session);
+    return { refusals, failure };
   });
 
   if (refusals.length > 0) return refuse(session, refusals);
@@ -122,7 +127,7 @@ async function tryOut({ installer, output, report }: Session): Promise<readonly 
 }
 
 /** It still waits, because an earlier run may have been interrupted while it waited. */
-async function keepCluster(session: Session): Promise<Outcome> {
+async function keepCluster(session: Session, plan: Plan): Promise<Outcome> {
   const { builder, output, planned } = session;
   const hasNewFiles = planned.plan.folders.some(({ states }) => states.some(isChange));
   if (hasNewFiles) {
@@ -131,7 +136,9 @@ async function keepCluster(session: Session): Promise<Outcome> {
     builder.writeFiles();
   }
 
-  return await conclude(session, "unchanged", await catchFailure(createRun(session).wait(false)));
+  const failure = await catchFailure(createRun(session).wait(false));
+  await refreshRecord(session, plan, failure === undefined);
+  return await conclude(session, "unchanged", failure);
 }
 
 function summarizePlan({ difference, fields, removed, refusals, steps }: Plan): unknown {

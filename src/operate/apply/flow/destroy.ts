@@ -2,11 +2,13 @@
 
 import { Failure } from "../../running/tools.ts";
 import type { Destruction } from "../installer.ts";
+import { openReader } from "../procedures/cluster.ts";
 import { withKeptCopies } from "../procedures/notes.ts";
 import { renderDestruction, renderSections } from "../render.ts";
 import type { Outcome } from "../report.ts";
 import { printStep } from "../steps/print.ts";
 import { createRun } from "./finding.ts";
+import { readDestruction, recordInstalled } from "./record.ts";
 import { isAgreed, refuse, requireSamePlan, type Session, withLock } from "./session.ts";
 
 export async function destroyCluster(session: Session): Promise<Outcome> {
@@ -15,7 +17,7 @@ export async function destroyCluster(session: Session): Promise<Outcome> {
   const locked = await installer.lock.refusal();
   if (locked) return refuse(session, [locked]);
 
-  const plan = await withKeptCopies(session, await installer.readDestruction());
+  const plan = await withKeptCopies(session, await readDestruction(session));
   output.print(`${cluster}, ${target}: ${chooseHeading(plan)}\n`);
   output.print(renderDestruction(plan, output.style));
   if (plan.refusals.length > 0) return refuse(session, plan.refusals);
@@ -28,9 +30,9 @@ export async function destroyCluster(session: Session): Promise<Outcome> {
 
   if (!(await isAgreed(session, `Remove ${cluster} from ${installer.subject}?`))) return "declined";
   output.print("\n");
-  await withLock(session, () => remove(session, plan));
+  const dataDeletions = await withLock(session, () => remove(session, plan));
 
-  printDataDeletions(session, plan);
+  printDataDeletions(session, { ...plan, dataDeletions });
   printRestart(session, `${cluster} is removed. To start it again, with its data:`);
   return "applied";
 }
@@ -40,9 +42,18 @@ function chooseHeading({ refusals, steps }: Destruction): string {
   return steps.length > 0 ? "Milvus stops, and its data stays" : "nothing to remove";
 }
 
-async function remove(session: Session, shown: Destruction): Promise<void> {
-  const plan = await session.installer.readDestruction();
+/** Returns the commands that delete the data, and the record as it is named now. */
+async function remove(session: Session, shown: Destruction): Promise<Destruction["dataDeletions"]> {
+  const plan = await readDestruction(session);
   requireSamePlan([shown.removed, shown.refusals], [plan.removed, plan.refusals]);
+
+  const { roles } = await (await openReader(session)).readState();
+  await recordInstalled(
+    session,
+    plan.data,
+    roles.map(({ image }) => image),
+  );
+  const { dataDeletions } = await readDestruction(session);
 
   const run = createRun(session);
   for (const step of plan.steps) await run.runStep(step);
@@ -53,6 +64,7 @@ async function remove(session: Session, shown: Destruction): Promise<void> {
       ...remaining,
       "Run `milvusc destroy` again.",
     ]);
+  return dataDeletions;
 }
 
 function printDataDeletions(

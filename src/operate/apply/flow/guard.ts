@@ -1,14 +1,20 @@
 /**
- * Decides when the guard of the build stops `apply`. The guard compares with earlier output, which may never have been
- * applied. So it has the last word only where the cluster cannot show where its data is.
+ * Says what `apply` takes from earlier output, which may never have been applied: it stands in for a missing record,
+ * and it is the only sign of a cluster in another place.
  */
 
 import { changeCodes } from "../../../review/changes/diagnostics.ts";
+import type { Difference } from "../../../review/changes/difference.ts";
+import { sideOf } from "../../../review/changes/files/snapshot.ts";
+import { isSameResolved } from "../../../review/changes/stores.ts";
 import { type BuildPlan, planBuild } from "../../../review/guard/plan.ts";
+import { absolutePath } from "../../doctor/running.ts";
 import { refusalCodeOf } from "../codes/index.ts";
 import type { Refusal } from "../installer.ts";
 import type { Plan } from "../plan.ts";
-import { seriesCodes } from "../refusals.ts";
+import type { Summary } from "../record/format.ts";
+import type { Survey } from "../record/records.ts";
+import { summarizeView } from "../record/summary.ts";
 import type { Outcome } from "../report.ts";
 import type { Session } from "./session.ts";
 
@@ -18,41 +24,46 @@ export async function planWithoutEarlierOutput({ planned }: Session): Promise<Bu
   return plan.isRefused ? await planBuild({ ...request, asksCluster: true }) : plan;
 }
 
-/** Returns whether earlier output refuses a plan that the cluster alone would let through. */
-export function isStoppedByEarlierOutput({ planned }: Session, plan: Plan): boolean {
-  if (!planned.plan.isRefused || plan.refusals.length > 0) return false;
+/** Returns what the earlier output deploys, if its disks are among those that `survey` can see. */
+export async function summarizeEarlierOutput(
+  session: Session,
+  survey: Survey,
+): Promise<Summary | undefined> {
+  const before = listDifferences(session).find((difference) => difference.before?.stamp)?.before;
+  const view = before && (await sideOf(before)).value;
+  const { view: now } = session.built;
+  const isVisible =
+    view?.target === now.target &&
+    view.context === now.context &&
+    isSameResolved(view.place.namespace, now.place.namespace) &&
+    isSameResolved(view.place.release, now.place.release);
+  if (!isVisible) return undefined;
 
-  // Only earlier output records that an `allow` is used up.
-  const reliesOnAllow = plan.difference.changes.some(({ rank }) => rank === "data");
-  return plan.presence !== "whole" || reliesOnAllow;
+  const folder = before?.baseFolder?.path ?? ".";
+  return summarizeView(view, (path) => survey.resolveFolder(absolutePath(path, folder)));
 }
 
-/** Returns a refusal if a stopped cluster would get another release series. Only earlier output has its version. */
-export function refuseUnseenUpgrade({ request, planned }: Session, plan: Plan): readonly Refusal[] {
-  const isInPlace = request.procedure === "--upgrade in-place";
-  if (plan.presence === "whole" || plan.refusals.length > 0 || isInPlace) return [];
+/** Returns whether earlier output refuses a plan that the cluster and its record let through. */
+export function isStoppedByEarlierOutput({ planned }: Session, plan: Plan): boolean {
+  const { refusals, difference, history } = plan;
+  if (!planned.plan.isRefused || refusals.length > 0) return false;
 
-  const upgrade = planned.plan.folders
-    .flatMap(({ verdict }) => verdict?.differences ?? [])
-    .flatMap(({ changes }) => changes)
-    .find(({ code }) => seriesCodes.includes(code));
-  if (upgrade === undefined) return [];
+  // Plain commands use an `allow` up without telling the record.
+  const reliesOnAllow = difference.changes.some(({ rank }) => rank === "data");
+  const mayRunElsewhere = history?.source === "nothing" && history.earlier === undefined;
+  return reliesOnAllow || mayRunElsewhere;
+}
 
-  const reason = `the program has another release series than the earlier output (${upgrade.message})`;
-  const remedy = [
-    "The volumes of a stopped cluster would be upgraded without a way back.",
-    "Start the cluster with its old version, edit the version again, and run `milvusc apply --upgrade copy`.",
-    "If there is no data that you need, run `milvusc apply --upgrade in-place`.",
-  ];
-  return [{ code: refusalCodeOf(upgrade), reason, remedy }];
+function listDifferences({ planned }: Session): readonly Difference[] {
+  return planned.plan.folders.flatMap(({ verdict }) => verdict?.differences ?? []);
 }
 
 /** Returns the warnings for earlier output that points to a cluster in another place. */
 export function warnOfEarlierOutput(session: Session, plan: Plan): readonly string[] {
   const { folders } = session.planned.plan;
-  const differences = folders.flatMap(({ verdict }) => verdict?.differences ?? []);
+  const differences = listDifferences(session);
 
-  if (plan.presence !== "none") {
+  if (plan.presence !== "none" || plan.history?.source === "record") {
     const changes = differences.flatMap((difference) => difference.changes);
     const rename = changes.find(({ code }) => code === "renamed-cluster");
     if (rename === undefined) return [];
@@ -62,10 +73,11 @@ export function warnOfEarlierOutput(session: Session, plan: Plan): readonly stri
   const hasEarlierOutput =
     differences.some(({ before }) => before?.stamp !== undefined) ||
     folders.some(({ outputs }) => outputs.some(({ states }) => states[0]?.before !== undefined));
-  if (!hasEarlierOutput || plan.refusals.length > 0) return [];
+  const hasData = plan.history !== undefined && plan.history.existing.length > 0;
+  if (!hasEarlierOutput || hasData || plan.refusals.length > 0) return [];
   return [
     `earlier output exists, but nothing is installed in ${session.installer.subject}. ` +
-      "That is normal after `destroy`. If the cluster runs elsewhere, name its `context` in the target block.",
+      "If the cluster runs elsewhere, name its `context` in the target block.",
   ];
 }
 

@@ -24,6 +24,7 @@ import { checkSecrets } from "../kubernetes/refusals.ts";
 import { progressOf, readRunning } from "../kubernetes/rollout.ts";
 import { checkSharedData } from "../kubernetes/shared-data.ts";
 import { withPasswords } from "../passwords.ts";
+import { NamespaceRecords } from "../record/kubernetes.ts";
 import { refuseMissingChart } from "./chart.ts";
 import { readReleaseDestruction } from "./destruction.ts";
 import { lookAtRelease, refuseParent, refuseRelease } from "./installed.ts";
@@ -39,6 +40,7 @@ class Helm implements Installer {
   readonly doctorOptions: Installer["doctorOptions"];
   readonly tools: Installer["tools"];
   readonly lock: NamespaceLock;
+  readonly records: NamespaceRecords;
   readonly #preflight: Preflight;
   readonly #built: Built;
   readonly #namespace: Namespace;
@@ -52,6 +54,7 @@ class Helm implements Installer {
     this.doctorOptions = namespace.doctorOptions;
     this.tools = namespace.tools;
     this.lock = new NamespaceLock(namespace, true);
+    this.records = new NamespaceRecords(namespace);
     this.#preflight = createPreflight(namespace);
     this.#built = built;
     this.#namespace = namespace;

@@ -4,19 +4,25 @@ import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
 import type { YamlFile } from "../../../compiler/read/node.ts";
 import type { Change } from "../../../review/changes/kind.ts";
 import { type DryRun, dryRunApply } from "../../running/kubernetes/dry-run.ts";
-import { findSame, type KubeObject, pluralize, titleOf } from "../../running/kubernetes/objects.ts";
+import {
+  findSame,
+  isWorkload,
+  type KubeObject,
+  pluralize,
+  titleOf,
+} from "../../running/kubernetes/objects.ts";
 import { printObjects } from "../../running/kubernetes/reader.ts";
 import { changedFields } from "../fields.ts";
 import { objectChange, type Refusal } from "../installer.ts";
+import { NamespaceRecords } from "../record/kubernetes.ts";
+import { isDeleted } from "../record/records.ts";
 import { commandStep, type Step } from "../steps/step.ts";
-import { assembleInstalled } from "./installed-side.ts";
+import { assembleInstalled, recoverOrphaned } from "./installed-side.ts";
 import type { Namespace } from "./namespace.ts";
 import {
   explainProtection,
-  isStore,
   type Leftovers,
   listCandidates,
-  readRole,
   sortLeftovers,
 } from "./pruning/leftovers.ts";
 import type { Owner } from "./pruning/ownership.ts";
@@ -35,8 +41,9 @@ export interface Applied {
   /** The objects of the files that must be applied. */
   readonly outdated: readonly KubeObject[];
   readonly differs: boolean;
-  /** Whether `before` takes Milvus or a store from the files, because it is missing. */
-  readonly isPartial: boolean;
+  /** The titles of the objects that do not exist. `before` may have them all the same. */
+  readonly missing: readonly string[];
+  readonly hasOrphanedPods: boolean;
   /** A change for each missing object that `before` has all the same, and one for new marks. */
   readonly changes: readonly Change[];
   readonly fields: readonly string[];
@@ -72,10 +79,11 @@ export async function readApplied(
   ]);
   const dryRun = await dryRunApply(tools, name, wanted, live.objects);
 
-  const updates = wanted.flatMap((object) => {
+  const planned = wanted.flatMap((object) => {
     const current = findSame(live.objects, object);
     return current ? planUpdate(object, current, dryRun) : [];
   });
+  const updates = await renewDataCheck(namespace, planned);
   const missing = wanted.filter(
     (object) => !findSame(live.objects, object) && !live.unread.includes(object),
   );
@@ -85,11 +93,18 @@ export async function readApplied(
     ...missing.filter(({ kind }) => kind !== "Job"),
     ...live.unread,
   ];
-  const created = outdated.length > 0 ? missing : [];
 
   const leftovers = sortLeftovers(candidates.objects, wanted, owner, tools.environment.prunes);
-  const present = [...updates.map((update) => update.before), ...live.unread];
-  const before = assembleInstalled(present, missing, leftovers);
+  const orphaned = await recoverOrphaned(namespace, missing, dryRun);
+  // The plan of a stopped cluster lists its objects no more than that of a new one.
+  const isStopped =
+    missing.some(isWorkload) &&
+    orphaned.length === 0 &&
+    ![...live.objects, ...leftovers.own].some(isWorkload);
+  const created = outdated.length > 0 && !isStopped ? missing : [];
+  const present = [...[...updates, ...orphaned].map((update) => update.before), ...live.unread];
+  const absent = missing.filter((object) => !findSame(present, object));
+  const before = assembleInstalled(present, absent, leftovers);
   const owners = [...managedRefusals(live.objects), ...foreignRefusals(wanted, live.objects)];
   const leftTitles = leftovers.own.map(titleOf);
 
@@ -99,9 +114,8 @@ export async function readApplied(
     before,
     outdated,
     differs: outdated.length > 0,
-    isPartial: missing.some(
-      (object) => before.includes(object) && (isStore(object) || readRole(object)),
-    ),
+    missing: missing.map(titleOf),
+    hasOrphanedPods: orphaned.length > 0,
     changes: [
       ...created.filter((object) => before.includes(object)).map(describeCreation),
       ...describeMarks(updates),
@@ -110,7 +124,7 @@ export async function readApplied(
       ...created
         .filter((object) => updates.length > 0 && !before.includes(object))
         .map((object) => `${titleOf(object)}: new`),
-      ...describeUpdates(updates, passwords),
+      ...describeUpdates([...updates, ...orphaned], passwords),
     ],
     removed: [...leftovers.closed, ...leftovers.lifted, ...leftovers.last].map(titleOf),
     kept: leftovers.kept,
@@ -140,6 +154,22 @@ async function findLive(
     (object) => forbidden.includes(pluralize(object.kind)) && !findSame(objects, object),
   );
   return { objects, unread };
+}
+
+/** The data check's ConfigMap cannot change. Once the data that it describes is deleted, a new one takes its place. */
+async function renewDataCheck(
+  namespace: Namespace,
+  updates: readonly Update[],
+): Promise<readonly Update[]> {
+  const isInTheWay = ({ live, outcome }: Update): boolean =>
+    titleOf(live) === "ConfigMap data-check" && outcome === "changed";
+  if (!updates.some(isInTheWay) || updates.some(({ live }) => isWorkload(live))) return updates;
+
+  const survey = await new NamespaceRecords(namespace).survey();
+  if (survey.record === undefined || !isDeleted(survey.record.cluster, survey)) return updates;
+  return updates.map((update) =>
+    isInTheWay(update) ? { ...update, before: update.wanted, step: "recreate" } : update,
+  );
 }
 
 function describeCreation(object: KubeObject): Change {

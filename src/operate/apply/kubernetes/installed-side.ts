@@ -1,17 +1,22 @@
 /** Turns the live objects into the files that they would have come from, so that `changes/` can rank the plan. */
 
+import * as z from "zod/mini";
+import { fieldsOf, without } from "../../../compiler/read/fields.ts";
 import { fileOf, type YamlFile } from "../../../compiler/read/node.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import { reader } from "../../../review/readers/k8s/reader.ts";
-import { withoutBookkeeping } from "../../running/kubernetes/dry-run.ts";
+import { type DryRun, withoutBookkeeping } from "../../running/kubernetes/dry-run.ts";
 import {
+  findSame,
   isWorkload,
   type KubeObject,
   lastAppliedOf,
   listReferences,
   titleOf,
 } from "../../running/kubernetes/objects.ts";
+import { instanceLabel, type Namespace } from "./namespace.ts";
 import { isStore, type Leftovers, readRole } from "./pruning/leftovers.ts";
+import { planUpdate, type Update } from "./updates.ts";
 
 export function installedFile(documents: readonly unknown[], header = ""): YamlFile {
   return fileOf({ name: "the installed cluster", text: header }, documents);
@@ -31,14 +36,55 @@ export function assembleInstalled(
   const installed = [...present, ...selectCompared(leftovers, present).map(asFile)];
 
   // After an interrupted run, a store or its Service may be missing, and would be read as an external store. So such
-  // objects are taken to be as the files say. Where the data is, the installed Milvus says.
+  // objects are taken to be as the files say. What they had, the record says.
   const hasMilvus = installed.some(readRole);
-  // Where no pod runs, as after `destroy`, new policies take nobody's access away.
-  const hasNoPods = missing.some(isWorkload) && !installed.some(isWorkload);
   const standIns = missing.filter(
-    (object) => (hasNoPods || object.kind !== "NetworkPolicy") && !(hasMilvus && readRole(object)),
+    (object) => object.kind !== "NetworkPolicy" && !(hasMilvus && readRole(object)),
   );
   return [...installed, ...standIns];
+}
+
+const revision = z.object({
+  data: z.object({ spec: z.object({ template: z.record(z.string(), z.unknown()) }) }),
+});
+
+/**
+ * Returns those of the `missing` StatefulSets whose pods still run, as after `--cascade=orphan`. Each has the template
+ * of its pods, which their ControllerRevision keeps. Without that, it has their containers.
+ */
+export async function recoverOrphaned(
+  namespace: Namespace,
+  missing: readonly KubeObject[],
+  dryRun: DryRun,
+): Promise<readonly Update[]> {
+  const statefulSets = missing.filter(({ kind }) => kind === "StatefulSet");
+  if (statefulSets.length === 0) return [];
+
+  const selector = `--selector=${instanceLabel}=${namespace.instance}`;
+  const { objects } = await namespace.tryList("pods,controllerrevisions", selector);
+  const orphans = objects.filter(
+    ({ kind, metadata }) =>
+      kind === "Pod" && !metadata.ownerReferences?.length && !metadata.deletionTimestamp,
+  );
+
+  return statefulSets.flatMap((wanted) => {
+    const pod = orphans.find(
+      ({ metadata }) => metadata.name.replace(/-\d+$/, "") === wanted.metadata.name,
+    );
+    if (pod === undefined) return [];
+
+    const name = pod.metadata.labels?.["controller-revision-hash"];
+    const stored = revision.safeParse(objects.find(({ metadata }) => metadata.name === name)).data;
+    const answer = findSame(dryRun.objects, wanted) ?? wanted;
+    const template = stored
+      ? without(stored.data.spec.template, "$patch")
+      : { ...fieldsOf(answer.spec?.template), spec: pod.spec };
+    return planUpdate(
+      wanted,
+      { ...answer, spec: { ...answer.spec, template } },
+      { objects: [answer], errors: [] },
+    );
+  });
 }
 
 /** What stays is no change, unless the installed Milvus needs it to be understood. */

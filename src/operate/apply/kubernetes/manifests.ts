@@ -7,6 +7,7 @@ import { isWorkload, type KubeObject } from "../../running/kubernetes/objects.ts
 import { printObjects } from "../../running/kubernetes/reader.ts";
 import type { Environment } from "../../running/tools.ts";
 import { type Built, type Installed, type Installer, nothingInstalled } from "../installer.ts";
+import { NamespaceRecords } from "../record/kubernetes.ts";
 import { downgradeCodes } from "../refusals.ts";
 import { commandStep, type Step } from "../steps/step.ts";
 import { installedFile, objectsOf, readApplied } from "./applied.ts";
@@ -38,6 +39,7 @@ export async function openManifests(
     doctorOptions: namespace.doctorOptions,
     tools: namespace.tools,
     lock: new NamespaceLock(namespace, hasNamespace),
+    records: new NamespaceRecords(namespace),
     read: async () =>
       refusal
         ? { ...nothingInstalled, refusals: [refusal] }
@@ -83,7 +85,8 @@ async function readManifests(
     ...(overlay && { after: [fileOf({ name: "the rendered overlay", text: "" }, wanted)] }),
     changes: isInstalled ? applied.changes : [],
     fields: isInstalled ? applied.fields : [],
-    isPartial: applied.isPartial,
+    missing: applied.missing,
+    hasOrphanedPods: applied.hasOrphanedPods,
     removed: applied.removed,
     kept: applied.kept,
     unchecked: [...applied.unchecked, ...secrets.unchecked, ...sharing.unchecked],

@@ -6,6 +6,7 @@ import { findSame, type KubeObject } from "../../running/kubernetes/objects.ts";
 import type { Environment } from "../../running/tools.ts";
 import { type Built, type Installed, type Installer, nothingInstalled } from "../installer.ts";
 import { withPasswords } from "../passwords.ts";
+import { NamespaceRecords } from "../record/kubernetes.ts";
 import { downgradeCodes } from "../refusals.ts";
 import { commandStep, type Step } from "../steps/step.ts";
 import { installedFile, objectsOf, readApplied } from "./applied.ts";
@@ -40,6 +41,7 @@ export async function openOperator(
     doctorOptions: namespace.doctorOptions,
     tools: namespace.tools,
     lock: new NamespaceLock(namespace, true),
+    records: new NamespaceRecords(namespace),
     read: async () =>
       refusals.length > 0
         ? { ...nothingInstalled, refusals }

@@ -2,6 +2,7 @@
 
 import type { View } from "../../../compiler/read/view.ts";
 import type { UpgradeContext } from "../../../review/changes/platform.ts";
+import { readInstalled } from "../flow/record.ts";
 import type { Session } from "../flow/session.ts";
 import type { Refusal } from "../installer.ts";
 import { type Plan, planOf } from "../plan.ts";
@@ -86,8 +87,7 @@ const changedStores: Refusal = {
 
 /** Returns the plan of a plain `apply`, without the changes and refusals that have these codes. */
 export async function readSettledPlan(session: Session, codes: readonly string[]): Promise<Plan> {
-  const installed = await session.installer.read();
-  session.output.hideSecretsOf(installed.sources ?? []);
+  const installed = await readInstalled(session);
   const plan = settlePlan(await planOf(session.built, installed), installed.refusals, codes);
 
   // The script takes the stores from the program, so it would copy or restore the wrong ones.

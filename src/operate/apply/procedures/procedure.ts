@@ -6,6 +6,7 @@ import { isAgreed, refuse, type Session } from "../flow/session.ts";
 import type { Refusal } from "../installer.ts";
 import { nothingInstalled } from "../installer.ts";
 import { type Plan, planOf, withFindings } from "../plan.ts";
+import { explainRefusals } from "../record/texts.ts";
 import { renderPlan } from "../render.ts";
 import type { Outcome } from "../report.ts";
 import {
@@ -162,7 +163,7 @@ async function showPlan(
   };
 
   output.print(renderPlan(report.plan, report.folder, output.style));
-  return await withNextEdit(cluster, base.refusals);
+  return explainRefusals(await withNextEdit(cluster, base.refusals), base);
 }
 
 function refuseEngine({ installer }: Session): Refusal | undefined {

@@ -2,6 +2,7 @@
 
 import { Failure } from "../../running/tools.ts";
 import { createRun } from "../flow/finding.ts";
+import { recordEnd, recordStart } from "../flow/record.ts";
 import { catchFailure, isAgreed, requireSamePlan } from "../flow/session.ts";
 import type { Installer, Refusal } from "../installer.ts";
 import { withEarlierRemnants } from "../kubernetes/operator/remnants.ts";
@@ -128,6 +129,7 @@ export class Tasks {
   async #write(): Promise<void> {
     // The stores were stopped when this run began, so the program is compared with them only now.
     this.#firstPlan ??= await this.#readAcceptedPlan();
+    await recordStart(this.#cluster, this.#firstPlan);
     this.writeFiles();
     this.#startedAt = this.#cluster.environment.machine.now();
   }
@@ -138,7 +140,8 @@ export class Tasks {
     if (this.hasInstalled) return;
     this.#startedAt = undefined;
     this.writeFiles();
-    const { steps } = await this.#readAcceptedPlan();
+    const plan = await this.#readAcceptedPlan();
+    await recordStart(this.#cluster, plan);
 
     const check = async (): Promise<void> => {
       if ((await reader.readState()).lock?.run !== this.#run)
@@ -150,11 +153,12 @@ export class Tasks {
       progress: () => installer.progress(),
     };
     const run = createRun({ ...this.#cluster, installer: underScript });
-    await run.carryOut(withEarlierRemnants(this.#firstPlan?.steps ?? [], steps));
+    await run.carryOut(withEarlierRemnants(this.#firstPlan?.steps ?? [], plan.steps));
 
     // A Compose that was killed can leave a half-made container. That shows only once it runs.
     if (state.lock?.procedure.isUnfinished)
       await run.carryOut((await this.#readAcceptedPlan()).steps);
+    await recordEnd(this.#cluster);
     this.hasInstalled = true;
   }
 

@@ -2,7 +2,7 @@
 import * as z from "zod/mini";
 import { type Environment, failureOf, parseOutput, Tools } from "../tools.ts";
 import { Info } from "./info.ts";
-import { Image, Inspected, Network, projectLabel } from "./objects.ts";
+import { Image, Inspected, Network, projectLabel, Volume } from "./objects.ts";
 
 const programs = ["docker", "podman"] as const;
 
@@ -37,6 +37,11 @@ export class Engine {
 
   volumeNames(): Promise<readonly string[]> {
     return this.#list("volume", "ls", "--quiet");
+  }
+
+  /** Returns those of the volumes that exist. */
+  volumes(names: readonly string[]): Promise<readonly Volume[]> {
+    return this.#inspect("volume", Volume, names);
   }
 
   /**
@@ -95,7 +100,7 @@ export class Engine {
 export function reportsOnlyAbsence(lines: readonly string[]): boolean {
   const remark = /^\s*$|^exit status \d+$|^Emulate Docker CLI|^WARN|level=warning/;
   const absence =
-    /no such (?:container|image|network|object)|image not known|network (?:\S+ )?not found/i;
+    /no such (?:container|image|network|volume|object)|image not known|network (?:\S+ )?not found/i;
   const errors = lines.filter((line) => !remark.test(line));
   return errors.length > 0 && errors.every((line) => absence.test(line));
 }

@@ -146,3 +146,9 @@ export function findImage({ Image: id }: Inspected, images: readonly Image[]): I
 export function listImageIds(containers: readonly Inspected[]): string[] {
   return [...new Set(containers.flatMap(({ Image: id }) => (id ? plainId(id) : [])))];
 }
+
+export const Volume = z.object({
+  Name: z.string(),
+  Labels: z.nullish(z.record(z.string(), z.string())),
+});
+export type Volume = z.infer<typeof Volume>;

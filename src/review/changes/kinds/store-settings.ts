@@ -23,7 +23,7 @@ function mayMatch(pattern: RegExp, value: Value | undefined): boolean {
   return value !== undefined && (text === undefined || pattern.test(text));
 }
 
-const forceNewCluster = "ETCD_FORCE_NEW_CLUSTER";
+export const forceNewCluster = "ETCD_FORCE_NEW_CLUSTER";
 
 const storeSettings: readonly StoreSetting[] = [
   {
@@ -59,8 +59,10 @@ const storeSettings: readonly StoreSetting[] = [
   },
 ];
 
+export const storeVariables = storeSettings.flatMap(({ names }) => names);
+
 /** The value of a setting in a container. etcd also takes `--force-new-cluster` as a flag without a value. */
-function valueIn(workload: Workload, name: string): Value | undefined {
+export function valueIn(workload: Workload, name: string): Value | undefined {
   if (name !== forceNewCluster) return workload.variables.get(name)?.value;
   const flag = workload.command.find(({ text }) => /--?force-new-cluster(?:\s|$)/.test(text));
   return flag ? known("true", flag.at) : etcdOption(workload, "force-new-cluster");

@@ -1,0 +1,162 @@
+/** Reads the record beside the data for each plan, and says when a run writes it. record/README.md explains it. */
+import { compareVersions } from "../../../compiler/catalog/version.ts";
+import { isSame } from "../../../compiler/read/fields.ts";
+import { Failure } from "../../running/tools.ts";
+import { type Destruction, type Installed, nothingInstalled, type OwnData } from "../installer.ts";
+import { type Plan, planOf } from "../plan.ts";
+import { readImageVersion } from "../procedures/state.ts";
+import { addUses, closeUses } from "../record/allows.ts";
+import type { DataRecord, Summary } from "../record/format.ts";
+import { refuseNamesake, type Survey } from "../record/records.ts";
+import { advanceRecord, joinOwned, keepExisting } from "../record/update.ts";
+import { commandStep } from "../steps/step.ts";
+import { summarizeEarlierOutput } from "./guard.ts";
+import { catchFailure, type Session, withLock } from "./session.ts";
+
+/** Returns what is installed, together with what else is known of the data. */
+export async function readInstalled(session: Session): Promise<Installed> {
+  const { installer, output } = session;
+  const [installed, survey] = await Promise.all([installer.read(), installer.records.survey()]);
+  output.hideSecretsOf(installed.sources ?? []);
+
+  // The installer has stopped before it compared anything, so no workload can overrule the record.
+  const { before, steps, refusals } = installed;
+  if (before === undefined && steps.length === 0 && refusals.length > 0) return installed;
+
+  const isForeign = refusals.some(({ code }) => code === "foreign-project");
+  const namesake = isForeign ? [] : refuseNamesake(survey);
+  if (namesake.length > 0) return { ...nothingInstalled, refusals: namesake };
+
+  const earlier = await summarizeEarlierOutput(session, survey);
+  return { ...installed, evidence: { survey, earlier } };
+}
+
+/** Records the program as what runs on the data. Call it before the first step, so that no kill can hide a start. */
+export async function recordStart(session: Session, plan: Plan): Promise<void> {
+  const { installer } = session;
+  const record = describeStart(session, plan);
+
+  // Afterwards, no workload proves whose the abandoned disks are.
+  const abandonsData = plan.difference.changes.some(({ rank }) => rank === "data");
+  const data = abandonsData ? (await installer.readDestruction(record.owned)).data : {};
+  await installer.records.write({ ...record, owned: joinOwned(data, record.owned) });
+}
+
+/** Records that what `recordStart` has announced is ready, with the disks that it has created. */
+export async function recordEnd({ installer: { records } }: Session): Promise<void> {
+  const survey = await records.survey();
+  const { record } = survey;
+  if (record === undefined) return;
+
+  const next = markReady(advanceRecord(record, record.cluster, survey));
+  if (!isCurrent(record, next)) await records.write(next);
+}
+
+/** Updates the record of a cluster that needs no step. Plain commands or an earlier milvusc may have installed it. */
+export async function refreshRecord(session: Session, plan: Plan, isReady: boolean): Promise<void> {
+  const describe = (current: Plan): DataRecord =>
+    isReady ? markReady(describeStart(session, current)) : describeStart(session, current);
+  if (isCurrent(plan.history?.record, describe(plan))) return;
+
+  const write = async (): Promise<void> => {
+    const current = await planOf(session.built, await readInstalled(session));
+    if (current.steps.length + current.refusals.length > 0) return;
+    await session.installer.records.write(describe(current));
+  };
+  // Whoever may only read the cluster can still ask whether it matches the program.
+  const failure = await catchFailure(withLock(session, write));
+  if (failure) session.output.error(`warning: the record was not updated: ${failure.message}\n`);
+}
+
+/** Returns the plan of `destroy`, with the data that only the record knows, and the record itself. */
+export async function readDestruction({ installer }: Session): Promise<Destruction> {
+  const survey = await installer.records.survey();
+  const plan = await installer.readDestruction(keepExisting(survey));
+  const refusals = plan.refusals.length > 0 ? plan.refusals : refuseNamesake(survey);
+
+  const { holder, isForeign } = survey;
+  if (holder === undefined || isForeign || refusals.length > 0) return { ...plan, refusals };
+  return {
+    ...plan,
+    kept: [...plan.kept, "The record of what has run on the data"],
+    dataDeletions: [...plan.dataDeletions, commandStep(holder.command)],
+  };
+}
+
+/** Records what is installed, which need not be the program. `images` are those of Milvus' workloads. */
+export async function recordInstalled(
+  session: Session,
+  data: OwnData,
+  images: readonly string[],
+): Promise<void> {
+  const { installer, output } = session;
+  const survey = await installer.records.survey();
+  const history = await tryHistory(session);
+  const previous = history ? history.record : survey.record;
+
+  const cluster = history?.source === "workloads" ? history.last : previous?.cluster;
+  if (cluster === undefined) {
+    if (history === undefined) output.error(unrecordedWarning);
+    return;
+  }
+
+  const milvus = chooseVersion(images, cluster, survey);
+  const record = advanceRecord(previous, { ...cluster, milvus }, survey);
+  const next = { ...record, owned: joinOwned(data, record.owned) };
+  if (!isCurrent(survey.record, next)) await installer.records.write(next);
+}
+
+const unrecordedWarning =
+  "warning: this checkout cannot make a plan, so no record says what has run on the data. " +
+  "Start the cluster again with the program that ran last.\n";
+
+/** A plan needs the secrets and the chart, and `destroy` works without them. */
+async function tryHistory(session: Session): Promise<Plan["history"]> {
+  try {
+    return (await planOf(session.built, await readInstalled(session))).history;
+  } catch (error) {
+    if (error instanceof Failure) return undefined;
+    throw error;
+  }
+}
+
+/** The images tell it best: `kubectl set image` changes no values, and one role may be ahead. */
+function chooseVersion(
+  images: readonly string[],
+  cluster: Summary,
+  { record }: Survey,
+): string | undefined {
+  const versions = images.flatMap((image) => readImageVersion(image) ?? []).sort(compareVersions);
+
+  // For an image without a version, `cluster` has that of this checkout's program.
+  const isRecorded = images.some((image) =>
+    record?.cluster.workloads.some((workload) => workload.image === image),
+  );
+  return versions.at(-1) ?? (isRecorded ? record?.cluster.milvus : cluster.milvus);
+}
+
+function describeStart({ built, request }: Session, { history, difference }: Plan): DataRecord {
+  if (history === undefined) throw new Error("the plan was made without the record");
+  const { survey, wanted } = history;
+  const { allowances } = built.resolved.deployment;
+
+  // A rollback or a move puts the same data into new PVCs.
+  const isRefilled = request.procedure === "--rollback" || request.procedure === "--move";
+  const record = advanceRecord(isRefilled ? survey.record : history.record, wanted, survey);
+  return {
+    ...record,
+    allows: addUses(record.allows, allowances, difference.changes, wanted),
+  };
+}
+
+function markReady(record: DataRecord): DataRecord {
+  return { ...record, ready: record.cluster.milvus, allows: closeUses(record.allows) };
+}
+
+/** Another checkout alone is no reason to write. */
+function isCurrent(stored: DataRecord | undefined, next: DataRecord): boolean {
+  const [old, now] = [stored, next].map((record) =>
+    JSON.parse(JSON.stringify({ ...record, checkout: undefined })),
+  );
+  return isSame(old, now);
+}

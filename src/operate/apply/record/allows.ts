@@ -1,0 +1,53 @@
+/** Lets an `allow` accept one change. Its run may be repeated until it has ended well. */
+import { contentHash } from "../../../base/text/hash.ts";
+import type { Allowance } from "../../../compiler/model/schema.ts";
+import { allowanceKey } from "../../../review/changes/allow.ts";
+import type { Change } from "../../../review/changes/kind.ts";
+import type { Summary, UsedAllow } from "./format.ts";
+import type { History } from "./history.ts";
+import { rootPasswordKey } from "./summary.ts";
+
+export const singleUseCodes = ["data-left-behind", "manual-step"];
+
+/** Returns whether an earlier run has had this `allow`. */
+export function isUsedUp(allowance: Allowance, history: History | undefined): boolean {
+  const use = history?.record?.allows.find(({ id }) => id === identify(allowance));
+  return history !== undefined && use !== undefined && use.goal !== hashGoal(history.wanted);
+}
+
+/** Returns the recorded uses with those of a run that begins. As in `build`, a needless `allow` is used up too. */
+export function addUses(
+  earlier: readonly UsedAllow[],
+  allowances: readonly Allowance[],
+  changes: readonly Change[],
+  wanted: Summary,
+): UsedAllow[] {
+  const added = allowances
+    .filter(({ code }) => singleUseCodes.includes(code))
+    .filter((allowance) => !earlier.some(({ id }) => id === identify(allowance)))
+    .map((allowance) => ({
+      id: identify(allowance),
+      changes: changes
+        .filter(({ allowed }) => allowed === allowance.reason)
+        .map(({ code, object }) => `${code}: ${object}`),
+      goal: hashGoal(wanted),
+    }));
+  return [...earlier, ...added];
+}
+
+/** Returns the uses after a run has ended well. */
+export function closeUses(uses: readonly UsedAllow[]): UsedAllow[] {
+  return uses.map(({ id, changes }) => ({ id, changes }));
+}
+
+function identify(allowance: Allowance): string {
+  return contentHash(allowanceKey(allowance));
+}
+
+/** The repeated run may correct what has made it fail, such as too little memory. */
+function hashGoal({ stores, settings, workloads }: Summary): string {
+  const ofStores = workloads
+    .filter(({ product }) => product !== "milvus")
+    .map(({ image, variables }) => [image, variables]);
+  return contentHash(JSON.stringify([stores, ofStores, settings[rootPasswordKey]]));
+}

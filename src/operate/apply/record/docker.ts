@@ -1,0 +1,195 @@
+/**
+ * Keeps the record in a label of an empty volume. Labels cannot change, so each record gets a volume with a higher
+ * number than all others on the engine, and its predecessor goes afterwards.
+ */
+
+import type { Host } from "../../../base/host/host.ts";
+import { dockerLabelsOf } from "../../../compiler/model/target-settings.ts";
+import { isWithin } from "../../../compiler/read/paths.ts";
+import { absolutePath } from "../../doctor/running.ts";
+import { runsOn } from "../../running/docker/info.ts";
+import { projectLabel, type Volume } from "../../running/docker/objects.ts";
+import { failureOf } from "../../running/tools.ts";
+import { isEmittedName } from "../compose/leftovers.ts";
+import type { Project } from "../compose/project.ts";
+import { printCommand } from "../steps/print.ts";
+import { type DataRecord, type Holder, parseRecord, requireRecord } from "./format.ts";
+import { Checkouts } from "./namesakes.ts";
+import { listDisks, type Records, type Survey } from "./records.ts";
+import { summarizeView } from "./summary.ts";
+
+const recordLabel = "milvusc.record";
+const contentLabel = "milvusc.content";
+/** scripts/docker/move.sh notes each old location in these labels of an empty volume. */
+const [movedLabel, locationLabel] = ["milvusc.moved", "milvusc.location"] as const;
+
+export class ProjectRecords implements Records {
+  readonly #project: Project;
+  readonly #checkouts: Checkouts;
+
+  constructor(project: Project, host: Host) {
+    this.#project = project;
+    this.#checkouts = new Checkouts(project, host);
+  }
+
+  async survey(): Promise<Survey> {
+    const { engine, name } = this.#project;
+    const [{ names, records, moves }, containers] = await Promise.all([
+      this.#readVolumes(),
+      engine.containers(`${projectLabel}=${name}`),
+    ]);
+
+    const volume = records.findLast((other) => this.#isOwn(other) || this.#sharesData(other));
+    const holder = volume && this.#describe(volume);
+    const record =
+      holder && this.#followRename(requireRecord(volume.Labels?.[contentLabel], holder));
+    const isForeign = volume !== undefined && !this.#isOwn(volume);
+    return {
+      holder,
+      record,
+      isForeign,
+      moved: moves.flatMap((move) => this.#readLocation(move) ?? []),
+      named: names.filter(
+        (other) => other.startsWith(`${name}_`) && isEmittedName(other.slice(name.length + 1)),
+      ),
+      find: ({ kind, source }) => {
+        const exists = kind === "folder" ? this.#hasFiles(source) : names.includes(source);
+        return exists === undefined ? undefined : exists ? [{ name: source }] : [];
+      },
+      resolveFolder: (path) => resolveFolder(this.#project, path),
+      checkout: {
+        describe: () => this.#checkouts.describe(),
+        refuseNamesake: (hasData) =>
+          this.#checkouts.refuseNamesake(
+            containers,
+            isForeign ? undefined : record?.checkout,
+            hasData,
+          ),
+      },
+    };
+  }
+
+  async write(record: DataRecord): Promise<void> {
+    const { engine, name, built } = this.#project;
+    const { tools, program } = engine;
+    const { deployment } = built.resolved;
+    const { records, moves } = await this.#readVolumes();
+
+    const forAll = dockerLabelsOf(deployment).filter(({ components }) =>
+      deployment.components.every((component) => components.includes(component.name)),
+    );
+    const labels = [
+      ...forAll.map(({ key, value }) => [key, value]),
+      [recordLabel, name],
+      [contentLabel, JSON.stringify(record)],
+    ].map(([key, value]) => `--label=${key}=${value}`);
+    const volume = `${name}-milvusc-record-${Math.max(0, ...records.map(readNumber)) + 1}`;
+    const create = [program, "volume", "create"];
+    const ended = await tools.attempt([...create, ...labels, volume]);
+    if (ended.status !== 0) throw failureOf([...create, volume], ended);
+
+    // A location that is in use again has no old data any more.
+    const isInUse = (move: Volume): boolean =>
+      listDisks(record.cluster).some(({ source }) => source === this.#readLocation(move));
+    const outdated = [...records.filter((other) => this.#isOwn(other)), ...moves.filter(isInUse)];
+    if (outdated.length > 0)
+      await tools.read([program, "volume", "rm", ...outdated.map(({ Name }) => Name)]);
+  }
+
+  /** The newest record comes last. */
+  async #readVolumes(): Promise<{ names: readonly string[]; records: Volume[]; moves: Volume[] }> {
+    const { engine } = this.#project;
+    const names = await engine.volumeNames();
+    const volumes = await engine.volumes(
+      names.filter((name) => /-milvusc-(?:record|moved)-\d+$/.test(name)),
+    );
+    return {
+      names,
+      records: volumes
+        .filter(({ Labels }) => Labels?.[recordLabel] !== undefined)
+        .sort((first, second) => readNumber(first) - readNumber(second)),
+      moves: volumes.filter(({ Labels }) => Labels?.[movedLabel] !== undefined),
+    };
+  }
+
+  #isOwn({ Labels }: Volume): boolean {
+    return Labels?.[recordLabel] === this.#project.name;
+  }
+
+  /** The record belongs to the data, so it also counts for another project that names the same folder or volume. */
+  #sharesData({ Labels }: Volume): boolean {
+    const record = parseRecord(Labels?.[contentLabel]);
+    const own = listOwnSources(this.#project);
+    return (
+      record !== undefined && listDisks(record.cluster).some(({ source }) => own.includes(source))
+    );
+  }
+
+  #describe({ Name }: Volume): Holder {
+    const { program, tools } = this.#project.engine;
+    const command = [program, "volume", "rm", Name];
+    return {
+      title: `Volume ${Name}`,
+      command,
+      deletion: printCommand(command, tools.environment.context),
+    };
+  }
+
+  #readLocation({ Labels }: Volume): string | undefined {
+    const location = Labels?.[locationLabel];
+    return location?.startsWith("/") ? resolveFolder(this.#project, location) : location;
+  }
+
+  /** A store may keep other users from listing its folder. */
+  #hasFiles(path: string): boolean | undefined {
+    const { machine } = this.#project.engine.tools.environment;
+    if (!sharesFiles(this.#project) || path.startsWith("~")) return undefined;
+    return machine.statusOf(path) !== null && machine.hasFiles(path) !== false;
+  }
+
+  /** A checkout may have been renamed with its data folders inside. */
+  #followRename(record: DataRecord): DataRecord {
+    const former = record.checkout?.folder;
+    if (former === undefined) return record;
+
+    const follow = (path: string): string => {
+      const renamed = this.#checkouts.folder + path.slice(former.length);
+      const isRenamed = isWithin(path, former) && !this.#hasFiles(path) && this.#hasFiles(renamed);
+      return isRenamed ? renamed : path;
+    };
+    const stores = record.cluster.stores.map((store) => ({
+      ...store,
+      disks: store.disks.map((disk) => ({ ...disk, source: follow(disk.source) })),
+    }));
+    return { ...record, cluster: { ...record.cluster, stores } };
+  }
+}
+
+/** Returns the volumes and folders of the program's own stores. An external store may serve several clusters. */
+export function listOwnSources(project: Project): readonly string[] {
+  const { stores } = summarizeView(project.built.view, (path) => resolveFolder(project, path));
+  const own = stores.filter(({ placement }) => placement !== "external");
+  return listDisks({ stores: own }).map(({ source }) => source);
+}
+
+/** Returns the absolute path of a folder, in the same spelling before and after the engine has created it. */
+export function resolveFolder(project: Project, written: string): string {
+  const { engine, paths, built } = project;
+  const { machine } = engine.tools.environment;
+  const path = absolutePath(written, paths.resolve(built.folder));
+  if (!sharesFiles(project) || !paths.isAbsolute(path)) return path;
+
+  let existing = path;
+  while (!machine.statusOf(existing) && paths.dirname(existing) !== existing)
+    existing = paths.dirname(existing);
+  return paths.join(machine.realPath(existing), paths.relative(existing, path));
+}
+
+function sharesFiles({ info, engine }: Project): boolean {
+  const { machine } = engine.tools.environment;
+  return runsOn(info, machine.name) || info.OperatingSystem === "Docker Desktop";
+}
+
+function readNumber({ Name }: Volume): number {
+  return Number(Name.slice(Name.lastIndexOf("-") + 1));
+}

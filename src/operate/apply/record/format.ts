@@ -1,0 +1,122 @@
+/** Defines the record that `apply` and `destroy` leave beside the data. Later releases must read it: only add. */
+import * as z from "zod/mini";
+import { storeKinds } from "../../../compiler/read/view.ts";
+import { parsed } from "../../running/output.ts";
+import { type Command, Failure } from "../../running/tools.ts";
+
+export const recordFormat = 1;
+
+const optionalText = z.optional(z.string());
+const texts = z.array(z.string());
+const textsByName = z.record(z.string(), z.string());
+
+const disk = z.object({
+  workload: z.string(),
+  path: z.string(),
+  kind: z.enum(["volume", "folder", "claim", "none"]),
+  /** A volume, an absolute path, or a PVC without the number of its pod. */
+  source: z.string(),
+  below: z.string(),
+  backing: optionalText,
+  isExternal: z.optional(z.boolean()),
+});
+
+const store = z.object({
+  kind: z.enum(storeKinds),
+  product: z.string(),
+  placement: z.enum(["deployed", "inside", "external"]),
+  members: z.number(),
+  workloads: texts,
+  addresses: texts,
+  names: textsByName,
+  identity: optionalText,
+  disks: z.array(disk),
+});
+
+const claim = z.object({ source: z.string(), size: optionalText, storageClass: optionalText });
+
+const workload = z.object({
+  name: z.string(),
+  component: z.string(),
+  product: optionalText,
+  image: optionalText,
+  isInstalled: z.optional(z.boolean()),
+  variables: textsByName,
+  claims: z.array(claim),
+});
+
+const summary = z.object({
+  name: z.string(),
+  target: z.string(),
+  place: textsByName,
+  mode: z.optional(z.enum(["standalone", "distributed"])),
+  milvus: optionalText,
+  stores: z.array(store),
+  workloads: z.array(workload),
+  settings: textsByName,
+});
+
+const claimIds = z.array(z.object({ name: z.string(), uid: z.string() }));
+
+const usedAllow = z.object({
+  /** A hash of its code, its component and its reason. */
+  id: z.string(),
+  changes: texts,
+  /** Set until its run has ended well: a hash of where that run leads. */
+  goal: optionalText,
+});
+
+const checkout = z.object({ folder: z.string(), marks: texts });
+
+const record = z.object({
+  format: z.literal(recordFormat),
+  /** What has run on the data last, or was about to. */
+  cluster: summary,
+  /** The last Milvus that was seen ready. */
+  ready: optionalText,
+  /** The PVCs that the stores had. Others of the same names hold other data. */
+  claims: claimIds,
+  /** All that the cluster has created for its data, also what it has left behind since. */
+  owned: z.object({ claims: claimIds, volumes: texts, folders: texts }),
+  allows: z.array(usedAllow),
+  /** On Compose: where it was started from. */
+  checkout: z.optional(checkout),
+});
+
+export type DataRecord = z.infer<typeof record>;
+export type Summary = z.infer<typeof summary>;
+export type StoreSummary = z.infer<typeof store>;
+export type DiskSummary = z.infer<typeof disk>;
+export type ClaimSummary = z.infer<typeof claim>;
+export type WorkloadSummary = z.infer<typeof workload>;
+export type UsedAllow = z.infer<typeof usedAllow>;
+export type Checkout = z.infer<typeof checkout>;
+
+/** Returns the record in this text. Undefined if it is damaged, or has another format. */
+export function parseRecord(text: string | undefined): DataRecord | undefined {
+  return text === undefined ? undefined : record.safeParse(parsed(text)).data;
+}
+
+/** Returns the record in this text, or throws: one that cannot be read must not pass for none. */
+export function requireRecord(text: string | undefined, holder: Holder): DataRecord {
+  const result = parseRecord(text);
+  if (result !== undefined) return result;
+
+  const format = z.object({ format: z.number() }).safeParse(text && parsed(text)).data?.format;
+  if (format !== undefined && format > recordFormat)
+    throw new Failure(`a newer milvusc has written the record in ${holder.title}`, [
+      "Update milvusc.",
+    ]);
+  throw new Failure(`the record in ${holder.title} is damaged`, [
+    "Make sure that the program is the one that ran last. Then delete the record, which holds no data:",
+    `  ${holder.deletion}`,
+  ]);
+}
+
+/** The ConfigMap or the volume that has a record. */
+export interface Holder {
+  readonly title: string;
+  /** The command that deletes it, and the same as the user pastes it. */
+  readonly command: Command;
+  readonly deletion: string;
+}

@@ -1,0 +1,177 @@
+/** Answers "what has run on this data?" from the workloads, the real disks, the record and earlier output. */
+import { parseBytes } from "../../../compiler/model/quantity.ts";
+import type { Change } from "../../../review/changes/kind.ts";
+import type { ClusterView } from "../../../review/changes/pair.ts";
+import type { ClaimSummary, DataRecord, StoreSummary, Summary } from "./format.ts";
+import { findValidRecord, isDeleted, listDisks, type Survey } from "./records.ts";
+import { rootPasswordKey, summarizeView } from "./summary.ts";
+
+/** What is known of the data besides the workloads. */
+export interface Evidence {
+  readonly survey: Survey;
+  /** What the earlier output deploys. It may never have been applied. */
+  readonly earlier: Summary | undefined;
+}
+
+export interface History extends Evidence {
+  /** Undefined if there is none, or if its data has been deleted. */
+  readonly record: DataRecord | undefined;
+  readonly wanted: Summary;
+  /** What has run last. As far as nothing tells, it is `wanted`. */
+  readonly last: Summary;
+  /** What tells the version of Milvus. */
+  readonly source: "workloads" | "record" | "output" | "nothing";
+  /** The volumes, folders and PVCs that exist. */
+  readonly existing: readonly string[];
+  /** The disks that installed workloads have. */
+  readonly mounted: readonly string[];
+}
+
+export interface Sides {
+  readonly installed: ClusterView | undefined;
+  /** The workloads of `installed` that do not exist. */
+  readonly missing: readonly string[];
+  readonly wanted: ClusterView;
+}
+
+/** Returns the history of the data. Workloads and disks win over the record, because plain commands bypass it. */
+export function readHistory({ survey, earlier }: Evidence, sides: Sides): History {
+  const wanted = summarizeView(sides.wanted, survey.resolveFolder);
+  const installed = sides.installed && summarizeView(sides.installed, survey.resolveFolder);
+  const present = (sides.installed?.workloads ?? []).filter(
+    ({ name }) => !sides.missing.includes(name),
+  );
+  const names = present.map(({ name }) => name);
+  const hasMilvus = present.some(({ product, isTask }) => product === "milvus" && !isTask);
+
+  const record = hasMilvus ? survey.record : findValidRecord(survey);
+  const isOutputValid = earlier !== undefined && !isDeleted(earlier, survey);
+  // The file of passwords is no part of the output.
+  const settings = sides.wanted.passwords === undefined ? {} : { settings: wanted.settings };
+  const output = isOutputValid ? { ...earlier, ...settings } : undefined;
+  const remembered = withRealDisks(record?.cluster ?? output ?? wanted, wanted, survey, record);
+  const last = installed ? withWorkloads(remembered, installed, names, hasMilvus) : remembered;
+
+  const found = [last, wanted].flatMap(listDisks).flatMap((disk) => survey.find(disk) ?? []);
+  // What a deleted cluster has left behind earlier is no sign of a cluster without a record.
+  const named = survey.record === undefined ? survey.named : [];
+  return {
+    survey,
+    earlier,
+    record,
+    wanted,
+    last,
+    source: hasMilvus ? "workloads" : record ? "record" : output ? "output" : "nothing",
+    existing: [...new Set(found.length > 0 ? found.map(({ name }) => name) : named)],
+    mounted: (installed ? listDisks(installed) : [])
+      .filter(({ workload }) => names.includes(workload))
+      .map(({ source }) => source),
+  };
+}
+
+/** A store whose disks were deleted has nothing to lose. Root's password goes with the metadata. */
+function withRealDisks(
+  cluster: Summary,
+  wanted: Summary,
+  survey: Survey,
+  record: DataRecord | undefined,
+): Summary {
+  const deleted = cluster.stores
+    .filter((store) => store.disks.length > 0 && isDeleted({ stores: [store] }, survey))
+    .map(({ kind }) => kind);
+  const password = deleted.includes("metadata") ? wanted.settings[rootPasswordKey] : undefined;
+  const wantedClaims = wanted.workloads.flatMap(({ claims }) => claims);
+
+  const correctClaim = (claim: ClaimSummary): ClaimSummary => {
+    const wish = wantedClaims.find(({ source }) => source === claim.source);
+    return wish ? withRealClaim(claim, wish, survey, record !== undefined) : claim;
+  };
+  return {
+    ...cluster,
+    stores: cluster.stores.map((store) =>
+      deleted.includes(store.kind) ? (findStore(wanted, store) ?? store) : store,
+    ),
+    workloads: cluster.workloads.map((workload) => ({
+      ...workload,
+      claims: workload.claims.map(correctClaim),
+    })),
+    settings: { ...cluster.settings, ...(password && { [rootPasswordKey]: password }) },
+  };
+}
+
+/** An edit is compared with the real PVC. Without an edit, a PVC that somebody has enlarged stops nothing. */
+function withRealClaim(
+  claim: ClaimSummary,
+  wish: ClaimSummary,
+  survey: Survey,
+  isRecorded: boolean,
+): ClaimSummary {
+  const existing = survey.find({ kind: "claim", source: claim.source });
+  if (existing === undefined) return claim;
+  const [real] = existing;
+  if (real === undefined) return wish;
+
+  const [old, now] = [claim, wish].map(({ size }) => (size ? parseBytes(size) : undefined));
+  const shrinks = old !== undefined && now !== undefined && now < old;
+  const keepsClass =
+    claim.storageClass === wish.storageClass && (isRecorded || wish.storageClass === undefined);
+  return {
+    source: claim.source,
+    size: shrinks ? real.size : claim.size,
+    storageClass: keepsClass ? claim.storageClass : real.storageClass,
+  };
+}
+
+/** Milvus says which stores it uses, and each store says where its disks are. */
+function withWorkloads(
+  remembered: Summary,
+  installed: Summary,
+  present: readonly string[],
+  hasMilvus: boolean,
+): Summary {
+  const stores = remembered.stores.map((old): StoreSummary => {
+    const now = findStore(installed, old) ?? old;
+    const isScaledDown = now.placement === "deployed" && now.members === 0;
+    const isWhole = !isScaledDown && now.workloads.every((name) => present.includes(name));
+    if (now.product !== old.product) return hasMilvus && isWhole ? now : old;
+
+    const { members, workloads, identity, disks } =
+      isWhole && (hasMilvus || now.placement === "deployed") ? now : old;
+    return { ...(hasMilvus ? now : old), members, workloads, identity, disks };
+  });
+
+  const holders = stores.flatMap(({ workloads }) => workloads);
+  const absent = remembered.workloads.filter(
+    ({ name, product }) =>
+      !present.includes(name) && (product === "milvus" ? !hasMilvus : holders.includes(name)),
+  );
+  return {
+    ...(hasMilvus ? installed : remembered),
+    stores,
+    workloads: [...installed.workloads.filter(({ name }) => present.includes(name)), ...absent],
+  };
+}
+
+function findStore({ stores }: Summary, { kind }: StoreSummary): StoreSummary | undefined {
+  return stores.find((store) => store.kind === kind);
+}
+
+/** Returns a change for each store that would start on what a move has left behind. */
+export function findOutdatedData({ survey, wanted, mounted }: History): readonly Change[] {
+  return wanted.stores.flatMap(({ product, disks }) =>
+    disks
+      .filter(({ source }) => survey.moved.includes(source) && !mounted.includes(source))
+      .filter((disk) => survey.find(disk)?.length !== 0)
+      .map(({ workload, kind, source }) => ({
+        code: "outdated-data",
+        rank: "data",
+        object: `data of ${workload}`,
+        message: `was moved away from the ${kind} ${source}`,
+        why: "Milvus would start without the rows that were written since the move.",
+        help: "Use the program that has the move.",
+        source: "milvusc explain moving-data",
+        causes: [],
+        store: product,
+      })),
+  );
+}

@@ -1,0 +1,86 @@
+/** Keeps the record in a ConfigMap. No workload names it, and neither Helm nor the operator knows it. */
+import * as z from "zod/mini";
+import { instanceOf } from "../../doctor/collect/pods.ts";
+import { type KubeObject, titleOf } from "../../running/kubernetes/objects.ts";
+import type { Namespace } from "../kubernetes/namespace.ts";
+import { type DataRecord, requireRecord } from "./format.ts";
+import type { Location, Records, Survey } from "./records.ts";
+
+const claimSpec = z.object({
+  storageClassName: z.optional(z.string()),
+  resources: z.object({ requests: z.object({ storage: z.string() }) }),
+});
+
+export class NamespaceRecords implements Records {
+  readonly #namespace: Namespace;
+  readonly #object: KubeObject;
+
+  constructor(namespace: Namespace) {
+    const { instance } = namespace;
+    this.#namespace = namespace;
+    this.#object = namespace.withLabels({
+      apiVersion: "v1",
+      kind: "ConfigMap",
+      metadata: { name: `milvusc-record-${instance}`, labels: { "milvusc/record": instance } },
+    });
+  }
+
+  async survey(): Promise<Survey> {
+    const namespace = this.#namespace;
+    const [[stored], { objects, forbidden }] = await Promise.all([
+      namespace.find([this.#object]),
+      namespace.tryList("persistentvolumeclaims"),
+    ]);
+    const claims = objects.filter(({ metadata }) => metadata.deletionTimestamp === undefined);
+
+    const command = namespace.kubectl("delete", `configmap/${this.#object.metadata.name}`);
+    const holder = stored && {
+      title: titleOf(stored),
+      command,
+      deletion: namespace.advice(command),
+    };
+    return {
+      holder,
+      record: holder && requireRecord(stored.data?.record, holder),
+      moved: [],
+      named: [],
+      find: ({ kind, source }) =>
+        kind === "claim" && forbidden.length === 0
+          ? selectClaims(claims, source, namespace.instance).map(toLocation)
+          : undefined,
+      resolveFolder: (path) => path,
+    };
+  }
+
+  async write(record: DataRecord): Promise<void> {
+    const namespace = this.#namespace;
+    const input = JSON.stringify({ ...this.#object, data: { record: JSON.stringify(record) } });
+    await namespace.tools.read(namespace.kubectl("apply", "-f", "-"), { input });
+  }
+}
+
+/**
+ * Returns the PVCs that pods would mount for this name. That is no proof that they are ours to delete. But the PVC
+ * `milvus-2` of another release must not keep a record valid.
+ */
+function selectClaims(
+  claims: readonly KubeObject[],
+  source: string,
+  instance: string,
+): readonly KubeObject[] {
+  const named = claims.filter(({ metadata }) => metadata.name === source);
+  if (named.length > 0) return named;
+
+  // The operator installs each store as a release of its own.
+  const releases = ["", "-etcd", "-minio", "-kafka", "-pulsar"].map((end) => instance + end);
+  return claims.filter(
+    (claim) =>
+      claim.metadata.name.replace(/-\d+$/, "") === source &&
+      releases.includes(instanceOf(claim) ?? instance),
+  );
+}
+
+function toLocation({ metadata: { name, uid }, spec }: KubeObject): Location {
+  const { resources, storageClassName } = claimSpec.safeParse(spec).data ?? {};
+  return { name, uid, size: resources?.requests.storage, storageClass: storageClassName };
+}

@@ -1,0 +1,66 @@
+/** Defines `Records`: how a platform keeps the record, and what it has of a cluster's data. */
+import type { Refusal } from "../installer.ts";
+import type { Checkout, DataRecord, DiskSummary, Holder, Summary } from "./format.ts";
+
+export interface Records {
+  survey(): Promise<Survey>;
+  /** Replaces the record in one step. The caller holds the lock. */
+  write(record: DataRecord): Promise<void>;
+}
+
+export interface Survey {
+  /** As it is stored. Its data may have been deleted since. */
+  readonly record: DataRecord | undefined;
+  readonly holder: Holder | undefined;
+  /** Set if it is the record of another project, which has run on the same data since. */
+  readonly isForeign?: boolean;
+  /** The volumes and folders that a move has copied elsewhere. */
+  readonly moved: readonly string[];
+  /** The volumes that are named after this cluster, whatever its program says now. */
+  readonly named: readonly string[];
+  /** Returns what exists of a disk. Undefined if that cannot be seen from here. */
+  find(disk: Pick<DiskSummary, "kind" | "source">): readonly Location[] | undefined;
+  /** Returns the absolute path of a folder in the files, without links. */
+  resolveFolder(path: string): string;
+  /** On Compose, where nothing but a name keeps two clusters apart. */
+  readonly checkout?: {
+    describe(): Checkout;
+    refuseNamesake(hasData: boolean): readonly Refusal[];
+  };
+}
+
+/** A volume, a folder with files, or a PVC. */
+export interface Location {
+  readonly name: string;
+  readonly uid?: string | undefined;
+  readonly size?: string | undefined;
+  readonly storageClass?: string | undefined;
+}
+
+/** Returns the disks that outlast their containers. */
+export function listDisks({ stores }: Pick<Summary, "stores">): readonly DiskSummary[] {
+  return stores.flatMap(({ disks }) => disks).filter(({ kind }) => kind !== "none");
+}
+
+/** Returns whether all data of these stores is known to be gone. Of an external store, nothing is known. */
+export function isDeleted(cluster: Pick<Summary, "stores">, survey: Pick<Survey, "find">): boolean {
+  const disks = listDisks(cluster);
+  if (disks.length === 0) return cluster.stores.every(({ placement }) => placement !== "external");
+  return disks.every((disk) => survey.find(disk)?.length === 0);
+}
+
+/** Returns a refusal if the containers or the data are those of another cluster with the same name. */
+export function refuseNamesake(survey: Survey): readonly Refusal[] {
+  return survey.checkout?.refuseNamesake(findValidRecord(survey) !== undefined) ?? [];
+}
+
+/** Returns the record, unless its data has been deleted. */
+export function findValidRecord(survey: Survey): DataRecord | undefined {
+  const { record } = survey;
+  if (record === undefined || isDeleted(record.cluster, survey)) return undefined;
+
+  const existing = listDisks(record.cluster).flatMap((disk) => survey.find(disk) ?? []);
+  const isSuccessor = ({ name, uid }: Location): boolean =>
+    record.claims.some((claim) => claim.name === name && claim.uid !== uid);
+  return existing.length > 0 && existing.every(isSuccessor) ? undefined : record;
+}

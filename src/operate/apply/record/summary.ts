@@ -1,0 +1,229 @@
+/**
+ * Reduces a view to what decides whether Milvus finds its data and accepts its login, and makes a view of that again.
+ * So the kinds of `changes/` compare a record as they compare a cluster that runs.
+ */
+import { contentHash } from "../../../base/text/hash.ts";
+import { normalizeKey } from "../../../compiler/catalog/configuration.ts";
+import { currentText, known, type Value } from "../../../compiler/read/value.ts";
+import {
+  type Mount,
+  type Setting,
+  type Store,
+  settingOf,
+  type Workload,
+} from "../../../compiler/read/view.ts";
+import { changeKinds, changeOf } from "../../../review/changes/compare.ts";
+import type { Change } from "../../../review/changes/kind.ts";
+import {
+  forceNewCluster,
+  storeVariables,
+  valueIn,
+} from "../../../review/changes/kinds/store-settings.ts";
+import { versionOf } from "../../../review/changes/kinds/versions.ts";
+import { type ClusterView, comparisonOf } from "../../../review/changes/pair.ts";
+import type { Platform } from "../../../review/changes/platform.ts";
+import type { StoreSummary, Summary, WorkloadSummary } from "./format.ts";
+import type { Survey } from "./records.ts";
+
+export const rootPasswordKey = "common.security.defaultRootPassword";
+
+/** The values of these are stored as they are. All others may be secret. */
+const publicKeys = [
+  "common.security.authorizationEnabled",
+  "common.security.tlsMode",
+  "rootCoord.dmlChannelNum",
+  "minio.region",
+];
+
+/** The kinds below the rank `data` that also concern a cluster which does not run. */
+const lastingCodes = [
+  "other-milvus-line",
+  "skipped-merge",
+  "older-patch",
+  "pinned-version",
+  "fewer-channels",
+  "added-members",
+  "refused-claim",
+  "first-start-setting",
+  "changed-login",
+  "changed-encryption",
+];
+
+/** Returns what the record keeps of a view. */
+export function summarizeView(view: ClusterView, resolveFolder: Survey["resolveFolder"]): Summary {
+  const holders = view.stores.flatMap(({ workloads }) => workloads);
+  const workloads = view.workloads.filter(
+    ({ name, product, count, isTask }) =>
+      !isTask && (holders.includes(name) || (product === "milvus" && count > 0)),
+  );
+
+  return {
+    name: view.cluster,
+    target: view.target,
+    place: mapValues({ ...view.place }, currentText),
+    mode: view.mode,
+    milvus: versionOf(view),
+    stores: view.stores.map((store) => summarizeStore(store, view, resolveFolder)),
+    workloads: workloads.map(summarizeWorkload),
+    settings: summarizeValues([...publicKeys, rootPasswordKey], (key) => settingOf(view, key)),
+  };
+}
+
+function summarizeStore(
+  { kind, product, placement, members, workloads, addresses, names, identity, disks }: Store,
+  view: ClusterView,
+  resolveFolder: Survey["resolveFolder"],
+): StoreSummary {
+  const external = view.workloads
+    .flatMap(({ mounts }) => mounts)
+    .flatMap(({ source, isExternal }) => (isExternal ? source.text : []));
+
+  return {
+    kind,
+    product,
+    placement,
+    members,
+    workloads: [...workloads],
+    addresses: addresses.map((address) => currentText(address).replace(/^.*@/, "")),
+    names: mapValues(names, currentText),
+    identity: identity && currentText(identity),
+    disks: disks.map(({ source, backing, ...disk }) => ({
+      ...disk,
+      source: disk.kind === "folder" ? resolveFolder(currentText(source)) : currentText(source),
+      // The options of a network volume may have a password.
+      backing: backing && checkDigits(backing),
+      isExternal: placement === "external" || external.includes(source.text) || undefined,
+    })),
+  };
+}
+
+function summarizeWorkload(workload: Workload): WorkloadSummary {
+  const { name, component, product, image, isInstalled, mounts } = workload;
+  return {
+    name,
+    component,
+    product,
+    image: image && currentText(image),
+    isInstalled,
+    variables: summarizeValues([...storeVariables, "MINIO_KMS_SECRET_KEY"], (variable) =>
+      valueIn(workload, variable),
+    ),
+    claims: mounts
+      .filter(({ kind, isExternal }) => kind === "claim" && !isExternal)
+      .map(({ source, size, storageClass }) => ({
+        source: currentText(source),
+        size: size?.text,
+        storageClass: storageClass?.text,
+      })),
+  };
+}
+
+function summarizeValues(
+  names: readonly string[],
+  readValue: (name: string) => Value | undefined,
+): Record<string, string> {
+  const entries = names.flatMap((name) => {
+    const value = readValue(name);
+    if (value === undefined) return [];
+
+    const isPublic = publicKeys.includes(name) || name === forceNewCluster;
+    return [[name, isPublic ? currentText(value) : checkDigits(currentText(value))]];
+  });
+  return Object.fromEntries(entries);
+}
+
+/** Four hex digits show that a secret has changed. They fit one password in 65,536, so they identify none. */
+function checkDigits(text: string): string {
+  return contentHash(text).slice(0, 4);
+}
+
+/** Returns the changes that matter for the data and the login. Both sides take all else from `view`. */
+export function compareSummaries(
+  before: Summary,
+  after: Summary,
+  view: ClusterView,
+  platform: Platform,
+): readonly Change[] {
+  const comparison = comparisonOf(toView(before, view), toView(after, view));
+  return changeKinds
+    .filter(({ rank, code }) => rank === "data" || lastingCodes.includes(code))
+    .flatMap((kind) => kind.find(comparison, platform).map((change) => changeOf(kind, change)));
+}
+
+function toView(summary: Summary, view: ClusterView): ClusterView {
+  const settings = Object.entries(summary.settings).map(([key, text]): [string, Setting] => [
+    normalizeKey(key),
+    { key, value: known(text), from: "file" },
+  ]);
+
+  return {
+    ...view,
+    cluster: summary.name,
+    target: summary.target,
+    place: mapValues(summary.place, known),
+    mode: summary.mode,
+    milvus: known(summary.milvus ?? "unknown"),
+    stores: summary.stores.map(toStore),
+    workloads: summary.workloads.map((workload) => toWorkload(workload, view)),
+    settings: new Map(settings),
+  };
+}
+
+function toStore({ addresses, names, identity, disks, ...store }: StoreSummary): Store {
+  return {
+    ...store,
+    addresses: addresses.map((address) => known(address)),
+    names: mapValues(names, known),
+    identity: toValue(identity),
+    disks: disks.map((disk) => ({ ...disk, source: known(disk.source) })),
+    unread: [],
+  };
+}
+
+function toWorkload(summary: WorkloadSummary, { root: { at } }: ClusterView): Workload {
+  const { name, component, product, image, isInstalled = false, variables, claims } = summary;
+  const mounts = claims.map(
+    ({ source, size, storageClass }): Mount => ({
+      path: source,
+      kind: "claim",
+      source: known(source),
+      size: toValue(size),
+      storageClass: toValue(storageClass),
+    }),
+  );
+
+  return {
+    name,
+    component,
+    product,
+    at,
+    isInstalled,
+    mounts,
+    image: toValue(image),
+    variables: new Map(
+      Object.entries(mapValues(variables, (text) => ({ value: known(text), at }))),
+    ),
+    count: 1,
+    command: [],
+    ports: [],
+    limits: {},
+    requests: {},
+    hosts: [],
+    networks: [],
+    hasHealthCheck: false,
+    restart: known("always"),
+    definition: {},
+    isRolling: false,
+  };
+}
+
+function toValue(text: string | undefined): Value | undefined {
+  return text === undefined ? undefined : known(text);
+}
+
+function mapValues<From, To>(
+  values: Readonly<Record<string, From>>,
+  convert: (value: From) => To,
+): Record<string, To> {
+  return Object.fromEntries(Object.entries(values).map(([name, value]) => [name, convert(value)]));
+}

@@ -1,0 +1,88 @@
+/** What a plan says about a cluster whose Milvus is not installed, while its data exists. */
+
+import { listed } from "../../../base/text/lists.ts";
+import { type Change, isUnaccepted, summarize } from "../../../review/changes/kind.ts";
+import type { Refusal } from "../installer.ts";
+import type { Plan } from "../plan.ts";
+import { downgradeCodes, seriesCodes } from "../refusals.ts";
+import type { History } from "./history.ts";
+
+const mostNames = 4;
+
+/** Their remedies are an upgrade, a rollback, a move or a request to Milvus. */
+const needRunningCluster = [
+  ...downgradeCodes,
+  ...seriesCodes,
+  "data-left-behind",
+  "refused-claim",
+  "first-start-setting",
+];
+
+/** Returns the heading in place of "new". Undefined if there is no sign of data. */
+export function describeStart({ source, existing }: History): string | undefined {
+  if (source === "record") return "starts again, with its data";
+  return existing.length > 0 ? "starts on existing data of an unknown version" : undefined;
+}
+
+/** Returns the note that says what the program was compared with. */
+export function describeHistory({ source, last, existing }: History): readonly string[] {
+  if (source === "record")
+    return [
+      `The cluster is stopped. Its record says that ${nameMilvus(last)} has run on the data.`,
+    ];
+  if (source === "workloads" || existing.length === 0) return [];
+
+  const hidden = existing.length - mostNames;
+  const names = hidden > 1 ? [...existing.slice(0, mostNames), `${hidden} more`] : existing;
+  const lines = [
+    `No record says which Milvus has run on ${listed(names)}.`,
+    ...(source === "output" ? ["Only the earlier output could be compared."] : []),
+    "Make sure that the program has the version and the stores that ran last.",
+  ];
+  return [lines.join("\n")];
+}
+
+/** Returns the refusals with the remedies that the history of the data calls for. */
+export function explainRefusals(
+  refusals: readonly Refusal[],
+  { difference: { changes }, history }: Plan,
+): readonly Refusal[] {
+  if (history === undefined) return refusals;
+  const outdated = changes.filter(isUnaccepted).filter(({ code }) => code === "outdated-data");
+
+  return refusals.map((refusal) => {
+    if (refusal.code === "data-left-behind" && outdated.length > 0) return refuseOutdated(outdated);
+    return needRunningCluster.includes(refusal.code) ? startFirst(refusal, history) : refusal;
+  });
+}
+
+function refuseOutdated(changes: readonly Change[]): Refusal {
+  return {
+    code: "outdated-data",
+    reason: `the program names the old location of a move (${summarize(changes)})`,
+    remedy: [
+      "Pull the commit that has the move, or write the new location into the program.",
+      "To move the data back, first delete the old data with that program: see `milvusc explain moving-data`.",
+      "To give up all writes since the move, write into the cluster:",
+      '  allow data-left-behind "REASON"',
+    ],
+  };
+}
+
+function startFirst(refusal: Refusal, { source, last, survey }: History): Refusal {
+  if (source !== "record" && source !== "output") return refusal;
+
+  const version = last.milvus === undefined ? "" : `, with \`milvus ${last.milvus}\``;
+  const start = `The cluster is stopped. First start it: apply the program that ran last${version}.`;
+  const doubt =
+    source === "output"
+      ? "If the earlier output was never applied, delete it, and run `milvusc build --new-cluster`."
+      : survey.holder &&
+        "Only if this program has run last, through plain commands, delete the outdated record: " +
+          survey.holder.deletion;
+  return { ...refusal, remedy: [start, ...refusal.remedy, ...(doubt ? [doubt] : [])] };
+}
+
+function nameMilvus({ milvus }: History["last"]): string {
+  return milvus === undefined ? "a Milvus without a version" : `Milvus ${milvus}`;
+}

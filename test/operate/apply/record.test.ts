@@ -1,0 +1,257 @@
+/** The data remembers what ran on it: a stopped cluster gets the verdicts of a running one, in any checkout. */
+import { readFileSync } from "node:fs";
+import { describe, expect, test } from "vitest";
+import { parseRecord } from "../../../src/operate/apply/record/format.ts";
+import { listDisks } from "../../../src/operate/apply/record/records.ts";
+import { onKubernetes, program, targets, World } from "./world.ts";
+
+const recordTitle = "ConfigMap milvusc-record-shop";
+const findVolume = ({ docker }) => [...docker.volumes.keys()].find((name) => /-record-/.test(name));
+
+function readRecord(world) {
+  const labels = world.docker.volumes.get(findVolume(world));
+  return labels?.["milvusc.content"] ?? world.kubernetes.objects.get(recordTitle)?.data.record;
+}
+
+function forget(world) {
+  world.docker.volumes.delete(findVolume(world));
+  world.kubernetes.remove(recordTitle);
+  return world;
+}
+
+/** As the controllers would. */
+function createClaims(world) {
+  const { cluster } = parseRecord(readRecord(world));
+  for (const { source } of listDisks(cluster).filter(({ kind }) => kind === "claim")) {
+    const claim = cluster.workloads
+      .flatMap(({ claims }) => claims)
+      .find((other) => other.source === source);
+    world.kubernetes.put({
+      kind: "PersistentVolumeClaim",
+      metadata: { name: `${source}-0` },
+      spec: { storageClassName: "standard", resources: { requests: { storage: claim?.size } } },
+    });
+  }
+}
+
+async function succeed(world) {
+  const result = await world.apply();
+  expect(result.exit, result.said).toBe(0);
+  return result;
+}
+
+const worlds = new Map();
+async function installed(text) {
+  if (!worlds.has(text)) {
+    const world = new World(text);
+    await succeed(world);
+    createClaims(world);
+    worlds.set(text, world);
+  }
+  return worlds.get(text).copy();
+}
+
+/** As `compose down`, `helm uninstall` and `kubectl delete`. */
+function stop(world) {
+  const { kubernetes, helm, docker } = world;
+  [docker.containers, helm.history] = [[], []];
+  for (const title of kubernetes.objects.keys())
+    if (!/^Persistent|^Namespace|milvusc-record|^ConfigMap data-check$/.test(title))
+      kubernetes.remove(title);
+  return world;
+}
+
+function deleteData(world) {
+  const { kubernetes, docker } = world;
+  for (const name of docker.volumes.keys())
+    if (name.startsWith("shop_")) docker.volumes.delete(name);
+  for (const title of kubernetes.objects.keys())
+    if (/^Persistent/.test(title)) kubernetes.remove(title);
+  return world;
+}
+
+async function verdict(world, text?) {
+  if (text) world.clone(text);
+  const { refusals, failure } = JSON.parse(
+    (await world.apply(["--dry-run", "--format=json"])).output,
+  );
+  return failure ?? refusals.map(({ code }) => code).join();
+}
+
+const password = (text) =>
+  `config { common.security.defaultRootPassword "${text}" }; allow secret-in-config "test"`;
+const bucket = (name, reason) =>
+  `config { minio.bucketName ${name} }; allow data-left-behind "${reason}"`;
+
+describe.each(targets)("%s", (target) => {
+  const base = program(target);
+  const withVersion = (version) => program(target, "", { version });
+
+  test.each([
+    ["", "standalone { memory 6Gi }"],
+    ["data-left-behind", "storage minio(4)"],
+    ["data-left-behind", "config { etcd.rootPath other }"],
+    ["first-start-setting", password("a-long-k3y")],
+    ["older-milvus", "", "2.6.26"],
+    ["other-milvus-line", "", "3.0.6"],
+  ])(
+    "running or stopped, the verdict is %j for %j",
+    async (code, statements, version = undefined) => {
+      const world = await installed(base);
+      const edited = program(target, statements, { version });
+      expect([await verdict(world, edited), await verdict(stop(world), edited)]).toEqual([
+        code,
+        code,
+      ]);
+    },
+  );
+
+  test("the remedy leads back to the version that ran", async () => {
+    const world = stop(await installed(base));
+    world.clone(withVersion("3.0.6"));
+    const [, version] = /is stopped\. .*`milvus (.*)`/.exec((await world.apply()).errors);
+    world.clone(withVersion(version));
+    expect((await succeed(world)).output).toContain(`${target}: starts again, with its data`);
+  });
+
+  test("once the data is deleted, any program installs, also beside earlier output", async () => {
+    const world = deleteData(stop(await installed(base)));
+    world.edit(
+      program(target, `config { etcd.rootPath other }; ${password("a-long-k3y")}`, {
+        version: "2.5.27",
+      }),
+    );
+    expect((await succeed(world)).output).toContain(`${target}: new`);
+    expect(readRecord(world)).not.toContain("k3y");
+  });
+
+  test("data without a record is not new, and earlier output protects it", async () => {
+    const world = forget(stop(await installed(base)));
+    world.edit(withVersion("3.0.6"));
+    expect(await verdict(world)).toBe("other-milvus-line");
+    world.clone(base);
+    expect((await succeed(world)).output).toContain(
+      "starts on existing data of an unknown version",
+    );
+  });
+
+  test("a cluster without a record gets one, and nothing else changes", async () => {
+    const world = forget(await installed(base));
+    expect((await succeed(world)).changed.filter((title) => title !== recordTitle)).toEqual([]);
+    expect(await verdict(stop(world), withVersion("2.6.26"))).toBe("older-milvus");
+  });
+
+  test("a run that is killed in its first step has recorded its version", async () => {
+    const world = await installed(base);
+    world.edit(withVersion("2.6.28"));
+    world.fault = () => (/^\+ /m.test(world.host.written.output) ? "killed" : undefined);
+    expect((await world.apply()).exit).toBe(1);
+    world.fault = () => undefined;
+    expect(await verdict(stop(world), base)).toBe("older-milvus");
+  });
+});
+
+test.each(["compose", "helm"])(
+  "%s: an `allow` accepts one change, until its run has ended",
+  async (target) => {
+    const world = await installed(program(target));
+    const first = program(target, bucket("one", "copied"));
+    world.clone(first);
+    world.fault = () => (/^\+ /m.test(world.host.written.output) ? "refused" : undefined);
+    expect((await world.apply()).exit).toBe(1);
+    world.fault = () => undefined;
+
+    expect(await verdict(world, program(target, bucket("two", "copied")))).toBe("data-left-behind");
+    for (const text of [first, program(target, bucket("two", "copied again"))]) {
+      world.clone(text);
+      await succeed(world);
+    }
+    expect(await verdict(world, first)).toBe("data-left-behind");
+    expect(await verdict(stop(world), first)).toBe("data-left-behind");
+  },
+);
+
+test("`allow manual-step` confirms one password", async () => {
+  const world = await installed(program("compose"));
+  const text = (key) => program("compose", `${password(key)}; allow manual-step "changed"`);
+  world.clone(text("first-k3y"));
+  await succeed(world);
+  expect(await verdict(world, text("second-k3y"))).toBe("first-start-setting");
+});
+
+test.each(onKubernetes)("%s: a stopped cluster is compared with its real PVCs", async (target) => {
+  const world = stop(await installed(program(target)));
+  const inClass = (name) => program(target, "", { block: `storage-class all ${name}` });
+  expect(await verdict(world, inClass("standard"))).toBe("");
+  expect(await verdict(world, inClass("fast"))).toMatch(/^refused-claim/);
+  expect(await verdict(world, program(target, "storage minio { disk 11Gi }"))).toBe(
+    "refused-claim",
+  );
+});
+
+test("PVCs that were deleted and made again have other data", async () => {
+  const world = await installed(program("helm"));
+  await succeed(world);
+  createClaims(deleteData(stop(world)));
+  expect(await verdict(world, program("helm", "", { version: "2.6.26" }))).toBe("");
+});
+
+test("the record speaks for a workload that was deleted", async () => {
+  const world = await installed(program("k8s"));
+  world.kubernetes.remove("StatefulSet standalone");
+  expect(await verdict(world, program("k8s"))).toBe("");
+  expect(await verdict(world, program("k8s", "", { version: "2.6.26" }))).toBe("older-milvus");
+
+  const project = await installed(program("compose"));
+  project.docker.remove(project.docker.named("shop-etcd-1"));
+  expect(await verdict(project, program("compose"))).toBe("");
+  expect(await verdict(project, program("compose", "", { block: 'data etcd "/other"' }))).toBe(
+    "data-left-behind",
+  );
+});
+
+test("containers win over the record, and destroy records them, not its program", async () => {
+  const world = await installed(program("compose"));
+  world.docker.named("shop-standalone-1").Config.Image = "milvusdb/milvus:v3.0.6";
+  const upgraded = program("compose", "", { version: "3.0.6" });
+  expect(await verdict(world, upgraded)).toBe("");
+
+  world.clone(program("compose", "storage minio(4); config { etcd.rootPath other }"));
+  expect((await world.destroy(["--yes"])).exit).toBe(0);
+  expect(await verdict(stop(world), upgraded)).toBe("");
+  expect(await verdict(world, program("compose"))).toBe("older-milvus");
+});
+
+test("the old location of a move is refused, also without a record", async () => {
+  const world = forget(stop(await installed(program("compose"))));
+  const labels = { "milvusc.moved": "store", "milvusc.location": "shop_etcd" };
+  world.docker.volumes.set("store-milvusc-moved-1", labels);
+  expect(await verdict(world, program("compose"))).toBe("outdated-data");
+
+  world.clone(program("compose", 'allow data-left-behind "the new disk is lost"'));
+  await succeed(world);
+  expect(await verdict(stop(world), program("compose"))).toBe("");
+});
+
+test("the data of another project is refused, whether that runs or not", async () => {
+  const world = await installed(program("compose"));
+  for (const { Config } of world.docker.containers)
+    Config.Labels["com.docker.compose.project.config_files"] = "/other/compose.yaml";
+  const copied = program("compose", "", { block: 'project wiki; data etcd "shop_etcd"' });
+  expect(await verdict(world, copied)).toMatch(/^data-in-use/);
+  expect(await verdict(stop(world), copied)).toMatch(/^data-/);
+});
+
+test.each([
+  [
+    "of format 1",
+    readFileSync(new URL("record-1.json", import.meta.url), "utf8"),
+    /^older-milvus$/,
+  ],
+  ["of a later format", '{"format":2}', /a newer milvusc/],
+  ["that is damaged", "{", /is damaged/],
+])("a record %s does not pass for none", async (_, record, expected) => {
+  const world = stop(await installed(program("k8s")));
+  world.kubernetes.patch(recordTitle, { data: { record } });
+  expect(await verdict(world, program("k8s", "", { version: "2.6.26" }))).toMatch(expected);
+});
