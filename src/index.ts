@@ -39,9 +39,11 @@ import type { Imported, ServiceOptions } from "./review/import/imported.ts";
 import { isYaml } from "./review/lint/diagnostics.ts";
 import { loadCodes } from "./review/on-demand.ts";
 import { phaseOf } from "./review/program-codes.ts";
-import { compile, createCompiler, loadTargets, requireTargets } from "./review/programs.ts";
+import { compile, loadTargets, requireTargets } from "./review/programs.ts";
 import { targetEntries } from "./review/targets.ts";
 
+/** @internal */
+export { compile, createCompiler, loadTargets } from "./review/programs.ts";
 export type {
   Diagnosis,
   Diagnostic,
@@ -64,9 +66,6 @@ export type {
   SourceFile,
   Span,
 };
-
-/** @internal */
-export { compile, createCompiler, loadTargets };
 
 export const version: string = toolVersion;
 
