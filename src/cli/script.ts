@@ -4,6 +4,7 @@ import { type Host, HostError, type Terminal } from "../base/host/host.ts";
 import { pathWord } from "../base/text/shell.ts";
 import { produce } from "../compiler/emit/produce.ts";
 import { readStamp } from "../compiler/emit/stamp.ts";
+import type { Resolved } from "../compiler/model/origins.ts";
 import { version } from "../index.ts";
 import { renderScript } from "../operate/scripts/scripts.ts";
 import type { Difference } from "../review/changes/difference.ts";
@@ -13,7 +14,7 @@ import {
   type Script,
   type ScriptPlace,
 } from "../review/changes/procedures/script.ts";
-import { realFolder } from "../review/guard/destinations.ts";
+import { destinationsOf, realFolder } from "../review/guard/destinations.ts";
 import { sourceFrom } from "../review/repository/files/folders.ts";
 import { contentOf } from "../review/repository/files/sources.ts";
 import { type Call, UsageError } from "./command.ts";
@@ -32,13 +33,51 @@ export function scriptAdvice({ value }: Call, example: string): string {
     : `Read the script, then run: sh ${pathWord(file)}`;
 }
 
-/** The difference as it is printed to `stream`. */
-export function withShownMove(call: Call, stream: Terminal, difference: Difference): Difference {
-  const { script, summary = [] } = difference.procedure ?? {};
-  if (script === undefined || !hidesCommands(call, stream)) return difference;
-  const title = "A script can make this change, and keep the data (`milvusc explain moving-data`):";
-  const commands = [...summary, "", scriptAdvice(call, "move.sh")];
-  return { ...difference, procedure: { title, commands } };
+/** Returns the difference as people read it: with what its move does, and the one command that makes it. */
+export function withShownMove(call: Call, difference: Difference): Difference {
+  const { script, summary = [], commands = [], worksWithApply } = difference.procedure ?? {};
+  const resolved = difference.after?.resolved;
+  if (script === undefined) return difference;
+
+  // On Kubernetes, two plain commands write and run the script.
+  const ofScript =
+    script.platforms.includes("kubernetes") && !call.has("script")
+      ? ["Write its script, read it, and run it:", ...commands]
+      : [scriptAdvice(call, "move.sh")];
+
+  const offersApply =
+    worksWithApply && resolved && !call.has("script") && !call.operands.includes("-");
+  const remedy = offersApply
+    ? [
+        `To make the move, run: ${moveCommand(call, resolved, difference.target, script.out)}`,
+        "With GitOps, use a script instead: see `milvusc explain scripts`.",
+      ]
+    : ofScript;
+  const title = "A move can make this change, and keep the data (`milvusc explain moving-data`):";
+  return { ...difference, procedure: { title, commands: [...summary, "", ...remedy] } };
+}
+
+/** `apply` takes one cluster and one target. It needs no folder that the program names itself. */
+function moveCommand(
+  { host, values }: Call,
+  resolved: Resolved,
+  target: string,
+  out: string,
+): string {
+  const destinations = destinationsOf(host, [resolved]);
+  const isNamed = destinations.some(
+    (destination) =>
+      destination.target.name === target &&
+      realFolder(host, destination.folder) === realFolder(host, out),
+  );
+  return [
+    `milvusc apply ${pathWord(resolved.origins.placeOf([]).source.name)}`,
+    `--cluster ${resolved.deployment.name}`,
+    ...(isNamed && destinations.length === 1 ? [] : [`--target ${target}`]),
+    ...(isNamed ? [] : [`--out ${pathWord(out)}`]),
+    ...values("root").map((root) => `--root ${pathWord(root)}`),
+    "--move",
+  ].join(" ");
 }
 
 /**

@@ -63,8 +63,8 @@ await withClusters(() => {
     expect(await shell(`milvusc diff ${out} cluster.mvs`)).toContain(
       `${project}_etcd is no longer used`,
     );
-    const { errors } = await attempt(buildInto(out));
-    await shell(/^\(set -e$.*?^\)$/ms.exec(errors)[0]);
+    await attempt(`${buildInto(out)} --script move.sh`);
+    await shell("sh move.sh");
     await shell(`[ -d ${out}/etcd ]; ${buildInto(out)} --check`);
     // The application's own command finds the containers that the move has started.
     const running = await cluster.containers();

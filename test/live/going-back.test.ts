@@ -15,7 +15,8 @@ await withClusters(() => {
 
   async function commandsFor(members) {
     cluster.write(withEtcd(members));
-    return /^\(set -e$.*?^\)$/ms.exec((await cluster.build()).errors)[0];
+    expect((await cluster.build()).errors).toContain("--move");
+    return "milvusc build cluster.mvs --target compose --out . --script move.sh || true; sh move.sh";
   }
 
   test("going back keeps all objects and rows", slow, async () => {

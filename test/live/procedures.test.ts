@@ -27,8 +27,13 @@ await withClusters(() => {
     program = program.replace(find, replacement);
     cluster.write(program);
     const { errors } = await cluster.build();
-    expect(errors).toContain("(set -e");
-    return /^\(set -e$.*?^\)$/ms.exec(errors)[0].split("\n");
+    expect(errors).toContain("--move");
+    return [
+      "(set -e",
+      "milvusc build cluster.mvs --target compose --out . --script move.sh || true",
+      "sh move.sh",
+      ")",
+    ];
   }
 
   /** Sends a signal to the commands once they have printed these words. Returns all that they have printed. */

@@ -62,7 +62,10 @@ export function createBuilder(call: Call, plan: BuildPlan): Builder {
     async printRefusal(build) {
       await printPlan(call, build, []);
       await printRefusal(call, build);
-      printLines(host, ["Nothing was applied. The options above are those of `milvusc build`."]);
+      const needsForce = build.folders.some(({ refusal }) => refusal === "files-in-the-way");
+      printLines(host, [
+        `Nothing was applied.${needsForce ? " --force is an option of `milvusc build`." : ""}`,
+      ]);
     },
   };
 }

@@ -79,7 +79,7 @@ async function changeLines(
     for (const { object, message, allowed } of changes)
       if (allowed !== undefined)
         lines.push(`accepted data at risk: ${object}: ${message} (allowed: ${allowed})`);
-    const { procedure } = withShownMove(call, call.host.errors, difference);
+    const { procedure } = withShownMove(call, difference);
     if (procedure && moves.includes(difference))
       lines.push(procedure.title, "", ...procedure.commands, "");
     if (!isUnsafe) {
@@ -97,20 +97,14 @@ async function changeLines(
 
 export async function printRefusal(call: Call, { folders }: BuildPlan): Promise<void> {
   const { host } = call;
-  const { hidesCommands, scriptAdvice } = await import("../script.ts");
   for (const { folder, states } of folders) reportRefused(host, folder, states);
   if (folders.every(({ refusal }) => refusal === undefined || refusal === "files-in-the-way")) {
     printLines(host, ["No files were written. Use --force to overwrite existing files."]);
     return;
   }
   const unsafe = folders.flatMap(({ verdict }) => (verdict?.isUnsafe ? verdict : []));
-  // The reader of a log looks at its end.
-  const offersScript =
-    !hidesCommands(call, host.errors) &&
-    unsafe.flatMap(({ moves }) => moves).some(({ procedure }) => procedure?.script);
   printLines(host, [
     `No ${call.has("script") ? "deployment files" : "files"} were written.`,
-    ...(offersScript ? [scriptAdvice(call, "move.sh")] : []),
     ...new Set(unsafe.flatMap(({ advice }) => advice.join("\n") || [])),
   ]);
 }

@@ -135,15 +135,15 @@ function print(call: Call, { differences, warnings, isSearch, files }: Outcome):
     ...perhapsInputsLine(files ?? []),
   ];
   const advice = call.has("fail-on") ? acceptanceLine(all) : [];
+  const short = titled.map((difference) => withShownMove(call, difference));
   const write = (...parts: string[]) => host.writeOutput(parts.filter(Boolean).join("\n"));
   if (format === "json") write(renderJson(all, files));
   else if (format === "markdown")
     write(
-      renderMarkdown(titled),
+      renderMarkdown(short),
       ...[...advice.map(withCode), ...lines.map(escaped)].map((line) => `${line}\n`),
     );
   else {
-    const short = titled.map((difference) => withShownMove(call, host.output, difference));
     write(
       renderPretty(short, styleOf(host, host.output)),
       [...advice, ...lines].map((line) => `${line}\n`).join(""),

@@ -129,6 +129,7 @@ async function printUpgrade(call: Call): Promise<number> {
   if (await reportErrors(call, diagnostics)) return exitCodes.errors;
   const location = locate(call, selected, target.name, resolved.length);
   const [cluster] = selectClusters(resolved, name);
+  if (cluster.deployment.milvusVersion === to) return await refuse(call, editedAlready(call, to));
   const plan =
     lineNamed(lineName(to)) === undefined
       ? unknownSeries(to)
@@ -152,12 +153,27 @@ async function printUpgrade(call: Call): Promise<number> {
   return call.has("script") ? await writeScript(call, plan) : print(call, plan);
 }
 
-/** Returns this command with `--script`. */
-function scriptCommand(call: Call, to: string): string {
-  const options = ["cluster", "target", "out", "root", "context"].flatMap((name) =>
+/** Returns the options that choose the cluster. */
+function selectionOptions(call: Call): readonly string[] {
+  return ["cluster", "target", "out", "root", "context"].flatMap((name) =>
     call.values(name).map((value) => `--${name} ${pathWord(value)}`),
   );
-  const words = [...call.operands.map(pathWord), `--to ${to}`, ...options];
+}
+
+function editedAlready(call: Call, to: string): Refusal {
+  const method = call.has("rolling") ? "rolling" : "copy";
+  const words = [...call.operands.map(pathWord), ...selectionOptions(call), `--upgrade ${method}`];
+  return {
+    reason: `the program has Milvus ${to} already`,
+    help:
+      `To upgrade the cluster to it, run: milvusc apply ${words.join(" ")}\n` +
+      "With GitOps, undo the edit, and run this command again: its plan starts from the version that runs.",
+  };
+}
+
+/** Returns this command with `--script`. */
+function scriptCommand(call: Call, to: string): string {
+  const words = [...call.operands.map(pathWord), `--to ${to}`, ...selectionOptions(call)];
   return `milvusc upgrade ${words.join(" ")}${call.has("rolling") ? " --rolling" : ""} --script ${scriptName}`;
 }
 

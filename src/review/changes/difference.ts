@@ -238,15 +238,12 @@ async function compareCluster(
       ...pvcProcedure(comparison, difference.changes, rebuild, platform),
     };
   const procedure = procedureFor(comparison, rebuild, platform, await loadPlatform(before.entry));
-  const movesToOtherTarget = procedure.script !== undefined && before.target !== after.target;
-  const isMovedInPlace = procedure.script !== undefined && !comparison.isOtherInstallation;
-  const shortcut = isMovedInPlace ? " `milvusc apply --move` runs the steps for you." : "";
   // The help of each change points to the procedure, so that the user is not told two ways to move the data.
   const withProcedureHelp = changes.map((one) => {
     const recipe = one.code === "moved-volume" ? " See `milvusc explain disks`." : "";
-    const help = `Undo the change, or follow the steps below.${recipe}${shortcut}`;
+    const help = `Undo the change, or follow the steps below.${recipe}`;
     return copyableCodes.includes(one.code) ||
-      (movesToOtherTarget && one.code === "renamed-cluster")
+      (procedure.script !== undefined && one.code === "renamed-cluster")
       ? { ...one, help }
       : one;
   });

@@ -16,6 +16,8 @@ export interface Step {
   readonly summary?: readonly string[];
   /** Set if the commands make a whole move, so that `--script` can write them into a file. */
   readonly script?: MoveScript;
+  /** Whether `milvusc apply --move` can run that script. */
+  readonly worksWithApply?: boolean;
   /** How long the step takes, and what clients notice. */
   readonly effect?: string;
   /** What remains to be done by hand. */

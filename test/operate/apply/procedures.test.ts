@@ -1,5 +1,6 @@
 /** What `apply` plans and refuses for an upgrade or a move. test/live/apply-procedures.test.ts runs their scripts. */
 import { describe, expect, test } from "vitest";
+import { milvusc } from "../../support/command-line.ts";
 import { program, targets, World } from "./world.ts";
 
 /** Returns a new clone with the second program, beside a cluster that runs the first. */
@@ -170,4 +171,46 @@ test.each([
   putCopy(world, "changed");
   for (const options of ["--yes", "--move --yes"])
     await expectNoChange(world, options, 1, /--delete-copy`.\n +Then run `milvusc apply --move`/);
+});
+
+test.each([
+  ["one cluster", "", ""],
+  [
+    "several clusters",
+    "cluster other standalone < milvus 2.6.27; expose client off >",
+    "--target compose --out all",
+  ],
+  ["several targets", "", "--target compose --target k8s --out all"],
+])("the command that build prints for a rename plans the move: %s", async (_, more, options) => {
+  const [before, after] = ["shop", "books"].map(
+    (name) => program("compose", "", { block: `project ${name}` }) + more,
+  );
+  const build = (files) => milvusc(`build cluster.mvs ${options}`.trim().split(" "), { files });
+  const { files } = await build({ "cluster.mvs": before });
+  const { errors } = await build({ ...files, "cluster.mvs": after });
+  const words = /run: milvusc apply (.*) --move/.exec(errors)[1].split(" ");
+
+  const world = new World(before, files);
+  await world.apply([...words, "--yes"]);
+  world.edit(after);
+  const { exit, said } = await world.apply([...words, "--move", "--dry-run"]);
+  expect([exit, said]).toEqual([0, expect.stringContaining("The data is in shop_")]);
+});
+
+test("`upgrade --to` after the edit leads to a plan of apply", async () => {
+  const world = await upgraded(
+    "compose",
+    "2.3.5",
+    "2.4.23",
+    "storage rocksmq; config { log.level warn }",
+  );
+  const { errors } = await milvusc(["upgrade", "--to", "2.4.23"], { files: world.host.files() });
+  const { exit, said } = await world.apply([
+    .../milvusc apply (.*)/.exec(errors)[1].split(" "),
+    "--dry-run",
+  ]);
+  expect([exit, said]).toEqual([0, expect.stringContaining("upgrade from Milvus 2.3.5 to 2.4.23")]);
+
+  // The setting only goes from a variable into user.yaml.
+  expect(said).not.toMatch(/warn becomes|becomes warn|entrypoint:|USER_YAML:/);
 });

@@ -28,11 +28,10 @@ test.each([
   expect([first.exit, plannedIn(first).sort()]).toEqual([1, calls]);
   expect(first.files).toEqual({ ...first.old, "move.sh": expect.any(String) });
 
-  // A build without --script still writes the files. Its advice must work afterwards.
+  // A build without --script still writes the files. A script must work afterwards.
   const built = await milvusc(["build"], { files: first.old });
   expect(built.exit).toBe(0);
-  const [, advice] = /`milvusc (build .*--script move.sh)`/.exec(built.errors);
-  const second = await milvusc(advice.split(" "), { files: built.files });
+  const second = await milvusc(["build", "--script", "move.sh"], { files: built.files });
   expect([second.exit, plannedIn(second).sort()]).toEqual([0, calls]);
 });
 

@@ -93,18 +93,16 @@ test.each([
 });
 
 test.each([[buildWords], [["diff", ".", "a.mvs"]]])(
-  "%s: a terminal gets sentences and the flag, and a pipe gets the commands",
+  "%s: a terminal and a pipe get sentences, and the command of apply",
   async (words) => {
     const files = await edited();
-    const shown = await milvusc(words, { files, isTerminal: true });
-    const text = shown.output + shown.errors;
-    expect(text).toContain("  etcd: from a_etcd to ./new\n");
-    expect(text).toContain("--script move.sh");
-    expect(text).not.toContain("docker");
-    const piped = await milvusc(words, { files });
-    const [commands] = /^\(set -e$.*?^\)$/ms.exec(piped.output + piped.errors);
-    expect(commands).toMatch(/--script move.sh.*\nsh move.sh\n/s);
-    expect(commands).not.toMatch(/^ *(?:#|$)/m);
+    for (const isTerminal of [true, false]) {
+      const { output, errors } = await milvusc(words, { files, isTerminal });
+      const text = output + errors;
+      expect(text).toContain("  etcd: from a_etcd to ./new\n");
+      expect(text).toContain("milvusc apply a.mvs --cluster a --target compose --out . --move\n");
+      expect(text).not.toMatch(/docker|move\.sh/);
+    }
   },
 );
 

@@ -140,7 +140,7 @@ describe("no data is at risk", () => {
     async (target) => {
       const disk = (size: string) => S(`storage minio(4) { disk ${size} }`);
       expect((await edited(disk("100Gi"), disk("50Gi"), target)).errors).toContain(
-        "--script move.sh` writes a script that copies the data into new PVCs",
+        "apply --move` copies the data into new PVCs",
       );
       expect((await edited(disk("50Gi"), disk("100Gi"), target)).errors).toContain(
         "Resize the PVCs",

@@ -155,9 +155,7 @@ describe("the application includes the output", () => {
       exit: 0,
       errors: expect.not.stringContaining("warning"),
     });
-    expect((await build(data("./two"), "shop/milvus")).errors).toMatch(
-      /--out shop\/milvus --script move.sh/,
-    );
+    expect((await build(data("./two"), "shop/milvus")).errors).toMatch(/--out shop\/milvus --move/);
     await build(data("./two"), "next/milvus");
     host.writeFile("next/compose.yaml", including);
     const { changes } = await diffOn(host, "shop/compose.yaml", "next/compose.yaml");
@@ -276,7 +274,7 @@ describe("the remedy comes before the way to give up data", () => {
     const { errors } = await build();
     expect(errors).not.toContain("fix:");
     expect(errors).toMatch(
-      /follow the steps below.*\(set -e.*\n {2}allow data-left-behind for etcd "REASON"\n$/s,
+      /follow the steps below.*--move.*\n {2}allow data-left-behind for etcd "REASON"\n$/s,
     );
   });
 

@@ -450,9 +450,7 @@ describe("the advice of a refusal works", () => {
       expect(said).not.toContain("docker");
       shell(gitCommand(said));
       const again = await milvusc("build");
-      expect(again).toMatch(
-        /^1 .*\(set -e\n.*No files were written.\nTo get the script.*--script move.sh/s,
-      );
+      expect(again).toMatch(/^1 .*milvusc apply .*--move\n.*No files were written/s);
     },
   );
 

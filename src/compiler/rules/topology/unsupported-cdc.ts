@@ -32,7 +32,7 @@ export const unsupportedCdc = defineRule({
     const [what, first] = replication ? ["a standby", firstWithStandby] : ["cdc", firstWithCdc];
     const see = [{ at: ["components", cdc.name] as const, message: "cdc is added here" }];
     if (!isAtLeast(version, first)) {
-      const help = `Upgrade the cluster first: \`milvusc upgrade\`.`;
+      const help = "Upgrade the cluster first: see `milvusc explain upgrades`.";
       report("version", { at: ["milvusVersion"], params: { what, first, version }, see, help });
       return;
     }

@@ -9,7 +9,7 @@ export const unrestorableBackup = defineRule({
   severity: "warning",
   summary: "this Milvus version cannot restore its own backups",
   why: "milvus-backup restores data with import functions that are missing or broken in older releases.",
-  help: "Upgrade Milvus with `milvusc upgrade`, or plan to restore into a newer cluster.",
+  help: "Upgrade Milvus (`milvusc explain upgrades`), or plan to restore into a newer cluster.",
   source:
     "zilliztech/milvus-backup README.md, docs/FAQ.md; milvus-io/milvus#47762; zilliztech/milvus-backup#1224, #1241",
   messages: {

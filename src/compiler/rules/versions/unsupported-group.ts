@@ -8,7 +8,7 @@ export const unsupportedGroup = defineRule({
   severity: "error",
   summary: "this Milvus version cannot put a node into a resource group at its start",
   why: "The node would ignore its group, and serve the collections of all groups.",
-  help: "Upgrade Milvus with `milvusc upgrade`, or write the role outside of the group.",
+  help: "Upgrade Milvus (`milvusc explain upgrades`), or write the role outside of the group.",
   source: "milvus-io/milvus#46402, #48632",
   messages: {
     early: message`Milvus ${"version"} cannot put a ${"role"} into a group: that needs ${"first"}`,

@@ -1,5 +1,6 @@
 /** Joins Compose's answer, which says whether a service changes, with the containers, which say how. */
 import { checksumLabel } from "../../../../targets/compose/names.ts";
+import { normalizeKey } from "../../../compiler/catalog/configuration.ts";
 import { isCheckMount } from "../../../compiler/read/cluster/data-check.ts";
 import {
   compareValues,
@@ -10,6 +11,7 @@ import {
 } from "../../../compiler/read/fields.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import type { Workload } from "../../../compiler/read/view.ts";
+import { loadYaml } from "../../../compiler/read/yaml.ts";
 import { hostPath } from "../../doctor/collect/inspect.ts";
 import { changedFields } from "../fields.ts";
 import type { EngineContainer } from "./project.ts";
@@ -59,9 +61,44 @@ export function describeDifferences(
         .filter(isFilledIn)
         .map(([name]) => [name, "hidden"]),
     ),
-    ...(String(emitted.command).includes("${") && { command: "hidden" }),
+    ...(String([emitted.entrypoint, emitted.command]).includes("${") && { command: "hidden" }),
   };
-  return changedFields(old, now, hidden).map((line) => `${after.name}, ${line}`);
+  return changedFields(...withoutMovedSettings(old, now), hidden).map(
+    (line) => `${after.name}, ${line}`,
+  );
+}
+
+/** One version of Milvus gets a setting as a variable, and another in user.yaml. The same value is no change. */
+function withoutMovedSettings(old: Fields, now: Fields): readonly [Fields, Fields] {
+  const findMoved = (withVariable: Fields, withFile: Fields): readonly string[] =>
+    Object.entries(fieldsOf(withVariable.environment)).flatMap(([name, value]) => {
+      if (Object.hasOwn(fieldsOf(withFile.environment), name)) return [];
+      const [key] =
+        Object.entries(readSettings(withFile)).find(
+          ([key, text]) => normalizeKey(key) === normalizeKey(name) && String(text) === value,
+        ) ?? [];
+      return key === undefined ? [] : [name, key];
+    });
+  const moved = [...findMoved(old, now), ...findMoved(now, old)];
+  if (moved.length === 0) return [old, now];
+
+  const dropMoved = (service: Fields): Fields => ({
+    ...service,
+    environment: {
+      ...without(fieldsOf(service.environment), ...moved),
+      USER_YAML: without(readSettings(service), ...moved),
+    },
+  });
+  return [dropMoved(old), dropMoved(now)];
+}
+
+/** Returns the values in a service's user.yaml, by keys such as `log.level`. */
+function readSettings({ environment }: Fields): Fields {
+  const { USER_YAML: text } = fieldsOf(environment);
+  if (typeof text !== "string") return {};
+
+  const values = compareValues(undefined, loadYaml({ name: "", text }).value?.documents[0]?.value);
+  return Object.fromEntries(values.map(({ path, after }) => [path.join("."), after]));
 }
 
 /** Returns a service in one spelling, whether it comes from a file or from a container. */
@@ -88,7 +125,9 @@ function simplify({
   });
 
   return {
-    ...without(service, "configs", "definition"),
+    ...without(service, "configs", "definition", "entrypoint"),
+    // The engine shows both as one command.
+    command: [service.entrypoint ?? [], service.command ?? []].flat(),
     scale: count,
     labels: without(fieldsOf(service.labels), checksumLabel),
     // The variable is there twice, in both spellings.

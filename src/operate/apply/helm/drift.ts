@@ -66,9 +66,7 @@ export async function readDrift(
       ? changedFields({ spec: normalizeRules(current) }, { spec: normalizeRules(object) })
       : changedFields(old, now, hidden);
     changes.push(describeDrift(old, now, release?.latest.status === "deployed"));
-    fields.push(
-      ...lines.map((line) => `${titleOf(object)}, ${line}, unless the new values say otherwise`),
-    );
+    fields.push(...lines.map((line) => `${titleOf(object)}, ${line}`));
   }
 
   const reasons = dryRun.errors.map(({ title, message }) =>

@@ -168,7 +168,25 @@ async function decideUpgrade(situation: Situation): Promise<Decision> {
   const { setUp, areStoresEmpty } = chooseSetUp(situation, isCurrent);
 
   const rendering = isCurrent && setUp.length === 0 ? undefined : (early ?? (await render()));
-  return { drift, rendering, setUp, areStoresEmpty };
+  const fields = await describeDrift(situation, drift, rendering?.objects);
+  return { drift: { ...drift, fields }, rendering, setUp, areStoresEmpty };
+}
+
+/** Returns the lines for the drifted objects. Their fields get the new values, and not those of the release. */
+async function describeDrift(
+  { namespace, seen, beside }: Situation,
+  drift: Drift,
+  rendered: readonly KubeObject[] | undefined,
+): Promise<readonly string[]> {
+  const { release } = seen;
+  if (release === undefined || rendered === undefined || drift.fields.length === 0)
+    return drift.fields;
+
+  const objects = rendered.filter((object) =>
+    drift.changes.some((change) => change.object === titleOf(object)),
+  );
+  const upgraded = { ...seen, release: { ...release, objects } };
+  return (await readDrift(namespace, upgraded, [...beside, ...rendered])).fields;
 }
 
 /** The values with which an upgrade sets up the stores that the first installation has not. */

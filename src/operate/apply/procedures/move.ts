@@ -133,8 +133,8 @@ function toProcedure(cluster: Cluster, script: string, notes: readonly string[])
     ],
     wayBack: [`To give the move up, run \`${writeScript}\`, and then \`sh move.sh back\`.`],
     afterLoss: [
-      "The old data is still there, so stop your clients, and do not delete it.",
-      "To go back to it, see `milvusc explain moving-data`.",
+      "The move has kept the old data, so do not run --delete-copy.",
+      "To go back, restore the backup from before the move: see `milvusc explain backups`.",
     ],
   };
 }

@@ -171,7 +171,7 @@ const movedVolume = defineChange({
     const [from, to] = [versionOf(before), versionOf(after)];
     // Another Milvus version can switch a store to a different chart, and so to a new volume.
     const isUpgrade = after.chart !== undefined && from !== to;
-    const helpForProgram = `Write \`milvus ${from}\` again. \`milvusc upgrade FILE --to ${to}\` keeps the volume.`;
+    const helpForProgram = "`milvusc apply --upgrade copy` shows the edit that keeps the volume.";
     const found = kept.flatMap((store) =>
       unusedDisks(store).map((disk): FoundChange => {
         const { product, disks } = store.after;

@@ -54,10 +54,8 @@ function requiredStepBetween(old: string, now: string): string | undefined {
   return least === undefined || isAtLeast(old, least) ? undefined : least;
 }
 
-export function upgradeHelp(old: string, now: string): string {
-  const command = `milvusc upgrade FILE --to ${now}`;
-  return `Write \`milvus ${old}\` again, and run \`${command}\` for the steps (\`milvusc explain upgrades\`).`;
-}
+const upgradeHelp =
+  "Upgrade in steps. `milvusc apply --upgrade copy` shows the next edit: see `milvusc explain upgrades`.";
 
 /** Both versions, if Milvus goes to a later release series. */
 export function seriesUpgrade({
@@ -129,7 +127,7 @@ const skippedVersion = defineChange({
     findVersionChange(comparison, (old, now) => {
       const least = requiredStepBetween(old, now);
       const message = `Milvus ${old} becomes ${now}, which needs ${least} or newer first`;
-      return least !== undefined && { message, helpForProgram: upgradeHelp(old, now) };
+      return least !== undefined && { message, helpForProgram: upgradeHelp };
     }),
 });
 
@@ -286,7 +284,7 @@ const skippedMerge = defineChange({
     return findVersionChange(comparison, (old, now) => {
       if (roles.length === 0) return false;
       const message = `must be merged before Milvus ${old} becomes ${now}`;
-      return { object: namesOf(roles), message, helpForProgram: upgradeHelp(old, now) };
+      return { object: namesOf(roles), message, helpForProgram: upgradeHelp };
     });
   },
 });

@@ -4,8 +4,8 @@
  * change in two, or to restore a backup into a new cluster.
  */
 
-import { pathWord } from "../../../base/text/shell.ts";
 import { currentText } from "../../../compiler/read/value.ts";
+import type { Store } from "../../../compiler/read/view.ts";
 import { unusedDisks } from "../kinds/data.ts";
 import { seriesUpgrade } from "../kinds/versions.ts";
 import { type Comparison, checksData, overriddenProjectName } from "../pair.ts";
@@ -23,9 +23,8 @@ export function procedureFor(
   oldPlatform: Platform = platform,
 ): Step {
   const { before, after, changedStores, isOtherInstallation } = comparison;
-  const upgrade = seriesUpgrade(comparison);
-  if (upgrade && changedStores.some(({ kind }) => kind === "queue"))
-    return upgradeFirst(upgrade, rebuild);
+  const queue = changedStores.find(({ kind }) => kind === "queue");
+  if (queue && seriesUpgrade(comparison)) return keepQueue(queue.before);
   const switching = queueSwitch(comparison, platform);
   if (switching !== undefined) return switching;
   const move = moveFor(comparison, rebuild, platform, oldPlatform);
@@ -59,21 +58,24 @@ export function moveFor(
       : source && platform.adopt?.(comparison, source, rebuild);
   if (move === undefined)
     return { reason: `there is no script from ${oldPlatform.name} to ${platform.name}` };
-  return isStep(move) ? (editsBeforeCopy(comparison) ?? move) : move;
+  if (!isStep(move)) return move;
+
+  const staysInPlace = before.target === after.target && before.folder === after.folder;
+  const worksWithApply = move.script !== undefined && staysInPlace && !after.hasParent;
+  return editsBeforeCopy(comparison) ?? { ...move, worksWithApply };
 }
 
 export function isStep(move: Step | ProcedureObstacle): move is Step {
   return !("reason" in move);
 }
 
-/** Sends the user to `milvusc upgrade`, which keeps the old queue although the new Milvus has another default. */
-function upgradeFirst([old, now]: readonly [string, string], { files }: Rebuild): Step {
+/** The new Milvus may have another default queue. */
+function keepQueue({ product }: Store): Step {
   return {
-    title: "An upgrade must keep the queue. Let milvusc plan it:",
+    title: "An upgrade must keep the queue:",
     commands: [
-      `# 1. Undo the change, so that the program has \`milvus ${old}\` again.`,
-      "# 2. Get the steps, and the rollback:",
-      `milvusc upgrade ${files.map(pathWord).join(" ")} --to ${now}`,
+      `# 1. Keep ${product} in the program. If it was the default, name it in \`storage\`.`,
+      "# 2. Run `milvusc apply --upgrade copy`.",
     ],
   };
 }

@@ -93,8 +93,9 @@ export function pvcProcedure(
     return procedure.script ? { changes, onRequest: procedure } : { changes };
   const { files, options, out } = rebuild;
   const build = buildCommand(files, { ...options, out: [out], script: ["move.sh"] });
+  const mover = procedure.worksWithApply ? "`milvusc apply --move`" : `The script of \`${build}\``;
   const how = procedure.script
-    ? `Do not apply the files. \`${build}\` writes a script that copies the data into new PVCs.`
+    ? `Do not apply the files yourself. ${mover} copies the data into new PVCs.`
     : `${procedure.title} ${procedure.commands.join(" ").replaceAll("# ", "")}`;
   const help = `${how} See \`milvusc explain disks\`.`;
   // A refused change with `needsManualStep`, such as a new root password, needs a manual step that the script lacks.

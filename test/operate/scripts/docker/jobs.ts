@@ -6,7 +6,7 @@ import { upgradeScript } from "../upgrade-scripts.ts";
 export const plain = program("");
 export const inFolder = program('target compose { data etcd "./new" }');
 
-/** The checkouts have move.sh. `pasted` are the commands that the refused build prints. */
+/** The checkouts have move.sh. `pasted` are the commands in the JSON of `diff`. */
 export async function moveOf(before, after, options = {}) {
   const { name = "a.mvs", out = ".", targets = ["compose"], script = "move.sh" } = options;
   const { errors, files } = await build(after, {
@@ -15,12 +15,14 @@ export async function moveOf(before, after, options = {}) {
   });
   const words = ["build", name, ...targets.flatMap((one) => ["--target", one]), "--out", out];
   const { files: old } = await milvusc([...words, "--script", script], { files });
+  const { output } = await milvusc(["diff", out, name, "--format", "json"], { files });
+  const commands = JSON.parse(output || "{}").differences?.[0]?.procedure?.commands ?? [];
   const built = Object.entries((await build(after, options)).files);
   return {
     old,
     now: Object.fromEntries(built.map(([path, text]) => [path.replace(`${out}/`, ""), text])),
     scripts: { "move.sh": old[script] ?? "" },
-    pasted: /^\(set -e$.*?^\)$/ms.exec(errors)?.[0],
+    pasted: /^\(set -e$.*?^\)$/ms.exec(commands.join("\n"))?.[0],
     errors,
   };
 }

@@ -11,7 +11,7 @@ export const refusedVersion = defineLogRule({
   why: "Milvus does not go back to an older minor version, and 2.6 does not start beside the coordinators of 2.5.",
   help:
     "After a downgrade, start the newer version again, or restore a backup. In an upgrade, stop all " +
-    "old coordinators first: `milvusc upgrade` prints the steps.",
+    "old coordinators first, as `milvusc apply --upgrade copy` does.",
   source: "milvus-io/milvus#50694, milvus-io/milvus#44205",
   message: message`${"who"} meets another version of Milvus in its metadata`,
 });

@@ -12,7 +12,7 @@ const works = (system: System): boolean =>
 function helpFor({ job, finish, hasRun }: Procedure, isCommand: boolean): string {
   const how = isCommand ? "run the command below" : (finish ?? "run its commands again");
   const checkout =
-    job === "move"
+    job === "move" && !finish?.startsWith("milvusc apply")
       ? " In another checkout, `milvusc build --script move.sh` writes the script."
       : "";
   return hasRun

@@ -95,7 +95,7 @@ function stepsBeforeMove(comparison: Comparison): Step | undefined {
       title: `PVC ${unnamed.name} cannot go back to an unnamed storage class:`,
       commands: [
         "# 1. Write the name of the default class as `storage-class`. `kubectl get storageclass` shows it.",
-        "# 2. Build again with --script.",
+        "# 2. Run this command again.",
       ],
     }
   );
