@@ -27,8 +27,9 @@ export const steps = [...page.matchAll(step)].map(
 
 /** The parts of long outputs that the page leaves out. */
 const omissions = [
-  // What follows a refusal of `build`.
-  /(?<=^error\[data-left-behind\].*)^1 error\n.*/ms,
+  // Around the remedy of a refused `build`.
+  /(?<=^error\[data-left-behind\].*)^1 error\n.*?(?=^To make the move)/ms,
+  /(?<=^To make the move[^\n]*\n).*/ms,
   // The progress of the first `apply`.
   /(?<=^dev, compose: new\n.*--wait\n)\n.*?(?=^Milvus is ready)/ms,
   // Around the proof and the last lines of `import`.

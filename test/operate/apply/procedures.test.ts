@@ -214,3 +214,26 @@ test("`upgrade --to` after the edit leads to a plan of apply", async () => {
   // The setting only goes from a variable into user.yaml.
   expect(said).not.toMatch(/warn becomes|becomes warn|entrypoint:|USER_YAML:/);
 });
+
+test("an old tag does not hide a ready copy", async () => {
+  const world = await upgraded("k8s", "2.6.26", "2.6.26");
+  putCopy(world, "changed");
+  await expectNoChange(world, "--dry-run", 0, /was not rolled back/);
+  await expectNoChange(world, "--rollback --dry-run", 0, /bring back the copy/);
+});
+
+test("a move starts neither from outdated output, nor from a stopped cluster", async () => {
+  const inFolder = program("compose", "", { block: 'data minio "/disk"' });
+  const { files } = await milvusc(["build"], { files: { "cluster.mvs": inFolder } });
+  const grown = program("compose", "storage etcd(3)");
+  const world = await edited(program("compose"), grown);
+  world.clone(grown, { ...files, "cluster.mvs": grown });
+  expect((await world.apply(["--move", "--dry-run"])).said).toContain("code: missing-output");
+
+  world.clone(program("compose"));
+  await world.destroy(["--yes"]);
+  world.clone(grown, { ...files, "cluster.mvs": grown });
+  expect((await world.apply(["--move", "--dry-run"])).said).toMatch(
+    /`milvus 2.6.27`.*code: not-installed/s,
+  );
+});

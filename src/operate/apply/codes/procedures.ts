@@ -67,8 +67,8 @@ export const procedureRefusals = {
     help: "Keep the newer version, or restore a backup into a new cluster.",
   },
   "existing-copy": {
-    summary: "a move or an upgrade finds the copy of an earlier upgrade",
-    why: "A rollback could not bring that copy back afterwards.",
+    summary: "a move or an upgrade finds the copy of an earlier one",
+    why: "The copy would be replaced, or a rollback could not bring it back afterwards.",
     help: "Once you need no way back, run `milvusc apply --delete-copy`.",
   },
   "needless-procedure": {

@@ -27,7 +27,7 @@ export async function decideRollback(cluster: Cluster): Promise<Decision> {
   const choice = chooseRollback(state, copies, version);
   if (choice.kind === "refuse" || choice.kind === "skip") return choice;
   if (state.roles.length === 0 && state.lock?.from === undefined)
-    return toRefuse(refuseStopped(undefined));
+    return toRefuse(refuseStopped(state));
 
   const newer = state.roles.find((role) => role.version !== undefined && role.version !== version);
   const installed = withInstalledRoles(emitted.running, newer?.version ?? version, state.roles);
@@ -129,7 +129,7 @@ async function cancelRolling(cluster: Cluster, rolling: Rolling, view: View): Pr
 export function decideDeletion({ emitted, state, copies, installer }: Cluster): Decision {
   if (copies.length === 0) return { kind: "skip", why: "the cluster has no copy" };
 
-  if (state.roles.length === 0) return toRefuse(refuseStopped(undefined));
+  if (state.roles.length === 0) return toRefuse(refuseStopped(state));
 
   const version = state.roles[0]?.version ?? emitted.running.milvus.text;
   const running = withInstalledRoles(emitted.running, version, state.roles);

@@ -71,9 +71,11 @@ export function refuseLocked(
 }
 
 /** Returns the version from which the upgrade to `to` begins, or has begun. It is `to` if that runs already. */
-export function chooseOldVersion({ lock, roles }: ProcedureState, to: string): string | Refusal {
+export function chooseOldVersion(state: ProcedureState, to: string): string | Refusal {
+  const { lock, roles } = state;
   const from = lock?.from ?? findOldestVersion(roles);
-  if (from === undefined) return refuseUnknownVersion(roles[0]?.image);
+  if (from === undefined)
+    return roles[0] ? refuseUnknownVersion(roles[0].image) : refuseStopped(state);
   if (compareVersions(from, to) > 0) return downgradeRefusal(`${from} becomes ${to}`);
   if (from !== to || lock?.from === undefined) return from;
 
@@ -87,8 +89,8 @@ export function chooseOldVersion({ lock, roles }: ProcedureState, to: string): s
   };
 }
 
-/** Returns the refusal of a procedure for a cluster without workloads. `version` ran last on its data. */
-export function refuseStopped(version: string | undefined): Refusal {
+/** Returns the refusal of a procedure for a cluster without workloads. */
+export function refuseStopped({ recordedVersion: version }: ProcedureState): Refusal {
   const program = `the program that ran last${version ? `, which has \`milvus ${version}\`` : ""}`;
   return {
     code: "not-installed",
@@ -100,9 +102,7 @@ export function refuseStopped(version: string | undefined): Refusal {
   };
 }
 
-function refuseUnknownVersion(image: string | undefined): Refusal {
-  if (image === undefined) return refuseStopped(undefined);
-
+function refuseUnknownVersion(image: string): Refusal {
   return {
     code: "unknown-version",
     reason: `the installed image ${image} names no version of Milvus`,

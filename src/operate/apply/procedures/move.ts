@@ -1,7 +1,9 @@
 /** `apply --move`: runs the script that `build --script` would write. */
 
 import { readStamp } from "../../../compiler/emit/stamp.ts";
+import { isSame } from "../../../compiler/read/fields.ts";
 import { currentText } from "../../../compiler/read/value.ts";
+import type { View } from "../../../compiler/read/view.ts";
 import type { Difference } from "../../../review/changes/difference.ts";
 import { sideOf } from "../../../review/changes/files/snapshot.ts";
 import { comparisonOf } from "../../../review/changes/pair.ts";
@@ -13,6 +15,8 @@ import type { Step } from "../../../review/changes/step.ts";
 import { planBuild } from "../../../review/guard/plan.ts";
 import { renderScript } from "../../scripts/scripts.ts";
 import type { Refusal } from "../installer.ts";
+import type { Plan } from "../plan.ts";
+import { listDisks } from "../record/records.ts";
 import {
   applyCommand,
   type Cluster,
@@ -31,39 +35,75 @@ import { renderJob } from "./script-run.ts";
 export async function decideMove(cluster: Cluster): Promise<Decision> {
   const { built, planned, state } = cluster;
   const build = await planBuild({ ...planned.request, hasScript: true });
-  const [difference] = build.folders.flatMap(({ verdict }) => verdict?.moves ?? []);
-  const decision = await findMove(cluster, difference);
-  if (decision.kind !== "run" || state.lock?.procedure.isUnfinished) return decision;
+  const [ofOutput] = build.folders.flatMap(({ verdict }) => verdict?.moves ?? []);
+  if (state.lock?.procedure.isUnfinished) return await findMove(cluster, ofOutput);
+
+  const plan = await readSettledPlan(cluster, []);
+  const difference = hasOutdatedOutput(plan) ? undefined : ofOutput;
+  const earlier = difference?.before && (await sideOf(difference.before)).value;
+  if (earlier === undefined && state.roles.length === 0) return toRefuse(refuseStopped(state));
 
   // The old side of a move from Compose to Kubernetes is on another platform, and keeps its copies.
-  const earlier = difference?.before && (await sideOf(difference.before)).value;
-  if (earlier !== undefined && earlier.target !== built.view.target) return decision;
-  if (state.roles.length === 0 && built.view.place.project === undefined)
-    return toRefuse(refuseStopped(undefined));
+  const decision = await findMove(cluster, difference, plan);
+  const source = earlier ?? plan.installedView ?? built.view;
+  if (decision.kind !== "run" || source.target !== built.view.target) return decision;
 
-  const isRenamed =
-    earlier !== undefined &&
-    currentText(earlier.place.project) !== currentText(built.view.place.project);
-  const copies = isRenamed
-    ? await (await openReader(cluster, earlier)).readCopies()
-    : cluster.copies;
-  const refusal = refuseMoveBesideCopy(copies, isRenamed);
+  const isBack = plan.difference.changes.some(({ code }) => code === "outdated-data");
+  const refusal = (await refuseSource(cluster, source)) ?? (isBack ? filledLocation : undefined);
   if (refusal) return toRefuse(refusal);
 
-  const source = earlier ?? (await readSettledPlan(cluster, [])).installedView ?? built.view;
   const data = await cluster.reader.describeData(source);
   const room = `The move needs room for a second copy of what moves. The data is in ${data}.`;
   return toRun({ ...decision.procedure, notes: [...decision.procedure.notes, room] });
 }
 
-async function findMove(cluster: Cluster, difference: Difference | undefined): Promise<Decision> {
+/** Returns whether the cluster runs another version or on other disks than this checkout's output says. */
+function hasOutdatedOutput({ history }: Plan): boolean {
+  if (history?.source !== "workloads" || history.earlier === undefined) return false;
+
+  // A folder has several spellings. The script asks the engine for the real ones.
+  const [earlier, last] = [history.earlier, history.last].map((summary) => [
+    summary.milvus,
+    listDisks(summary)
+      .map(({ source }) => source.split("/").at(-1))
+      .sort(),
+  ]);
+  return isSame(history.earlier.place, history.last.place) && !isSame(earlier, last);
+}
+
+/** Only containers prove that the old files name the valid data, so a stopped cluster does not move. */
+async function refuseSource(cluster: Cluster, source: View): Promise<Refusal | undefined> {
+  const isRenamed =
+    currentText(source.place.project) !== currentText(cluster.built.view.place.project);
+  const reader = await openReader(cluster, source);
+  const [state, copies] = isRenamed
+    ? await Promise.all([reader.readState(), reader.readCopies()])
+    : [cluster.state, cluster.copies];
+
+  // The lock of a rename stays with the old project.
+  if (state.lock?.procedure.isUnfinished) return undefined;
+  return state.roles.length === 0 ? refuseStopped(state) : refuseMoveBesideCopy(copies, isRenamed);
+}
+
+const filledLocation: Refusal = {
+  code: "existing-copy",
+  reason: "the new location still has the old data of an earlier move",
+  remedy: ["Delete that data with `milvusc apply --delete-copy`. Then run `milvusc apply --move`."],
+};
+
+/** `plan` is missing in an unfinished move. */
+async function findMove(
+  cluster: Cluster,
+  difference: Difference | undefined,
+  plan?: Plan,
+): Promise<Decision> {
   const move = difference?.procedure ?? difference?.onRequest;
   if (move !== undefined) return describeMove(cluster, move);
 
-  const { built, emitted, state } = cluster;
+  const { built, emitted } = cluster;
   const isOnDocker = built.view.place.project !== undefined;
-  if (!state.lock?.procedure.isUnfinished) {
-    const { installedView, refusals } = await readSettledPlan(cluster, []);
+  if (plan !== undefined) {
+    const { installedView, refusals } = plan;
     const mustMove = refusals.some((refusal) =>
       settledCodes.move.some((code) => code === refusal.code),
     );

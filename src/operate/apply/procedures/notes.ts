@@ -6,7 +6,7 @@ import type { Session } from "../flow/session.ts";
 import type { Destruction } from "../installer.ts";
 import { type Plan, withFindings } from "../plan.ts";
 import { applyCommand, openReader } from "./cluster.ts";
-import { describeCopy, describeStorage, mentionCopies } from "./state.ts";
+import { type Copy, describeCopy, describeStorage, mentionCopies } from "./state.ts";
 
 /** Returns the plan with a line on the copies that exist, and one on an upgrade that makes none. */
 export async function withUpgradeNotes(session: Session, plan: Plan): Promise<Plan> {
@@ -15,7 +15,11 @@ export async function withUpgradeNotes(session: Session, plan: Plan): Promise<Pl
     const copies = await (await openReader(session)).readCopies();
     return {
       ...plan,
-      notes: [...notes, ...mentionCopies(copies, applyCommand(session, "--delete-copy"))],
+      notes: [
+        ...notes,
+        ...warnOfBypass(session, plan, copies),
+        ...mentionCopies(copies, applyCommand(session, "--delete-copy")),
+      ],
     };
   } catch (error) {
     if (!(error instanceof Failure)) throw error;
@@ -36,6 +40,24 @@ export async function withKeptCopies(session: Session, plan: Destruction): Promi
     "the copies of upgrades and moves stay, and the commands below do not delete them. " +
     `\`${applyCommand(session, "--delete-copy")}\` does, but only while Milvus runs.`;
   return { ...plan, kept: [...plan.kept, ...kept], warnings: [...plan.warnings, warning] };
+}
+
+/** A plain command such as `helm rollback` starts the old Milvus, but does not bring its data back. */
+function warnOfBypass(
+  session: Session,
+  { installedView }: Plan,
+  copies: readonly Copy[],
+): readonly string[] {
+  const version = session.built.resolved.deployment.milvusVersion;
+  const copy = copies.find(
+    (candidate) => candidate.version === version && candidate.state === "ready",
+  );
+  if (copy === undefined || installedView?.milvus.text !== version) return [];
+
+  return [
+    `The upgrade from Milvus ${version} was not rolled back, so this Milvus may run on the data of a newer one. ` +
+      `\`${applyCommand(session, "--rollback")}\` brings the copy back, and loses all writes since ${copy.time}.`,
+  ];
 }
 
 /** Returns the installed version, if the plan replaces it with a newer one. */

@@ -85,7 +85,10 @@ export async function readCluster(session: Session): Promise<Cluster> {
   const { built } = session;
   const { operands, root } = session.planned.request;
   const reader = await openReader(session);
-  const [state, copies] = await Promise.all([reader.readState(), reader.readCopies()]);
+  const [installed, copies] = await Promise.all([reader.readState(), reader.readCopies()]);
+  const survey =
+    installed.roles.length === 0 ? await session.installer.records.survey() : undefined;
+  const state = { ...installed, recordedVersion: survey?.record?.cluster.milvus };
 
   const { platform, viewOf } = await loadTarget(built.snapshot.entry);
   const view = viewOf(built.resolved);

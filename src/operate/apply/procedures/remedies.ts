@@ -5,7 +5,7 @@ import { changedPvcs } from "../../../review/changes/procedures/pvcs.ts";
 import type { Session } from "../flow/session.ts";
 import type { Refusal } from "../installer.ts";
 import { seriesCodes } from "../refusals.ts";
-import { type Cluster, readSettledPlan } from "./cluster.ts";
+import { type Cluster, type Decision, readSettledPlan } from "./cluster.ts";
 import { decideOption, readCluster } from "./procedure.ts";
 import { refuseInPlace } from "./upgrade.ts";
 import { withNextEdit } from "./versions.ts";
@@ -36,7 +36,18 @@ export async function withRemedies(
   return await withNextEdit(cluster, completed);
 }
 
+/** record/texts.ts tells how to start a stopped cluster. */
+function needsStart(decision: Decision): boolean {
+  return decision.kind === "refuse" && decision.refusal.code === "not-installed";
+}
+
+function afterStart(option: string): string {
+  return `Once the cluster runs, you can make the edit again, and run \`milvusc apply ${option}\`.`;
+}
+
 async function offerUpgrades(cluster: Cluster, { remedy }: Refusal): Promise<readonly string[]> {
+  if (cluster.state.roles.length === 0) return [afterStart("--upgrade copy")];
+
   const leap = await refuseInPlace(cluster);
   if (leap) return leap.remedy;
 
@@ -56,6 +67,9 @@ async function offerUpgrades(cluster: Cluster, { remedy }: Refusal): Promise<rea
 
 async function offerRollback(cluster: Cluster, { remedy }: Refusal): Promise<readonly string[]> {
   const decision = await decideOption(cluster, "--rollback");
+  if (needsStart(decision))
+    return [...remedy, `${afterStart("--rollback")} That loses the newer data.`];
+
   const copy = decision.kind === "run" ? decision.procedure.restores : undefined;
   if (copy === undefined) return remedy;
 
@@ -69,7 +83,7 @@ const moveOffer = "To move the data, run `milvusc apply --move`.";
 
 async function offerMove(cluster: Cluster, { remedy }: Refusal): Promise<readonly string[]> {
   const decision = await decideOption(cluster, "--move");
-  if (decision.kind === "skip") return remedy;
+  if (decision.kind === "skip" || needsStart(decision)) return remedy;
   return [...(decision.kind === "run" ? [moveOffer] : decision.refusal.remedy), ...remedy];
 }
 
@@ -80,6 +94,6 @@ async function offerNewClaims(cluster: Cluster, { remedy }: Refusal): Promise<re
   if (changed.length === 0) return remedy;
 
   const decision = await decideOption(cluster, "--move");
-  if (decision.kind === "skip") return remedy;
+  if (decision.kind === "skip" || needsStart(decision)) return remedy;
   return decision.kind === "run" ? [moveOffer] : decision.refusal.remedy;
 }

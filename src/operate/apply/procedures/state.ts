@@ -60,6 +60,8 @@ export interface Copy {
 export interface ProcedureState {
   readonly lock: JobLock | undefined;
   readonly roles: readonly InstalledRole[];
+  /** For a cluster without roles: the Milvus that has run last, as the record beside the data says. */
+  readonly recordedVersion?: string | undefined;
   /** Whether a script has scaled a store to zero. The cluster then looks as if that store had no replicas. */
   readonly hasStoppedStores: boolean;
 }
