@@ -1,6 +1,7 @@
 /** A cluster that was installed by hand, and that `import` takes over while a client inserts rows. */
 import { expect } from "vitest";
 import { commandsIn } from "./cluster.ts";
+import { forward } from "./forward.ts";
 import { countInserts, startInserts } from "./inserts.ts";
 import { milvusVersion } from "./smoke.ts";
 
@@ -17,10 +18,7 @@ async function podsOf(cluster) {
 
 /** No pod may be replaced or restarted during `work`, and no request may fail. */
 export async function undisturbed(cluster, work) {
-  const place = {
-    host: await cluster.shell("k get service shop-milvus -o jsonpath={.spec.clusterIP}"),
-    port: 19530,
-  };
+  const place = await forward(await cluster.shell("k get service shop-milvus -o json"));
   const before = await podsOf(cluster);
   const client = await startInserts(place);
   await work();

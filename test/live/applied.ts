@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { stableVersion } from "../../src/compiler/catalog/version.ts";
 import { command, lastOf } from "../support/command.ts";
+import { forward } from "./forward.ts";
 import { milvusVersion, smoke, usualQueue } from "./smoke.ts";
 import { nextPatch } from "./upgraded.ts";
 
@@ -130,10 +131,7 @@ export class Applied {
     const place =
       this.target === "compose"
         ? { host: "127.0.0.1", port }
-        : {
-            host: await this.shell(`k get service ${service} -o jsonpath={.spec.clusterIP}`),
-            port: 19530,
-          };
+        : await forward(await this.shell(`k get service ${service} -o json`));
     return smoke({ ...place, user: "", password: "" }, argument);
   }
 

@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { withOracle } from "../oracles/support.ts";
 import { Cluster } from "./cluster.ts";
 import { examine, expectFirst, until } from "./doctor.ts";
+import { forward } from "./forward.ts";
 import { milvusVersion, smoke, withClusters } from "./smoke.ts";
 
 const { MILVUSC_NODE_KUBECONFIG: kubeconfig, MILVUSC_NODE_PREPARE: prepare = ":" } = process.env;
@@ -57,7 +58,7 @@ withOracle(
         cluster.shell(`set -e; k() { kubectl --namespace ${name} "$@"; }\n${script}`);
       const place = async () => ({
         ...cluster.place,
-        host: await shell("k get service standalone -o jsonpath={.spec.clusterIP}"),
+        ...(await forward(await shell("k get service standalone -o json"))),
       });
       const setPort = (service: string, field: string, value: number) =>
         shell(

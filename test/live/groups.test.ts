@@ -8,6 +8,7 @@ import { withOracle } from "../oracles/support.ts";
 import { command, lastOf } from "../support/command.ts";
 import { emit, resolveText } from "../targets/k8s/manifests.ts";
 import { Cluster } from "./cluster.ts";
+import { forward } from "./forward.ts";
 import { milvusVersion, type Place, python, smoke, withClusters } from "./smoke.ts";
 
 const { MILVUSC_NODE_KUBECONFIG: kubeconfig, MILVUSC_NODE_PREPARE: prepare = ":" } = process.env;
@@ -96,8 +97,8 @@ withOracle(
       await kubectl("apply", "-k", folder);
       await kubectl("wait", "deployment", "--all", "--for=condition=Available", "--timeout=800s");
 
-      const host = await kubectl("get", "service/proxy", "-o", "jsonpath={.spec.clusterIP}");
-      const place = { host, port: 19530, user: "", password: "" };
+      const address = await forward(await kubectl("get", "service/proxy", "-o", "json"));
+      const place = { ...address, user: "", password: "" };
       const podOf = async (component: string) => [
         await kubectl(
           "get",

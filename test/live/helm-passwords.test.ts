@@ -4,6 +4,7 @@ import { chartFor } from "../../src/compiler/catalog/charts/index.ts";
 import { hasFeature } from "../../src/compiler/catalog/version.ts";
 import { start } from "./adopted.ts";
 import { commandsIn } from "./cluster.ts";
+import { forward } from "./forward.ts";
 import { milvusVersion, python, smoke, trySmoke } from "./smoke.ts";
 import { Upgraded, withNode } from "./upgraded.ts";
 
@@ -35,9 +36,9 @@ const settled = "k rollout status deployment,statefulset --timeout=15m";
 const apply = `milvusc build; ${start("shop-helm", "values.yaml")}; ${settled}`;
 
 /** A build of Milvus that ignores `defaultRootPassword` starts with the well-known password. */
-const replaceWellKnown = (host) => `${python} -W ignore -c '
+const replaceWellKnown = ({ host, port }) => `${python} -W ignore -c '
 from pymilvus import connections, utility
-connections.connect(host="${host}", user="root", password="Milvus")
+connections.connect(host="${host}", port=${port}, user="root", password="Milvus")
 utility.reset_password("root", "Milvus", "${password}")' 2>/dev/null || :`;
 
 withNode(() =>
@@ -52,9 +53,9 @@ withNode(() =>
         helm template ${install} >images; \${MILVUSC_NODE_PREPARE:-:} images; rm images
         helm install ${install} --create-namespace; ${settled}`);
 
-      const host = await cluster.shell("k get service shop-milvus -o jsonpath={.spec.clusterIP}");
-      const root = { host, port: 19530, user: "root", password };
-      await cluster.shell(replaceWellKnown(host));
+      const address = await forward(await cluster.shell("k get service shop-milvus -o json"));
+      const root = { ...address, user: "root", password };
+      await cluster.shell(replaceWellKnown(address));
       await smoke(root, "--keep");
 
       // A client's error does not tell a refusal from an outage, so root logs in before and after.

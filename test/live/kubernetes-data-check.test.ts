@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import { withOracle } from "../oracles/support.ts";
 import { Cluster, production } from "./cluster.ts";
+import { forward } from "./forward.ts";
 import { smoke } from "./smoke.ts";
 
 const { MILVUSC_NODE_KUBECONFIG: kubeconfig } = process.env;
@@ -30,8 +31,8 @@ withOracle(
         k create secret generic keys --from-literal=accesskey=operator --from-literal='secretkey=a "b" \\c:$d'
         k create secret generic root --from-literal=password=Milvus
         ${ready}`);
-      const host = await shell("k get service/standalone -o jsonpath={.spec.clusterIP}");
-      const place = { ...cluster.place, host };
+      const address = await forward(await shell("k get service/standalone -o json"));
+      const place = { ...cluster.place, ...address };
       await smoke(place, "--keep");
       await shell(`k delete pod standalone-0 --grace-period=5; sleep 5; ${ready}`);
       await smoke(place, "--check");

@@ -11,6 +11,7 @@ import { withOracle } from "../oracles/support.ts";
 import { command, lastOf } from "../support/command.ts";
 import { emit, resolveText, type Tree } from "../targets/k8s/manifests.ts";
 import { mayReach, type Pod, selects } from "../targets/k8s/policies.ts";
+import { forward } from "./forward.ts";
 import { milvusVersion, smoke } from "./smoke.ts";
 
 const { MILVUSC_NODE_KUBECONFIG: kubeconfig } = process.env;
@@ -78,8 +79,8 @@ withOracle(
       await kubectl("wait", "pod/foreign", "--for=condition=Ready", "--timeout=120s");
       expect(await kubectl("exec", "foreign", "--", "id", "-u")).toBe("0\n");
 
-      const host = await kubectl("get", "service/proxy", "-o", "jsonpath={.spec.clusterIP}");
-      await smoke({ host, port: 19530, user: "", password: "" });
+      const address = await forward(await kubectl("get", "service/proxy", "-o", "json"));
+      await smoke({ ...address, user: "", password: "" });
       look();
 
       const policies = await list("networkpolicy");

@@ -1,6 +1,7 @@
 /** A filled cluster that the last release built is rebuilt by this one. It keeps its rows, and Milvus keeps running. */
 import { expect, test } from "vitest";
 import { Cluster } from "./cluster.ts";
+import { forward } from "./forward.ts";
 import { milvusVersion, smoke, usualQueue, withClusters } from "./smoke.ts";
 import { withNode } from "./upgraded.ts";
 
@@ -56,8 +57,8 @@ withNode(() => {
     await shell("kubectl create namespace last-release");
     onTestFinished(() => shell('kubectl delete namespace last-release; rm -r "$PWD"'), 600_000);
     await deploy(lastRelease);
-    const host = await shell("k get service standalone -o jsonpath={.spec.clusterIP}");
-    const place = { ...cluster.place, host };
+    const address = await forward(await shell("k get service standalone -o json"));
+    const place = { ...cluster.place, ...address };
     await smoke(place, "--keep");
     const before = await pods();
 

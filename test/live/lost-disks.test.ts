@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { Cluster } from "./cluster.ts";
 import { expectFirst, until } from "./doctor.ts";
+import { forward } from "./forward.ts";
 import { milvusVersion, smoke } from "./smoke.ts";
 import { withNode } from "./upgraded.ts";
 
@@ -41,10 +42,10 @@ withNode(() => {
       cluster.shell(`set -e; k() { kubectl --namespace ${namespace} "$@"; }\n${script}`);
     const first = (name, code) => expectFirst(cluster, `${name}-${target}`, code, "out", 300);
     const client = async (word) => {
-      const host = await shell(
-        "k get pods -l 'app.kubernetes.io/name=milvus' -o 'jsonpath={.items[0].status.podIP}'",
+      const address = await forward(
+        await shell("k get pods -l 'app.kubernetes.io/name=milvus' -o 'jsonpath={.items[0]}'"),
       );
-      await smoke({ host, port: 19530, user: "", password: "" }, word);
+      await smoke({ ...address, user: "", password: "" }, word);
     };
     const loseDisks = (...ordinals) =>
       shell(`k delete pvc ${ordinals.map((ordinal) => `data-${etcd}-${ordinal}`).join(" ")} --wait=false

@@ -2,6 +2,7 @@
 import { join } from "node:path";
 import { expect, onTestFinished } from "vitest";
 import { withOracle } from "../oracles/support.ts";
+import { forward } from "./forward.ts";
 import { Reader } from "./reader.ts";
 import { milvusVersion, python } from "./smoke.ts";
 
@@ -97,10 +98,9 @@ export class Mover extends Reader {
     const service = services[this.target];
     const ready = `${this.kubectl} get endpointslices -l kubernetes.io/service-name=${service} -o jsonpath={..ready}`;
     await expect.poll(() => this.shell(ready), { timeout: 900_000, interval: 5000 }).toBe("true");
-    this.host = await this.shell(
-      `${this.kubectl} get service/${service} -o jsonpath={..clusterIP}`,
-    );
-    this.port = 19530;
+    this.port = (
+      await forward(await this.shell(`${this.kubectl} get service/${service} -o json`))
+    ).port;
   }
 
   /** As the manual's script, which pymilvus 2.3 cannot run. */

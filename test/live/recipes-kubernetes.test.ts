@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import { recipe } from "../docs/recipes.ts";
 import { withOracle } from "../oracles/support.ts";
+import { forward } from "./forward.ts";
 import { Reader } from "./reader.ts";
 import { milvusVersion, usualQueue } from "./smoke.ts";
 
@@ -26,9 +27,9 @@ withOracle(
         async function connectTo(service: string) {
           await reader.shell(`for one in $(${kubectl} get deployment,statefulset -o name); do
             ${kubectl} rollout status $one --timeout=800s; done`);
-          reader.host = await reader.shell(
-            `${kubectl} get service/${service} -o jsonpath={.spec.clusterIP}`,
-          );
+          reader.port = (
+            await forward(await reader.shell(`${kubectl} get service/${service} -o json`))
+          ).port;
         }
 
         const login = "authorization on { root secret milvus-root }";

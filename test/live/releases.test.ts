@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { afterEach, expect, test } from "vitest";
 import { shellWord } from "../../src/base/text/shell.ts";
 import { Cluster } from "./cluster.ts";
+import { forward } from "./forward.ts";
 import { smoke, withClusters } from "./smoke.ts";
 import { withNode } from "./upgraded.ts";
 
@@ -113,13 +114,13 @@ withNode(() => {
     onTestFinished(() => shell('kubectl delete namespace dev; rm -r "$PWD"'), 600_000);
     await shell(`cp -r ${frozen}/main.mvs ${frozen}/k8s .
       \${MILVUSC_NODE_PREPARE:-:} k8s/*.yaml; ${apply}`);
-    const host = await shell("k get service standalone -o jsonpath={.spec.clusterIP}");
-    await smoke({ ...place, host, port: 19530 }, "--keep");
+    const address = await forward(await shell("k get service standalone -o json"));
+    await smoke({ ...place, ...address }, "--keep");
     const before = await pods();
 
     await shell(`milvusc build main.mvs --target k8s --out k8s; ${apply}`);
     expect(await shell("head -1 k8s/kustomization.yaml")).not.toContain("0.6.0");
     expect(await pods()).toBe(before);
-    await smoke({ ...place, host, port: 19530 }, "--check");
+    await smoke({ ...place, ...address }, "--check");
   }, 1_800_000);
 });

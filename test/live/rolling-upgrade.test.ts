@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { chartFor } from "../../src/compiler/catalog/charts/index.ts";
 import { withOracle } from "../oracles/support.ts";
 import { Cluster } from "./cluster.ts";
+import { forward } from "./forward.ts";
 import { countInserts, startInserts } from "./inserts.ts";
 import { milvusVersion as to } from "./smoke.ts";
 
@@ -66,8 +67,7 @@ withOracle(
       const [look, backup, replace, clean] = JSON.parse(plan).steps.map(({ commands }) =>
         commands.join("\n"),
       );
-      const host = await shell(`k get service ${service} -o jsonpath={.spec.clusterIP}`);
-      const place = { host, port: 19530 };
+      const place = await forward(await shell(`k get service ${service} -o json`));
       const inserts = await startInserts(place);
 
       await shell(`${look}\necho | ${backup}`);

@@ -4,6 +4,7 @@ import { expect } from "vitest";
 import { edited } from "../docs/recipes.ts";
 import { withOracle } from "../oracles/support.ts";
 import { Cluster } from "./cluster.ts";
+import { forward } from "./forward.ts";
 import { canSearch, milvusVersion, python, smoke } from "./smoke.ts";
 
 const { MILVUSC_NODE_KUBECONFIG: kubeconfig, MILVUSC_NODE_PREPARE: prepare = ":" } = process.env;
@@ -150,8 +151,8 @@ export class Upgraded {
 
   /** Inserts a row. Milvus must then have that version and that many rows. If it can search, it reads them all. */
   async expectAfterInsert(version: string, rows: number): Promise<void> {
-    const { host } = await this.#address();
-    const client = `${python} -W ignore ${join(import.meta.dirname, "add-row.py")} ${host} 19530`;
+    const { host, port } = await this.#address();
+    const client = `${python} -W ignore ${join(import.meta.dirname, "add-row.py")} ${host} ${port}`;
     const counted = await this.shell(
       `timeout 400 ${client} ${canSearch ? "--search" : "--no-search"}`,
     );
@@ -162,7 +163,7 @@ export class Upgraded {
   async #address() {
     const own = this.#mode === "standalone" ? "standalone" : "proxy";
     const service = this.#target === "k8s" ? own : "shop-milvus";
-    const host = await this.shell(`k get service ${service} -o jsonpath={.spec.clusterIP}`);
-    return { host, port: 19530, user: "", password: "" };
+    const address = await forward(await this.shell(`k get service ${service} -o json`));
+    return { ...address, user: "", password: "" };
   }
 }
