@@ -97,12 +97,17 @@ function startSteps(layout: Installation): readonly InstallStep[] {
 
 const [repositoryName = "", plainChartName] = chartName.split("/");
 
-export const addRepository = ["helm", "repo", "add", repositoryName, chartRepository] as const;
+const addRepository = ["helm", "repo", "add", repositoryName, chartRepository] as const;
 
 /** With a `registry` for all images, the public repository is probably out of reach too. */
 export function chartFile({ deployment, chart }: Installation): string | undefined {
   const isOffline = deployment.registries.some(({ upstream }) => upstream === undefined);
   return isOffline ? `${plainChartName}-${chart.version}.tgz` : undefined;
+}
+
+function nameChart(layout: Installation): string {
+  const file = chartFile(layout);
+  return file === undefined ? chartName : `./${file}`;
 }
 
 function passwordsOption({ deployment, target }: Installation): readonly string[] {
@@ -115,11 +120,11 @@ function passwordsOption({ deployment, target }: Installation): readonly string[
 export function upgradeCommand(
   layout: Installation,
   hasNamespace = layout.options.choiceOf("namespace") === "existing",
+  source: readonly string[] = [nameChart(layout)],
 ): readonly string[] {
   const { name, chart, namespace } = layout;
-  const file = chartFile(layout);
   return [
-    ...["helm", "upgrade", "--install", name, file === undefined ? chartName : `./${file}`],
+    ...["helm", "upgrade", "--install", name, ...source],
     ...["--version", chart.version, "--namespace", namespace],
     ...(hasNamespace ? [] : ["--create-namespace"]),
     // The Milvus docs use `--reset-then-reuse-values`, but that would keep settings that were removed from the file.

@@ -115,6 +115,8 @@ export interface Installed {
   readonly removed?: readonly string[];
   /** What has left the program and stays, and why, such as `Ingress milvus: --no-prune`. */
   readonly kept?: readonly string[];
+  /** Whether `kept` names a field that a person has added. That is drift, although no step removes it. */
+  readonly hasAddedFields?: boolean;
   readonly unchecked?: Findings["unchecked"];
   /** Empty if the cluster is what the files say. */
   readonly steps: readonly Step[];

@@ -30,6 +30,7 @@ type Lists = "fields" | "notes" | "removed" | "kept" | "unchecked" | "refusals" 
 
 export interface Plan extends Required<Pick<Installed, Lists>> {
   readonly difference: Difference;
+  readonly hasAddedFields?: boolean | undefined;
   /** What is installed, as its files would describe it. */
   readonly installedView?: ClusterView | undefined;
   /** Undefined if the installer has refused before it looked. */
@@ -103,6 +104,7 @@ export async function planOf(built: Built, installed: Installed): Promise<Plan> 
     fields,
     removed,
     kept,
+    hasAddedFields: installed.hasAddedFields,
     unchecked,
     refusals,
     steps,
@@ -163,7 +165,7 @@ export function reachesRank(plan: Plan, limit: Rank): boolean {
   const { difference, steps, fields, removed, unchecked, presence } = plan;
   const isSeenToDiffer = presence === "none" || fields.length + removed.length > 0;
   const hasDrift = steps.length > 0 && (isSeenToDiffer || unchecked.length === 0);
-  if (hasDrift && limit === "restart") return true;
+  if ((hasDrift || plan.hasAddedFields) && limit === "restart") return true;
 
   return difference.changes.some(
     ({ rank, allowed }) => allowed === undefined && isAtLeastRank(rank, limit),
@@ -177,7 +179,7 @@ function settle(change: Change): readonly Change[] {
     const why = "The newer Milvus has never started, so the data is as the older one left it.";
     return [{ ...rest, code: "replaced-together", object: "milvus", rank: "outage", why }];
   }
-  if (needsManualStep) return [];
+  if (needsManualStep || change.claimFields) return [];
   if (change.rank !== "refused") return [rest];
 
   const why = "The object is created again with the new fields.";
@@ -268,6 +270,7 @@ function chooseHeading(
   if (difference.changes.length > 0) return noteOf(difference, titles.nothing);
   if (refusals.length > 0) return "not applied";
   if (presence === "none") return (history && describeStart(history)) ?? "new";
+  if (installed.hasAddedFields && steps.length === 0) return "has fields that were added by hand";
 
   const isUnknown = unchecked.length > 0 && fields.length + removed.length === 0;
   if (isUnknown) return "no change found in what was checked";

@@ -4,7 +4,7 @@ import { holdsSecret } from "../../base/diagnostics/secrets/find.ts";
 import { placeholder } from "../../base/diagnostics/secrets/hide.ts";
 import { normalizeKey } from "../../compiler/catalog/configuration.ts";
 import { passwordKeysIn, userFilePath } from "../../compiler/model/own-values.ts";
-import { parseBytes } from "../../compiler/model/quantity.ts";
+import { parseQuantity } from "../../compiler/model/quantity.ts";
 import {
   flowText,
   isSamePath,
@@ -118,7 +118,7 @@ function isEqual(installed: unknown, written: unknown): boolean {
     typeof value === "object" ? JSON.stringify(value) : String(value),
   ) as [string, string];
   const isQuantity = [left, right].some((text) => /^\d+[KMGT]i$/.test(text));
-  return left === right || (isQuantity && parseBytes(left) === parseBytes(right));
+  return left === right || (isQuantity && parseQuantity(left) === parseQuantity(right));
 }
 
 /** Whether the file of passwords sets it. */

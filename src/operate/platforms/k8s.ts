@@ -10,7 +10,6 @@ import type {
   RoleComponents,
 } from "../../review/changes/platform.ts";
 import { type Commands, indented, untilFailure } from "../../review/changes/shell.ts";
-import { enlargeClaims } from "../scripts/kubernetes/claims.ts";
 import { deletions } from "../scripts/kubernetes/deletions.ts";
 import type { Installer } from "../scripts/kubernetes/installer.ts";
 import { adoptWith } from "../scripts/kubernetes/move/adopt.ts";
@@ -54,7 +53,6 @@ export const platform: Platform = {
   remove: removal,
   move: (comparison, rebuild) => moveWith(installer, comparison, rebuild),
   adopt: (comparison, source, rebuild) => adoptWith(platform.start, comparison, source, rebuild),
-  enlarge: enlargeClaims,
   recreate: (view, workloads) => [`${deletion(view, workloads)} --cascade=orphan`],
   forget: (view) => `${kubectl(view)} delete configmap data-check`,
   upgrade: {
@@ -102,7 +100,7 @@ function replaceRoles(before: View, after: View, roles: readonly RoleComponents[
   // One word for each role, with the names of all its components.
   const words = roles.map(({ components }) => components.join(","));
   return [
-    `kubectl apply -k . -l '${label} notin (${words.join(",")})'`,
+    `apply_selected '${label} notin (${words.join(",")})'`,
     ...roles.flatMap(({ components }) => {
       const selector = `-l 'app.kubernetes.io/instance=${instanceOf(after)},${label} in (${components.join(",")})'`;
       const workloads = after.workloads.filter(({ name }) =>

@@ -9,7 +9,7 @@ import { entriesAt, get, textAt } from "../../compiler/read/node.ts";
 import type { View, Workload } from "../../compiler/read/view.ts";
 import type { Platform, ProcedureObstacle, RemovalContext } from "../../review/changes/platform.ts";
 import { type Commands, indented, refuse, untilFailure } from "../../review/changes/shell.ts";
-import { enlargeClaims, listCreatedClaims } from "../scripts/kubernetes/claims.ts";
+import { listCreatedClaims } from "../scripts/kubernetes/claims.ts";
 import { deletions } from "../scripts/kubernetes/deletions.ts";
 import type { Installer } from "../scripts/kubernetes/installer.ts";
 import { moveWith } from "../scripts/kubernetes/move/move.ts";
@@ -66,7 +66,6 @@ export const platform: Platform = {
   deletions,
   remove,
   move: (comparison, rebuild) => moveWith(installer, comparison, rebuild),
-  enlarge: enlargeClaims,
   recreate: orphanOwners,
   whyNotRecreated,
   upgrade: {

@@ -58,6 +58,8 @@ export interface FoundChange {
    * the program sets.
    */
   readonly causes: readonly IrPath[];
+  /** Set if only these fields of PVCs change. `apply` compares them with the real PVCs. */
+  readonly claimFields?: readonly ("size" | "class")[] | undefined;
   /** The product whose data is at risk, as written in `allow … for`. */
   readonly store?: string;
 }

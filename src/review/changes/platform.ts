@@ -46,8 +46,6 @@ export interface Platform {
   recreate?(view: View, workloads: readonly Workload[]): Commands;
   /** Why nothing would create this workload again once it is deleted, as a sentence. Undefined if something would. */
   whyNotRecreated?(view: View, workload: Workload): string | undefined;
-  /** Gives the claims of a workload the sizes that they have in `after`, as one command for each size. */
-  enlarge?(view: View, before: Workload, after: Workload): Commands;
   /** What stays in effect although the new files no longer have it. */
   leftovers?(before: View, after: View): readonly Leftover[];
   /** The workloads that lose their fixed number of replicas to an autoscaler. */

@@ -56,8 +56,9 @@ describe.each(targets)("%s", (target) => {
     expect(output).toMatch(
       /^Looking at (?:project shop on Docker, context default|namespace shop on Kubernetes, context lab)\n/,
     );
-    // The lock has created the namespace.
-    expect(steps).toEqual(commands.map((command) => command.replace(" --create-namespace", "")));
+    // The lock has created the namespace, and the plan has pulled the chart.
+    const needed = commands.filter((command) => !command.startsWith("helm repo add"));
+    expect(steps).toEqual(needed.map((command) => command.replace(" --create-namespace", "")));
     expect(output).toMatch(/Does Milvus work\?.*No problems found/s);
     expect(exit).toBe(0);
   });
@@ -313,18 +314,44 @@ test("what has left the files is named, and removed", async () => {
 });
 
 test.each([
-  ["k8s", "StatefulSet etcd"],
-  ["helm", "StatefulSet shop-etcd"],
+  ["k8s", "etcd"],
+  ["helm", "shop-etcd"],
 ])(
-  "%s: a bigger disk is refused until its StatefulSet is deleted, as the help says",
-  async (target, statefulSet) => {
+  "%s: a disk grows, also if a run ends between the old StatefulSet and the new",
+  async (target, name) => {
     const world = await installed(program(target));
+    const spec = { resources: { requests: { storage: "10Gi" } } };
+    const claims = [`data-${name}-0`, `data-${name}-2-0`];
+    for (const claim of claims)
+      world.kubernetes.put({ kind: "PersistentVolumeClaim", metadata: { name: claim }, spec });
+
     world.edit(program(target, "storage etcd { disk 30Gi }"));
-    await expectRefusal(world, /refused: .*cannot change in place\n.*--cascade=orphan/);
-    world.kubernetes.remove(statefulSet);
-    expect((await world.apply()).exit).toBe(0);
+    world.fault = (call) => (call.includes("--cascade=orphan") ? "killed" : undefined);
+    expect((await world.apply()).exit).toBe(1);
+    expect(world.kubernetes.objects.has(`StatefulSet ${name}`)).toBe(false);
+
+    world.fault = () => undefined;
+    const { exit, said } = await world.apply();
+    expect(exit, said).toBe(0);
+    const readSize = (claim) =>
+      world.kubernetes.objects.get(`PersistentVolumeClaim ${claim}`).spec.resources.requests
+        .storage;
+    expect(claims.map(readSize)).toEqual(["30Gi", "10Gi"]);
+    expect((await world.apply()).steps).toEqual([]);
   },
 );
+
+test("a list of pods that the doctor does not get is unknown, and no outage", async () => {
+  const world = await installed(program("k8s"));
+  world.pass(600);
+  world.fault = (call) => (call.endsWith(" get pods --output=json") ? "refused" : undefined);
+  const { exit, said } = await world.apply(["--yes", "--timeout=2s"]);
+  expect([exit, said]).toEqual([
+    0,
+    expect.stringContaining("could not see whether Milvus is serving"),
+  ]);
+  expect(said).not.toMatch(/stopped-container|undo/);
+});
 
 test("an `allow` accepts data at risk", async () => {
   const world = await installed(program("helm"));

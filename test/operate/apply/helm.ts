@@ -9,6 +9,11 @@ const annotations = {
 
 const printManifest = (objects) => objects.map((object) => `---\n${stringify(object)}`).join("");
 
+const claimTemplate = ({ size = "10Gi", storageClass } = {}) => ({
+  metadata: { name: "data" },
+  spec: { storageClassName: storageClass, resources: { requests: { storage: size } } },
+});
+
 function render(values, isInstall) {
   const metadata = (name) => ({
     name: `shop-${name}`,
@@ -22,6 +27,7 @@ function render(values, isInstall) {
     metadata: metadata(name),
     spec: {
       replicas: section?.replicaCount ?? 1,
+      ...(kind === "StatefulSet" && { volumeClaimTemplates: [claimTemplate(section.persistence)] }),
       template: {
         metadata: { labels: metadata(name).labels },
         spec: {
@@ -81,7 +87,6 @@ function render(values, isInstall) {
 
 export class Helm {
   history = [];
-  hasRepository = false;
 
   constructor(world) {
     this.world = world;
@@ -147,14 +152,7 @@ export class Helm {
         this.world.kubernetes.objects.has(`Secret sh.helm.release.v1.shop.v${revision}`),
     );
 
-    if (verb === "repo" && what !== "list") {
-      this.hasRepository = true;
-      return "";
-    }
-    if (verb === "repo" || verb === "search") {
-      if (!this.hasRepository) throw "Error: no repositories configured";
-      return JSON.stringify([{ name: verb === "repo" ? "milvus" : "milvus/milvus" }]);
-    }
+    if (verb === "pull") return "";
     if (verb === "template")
       return printManifest(render(parse(input), !words.includes("--is-upgrade")));
     if (words.includes("--dry-run=server"))
@@ -162,7 +160,7 @@ export class Helm {
         manifest: printManifest(render(parse(input), this.history.length === 0)),
       });
     if (verb === "upgrade") {
-      if (!this.hasRepository) throw "Error: repo milvus not found";
+      if (!words[3].endsWith(".tgz")) throw "Error: repo milvus not found";
       const sets = after("--set").map((text) =>
         parse(text.replace(/(\w+)\.(\w+)=(.*)/, "$1: { $2: $3 }")),
       );

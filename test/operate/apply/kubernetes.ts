@@ -221,6 +221,12 @@ export class Kubernetes {
     if (verb === "create" || verb === "replace") return this.#write(JSON.parse(input), verb);
     if (verb === "patch" && first === "--local")
       return stringify(merge(parse(read(after("-f"))), parse(read(after("--patch-file")))));
+    if (verb === "patch" && first.startsWith("persistentvolumeclaim/")) {
+      const requests = { storage: JSON.parse(after("-p")).at(-1).value };
+      return this.patch(`PersistentVolumeClaim ${first.split("/")[1]}`, {
+        spec: { resources: { requests } },
+      });
+    }
     if (verb === "patch") {
       for (const name of rest.slice(0, -2))
         this.patch(`Deployment ${name}`, JSON.parse(after("-p")));

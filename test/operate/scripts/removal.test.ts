@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { parseAllDocuments } from "yaml";
 import { milvusc } from "../../support/command-line.ts";
-import { build, run } from "./machine.ts";
+import { build } from "./machine.ts";
 
 const backup = 'backup { to s3 "s3.example.com:443" { bucket dumps; credentials secret d } }';
 const cluster = (body, mode = "standalone", name = "a") =>
@@ -69,30 +69,16 @@ test.each([
   expect(/claims='(.*)'/.exec(erase)[1].split("|")).toContain(claim);
 });
 
-const claims =
-  "data-etcd-0 data-etcd-1 data-etcd-2 data-etcd-other-0 data-a-etcd-0 a-minio export-a-minio-0";
-
-test.each([
-  ["k8s", "etcd(3)", "pvc/data-etcd-0 pvc/data-etcd-1 pvc/data-etcd-2", "statefulset/etcd"],
-  ["helm", "etcd(3)", "pvc/data-a-etcd-0", "statefulset a-etcd"],
-  ["operator", "minio(4)", "pvc/export-a-minio-0", "statefulset a-minio"],
-])("%s: a larger disk of %s enlarges %s", async (target, store, enlarged, next) => {
-  const [before, after] = ["", "{ disk 200Gi }"].map((disk) => cluster(`storage ${store} ${disk}`));
-  const { old, errors } = await afterEdit(target, before, after);
-  const [, command, rest] = /Resize the PVCs with `(.*?)`(.*)/.exec(errors);
-  const kubectl = `kubectl() { if [ "$3" = get ]; then printf 'pvc/%s\\n' ${claims}; else echo "$@"; fi; }`;
-  expect(run({ old, now: {} }, [kubectl, command]).output).toBe(
-    `--namespace a patch ${enlarged} -p {"spec":{"resources":{"requests":{"storage":"200Gi"}}}}\n`,
-  );
-  expect(rest).toContain(next);
-});
-
-test("a narrow terminal does not break that command", async () => {
-  const { files } = await build(cluster(""), { targets: ["k8s"] });
-  const { output } = await milvusc(["diff", ".", "b.mvs"], {
-    files: { ...files, "b.mvs": cluster("storage etcd { disk 20Gi }") },
+test("YAML gets the plain steps for a larger disk, and a narrow terminal does not break the command", async () => {
+  const print = async (statements) => {
+    const files = { "a.mvs": cluster(statements) };
+    return (await milvusc(["build", "a.mvs", "--target", "k8s"], { files })).output;
+  };
+  const { output } = await milvusc(["diff", "old.yaml", "new.yaml"], {
+    files: { "old.yaml": await print(""), "new.yaml": await print("storage etcd { disk 20Gi }") },
     isTerminal: true,
     columns: 60,
   });
-  expect(output).toMatch(/^ +`kubectl --namespace a patch .*"20Gi"}}}}'`,$/m);
+  expect(output).toContain("Resize the PVCs");
+  expect(output).toMatch(/^ +`kubectl --namespace a delete statefulset\/etcd --cascade=orphan`,$/m);
 });

@@ -143,7 +143,7 @@ describe("no data is at risk", () => {
         "apply --move` copies the data into new PVCs",
       );
       expect((await edited(disk("50Gi"), disk("100Gi"), target)).errors).toContain(
-        "Resize the PVCs",
+        "Run `milvusc apply`, which resizes the PVCs",
       );
     },
   );

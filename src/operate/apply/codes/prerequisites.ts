@@ -4,7 +4,9 @@ export const prerequisiteRefusals = {
   "exceeded-rank": {
     summary: "the plan reaches the rank of `--fail-on`",
     why: "You have asked to make no change of this rank.",
-    help: "Read the plan. To make its changes, run `milvusc apply` without `--fail-on`.",
+    help:
+      "Read the plan. To make its changes, run `milvusc apply` without `--fail-on`. A field that was added " +
+      "by hand stays, until you remove it or write it into the program.",
   },
   "missing-secret": {
     summary: "a Secret, a variable or a mounted file does not exist",
@@ -45,6 +47,11 @@ export const prerequisiteRefusals = {
     summary: "your Kubernetes account lacks a right that a step needs",
     why: "The run would stop at that step, with a part of the change made.",
     help: "Ask an administrator for the rights that the refusal lists.",
+  },
+  "unexpandable-claim": {
+    summary: "a PVC must grow, but its storage class cannot expand it",
+    why: "The disk would keep its size, whatever the program says.",
+    help: "Ask for `allowVolumeExpansion: true` in the class, or copy the data with `milvusc apply --move`.",
   },
   "unpullable-image": {
     summary: "a new image cannot be pulled",

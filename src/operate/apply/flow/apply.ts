@@ -85,7 +85,13 @@ async function checkPlan(session: Session, plan: Plan): Promise<Plan> {
 function refuseRank(limit: Rank | undefined, plan: Plan): readonly Refusal[] {
   if (limit === undefined || !reachesRank(plan, limit)) return [];
 
-  const remedy = ["To make these changes, run `milvusc apply` without --fail-on."];
+  const ofSteps = "To make these changes, run `milvusc apply` without --fail-on.";
+  const ofFields =
+    "Write the fields that were added by hand into the program, or remove them with `kubectl edit`.";
+  const remedy = [
+    ...(plan.steps.length > 0 || !plan.hasAddedFields ? [ofSteps] : []),
+    ...(plan.hasAddedFields ? [ofFields] : []),
+  ];
   return [{ code: "exceeded-rank", reason: `the plan reaches --fail-on ${limit}`, remedy }];
 }
 

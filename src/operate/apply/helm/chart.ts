@@ -1,31 +1,40 @@
 /** Finds the chart, and asks Helm what an upgrade with the new values would render. */
 import * as z from "zod/mini";
-import { addRepository, chartFile } from "../../../../targets/helm/header.ts";
+import { chartFile } from "../../../../targets/helm/header.ts";
 import type { Ended } from "../../../base/host/machine.ts";
-import { chartName } from "../../../compiler/catalog/charts/index.ts";
+import { chartName, chartRepository } from "../../../compiler/catalog/charts/index.ts";
 import type { Installation } from "../../../compiler/emit/charts/installation.ts";
 import { values as anyValues, isPending } from "../../running/helm/history.ts";
 import { parseManifest, type Release } from "../../running/helm/release.ts";
 import type { KubeObject } from "../../running/kubernetes/objects.ts";
 import { errorLines, forbiddenError, unknownKindError } from "../../running/kubernetes/reader.ts";
-import { parsed } from "../../running/output.ts";
-import { failureOf, parseOutput, type Tools } from "../../running/tools.ts";
+import { whyOf } from "../../running/output.ts";
+import {
+  type Command,
+  commandText,
+  Failure,
+  failureOf,
+  parseOutput,
+  type Tools,
+} from "../../running/tools.ts";
 import type { Built, Refusal } from "../installer.ts";
-import { commandStep, type Step } from "../steps/step.ts";
 
 export interface Rendering {
   /** The values as Helm would store them. */
   readonly values: unknown;
   /** Undefined if Helm refuses. */
   readonly objects: readonly KubeObject[] | undefined;
-  /** What makes the chart known to Helm. */
-  readonly steps: readonly Step[];
   readonly refusals: readonly Refusal[];
 }
 
-const [, , , repositoryName, repositoryUrl] = addRepository;
+export interface Chart {
+  /** The archive that each command of this run gets. */
+  readonly file: string;
+  /** The words with which the user gets the same chart. */
+  readonly source: Command;
+}
+
 const dryRunRelease = z.object({ manifest: z.string(), config: z.optional(anyValues) });
-const names = z.array(z.object({ name: z.string() }));
 const shownLines = 12;
 
 /** Returns the chart's objects for `values`. The dry run reads the cluster, because the templates do. */
@@ -36,17 +45,13 @@ export async function renderChart(
   values: unknown,
   release: Release | undefined,
 ): Promise<Rendering> {
-  const file = chartFile(layout);
-  const steps = file === undefined ? await planRepository(tools, layout) : [];
-  // A plan must not change the user's list of repositories.
-  const published =
-    steps.length > 0 ? [chartName.replace(/.*\//, ""), "--repo", repositoryUrl] : [chartName];
+  const { file } = await findChart(tools, layout);
 
   // The record of a killed run blocks even the dry run of an upgrade.
   const isBlocked = release !== undefined && isPending(release.latest);
   const command = [
     ...(isBlocked ? ["helm", "template"] : ["helm", "upgrade", "--install"]),
-    ...[layout.name, ...(file === undefined ? published : [`./${file}`])],
+    ...[layout.name, file],
     ...["--version", layout.chart.version, "--namespace", layout.namespace, "-f", "-"],
     ...(isBlocked
       ? ["--validate", "--no-hooks"]
@@ -55,17 +60,17 @@ export async function renderChart(
   ];
   const ended = await tools.attempt(command, {
     input: JSON.stringify(values),
-    cwd: file && folder,
+    cwd: chartFile(layout) && folder,
   });
   if (typeof ended.status !== "number") throw failureOf(command, ended);
   tools.stopIfInterrupted();
   if (ended.status !== 0)
-    return { values, objects: undefined, steps, refusals: [explainRejection(ended, layout)] };
+    return { values, objects: undefined, refusals: [explainRejection(ended, layout)] };
 
   const { manifest, config = values } = isBlocked
     ? { manifest: ended.output }
     : parseOutput(dryRunRelease, command, ended.output);
-  return { values: config, objects: parseManifest(manifest), steps, refusals: [] };
+  return { values: config, objects: parseManifest(manifest), refusals: [] };
 }
 
 function explainRejection(ended: Ended, { namespace }: Installation): Refusal {
@@ -93,20 +98,36 @@ function explainRejection(ended: Ended, { namespace }: Installation): Refusal {
   };
 }
 
-/** Adds the chart's repository, or updates its index, unless Helm knows this version of the chart already. */
-export async function planRepository(
-  tools: Tools,
-  { chart }: Installation,
-): Promise<readonly Step[]> {
-  // Both commands fail while Helm has no repository at all.
-  const lists = async (wanted: string, ...words: readonly string[]): Promise<boolean> => {
-    const { output } = await tools.attempt(["helm", ...words, "--output=json"]);
-    return names.safeParse(parsed(output)).data?.some(({ name }) => name === wanted) === true;
-  };
-  if (await lists(chartName, "search", "repo", chartName, "--version", chart.version)) return [];
+const pulledCharts = new WeakMap<Tools, Map<string, Chart>>();
 
-  const isAdded = await lists(repositoryName, "repo", "list");
-  return [commandStep(isAdded ? ["helm", "repo", "update", repositoryName] : addRepository)];
+/** Returns the chart beside the values, or else pulls it, once in a run. It adds no repository to Helm. */
+export async function findChart(tools: Tools, layout: Installation): Promise<Chart> {
+  const beside = chartFile(layout);
+  if (beside !== undefined) return { file: `./${beside}`, source: [`./${beside}`] };
+
+  const { version } = layout.chart;
+  const pulled = pulledCharts.get(tools) ?? new Map<string, Chart>();
+  const chart = pulled.get(version) ?? (await pullChart(tools, version));
+  pulledCharts.set(tools, pulled.set(version, chart));
+  return chart;
+}
+
+/** The user's repository `milvus` may be a mirror. It may also be missing, or the archived one of older guides. */
+async function pullChart(tools: Tools, version: string): Promise<Chart> {
+  const folder = tools.environment.machine.temporaryFolder();
+  const name = chartName.replace(/.*\//, "");
+  const answers: string[] = [];
+
+  for (const source of [[chartName], [name, "--repo", chartRepository]]) {
+    const command = ["helm", "pull", ...source, "--version", version];
+    const ended = await tools.attempt([...command, "--destination", folder]);
+    tools.stopIfInterrupted();
+    if (ended.status === 0) return { file: `${folder}/${name}-${version}.tgz`, source };
+    answers.push(`${commandText(command)}: ${whyOf("helm", ended)}`);
+  }
+  const advice =
+    "If your repository `milvus` is a mirror, run `helm repo update milvus`. See `milvusc explain helm`.";
+  throw new Failure(`Helm cannot get the chart ${version}`, [...answers, advice]);
 }
 
 /** Returns a refusal if the program has no chart file where Helm would look for it. */

@@ -106,6 +106,7 @@ class Helm implements Installer {
       objects: plan.wanted,
       removed: plan.removed ?? [],
       writesSecrets: true,
+      withPresentDisks: plan.withPresentDisks,
     });
     this.#awaited = undefined;
     return {

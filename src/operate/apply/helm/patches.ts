@@ -61,6 +61,16 @@ export function planPatches(
   };
 }
 
+/** Returns each Deployment of the patch, with only the patched fields. */
+export function listPatchedObjects({ deployments, fields }: Patch): readonly KubeObject[] {
+  return deployments.map((name) => ({
+    apiVersion: "apps/v1",
+    kind: "Deployment",
+    metadata: { name },
+    ...fields,
+  }));
+}
+
 /** Helm leaves a patched field alone, also when the program no longer has the patch. */
 function planUndoing(
   wanted: readonly Patch[],

@@ -16,7 +16,10 @@ import { changedFields } from "../fields.ts";
 import type { Built, Installed, Refusal } from "../installer.ts";
 import { type Applied, wakeAutoscaled } from "../kubernetes/applied.ts";
 import { refuseOwnedClaims } from "../kubernetes/destruction.ts";
+import { type DiskPlan, planDisks, withDiskPlan } from "../kubernetes/disks/plan.ts";
+import { listRequests } from "../kubernetes/disks/requests.ts";
 import { readDowngrade } from "../kubernetes/downgrade.ts";
+import { withAdditions } from "../kubernetes/foreign/additions.ts";
 import { installedFile } from "../kubernetes/installed-side.ts";
 import type { Namespace } from "../kubernetes/namespace.ts";
 import { isVanishing, readRole } from "../kubernetes/pruning/leftovers.ts";
@@ -37,7 +40,7 @@ import { type Drift, readDrift, refuseRejectedObjects } from "./drift.ts";
 import { hasNeverServed, hasUnfinishedJob, isNewSubchart } from "./first-start.ts";
 import { asValuesFile, type Seen } from "./installed.ts";
 import { type ReleaseLeftovers, sortReleaseLeftovers } from "./leftovers.ts";
-import { type PatchPlan, planPatches } from "./patches.ts";
+import { listPatchedObjects, type PatchPlan, planPatches } from "./patches.ts";
 import { noUpgrade, planUpgrade, upgradesOnServer } from "./steps.ts";
 
 export interface Situation {
@@ -54,6 +57,7 @@ export interface Situation {
 export interface ReleasePlan extends Installed {
   /** The objects of the chart and of the second file, after the steps. */
   readonly wanted: readonly KubeObject[];
+  readonly withPresentDisks: DiskPlan["withPresentDisks"];
   readonly areStoresEmpty: boolean;
 }
 
@@ -83,11 +87,17 @@ export async function planRelease(situation: Situation): Promise<ReleasePlan> {
   );
   const patches = planPatches(patchesOf(layout), rendered, live);
   const downgrade = await readDowngrade(built, namespace, live.filter(readRole), running);
+  const disks = await planDisks(namespace, (objects) => listRequests(rendered, objects));
   // The server may also reject an unchanged object, such as a PVC that has grown since.
   const doubtful = drift.unchecked.length > 0 ? rendered : selectChanged(recorded, rendered);
   const [steps, rejections] = await Promise.all([
     planSteps(situation, decision, rendered, leftovers, patches),
-    refuseRejectedObjects(namespace, doubtful, seen, upgradesOnServer(release, layout)),
+    refuseRejectedObjects(
+      namespace,
+      doubtful.map(disks.withPresentDisks),
+      seen,
+      upgradesOnServer(release, layout),
+    ),
   ]);
 
   const before = release && [asValuesFile(release, namespace), installedFile(applied.before)];
@@ -96,11 +106,12 @@ export async function planRelease(situation: Situation): Promise<ReleasePlan> {
   const restarts = findOtherRestarts(recorded, rendered, ranked);
   const drifted = drift.changes.filter(({ object }) => rendered.map(titleOf).includes(object));
 
-  return {
+  const plan: ReleasePlan = {
     before,
     after,
     steps,
     wanted: [...rendered, ...beside],
+    withPresentDisks: disks.withPresentDisks,
     areStoresEmpty: decision.areStoresEmpty,
     changes: release ? [...drifted, ...restarts, ...patches.changes, ...applied.changes] : [],
     fields: [...describeUpgrade(situation, decision), ...patches.fields, ...applied.fields],
@@ -132,6 +143,14 @@ export async function planRelease(situation: Situation): Promise<ReleasePlan> {
           isStatefulSetDeleted(change, seen) ||
           applied.isSettled(change),
   };
+
+  const own = [...live, ...applied.live, ...applied.leftovers.own];
+  const patched = [...patchesOf(layout), ...patches.patches].flatMap(listPatchedObjects);
+  return await withAdditions(withDiskPlan(plan, disks, built.view), namespace, own, [
+    ...recorded,
+    ...plan.wanted,
+    ...patched,
+  ]);
 }
 
 /** Helm and kubectl would overwrite each other's object in each run. */
@@ -234,7 +253,6 @@ async function planSteps(
   const vanishing = seen.live.filter((object) => isVanishing(object) && findSame(rendered, object));
 
   return [
-    ...(rendering?.steps ?? []),
     ...first,
     ...applied.steps.first,
     ...deletionSteps(namespace, closed),

@@ -11,6 +11,7 @@ import type { Command, Tools } from "../../running/tools.ts";
 import type { Namespace } from "../kubernetes/namespace.ts";
 import { deletionSteps, referTo } from "../kubernetes/removal.ts";
 import { commandStep, type Step } from "../steps/step.ts";
+import { findChart } from "./chart.ts";
 import { holdReplicas, prepareFields, removeFailedFields } from "./corrections.ts";
 import type { Seen } from "./installed.ts";
 import { policyKey } from "./leftovers.ts";
@@ -42,13 +43,18 @@ export async function planUpgrade(
 
   const isServerSide = upgradesOnServer(release, layout);
   const upgrade = release && { namespace, release, rendered, live, isServerSide };
-  // The lock has created the namespace by then.
-  const command = [
-    ...upgradeCommand(layout, true),
+  const { file, source } = await findChart(tools, layout);
+  const common = [
     ...(await chooseMethod(tools, layout, isServerSide)),
     ...(upgrade ? holdReplicas(upgrade, request.view) : []),
   ];
-  const plain = commandStep(command, folder);
+  // The lock has created the namespace by then.
+  const upgradeWith = (options: Command): Step => ({
+    ...commandStep([...upgradeCommand(layout, true, [file]), ...common, ...options], folder),
+    shown: [...upgradeCommand(layout, true, source), ...common, ...options],
+  });
+
+  const plain = upgradeWith([]);
   if (upgrade === undefined) return { ...noUpgrade, upgrade: [plain] };
 
   const first = [
@@ -64,7 +70,7 @@ export async function planUpgrade(
   const options = setUp.flatMap(({ path, value }) => ["--set", `${path.join(".")}=${value}`]);
   return {
     first: [...first, ...deletionSteps(namespace, jobs)],
-    upgrade: [commandStep([...command, ...options], folder)],
+    upgrade: [upgradeWith(options)],
     // As permanent values, they would keep an etcd member with a new disk from joining.
     last: [{ ...plain, needsReadyCluster: true }, ...cleaning],
   };

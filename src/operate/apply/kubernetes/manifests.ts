@@ -13,7 +13,11 @@ import { commandStep, type Step } from "../steps/step.ts";
 import { installedFile, objectsOf, readApplied } from "./applied.ts";
 import { createPreflight, type Preflight } from "./checks/preflight.ts";
 import { readManifestDestruction } from "./destruction.ts";
+import { planDisks, withDiskPlan } from "./disks/plan.ts";
+import { listRequests } from "./disks/requests.ts";
 import { readDowngrade } from "./downgrade.ts";
+import { withAdditions } from "./foreign/additions.ts";
+import { withoutForeignNamespace } from "./foreign/namespace.ts";
 import { NamespaceLock } from "./lock.ts";
 import { findOverlays, type Overlay } from "./manifests/find-overlays.ts";
 import { layOver } from "./manifests/overlay.ts";
@@ -54,17 +58,25 @@ export async function openManifests(
 async function readManifests(
   built: Built,
   namespace: Namespace,
-  wanted: readonly KubeObject[],
+  written: readonly KubeObject[],
   overlay: Overlay | undefined,
   preflight: Preflight,
 ): Promise<Installed> {
+  const [{ wanted, kept }, disks] = await Promise.all([
+    withoutForeignNamespace(namespace, written),
+    planDisks(namespace, (live) => listRequests(written, live)),
+  ]);
   const [applied, running, secrets, sharing] = await Promise.all([
-    readApplied(namespace, wanted),
+    readApplied(namespace, wanted.map(disks.withPresentDisks)),
     namespace.list(runningKinds),
     checkSecrets(built, namespace, wanted),
     checkSharedData(built, namespace),
   ]);
-  preflight.intend({ objects: wanted, removed: applied.removed });
+  preflight.intend({
+    objects: wanted,
+    removed: applied.removed,
+    withPresentDisks: disks.withPresentDisks,
+  });
 
   const installed = [...applied.live, ...applied.leftovers.own];
   const isInstalled = installed.some(({ kind }) => kind !== "Namespace");
@@ -75,20 +87,25 @@ async function readManifests(
   );
   const others = roles.length > 0 ? [] : otherInstallerRefusals(namespace, strangers);
 
-  const apply = overlay
-    ? overlayStep(namespace, wanted, overlay)
-    : commandStep(applyFolder, built.folder);
+  const apply = applyStep(built, namespace, wanted, [
+    ...(overlay ? [`with the changes of ${overlay.file}`] : []),
+    ...(wanted.length < written.length ? ["without the Namespace"] : []),
+  ]);
   const { first, afterApply, last } = applied.steps;
-  const update = applied.differs ? [apply] : progressOf(namespace, wanted, running).steps;
-  return {
-    before: isInstalled ? [installedFile(applied.before)] : undefined,
-    ...(overlay && { after: [fileOf({ name: "the rendered overlay", text: "" }, wanted)] }),
+  const differs = applied.differs || disks.changed.length > 0;
+  const update = differs ? [apply] : progressOf(namespace, wanted, running).steps;
+  // A Namespace that is left alone is no change.
+  const before = [...written.filter((object) => !wanted.includes(object)), ...applied.before];
+
+  const plan: Installed = {
+    before: isInstalled ? [installedFile(before)] : undefined,
+    ...(overlay && { after: [fileOf({ name: "the rendered overlay", text: "" }, written)] }),
     changes: isInstalled ? applied.changes : [],
     fields: isInstalled ? applied.fields : [],
     missing: applied.missing,
     hasOrphanedPods: applied.hasOrphanedPods,
     removed: applied.removed,
-    kept: applied.kept,
+    kept: [...kept, ...applied.kept],
     unchecked: [...applied.unchecked, ...secrets.unchecked, ...sharing.unchecked],
     notes: overlay
       ? [
@@ -106,13 +123,21 @@ async function readManifests(
     isSettled: (change) =>
       downgradeCodes.includes(change.code) ? downgrade.isHarmless : applied.isSettled(change),
   };
+  return await withAdditions(withDiskPlan(plan, disks, built.view), namespace, installed, wanted);
 }
 
-function overlayStep({ name }: Namespace, objects: readonly KubeObject[], { file }: Overlay): Step {
+/** `deviations` say how `objects` differ from the files in the folder. */
+function applyStep(
+  { folder }: Built,
+  { name }: Namespace,
+  objects: readonly KubeObject[],
+  deviations: readonly string[],
+): Step {
+  if (deviations.length === 0) return commandStep(applyFolder, folder);
   return {
     action: "run",
     command: ["kubectl", "apply", "-f", "-"],
     input: printObjects(objects, name),
-    comment: `these files, with the changes of ${file}`,
+    comment: ["these files", ...deviations].join(", "),
   };
 }

@@ -11,7 +11,10 @@ import { downgradeCodes } from "../refusals.ts";
 import { commandStep, type Step } from "../steps/step.ts";
 import { installedFile, objectsOf, readApplied } from "./applied.ts";
 import { createPreflight, type Preflight } from "./checks/preflight.ts";
+import { planDisks, withDiskPlan } from "./disks/plan.ts";
+import { listOperatorRequests } from "./disks/requests.ts";
 import { readDowngrade } from "./downgrade.ts";
+import { withAdditions } from "./foreign/additions.ts";
 import { NamespaceLock } from "./lock.ts";
 import { findOverlays } from "./manifests/find-overlays.ts";
 import { refuseOverlay } from "./manifests/overlay.ts";
@@ -64,12 +67,13 @@ async function readOperator(
 
   const resource = objectsOf([main])[0] as KubeObject;
   const beside = built.view.files.slice(1);
-  const [live, applied, running, secrets, sharing] = await Promise.all([
+  const [live, applied, running, secrets, sharing, disks] = await Promise.all([
     findResource(namespace, resource),
     readApplied(namespace, [resource, ...objectsOf(beside)], { passwords }),
     namespace.list(runningKinds),
     checkSecrets(built, namespace),
     checkSharedData(built, namespace),
+    planDisks(namespace, (objects) => listOperatorRequests(built.view, namespace.owner, objects)),
   ]);
   preflight.intend({ objects: [resource, ...objectsOf(beside)], removed: applied.removed });
 
@@ -88,7 +92,7 @@ async function readOperator(
     .slice(1, 2)
     .map(({ path }) => commandStep(applyFile(path), built.folder));
 
-  return {
+  const plan: Installed = {
     before: written && [installedFile([written]), installedFile(applied.before.filter(isBeside))],
     after: [main, ...beside],
     changes: live ? applied.changes : [],
@@ -121,6 +125,18 @@ async function readOperator(
         ? downgrade.isHarmless
         : applied.isSettled(change) || remnants.isSettled(change),
   };
+
+  const own = [
+    ...applied.live,
+    ...applied.leftovers.own,
+    ...(live ? milvusWorkloads(namespace, running) : []),
+  ];
+  return await withAdditions(
+    withDiskPlan(plan, disks, built.view),
+    namespace,
+    own,
+    objectsOf([main, ...beside]),
+  );
 }
 
 function resourceStep({ view, files, folder: cwd }: Built): Step {

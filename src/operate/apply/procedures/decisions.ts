@@ -28,7 +28,13 @@ export const settledCodes = {
     "unreadable-store",
     "dropped-section",
   ],
-  move: [...recreationCodes, "refused-claim", "other-project", "data-left-behind"],
+  move: [
+    ...recreationCodes,
+    "refused-claim",
+    "unexpandable-claim",
+    "other-project",
+    "data-left-behind",
+  ],
 } as const;
 
 /**

@@ -1,18 +1,14 @@
-/** Runs the script of a procedure, and reports how it has ended. The script holds the lock throughout. */
-import { chartFile } from "../../../../targets/helm/header.ts";
 import { layOutRelease } from "../../../../targets/helm/layout.ts";
 import { type RunningScript, startScript } from "../../../base/host/script.ts";
-import { Failure, Interruption, Tools } from "../../running/tools.ts";
+import { Failure, Interruption } from "../../running/tools.ts";
 import { renderUpgradeScript } from "../../scripts/scripts.ts";
 import { scriptName } from "../../scripts/upgrade/commands.ts";
 import type { UpgradeJob } from "../../scripts/upgrade/job.ts";
 import { conclude } from "../flow/finding.ts";
 import { catchFailure, reportRefusals } from "../flow/session.ts";
-import { planRepository } from "../helm/chart.ts";
+import { findChart } from "../helm/chart.ts";
 import type { Plan } from "../plan.ts";
 import type { Outcome } from "../report.ts";
-import { executeStep } from "../steps/execute.ts";
-import { printStep } from "../steps/print.ts";
 import { applyCommand, type Cluster, type Procedure } from "./cluster.ts";
 import { Declined, Refused, Tasks } from "./tasks.ts";
 import { verifyResult } from "./verify.ts";
@@ -38,13 +34,15 @@ export async function runScript(
   const tasks = new Tasks(cluster, procedure, plan);
   output.print("\n");
   if (procedure.writesFilesFirst) tasks.writeFiles();
-  if (built.view.target === "helm" && procedure.settles) await addChartRepository(cluster);
+  const needsChart = built.view.target === "helm" && procedure.settles !== undefined;
+  if (needsChart) await findChart(installer.tools, layOutRelease(built.resolved, "helm"));
   if (interruption.aborted) throw new Interruption();
 
   const script = startScript(procedure.script, procedure.words, host.cwd, {
     ...reader.variables,
     PATH: host.variable("PATH"),
     MILVUSC_APPLY: command,
+    MILVUSC_PULLED: needsChart ? environment.machine.temporaryFolder() : undefined,
     MILVUSC_FOLDER: host.paths.resolve(host.cwd, installer.folder ?? built.folder),
     MILVUSC_COPY: procedure.restores?.objects.find(({ kind }) => kind === "volume")?.name,
     MILVUSC_KILLED: state.lock?.procedure.isUnfinished ? "yes" : undefined,
@@ -58,18 +56,6 @@ export async function runScript(
   if (error === undefined && status === 0) return await finish(cluster, procedure, tasks);
   if (status === "missing") throw new Failure("upgrades and moves need a POSIX shell as `sh`");
   return await explainEnd(cluster, procedure, error);
-}
-
-/** The script downloads the chart, and a new computer does not know its repository. */
-async function addChartRepository({ built, environment, output }: Cluster): Promise<void> {
-  const layout = layOutRelease(built.resolved, built.view.target);
-  if (chartFile(layout) !== undefined) return;
-
-  const tools = new Tools(environment);
-  for (const step of await planRepository(tools, layout)) {
-    output.print(`+ ${printStep(step)}\n`);
-    await executeStep(tools, step);
-  }
 }
 
 /** Prints the script's lines and does its tasks, until it has ended. Returns what made a task or the wait fail. */

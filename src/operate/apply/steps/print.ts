@@ -15,7 +15,7 @@ export function printStep(step: Step, context?: string): string {
   switch (step.action) {
     case "run": {
       const source = typeof step.input === "object" ? `${print(step.input)} | ` : "";
-      return `${source}${print(step.command)}${step.comment ? `  # ${step.comment}` : ""}`;
+      return `${source}${print(step.shown ?? step.command)}${step.comment ? `  # ${step.comment}` : ""}`;
     }
     case "delete":
       return printOn(step.objects, "delete", ...(step.orphansPods ? ["--cascade=orphan"] : []));

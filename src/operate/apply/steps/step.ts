@@ -21,6 +21,8 @@ export type Step = (CommandStep | KubernetesStep | EngineStep | ScriptStep) & {
 export interface CommandStep {
   readonly action: "run";
   readonly command: Command;
+  /** What is printed in its place, if the command has a temporary path or a very long argument. */
+  readonly shown?: Command;
   readonly cwd?: string | undefined;
   /** The standard input, which is never printed, or the command that makes it. */
   readonly input?: string | Command;

@@ -8,7 +8,6 @@ import { textAt } from "../../../compiler/read/node.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import type { Platform, RoleComponents } from "../../../review/changes/platform.ts";
 import { type Commands, untilFailure } from "../../../review/changes/shell.ts";
-import { enlargeClaims } from "../../scripts/kubernetes/claims.ts";
 import { deletions } from "../../scripts/kubernetes/deletions.ts";
 import { chartMemberMove } from "../../scripts/kubernetes/move/chart.ts";
 import { moveWith } from "../../scripts/kubernetes/move/move.ts";
@@ -55,7 +54,6 @@ export const platform: Platform = {
   }),
   move: (comparison, rebuild) =>
     moveWith({ ...installer, memberMove: chartMemberMove }, comparison, rebuild),
-  enlarge: enlargeClaims,
   recreate: orphanOwners,
   upgrade: {
     ...upgradeWith(installer, (versions, remove) =>

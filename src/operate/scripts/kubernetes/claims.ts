@@ -1,11 +1,8 @@
 /** Lists the PersistentVolumeClaims (PVCs) that the files of a cluster name. */
 
 import { uniqueBy } from "../../../base/text/lists.ts";
-import { shellWord } from "../../../base/text/shell.ts";
-import { parseBytes } from "../../../compiler/model/quantity.ts";
 import type { Mount, View, Workload } from "../../../compiler/read/view.ts";
-import type { Commands } from "../../../review/changes/shell.ts";
-import { instanceOf, isMilvus, kubectl } from "./workloads.ts";
+import { instanceOf, isMilvus } from "./workloads.ts";
 
 /** Returns the PVC names of the stores and of `more`, without the pod's number: `data-etcd` for `data-etcd-0`. */
 export function claimsOf({ stores }: View, more: readonly Mount[] = []): readonly string[] {
@@ -43,20 +40,4 @@ function matchClaims(view: View, workload: Workload, { source }: Mount): string 
     ? !isMilvus(workload) && !isSingleMinio
     : !Object.hasOwn(view.others, `PersistentVolumeClaim ${source.text}`);
   return isNumbered ? `${name}-${ordinal}` : name;
-}
-
-/**
- * Returns commands that enlarge a workload's PVCs. The commands look the PVCs up, because a chart may run another
- * number of replicas for each part of a store.
- */
-export function enlargeClaims(view: View, before: Workload, after: Workload): Commands {
-  return after.mounts.flatMap((mount) => {
-    const { kind, isExternal, source, size } = mount;
-    if (kind !== "claim" || isExternal || size === undefined) return [];
-    const old = before.mounts.find((one) => one.source.text === source.text);
-    if ((parseBytes(old?.size?.text ?? "") ?? Infinity) >= (parseBytes(size.text) ?? 0)) return [];
-    const claims = `${kubectl(view)} get pvc -o name | grep -Ex ${shellWord(`.*/${matchClaims(view, after, mount)}`)}`;
-    const patch = JSON.stringify({ spec: { resources: { requests: { storage: size.text } } } });
-    return `${kubectl(view)} patch $(${claims}) -p ${shellWord(patch)}`;
-  });
 }

@@ -39,6 +39,7 @@ function resizedClaims(comparison: Comparison, sign: 1 | -1): readonly FoundChan
       object: workload.name,
       message: `its PVC of ${formatBytes(from)} becomes ${formatBytes(to)}`,
       causes: [["components", workload.component, "volumes"]] as const,
+      claimFields: ["size"] as const,
       at: after.size?.at,
     };
   });
@@ -71,6 +72,7 @@ export const refusedClaim = defineChange({
         object: workload.name,
         message: "the storage class of its PVC cannot change",
         causes: [["targets", comparison.after.target, ""]] as const,
+        claimFields: ["class"] as const,
         at: after.storageClass?.at,
       })),
   ],

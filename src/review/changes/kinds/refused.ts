@@ -10,6 +10,16 @@ import { claimedBytes, isSameResolved } from "../stores.ts";
 const mixedDataHelp =
   "Do not delete the object to force the change: old and new data would be mixed.";
 
+const growthHelp =
+  "Run `milvusc apply`, which resizes the PVCs while the pods run. For GitOps, see `milvusc explain disks`.";
+
+const claimFieldsByKey = new Map<string | undefined, "size" | "class">([
+  ["size", "size"],
+  ["storage", "size"],
+  ["storageClass", "class"],
+  ["storageClassName", "class"],
+]);
+
 const immutableField = defineChange({
   code: "immutable-field",
   rank: "refused",
@@ -57,12 +67,21 @@ function changedImmutableFields(
     const now = after.workloads.find((one) => one.name === name);
     if (now === undefined || isSame(fixed, now.fixed)) return [];
     const fields = changedPaths(fixed, now.fixed);
-    const changesOnlySize = fields.every((path) => /^(?:size|storage)$/.test(path.at(-1) ?? ""));
+    const claimFields = fields.flatMap((path) => claimFieldsByKey.get(path.at(-1)) ?? []);
+    const changesOnlyClaims = claimFields.length === fields.length;
+    const changesOnlySize = changesOnlyClaims && !claimFields.includes("class");
     const ownStores = after.stores.filter(({ workloads }) => workloads.includes(name));
     const isStoreReplaced = changedStores.some((one) => one.before.workloads.includes(name));
+    const onlyGrows =
+      changesOnlySize &&
+      !isStoreReplaced &&
+      claimedBytes([now]) > claimedBytes([old]) &&
+      platform.whyNotRecreated?.(after, old) === undefined;
     return [
       {
         object: name,
+        claimFields: changesOnlyClaims && !isStoreReplaced ? claimFields : undefined,
+        ...(onlyGrows && { helpForProgram: growthHelp }),
         message: changesOnlySize
           ? "the size of its PVCs cannot change in place"
           : `${[...new Set(fields.map(([first]) => first))].join(", ")} cannot change`,
@@ -101,13 +120,9 @@ function helpForImmutableField(
     return "Undo the change.";
   const whyNotRecreated = platform.whyNotRecreated?.(view, old);
   if (whyNotRecreated !== undefined) return `Undo the change. ${whyNotRecreated}`;
-  const enlarge = platform.enlarge?.(view, old, now) ?? [];
   const recreate = platform.recreate?.(view, [old]) ?? [];
-  const how = enlarge.length === 0 ? "" : ` with \`${enlarge.join(" && ")}\``;
   const first =
-    growth > 0
-      ? `Resize the PVCs${how}, if their storage class allows it. Then`
-      : "Undo the change. Or";
+    growth > 0 ? "Resize the PVCs, if their storage class allows it. Then" : "Undo the change. Or";
   const step =
     recreate.length > 0
       ? `run \`${recreate.join(" && ")}\``

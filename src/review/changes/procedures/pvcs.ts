@@ -97,7 +97,11 @@ export function pvcProcedure(
   const how = procedure.script
     ? `Do not apply the files yourself. ${mover} copies the data into new PVCs.`
     : `${procedure.title} ${procedure.commands.join(" ").replaceAll("# ", "")}`;
-  const help = `${how} See \`milvusc explain disks\`.`;
+  const namesClass = replaced.every((pvc) => growthOf(pvc) >= 0 && !pvc.before.storageClass?.text);
+  const shortcut = namesClass
+    ? " If the PVCs have this class already, `milvusc apply` is enough."
+    : "";
+  const help = `${how}${shortcut} See \`milvusc explain disks\`.`;
   // A refused change with `needsManualStep`, such as a new root password, needs a manual step that the script lacks.
   const isSolvedByCopy = ({ rank, object, needsManualStep }: Change) =>
     rank === "refused" && !needsManualStep && replaced.some(({ workload }) => workload === object);

@@ -92,7 +92,11 @@ function listNeeds(
   resource: string,
   { rollouts, objects, removed, live }: Situation,
 ): readonly Need[] {
-  const wanted = [...objects, ...rollouts.flatMap(listClaims)];
+  // A rollout has the disks of today, and the files have those to come.
+  const claims = rollouts.flatMap((rollout) =>
+    listClaims({ ...rollout, wanted: findSame(objects, rollout.wanted) ?? rollout.wanted }),
+  );
+  const wanted = [...objects, ...claims];
   const created = wanted.filter((object) => !findSame(live, object));
   const deleted = live
     .filter((object) => removed.includes(titleOf(object)))

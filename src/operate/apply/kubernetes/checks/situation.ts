@@ -11,6 +11,8 @@ export interface Intent {
   readonly objects: readonly KubeObject[];
   /** What the steps delete, such as `Deployment attu`. */
   readonly removed: readonly string[];
+  /** The server would reject a StatefulSet with other disks, which the steps create again. */
+  readonly withPresentDisks?: ((object: KubeObject) => KubeObject) | undefined;
   /** Helm keeps its release in Secrets. */
   readonly writesSecrets?: boolean;
 }
@@ -46,7 +48,7 @@ export async function readSituation(namespace: Namespace, intent: Intent): Promi
   const dryRun = await dryRunApply(
     namespace.tools,
     namespace.name,
-    tried,
+    tried.map((object) => intent.withPresentDisks?.(object) ?? object),
     live,
     "--validate=false",
   );

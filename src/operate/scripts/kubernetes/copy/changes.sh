@@ -41,6 +41,19 @@ create_object() (
   printf '%s\n' "$manifest" | kube create -f - "$@" --field-manager=milvusc-script
 )
 
+# apply_selected SELECTOR: applies these manifests. `milvusc apply` decides itself whether the Namespace is ours.
+apply_selected() (
+  if is_run_by_apply; then
+    objects=$(kubectl kustomize .)
+    printf '%s\n---\n' "$objects" | awk '
+      /^kind: / { kind = $2 }
+      { text = text $0 "\n" }
+      /^---/ { if (kind != "Namespace") printf "%s", text; text = "" }' | kubectl apply -f - -l "$1"
+  else
+    kubectl apply -k . -l "$1"
+  fi
+)
+
 # write_record NAME KEY VALUE...: keeps them in a ConfigMap, for later runs from any checkout.
 write_record() (
   name=$1

@@ -2,13 +2,16 @@
 # ---- The chart, with or without a Helm release
 
 # fetch_chart VERSION: prints the path of its archive, so that nothing is downloaded while Milvus is down.
-# A machine without internet has the archive beside the values.
+# A machine without internet has the archive beside the values. `milvusc apply` has pulled the one of its plan.
 fetch_chart() (
   archive=milvus-$1.tgz downloads=${chart_folder:-$work}
+  [ ! -e "${MILVUSC_PULLED:-$work}/$archive" ] || { echo "${MILVUSC_PULLED:-$work}/$archive" && return; }
   [ ! -e "$archive" ] || { echo "./$archive" && return; }
   if [ ! -e "$downloads/$archive" ]; then
     mkdir -p "$downloads"
-    { helm repo update && helm pull milvus/milvus --version "$1" --destination "$downloads"; } >/dev/null ||
+    { helm repo update && helm pull milvus/milvus --version "$1" --destination "$downloads"; } >/dev/null 2>&1 ||
+      helm pull milvus --repo https://zilliztech.github.io/milvus-helm --version "$1" \
+        --destination "$downloads" >/dev/null ||
       fail "helm cannot get the chart $1. Add its repository as values.yaml says, or put $archive beside that file."
   fi
   echo "$downloads/$archive"

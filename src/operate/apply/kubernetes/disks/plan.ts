@@ -1,0 +1,166 @@
+/** Plans the changes of disks that move no data: a larger size, and naming the class that the PVCs have. */
+import { groupBy, listed } from "../../../../base/text/lists.ts";
+import { fieldsOf } from "../../../../compiler/read/fields.ts";
+import type { View } from "../../../../compiler/read/view.ts";
+import type { Change } from "../../../../review/changes/kind.ts";
+import { grownClaim } from "../../../../review/changes/kinds/claims.ts";
+import { findSame, type KubeObject, titleOf } from "../../../running/kubernetes/objects.ts";
+import { type Installed, objectChange } from "../../installer.ts";
+import { refuseOwnedClaims } from "../destruction.ts";
+import type { Namespace } from "../namespace.ts";
+import { type DiskRequest, isSmaller, readDisk, withDisks } from "./requests.ts";
+import { type Growth, growthStep, recreationSteps, trySteps } from "./steps.ts";
+
+export interface DiskPlan
+  extends Required<Pick<Installed, "changes" | "notes" | "refusals" | "unchecked" | "steps">> {
+  /** The live StatefulSets and single PVCs that get other disks. */
+  readonly changed: readonly KubeObject[];
+  /** Returns an object of the files with the disks that it has now, so that a dry run judges the rest of it. */
+  withPresentDisks(object: KubeObject): KubeObject;
+  readonly requests: readonly DiskRequest[];
+}
+
+/** Returns the steps that run before the files are applied. Each run plans what is left of them. */
+export async function planDisks(
+  namespace: Namespace,
+  listRequests: (live: readonly KubeObject[]) => readonly DiskRequest[],
+): Promise<DiskPlan> {
+  const { objects, forbidden } = await namespace.tryList("statefulsets,persistentvolumeclaims");
+  const requests = forbidden.length === 0 ? listRequests(objects) : [];
+  const unlisted = forbidden.map((resource) => `the real disks: you may not list ${resource}`);
+
+  const inPlace = requests.filter((request) => !needsMove(request));
+  const growths = inPlace.flatMap(listGrowths);
+  const retemplated = inPlace.filter(
+    (request) => hasOtherTemplate(request) && !request.isLeftToOperator,
+  );
+  const statefulSets = [...new Set(retemplated.flatMap(({ template }) => template?.owner ?? []))];
+  const renewed = statefulSets.map((live) =>
+    withDisks(live, (name) => findRequest(retemplated, name)),
+  );
+
+  const { refusals, unchecked } = await trySteps(namespace, growths, renewed);
+  const claims = requests.flatMap((request) => request.claims);
+  const changed = [
+    ...statefulSets,
+    ...growths.filter(({ isByInstaller }) => isByInstaller).map(({ claim }) => claim),
+  ];
+  const findPresent = (name: string) => {
+    const request = findRequest(inPlace, name);
+    return request?.template ?? readDisk(request?.claims[0]);
+  };
+
+  return {
+    changed,
+    changes: [...growths.map(describeGrowth), ...statefulSets.map(describeRecreation)],
+    notes: describeUnfinished(claims),
+    refusals: [...refusals, ...refuseOwnedClaims(claims, statefulSets)],
+    unchecked: [...unlisted, ...unchecked],
+    steps: [
+      ...growths
+        .filter(({ isByInstaller }) => !isByInstaller)
+        .map((growth) => growthStep(namespace, growth)),
+      ...renewed.flatMap((statefulSet) => recreationSteps(namespace, statefulSet)),
+    ],
+    withPresentDisks: (object) =>
+      findSame(changed, object) ? withDisks(object, findPresent) : object,
+    requests,
+  };
+}
+
+/** Returns the plan of an installer, with the steps for the disks before its own. */
+export function withDiskPlan<T extends Installed>(installed: T, disks: DiskPlan, view: View): T {
+  return {
+    ...installed,
+    changes: [...disks.changes, ...installed.changes],
+    notes: [...installed.notes, ...disks.notes],
+    refusals: [...installed.refusals, ...disks.refusals],
+    unchecked: [...(installed.unchecked ?? []), ...disks.unchecked],
+    steps: [...disks.steps, ...installed.steps],
+    isSettled: (change: Change) =>
+      change.claimFields
+        ? isSettled(change, view, disks.requests)
+        : installed.isSettled?.(change) === true,
+  };
+}
+
+function findRequest(requests: readonly DiskRequest[], name: string): DiskRequest | undefined {
+  return requests.find((request) => request.name === name);
+}
+
+/** Somebody may have enlarged a PVC beyond its template. That stops no edit which does not lower the size. */
+function fitsSize({ size, claims, template }: DiskRequest): boolean {
+  if (template !== undefined && !isSmaller(size, template.size)) return true;
+  return claims.length > 0 && !claims.some((claim) => isSmaller(size, readDisk(claim)?.size));
+}
+
+function fitsClass({ storageClass, claims, template, isLeftToOperator }: DiskRequest): boolean {
+  if (template !== undefined && template.storageClass === storageClass) return true;
+  const isReal =
+    claims.length > 0 && claims.every((claim) => readDisk(claim)?.storageClass === storageClass);
+  return isReal && !isLeftToOperator;
+}
+
+/** Without a StatefulSet, the record tells whether the size or the class was edited. */
+function needsMove(request: DiskRequest): boolean {
+  if (request.template === undefined)
+    return request.storageClass !== undefined && !fitsClass(request);
+  return !fitsSize(request) || !fitsClass(request);
+}
+
+function hasOtherTemplate({ size, storageClass, template }: DiskRequest): boolean {
+  if (template === undefined) return false;
+  return (
+    storageClass !== template.storageClass ||
+    isSmaller(size, template.size) ||
+    isSmaller(template.size, size)
+  );
+}
+
+function listGrowths(request: DiskRequest): readonly Growth[] {
+  const { name, size, claims, isLeftToOperator = false } = request;
+  return claims.flatMap((claim) => {
+    const from = readDisk(claim)?.size;
+    const isByInstaller =
+      claim.metadata.name === name || (isLeftToOperator && hasOtherTemplate(request));
+    return from !== undefined && isSmaller(from, size)
+      ? { claim, from, to: size, isByInstaller }
+      : [];
+  });
+}
+
+/** Returns whether the real PVCs answer an objection that comes from comparing files. */
+function isSettled(
+  { object, claimFields }: Change,
+  view: View,
+  requests: readonly DiskRequest[],
+): boolean {
+  const mounts = view.workloads.find(({ name }) => name === object)?.mounts ?? [];
+  const own = mounts.flatMap(({ source }) => findRequest(requests, source.text) ?? []);
+  if (claimFields === undefined || own.length === 0) return false;
+
+  const existing = own.filter(({ template, claims }) => template || claims.length > 0);
+  return claimFields.every((field) => existing.every(field === "size" ? fitsSize : fitsClass));
+}
+
+function describeGrowth({ claim, from, to }: Growth): Change {
+  const { code, why } = grownClaim;
+  return { ...objectChange(titleOf(claim), `${from} becomes ${to}`), code, why };
+}
+
+function describeRecreation(statefulSet: KubeObject): Change {
+  const why = "Kubernetes cannot change its template of PVCs in place.";
+  return { ...objectChange(titleOf(statefulSet), "is created again, and keeps its pods"), why };
+}
+
+/** Some drivers take hours, or wait for the next start of the pod. So no step waits for them. */
+function describeUnfinished(claims: readonly KubeObject[]): readonly string[] {
+  const readCapacity = ({ status }: KubeObject): unknown => fieldsOf(status?.capacity).storage;
+  const growing = claims.filter((claim) => isSmaller(readCapacity(claim), readDisk(claim)?.size));
+
+  return [...groupBy(growing, (claim) => `${readCapacity(claim)} to ${readDisk(claim)?.size}`)].map(
+    ([sizes, same]) =>
+      `The storage driver has not yet grown ${listed(same.map(titleOf))} from ${sizes}: ` +
+      "see `milvusc explain disks`.",
+  );
+}

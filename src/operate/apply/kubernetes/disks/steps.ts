@@ -1,0 +1,136 @@
+/** The steps that resize a PVC and create a StatefulSet again, and their dry runs. */
+import { groupBy, listed } from "../../../../base/text/lists.ts";
+import { type DryRunError, parseErrors } from "../../../running/kubernetes/dry-run.ts";
+import { type KubeObject, titleOf } from "../../../running/kubernetes/objects.ts";
+import type { Findings, Refusal } from "../../installer.ts";
+import { identify, type Step } from "../../steps/step.ts";
+import type { Namespace } from "../namespace.ts";
+import { referTo, replacementStep } from "../removal.ts";
+
+export interface Growth {
+  readonly claim: KubeObject;
+  readonly from: string;
+  readonly to: string;
+  /** kubectl, Helm or the operator resizes such a PVC itself. */
+  readonly isByInstaller: boolean;
+}
+
+const sizePath = "/spec/resources/requests/storage";
+
+export function growthStep(namespace: Namespace, { claim, to }: Growth): Step {
+  return replacementStep(namespace, claim, sizePath, to);
+}
+
+/**
+ * Returns the steps that replace a StatefulSet by `renewed`, which is the live object with other disks. One from the
+ * files would lack the mark of `rollout restart` and the fields that people have added, and so replace its pods.
+ */
+export function recreationSteps(namespace: Namespace, renewed: KubeObject): readonly Step[] {
+  const { managedFields } = renewed.metadata;
+  const patch = namespace.kubectl("patch", referTo(renewed), "--type=merge");
+  // Whoever creates an object owns all its fields, and Helm could then remove none of them.
+  const handBack: Step = {
+    action: "run",
+    command: [...patch, `--patch=${JSON.stringify({ metadata: { managedFields } })}`],
+    shown: patch,
+    comment: "with its earlier managedFields",
+  };
+
+  return [
+    { action: "delete", objects: [identify(renewed, namespace.name)], orphansPods: true },
+    {
+      action: "run",
+      ...requestCreation(renewed),
+      comment: `${referTo(renewed)} as it was, with the new disks`,
+    },
+    ...(managedFields ? [handBack] : []),
+  ];
+}
+
+function requestCreation({ apiVersion, kind, metadata, spec }: KubeObject) {
+  const { name, namespace, labels, annotations, ownerReferences } = metadata;
+  const object = {
+    apiVersion,
+    kind,
+    metadata: { name, namespace, labels, annotations, ownerReferences },
+    spec,
+  };
+  return { command: ["kubectl", "create", "-f", "-"], input: JSON.stringify(object) };
+}
+
+/** Returns what the server says to the steps. It knows whether a class can expand, which few users may read. */
+export async function trySteps(
+  namespace: Namespace,
+  growths: readonly Growth[],
+  renewed: readonly KubeObject[],
+): Promise<Omit<Findings, "warnings">> {
+  const answers = await Promise.all(growths.map((growth) => tryGrowth(namespace, growth)));
+  const errors = answers.flat();
+
+  // The plan of a user who may only read is no refusal. A run would fail at its first step.
+  const forbidden = errors.find(({ cause }) => cause === "forbidden");
+  if (forbidden)
+    return { refusals: [], unchecked: [`whether the PVCs can grow: ${forbidden.message}`] };
+
+  const ofCreations = await Promise.all(renewed.map((object) => tryCreation(namespace, object)));
+  return { refusals: [...refuseGrowths(errors), ...ofCreations.flat()], unchecked: [] };
+}
+
+async function tryGrowth(
+  namespace: Namespace,
+  growth: Growth,
+): Promise<readonly (DryRunError & Growth)[]> {
+  const patch = JSON.stringify([{ op: "replace", path: sizePath, value: growth.to }]);
+  const command = namespace.kubectl(
+    "patch",
+    referTo(growth.claim),
+    "--type=json",
+    "-p",
+    patch,
+    "--dry-run=server",
+  );
+  const ended = await namespace.tools.attempt(command);
+  return ended.status === 0
+    ? []
+    : parseErrors(command, ended).map((error) => ({ ...error, ...growth }));
+}
+
+function refuseGrowths(errors: readonly (DryRunError & Growth)[]): readonly Refusal[] {
+  const explain = ({ claim, from, to, message }: DryRunError & Growth): string => {
+    const answer =
+      claim.status?.phase === "Bound"
+        ? message.replace(/^.* is forbidden: /, "")
+        : "it has no volume yet";
+    return `cannot grow from ${from} to ${to}: ${answer}`;
+  };
+
+  return [...groupBy(errors, explain)].map(([explanation, same]): Refusal => {
+    const reason = `${listed(same.map(({ claim }) => titleOf(claim)))} ${explanation}`;
+    if (same.some(({ message }) => /exceeded quota|usage per/.test(message)))
+      return {
+        code: "exceeded-quota",
+        reason,
+        remedy: ["Raise the limit, or ask for less in the program."],
+      };
+
+    const remedy = [
+      "A PVC grows only if it is bound, and its storage class has `allowVolumeExpansion: true`.",
+      "Otherwise write the present size into the program, or copy the data into larger PVCs, with an outage:",
+      "  milvusc apply --move",
+    ];
+    return { code: "unexpandable-claim", reason, remedy };
+  });
+}
+
+/** A policy may be newer than the StatefulSet. The server checks the name and the quota last. */
+async function tryCreation({ tools }: Namespace, renewed: KubeObject): Promise<readonly Refusal[]> {
+  const { command, input } = requestCreation(renewed);
+  const ended = await tools.attempt([...command, "--dry-run=server"], { input });
+  if (ended.status === 0 || /\(AlreadyExists\)|exceeded quota/.test(ended.errors)) return [];
+
+  return parseErrors(command, ended).map(({ cause, message }) => ({
+    code: cause === "forbidden" ? "missing-right" : "rejected-object",
+    reason: `${titleOf(renewed)} could not be created again: ${message}`,
+    remedy: ["Remove the cause first, and change the disk in a later edit."],
+  }));
+}

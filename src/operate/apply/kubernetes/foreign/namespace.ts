@@ -1,0 +1,45 @@
+/** Keeps the files' Namespace away from one that somebody else has set up. `kubectl apply` would remove its labels. */
+import { listed } from "../../../../base/text/lists.ts";
+import { type KubeObject, lastAppliedKey, titleOf } from "../../../running/kubernetes/objects.ts";
+import type { Namespace } from "../namespace.ts";
+import { instanceLabel, managerLabel } from "../pruning/ownership.ts";
+
+/** `kubectl create namespace` and Helm set these. A namespace with nothing else has nothing to lose. */
+const automaticKeys = ["kubernetes.io/metadata.name", "name", lastAppliedKey];
+
+/** Returns the objects to apply, and a line for the Namespace if it is left out. */
+export async function withoutForeignNamespace(
+  namespace: Namespace,
+  objects: readonly KubeObject[],
+): Promise<{ wanted: readonly KubeObject[]; kept: readonly string[] }> {
+  const written = objects.find(({ kind }) => kind === "Namespace");
+  const [live] = (await namespace.tryFind(written ? [written] : [])).objects;
+  if (!written || !live || !isForeign(live, written)) return { wanted: objects, kept: [] };
+
+  const lacking = Object.entries(written.metadata.labels ?? {})
+    .filter(
+      ([key, value]) =>
+        !key.startsWith("app.kubernetes.io/") && live.metadata.labels?.[key] !== value,
+    )
+    .map((entry) => entry.join("="));
+  const omission = lacking.length > 0 ? `, and it does not get ${listed(lacking)}` : "";
+  return {
+    wanted: objects.filter((object) => object !== written),
+    kept: [
+      `${titleOf(live)}: somebody else has set it up, so its labels stay as they are${omission}`,
+    ],
+  };
+}
+
+function isForeign(
+  { metadata: { labels, annotations } }: KubeObject,
+  written: KubeObject,
+): boolean {
+  const isOurs = [managerLabel, instanceLabel].every(
+    (key) => labels?.[key] === written.metadata.labels?.[key],
+  );
+  return (
+    !isOurs &&
+    Object.keys({ ...labels, ...annotations }).some((key) => !automaticKeys.includes(key))
+  );
+}
