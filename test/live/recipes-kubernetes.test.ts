@@ -55,10 +55,7 @@ withOracle(
         );
         const etcdPod = () => reader.shell(`${kubectl} get pod etcd-0 -o jsonpath={.metadata.uid}`);
         const before = await etcdPod();
-        const [size, refused, enlarge] = recipe("disks", "Grow a disk");
-        await reader.follow(size);
-        expect((await reader.attempt(refused.text)).isGood).toBe(false);
-        await reader.follow(enlarge);
+        await reader.follow(...recipe("disks", "Grow a disk").slice(0, 2));
         expect([await ofClaim(".spec.resources.requests.storage"), await etcdPod()]).toEqual([
           "20Gi",
           before,

@@ -3,6 +3,7 @@
  * is replaced by one argument, or with `…` by several. src/operate/doctor/README.md has the same lists,
  * and a test compares them.
  */
+import { loginWords } from "../../running/kubernetes/login.ts";
 
 /** For `docker` and `podman`. */
 export const engineCommands = {
@@ -33,6 +34,7 @@ export const engineCommands = {
 
 export const kubernetesCommands = {
   context: ["config", "view", "--minify", "--output=json"],
+  login: loginWords,
   get: ["get", "KIND", "--output=json"],
   warnings: ["get", "events", "--field-selector=type=Warning", "--output=json"],
   locks: ["get", "configmaps", "--selector=milvusc/lock", "--output=json"],
