@@ -35,6 +35,7 @@ const slow = [
   "targets/equivalence/broken",
   "targets/k8s/{access,neighbours}",
   "targets/own-values/{commands,effects,imported,passwords}",
+  "targets/passes/property",
   "targets/vocabulary/walk",
   "targets/{backup,charts,data-check,groups,retention,standby*}",
 ].map((name) => `${name}.test.ts`);

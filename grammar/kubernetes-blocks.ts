@@ -138,6 +138,7 @@ const kubernetes: Entries = {
     "COMPONENT:member",
     {
       keyBy: ["component"],
+      twice: "adds",
       child: "merges",
       settings: {
         "node-label": entry(

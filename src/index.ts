@@ -77,7 +77,8 @@ export interface CheckOptions {
   /**
    * Also reports settings that these output formats do not support: `compose`, `k8s`, `helm` or `operator`. `check` and
    * `fix` always include formats for which the program has a `target` block. The rules that depend on the format run
-   * for those named here, or without any, for those with a block.
+   * for those named here, or without any, for those with a block. If nothing names a format, `check` warns of the
+   * limits of Compose.
    */
   readonly targets?: readonly string[];
   /** Reports unsupported settings only for this cluster. */

@@ -18,3 +18,8 @@ export const emitters = {
 } satisfies Record<string, EmitterEntry>;
 
 export type TargetName = keyof typeof emitters;
+
+/** Loads what `check` needs of Compose, without the code that writes its files. */
+export async function loadComposeLimits(): Promise<Pick<Target, "supports">> {
+  return (await import("./compose/support.ts")).composeLimits;
+}

@@ -2,7 +2,14 @@
 import { parseArgs } from "node:util";
 import { suggest } from "../base/diagnostics/suggest.ts";
 import type { Host } from "../base/host/host.ts";
-import { type Call, type Choices, type Command, type Option, UsageError } from "./command.ts";
+import {
+  type Call,
+  type Choices,
+  type Command,
+  type Option,
+  shortOptions,
+  UsageError,
+} from "./command.ts";
 
 /** Returns undefined if the arguments include `--help` or `-h`. */
 export function parseArguments(
@@ -10,9 +17,13 @@ export function parseArguments(
   args: readonly string[],
   host: Host,
 ): Call | undefined {
-  const types = command.options.map(
-    ({ name, value }) => [name, { type: value === undefined ? "boolean" : "string" }] as const,
-  );
+  const types = command.options.map(({ name, value }) => {
+    const short = shortOptions[name];
+    return [
+      name,
+      { type: value === undefined ? "boolean" : "string", ...(short && { short }) },
+    ] as const;
+  });
   const { tokens, positionals: operands } = parseArgs({
     args: [...args],
     options: { ...Object.fromEntries(types), help: { type: "boolean", short: "h" } },
@@ -27,7 +38,10 @@ export function parseArguments(
     if (token.name === "help") return undefined;
     const option = findOption(command, token.name, token.rawName);
     const values = options.get(option.name) ?? [];
-    options.set(option.name, [...values, checkedValue(option, token.value, values.length > 0)]);
+    // Node would read `-o=deploy` as the folder `=deploy`.
+    const isJoined = token.inlineValue && !token.rawName.startsWith("--");
+    const value = isJoined ? token.value.replace(/^=/, "") : token.value;
+    options.set(option.name, [...values, checkedValue(option, value, values.length > 0)]);
   }
   checkOperands(command, operands);
   return {

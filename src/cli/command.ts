@@ -20,6 +20,9 @@ export interface Option {
   readonly summary: string;
 }
 
+/** The letter that stands for an option, in each command that has it. */
+export const shortOptions: Readonly<Record<string, string>> = { out: "o", target: "t" };
+
 export interface Command {
   readonly name: string;
   readonly summary: string;

@@ -2,12 +2,13 @@
 
 import { wrap } from "../base/diagnostics/render/style.ts";
 import { targetEntries } from "../review/targets.ts";
-import type { Command } from "./command.ts";
+import { type Command, shortOptions } from "./command.ts";
 
 export function commandHelp({ name, summary, usage, about, options, examples }: Command): string {
   const rows = [...options, { name: "help", summary: "show this help" }].map((option) => {
     const value = "value" in option ? ` ${option.value}` : "";
-    return [`--${option.name}${value}${"many" in option ? " …" : ""}`, option.summary];
+    const short = option.name in shortOptions ? `-${shortOptions[option.name]}, ` : "";
+    return [`${short}--${option.name}${value}${"many" in option ? " …" : ""}`, option.summary];
   });
   return page([
     `milvusc ${name}: ${summary}`,

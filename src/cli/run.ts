@@ -52,9 +52,20 @@ async function help(
   return word === undefined ? exitCodes.usage : exitCodes.success;
 }
 
+/** What other tools call these commands. By its spelling, `compile` would lead to `compare`. */
+const otherNames: Readonly<Record<string, readonly string[]>> = {
+  build: ["compile", "generate", "render", "template"],
+  check: ["lint", "validate"],
+  apply: ["deploy", "install", "up"],
+  fmt: ["format"],
+};
+
 async function findCommand(name: string): Promise<Command> {
   if (Object.hasOwn(commands, name)) return await commands[name as keyof typeof commands]();
   if (name.startsWith("-"))
     throw new UsageError(`unknown option ${name}`, "Run `milvusc --help` for a list of commands.");
+  const meant = Object.entries(otherNames).find(([, words]) => words.includes(name))?.[0];
+  if (meant !== undefined)
+    throw new UsageError(`unknown command "${name}"`, `Did you mean "${meant}"?`);
   throw unknownName("command", name, Object.keys(commands));
 }

@@ -8,6 +8,7 @@ import {
   createCollector,
   type Diagnostic,
   inFiles,
+  isError,
   type Result,
   sortDiagnostics,
   withoutRepeats,
@@ -15,21 +16,23 @@ import {
 import { withoutCovered, withoutGuesses } from "../base/diagnostics/guesses.ts";
 import { mergeSimilar } from "../base/diagnostics/merge.ts";
 import { groupBy } from "../base/text/lists.ts";
+import { once } from "../base/text/once.ts";
 import type { FileKeysReader, Load, SourceFile } from "../base/text/source.ts";
 import { type FileCache, load } from "./bind/load.ts";
 import { type BodyCache, type BoundCluster, bindProgram } from "./bind/program.ts";
 import { adaptedToIr } from "./compat/diagnostics.ts";
-import { limitsOf } from "./emit/limits.ts";
+import { asAssumedLimit, limitsOf } from "./emit/limits.ts";
 import { passwordFileCodes } from "./emit/own-values/codes.ts";
 import type { Target } from "./emit/target.ts";
 import type { Resolved } from "./model/origins.ts";
 import type { OwnValuesReader } from "./model/own-values.ts";
 import type { Deployment, Workspace } from "./model/schema.ts";
+import { chooseTargets, type TargetRequest } from "./model/target-choice.ts";
 import { deployOnce } from "./resolve/cached.ts";
 import { readConfigFiles } from "./resolve/config/config-files.ts";
 import { withOwnValues } from "./resolve/own-values.ts";
 import { findPairs, joinPairs } from "./resolve/pairs.ts";
-import { type Finding, type Rule, type TargetsOf, targetsWithBlocks } from "./rules/rule.ts";
+import type { Finding, Rule } from "./rules/rule.ts";
 import { type MergedFindings, runRules } from "./rules/run.ts";
 import { syntaxCodes } from "./syntax/diagnostics.ts";
 
@@ -109,10 +112,12 @@ export type CheckMerged = (resolved: Resolved, targets: readonly Target[]) => Me
 
 export interface CheckPlan {
   readonly rules: readonly Rule[];
-  /** Returns the targets that must support a deployment, from its `target` blocks or the command line. */
-  readonly targets: (deployment: Deployment) => readonly Target[];
-  /** The targets of the command line. If there are any, they decide which rules run, and not the blocks. */
-  readonly namedTargets?: TargetsOf | undefined;
+  /** The targets that are loaded. */
+  readonly targets: readonly Target[];
+  /** Chooses among them for each cluster. By default, all are named. */
+  readonly request?: TargetRequest;
+  /** Only needed if Compose is assumed. It loads faster than the whole target. */
+  readonly composeLimits?: Pick<Target, "supports"> | undefined;
   /** Checks every cluster as if it had this `environment`. */
   readonly checkAs?: Deployment["environment"] | undefined;
   /** Only needed for programs with own values. */
@@ -130,23 +135,23 @@ export interface Checked {
 
 /** Checks all deployments together, because some rules compare clusters. */
 export function check({ resolved, diagnostics }: Resolution, plan: CheckPlan): Checked {
-  const limits = resolved.flatMap((about): Finding[] =>
-    plan
-      .targets(about.deployment)
-      .flatMap((target) => limitsOf(target, about))
-      .map((diagnostic) => ({ diagnostic, about })),
-  );
+  const { request = { targets: plan.targets.map(({ name }) => name) } } = plan;
+  const choiceOf = once((deployment: Deployment) => chooseTargets(deployment, request));
 
+  const limits: Finding[] = [];
   const merged = new Map<Resolved, MergedFindings>();
-  for (const about of resolved)
+  for (const about of resolved) {
+    const { forLimits, assumesCompose } = choiceOf(about.deployment);
+    const targets = plan.targets.filter(({ name }) => forLimits.includes(name));
+    for (const diagnostic of targets.flatMap((target) => limitsOf(target, about)))
+      limits.push({ diagnostic, about });
+    if (assumesCompose && plan.composeLimits)
+      for (const limit of limitsOf(plan.composeLimits, about))
+        limits.push({ diagnostic: asAssumedLimit(limit), about, stopsBuild: isError(limit) });
     if (about.deployment.ownValues && plan.checkMerged)
-      merged.set(about, plan.checkMerged(about, plan.targets(about.deployment)));
+      merged.set(about, plan.checkMerged(about, targets));
+  }
 
-  const targetsOf: TargetsOf = (deployment) => {
-    const named =
-      plan.namedTargets?.(deployment) ?? plan.targets(deployment).map(({ name }) => name);
-    return named.length > 0 ? named : targetsWithBlocks(deployment);
-  };
   const otherCodes = [
     ...Object.keys(passwordFileCodes),
     ...(plan.comparisonCodes ?? []),
@@ -154,7 +159,7 @@ export function check({ resolved, diagnostics }: Resolution, plan: CheckPlan): C
   ];
   const checked = runRules(resolved, diagnostics, {
     ...plan,
-    targetsOf,
+    targetsOf: (deployment) => choiceOf(deployment).forRules,
     limits,
     merged,
     otherCodes,

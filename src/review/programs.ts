@@ -3,6 +3,7 @@
  * with the check that reads the output of own values back.
  */
 
+import { loadComposeLimits } from "../../targets/index.ts";
 import type { Load, SourceFile } from "../base/text/source.ts";
 import { loaderOf } from "../compiler/bind/loader.ts";
 import {
@@ -13,10 +14,14 @@ import {
   type Resolution,
   resolve,
 } from "../compiler/compile.ts";
-import type { Target, TargetSummary } from "../compiler/emit/target.ts";
+import type { Target } from "../compiler/emit/target.ts";
 import type { Resolved } from "../compiler/model/origins.ts";
 import type { Deployment } from "../compiler/model/schema.ts";
-import { outOf } from "../compiler/model/target-settings.ts";
+import {
+  chooseTargets,
+  type TargetChoice,
+  type TargetRequest,
+} from "../compiler/model/target-choice.ts";
 import { rules } from "../compiler/rules/index.ts";
 import { comparisonCodes } from "./changes/diagnostics.ts";
 import type { TargetEntry } from "./changes/platform.ts";
@@ -24,17 +29,11 @@ import { allParts, loadMergedCheck, partsFor } from "./on-demand.ts";
 import { targetEntries } from "./targets.ts";
 
 /** `CheckOptions` in src/index.ts describes the fields that the public API has. */
-interface Plan {
+interface Plan extends TargetRequest {
   readonly files?: Readonly<Record<string, string>> | Load;
   readonly environment?: Deployment["environment"] | undefined;
-  readonly targets?: readonly string[];
-  readonly cluster?: string | undefined;
   readonly onProgress?: ((done: number) => void) | undefined;
   readonly onResolved?: ((resolved: readonly Resolved[]) => void) | undefined;
-  /** In addition to `targets`, checks every target for which the program has a `target` block. */
-  readonly withBlocks?: boolean;
-  /** The same for the blocks that have `out`. */
-  readonly withOuts?: boolean;
   readonly irs?: readonly Resolution[];
   readonly withoutRegistry?: boolean | undefined;
 }
@@ -49,10 +48,7 @@ export async function compile(sources: readonly SourceFile[], plan: Plan): Promi
 
   const { resolved } = resolution;
   plan.onResolved?.(resolved);
-  const needed = targetEntries.filter((entry) =>
-    resolved.some(({ deployment }) => isFor(entry, deployment, plan)),
-  );
-  const checkFor = await loadCheck(await loadTargets(needed), plan, resolved);
+  const checkFor = await loadCheck(plan, resolved);
   return checkFor(resolution);
 }
 
@@ -61,7 +57,7 @@ export async function createCompiler(options: Plan) {
   requireTargets(options.targets ?? []);
   const parts = await allParts();
   const plan = { ...options, withBlocks: true };
-  const checkFor = await loadCheck(await loadTargets(targetEntries), plan);
+  const checkFor = await loadCheck(plan);
 
   // `sources` and `imports` take precedence over `files`, because a fix may have changed them.
   return (sources: readonly SourceFile[], imports: readonly SourceFile[] = []): Checked => {
@@ -70,32 +66,47 @@ export async function createCompiler(options: Plan) {
   };
 }
 
-async function loadCheck(all: readonly Target[], plan: Plan, clusters?: readonly Resolved[]) {
-  const checkMerged = all.length > 0 ? await loadMergedCheck(plan, clusters) : undefined;
-  const targets = (one: Deployment) => all.filter((target) => isFor(target, one, plan));
-  const namedTargets = (deployment: Deployment): readonly string[] =>
-    all
-      .filter((target) => isFor(target, deployment, { ...plan, withBlocks: false }))
-      .map(({ name }) => name);
+/** Loads what the check of these clusters needs. Without them, it serves any. */
+async function loadCheck(plan: Plan, clusters?: readonly Resolved[]) {
+  const choices = clusters?.map(({ deployment }) => chooseTargets(deployment, plan));
+  const isNeeded = (test: (choice: TargetChoice) => boolean): boolean =>
+    choices?.some(test) ?? true;
+
+  const targets = await loadTargets(
+    targetEntries.filter(({ name }) => isNeeded(({ forLimits }) => forLimits.includes(name))),
+  );
+  const composeLimits = isNeeded(({ assumesCompose }) => assumesCompose)
+    ? await loadComposeLimits()
+    : undefined;
+  const checkMerged = targets.length > 0 ? await loadMergedCheck(plan, clusters) : undefined;
 
   return (resolution: Resolution): Checked =>
     checkAll(resolution, {
       rules,
       targets,
-      namedTargets,
+      request: plan,
+      composeLimits,
       checkAs: plan.environment,
       checkMerged,
       comparisonCodes,
     });
 }
 
-/** Whether the deployment should be checked against this target. */
-function isFor({ name }: TargetSummary, deployment: Deployment, plan: Plan): boolean {
-  const { targets = [], cluster = deployment.name, withBlocks, withOuts } = plan;
-  if (cluster !== deployment.name) return false;
-  if (targets.includes(name)) return true;
-  if (withOuts) return outOf(deployment, name) !== undefined;
-  return withBlocks === true && Object.hasOwn(deployment.targets, name);
+/** Returns the deployment with `internal` only where it holds on each target that `check` assumes. */
+export async function withDeployedNetworks(cluster: Resolved): Promise<Deployment> {
+  const { deployment } = cluster;
+  const { forLimits, assumesCompose } = chooseTargets(deployment, { withBlocks: true });
+  const names = assumesCompose ? ["compose"] : forLimits;
+  const targets = await loadTargets(targetEntries.filter(({ name }) => names.includes(name)));
+
+  const open = targets
+    .flatMap((target) => target.reach(cluster).networks)
+    .filter(({ internal }) => !internal);
+  const networks = deployment.networks.map((network) => ({
+    ...network,
+    internal: !open.some(({ name }) => name === network.name),
+  }));
+  return { ...deployment, networks };
 }
 
 export function loadTargets(entries: readonly TargetEntry[]): Promise<Target[]> {

@@ -162,12 +162,24 @@ function chooseNetworks(deployment: Deployment, networksOf: NetworksOf) {
   );
   // Ignore components that are on no network: `isolated-component` reports them.
   const attached = new Set(deployment.networks.flatMap(({ members }) => members));
+  const joinedBy = (name: string): readonly string[] =>
+    (networksOf.get(name) ?? []).filter(
+      (key) => !preferred.some((network) => network.name === key),
+    );
+  // The balancer answers for a component only on the networks that list it.
+  const calleesOf = (name: string): readonly string[] =>
+    deployment.connections
+      .filter(
+        ({ from, to }) =>
+          from === name && !joinedBy(to).some((key) => joinedBy(from).includes(key)),
+      )
+      .map(({ to }) => to);
   const done = new Set<string>();
   for (const name of called) {
     if (done.has(name)) continue;
     const group = new Set([name]);
     for (const one of group) for (const peer of peersOf(one)) if (called.has(peer)) group.add(peer);
-    const all = [...group].flatMap((one) => [one, ...peersOf(one)]);
+    const all = [...group].flatMap((one) => [one, ...peersOf(one), ...calleesOf(one)]);
     const home = preferred.find(({ members }) =>
       all.every((one) => members.includes(one) || !attached.has(one)),
     );

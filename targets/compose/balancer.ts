@@ -105,7 +105,9 @@ function balancerComment(components: readonly Component[]): string {
 function listen(all: readonly Served[]): readonly Frontend[] {
   const taken = new Set<number>();
   return all.map((served) => {
-    const wanted = [served.endpoint.port, served.outside?.port ?? served.endpoint.port];
+    const { endpoint, outside = endpoint } = served;
+    const isExpected = all.some((other) => other.endpoint.port === outside.port);
+    const wanted = isExpected ? [endpoint.port] : [endpoint.port, outside.port];
     const port = wanted.find((one) => !taken.has(one)) ?? freePort(20_000, taken);
     taken.add(port);
     return { served, port };

@@ -17,6 +17,7 @@ const codes = defineCodes({
       monitor: message`Compose runs its own Prometheus and ignores "${"setting"}" in "monitor"`,
       logClaim: message`Compose has no PVCs, and ignores "${"setting"}" in "log-files"`,
       opened: message`network ${"network"} is not internal: ${"component"} connects to external ${"external"}`,
+      notInternal: message`network ${"network"} loses "internal", because ${"component"} connects to ${"peer"}`,
       fallback: message`the default of the environment variable ${"variable"} must not contain braces or line breaks`,
       name: message`"${"name"}" is not a valid name in Docker`,
       members: message`network ${"network"} has no members`,

@@ -1,6 +1,8 @@
 /** Reports settings that Compose does not support. */
 import type { Diagnostic } from "../../src/base/diagnostics/diagnostic.ts";
+import { checkReach } from "../../src/compiler/emit/reach/check.ts";
 import { createLimits, environmentUses, type Limits } from "../../src/compiler/emit/support.ts";
+import type { Target } from "../../src/compiler/emit/target.ts";
 import type { ComponentValue, Resolved } from "../../src/compiler/model/origins.ts";
 import {
   accessRole,
@@ -19,18 +21,23 @@ import {
   wantsCheckFile,
 } from "../../src/compiler/model/target-settings.ts";
 import { anyAddress, rolesOutside } from "./attachment.ts";
-import type { Layout } from "./layout.ts";
+import { type Layout, layOut } from "./layout.ts";
 import { hostPathOf } from "./mounts.ts";
 import { isDockerName, isReservedLabel, serviceNames } from "./names.ts";
+import { reachOf } from "./reach.ts";
 import { summary } from "./summary.ts";
 import { isValidDefault } from "./text.ts";
 import { isAnonymous } from "./volume.ts";
 
 type ComposeLimits = Limits<typeof summary.codes>;
 
-export function checkSupport(input: Resolved, layout: Layout): readonly Diagnostic[] {
+export const composeLimits: Pick<Target, "supports"> = { supports: checkSupport };
+
+function checkSupport(input: Resolved): readonly Diagnostic[] {
+  const layout = layOut(input.deployment);
   const limits = createLimits(summary.codes, input);
   checkLosses(layout, limits);
+  checkOpenedNetworks(layout, limits);
   checkNetworks(layout, limits);
   checkSharedNetworks(layout, limits);
   checkJoinedRoles(layout, limits);
@@ -47,7 +54,7 @@ export function checkSupport(input: Resolved, layout: Layout): readonly Diagnost
     (use) => !isValidDefault(use.default ?? ""),
   );
   for (const { variable, at } of uses) limits.unsupported("fallback", at, { variable });
-  return limits.diagnostics;
+  return [...limits.diagnostics, ...checkReach(input, reachOf(layout))];
 }
 
 /** A setting that Compose ignores. One diagnostic lists all components that use it. */
@@ -128,18 +135,32 @@ function checkLosses(
     dropped("monitor", ["monitoring", "labels"], { setting: "label" }, remove);
 }
 
-function checkNetworks(
-  { attachments, deployment }: Layout,
-  { unsupported, ignored }: ComposeLimits,
+/** A written `internal` yields too: closing the network would cut a running cluster off from its store. */
+function checkOpenedNetworks(
+  { attachments, deployment, componentByName }: Layout,
+  { dropped, ignored, isWritten }: ComposeLimits,
 ): void {
-  const unasked = [...attachments.opened].filter(([, { external }]) => external !== anyAddress);
-  for (const [network, { component, external }] of unasked)
-    ignored(
-      "opened",
-      ["networks", network],
-      { network, component, external },
-      "Nothing needs to change. The network lets connections out, and still lets none in.",
-    );
+  for (const [network, { component, external }] of attachments.opened) {
+    const at = ["networks", network] as const;
+    const isAsked = external === anyAddress;
+    if (!isWritten(at)) {
+      const help =
+        "Nothing needs to change. The network lets connections out, and still lets none in.";
+      if (!isAsked) ignored("opened", at, { network, component, external }, help);
+      continue;
+    }
+
+    const hasOneNetwork =
+      deployment.mode === "distributed" && componentByName.get(component)?.product === "milvus";
+    const help = hasOneNetwork
+      ? "Remove `internal`. On Compose, the roles and their stores share one network."
+      : `Add ${component} to a network that is not internal, or remove \`internal\`.`;
+    const peer = isAsked ? external : `external ${external}`;
+    dropped("notInternal", at, { network, component, peer }, help);
+  }
+}
+
+function checkNetworks({ attachments, deployment }: Layout, { unsupported }: ComposeLimits): void {
   // Report only the first component, since the other roles fail for the same reason.
   const torn = attachments.unattachable[0]?.name;
   // If two components share no network at all, `blocked-connection` or `isolated-component` reports it.

@@ -4,7 +4,6 @@ import { groupBy } from "../../src/base/text/lists.ts";
 import { toolText } from "../../src/base/text/shell.ts";
 import { type Artifact, yamlFile } from "../../src/compiler/emit/artifact.ts";
 import { allowedLines, contextLines, noticeLines } from "../../src/compiler/emit/header.ts";
-import { checkReach } from "../../src/compiler/emit/reach/check.ts";
 import { standbyScript } from "../../src/compiler/emit/standby/script.ts";
 import { composeUp, printAction } from "../../src/compiler/emit/steps.ts";
 import type { Target } from "../../src/compiler/emit/target.ts";
@@ -23,16 +22,13 @@ import { type Layout, layOut } from "./layout.ts";
 import { nextSteps, requiredVariables } from "./next-steps.ts";
 import { reachOf } from "./reach.ts";
 import { summary } from "./summary.ts";
-import { checkSupport } from "./support.ts";
+import { composeLimits } from "./support.ts";
 import exampleTemplate from "./templates/env.example.ejs?raw";
 import type { UserVariable } from "./text.ts";
 
 export const compose: Target = {
   ...summary,
-  supports: (input) => {
-    const layout = layOut(input.deployment);
-    return [...checkSupport(input, layout), ...checkReach(input, reachOf(layout))];
-  },
+  ...composeLimits,
   reach: (input, _form, project) => reachOf(layOut(input.deployment), project),
   size,
   nextSteps,

@@ -9,6 +9,7 @@ import {
   ingressTls,
   nginx,
 } from "../../src/compiler/emit/kubernetes/routes.ts";
+import type { PlannedService } from "../../src/compiler/emit/kubernetes/services.ts";
 import { metadataOf } from "../../src/compiler/emit/kubernetes/settings.ts";
 import type { ProgramValues } from "../../src/compiler/emit/own-values/leaves.ts";
 import { ownValuesIn } from "../../src/compiler/emit/own-values/merge.ts";
@@ -33,6 +34,20 @@ export function access(layout: Installation): Yaml {
     metrics: { enabled: serviceType === "ClusterIP" },
     ingress: ingress(layout),
   };
+}
+
+/** Returns the ports of the chart's templates/service.yaml. */
+export function chartService(layout: Installation): PlannedService {
+  const { client, deployment, options, servicePort, fullName: name } = layout;
+  const { component } = client;
+  const hasMetrics =
+    valueAt(deployment.ownValues?.[layout.target]?.values, ["metrics", "enabled"]) ??
+    options.serviceType === "ClusterIP";
+
+  const metrics = component.endpoints
+    .filter((endpoint) => hasMetrics && endpoint.metrics !== undefined)
+    .map((endpoint) => ({ endpoint, port: endpoint.port }));
+  return { name, component, ports: [{ endpoint: client.endpoint, port: servicePort }, ...metrics] };
 }
 
 function ingress(layout: Installation): Yaml {

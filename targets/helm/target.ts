@@ -3,7 +3,11 @@
 import { once } from "../../src/base/text/once.ts";
 import { leavesReplicas } from "../../src/compiler/catalog/charts/index.ts";
 import { type Artifact, yamlFile } from "../../src/compiler/emit/artifact.ts";
-import { accessObjects, clientServiceName } from "../../src/compiler/emit/charts/access.ts";
+import {
+  accessObjects,
+  clientServiceName,
+  exposedServices,
+} from "../../src/compiler/emit/charts/access.ts";
 import { contentsOf } from "../../src/compiler/emit/charts/header.ts";
 import type { Installation } from "../../src/compiler/emit/charts/installation.ts";
 import {
@@ -19,6 +23,7 @@ import {
   withMetadata,
   withOwnerMarks,
 } from "../../src/compiler/emit/kubernetes/objects.ts";
+import { checkServicePorts } from "../../src/compiler/emit/kubernetes/services.ts";
 import { checkShared } from "../../src/compiler/emit/kubernetes/support.ts";
 import { releaseWaits } from "../../src/compiler/emit/kubernetes/waiting.ts";
 import { checkOwnValues } from "../../src/compiler/emit/own-values/check.ts";
@@ -29,7 +34,7 @@ import { applyFile, printAction } from "../../src/compiler/emit/steps.ts";
 import type { Form, Target } from "../../src/compiler/emit/target.ts";
 import type { Resolved } from "../../src/compiler/model/origins.ts";
 import { hasOwnSettings } from "../../src/compiler/model/own-values.ts";
-import { ownSwitches, redirection } from "./access.ts";
+import { chartService, ownSwitches, redirection } from "./access.ts";
 import { leftOut, listSteps, objectsFile, valuesFile, valuesHeader } from "./header.ts";
 import { layOutRelease } from "./layout.ts";
 import { logSettings } from "./own-values.ts";
@@ -67,6 +72,7 @@ export const helm: Target = {
     const layout = layoutOf(input);
     return [
       ...checkSupport(input, layout, () => objectsOf(layout)),
+      ...checkServicePorts(input, [chartService(layout), ...exposedServices(layout)]),
       ...checkShared(input, layout, networkOf(layout).table),
       ...(hasOwnSettings(input.deployment, summary.name)
         ? checkOwnValues(input, programValues(layout))

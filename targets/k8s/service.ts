@@ -22,6 +22,7 @@ import {
 } from "../../src/compiler/emit/kubernetes/routes.ts";
 import {
   ownAliases,
+  type PlannedService,
   publishedPorts,
   type ServicePort,
   servicePorts,
@@ -66,15 +67,22 @@ function portGroups(component: Component, layout: Layout): readonly PortGroup[] 
   ].filter((group) => group.ports.length > 0);
 }
 
-export function services(component: Component, layout: Layout): readonly KubernetesObject[] {
+/** Returns the Services that forward ports to a component, with those of its aliases. */
+export function planServices(
+  component: Component,
+  layout: Layout,
+): readonly (PortGroup & PlannedService)[] {
   const used = usedPorts(component, layout);
   const ports = used.length > 0 ? used : everyPort(component);
   const aliases = ownAliases(component, layout)
     .filter((alias) => !layout.componentByName.has(alias))
     .map((name) => ({ name, ports, isOutside: false }));
-  const groups = [...portGroups(component, layout), ...aliases];
+  return [...portGroups(component, layout), ...aliases].map((group) => ({ ...group, component }));
+}
+
+export function services(component: Component, layout: Layout): readonly KubernetesObject[] {
   return [
-    ...groups.map((group) => serviceObject(group, component, layout)),
+    ...planServices(component, layout).map((group) => serviceObject(group, component, layout)),
     ...(isStateful(component) ? [headless(component, layout)] : []),
     ...readyServices(component, layout),
   ];
@@ -103,7 +111,8 @@ function usedPorts(component: Component, layout: Layout): readonly ServicePort[]
     ...waitedFor,
   ].map((endpoint) => ({ endpoint, port: endpoint.port }));
   const all = [...published, ...others, ...(rest === undefined ? [] : [rest])];
-  return uniqueBy(all, ({ port, endpoint }) => `${port}/${endpoint.protocol}`);
+  // Two endpoints on one port both stay, for `checkServicePorts`.
+  return uniqueBy(all, ({ port, endpoint }) => `${port}:${endpoint.port}/${endpoint.protocol}`);
 }
 
 /**
@@ -229,7 +238,8 @@ export function usingInternalService(component: Component, layout: Layout): Comp
   const { client, options } = layout;
   const inside = portGroups(client.component, layout).find(({ isOutside }) => !isOutside);
   if (inside === undefined || options.serviceType === "ClusterIP") return component;
-  const { name: service, ports } = inside;
+  const service = inside.name;
+  const ports = inside.ports.filter(({ port, endpoint }) => port === endpoint.port);
   const redirect = (text: Exclude<Template, string>) =>
     text.map((part, index) => {
       const isClient =

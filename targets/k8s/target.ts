@@ -6,13 +6,14 @@ import { pathWord } from "../../src/base/text/shell.ts";
 import { type Artifact, type Yaml, yamlFile } from "../../src/compiler/emit/artifact.ts";
 import { contextLines } from "../../src/compiler/emit/header.ts";
 import { certificateLines, instructions } from "../../src/compiler/emit/kubernetes/header.ts";
-import { type Layout, layOut } from "../../src/compiler/emit/kubernetes/layout.ts";
+import { type Layout, layOut, publicationsOf } from "../../src/compiler/emit/kubernetes/layout.ts";
 import { kubernetesSteps } from "../../src/compiler/emit/kubernetes/next-steps.ts";
 import {
   type KubernetesObject,
   withMetadata,
   withOwnerMarks,
 } from "../../src/compiler/emit/kubernetes/objects.ts";
+import { checkServicePorts } from "../../src/compiler/emit/kubernetes/services.ts";
 import { checkShared } from "../../src/compiler/emit/kubernetes/support.ts";
 import { isStateful } from "../../src/compiler/emit/kubernetes/volumes.ts";
 import { manifestPods, quotaLines } from "../../src/compiler/emit/quota.ts";
@@ -26,7 +27,7 @@ import type { Deployment } from "../../src/compiler/model/schema.ts";
 import { creationLines, listSteps, namespaceObjects } from "./namespace.ts";
 import { policyPrefix, reachOf } from "./network.ts";
 import { objects } from "./objects.ts";
-import { clientServices } from "./service.ts";
+import { clientServices, planServices } from "./service.ts";
 import { summary } from "./summary.ts";
 
 const mainFile = "kustomization.yaml";
@@ -83,7 +84,14 @@ function checkSupport(input: Resolved): readonly Diagnostic[] {
     )
       limits.dropped("monitor", waitPath(wait), { awaited: wait.for }, "Remove it from `after`.");
   const emitted = () => [...namespaceObjects(layout), ...objects(layout)];
-  return [...limits.diagnostics, ...checkShared(input, layout, reachOf(layout), emitted)];
+  const services = layout.deployment.components
+    .filter((component) => publicationsOf(component, layout).length > 0)
+    .flatMap((component) => planServices(component, layout));
+  return [
+    ...limits.diagnostics,
+    ...checkServicePorts(input, services),
+    ...checkShared(input, layout, reachOf(layout), emitted),
+  ];
 }
 
 const manualLine = "Manual: milvusc explain kubernetes";

@@ -2,7 +2,11 @@
 
 import { once } from "../../src/base/text/once.ts";
 import { type Artifact, type Yaml, yamlFile } from "../../src/compiler/emit/artifact.ts";
-import { accessObjects, clientServiceName } from "../../src/compiler/emit/charts/access.ts";
+import {
+  accessObjects,
+  clientServiceName,
+  exposedServices,
+} from "../../src/compiler/emit/charts/access.ts";
 import { claimSteps, contentsOf, nameLines } from "../../src/compiler/emit/charts/header.ts";
 import type { Installation } from "../../src/compiler/emit/charts/installation.ts";
 import {
@@ -21,6 +25,7 @@ import {
   withMetadata,
   withOwnerMarks,
 } from "../../src/compiler/emit/kubernetes/objects.ts";
+import { checkServicePorts } from "../../src/compiler/emit/kubernetes/services.ts";
 import { checkShared } from "../../src/compiler/emit/kubernetes/support.ts";
 import { checkOwnValues } from "../../src/compiler/emit/own-values/check.ts";
 import {
@@ -91,6 +96,7 @@ export const operator: Target = {
     const layout = layoutOf(input);
     return [
       ...checkSupport(input, layout, () => objectsOf(layout)),
+      ...checkServicePorts(input, exposedServices(layout)),
       ...checkShared(input, layout, networkOf(layout).table),
       ...(hasOwnSettings(input.deployment, summary.name)
         ? checkOwnValues(input, programValues(layout))

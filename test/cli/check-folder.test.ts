@@ -148,7 +148,8 @@ describe("the search", () => {
 });
 
 describe("a folder with programs", () => {
-  const files = { "a.mvs": program, "old/compose.yaml": open };
+  const closed = "cluster a standalone < milvus 2.6.27; expose client 127.0.0.1:19530 >";
+  const files = { "a.mvs": closed, "old/compose.yaml": open };
 
   test("names --all on a terminal, and in a pipe", async () => {
     expect((await milvusc(["check", "."], { files, ...terminal })).errors).toBe(

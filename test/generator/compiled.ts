@@ -47,10 +47,8 @@ export function compileWith(files: Readonly<Record<string, string>>, text: strin
   return check(resolution, {
     comparisonCodes,
     rules,
-    targets: ({ targets: blocks }) =>
-      targets.filter(({ name }) => checked.includes(name) && Object.hasOwn(blocks, name)),
-    // As in a `check` without `--target`, the rules run for each block.
-    namedTargets: () => [],
+    targets: targets.filter(({ name }) => checked.includes(name)),
+    request: { withBlocks: true },
   });
 }
 

@@ -41,7 +41,7 @@ function compilerFor(target: Target, files: Readonly<Record<string, string>>): C
         readKeys: readYamlKeys,
         readValues: readOwnValues,
       }),
-      { rules, targets: () => [target] },
+      { rules, targets: [target] },
     );
 }
 

@@ -46,7 +46,7 @@ export function checkResolution(
   return check(resolution, {
     comparisonCodes,
     rules: chosen,
-    targets: () => [],
+    targets: [],
     ...(checkAs === undefined ? {} : { checkAs }),
   });
 }

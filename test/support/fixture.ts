@@ -62,7 +62,8 @@ export function checkFixture(
     rules: rules,
     checkMerged,
     ...(checkAs === undefined ? {} : { checkAs }),
-    targets: ({ targets: blocks }) => targets.filter(({ name }) => Object.hasOwn(blocks, name)),
+    targets,
+    request: { withBlocks: true },
   });
 }
 
@@ -71,7 +72,7 @@ export function checkForAllTargets(
   resolution: Resolution,
   chosen: readonly Rule[] = rules,
 ): Checked {
-  return check(resolution, { comparisonCodes, rules: chosen, targets: () => targets, checkMerged });
+  return check(resolution, { comparisonCodes, rules: chosen, targets, checkMerged });
 }
 
 /** The files of a cluster for one target. Empty if the target does not support the cluster. */

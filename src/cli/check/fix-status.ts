@@ -12,6 +12,7 @@ export async function fixStatusOf(
   diagnostics: readonly Diagnostic[],
   writable: readonly SourceFile[],
   options: CheckOptions,
+  hasFixed: boolean,
 ): Promise<FixStatus> {
   const fixes = diagnostics.flatMap((one) => one.fixes).filter(optionsFor);
   const edited = new Set(fixes.flatMap(({ edits }) => edits.map(({ span }) => span.source)));
@@ -24,7 +25,10 @@ export async function fixStatusOf(
   const remaining = trial && new Set(trial.diagnostics.map(keyOf));
   return (fix, diagnostic) => {
     const flags = optionsFor(fix);
-    if (flags === undefined) return undefined;
+    if (flags === undefined)
+      return hasFixed
+        ? "--fix skips this, because it may not be what you mean or what runs"
+        : undefined;
     if (!isWritable(fix)) return "--fix changes only the files that you name";
     if (!remaining) return untriedStatus(fix);
     return remaining.has(keyOf(diagnostic))

@@ -1,18 +1,23 @@
 /** The last line of `check`: what was checked, what was found, and what could not be checked. */
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { summaryText } from "../../base/diagnostics/render/limit.ts";
-import { counted } from "../../base/text/lists.ts";
+import { counted, listed } from "../../base/text/lists.ts";
 import type { Tally } from "../../review/check/run.ts";
 
 export function summaryOf(tally: Tally, diagnostics: readonly Diagnostic[]): string {
   const { programs, deployments, files, unchecked, foreign, excluded, skipped } = tally;
+  const { lacksCluster, templates = [], open = 0 } = tally;
   const checked = [
-    programs > 0 && counted(programs, "program"),
+    programs > 0 && counted(programs, "program") + (lacksCluster ? " with no cluster" : ""),
     deployments > 0 && `${counted(deployments, "deployment")} in ${counted(files, "YAML file")}`,
   ].filter(Boolean);
   const found = summaryText(diagnostics) || (checked.length > 0 && "no problems");
   return [
     [`checked ${checked.join(" and ") || "nothing"}`, found].filter(Boolean).join(": "),
+    templates.length > 0 &&
+      `not checked: ${listed(templates)} (without \`standalone\` or \`distributed\`, a cluster is a template)`,
+    open > 0 &&
+      `${counted(open, "cluster is", "clusters are")} open to other hosts without a login`,
     unchecked > 0 && `${counted(unchecked, "file")} could not be checked`,
     foreign > 0 && `${counted(foreign, "file has", "files have")} no Milvus`,
     excluded > 0 && `the project file excludes ${counted(excluded, "file")}`,
@@ -20,4 +25,9 @@ export function summaryOf(tally: Tally, diagnostics: readonly Diagnostic[]): str
   ]
     .filter(Boolean)
     .join("; ");
+}
+
+/** Whether the line is needed without any finding, because silence would be taken for an all-clear. */
+export function hasGaps({ skipped, lacksCluster = false, templates = [] }: Tally): boolean {
+  return skipped > 0 || lacksCluster || templates.length > 0;
 }

@@ -11,7 +11,7 @@ import type { CheckRequest } from "../../review/check/run.ts";
 import { verdictOf } from "../../review/check/verdict.ts";
 import type { Sources } from "../../review/repository/files/sources.ts";
 import { oldFindingsLine } from "../check/old-findings.ts";
-import { summaryOf } from "../check/summary.ts";
+import { hasGaps, summaryOf } from "../check/summary.ts";
 import {
   type Call,
   type Command,
@@ -80,7 +80,9 @@ export const check: Command = {
     },
     { name: "no-render", summary: "never start kustomize or helm to check an overlay or a chart" },
     environmentOption,
-    targetsOption("also report settings that this target ignores (default: each `target` block)"),
+    targetsOption(
+      "also report settings that this target ignores (default: each `target` block, or Compose)",
+    ),
     {
       name: "milvus",
       value: "VERSION",
@@ -188,7 +190,7 @@ async function compileAndFix(
   return {
     diagnostics,
     clusters,
-    fixStatus: await fixStatusOf(diagnostics, writable, optionsOf(call, sources)),
+    fixStatus: await fixStatusOf(diagnostics, writable, optionsOf(call, sources), call.has("fix")),
   };
 }
 
@@ -208,7 +210,7 @@ async function finish(call: Call, outcome: ComparedOutcome): Promise<number> {
   });
 
   if (!isPretty) await report(host, inFull, format);
-  if ((isPretty && diagnostics.length > 0) || host.errors.isTerminal || tally.skipped > 0) {
+  if ((isPretty && diagnostics.length > 0) || host.errors.isTerminal || hasGaps(tally)) {
     const { renderReport } = await import("../../base/diagnostics/render/pretty.ts");
     const [style, summary] = [styleOf(host, host.errors), summaryOf(tally, diagnostics)];
     host.writeError(renderReport(isPretty ? inFull : [], style, summary, fixStatus, folded));

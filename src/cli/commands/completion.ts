@@ -2,7 +2,7 @@
 
 import { shellWord } from "../../base/text/shell.ts";
 import { targetEntries } from "../../review/targets.ts";
-import { type Call, type Choices, type Command, exitCodes } from "../command.ts";
+import { type Call, type Choices, type Command, exitCodes, shortOptions } from "../command.ts";
 import { topicNames } from "../explain/topic.ts";
 
 const shells = { bash, zsh, fish } as const;
@@ -38,6 +38,10 @@ function wordsOf(choices: Choices | undefined): Words {
   return choices ?? [];
 }
 
+function spellingsOf({ name }: { readonly name: string }): readonly string[] {
+  return name in shortOptions ? [`-${shortOptions[name]}`, `--${name}`] : [`--${name}`];
+}
+
 function bash(all: readonly Command[]): string {
   const names = all.map(({ name }) => name).join(" ");
   const cases = all.map(({ name, operands, options }) => {
@@ -45,7 +49,8 @@ function bash(all: readonly Command[]): string {
     const values = options
       .filter(({ value }) => value !== undefined)
       .map(
-        (option) => `        --${option.name}) ${bashReply(wordsOf(option.choices))}; return ;;`,
+        (option) =>
+          `        ${spellingsOf(option).join("|")}) ${bashReply(wordsOf(option.choices))}; return ;;`,
       );
     return [
       `    ${name})`,
@@ -82,9 +87,11 @@ function bashReply(words: Words): string {
 function zsh(all: readonly Command[]): string {
   const names = all.map(({ name, summary }) => `    ${shellWord(`${name}:${summary}`)}`);
   const cases = all.map(({ name, operands, options }) => {
-    const specs = options.map((option) => {
+    const specs = options.flatMap((option) => {
       const value = option.value === undefined ? "" : `:value:${zshAction(option.choices)}`;
-      return shellWord(`*--${option.name}[${option.summary.replace(/[[\]:\\]/g, "\\$&")}]${value}`);
+      return spellingsOf(option).map((flag) =>
+        shellWord(`*${flag}[${option.summary.replace(/[[\]:\\]/g, "\\$&")}]${value}`),
+      );
     });
     const lines = [...specs, shellWord(`*:argument:${zshAction(operands.choices)}`)];
     return `    ${name})\n      _arguments \\\n        ${lines.join(" \\\n        ")} ;;`;
@@ -122,7 +129,8 @@ function fish(all: readonly Command[]): string {
     `-n '__fish_seen_subcommand_from ${name}' ${fishValues(operands.choices)}`,
     ...options.map((option) => {
       const value = option.value === undefined ? "" : ` -r ${fishValues(option.choices)}`;
-      const about = `-l ${option.name} -d ${fishText(option.summary)}${value}`;
+      const short = option.name in shortOptions ? `-s ${shortOptions[option.name]} ` : "";
+      const about = `${short}-l ${option.name} -d ${fishText(option.summary)}${value}`;
       return `-n '__fish_seen_subcommand_from ${name}' ${about}`;
     }),
   ]);

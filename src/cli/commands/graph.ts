@@ -8,6 +8,7 @@ import { pictureSvg } from "../../compiler/graph/picture/svg.ts";
 import { graphText } from "../../compiler/graph/text.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
 import { deployedBy, isKubernetes } from "../../compiler/model/queries.ts";
+import { withDeployedNetworks } from "../../review/programs.ts";
 import {
   type Call,
   type Command,
@@ -54,7 +55,9 @@ async function showGraph(call: Call): Promise<number> {
   const shown = await Promise.all(
     found.map(async (cluster) => ({
       ...cluster,
-      deployment: deployedBy(target?.name, cluster.deployment),
+      deployment: target
+        ? deployedBy(target.name, cluster.deployment)
+        : await withDeployedNetworks(cluster),
       deployed: target && (await deployedOn(target, cluster, call, exit === exitCodes.success)),
     })),
   );

@@ -6,7 +6,7 @@ import { loadPlatform } from "../../operate/platforms/index.ts";
 import type { Difference } from "../../review/changes/difference.ts";
 import { doubtText, type FolderComparison } from "../../review/guard/compare.ts";
 import { destinationsOf, isSameFolder } from "../../review/guard/destinations.ts";
-import { folderErrors } from "../../review/guard/out/errors.ts";
+import { folderErrors } from "../../review/guard/out/folders.ts";
 import { leftFolders } from "../../review/guard/out/left-folders.ts";
 import type { RemovedCluster } from "../../review/guard/out/removal.ts";
 import { planBuild } from "../../review/guard/plan.ts";

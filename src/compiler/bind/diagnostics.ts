@@ -77,6 +77,7 @@ export const bindCodes = defineCodes({
       bytes: message`"${"found"}" means bytes, use "${"meant"}" for gibibytes`,
       inside: message`write only the host port, without the container port in "${"found"}"`,
       range: message`the request in "${"found"}" is larger than the limit`,
+      out: message`the build refuses this folder: ${"problem"}`,
     },
     examples: {
       wrong: "cluster a standalone < milvus 2.6.27; standalone { memory 4096m } >",

@@ -6,6 +6,25 @@ import type { Target } from "./target.ts";
 
 const limits = createCache<readonly Diagnostic[]>();
 
-export function limitsOf(target: Target, cluster: Resolved): readonly Diagnostic[] {
+export function limitsOf(
+  target: Pick<Target, "supports">,
+  cluster: Resolved,
+): readonly Diagnostic[] {
   return limits([target, cluster], () => target.supports(cluster));
+}
+
+/** Returns a limit of Compose for a program without a `target` block, which may be meant for Kubernetes alone. */
+export function asAssumedLimit(limit: Diagnostic): Diagnostic {
+  const { severity, message, help = "" } = limit;
+  return {
+    ...limit,
+    ...(severity === "error" && {
+      severity: "warning",
+      why: "`milvusc build --target compose` refuses this cluster.",
+    }),
+    message: message.includes("Compose") ? message : `on Compose, ${message}`,
+    help: help.includes("target k8s")
+      ? help
+      : `${help} If the cluster is only for Kubernetes, write \`target k8s { }\`.`.trimStart(),
+  };
 }

@@ -3,7 +3,7 @@
  * merges the arrows that a whole box has in common.
  */
 import { compareText, groupBy } from "../../base/text/lists.ts";
-import { edgesOf, type Graph, type Vertex } from "./graph.ts";
+import { edgesOf, type Graph, shownAddress, type Vertex } from "./graph.ts";
 
 export interface Box {
   /** The name that arrows use for the box. No vertex has the same name. */
@@ -63,9 +63,9 @@ export function drawingOf(graph: Graph): Drawing {
   return {
     parts,
     texts,
-    entrances: outside.map(({ component, address, port }) => ({
-      to: component,
-      label: address === undefined ? String(port) : `${address}:${port}`,
+    entrances: outside.map((entrance) => ({
+      to: entrance.component,
+      label: [shownAddress(graph, entrance), entrance.port].filter(Boolean).join(":"),
     })),
     connections: merged(arrows, boxes),
     opened: isDrawn ? opened : [],

@@ -111,6 +111,11 @@ function vertex(kind: Vertex["kind"], name: string, group = name, count = 1): Ve
   return { name, kind, count, group };
 }
 
+/** Returns the host address of a published port. A Service of Kubernetes has none. */
+export function shownAddress({ target }: Graph, { address }: Entrance): string | undefined {
+  return target?.platform === "kubernetes" ? undefined : address;
+}
+
 /** One edge for each pair of vertices, with all its ports. */
 export function edgesOf({ connections }: Graph): { from: string; to: string; ports: number[] }[] {
   return [...groupBy(connections, ({ from, to }) => `${from} ${to}`).values()].map((all) => {

@@ -71,6 +71,8 @@ export interface Reach {
 }
 
 export interface DeployedNetwork extends Network {
+  /** Why the policies of Kubernetes do not keep it internal. */
+  readonly openedBecause?: string | undefined;
   /** Whether containers of others can be on it. */
   readonly isShared?: boolean | undefined;
   /** The services of an application that its Compose files put there. */

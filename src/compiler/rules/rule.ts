@@ -11,6 +11,7 @@ import type { Span } from "../../base/text/source.ts";
 import { roleNames } from "../catalog/products.ts";
 import type { IrPath, Resolved } from "../model/origins.ts";
 import type { Deployment } from "../model/schema.ts";
+import { chooseTargets } from "../model/target-choice.ts";
 import { type FixMaker, fixAt } from "./fixes.ts";
 import type { OnYaml, SpanReport, ViaView } from "./yaml.ts";
 
@@ -86,7 +87,7 @@ export interface WorkspaceContext<M extends Messages> {
 /** The names of the targets that a deployment is checked for. */
 export type TargetsOf = (deployment: Deployment) => readonly string[];
 
-export const targetsWithBlocks: TargetsOf = ({ targets }) => Object.keys(targets);
+const targetsWithBlocks: TargetsOf = (deployment) => chooseTargets(deployment, {}).forRules;
 
 export interface RunOptions {
   /** Checks every cluster as if it had this `environment`. */
@@ -105,6 +106,8 @@ export interface Rule extends RuleDefinition<Messages> {
 export interface Finding {
   readonly diagnostic: Diagnostic;
   readonly about: Resolved;
+  /** A warning that is an error in a build. No `allow` suppresses it. */
+  readonly stopsBuild?: boolean;
 }
 
 /** Defines a rule that checks one deployment at a time. */

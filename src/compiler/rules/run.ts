@@ -134,8 +134,8 @@ export function runRules(
   return [...earlier, ...shown.map(({ diagnostic }) => diagnostic), ...unused];
 }
 
-function allowanceFor({ diagnostic, about }: Finding): Allowance | undefined {
-  if (diagnostic.severity === "error") return undefined;
+function allowanceFor({ diagnostic, about, stopsBuild }: Finding): Allowance | undefined {
+  if (diagnostic.severity === "error" || stopsBuild) return undefined;
   const matching = about.deployment.allowances.filter((one) => suppresses(one, diagnostic));
   return matching.find(({ code }) => code === diagnostic.code) ?? matching[0];
 }

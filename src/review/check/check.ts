@@ -2,12 +2,15 @@
 import { type Diagnostic, hasErrors } from "../../base/diagnostics/diagnostic.ts";
 import type { FixStatus } from "../../base/diagnostics/render/fixes.ts";
 import type { SourceFile } from "../../base/text/source.ts";
+import { findUnusedTemplates } from "../../compiler/bind/templates.ts";
+import { isIr } from "../../compiler/compat/diagnostics.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
 import { checkPasswordsOf } from "../guard/passwords.ts";
 import { refuseEmptyPipes } from "../repository/files/pipes.ts";
 import { Projects } from "../repository/files/projects.ts";
 import { Sources } from "../repository/files/sources.ts";
 import { checkWithComposeFiles } from "./compose-files.ts";
+import { checkOutFolders, countOpenClusters } from "./programs.ts";
 import { type CheckRequest, emptyTally, type Tally } from "./run.ts";
 import { checkFolder, checkNamed } from "./search.ts";
 import { isHandWritten, select } from "./select.ts";
@@ -62,6 +65,7 @@ export async function checkPaths(request: CheckRequest, compile: Compile): Promi
     ...sources.diagnostics,
     ...compiled.diagnostics,
     ...(await checkPasswordsOf(host, compiled.clusters)),
+    ...(await checkOutFolders(run, compiled.clusters)),
     ...(hasErrors(compiled.diagnostics) ? [] : await checkWithComposeFiles(run, compiled.clusters)),
   ]);
 
@@ -82,6 +86,14 @@ export async function checkPaths(request: CheckRequest, compile: Compile): Promi
   for (const key of ["deployments", "files", "unchecked", "foreign"] as const)
     for (const outcome of outcomes) tally[key] += outcome[key];
   tally.unchecked += sources.diagnostics.length;
+  if (programs.length > 0 && !hasErrors(compiled.diagnostics)) {
+    tally.lacksCluster = compiled.clusters.length === 0;
+    tally.open = countOpenClusters(run, compiled.clusters);
+    tally.templates = findUnusedTemplates(
+      programs.filter((source) => !isIr(source)),
+      compiled.clusters,
+    );
+  }
   return {
     diagnostics: [
       ...ofPrograms,

@@ -46,6 +46,12 @@ export interface Tally {
   excluded: number;
   /** Deployments in YAML files that lie beside programs, and were not asked for. */
   skipped: number;
+  /** The programs are empty, or have only templates. */
+  lacksCluster?: boolean;
+  /** The templates that no checked cluster extends, so that no rule has seen them. */
+  templates?: readonly string[];
+  /** Clusters with an open client port. A warning would make `--strict` fail for each short program. */
+  open?: number;
 }
 
 export function emptyTally(): Tally {

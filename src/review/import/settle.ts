@@ -74,7 +74,7 @@ export function settle(
     const shown = formatted(source);
     const final = resolveProgram(shown, view, codes);
     // Fixes are left out: they may name another image or store, which is no part of a takeover.
-    const diagnostics = check(final, { rules, targets: () => [target] }).diagnostics.map((one) => ({
+    const diagnostics = check(final, { rules, targets: [target] }).diagnostics.map((one) => ({
       ...one,
       fixes: [],
     }));

@@ -123,7 +123,7 @@ function checkAs(context: LintContext, version: string): RuleResult {
     { ...resolution, resolved },
     {
       rules: rules.filter(({ code }) => translations.has(code)),
-      targets: () => [],
+      targets: [],
       checkAs: environment,
     },
   );

@@ -1,4 +1,4 @@
-/** Messages that only a newer Milvus or a hand-written SeaweedFS causes. `UPDATE=1` overwrites their golden. */
+/** Messages that only a newer Milvus, a folder or a hand-written SeaweedFS causes. `UPDATE=1` overwrites them. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { milvusc } from "../../support/command-line.ts";
@@ -8,6 +8,7 @@ const files = {
   milvus 2.6.99
   config { log.level warning }
   standalone { variables { PROXY_MAXNAMELENGHT 5; MINIO_ADRESS "minio:9000" } }
+  target k8s { out "manifests.yaml" }
 >
 `,
   "compose.yaml": `services:

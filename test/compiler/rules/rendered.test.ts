@@ -19,7 +19,7 @@ const style = { colour: false, ascii: false };
 /** Runs only this rule on a text. test/compiler/rules/examples.test.ts runs all rules on the examples. */
 function ofText(rule: Rule, text: string): string {
   const resolution = resolveSources([{ name: "example.mvs", text }]);
-  const { diagnostics } = check(resolution, { rules: [rule], targets: () => [] });
+  const { diagnostics } = check(resolution, { rules: [rule], targets: [] });
   const own = diagnostics.filter(({ code }) => code === rule.code);
   return renderPretty(own, style);
 }

@@ -18,10 +18,6 @@ describe("errors for settings that change the meaning", () => {
       'querynode { gpu devices "0" }',
       "error: Kubernetes cannot select the GPUs of querynode by device ID",
     ],
-    [
-      'target compose { join "apps" { members proxy } }',
-      "error: Kubernetes cannot join the Docker network apps",
-    ],
     ["target k8s { version 1.29 }", "error: the manifests need Kubernetes 1.30 or newer, not 1.29"],
     [
       'proxy { alias "milvus.example.com" }',

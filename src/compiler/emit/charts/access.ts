@@ -13,6 +13,7 @@ import {
 import { cronJob, scheduledLabels, serviceAccount } from "../kubernetes/scheduled.ts";
 import {
   ownAliases,
+  type PlannedService,
   publishedPorts,
   type ServicePort,
   servicePorts,
@@ -119,6 +120,14 @@ function ownServices(component: Component, layout: Installation): readonly Kuber
       innerService(alias, component, allPorts(component), layout),
     ),
   ];
+}
+
+export function exposedServices(layout: Installation): readonly PlannedService[] {
+  return layout.deployment.components.map((component) => ({
+    name: exposedName(component, layout),
+    component,
+    ports: exposedPorts(component, layout),
+  }));
 }
 
 function exposedName(component: Component, { name }: Installation): string {

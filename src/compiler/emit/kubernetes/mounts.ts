@@ -33,17 +33,30 @@ const installerFolders: Readonly<Record<string, readonly string[]>> = {
   operator: ["/milvus/tools", "/milvus/configs/operator"],
 };
 
+/** The end of a path that is hardly meant as a folder, unlike `conf.d`. */
+const fileName =
+  /[\w.-]+\.(?:txt|dict?|utf8|csv|json|ya?ml|toml|xml|ini|conf|cfg|properties|pem|crt|key|keytab|so|sh)$/i;
+
+function sourceHelp(file: string | undefined): string {
+  return file === undefined
+    ? "Add `configmap NAME` or `secret NAME` to the block of `mount`. For a single file, write its key after NAME."
+    : `Add \`configmap NAME "${file}"\` or \`secret NAME "${file}"\` to the block of \`mount\`.`;
+}
+
 export function checkMounts(
   { components }: Deployment,
   target: string,
-  { unsupported }: SharedLimits,
+  { unsupported, dropped }: SharedLimits,
 ): void {
-  const help = "Add `configmap NAME` or `secret NAME` to the block of `mount`.";
   for (const { name, mounts = [] } of components)
     for (const { path, object } of mounts) {
       const at = ["components", name, "mounts", path] as const;
-      if (object === undefined) unsupported("mount", at, { path }, help);
-      else if (installerFolders[target]?.includes(path))
+      const file = fileName.exec(path)?.[0];
+      if (object === undefined) unsupported("mount", at, { path }, sourceHelp(file));
+      else if (object.key === undefined && file !== undefined) {
+        const help = `For a file, name its key: \`${object.kind} ${object.name} "${file}"\`.`;
+        dropped("mountedFolder", at, { path }, help);
+      } else if (installerFolders[target]?.includes(path))
         unsupported(
           "mounted",
           at,

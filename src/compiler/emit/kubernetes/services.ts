@@ -1,7 +1,12 @@
 /** Ports and names of Services. */
+
+import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
+import { publicationPath, type Resolved } from "../../model/origins.ts";
 import { componentsByName, publishedEndpoint } from "../../model/queries.ts";
 import type { Component, Endpoint } from "../../model/schema.ts";
+import { createLimits } from "../support.ts";
 import { takeName } from "../target.ts";
+import { sharedCodes } from "./codes.ts";
 import { type Layout, publicationsOf } from "./layout.ts";
 
 export interface ServicePort {
@@ -14,6 +19,37 @@ export function publishedPorts(component: Component, layout: Layout): readonly S
     endpoint: publishedEndpoint(layout.deployment, one),
     port: one.port,
   }));
+}
+
+export interface PlannedService {
+  readonly name: string;
+  readonly component: Component;
+  readonly ports: readonly ServicePort[];
+}
+
+/** Reports each `expose` whose port a Service needs for another endpoint. */
+export function checkServicePorts(
+  input: Resolved,
+  services: readonly PlannedService[],
+): readonly Diagnostic[] {
+  const limits = createLimits(sharedCodes, input);
+  const reported = new Set<Component>();
+
+  for (const { name: service, component, ports } of services)
+    for (const { endpoint, port } of ports.filter((entry) => entry.port !== entry.endpoint.port)) {
+      const rival = ports.find((other) => other.port === port && other.endpoint !== endpoint);
+      if (rival === undefined || reported.has(component)) continue;
+
+      reported.add(component);
+      const nameOf = ({ name }: Endpoint): string => `${component.name}.${name}`;
+      limits.unsupported(
+        "servicePort",
+        publicationPath({ component: component.name, endpoint: endpoint.name }),
+        { service, port, one: nameOf(endpoint), other: nameOf(rival.endpoint) },
+        `Expose it on another port, such as ${endpoint.port}.`,
+      );
+    }
+  return limits.diagnostics;
 }
 
 /** `spec.ports` of a Service. `nodePort` applies to the first port only. */

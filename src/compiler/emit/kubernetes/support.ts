@@ -5,7 +5,6 @@ import type { IrPath, Resolved } from "../../model/origins.ts";
 import { componentsByName, isLoopback } from "../../model/queries.ts";
 import type { ReachTable } from "../../model/reach.ts";
 import type { Deployment } from "../../model/schema.ts";
-import { dockerNetworksOf } from "../../model/target-settings.ts";
 import { checkReach } from "../reach/check.ts";
 import { checkScraping } from "../reach/scraping.ts";
 import { createLimits, environmentUses } from "../support.ts";
@@ -35,7 +34,8 @@ export function checkShared(
   checkMonitors(input.deployment, deployment, forCompose);
   checkComponents(deployment, forCompose);
   checkNetworks(deployment, forCompose);
-  checkDockerSettings(deployment, limits);
+  checkInternal(layout, table, limits);
+  checkBackupFolder(deployment, limits);
   // Only Compose can read the user's environment variables.
   const help = 'Write the value itself, or use `secret "NAME"` for a password or key.';
   for (const { variable, at } of environmentUses(deployment, target, input))
@@ -202,17 +202,23 @@ function checkNetworks(
       );
 }
 
-/** Only Docker can join existing networks, and has one machine with a folder for backups. */
-function checkDockerSettings(deployment: Deployment, { unsupported }: SharedLimits): void {
+/** Only Docker has one machine with a folder for backups. */
+function checkBackupFolder(deployment: Deployment, { unsupported }: SharedLimits): void {
   const folder = deployment.folderBackup?.folder;
   if (folder !== undefined) {
     const help =
       "Write `to s3 ENDPOINT { bucket BUCKET }`, or build this cluster only with `--target compose`.";
     unsupported("folder", ["folderBackup", "folder"], { folder }, help);
   }
-  const help = "Remove `join`, or build this cluster only with `--target compose`.";
-  for (const { path, key, name } of dockerNetworksOf(deployment)) {
-    const network = typeof name === "object" ? name.variable : String(name);
-    if (key === undefined) unsupported("join", path, { network }, help);
+}
+
+function checkInternal({ options }: Layout, table: ReachTable, limits: SharedLimits): void {
+  const remedy = options.hasPolicies
+    ? "Add the components with such connections to a network that is not internal"
+    : "Write `network-policies on`";
+  for (const { name: network, openedBecause: reason } of table.networks) {
+    const at = ["networks", network] as const;
+    if (reason !== undefined && limits.isWritten(at))
+      limits.dropped("notInternal", at, { network, reason }, `${remedy}, or remove \`internal\`.`);
   }
 }

@@ -1,5 +1,6 @@
 /** The rows for what a cluster on Kubernetes connects to: external services, HTTP proxies, tokens and `egress`. */
 import type { AddedConnection, UnknownService } from "../../catalog/outbound.ts";
+import { namespaceOfHost } from "../../model/hosts.ts";
 import { isMilvus } from "../../model/queries.ts";
 import {
   anybody,
@@ -25,20 +26,6 @@ export function cidrOf(host: string): string | undefined {
   const bare = host.replace(/^\[|\]$/g, "");
   if (/^\d{1,3}(?:\.\d{1,3}){3}$/.test(bare)) return `${bare}/32`;
   return bare.includes(":") ? `${bare}/128` : undefined;
-}
-
-/** Endings that make `a.b` a domain, and not the Service `a` in the namespace `b`. */
-const domainEnding = /^(?:com|net|org|info|cloud|internal|local|lan|corp|home|example|invalid)$/;
-
-/** The namespace, if a host name can be that of a Service: `minio`, `minio.tenant` or `minio.tenant.svc.…`. */
-function namespaceOfHost(host: string, ownNamespace: string): string | undefined {
-  if (cidrOf(host) !== undefined || !/^[a-z0-9.-]+$/i.test(host)) return undefined;
-
-  const labels = host.toLowerCase().split(".");
-  const [, second, third] = labels;
-  if (labels.indexOf("svc") >= 2) return labels[labels.indexOf("svc") - 1];
-  if (second === undefined) return ownNamespace;
-  return third === undefined && !domainEnding.test(second) ? second || undefined : undefined;
 }
 
 /** A policy sees the port of the pod behind a Service. Only that Service knows it, so all ports there are allowed. */

@@ -3,6 +3,7 @@ import { addedConnections, unknownServices } from "../../catalog/outbound.ts";
 import {
   anybody,
   type DeployedNetwork,
+  endText,
   isOwn,
   neededRow,
   openRow,
@@ -96,18 +97,28 @@ function networksOf(
   pods: readonly PodSet[],
   rows: readonly Reach[],
 ): readonly DeployedNetwork[] {
-  const open = new Set<string>();
-  for (const { from, to, allowed } of rows) {
-    if (allowed && from.kind === "own" && to.kind !== "own") open.add(from.name);
-    if (allowed && from.kind !== "own" && to.kind === "own") open.add(to.name);
-  }
-
   const outward = new Set(networks.flatMap(({ internal, members }) => (internal ? [] : members)));
-  const openOwners = pods.flatMap(({ name, owner }) => (owner && open.has(name) ? owner.name : []));
-  const leaks = new Set(openOwners.filter((name) => !outward.has(name)));
-  return networks.map((network) => ({
-    ...network,
-    internal:
-      network.internal && options.hasPolicies && !network.members.some((name) => leaks.has(name)),
-  }));
+  const owners = new Map(pods.map(({ name, owner }) => [name, owner?.name]));
+
+  const leaks = rows.filter(crossesBorder).flatMap(({ from, to }) => {
+    const member = owners.get(endText(from.kind === "own" ? from : to));
+    return member === undefined || outward.has(member) ? [] : { member, from, to };
+  });
+
+  return networks.map((network) => {
+    if (!network.internal) return network;
+    if (!options.hasPolicies)
+      return { ...network, internal: false, openedBecause: "there are no network policies" };
+
+    const leak = leaks.find(({ member }) => network.members.includes(member));
+    if (leak === undefined) return network;
+    const openedBecause = `${endText(leak.from)} may connect to ${endText(leak.to)}`;
+    return { ...network, internal: false, openedBecause };
+  });
+}
+
+/** Prometheus and the operator count as parts of the cluster. */
+function crossesBorder({ from, to, allowed, origin }: Reach): boolean {
+  const isOfCluster = origin.kind === "monitor" || origin.kind === "installer";
+  return allowed && !isOfCluster && (from.kind === "own") !== (to.kind === "own");
 }

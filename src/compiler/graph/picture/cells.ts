@@ -5,7 +5,7 @@ import type { RoleName } from "../../catalog/lines.ts";
 import { roleNamed } from "../../catalog/milvus/roles.ts";
 import { isLoopback, isMilvus } from "../../model/queries.ts";
 import type { Component, Deployment } from "../../model/schema.ts";
-import { type Entrance, type Graph, graphOf } from "../graph.ts";
+import { type Entrance, type Graph, graphOf, shownAddress } from "../graph.ts";
 import type { Findings } from "./findings.ts";
 import { around, column, fontSizes, row, type Shape, type Tone, textShape } from "./shapes.ts";
 
@@ -27,7 +27,9 @@ export function subjectOf(
   const stages = graph.startOrder.flatMap((names, index) =>
     names.map((name) => [name, index + 1] as const),
   );
-  const networks = deployment.networks.map((network) => ({
+  // Kubernetes has no networks.
+  const declared = graph.target?.platform === "kubernetes" ? [] : deployment.networks;
+  const networks = declared.map((network) => ({
     ...network,
     internal: graph.networks.some(({ name, internal }) => name === network.name && internal),
   }));
@@ -115,8 +117,7 @@ function blocksOf(count: number, tone: Tone): Shape {
 
 /** Draws a published port as a pill, which is green if the port is bound to a loopback address. */
 export function entranceOf(graph: Graph, entrance: Entrance, endpoint?: string): Shape {
-  const { address, port } = entrance;
-  const place = address === undefined ? `:${port}` : `${address}:${port}`;
+  const place = `${shownAddress(graph, entrance) ?? ""}:${entrance.port}`;
   const text = endpoint === undefined ? place : `${endpoint} ${place}`;
   const size = endpoint === undefined ? fontSizes.name : fontSizes.small;
   const tone = isLocal(entrance) ? "local" : "open";

@@ -1,4 +1,5 @@
 import type { IrPath, Resolved } from "../../model/origins.ts";
+import { compareDockerHosts, dockerHostNames } from "../../model/placement.ts";
 import { accessRole } from "../../model/queries.ts";
 import type { Component, Deployment } from "../../model/schema.ts";
 import { dockerAliasesOf } from "../../model/target-settings.ts";
@@ -183,7 +184,7 @@ interface Pair {
   readonly later: Joined;
 }
 
-/** Pairs each cluster with the first one that joins the same network, on the same `host` or else in the same file. */
+/** Pairs each cluster with the first one that joins the same network, on the same host or else in the same file. */
 function joinedPairs(resolved: readonly Resolved[]): readonly Pair[] {
   const byNetwork = new Map<string, Joined>();
   return resolved.flatMap((one) =>
@@ -192,11 +193,14 @@ function joinedPairs(resolved: readonly Resolved[]): readonly Pair[] {
       // Skip networks that an environment variable names (`network` is empty), because the value is unknown here.
       if (network === "") return [];
 
-      const machine = one.deployment.host ?? `\n${one.origins.placeOf([]).source.name}`;
+      const names = dockerHostNames(one.deployment);
+      const machines = names.length > 0 ? names : [one.origins.placeOf([]).source.name];
+      const keys = machines.map((machine) => `${machine}\n${network}`);
       const later = { ...join, one };
-      const key = `${machine}\n${network}`;
-      const earlier = byNetwork.get(key);
-      byNetwork.set(key, earlier ?? later);
+      const earlier = keys
+        .flatMap((key) => byNetwork.get(key) ?? [])
+        .find((other) => compareDockerHosts(other.one.deployment, one.deployment) !== "apart");
+      for (const key of keys) byNetwork.set(key, byNetwork.get(key) ?? later);
       return earlier === undefined || earlier.one === one ? [] : [{ network, earlier, later }];
     }),
   );
@@ -234,8 +238,8 @@ function checkJoined(pair: Pair, report: Report): void {
   const place = {
     in: later.one,
     see: [{ at: earlier.path, in: earlier.one, message: "also joined here" }],
-    // Without `host`, the two may run on different machines.
-    ...(later.one.deployment.host === undefined && { severity: "warning" as const }),
+    // Without `host` or `context`, the two may run on different machines.
+    ...(dockerHostNames(later.one.deployment).length === 0 && { severity: "warning" as const }),
   };
 
   const mixUp = mixUpIn(pair);

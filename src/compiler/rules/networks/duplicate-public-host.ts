@@ -1,4 +1,5 @@
 import type { IrPath, Resolved } from "../../model/origins.ts";
+import { comparePlacements, placementOf } from "../../model/placement.ts";
 import type { Deployment, TargetSetting } from "../../model/schema.ts";
 import { kubernetesSettingsOf } from "../../model/target-settings.ts";
 import { bothNames, isKubernetes } from "../queries.ts";
@@ -16,7 +17,7 @@ export const duplicatePublicHost = defineWorkspaceRule({
   why: "Depending on the controller, one route is refused, or clients of one cluster reach the other.",
   help:
     "Give each its own host name, or write `ingress off` or `gateway off` in a child. If they run on " +
-    'different Kubernetes clusters, name these with `host "…"`.',
+    'different Kubernetes clusters, name these with `context` or `host "…"`.',
   source: "kubernetes/ingress-nginx docs/how-it-works.md (the oldest rule wins)",
   messages: { same: message`clusters ${"names"} both have the public host name "${"host"}"` },
   examples: {
@@ -24,25 +25,36 @@ export const duplicatePublicHost = defineWorkspaceRule({
     right: cluster("a", "a.example.com") + cluster("b", "b.example.com"),
   },
   check({ resolved, targetsOf, report }) {
-    const owners = new Map<string, { one: Resolved; path: IrPath }[]>();
+    const owners = new Map<string, (Claimant & { path: IrPath })[]>();
     for (const one of resolved) {
       const reported = new Set<Resolved>();
-      for (const [host, path] of new Map(publicHosts(one.deployment, targetsOf(one.deployment)))) {
+      const claims = targetsOf(one.deployment)
+        .filter(isKubernetes)
+        .flatMap((target) =>
+          publicHosts(one.deployment, target).map(([host, path]) => ({
+            cluster: one,
+            target,
+            host,
+            path,
+          })),
+        );
+      for (const claim of claims) {
+        const { host, path } = claim;
         const known = owners.get(host) ?? [];
-        const earlier = known.find((other) => mayMeet(other.one.deployment, one.deployment));
-        known.push({ one, path });
+        const earlier = known.find((other) => mayMeet(other, claim));
+        known.push(claim);
         owners.set(host, known);
-        if (earlier === undefined || reported.has(earlier.one)) continue;
-        reported.add(earlier.one);
+        if (earlier === undefined || reported.has(earlier.cluster)) continue;
+        reported.add(earlier.cluster);
         const [place, other] = [
           one.origins.placeOf(path),
-          earlier.one.origins.placeOf(earlier.path),
+          earlier.cluster.origins.placeOf(earlier.path),
         ];
         const isShared = isSamePlace(place, other);
         report("same", {
           at: isShared ? [] : place,
           in: one,
-          params: { names: bothNames(one, earlier.one), host },
+          params: { names: bothNames(one, earlier.cluster), host },
           see: [{ at: other, message: isShared ? "shared by both" : "also here" }],
         });
       }
@@ -56,14 +68,12 @@ export const duplicatePublicHost = defineWorkspaceRule({
 
 function publicHosts(
   deployment: Deployment,
-  targets: readonly string[],
+  target: string,
 ): readonly (readonly [string, IrPath])[] {
   const hostOf = ({ arguments: { host } }: TargetSetting, path: IrPath) =>
     typeof host === "string" ? [[host, path] as const] : [];
 
-  return targets
-    .filter(isKubernetes)
-    .flatMap((target) => kubernetesSettingsOf(deployment, target))
+  return kubernetesSettingsOf(deployment, target)
     .filter(({ setting }) => ["ingress", "gateway"].includes(setting.name))
     .filter(({ setting }) => "host" in setting.arguments)
     .flatMap(({ block, setting: route }) => [
@@ -74,13 +84,22 @@ function publicHosts(
     ]);
 }
 
+/** A cluster that claims a public address through one of its targets. */
+export interface Claimant {
+  readonly cluster: Resolved;
+  readonly target: string;
+}
+
 /**
  * False for a standby at another site, which may share the host name on purpose. Programs say so with one cluster name
- * for both, with different `host`s, or with `allow conflicting-objects`.
+ * for both, with another `host` or `context`, or with `allow conflicting-objects`.
  */
-export function mayMeet(one: Deployment, other: Deployment): boolean {
+export function mayMeet(first: Claimant, second: Claimant): boolean {
+  const [one, other] = [first.cluster.deployment, second.cluster.deployment];
   const allowances = [...one.allowances, ...other.allowances];
   if (one.name === other.name || allowances.some(({ code }) => code === "conflicting-objects"))
     return false;
-  return one.host === undefined || other.host === undefined || one.host === other.host;
+  return (
+    comparePlacements(placementOf(one, first.target), placementOf(other, second.target)) !== "apart"
+  );
 }

@@ -5,5 +5,6 @@ export { isolatedComponent } from "./isolated-component.ts";
 export { joinedStore } from "./joined-store.ts";
 export { proxiedPeers } from "./proxied-peers.ts";
 export { sharedPublicAddress } from "./shared-public-address.ts";
+export { unexposedStore } from "./unexposed-store.ts";
 export { unreachablePort } from "./unreachable-port.ts";
 export { unusedNetwork } from "./unused-network.ts";

@@ -1,5 +1,8 @@
 import { uniqueBy } from "../../../base/text/lists.ts";
 import { textOfSpan } from "../../../base/text/source.ts";
+import { isMilvus, storeComponents } from "../../model/queries.ts";
+import type { Deployment } from "../../model/schema.ts";
+import { dockerEgressOf, dockerNetworksOf } from "../../model/target-settings.ts";
 import { get } from "../../read/node.ts";
 import { isOn } from "../../read/shared-names.ts";
 import { currentText } from "../../read/value.ts";
@@ -17,12 +20,13 @@ const onlyClientsHelp =
 export const joinedStore = defineRule({
   code: "joined-store",
   severity: "warning",
-  summary: "the metadata store or the message queue joins a network of another project",
+  summary: "a store joins a network of another project, or an open one that it does not need",
   why: "It has no authentication, so those containers can read, change and delete Milvus' data.",
   help: onlyClientsHelp,
   source: "docs.docker.com/engine/network/drivers/bridge: containers on one bridge reach all ports",
   messages: {
     joins: message`every container on network "${"network"}" can reach ${"components"}`,
+    open: message`network "${"network"}" is not internal, and opens ${"components"} to the outside`,
     strangers: message`network "${"network"}" is private to the cluster, but lets ${"services"} reach ${"components"}`,
   },
   examples: {
@@ -49,6 +53,27 @@ export const joinedStore = defineRule({
                   replaced(words, without(textOfSpan(words), groups, [...new Set(others)])),
                 ),
               ],
+      });
+    }
+
+    for (const { name: network, members, internal } of deployment.networks) {
+      const at = written(["networks", network, "members"]);
+      if (internal || at === undefined) continue;
+      const stores = storeComponents(deployment).filter(
+        (store) =>
+          !isMilvus(store) &&
+          members.includes(store.name) &&
+          needsOnlyInternal(store.name, deployment),
+      );
+      if (stores.length === 0 || dockerNetworksOf(deployment).some(({ key }) => key === network))
+        continue;
+
+      const components = listed([...new Set(stores.map(({ group }) => group))]);
+      report("open", {
+        at,
+        params: { network, components },
+        why: "An internal network protects only the members that are on no other.",
+        help: `Take ${components} off this network. Milvus connects through the internal one.`,
       });
     }
   },
@@ -96,6 +121,20 @@ export const joinedStore = defineRule({
     },
   },
 });
+
+/** Whether internal networks carry all connections of a store. */
+function needsOnlyInternal(store: string, deployment: Deployment): boolean {
+  const { networks, connections, publications } = deployment;
+  const isPublished = publications.some(({ component }) => component === store);
+  if (isPublished || dockerEgressOf(deployment).includes(store)) return false;
+
+  const peers = networks.flatMap(({ internal, members }) =>
+    internal && members.includes(store) ? members : [],
+  );
+  return connections
+    .filter(({ from, to }) => from === store || to === store)
+    .every(({ from, to }) => peers.includes(from) && peers.includes(to));
+}
 
 function exampleWith(network: string): string {
   const backend = "networks: [backend]";

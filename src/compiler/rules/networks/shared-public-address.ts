@@ -4,7 +4,7 @@ import { placeOfKey } from "../../model/own-values.ts";
 import { type KeyPath, keyText, valueAt, valueEntries } from "../../model/value-keys.ts";
 import { bothNames } from "../queries.ts";
 import { defineWorkspaceRule, message } from "../rule.ts";
-import { mayMeet } from "./duplicate-public-host.ts";
+import { type Claimant, mayMeet } from "./duplicate-public-host.ts";
 
 const parent = `cluster prod standalone <
   milvus 2.6.27;
@@ -37,7 +37,7 @@ export const sharedPublicAddress = defineWorkspaceRule({
       const { cluster, target, what, value, remedy, at } = claim;
       const earlier = owners.get(`${what} ${value}`) ?? [];
       owners.set(`${what} ${value}`, [...earlier, claim]);
-      const rival = earlier.find((other) => mayMeet(other.cluster.deployment, cluster.deployment));
+      const rival = earlier.find((other) => mayMeet(other, claim));
       if (rival === undefined) continue;
 
       const isShared = at.source.name === rival.at.source.name && at.start === rival.at.start;
@@ -57,9 +57,7 @@ export const sharedPublicAddress = defineWorkspaceRule({
 });
 
 /** Something that only one cluster can have. */
-interface Claim {
-  readonly cluster: Resolved;
-  readonly target: string;
+interface Claim extends Claimant {
   readonly what: string;
   readonly value: string;
   readonly at: Span;

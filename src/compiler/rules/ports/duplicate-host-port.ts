@@ -1,5 +1,6 @@
 import type { Fix } from "../../../base/diagnostics/diagnostic.ts";
 import { publicationPath, type Resolved } from "../../model/origins.ts";
+import { compareDockerHosts, dockerHostNames } from "../../model/placement.ts";
 import type { Publication } from "../../model/schema.ts";
 import { currentText } from "../../read/value.ts";
 import { addStatements, writeWithin } from "../fixes.ts";
@@ -14,7 +15,7 @@ interface Published {
 
 const messages = {
   twice: message`host port ${"port"} is published twice`,
-  clusters: message`two clusters publish port ${"port"} on host "${"host"}"`,
+  clusters: message`two clusters publish port ${"port"} ${"host"}`,
   perhaps: message`clusters "${"first"}" and "${"second"}" cannot share a host: both publish port ${"port"}`,
 };
 
@@ -40,20 +41,27 @@ export const duplicateHostPort = defineWorkspaceRule({
     for (const [index, one] of resolved.entries()) {
       // On Kubernetes, each Service has its own address, so the ports of two clusters cannot conflict.
       const isOnDocker = isForCompose(targetsOf(one.deployment));
-      const machine = isOnDocker ? (one.deployment.host ?? machineOf(one)) : undefined;
-      const host = machine ?? `\n${index}`;
+      const names = dockerHostNames(one.deployment);
+      const known = names.length > 0 ? names : [machineOf(one) ?? `\n${index}`];
+      const hosts = isOnDocker ? known : [`\n${index}`];
       for (const publication of one.deployment.publications) {
-        const earlier = byHost.get(`${host}\n${publication.port}`) ?? [];
-        const clashes = earlier.filter((other) => addressesOverlap(other.publication, publication));
-        const clash = clashes.find((other) => other.one === one) ?? clashes[0];
+        const keys = hosts.map((host) => `${host}\n${publication.port}`);
+        const clashes = keys
+          .flatMap((key) => byHost.get(key) ?? [])
+          .filter((other) => addressesOverlap(other.publication, publication));
+        const clash =
+          clashes.find((other) => other.one === one) ??
+          clashes.find(
+            (other) => compareDockerHosts(other.one.deployment, one.deployment) !== "apart",
+          );
         const pair = `${clash?.one.deployment.name} ${one.deployment.name}`;
-        const port = `${host}\n${publication.port}`;
-        const isGuess = clash?.one !== one && one.deployment.host === undefined;
+        const port = keys.join();
+        const isGuess = clash?.one !== one && names.length === 0;
         if (clash !== undefined && !(isGuess && (perhaps.has(pair) || perhaps.has(port)))) {
           reportClash(inOrder(clash, { one, publication }), report);
           if (isGuess) perhaps.add(pair).add(port);
         }
-        byHost.set(`${host}\n${publication.port}`, [...earlier, { one, publication }]);
+        for (const key of keys) byHost.set(key, [...(byHost.get(key) ?? []), { one, publication }]);
       }
     }
   },
@@ -89,7 +97,8 @@ function reportClash(
   [first, second]: readonly [Published, Published],
   report: RuleReport<typeof messages>,
 ): void {
-  const { name, host = "" } = second.one.deployment;
+  const { name } = second.one.deployment;
+  const [host = ""] = dockerHostNames(second.one.deployment);
   const { port } = second.publication;
   const message = isWritten(first) ? "first published here" : "published here by default";
   const place = {
@@ -109,8 +118,8 @@ function reportClash(
 }
 
 /**
- * Identifies the machine of a cluster that has no `host`. Clusters in the same file are assumed to share a machine,
- * so this returns the file name. The line break keeps it apart from the name of a host.
+ * Identifies the machine of a cluster without `host` and `context`. Clusters in the same file are assumed to share a
+ * machine, so this returns the file name.
  */
 function machineOf({ origins }: Resolved): string | undefined {
   // An invalid `expose` is already reported, and may be meant to change the port.

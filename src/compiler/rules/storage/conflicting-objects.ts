@@ -1,9 +1,15 @@
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import type { Fix } from "../../../base/diagnostics/diagnostic.ts";
+import { coversCode } from "../../../base/diagnostics/former-codes.ts";
 import { type Span, textOfSpan } from "../../../base/text/source.ts";
 import type { IrPath, Resolved } from "../../model/origins.ts";
-import type { Deployment } from "../../model/schema.ts";
-import { namespaceOf, releaseOf, resourceNameOf } from "../../model/target-settings.ts";
+import {
+  comparePlacements,
+  installerOf,
+  type Placement,
+  placementOf,
+} from "../../model/placement.ts";
+import { namespaceOf, outOf, releaseOf, resourceNameOf } from "../../model/target-settings.ts";
 import { addStatements, write } from "../fixes.ts";
 import { bothNames } from "../queries.ts";
 import { defineWorkspaceRule, message } from "../rule.ts";
@@ -12,6 +18,9 @@ import { isSamePlace } from "./sharing.ts";
 /** A name that a cluster uses and that must be unique within its namespace. */
 interface ClaimedName {
   readonly one: Resolved;
+  readonly placement: Placement;
+  /** Whether the cluster is installed in this format. A child inherits blocks that it may not use. */
+  readonly isInstalled: boolean;
   readonly variant: "namespace" | "release" | "resource" | "alias" | "backup";
   readonly namespace: string;
   readonly name: string;
@@ -21,6 +30,7 @@ interface ClaimedName {
 }
 
 const words = {
+  namespace: "namespace",
   release: "release name or namespace",
   resource: "`name` or namespace",
   alias: "alias or namespace",
@@ -29,7 +39,7 @@ const words = {
 
 export const conflictingObjects = defineWorkspaceRule({
   code: "conflicting-objects",
-  // Only a warning: the two Milvus clusters may be deployed to different Kubernetes clusters.
+  // Unless both name one context, the two Milvus clusters may be deployed to different Kubernetes clusters.
   severity: "warning",
   summary: "two clusters generate the same Kubernetes objects",
   why: "Applying one cluster overwrites the other's workloads and Services, and takes over its data.",
@@ -72,7 +82,11 @@ cluster b standalone < milvus 2.6.27; target k8s { namespace b-vectors } >`,
           },
           see: [{ at: other, message: isShared ? "shared by both" : "also here" }],
           fixes: ownName(later, isShared ? [] : [later, earlier]),
-          ...(later.variant === "namespace" ? {} : { help: helpFor(words[later.variant]) }),
+          help: helpFor(words[later.variant]),
+          ...(isCertain(later, earlier) && {
+            severity: "error",
+            help: `Use a different ${words[later.variant]} for each: both have the same \`context\`.`,
+          }),
           ...(later.variant === "backup" && {
             why: "Applying one cluster stops the backups of the other.",
           }),
@@ -92,19 +106,25 @@ cluster b standalone < milvus 2.6.27; target k8s { namespace b-vectors } >`,
 function helpFor(what: string): string {
   return (
     `Use a different ${what} for each. If they run on different Kubernetes clusters, name these with ` +
-    '`host "NAME"` in each.'
+    '`context` or `host "NAME"` in each.'
   );
 }
 
 /** The names that a deployment uses in each of its Kubernetes formats. */
 function namesClaimedBy(one: Resolved, targets: readonly string[]): readonly ClaimedName[] {
   const { components } = one.deployment;
-  return formats.flatMap(({ format, variant, setting, nameOf }): ClaimedName[] => {
+  const withOut = targets.filter((target) => outOf(one.deployment, target) !== undefined);
+  const claims = formats.flatMap(({ format, variant, setting, nameOf }): ClaimedName[] => {
     if (!targets.includes(format)) return [];
+    const isInstalled =
+      withOut.length > 0
+        ? withOut.includes(format)
+        : installerOf(one.deployment, format) === format;
+    const owner = { one, placement: placementOf(one.deployment, format), isInstalled };
     const namespace = namespaceOf(one.deployment, format);
     const aliases = components.flatMap((component) =>
       component.aliases.map((alias) => ({
-        one,
+        ...owner,
         variant: "alias" as const,
         namespace,
         name: alias,
@@ -116,7 +136,7 @@ function namesClaimedBy(one: Resolved, targets: readonly string[]): readonly Cla
       .filter(({ schedule }) => schedule !== undefined)
       .map(
         (component): ClaimedName => ({
-          one,
+          ...owner,
           variant: "backup",
           namespace,
           name: component.name,
@@ -127,11 +147,13 @@ function namesClaimedBy(one: Resolved, targets: readonly string[]): readonly Cla
     const paths = [setting, "namespace"].map((each) => ["targets", format, each] as const);
     const inherited = ["targets", "k8s", "namespace"] as const;
     return [
-      { one, variant, namespace, name, setting, paths: [...paths, inherited] },
+      { ...owner, variant, namespace, name, setting, paths: [...paths, inherited] },
       ...aliases,
       ...backups,
     ];
   });
+  // Only the first conflict of two clusters is reported.
+  return claims.sort((a, b) => Number(b.isInstalled) - Number(a.isInstalled));
 }
 
 /** Kubernetes formats, with the setting that names their objects. */
@@ -150,16 +172,28 @@ function takenBefore(
   const known = owners.get(key) ?? [];
   owners.set(key, known);
   known.push(later);
-  return known.find(({ one }) => mayShareKubernetes(one.deployment, later.one.deployment));
+  const rivals = known.filter((earlier) => mayShareKubernetes(earlier, later));
+  return rivals.find((earlier) => isCertain(earlier, later)) ?? rivals[0];
 }
 
 /**
  * Whether two deployments might run on the same Kubernetes cluster. Deployments with the same name are treated as
  * variants for different sites, which never run together.
  */
-function mayShareKubernetes(one: Deployment, other: Deployment): boolean {
-  if (one.name === other.name) return false;
-  return one.host === undefined || other.host === undefined || one.host === other.host;
+function mayShareKubernetes(first: ClaimedName, second: ClaimedName): boolean {
+  if (first.one.deployment.name === second.one.deployment.name) return false;
+  return comparePlacements(first.placement, second.placement) !== "apart";
+}
+
+/** Whether `apply` would overwrite one with the other. With an `allow`, only one of them is meant to run. */
+function isCertain(first: ClaimedName, second: ClaimedName): boolean {
+  const { context } = first.placement;
+  if (context === undefined || context !== second.placement.context) return false;
+  return [first, second].every(
+    ({ one, isInstalled }) =>
+      isInstalled &&
+      !one.deployment.allowances.some(({ code }) => coversCode(code, "conflicting-objects")),
+  );
 }
 
 /** The span that sets the name. Falls back to the span of the cluster's name. */

@@ -1,5 +1,6 @@
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import type { Resolved } from "../../model/origins.ts";
+import { compareDockerHosts, dockerHostNames } from "../../model/placement.ts";
 import type { Deployment } from "../../model/schema.ts";
 import { outOf, projectOf } from "../../model/target-settings.ts";
 import { bothNames, isForCompose } from "../queries.ts";
@@ -17,7 +18,7 @@ export const duplicateProject = defineWorkspaceRule({
   dataWarning: dataWarnings.otherDisk,
   source: "compose-spec/compose-spec 04-version-and-name.md",
   messages: {
-    same: message`clusters ${"names"} both use the Compose project "${"project"}" on host "${"host"}"`,
+    same: message`clusters ${"names"} both use the Compose project "${"project"}" ${"host"}`,
     perhaps: message`clusters ${"names"} both use the Compose project "${"project"}"`,
   },
   examples: {
@@ -30,7 +31,7 @@ cluster b standalone < milvus 2.6.27; host "one"; expose client 19531; target co
     const byProject = new Map<string, Resolved[]>();
     for (const one of resolved) {
       if (!isBuiltWithCompose(one.deployment, targetsOf(one.deployment))) continue;
-      const { host } = one.deployment;
+      const [host = ""] = dockerHostNames(one.deployment);
       const named = projectOf(one.deployment);
       // Each cluster has its own `.env`, so of an environment variable only the default is known.
       const project = typeof named === "string" ? named : named.default;
@@ -45,7 +46,7 @@ cluster b standalone < milvus 2.6.27; host "one"; expose client 19531; target co
       const place = {
         at: isInherited ? ([] as const) : path,
         in: one,
-        params: { names: bothNames(one, earlier), project, host: host ?? "" },
+        params: { names: bothNames(one, earlier), project, host },
         see: [{ at: path, in: earlier, message: isInherited ? "shared by both" : "also here" }],
       };
       if (certain !== undefined) report("same", place);
@@ -68,12 +69,12 @@ const uncertainHelp =
 
 function isCertain(one: Deployment, other: Deployment): boolean {
   const isFixed = [one, other].every((each) => typeof projectOf(each) === "string");
-  return isFixed && one.host !== undefined && one.host === other.host;
+  return isFixed && compareDockerHosts(one, other) === "same";
 }
 
 /** Clusters of one name in two programs are variants for different sites, unless both name the same host. */
 function mayMeet(one: Deployment, other: Deployment): boolean {
-  return one.name !== other.name && (one.host ?? other.host) === (other.host ?? one.host);
+  return one.name !== other.name && compareDockerHosts(one, other) !== "apart";
 }
 
 /** A child inherits the block of its parent, also if its `out` is for another target. */

@@ -1,6 +1,7 @@
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import { groupBy, uniqueBy } from "../../../base/text/lists.ts";
 import type { IrPath, Resolved } from "../../model/origins.ts";
+import { compareDockerHosts } from "../../model/placement.ts";
 import { dataPlacesOf, dataSettingsOf } from "../../model/target-settings.ts";
 import { currentText } from "../../read/value.ts";
 import { defineWorkspaceRule, message } from "../rule.ts";
@@ -115,13 +116,12 @@ const uncertainHelp =
 /** A variable can have another value for each cluster, and `..` depends on where each is built. */
 function isCertain(later: DataLocation, earlier: DataLocation): boolean {
   if (later.place !== earlier.place) return false;
-  const { host } = later.one.deployment;
-  const isSameHost = host !== undefined && host === earlier.one.deployment.host;
+  const isSameHost = compareDockerHosts(later.one.deployment, earlier.one.deployment) === "same";
   return later.one === earlier.one || (isSameHost && !/^[.$]/.test(later.place));
 }
 
 function mayMeet({ deployment: one }: Resolved, { deployment: other }: Resolved): boolean {
-  return one !== other && (one.host ?? other.host) === (other.host ?? one.host);
+  return one !== other && compareDockerHosts(one, other) !== "apart";
 }
 
 /** The place of each component, or of each member after `each`, in the order of the settings. */

@@ -4,6 +4,7 @@
  */
 
 import { listed } from "../../../base/text/lists.ts";
+import { compareDockerHosts } from "../../../compiler/model/placement.ts";
 import { resolvedOf } from "../../../compiler/read/value.ts";
 import type { Store } from "../../../compiler/read/view.ts";
 import { unusedDisks } from "../kinds/data.ts";
@@ -48,11 +49,10 @@ export async function sharedDisks(
     ((await sideOf(one)).value?.stores ?? [])
       .flatMap(({ disks }) => disks)
       .filter(({ kind, source }) => (kind === "folder" || kind === "volume") && resolvedOf(source));
-  const hostOf = ({ resolved }: Snapshot) => resolved?.deployment.host;
   const own = await disksOf(after);
   for (const other of own.length === 0 ? [] : all.slice(0, all.indexOf(after))) {
-    const areOnDifferentHosts = hostOf(after) && hostOf(other) && hostOf(after) !== hostOf(other);
-    if (areOnDifferentHosts) continue;
+    const [ours, theirs] = [after.resolved?.deployment, other.resolved?.deployment];
+    if (ours && theirs && compareDockerHosts(ours, theirs) === "apart") continue;
     // A relative path such as `./volumes` means different folders if the clusters have different output folders.
     const hasOtherOutputFolder = other.baseFolder?.prefix !== after.baseFolder?.prefix;
     const disk = (await disksOf(other))

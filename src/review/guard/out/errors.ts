@@ -1,23 +1,13 @@
 /**
- * Writes the messages for missing or unusable `out` settings. A `build` without `--out` needs such a setting, as in
+ * Writes the messages for missing `out` settings. A `build` without `--out` needs such a setting, as in
  * `target compose { out "deploy" }`, to know the output folder of each cluster.
  */
 
 import type { Host } from "../../../base/host/host.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
-import { pathWord } from "../../../base/text/shell.ts";
 import type { Resolved } from "../../../compiler/model/origins.ts";
-import { dataPlacesOf, outOf, projectOf } from "../../../compiler/model/target-settings.ts";
-import { isInside, type Sources } from "../../repository/files/sources.ts";
-import {
-  type Destination,
-  destinationsOf,
-  fromHere,
-  isSameFolder,
-  outLine,
-  placeText,
-  realFolder,
-} from "../destinations.ts";
+import { dataPlacesOf, projectOf } from "../../../compiler/model/target-settings.ts";
+import { destinationsOf, outLine, placeText } from "../destinations.ts";
 import {
   type EmittedFiles,
   emittedBelow,
@@ -108,53 +98,4 @@ function blocksForData(
     "// Relative data folders and .env count from FOLDER. If the cluster runs already, name the folder of its",
     "// Compose file, in quotes and as seen from the program. `docker compose ls` shows that file.",
   ];
-}
-
-/** A message for each folder that cannot be used. */
-export function folderErrors({ host, sources, program }: BuildRequest): readonly string[] {
-  const all = destinationsOf(host, program);
-  return all.flatMap((destination, index) => {
-    const problem = problemOf(host, sources, destination, all.slice(0, index));
-    return problem === undefined ? [] : `${placeText(destination.at)}: ${problem}`;
-  });
-}
-
-function problemOf(
-  host: Host,
-  sources: Sources,
-  { resolved, target, folder, at }: Destination,
-  earlier: readonly Destination[],
-): string | undefined {
-  const { name } = resolved.deployment;
-  const written = outOf(resolved.deployment, target.name) ?? "";
-  if (/^~(?:\/|$)|\$[{A-Z]/.test(written))
-    return `\`out\` does not expand "${written}"\nWrite a path from the program's folder, such as "deploy".`;
-  const root = sources.rootOf(at.source);
-  if (!isInside(host, realFolder(host, folder), root)) {
-    const wider = pathWord(fromHere(host, commonFolder(host, root, realFolder(host, folder))));
-    return `${folder} is outside the root folder, ${root}\nChoose a folder inside it, or add --root ${wider}`;
-  }
-  const kind = host.kindFollowingLinks(folder);
-  const nameFolder = "Name a folder in `out`. milvusc chooses the names of the files.";
-  if (kind !== "directory" && kind !== "nothing") return `${folder} is a file\n${nameFolder}`;
-  if (kind === "nothing" && /\.ya?ml$/.test(folder))
-    return `${folder} is the name of a file\n${nameFolder}`;
-  const other = earlier.find((one) => isSameFolder(host, one.folder, folder));
-  if (other === undefined) return undefined;
-  const isOneCluster = other.resolved === resolved;
-  const both = isOneCluster
-    ? `the targets ${other.target.name} and ${target.name} of cluster ${name}`
-    : `the clusters ${other.resolved.deployment.name} and ${name}`;
-  const proposal = `deploy/${isOneCluster ? target.name : name}`;
-  return (
-    `${both} have the same folder, "${folder}"\n` +
-    `The other \`out\` is at ${placeText(other.at)}. Give each its own folder, such as \`out "${proposal}"\`.`
-  );
-}
-
-function commonFolder(host: Host, root: string, folder: string): string {
-  const parent = host.paths.dirname(root);
-  return isInside(host, folder, root) || parent === root
-    ? root
-    : commonFolder(host, parent, folder);
 }

@@ -64,7 +64,7 @@ function tried(cluster: Statement, { view, target, old }: ExactPlan): Trial {
   const { source, around } = joinCluster(cluster, "cluster.mvs");
   const checked = check(resolveProgram(source, view), {
     rules: errorRules,
-    targets: () => [target],
+    targets: [target],
   });
   const [resolved] = checked.resolved;
   const noteOf = ({ message, primary, component }: Diagnostic): Note => ({

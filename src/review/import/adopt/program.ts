@@ -153,8 +153,9 @@ function compiled(
     readValues: readOwnValues,
   });
   // Fixes are left out: they would change the cluster.
-  const diagnostics = check(resolution, { rules, targets: () => [target] }).diagnostics.map(
-    (one) => ({ ...one, fixes: [] }),
-  );
+  const diagnostics = check(resolution, { rules, targets: [target] }).diagnostics.map((one) => ({
+    ...one,
+    fixes: [],
+  }));
   return { source, ownFile, resolved: resolution.resolved[0], diagnostics, advice: [] };
 }

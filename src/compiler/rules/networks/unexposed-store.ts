@@ -1,0 +1,134 @@
+import { groupBy } from "../../../base/text/lists.ts";
+import { namespaceOfHost } from "../../model/hosts.ts";
+import type { Resolved } from "../../model/origins.ts";
+import { comparePlacements, type Placement, placementOf } from "../../model/placement.ts";
+import {
+  isKubernetes,
+  isLoopback,
+  publishedEndpoint,
+  storeComponents,
+} from "../../model/queries.ts";
+import type { Component, External } from "../../model/schema.ts";
+import {
+  hasNetworkPolicies,
+  kubernetesSettingsOf,
+  namespaceOf,
+  releaseOf,
+  resourceNameOf,
+} from "../../model/target-settings.ts";
+import { defineWorkspaceRule, message } from "../rule.ts";
+
+const example = (address: string): string =>
+  `cluster a standalone < milvus 2.6.27; target k8s { } >
+cluster b standalone < milvus 2.6.27; external etcd "${address}"; root-path b; target k8s { } >`;
+
+export const unexposedStore = defineWorkspaceRule({
+  code: "unexposed-store",
+  // A policy of the user may let the connection in.
+  severity: "warning",
+  summary: "`external` names a store of another cluster, whose network policies block it",
+  why: "Milvus cannot connect to the store, and does not start.",
+  help: "Use a store outside that cluster, or let this one in with `expose` and `clients namespace NAME` there.",
+  source: "kubernetes/website concepts/services-networking/network-policies.md",
+  messages: {
+    closed: message`the network policies of cluster "${"owner"}" keep "${"caller"}" away from its ${"store"}`,
+  },
+  examples: { wrong: example("etcd.a:2379"), right: example("etcd.infra:2379") },
+  check({ resolved, targetsOf, report }) {
+    if (resolved.length < 2) return;
+    const tenants = resolved.flatMap((cluster) =>
+      targetsOf(cluster.deployment)
+        .filter(isKubernetes)
+        .map((target) => tenantOf(cluster, target)),
+    );
+    const byNamespace = groupBy(tenants, ({ namespace }) => namespace);
+
+    for (const caller of tenants)
+      for (const { name, addresses } of caller.cluster.deployment.externals) {
+        const [owner] = addresses.flatMap((address) => {
+          const candidates = byNamespace.get(namespaceOfHost(address.host, caller.namespace) ?? "");
+          return candidates?.find((candidate) => blocks(candidate, caller, address)) ?? [];
+        });
+        if (owner === undefined) continue;
+
+        report("closed", {
+          at: ["externals", name],
+          in: caller.cluster,
+          params: {
+            owner: owner.cluster.deployment.name,
+            caller: caller.cluster.deployment.name,
+            store: name,
+          },
+        });
+      }
+  },
+  yaml: {
+    via: "never",
+    reason: "Two YAML files are often two versions of one deployment, so they are not compared.",
+  },
+});
+
+/** A cluster in its namespace. */
+interface Tenant {
+  readonly cluster: Resolved;
+  readonly target: string;
+  readonly namespace: string;
+  readonly placement: Placement;
+}
+
+function tenantOf(cluster: Resolved, target: string): Tenant {
+  const { deployment } = cluster;
+  return {
+    cluster,
+    target,
+    namespace: namespaceOf(deployment, target),
+    placement: placementOf(deployment, target),
+  };
+}
+
+function blocks(
+  owner: Tenant,
+  caller: Tenant,
+  { host, port }: External["addresses"][number],
+): boolean {
+  const { deployment } = owner.cluster;
+  const isNeighbour =
+    deployment.name !== caller.cluster.deployment.name &&
+    comparePlacements(owner.placement, caller.placement) !== "apart";
+  if (!isNeighbour || !hasNetworkPolicies(deployment, owner.target)) return false;
+
+  const stores = storeComponents(deployment).filter((store) => isHostOf(store, host, owner));
+  const isLetIn = deployment.publications
+    .filter(({ component }) => stores.some(({ name }) => name === component))
+    .filter((publication) =>
+      [publication.port, publishedEndpoint(deployment, publication).port].includes(port),
+    )
+    .some(({ address = "" }) =>
+      isLoopback(address) ? owner.namespace === caller.namespace : mayBeClient(caller, owner),
+    );
+  return stores.length > 0 && !isLetIn;
+}
+
+/** Whether the host is a Service or a pod of the store, such as `etcd-0.…` or `RELEASE-pulsarv3-proxy.…`. */
+function isHostOf(store: Component, host: string, { cluster, target }: Tenant): boolean {
+  const [label = ""] = host.toLowerCase().split(".");
+  if (store.aliases.includes(label)) return true;
+
+  const service = label.replace(/-(?:\d+|headless|exposed)$/, "");
+  if (target === "k8s") return service === store.name;
+  const nameOf = target === "helm" ? releaseOf : resourceNameOf;
+  return (
+    service.replace(/(?:v3)?-(?:proxy|broker)$/, "") ===
+    `${nameOf(cluster.deployment)}-${store.group}`
+  );
+}
+
+function mayBeClient(caller: Tenant, { cluster, target, namespace }: Tenant): boolean {
+  const clients = kubernetesSettingsOf(cluster.deployment, target).findLast(
+    ({ setting }) => setting.name === "clients",
+  )?.setting;
+  if (clients === undefined || clients.arguments.choice === "all") return true;
+
+  const hasRange = clients.settings.some(({ name }) => name === "address");
+  return hasRange || [clients.arguments.namespaces ?? namespace].flat().includes(caller.namespace);
+}

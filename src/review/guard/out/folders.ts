@@ -1,0 +1,73 @@
+import type { Host } from "../../../base/host/host.ts";
+import { pathWord } from "../../../base/text/shell.ts";
+import type { Span } from "../../../base/text/source.ts";
+import { outOf } from "../../../compiler/model/target-settings.ts";
+import { isInside, type Sources } from "../../repository/files/sources.ts";
+import {
+  type Destination,
+  destinationsOf,
+  fromHere,
+  isSameFolder,
+  placeText,
+  realFolder,
+} from "../destinations.ts";
+import type { BuildRequest } from "../request.ts";
+
+type Request = Pick<BuildRequest, "host" | "sources" | "program">;
+
+export function folderErrors(request: Request): readonly string[] {
+  return findFolderProblems(request).map(({ at, text }) => `${placeText(at)}: ${text}`);
+}
+
+/** Each text has two lines: the problem and its help. */
+export function findFolderProblems({
+  host,
+  sources,
+  program,
+}: Request): readonly { at: Span; text: string }[] {
+  const all = destinationsOf(host, program);
+  return all.flatMap((destination, index) => {
+    const text = problemOf(host, sources, destination, all.slice(0, index));
+    return text === undefined ? [] : { at: destination.at, text };
+  });
+}
+
+function problemOf(
+  host: Host,
+  sources: Sources,
+  { resolved, target, folder, at }: Destination,
+  earlier: readonly Destination[],
+): string | undefined {
+  const { name } = resolved.deployment;
+  const written = outOf(resolved.deployment, target.name) ?? "";
+  if (/^~(?:\/|$)|\$[{A-Z]/.test(written))
+    return `\`out\` does not expand "${written}"\nWrite a path from the program's folder, such as "deploy".`;
+  const root = sources.rootOf(at.source);
+  if (!isInside(host, realFolder(host, folder), root)) {
+    const wider = pathWord(fromHere(host, commonFolder(host, root, realFolder(host, folder))));
+    return `${folder} is outside the root folder, ${root}\nChoose a folder inside it, or add --root ${wider}`;
+  }
+  const kind = host.kindFollowingLinks(folder);
+  const nameFolder = "Name a folder in `out`. milvusc chooses the names of the files.";
+  if (kind !== "directory" && kind !== "nothing") return `${folder} is a file\n${nameFolder}`;
+  if (kind === "nothing" && /\.ya?ml$/.test(folder))
+    return `${folder} is the name of a file\n${nameFolder}`;
+  const other = earlier.find((one) => isSameFolder(host, one.folder, folder));
+  if (other === undefined) return undefined;
+  const isOneCluster = other.resolved === resolved;
+  const both = isOneCluster
+    ? `the targets ${other.target.name} and ${target.name} of cluster ${name}`
+    : `the clusters ${other.resolved.deployment.name} and ${name}`;
+  const proposal = `deploy/${isOneCluster ? target.name : name}`;
+  return (
+    `${both} have the same folder, "${folder}"\n` +
+    `The other \`out\` is at ${placeText(other.at)}. Give each its own folder, such as \`out "${proposal}"\`.`
+  );
+}
+
+function commonFolder(host: Host, root: string, folder: string): string {
+  const parent = host.paths.dirname(root);
+  return isInside(host, folder, root) || parent === root
+    ? root
+    : commonFolder(host, parent, folder);
+}

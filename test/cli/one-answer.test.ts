@@ -1,0 +1,66 @@
+/** `check` says what it has left out and what `build` would refuse, and a first guess at a command leads on. */
+import { expect, test } from "vitest";
+import { milvusc } from "../support/command-line.ts";
+
+const valid = "cluster dev standalone < milvus 2.6.27 >\n";
+
+test.each([
+  [{ "a.mvs": "" }, /with no cluster/],
+  [{ "a.mvs": "cluster prod < attu; expose attu 19530 >" }, /with no cluster.*not checked: prod /],
+  [{ "a.mvs": `${valid}cluster prod < >` }, /no problems; not checked: prod /],
+  [{ "a.mvs": valid, "b.mvs": "cluster dev < >" }, /no problems; not checked: dev /],
+  [
+    {
+      "a.mvs": 'import "base.mvs"\ncluster a standalone extends small < >',
+      "base.mvs": "cluster small < milvus 2.6.27 >\ncluster large < >",
+    },
+    /^$/,
+  ],
+])("clusters without a mode: %j", async (files, summary) => {
+  for (const format of ["pretty", "json"]) {
+    const ran = await milvusc(["check", "--strict", "--format", format, "."], { files });
+    expect(ran).toMatchObject({ exit: 0, errors: expect.stringMatching(summary) });
+  }
+});
+
+test.each(['out "compose.yaml"', 'out "~/deploy"', 'out "d" }; target k8s { out "d"'])(
+  "`check` knows the folders that `build` refuses: %s",
+  async (setting) => {
+    const files = {
+      "a.mvs": `cluster a standalone < milvus 2.6.27; target compose { ${setting} } >`,
+    };
+    expect((await milvusc(["build"], { files })).exit).toBe(1);
+    expect((await milvusc(["check"], { files })).errors).toMatch(
+      /^warning.*the build refuses this folder/,
+    );
+  },
+);
+
+test.each(["-t compose -o out", "-tcompose -o=out"])("build %s", async (options) => {
+  const { files } = await milvusc(["build", ...options.split(" ")], { files: { "a.mvs": valid } });
+  expect(files).toHaveProperty(["out/compose.yaml"]);
+});
+
+test("`compile` leads to `build`", async () => {
+  expect((await milvusc(["compile"])).errors).toContain('Did you mean "build"?');
+});
+
+test("--fix says why it leaves a fix", async () => {
+  const { errors } = await milvusc(["check", "--fix"], {
+    files: { "a.mvs": "cluster a standalone < >" },
+  });
+  expect(errors).toContain("--fix skips this, because");
+});
+
+test.each([
+  ["", true],
+  ["expose client 19531", true],
+  ["expose client 127.0.0.1:19530", false],
+  ["authorization on { root secret root }", false],
+  ["target k8s { }", false],
+])("with `%s`, the last line names the open client port: %s", async (statement, isOpen) => {
+  const { errors } = await milvusc(["check"], {
+    files: { "a.mvs": `cluster a standalone < ${statement} >` },
+  });
+  expect(errors.includes("1 cluster is open to other hosts")).toBe(isOpen);
+});

@@ -1,0 +1,94 @@
+/** Compose and a strict API server accept what has passed `check --strict`, and its ports hold in what they read. */
+import fc from "fast-check";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { patience, runs } from "../generator/runs.ts";
+import {
+  composeProblems,
+  documentsOf,
+  manifestProblems,
+  repeatedPorts,
+} from "../targets/passes/judges.ts";
+import { type Output, outputsOf, programs } from "../targets/passes/programs.ts";
+import { findApiServer, newest } from "./api-server.ts";
+import { findHelms, renderRelease } from "./charts/render.ts";
+import { findCompose } from "./compose-tool.ts";
+import { run, withOracle } from "./support.ts";
+
+const all = (await Promise.all(fc.sample(programs, runs(400)).map(outputsOf))).flat();
+
+function sampleFor(target: string): readonly Output[] {
+  return all
+    .filter((output) => output.target === target && output.networks.length > 0)
+    .slice(0, 10);
+}
+
+const compose = await findCompose();
+withOracle(
+  "compose",
+  () => compose,
+  ({ words: [program, ...words] }) => {
+    test("addresses and networks hold in the project", patience, () => {
+      for (const output of sampleFor("compose")) {
+        const input = output.files[0].text;
+        const env = Object.fromEntries(
+          [...input.matchAll(/\$\{(\w+):\?/g)].map(([, name]) => [name, "12345678"]),
+        );
+        const args = [...words, "-f", "-", "--profile", "*", "config", "--format", "json"];
+        const { stdout, stderr } = run(program, args, { input, env });
+
+        expect(stderr, output.text).toBe("");
+        expect(composeProblems(JSON.parse(stdout), output), output.text).toEqual([]);
+      }
+    });
+  },
+);
+
+withOracle(
+  newest.oracle,
+  () => findApiServer({ ...newest, port: newest.port + 700 }),
+  ({ start, stop, kubectl }) => {
+    beforeAll(start, patience.timeout);
+    afterAll(stop);
+
+    test.each(["k8s", "helm", "operator"])("%s: the objects are valid", patience, (target) => {
+      for (const output of sampleFor(target)) {
+        const items = documentsOf(output)
+          .filter(({ kind, metadata }) => metadata?.namespace && kind !== "Milvus")
+          .map((object) => ({ ...object, metadata: { ...object.metadata, namespace: "default" } }));
+        const args = [
+          "apply",
+          "--server-side",
+          "--dry-run=server",
+          "--validate=strict",
+          "-o",
+          "json",
+          "-f",
+          "-",
+        ];
+        const { stdout, stderr } = kubectl(
+          args,
+          JSON.stringify({ apiVersion: "v1", kind: "List", items }),
+        );
+
+        expect(stderr, output.text).toBe("");
+        if (target === "k8s")
+          expect(manifestProblems(JSON.parse(stdout).items, output), output.text).toEqual([]);
+      }
+    });
+  },
+);
+
+withOracle("helm", findHelms, ([helm]) => {
+  test("no Service of the chart has a port twice", patience, () => {
+    for (const { files, text } of sampleFor("helm"))
+      expect(
+        repeatedPorts(
+          renderRelease(
+            files.map((file) => file.text),
+            helm,
+          ),
+        ),
+        text,
+      ).toEqual([]);
+  });
+});
