@@ -47,7 +47,11 @@ export function testRelease(open) {
   const ranged = `${sized("x2..6")}; datanode { stop-timeout 30s }`;
 
   test("a range keeps the replicas, a patch is undone, and a standby goes", slow, async () => {
+    const readRevision = () =>
+      run("helm", ["get", "manifest", "shop", "-n", cluster.name, "--revision=2"]).stdout;
+    const earlier = readRevision();
     await apply("distributed", ranged);
+    expect([earlier.includes("replicas: 3"), readRevision()]).toEqual([true, earlier]);
     expect((await readRole("querynode")).replicas).toBe(3);
     expect((await readRole("datanode")).template.spec.terminationGracePeriodSeconds).toBe(30);
     expect((await readRole("mixcoord")).strategy).toEqual({ type: "Recreate" });
@@ -67,6 +71,7 @@ export function testRelease(open) {
 
     expect((await apply("distributed", ranged)).removed).toContain("Deployment shop-milvus-attu");
     expect(await cluster.read()).toEqual(before);
+    expect((await readRole("querynode")).replicas).toBe(3);
     expect((await apply("distributed", ranged)).outcome).toBe("unchanged");
   });
 
@@ -75,6 +80,8 @@ export function testRelease(open) {
     const { exit, output, errors } = await checkout.destroy();
     expect(exit, output + errors).toBe(0);
 
+    // Helm deletes the chart's Secret, and `destroy` puts it back.
+    before["Secret shop-minio"].id = expect.any(String);
     const staying = Object.entries(before).filter(([, { holdsData }]) => holdsData);
     expect(staying.map(([title]) => title)).toContain("Secret shop-minio");
     expect(await cluster.read()).toEqual(Object.fromEntries(staying));

@@ -6,17 +6,25 @@ import { afterAll, beforeAll, describe } from "vitest";
 import { findApiServer, newest } from "../api-server.ts";
 import { oracleFolder, run, withOracle } from "../support.ts";
 import { testRelease } from "./helm-releases.ts";
-import { TestNamespace } from "./namespace.ts";
+import { TestNamespace, UnfriendlyNamespace } from "./namespace.ts";
+import { testOwnership } from "./ownership.ts";
 import { testPairs } from "./property.ts";
 import { Server } from "./server.ts";
+import { labelSetting, openFront } from "./unfriendly.ts";
 
-const { MILVUSC_HELM, MILVUSC_HELM_CHART, PATH } = process.env;
+const { MILVUSC_HELM, MILVUSC_HELM_CHART, MILVUSC_KUBERNETES_OLDEST, PATH } = process.env;
 const findServer = () => findApiServer({ ...newest, port: 16543 });
 
 withOracle("apply", findServer, (apiServer) => {
   const server = connect(apiServer);
-  for (const target of ["k8s", "operator"])
-    testPairs({ target, open: (name) => new TestNamespace(server, target, name) });
+  for (const target of ["k8s", "operator"]) {
+    const open = (name, number) => {
+      chooseTools(number);
+      return new UnfriendlyNamespace(server, target, name);
+    };
+    testOwnership({ target, open });
+    testPairs({ target, open, required: [labelSetting] });
+  }
 });
 
 withOracle(
@@ -31,26 +39,42 @@ withOracle(
     let chart = null;
 
     // The releases of Helm take turns.
-    const open = (name, number) => {
-      process.env.PATH = `${dirname(helms[(number + (number >> 2)) % helms.length])}:${PATH}`;
+    const open = (name, number, Namespace = UnfriendlyNamespace) => {
+      chooseTools(number, dirname(helms[(number + (number >> 2)) % helms.length]));
       chart ??= packChart();
-      return new TestNamespace(server, "helm", name, chart);
+      return new Namespace(server, "helm", name, chart);
     };
     for (const [index, helm] of helms.entries())
-      describe(`a release of ${helm}`, () => testRelease((name) => open(name, index)));
+      describe(`a release of ${helm}`, () =>
+        testRelease((name) => open(name, index, TestNamespace)));
+    testOwnership({ target: "helm", open });
     // Other series need other charts, and a PVC that is not bound cannot grow.
-    testPairs({ target: "helm", open, excluded: /milvus (?!2\.6\.)|log-files .*disk/ });
+    testPairs({
+      target: "helm",
+      open,
+      required: [labelSetting],
+      excluded: /milvus (?!2\.6\.)|log-files .*disk/,
+    });
   },
 );
 
+/** Each odd pair gets the oldest kubectl. */
+function chooseTools(number, ...folders) {
+  const oldest = number % 2 === 1 && MILVUSC_KUBERNETES_OLDEST ? [MILVUSC_KUBERNETES_OLDEST] : [];
+  process.env.PATH = [...oldest, ...folders, PATH].join(":");
+}
+
 function connect(apiServer) {
   const server = new Server();
+  let closeFront = null;
   beforeAll(async () => {
     apiServer.start();
     process.env.KUBECONFIG = apiServer.kubeconfig();
     await server.connect(apiServer);
+    closeFront = await openFront(server);
   }, 180_000);
-  afterAll(() => {
+  afterAll(async () => {
+    await closeFront?.();
     server.close();
     apiServer.stop();
   });

@@ -1,6 +1,8 @@
 /** A namespace on an API server without controllers. No pod runs: `reconcile` declares each workload ready. */
 import { readFileSync } from "node:fs";
 import { layOut } from "../../../src/compiler/emit/kubernetes/layout.ts";
+import { run } from "../support.ts";
+import { foreignKey, listForeignObjects, teamLabel } from "./unfriendly.ts";
 
 const mainFiles = { k8s: "kustomization.yaml", helm: "values.yaml", operator: "milvus.yaml" };
 const copyPrefix = "copy-of-";
@@ -21,7 +23,9 @@ export class TestNamespace {
       await this.server.request("POST", this.#path("Secret"), { metadata: { name } });
       await this.server.request("PATCH", this.#path("Secret", name), { stringData });
     }
-    await this.server.request("POST", this.#path("ConfigMap"), { metadata: { name: "own" } });
+    await this.server.request("POST", this.#path("ConfigMap"), {
+      metadata: { name: "own", labels: teamLabel },
+    });
   }
 
   /** The commands at the top of the main file, as a user would paste them. */
@@ -32,12 +36,17 @@ export class TestNamespace {
 
   /** Copies one object of each kind, with all its labels and annotations. */
   async addCopies() {
-    const byKind = new Map((await this.#list()).map((object) => [object.kind, object]));
+    const byKind = new Map(
+      (await this.list())
+        .filter((object) => !isForeign(object))
+        .map((object) => [object.kind, object]),
+    );
     for (const kind of ["Secret", "PersistentVolumeClaim", "Milvus", "Job"]) byKind.delete(kind);
 
     for (const object of byKind.values()) {
       const copy = JSON.parse(JSON.stringify(withoutAssigned(object)), (key, value) => {
         if (key === "containers") return [{ name: "main", image: "application:1" }];
+        if (key === "volumes" || key === "initContainers") return undefined;
         return key === "scaleTargetRef" ? { ...value, name: "application" } : value;
       });
       const { name, labels, annotations } = object.metadata;
@@ -47,7 +56,7 @@ export class TestNamespace {
   }
 
   async read() {
-    const objects = (await this.#list()).filter((object) => !isOfOneRevision(object));
+    const objects = (await this.list()).filter((object) => !isOfOneRevision(object));
     const scaled = objects.flatMap(({ spec }) => spec?.scaleTargetRef?.name ?? []);
 
     const entries = objects.map((object) => {
@@ -62,15 +71,15 @@ export class TestNamespace {
       const title = `${kind} ${metadata.name}`;
       const holdsData =
         kind === "Secret" ||
-        /^(?:PersistentVolumeClaim .*|ConfigMap (?:own|data-check))$/.test(title);
-      const isCopy = metadata.name.startsWith(copyPrefix);
+        /^(?:PersistentVolumeClaim .*|ConfigMap (?:own|data-check|milvusc-record-.*))$/.test(title);
+      const isCopy = isForeign(object);
       return [title, { id: metadata.uid, names: [metadata.name], content, holdsData, isCopy }];
     });
     return Object.fromEntries(entries);
   }
 
   async reconcile() {
-    for (const object of await this.#list(["Deployment", "StatefulSet", "Job", "Pod", "Milvus"])) {
+    for (const object of await this.list(["Deployment", "StatefulSet", "Job", "Pod", "Milvus"])) {
       const path = this.#path(object.kind, object.metadata.name);
       const status = makeStatus(object);
       if (object.metadata.deletionTimestamp)
@@ -80,7 +89,7 @@ export class TestNamespace {
   }
 
   async empty() {
-    for (const { kind, metadata } of await this.#list()) {
+    for (const { kind, metadata } of await this.list()) {
       const path = this.#path(kind, metadata.name);
       if (metadata.finalizers)
         await this.server.request("PATCH", path, { metadata: { finalizers: null } });
@@ -93,7 +102,15 @@ export class TestNamespace {
     await this.server.request("DELETE", `/api/v1/namespaces/${this.name}`);
   }
 
-  async #list(wanted = undefined) {
+  create(object) {
+    return this.server.request("POST", this.#path(object.kind), object);
+  }
+
+  patch({ kind, metadata }, fields) {
+    return this.server.request("PATCH", this.#path(kind, metadata.name), fields);
+  }
+
+  async list(wanted = undefined) {
     const kinds = this.server.kinds.filter(({ kind }) => wanted?.includes(kind) ?? true);
     const lists = kinds.map(async ({ apiVersion, kind }) => {
       const { items = [] } = await this.server.request("GET", this.#path(kind));
@@ -107,6 +124,67 @@ export class TestNamespace {
     const root = apiVersion === "v1" ? "/api" : "/apis";
     return [root, apiVersion, "namespaces", this.name, plural, ...name].join("/");
   }
+}
+
+const heldKinds = ["Service", "Ingress"];
+
+/** A namespace with the policy and the foreign objects of unfriendly.ts. Its StatefulSets get their PVCs. */
+export class UnfriendlyNamespace extends TestNamespace {
+  async provide(checkout, resolved) {
+    const metadata = { name: this.name, labels: { [foreignKey]: "yes" } };
+    await this.server.request("POST", "/api/v1/namespaces", { metadata });
+    await super.provide(checkout, resolved);
+    for (const object of listForeignObjects()) await this.create(object);
+  }
+
+  /** Only a run that waits gets rid of these finalizers. */
+  async addFinalizers() {
+    for (const object of await this.list(heldKinds))
+      await this.patch(object, { metadata: { finalizers: ["company.test/cleanup"] } });
+  }
+
+  async reconcile() {
+    for (const object of await this.list(heldKinds))
+      if (object.metadata.deletionTimestamp)
+        await this.patch(object, { metadata: { finalizers: null } });
+
+    const sets = (await this.list(["StatefulSet"])).filter(
+      (set) => !isForeign(set) && makeStatus(set),
+    );
+    for (const claim of sets.flatMap(listClaims)) await this.create(claim);
+    await super.reconcile();
+  }
+
+  /** Runs printed commands. The user answers each question of kubectl with yes. */
+  async paste(commands, env = {}) {
+    // No controller lifts the protection of a PVC.
+    for (const claim of await this.list(["PersistentVolumeClaim"]))
+      await this.patch(claim, { metadata: { finalizers: null } });
+
+    const ran = run("sh", ["-ec", commands], {
+      env,
+      input: "y\n".repeat(200),
+      timeoutSeconds: 600,
+    });
+    if (ran.status !== 0) throw new Error(`${commands}\n${ran.stdout}${ran.stderr}`);
+  }
+}
+
+function isForeign({ metadata }) {
+  return metadata.name.startsWith(copyPrefix) || metadata.annotations?.[foreignKey] !== undefined;
+}
+
+function listClaims({ metadata, spec: { volumeClaimTemplates = [], replicas, selector } }) {
+  return volumeClaimTemplates.flatMap((template) =>
+    Array.from({ length: replicas }, (_, member) => ({
+      kind: "PersistentVolumeClaim",
+      metadata: {
+        name: `${template.metadata.name}-${metadata.name}-${member}`,
+        labels: { ...template.metadata.labels, ...selector.matchLabels },
+      },
+      spec: template.spec,
+    })),
+  );
 }
 
 /** Helm's records, and the Jobs that the chart renders only for an installation. */

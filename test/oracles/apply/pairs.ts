@@ -153,7 +153,7 @@ async function makePair(platform, edits) {
   };
 }
 
-function print({ target, defaults = {} }, parts) {
+function print({ target, defaults = {}, required = [] }, parts) {
   const lines = (key) =>
     [...new Set(parts.map((part) => part[key].replace(/^[\s;]+|[\s;]+$/g, "")))].filter(Boolean);
   const statements = lines("statements");
@@ -163,6 +163,7 @@ function print({ target, defaults = {} }, parts) {
   const settings = [
     'out "deploy"',
     `${target === "compose" ? "project" : "namespace"} ${place}`,
+    ...required,
     ...lines("settings"),
   ];
 

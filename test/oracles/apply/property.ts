@@ -6,6 +6,7 @@
  * of the last release in `MILVUSC_LAST_RELEASE`, that release writes each third A.
  */
 import { randomBytes } from "node:crypto";
+import { readFileSync } from "node:fs";
 import { isDeepStrictEqual } from "node:util";
 import { afterAll, expect, test } from "vitest";
 import { run } from "../support.ts";
@@ -57,8 +58,10 @@ async function tryPair({ platform, cluster, checkout, pair, number }) {
   };
 
   await use(first);
+  if (cluster.paste) await expectNothingToDestroy(cluster, checkout);
   const isFromLastRelease = await install(cluster, checkout, number);
   await cluster.addCopies();
+  await cluster.addFinalizers?.();
 
   // Under another name, only the earlier output knows of the cluster.
   if (number % 5 < 2 && !pair.codes.includes("renamed-cluster")) checkout.forgetOutput();
@@ -80,6 +83,8 @@ async function tryPair({ platform, cluster, checkout, pair, number }) {
     expect(pair.mayBeRefused || isForLogs, `a refusal that diff does not foresee\n${errors}`).toBe(
       true,
     );
+    await use(first);
+    await expectDestroyed(cluster, checkout, await cluster.read());
     return `refused: ${codes}`;
   }
   expect(exit, errors).toBe(0);
@@ -98,7 +103,7 @@ async function tryPair({ platform, cluster, checkout, pair, number }) {
     .filter((title) => isFromLastRelease && !after[title].isCopy);
   for (const title of doubtful) after[title].isCopy = true;
 
-  if (number % 3 === 0) await expectDestroyed(cluster, checkout, after);
+  await expectDestroyed(cluster, checkout, after);
 
   await cluster.empty();
   checkout.forgetOutput();
@@ -127,6 +132,7 @@ async function install(cluster, checkout, number) {
 
   const ran = run("sh", ["-ec", cluster.listPlainCommands().join("\n")], {
     cwd: "deploy",
+    env: { KUBERC: "off" },
     timeoutSeconds: 300,
   });
   expect(ran.status, ran.stderr).toBe(0);
@@ -158,14 +164,42 @@ function expectAnnounced(before, after, report, errors) {
   expect(unnamed, `changed, but not in the plan\n${errors}`).toEqual([]);
 }
 
+/** Returns the commands with which `destroy` says that the data can be deleted. */
+export function findDataDeletions(output) {
+  return /^To delete the data for good.*\n((?: {2}.*\n)+)/m.exec(output)?.[1] ?? "";
+}
+
+async function expectNothingToDestroy(cluster, checkout) {
+  const before = await cluster.read();
+  const { exit, output, errors } = await checkout.destroy();
+  expect([exit, findDataDeletions(output), await cluster.read()], errors).toEqual([0, "", before]);
+}
+
 async function expectDestroyed(cluster, checkout, before) {
   const { exit, output, errors } = await checkout.destroy();
+  const stopped = await cluster.read();
+  if (/code: (?:data-in-pod|unkept-data)/.test(errors)) {
+    expect(readFileSync("cluster.mvs", "utf8"), errors).toMatch(/disk off/);
+    return expect(stopped).toEqual(before);
+  }
   expect(exit, output + errors).toBe(0);
 
+  const select = (state, isWanted) =>
+    Object.fromEntries(Object.entries(state).filter(([title]) => isWanted(title)));
+  const isNoRecord = (title) => !title.includes("milvusc-record");
   const staying = Object.keys(before).filter(
     (title) => before[title].holdsData || before[title].isCopy,
   );
-  expect(Object.keys(await cluster.read()).sort(), output).toEqual(staying.sort());
+  expect(Object.keys(stopped).filter(isNoRecord).sort(), output).toEqual(
+    staying.filter(isNoRecord).sort(),
+  );
+  if (cluster.paste === undefined) return;
+
+  await cluster.paste(findDataDeletions(output));
+  const isOfUser = (title) => before[title]?.isCopy || /^Secret |^ConfigMap own$/.test(title);
+  expect(await cluster.read(), output).toEqual(select(stopped, isOfUser));
+  for (const title of staying.filter(isOfUser))
+    expect(stopped[title].content, title).toEqual(before[title].content);
 }
 
 function listContents(state) {

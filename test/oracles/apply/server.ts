@@ -17,12 +17,12 @@ export class Server {
   /** Each kind that a namespace can hold, as the server lists them. */
   kinds = [];
   #proxy;
-  #address;
+  address;
 
   async connect({ kubectl }) {
     this.#proxy = spawn("kubectl", ["proxy", "--port=0"]);
     const [line] = await once(this.#proxy.stdout, "data");
-    this.#address = `http://${/127\.0\.0\.1:\d+/.exec(line)[0]}`;
+    this.address = `http://${/127\.0\.0\.1:\d+/.exec(line)[0]}`;
 
     const { MILVUSC_OPERATOR_CRD } = process.env;
     if (MILVUSC_OPERATOR_CRD) kubectl(["create", "-f", MILVUSC_OPERATOR_CRD]);
@@ -51,7 +51,7 @@ export class Server {
   /** An object that exists already, or is gone already, is no failure. */
   async request(method, path, body = undefined) {
     const type = method === "PATCH" ? "application/merge-patch+json" : "application/json";
-    const response = await fetch(this.#address + path, {
+    const response = await fetch(this.address + path, {
       method,
       headers: { "content-type": type },
       body: JSON.stringify(body),

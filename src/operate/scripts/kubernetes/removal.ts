@@ -67,14 +67,15 @@ export function deleteOwnClaims(view: View): Commands {
   const claims = [...groupBy(listCreatedClaims(view), ({ instance }) => instance)];
   if (claims.length === 0) return [];
 
-  const fields = `{range .items[*]}{.metadata.name} ${labelPath("instance")} {.metadata.labels.release}{"\\n"}{end}`;
+  const fields = `{range .items[*]}{.metadata.name},${labelPath("instance")},{.metadata.labels.release}{"\\n"}{end}`;
   return [
     `claims=$(${kubectl(view)} get pvc -o jsonpath='${fields}')`,
     `mounted=$(${kubectl(view)} get deployments,statefulsets,pods -o jsonpath='{.items[*].spec..claimName}')`,
-    'delete_pvcs() { echo "$claims" | grep -E "^($2) " | while read -r name instance rest; do',
-    '  case "$instance, $mounted " in',
+    'delete_pvcs() { for one in $(echo "$claims" | grep -E "^($2),"); do',
+    `  name=\${one%%,*}`,
+    '  case "$one $mounted " in',
     '    *" $name "*) echo "PVC $name is still mounted, and stays." ;;',
-    `    "$1",*) ${kubectl(view)} delete pvc "$name" ;;`,
+    `    "$name,$1,"* | "$name,,$1 "*) ${kubectl(view)} delete pvc "$name" ;;`,
     '    *) echo "PVC $name lacks the label of this cluster, and stays." ;;',
     "  esac",
     "done; }",
