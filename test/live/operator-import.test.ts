@@ -57,8 +57,8 @@ withNode(() =>
     );
     const left = () => cluster.shell("k get milvus,deployment,statefulset,service,pvc -o name");
     await cluster.shell(stop);
-    expect(await left()).toMatch(/^(?:persistentvolumeclaim\/.*\n){3}$/);
-    await cluster.shell(apply);
+    expect(await left()).toMatch(/^(?:.*-minio\n){2}(?:persistentvolumeclaim\/.*\n){3}$/);
+    await cluster.shell(`k scale deployment --all --replicas=1; ${apply}`);
     await cluster.expectAfterInsert(milvusVersion, 502);
     await cluster.shell(`${stop}\n${erase}`);
     expect(await left()).toBe("");

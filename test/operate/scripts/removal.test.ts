@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { parseAllDocuments } from "yaml";
 import { milvusc } from "../../support/command-line.ts";
-import { build } from "./machine.ts";
+import { build, run } from "./machine.ts";
 
 const backup = 'backup { to s3 "s3.example.com:443" { bucket dumps; credentials secret d } }';
 const cluster = (body, mode = "standalone", name = "a") =>
@@ -18,6 +18,13 @@ async function removed(target, text) {
   const [, stop, erase] = /keep its data:\n(.*)To DELETE(.*)To delete its files/s.exec(ran.errors);
   return { ...ran, stop, erase };
 }
+
+const listDeleted = (commands) =>
+  commands
+    .match(/(?<=^delete_own ).*/gm)
+    .join(" ")
+    .split(" ")
+    .sort();
 
 test("without the only cluster, a build prints the commands and deletes no file", async () => {
   const { exit, old, files, stop, erase } = await removed("compose", cluster(""));
@@ -38,7 +45,7 @@ test.each(["helm", "operator"])("%s: each object of the files is deleted", async
     .map((document) => document.toJS())
     .map(({ kind, metadata }) => `${kind.toLowerCase()}/${metadata.name}`);
   expect(objects).toContain("cronjob/backup");
-  expect(stop.match(/\b[a-z]+\/[\w-]+/g).sort()).toEqual(objects.sort());
+  expect(listDeleted(stop)).toEqual(objects.sort());
   expect(stop).toMatch(/^\(set -e$/m);
 });
 
@@ -47,7 +54,7 @@ test("k8s: the objects of the files are deleted by their names, except the names
   const objects = Object.keys(old)
     .flatMap((name) => /^([a-z]+)-(.*)\.yaml$/.exec(name)?.slice(1).join("/") ?? [])
     .filter((name) => name !== "namespace/a");
-  expect((stop + erase).match(/\b[a-z]+\/[\w-]+/g).sort()).toEqual(objects.sort());
+  expect(listDeleted(stop + erase)).toEqual(objects.sort());
   expect(stop + erase).not.toContain(" -l ");
   expect(stop).not.toContain("configmap/data-check");
 });
@@ -61,13 +68,34 @@ test("a renamed cluster keeps the objects that it has taken over", async () => {
 });
 
 test.each([
-  ["k8s", "data-standalone"],
+  ["k8s", "data-standalone-[0-9]{1,3}"],
   ["helm", "a-milvus"],
   ["operator", "a-data"],
 ])("%s: the data includes the claim of the standalone, %s", async (target, claim) => {
   const { erase } = await removed(target, cluster(""));
-  expect(/claims='(.*)'/.exec(erase)[1].split("|")).toContain(claim);
+  expect(/^delete_pvcs a '?([^'\n]*)/m.exec(erase)[1].split("|")).toContain(claim);
 });
+
+test("operator: the object store is stopped, and uninstalled only with the data", async () => {
+  const { stop, erase } = await removed("operator", cluster(""));
+  expect(stop).toContain('"storage":{"inCluster":{"deletionPolicy":"Retain","pvcDeletion":false}}');
+  expect(stop).toContain("scale deployment/a-minio --replicas=0");
+  expect(erase).toContain("helm uninstall a-minio");
+});
+
+test.each([
+  ["milvus", "helm.sh/resource-policy: keep", true],
+  ["milvus", "", false],
+  ["postgres", "helm.sh/resource-policy: keep", false],
+])(
+  "helm: whether a release of %s with a PVC that has '%s' is uninstalled",
+  async (chart, policy, isUninstalled) => {
+    const { old, stop } = await removed("helm", cluster(""));
+    const manifest = `---\n# Source: ${chart}/templates/pvc.yaml\nkind: PersistentVolumeClaim\n${policy}`;
+    const tools = `kubectl() { :; }; helm() { if [ $1 = get ]; then echo '${manifest}'; else echo $1; fi; }`;
+    expect(run({ old, now: {} }, [tools, stop]).output.includes("uninstall")).toBe(isUninstalled);
+  },
+);
 
 test("YAML gets the plain steps for a larger disk, and a narrow terminal does not break the command", async () => {
   const print = async (statements) => {

@@ -256,14 +256,14 @@ describe("a removed cluster", () => {
   });
 
   test.each([
-    ["k8s", "kubectl --namespace a delete --ignore-not-found statefulset/"],
+    ["k8s", "delete_own statefulset/"],
     ["helm", "helm uninstall a --namespace a"],
     ["operator", "kubectl --namespace a delete milvus a"],
   ])("on %s, the claims are deleted separately", async (target, command) => {
     const { stop, erase } = await removed(standalone(), target);
     expect(stop).toContain(command);
-    expect(stop.replaceAll('"pvcDeletion":false', "")).not.toContain("pvc");
-    expect(erase).toMatch(/^claims=.*etcd.*get pvc/s);
+    expect(stop).not.toMatch(/delete.* pvc|"pvcDeletion":true/);
+    expect(erase).toMatch(/^delete_pvcs .*etcd/m);
   });
 });
 

@@ -1,0 +1,207 @@
+/** Whole runs of `destroy`. rendered/ has its plan for each target, and `UPDATE=1` writes them. */
+import { readFileSync, writeFileSync } from "node:fs";
+import { gzipSync } from "node:zlib";
+import { beforeAll, describe, expect, test } from "vitest";
+import { program, targets, World } from "./world.ts";
+
+const instance = (name) => ({ "app.kubernetes.io/instance": name });
+const released = (name) => ({
+  "meta.helm.sh/release-name": name,
+  "meta.helm.sh/release-namespace": "shop",
+});
+const keep = { "helm.sh/resource-policy": "keep" };
+const object = (kind, name, metadata = {}) => ({
+  apiVersion: "v1",
+  kind,
+  metadata: { name, ...metadata },
+});
+const claim = (name, labels, annotations) =>
+  object("PersistentVolumeClaim", name, { labels, annotations });
+
+function workload(name, metadata, image, claimName = undefined) {
+  const volumes = claimName && [{ name: "disk", persistentVolumeClaim: { claimName } }];
+  const spec = { template: { spec: { containers: [{ name: "main", image }], volumes } } };
+  return { ...object("Deployment", name, metadata), apiVersion: "apps/v1", spec };
+}
+
+const operator = (version) =>
+  workload(
+    "milvus-operator",
+    { labels: { "app.kubernetes.io/name": "milvus-operator" } },
+    `milvusdb/milvus-operator:v${version}`,
+  );
+
+function storeRecord(annotations) {
+  const manifest = JSON.stringify(claim("shop-minio", {}, annotations));
+  const labels = { owner: "helm", name: "shop-minio", version: "1" };
+  const release = btoa(gzipSync(JSON.stringify({ manifest })).toString("base64"));
+  return { ...object("Secret", "sh.helm.release.v1.shop-minio.v1", { labels }), data: { release } };
+}
+
+/** Returns what the controllers, the chart and a neighbour add to the tools in memory. */
+const surroundings = {
+  compose: () => [],
+  k8s: () => [
+    ...["etcd", "minio", "standalone", "kafka", "postgres"].map((name) =>
+      claim(`data-${name}-0`, { ...instance("shop"), "app.kubernetes.io/component": name }),
+    ),
+    claim("data-etcd-7", instance("shop-2")),
+    claim("data-etcd-8"),
+  ],
+  helm({ helm }) {
+    const ofChart = [
+      object("Secret", "shop-minio", { annotations: released("shop") }),
+      claim("shop-milvus", instance("shop"), { ...released("shop"), ...keep }),
+    ];
+    helm.history.at(-1).objects.push(...ofChart);
+    return [
+      ...ofChart,
+      claim("data-shop-etcd-0", instance("shop")),
+      claim("shop-milvus-2", instance("shop-milvus-2")),
+    ];
+  },
+  operator({ kubernetes }) {
+    const { uid } = kubernetes.objects.get("Milvus shop").metadata;
+    const ownerReferences = [{ kind: "Milvus", name: "shop", uid }];
+    return [
+      operator("1.3.8"),
+      workload(
+        "shop-milvus-standalone",
+        { ownerReferences },
+        "milvusdb/milvus:v2.6.27",
+        "shop-data",
+      ),
+      workload("shop-minio", { annotations: released("shop-minio") }, "minio/minio", "shop-minio"),
+      storeRecord(keep),
+      claim("shop-minio", { release: "shop-minio" }, { ...released("shop-minio"), ...keep }),
+      claim("data-shop-etcd-0", instance("shop-etcd")),
+      claim("shop-data"),
+      claim("shop-data-2"),
+    ];
+  },
+};
+
+const installed = {};
+beforeAll(async () => {
+  for (const target of targets) {
+    const block = target === "k8s" ? 'ingress "a.example.com"' : "";
+    const world = new World(program(target, "", { block }));
+    await world.apply();
+    for (const added of surroundings[target](world)) world.kubernetes.put(added);
+    installed[target] = world;
+  }
+}, 120_000);
+
+test.each(targets)("the plan for %s", async (target) => {
+  const { exit, said, changed } = await installed[target].copy().destroy(["--dry-run"]);
+  const plan = said.replace(/uid-\d+/g, "UID");
+  const golden = new URL(`rendered/destroy-${target}.txt`, import.meta.url);
+  if (process.env.UPDATE === "1") writeFileSync(golden, plan);
+  expect([exit, changed, plan]).toEqual([0, [], readFileSync(golden, "utf8")]);
+});
+
+test("it ends with the command that starts this cluster again", async () => {
+  const { exit, output } = await installed.compose.copy().destroy(["--yes", "--cluster", "shop"]);
+  expect([exit, output.trimEnd().split("\n").at(-1)]).toEqual([
+    0,
+    "shop is removed. To start it again, with its data: `milvusc apply --cluster shop`",
+  ]);
+});
+
+test("it removes nothing if the cluster has changed before it has the lock", async () => {
+  const world = installed.k8s.copy();
+  world.fault = (call) => {
+    if (call.includes(" create -f")) world.kubernetes.objects.delete("Service etcd");
+  };
+  expect(await world.destroy(["--yes"])).toMatchObject({
+    changed: [],
+    errors: expect.stringContaining("the cluster has changed since the plan was made"),
+  });
+});
+
+test("a cluster that was never installed is offered no PVC of its neighbour", async () => {
+  const world = installed.k8s.copy();
+  world.clone(program("k8s", "", { block: "namespace shop" }).replace("shop", "shop-3"));
+  const { said } = await world.destroy(["--yes"]);
+  expect(said).toContain("nothing to remove");
+  expect(said).not.toContain("delete");
+});
+
+test("`rm -rf` names a store's folder only if nothing else is in it", async () => {
+  const world = installed.compose.copy();
+  const bind = (Source) => ({ Type: "bind", Name: undefined, Source });
+  for (const store of ["etcd", "minio"])
+    for (const mount of world.docker.named(`shop-${store}-1`).Mounts)
+      Object.assign(mount, bind(`/srv/${store}`));
+  world.docker.add(
+    "application",
+    {},
+    { Mounts: [{ ...bind("/srv/minio/uploads"), Destination: "/uploads" }] },
+  );
+  world.docker.add("monitor", {}, { Mounts: [{ ...bind("/srv"), Destination: "/host" }] });
+
+  expect((await world.destroy(["--dry-run"])).output).toContain("sudo rm -rf /srv/etcd  #");
+});
+
+test("each run names a finalizer, until the object is gone", async () => {
+  const world = installed.k8s.copy();
+  const title = "Ingress standalone-grpc";
+  world.kubernetes.patch(title, { metadata: { finalizers: ["a.test/cleanup"] } });
+  const expectHeld = async (command) => {
+    const { exit, errors } = await world[command](["--yes", "--timeout=5s"]);
+    expect(exit).not.toBe(0);
+    expect(errors).toContain(`${title} (held by the finalizer a.test/cleanup)`);
+  };
+
+  await expectHeld("destroy");
+  await expectHeld("apply");
+  world.edit(program("k8s"));
+  await expectHeld("apply");
+
+  world.kubernetes.remove(title);
+  expect((await world.destroy(["--yes"])).exit).toBe(0);
+});
+
+describe("the operator's object store", () => {
+  test.each([
+    ["would not start again", operator("1.3.11"), "Silo's chart"],
+    ["has an operator of an unknown version", operator("main"), "version is unknown"],
+    ["has `keep` only on its live PVC", storeRecord({}), "Helm would delete"],
+    [
+      "has a record that cannot be read",
+      { ...storeRecord(keep), data: { release: "?" } },
+      "cannot be read",
+    ],
+  ])("is only stopped if it %s", async (_, change, reason) => {
+    const world = installed.operator.copy();
+    world.kubernetes.put(change);
+    const { output } = await world.destroy(["--dry-run"]);
+    expect(output).toMatch(
+      new RegExp(`Helm release shop-minio: only stopped, because .*${reason}`),
+    );
+    expect(output).toContain('"storage":{"inCluster":{"deletionPolicy":"Retain"');
+    expect(output).toContain("scale deployment/shop-minio --replicas=0");
+  });
+
+  test("is started again with its image", async () => {
+    const world = installed.operator.copy();
+    world.kubernetes.put(operator("1.3.13"));
+    world.kubernetes.patch("Deployment shop-minio", { spec: { replicas: 0 } });
+    expect((await world.apply(["--dry-run"])).output).toContain(
+      "scale deployment/shop-minio --replicas=1",
+    );
+  });
+
+  test("is not installed with an image that Silo's chart cannot start, and the remedy passes", async () => {
+    const world = new World(program("operator"));
+    world.kubernetes.put(operator("1.3.13"));
+    const { errors, changed } = await world.apply();
+    expect([errors, changed]).toEqual([expect.stringContaining("code: unstartable-store"), []]);
+
+    world.edit(program("operator", /storage minio \{.*\}/.exec(errors)[0]));
+    expect(await world.apply()).toMatchObject({
+      exit: 0,
+      said: expect.not.stringContaining("unknown-image"),
+    });
+  });
+});
