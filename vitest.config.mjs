@@ -19,7 +19,7 @@ const slow = [
   "compiler/rules/{advice,alone,installers,output}",
   "compiler/syntax/limits",
   "docs/recipe*",
-  "operate/apply/{apply,properties}",
+  "operate/apply/{apply,destroy,properties}",
   "operate/doctor/{collect,remedies}",
   "operate/scripts/**/*",
   "package",

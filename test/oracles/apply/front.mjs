@@ -9,6 +9,8 @@ const front = createServer({ key: pem, cert: pem }, (question, response) => {
   const { authorization, ...headers } = question.headers;
   if (authorization !== `Bearer ${token}`) return response.writeHead(401).end();
   if (!question.url.startsWith(path)) return response.writeHead(404).end();
+  // kubectl parses this document again for each object, and version 2 only once.
+  if (question.url.includes("/openapi/v3")) return response.writeHead(404).end();
 
   const url = address + question.url.slice(path.length);
   const forwarded = request(url, { method: question.method, headers }, (answer) =>

@@ -1,6 +1,7 @@
 /** Requests to an API server through `kubectl proxy`, which are much quicker than calls of kubectl. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
+import { setTimeout as sleep } from "node:timers/promises";
 
 /** A definition that accepts anything is added for each of these that the server lacks. */
 const customKinds = [
@@ -57,6 +58,9 @@ export class Server {
       body: JSON.stringify(body),
     });
     const answer = await response.json();
+    // The storage of a new definition needs a moment.
+    if (response.status === 429)
+      return await sleep(500).then(() => this.request(method, path, body));
     if (response.ok || [404, 409].includes(response.status)) return answer;
     throw new Error(`${method} ${path}: ${answer.message}`);
   }
