@@ -54,6 +54,7 @@ import { chartImages, dependencies, secretOf } from "./dependencies.ts";
 import { layOutResource } from "./layout.ts";
 import { applyResource, deploymentSuffixes, operatorPods } from "./names.ts";
 import { resourceValues } from "./own-values.ts";
+import { warnOfSilo } from "./silo.ts";
 import { summary } from "./summary.ts";
 import { checkSupport } from "./support.ts";
 
@@ -168,7 +169,13 @@ function listSteps(
   };
 
   return [
-    { label: "Needs", action: controller, isManual: true, isShared: true },
+    {
+      label: "Needs",
+      action: controller,
+      notes: warnOfSilo(layout),
+      isManual: true,
+      isShared: true,
+    },
     { label: "Before", action: ["kubectl", "create", "namespace", namespace] },
     ...(externalOf(deployment, "objects") === undefined ? [] : [bucket]),
     ...passwordSteps(layout),

@@ -207,9 +207,13 @@ function remove(view: View, { staying }: RemovalContext): ReturnType<Platform["r
     ifPresent(store, `scale ${store} --replicas=0`),
     "echo 'The object store stays installed, with 0 replicas. milvusc apply starts it again.'",
   ]);
+  const [helm, namespace] = [
+    toolText("helm", view.context),
+    `--namespace ${view.place.namespace?.text}`,
+  ];
   const uninstallStore = nameObjectStore(view).flatMap((store) => [
     `replicas=$(${tool} get ${store} --ignore-not-found -o jsonpath='{.spec.replicas}')`,
-    `[ "$replicas" != 0 ] || ${toolText("helm", view.context)} uninstall ${name}-minio --namespace ${view.place.namespace?.text} --no-hooks --wait`,
+    `[ "$replicas" != 0 ] || ${helm} uninstall ${name}-minio ${namespace} --no-hooks --wait`,
   ]);
   // The operator gives this PVC no label, and nothing else would show later whose it is.
   const labelClaim = listCreatedClaims(view)

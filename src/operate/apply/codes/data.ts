@@ -50,7 +50,7 @@ export const dataRefusals = {
   },
   "unstartable-store": {
     summary: "the operator would install an object store that cannot start",
-    why: "From 1.3.11, the operator installs a new object store with Silo's chart. That runs `silo server`, which MinIO's image lacks.",
+    why: "From 1.3.11, a new store gets Silo's chart. That runs `silo server`, which MinIO's image lacks.",
     help: "Give `storage minio` the `image` of Silo that the refusal names, or use `external s3`.",
   },
   "dissolved-etcd": {

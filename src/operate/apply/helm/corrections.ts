@@ -48,7 +48,7 @@ export function prepareFields(upgrade: Upgrade): readonly Step[] {
   return [...replacements, ...keepReplicas(upgrade)];
 }
 
-/** Returns the live workloads whose count becomes a range. Helm removes `replicas`, and the server would set it to 1. */
+/** Returns the workloads whose count becomes a range. Helm removes `replicas`, and the server would set it to 1. */
 function selectLosingCount({ release, rendered, live }: Upgrade): readonly KubeObject[] {
   return live.filter(isWorkload).filter((workload) => {
     const now = findSame(rendered, workload);

@@ -42,7 +42,8 @@ export function deleteOwnObjects(view: View, titles: readonly string[]): Command
   if (titles.length === 0) return [];
 
   const instance = shellWord(instanceOf(view));
-  const fields = `{.metadata.ownerReferences[*].kind}${labelPath("managed-by")},{.metadata.annotations.${ownerKey}},${labelPath("instance")}`;
+  const manager = `{.metadata.ownerReferences[*].kind}${labelPath("managed-by")}`;
+  const fields = `${manager},{.metadata.annotations.${ownerKey}},${labelPath("instance")}`;
   const proofs = [
     `milvusc,${view.target}/${instance}:*/"\${one#*/}",*`,
     `milvusc,,${instance}`,
@@ -90,10 +91,12 @@ export function deleteOwnClaims(view: View): Commands {
 export function uninstallRelease(view: View): Commands {
   const helm = toolText("helm", view.context);
   const [release, namespace] = [releaseOf(view), `--namespace ${view.place.namespace?.text}`];
+  const filter = shellWord(`^${instanceOf(view)}$`);
   return [
-    `found=$(${helm} list ${namespace} --deployed --failed --pending --short --filter ${shellWord(`^${instanceOf(view)}$`)})`,
+    `found=$(${helm} list ${namespace} --deployed --failed --pending --short --filter ${filter})`,
     `[ -z "$found" ] || { ${helm} get manifest ${release} ${namespace}; echo ---; } | awk '`,
-    String.raw`  /Source: milvus\// { ours = 1 } /^kind: PersistentVolumeClaim/ { claim = 1 } /resource-policy.*keep/ { kept = 1 }`,
+    String.raw`  /Source: milvus\// { ours = 1 }`,
+    "  /^kind: PersistentVolumeClaim/ { claim = 1 } /resource-policy.*keep/ { kept = 1 }",
     "  /^---/ { lost += claim > kept; claim = kept = 0 } END { exit ours == 0 || lost }' ||",
     `  ${refuse("The release stays: it has another chart, or a PVC without helm.sh/resource-policy: keep.")}`,
     `${helm} uninstall ${release} ${namespace} --no-hooks --wait --ignore-not-found`,
