@@ -52,6 +52,8 @@ export interface Diagnostic {
   readonly component?: string | undefined;
   /** Set in YAML files, where a warning can be as bad as an error. Such findings come first. */
   readonly harm?: Harm | undefined;
+  /** Findings with the same group are printed together, such as the open ports of one deployment. */
+  readonly group?: string | undefined;
   /** Only while binding: the words that the user has to write anew, and whether `help` has all that replaces them. */
   readonly covers?: { readonly span: Span; readonly isAnswered: boolean } | undefined;
 }

@@ -31,3 +31,9 @@ export function mountOf(mounts: readonly Mount[], path: string): Mounted | undef
   const parts = [mount.subPath, path.slice(mount.path.length + 1)];
   return { mount, below: parts.filter(Boolean).join("/") };
 }
+
+/** Returns the name that Compose gives to the project in a folder of this name. */
+export function projectOfFolder(folderName: string | undefined): string | undefined {
+  const allowed = folderName?.toLowerCase().replace(/[^a-z0-9_-]/g, "");
+  return allowed?.replace(/^[_-]+/, "") || undefined;
+}

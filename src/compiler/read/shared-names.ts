@@ -8,6 +8,7 @@ import { once } from "../../base/text/once.ts";
 import type { Span } from "../../base/text/source.ts";
 import { productOf } from "../catalog/products.ts";
 import { entriesAt, itemsAt, textAt } from "./node.ts";
+import { projectOfFolder } from "./paths.ts";
 import { currentText, resolvedOf, type Value } from "./value.ts";
 import type { Network, Store, View, Workload } from "./view.ts";
 
@@ -127,10 +128,8 @@ export interface NameClash {
 
 /** Returns the clashes with the services of `projects`. Within one project, `duplicate-host-name` finds them. */
 export function findNameClashes(view: View, projects: readonly View[]): readonly NameClash[] {
-  const project = resolvedOf(view.place.project);
-  const isOwnProject = ({ place, files }: View): boolean =>
-    (project !== undefined && resolvedOf(place.project) === project) ||
-    files[0]?.source.text === view.files[0]?.source.text;
+  const isOwnProject = (other: View): boolean =>
+    isSameProject(view, other) || other.files[0]?.source.text === view.files[0]?.source.text;
   const others = projects.filter((other) => !isOwnProject(other));
 
   const clashes = view.workloads
@@ -155,10 +154,21 @@ export function findNameClashes(view: View, projects: readonly View[]): readonly
   );
 }
 
+function isSameProject(one: View, other: View): boolean {
+  const name = projectNameOf(one);
+  return name !== undefined && name === projectNameOf(other);
+}
+
+/** A file without a name belongs to the project of its folder. Undefined if its path does not show the folder. */
+function projectNameOf({ place: { project }, files }: View): string | undefined {
+  if (project?.at !== undefined) return resolvedOf(project);
+  return resolvedOf(project) ?? projectOfFolder(files[0]?.source.name.split(/[\\/]/).at(-2));
+}
+
 /** An application that includes the cluster has its services too. */
 function othersIn(view: View, own: View): readonly Workload[] {
   const project = resolvedOf(view.place.project);
-  const isOwnProject = view === own || project === resolvedOf(own.place.project);
+  const isOwnProject = isSameProject(view, own) || project === resolvedOf(own.place.project);
   const isOwn = ({ name }: Workload) => own.workloads.some((workload) => workload.name === name);
   return [...view.workloads, ...view.neighbours].filter((one) => !(isOwnProject && isOwn(one)));
 }

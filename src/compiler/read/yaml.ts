@@ -255,6 +255,9 @@ export function explained({ code, message, at }: YamlProblem): Diagnostic {
       });
   }
   // The parser quotes the file, and reports about other files repeat this message.
-  const params = { problem: hideSecrets(problem, [at.source]) };
-  return diagnosticOf(code, readCodes[code], "syntax", { at, params, help: pasteHelp(at) });
+  const [safe, help] = [hideSecrets(problem, [at.source]), pasteHelp(at)];
+  const params = {
+    problem: help?.includes("no-break") ? `${safe}, near a no-break or full-width space` : safe,
+  };
+  return diagnosticOf(code, readCodes[code], "syntax", { at, params, help });
 }

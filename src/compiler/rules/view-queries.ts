@@ -121,7 +121,7 @@ export function idleStores({ view, roles }: LintContext): readonly Workload[] {
   );
 }
 
-interface Opening {
+export interface Opening {
   readonly at: Span;
   readonly component: string;
   readonly params: { readonly service: string; readonly name: string; readonly field: string };

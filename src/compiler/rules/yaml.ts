@@ -20,6 +20,8 @@ export interface ViaProgram<M extends Messages> extends Applied {
   readonly needs?: readonly ("version" | "settings")[];
   /** An error in programs, but a warning here, because such a deployment can be running. */
   readonly isTolerated?: true;
+  /** What the labels say in a program has a finding of its own in YAML. */
+  readonly withoutLabels?: true;
   /** Drops a finding, which is already at its place in the YAML. */
   readonly unless?: (finding: Diagnostic, view: View) => boolean;
   /** For further cases that no program can say. */

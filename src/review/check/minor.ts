@@ -1,4 +1,4 @@
-/** Which findings a folder and a hook show in one line. People turn off a hook that prints pages at each commit. */
+/** Keeps the report of YAML files short: which findings get one line in a folder, and which share one block. */
 import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
 import { exposedMetrics, exposedStore } from "../../compiler/rules/ports/index.ts";
 import * as security from "../../compiler/rules/security/index.ts";
@@ -21,7 +21,31 @@ const opening = new Set<string>(
     .filter((code) => !closed.includes(code)),
 );
 
+/** A key that has no effect, and was meant to close the cluster. */
+function isIgnoredProtection({ code, message }: Diagnostic): boolean {
+  return (
+    /^(?:unknown|ignored)-/.test(code) && /"[^" ]*(?:auth|security\b|tls|password)/i.test(message)
+  );
+}
+
 /** False for what loses data, stops the start or opens the cluster. */
 export function isMinor(finding: Diagnostic): boolean {
-  return !isError(finding) && finding.harm === undefined && !opening.has(finding.code);
+  const opens = opening.has(finding.code) || isIgnoredProtection(finding);
+  return !isError(finding) && finding.harm === undefined && !opens;
+}
+
+const portRules = [
+  exposedMetrics,
+  exposedStore,
+  security.exposedConsole,
+  security.missingAuthorization,
+];
+
+/** Puts the open ports among one deployment's findings into a group. */
+export function withPortsTogether(
+  findings: readonly Diagnostic[],
+  group: string,
+): readonly Diagnostic[] {
+  const isPort = ({ code }: Diagnostic) => portRules.some((rule) => rule.code === code);
+  return findings.map((finding) => (isPort(finding) ? { ...finding, group } : finding));
 }

@@ -19,7 +19,7 @@ import type { SearchedFolder } from "../repository/deployments/indirect.ts";
 import { fileOptionsOf } from "../repository/deployments/options.ts";
 import type { FileListing } from "../repository/files/walk.ts";
 import { targetEntries } from "../targets.ts";
-import { isMinor } from "./minor.ts";
+import { isMinor, withPortsTogether } from "./minor.ts";
 import type { Tally, YamlRun } from "./run.ts";
 import { templateNote, withSharedNotes } from "./unchecked.ts";
 
@@ -82,7 +82,8 @@ export async function checkYaml(input: YamlInput, run: YamlRun): Promise<YamlOut
       state !== "foreign" ? result.diagnostics : chosenBy === "only" ? asNote(result) : [];
     const isNamedBy = (...about: [Parameters<typeof isFor>[0], string | undefined]) =>
       isFor(...about, view);
-    return mergeRepeats(projects.applyAllows(shown, sources[0], isNamedBy), view);
+    const kept = mergeRepeats(projects.applyAllows(shown, sources[0], isNamedBy), view);
+    return withPortsTogether(kept, sources[0].name);
   });
   const namesOf = (some: readonly LintResult[]) => [
     ...new Set(

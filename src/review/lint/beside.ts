@@ -8,7 +8,7 @@ import type { YamlNode } from "../../compiler/read/node.ts";
 import { loadYaml } from "../../compiler/read/yaml.ts";
 import { routeKinds } from "../../compiler/rules/routes.ts";
 
-const kinds = [...routeKinds, "Service", "HorizontalPodAutoscaler", "NetworkPolicy"];
+const kinds = [...routeKinds, "Service", "Deployment", "HorizontalPodAutoscaler", "NetworkPolicy"];
 const hasKind = new RegExp(`^kind: *["']?(?:${kinds.join("|")})\\b`, "m");
 
 const objectsOfSource = once((source: SourceFile): readonly YamlNode[] => {

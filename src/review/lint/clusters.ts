@@ -4,6 +4,8 @@ import { createCollector, type Diagnostic, isError } from "../../base/diagnostic
 import { groupBy, uniqueBy } from "../../base/text/lists.ts";
 import { textOfSpan } from "../../base/text/source.ts";
 import { roleNames } from "../../compiler/catalog/products.ts";
+import { pasteHelp } from "../../compiler/read/diagnostics.ts";
+import { deploysMilvus, isForOperator } from "../../compiler/read/find/signs.ts";
 import type { YamlFile, YamlNode } from "../../compiler/read/node.ts";
 import { readFiles } from "../../compiler/read/read.ts";
 import type { Given, Reader, View } from "../../compiler/read/view.ts";
@@ -42,11 +44,24 @@ export interface ClusterPlan extends Pick<Given, "load" | "milvus" | "chart"> {
 export function fieldErrors(view: View, reader: Reader): readonly Diagnostic[] {
   const log = createCollector();
   const isMeant = view.files.some(({ source }) => source.text.includes("milvusdb/milvus:"));
-  for (const { yaml, ...rule } of isMeant ? [unknownField, invalidField] : []) {
+  const mayBeMeant = view.files.some(
+    ({ source }) => deploysMilvus(source) || isForOperator(source.text),
+  );
+  for (const { yaml, ...rule } of isMeant || mayBeMeant ? [unknownField, invalidField] : []) {
     const report = createSpanReport({ ...rule, harm: yaml.harm }, "development", log.add);
     yaml.check({ ...contextOf(view, reader, "development"), report });
   }
-  return log.diagnostics.filter(isError);
+  const errors = log.diagnostics.filter(isError).map(withOddSpaceNamed);
+  return isMeant ? errors : errors.filter(({ message }) => message.startsWith('"kind"'));
+}
+
+/** YAML takes a no-break space for a letter, so a key or a value looks right and is not. */
+function withOddSpaceNamed(finding: Diagnostic): Diagnostic {
+  const hasOddSpace = /^[^#\n]*[\u00a0\u3000]/.test(textOfSpan(finding.primary));
+  const cause = hasOddSpace ? pasteHelp(finding.primary) : undefined;
+  return cause === undefined
+    ? finding
+    : { ...finding, help: [cause, finding.help].join(" ").trim() };
 }
 
 export function checkClusters(
@@ -92,7 +107,10 @@ export function checkClusters(
     log.diagnostics.filter((one) => isError(one) || one.harm).map(({ primary }) => primary),
   );
   return applyAllows(
-    [...log.diagnostics, ...noteOf(unread.filter(({ at }) => !reported.has(at)))],
+    [
+      ...log.diagnostics.map(withOddSpaceNamed),
+      ...noteOf(unread.filter(({ at }) => !reported.has(at))),
+    ],
     first,
     plan.knownCodes,
   );

@@ -5,6 +5,7 @@ import { productOf } from "../../compiler/catalog/products.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
 import type { Component } from "../../compiler/model/schema.ts";
 import { etcdOption } from "../../compiler/read/cluster/commands.ts";
+import { decidesKey } from "../../compiler/read/cluster/settings.ts";
 import { isSameValue, known } from "../../compiler/read/value.ts";
 import type { Setting, Variable, View, Workload } from "../../compiler/read/view.ts";
 import { chartVariables } from "../../compiler/rules/view-queries.ts";
@@ -58,8 +59,12 @@ export function ledBy(view: View, leader: Workload): View {
   };
 }
 
-function ownSettings({ settings, roleSettings }: View, { name }: Workload): [string, Setting][] {
-  return [...(roleSettings?.get(name) ?? [])].flatMap(([key, own]): [string, Setting][] => {
+function ownSettings(
+  { settings, roleSettings, workloads }: View,
+  role: Workload,
+): [string, Setting][] {
+  return [...(roleSettings?.get(role.name) ?? [])].flatMap(([key, own]): [string, Setting][] => {
+    if (!decidesKey(role, key, workloads)) return [];
     const common = settings.get(key);
     if (common?.from !== own.from || own.value.kind === "unknown") return [];
     return isSameValue(common.value, own.value) ? [] : [[key, { ...own, key: common.key }]];

@@ -177,7 +177,7 @@ function translated(
       ...(translation.harm && isError(diagnostic) && { harm: translation.harm }),
       primary,
       primaryLabel: undefined,
-      labels,
+      labels: translation.withoutLabels ? [] : labels,
       help: helpFor(diagnostic, translation, context),
       fixes: [],
     },

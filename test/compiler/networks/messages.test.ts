@@ -201,5 +201,7 @@ test.each([
   const { output, errors } = await milvusc(["check", "compose.yaml"], {
     files: { "compose.yaml": text },
   });
-  expect(`${output}${errors}`.match(/port 19530 is open too/g) ?? []).toHaveLength(count);
+  expect(`${output}${errors}`.match(/other hosts can reach the client port/g) ?? []).toHaveLength(
+    count,
+  );
 });

@@ -181,3 +181,64 @@ test("a field that may be new is not to be removed", async () => {
     "keep the field",
   ]);
 });
+
+test.each([
+  ["build-4711", "2.6.27", "2.5"],
+  ["1.4.0", "2.6.27", "2.5"],
+  ["v2.6.27_own", "2.6.27", "2.5"],
+  ["v2.6.27, version: stable", "2.6.27", "2.5"],
+  ["20260101", "2.5.20", "2.6"],
+  ["build-4711", "2.5.20", undefined],
+  ["build-4711, version: 2.6.27", "2.6.27", undefined],
+  ["v2.6.27-own", "2.6.27", undefined],
+  ["master-4711", "2.6.27", undefined],
+])(
+  "with the tag %s of Milvus %s, the operator wrongly starts the roles of %s",
+  async (tag, version, roles) => {
+    const text = resource("mode: cluster", `components: { image: example.com:5000/db:${tag} }`);
+    const findings = await report({ "a.yaml": text, ".milvusc.yaml": `milvus: ${version}\n` });
+    expect(/starts the roles of Milvus (\d\.\d)/.exec(findings)?.[1]).toBe(roles);
+  },
+);
+
+test.each([
+  ["shop", "restricted", 1],
+  ["shop", "baseline", 0],
+  ["other", "restricted", 0],
+])("a resource beside the namespace %s with the level %s", async (name, level, times) => {
+  const labels = `{ pod-security.kubernetes.io/enforce: ${level} }`;
+  const files = {
+    "a.yaml": cluster.replace("name: search", "name: search, namespace: shop"),
+    "b.yaml": `apiVersion: v1\nkind: Namespace\nmetadata: { name: ${name}, labels: ${labels} }\n`,
+  };
+  expect(await count(files, "the operator's pods cannot meet")).toBe(times);
+});
+
+test.each([
+  ["My Stack/", "", false],
+  ["", "", false],
+  ["stack/", "name: stack\n", false],
+  ["stack/", "name: other\n", true],
+])("two Compose files in %j, one with %j, are rivals: %s", async (folder, name, areRivals) => {
+  const files = {
+    [`${folder}compose.yaml`]: `${name}${yamlOf({})}\nnetworks: { default: { name: shop } }\n`,
+    [`${folder}previous.yaml`]: `${yamlOf({})}\nnetworks: { default: { name: shop, external: true } }\n`,
+  };
+  expect((await report(files)).includes("[ambiguous-host]")).toBe(areRivals);
+});
+
+test.each([manifests(), resource("mode: standalone")])(
+  "a kind in capitals is an error: %#",
+  async (text) => {
+    const shouted = text.replace(/(?<=kind: )\w+/, (kind) => kind.toUpperCase());
+    expect(await report({ "a.yaml": shouted })).toMatch(
+      /^error\[invalid-field\]: "kind" cannot be/m,
+    );
+  },
+);
+
+test.each(["restart:\u00a0", "restart\u00a0: "])("a no-break space is named in %j", async (key) => {
+  expect(await report({ "compose.yaml": yamlOf({}).replace("restart: ", key) })).toContain(
+    "no-break",
+  );
+});

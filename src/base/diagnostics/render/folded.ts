@@ -7,6 +7,7 @@ import { printable } from "./cells.ts";
 import { type PrettyStyle, paint } from "./style.ts";
 
 const mostFiles = 3;
+const mostKeys = 12;
 
 /** Warnings come before notes. Empty if there are no findings. */
 export function renderFolded(findings: readonly Diagnostic[], style: PrettyStyle): string {
@@ -16,10 +17,22 @@ export function renderFolded(findings: readonly Diagnostic[], style: PrettyStyle
 
   const lines = [...groupBy(sorted, ({ code }) => code).values()].map((group) => {
     const { severity, code, message } = withoutSecrets(group[0] as Diagnostic);
-    const places = paint(style, "quiet", printable(`(${placesOf(group)})`, style.ascii));
+    const places = paint(
+      style,
+      "quiet",
+      printable(`(${placesOf(group)}${otherKeysOf(group)})`, style.ascii),
+    );
     return `${paint(style, severity, `${severity}[${code}]`)}: ${printable(message, style.ascii)} ${places}\n`;
   });
   return lines.join("");
+}
+
+/** The first message names one key. Another may matter more. */
+function otherKeysOf(group: readonly Diagnostic[]): string {
+  const quoted = group.map((finding) => /"[^"]+"/.exec(withoutSecrets(finding).message)?.[0]);
+  const keys = [...new Set(quoted)].slice(1).filter((key) => key !== undefined);
+  const rest = keys.length > mostKeys ? [`${keys.length - mostKeys} more`] : [];
+  return keys.length === 0 ? "" : `; also ${listed([...keys.slice(0, mostKeys), ...rest])}`;
 }
 
 function placesOf(group: readonly Diagnostic[]): string {

@@ -12,6 +12,7 @@ import { limited, limits, omittedText, summaryText } from "./limit.ts";
 import { repeatsByFirst } from "./repeats.ts";
 import { type PrettyStyle, paint, wrap } from "./style.ts";
 import { breaksIn, suggestion } from "./suggestion.ts";
+import { type Block, blocksOf } from "./together.ts";
 
 export type { PrettyStyle } from "./style.ts";
 
@@ -42,7 +43,7 @@ export function renderReport(
 }
 
 function partsOf(diagnostics: readonly Diagnostic[], style: PrettyStyle, statusOf?: FixStatus) {
-  const repeats = repeatsByFirst(sortDiagnostics(diagnostics));
+  const repeats = repeatsByFirst(blocksOf(sortDiagnostics(diagnostics)));
   const { shown, omittedCount } = limited([...repeats.keys()], limits.people);
   const parts = shown.map((first) => renderDiagnostic(first, style, repeats.get(first), statusOf));
   if (omittedCount > 0) parts.push(`${omittedText(omittedCount)}\n`);
@@ -61,14 +62,13 @@ function worstOf(diagnostics: readonly Diagnostic[], style: PrettyStyle): string
 }
 
 export function renderDiagnostic(
-  original: Diagnostic,
+  original: Block,
   style: PrettyStyle,
   repeats: readonly Diagnostic[] = [],
   statusOf: FixStatus = untriedStatus,
 ): string {
   const diagnostic = withoutSecrets(original);
-  const { severity, code, message } = diagnostic;
-  const { seen, commands = [] } = diagnostic;
+  const { severity, seen, commands = [] } = diagnostic;
   // What `doctor` finds in a container may have no line in any file.
   const blocks = seen && diagnostic.primary.source.text === "" ? [] : marksBySource(diagnostic);
   const [only, another] = diagnostic.fixes;
@@ -79,8 +79,8 @@ export function renderDiagnostic(
     added,
   );
   const lines = [
-    paint(style, severity, `${severity}[${code}]`) +
-      paint(style, "strong", `: ${printable(message, style.ascii)}`),
+    headingOf(diagnostic, style),
+    ...(original.further ?? []).map((finding) => headingOf(withoutSecrets(finding), style)),
     ...blocks.flatMap((marks) => excerpt(marks, severity, style, gutter)),
     ...remark("also", repeats.map(placeText).join("\n") || undefined, style, gutter),
     ...remark("seen", seen?.join("\n") || undefined, style, gutter),
@@ -102,6 +102,13 @@ export function renderDiagnostic(
     }),
   ];
   return lines.map((line) => `${line}\n`).join("");
+}
+
+function headingOf({ severity, code, message }: Diagnostic, style: PrettyStyle): string {
+  return (
+    paint(style, severity, `${severity}[${code}]`) +
+    paint(style, "strong", `: ${printable(message, style.ascii)}`)
+  );
 }
 
 function placeText({ primary: { source, start } }: Diagnostic): string {

@@ -88,7 +88,21 @@ export interface Configured {
 
 const precedence = { base: 0, installer: 1, file: 2, variable: 3 };
 
-/** A key counts if any role sets it, because roles are often given only the keys that they use. */
+/** The keys that protect a cluster only if these roles have them. The root coordinator creates the user root. */
+const enforcingRoles: ReadonlyMap<string, readonly string[]> = new Map([
+  [normalizeKey("common.security.authorizationEnabled"), ["proxy"]],
+  [normalizeKey("common.security.tlsMode"), ["proxy"]],
+  [normalizeKey("common.security.defaultRootPassword"), ["rootcoord", "mixcoord"]],
+]);
+
+/** Whether a role's value of a normalized key counts for the cluster of these workloads. */
+export function decidesKey(role: Workload, key: string, workloads: readonly Workload[]): boolean {
+  const enforcing = enforcingRoles.get(key);
+  if (enforcing === undefined || [...enforcing, "standalone"].includes(role.component)) return true;
+  return !workloads.some(({ component }) => enforcing.includes(component));
+}
+
+/** Most keys count if any role sets them, because roles are often given only the keys that they use. */
 export function configure(
   roles: readonly Workload[],
   version: string,
@@ -124,6 +138,7 @@ export function configure(
     }
     roleSettings.set(role.name, own);
     for (const [name, setting] of own) {
+      if (!decidesKey(role, name, roles)) continue;
       const earlier = settings.get(name);
       if (earlier === undefined || precedence[setting.from] > precedence[earlier.from]) {
         const found = findKey(version, setting.key);
@@ -141,10 +156,17 @@ export function configure(
   // Where roles disagree, most of them decide, and not their order.
   for (const name of disputed.keys()) {
     const { key, from } = settings.get(name) as Setting;
-    const all = [...roleSettings.values()].flatMap((own) => own.get(name) ?? []);
+    const all = roles
+      .filter((role) => decidesKey(role, name, roles))
+      .flatMap((role) => roleSettings.get(role.name)?.get(name) ?? []);
     const rivals = all.filter((one) => one.from === from);
     settings.set(name, { ...(mostCommon(rivals, ({ value }) => value.text) as Setting), key });
   }
+  // One proxy without such a key lets everybody in.
+  for (const { name } of roles.filter(({ component, count }) => component === "proxy" && count > 0))
+    for (const [key, enforcing] of enforcingRoles)
+      if (enforcing.includes("proxy") && !roleSettings.get(name)?.has(key)) settings.delete(key);
+
   const written = (key: string): Value | undefined =>
     disputed.get(normalizeKey(key)) ?? settings.get(normalizeKey(key))?.value;
   const oldNames = new Map([...settings.keys()].map((name) => [newNameOf(version, name), name]));

@@ -65,7 +65,7 @@ export function mayDeployMilvus(source: SourceFile): boolean {
   // Values that SOPS has encrypted show nothing but their keys.
   if (/^sops:/m.test(text) && !/^kind:/m.test(text)) return false;
   if (deploysMilvus(source) || borrowed.test(text)) return true;
-  if (isMentioned && named.test(text)) return true;
+  if (isMentioned && (named.test(text) || isForOperator(text))) return true;
   const hasHint =
     isMentioned || /milvus[^\\/]*(?:[\\/][^\\/]*)?$/i.test(name) || /\btag: "?v[23]\./.test(text);
   return count(text, topSection) > (hasHint ? 0 : 1);
@@ -79,6 +79,11 @@ export function hasNameOfMilvus(text: string): boolean {
 /** Whether a file may be a Compose file. One that amends another need not name Milvus, or have any service. */
 export function mayBeCompose({ name, text }: SourceFile): boolean {
   return /(?:^\ufeff?|\n)services:/.test(text) || /compose[^\\/]*$/.test(name);
+}
+
+/** Whether a file has an object of the operator's API, however its kind is spelt. */
+export function isForOperator(text: string): boolean {
+  return /^\ufeff?apiVersion: *["']?milvus\.io\//m.test(text);
 }
 
 export function mentionsMilvus(text: string): boolean {

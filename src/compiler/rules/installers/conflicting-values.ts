@@ -14,6 +14,7 @@ import { defineFileRule } from "../rule.ts";
 import { isForOpenShift } from "../view-queries.ts";
 import type { ViewContext } from "../yaml.ts";
 import { values } from "../yaml-examples.ts";
+import { reportRestrictedNamespace } from "./operator-traps.ts";
 import { serviceTraps } from "./service-traps.ts";
 import {
   type Found,
@@ -357,6 +358,7 @@ export const conflictingValues = defineFileRule({
   check(context) {
     reportTraps(traps, context);
     reportKeysBesideIam(context);
+    reportRestrictedNamespace(context);
   },
 });
 

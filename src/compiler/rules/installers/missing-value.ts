@@ -5,6 +5,7 @@ import { get } from "../../read/node.ts";
 import { nameOf, objectNamed, objectsOf, otherNamespace } from "../pods.ts";
 import { defineFileRule } from "../rule.ts";
 import { values } from "../yaml-examples.ts";
+import { versionTraps } from "./operator-traps.ts";
 import { type Found, isOn, messages, reportTraps, setting, type Trap } from "./traps.ts";
 
 function lacks(found: Found, key: string): boolean {
@@ -156,19 +157,7 @@ const traps: readonly Trap[] = [
     help: "Create the Secret in the namespace of the resource.",
     why: waits,
   },
-  {
-    in: ["operator"],
-    at: /^components\.image$/,
-    when: ({ text, above, view }) =>
-      view.mode === "distributed" &&
-      !above.value("version") &&
-      /milvus(?::latest|:v?(?:2\.[6-9]|3\.\d+)(?:-.*)?|:v?(?:2\.[6-9]|3\.\d+)\.\d+@.*)?$/.test(
-        text,
-      ),
-    says: 'needs "version": the operator cannot read a version from this tag',
-    help: "Use a tag such as `v2.6.27`, or write `components.version`.",
-    why: "The operator starts the roles of Milvus 2.5: an index node that exits, and no streaming node.",
-  },
+  ...versionTraps,
   {
     in: ["etcd"],
     at: /^auth\.rbac\.(?:enabled|create)$/,

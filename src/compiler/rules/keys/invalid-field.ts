@@ -39,13 +39,13 @@ export const invalidField = defineFileRule({
       if (seen.has(node.at)) continue;
       seen.add(node.at);
       const isOthers = isForeign(view, part);
+      const isPlaceholder = key !== "kind" && placeholder.test(textAt(node) ?? "");
       report("other", {
         at: spanOfNode(node),
         params: { key, problem },
         help,
         why: one.why ?? (isLate ? lateWhy : undefined),
-        severity:
-          isUncertain || isOthers || placeholder.test(textAt(node) ?? "") ? "warning" : "error",
+        severity: isUncertain || isOthers || isPlaceholder ? "warning" : "error",
         harm: isOthers ? "none" : undefined,
       });
     }

@@ -41,6 +41,7 @@ export const exposedMetrics = defineRule({
   },
   yaml: {
     via: "program",
+    withoutLabels: true,
     help: "Put `127.0.0.1:` before the host port (`host_ip` in the long form), or remove the entry from `ports`.",
     examples: {
       wrong: { standalone: "ports: [9091:9091]" },

@@ -54,6 +54,7 @@ export const exposedStore = defineRule({
   },
   yaml: {
     via: "program",
+    withoutLabels: true,
     help: "Put `127.0.0.1:` before the host port (`host_ip` in the long form), or remove the entry from `ports`.",
     examples: {
       wrong: { etcd: "ports: [2379:2379]" },

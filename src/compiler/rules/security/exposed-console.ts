@@ -7,7 +7,7 @@ import { onLoopback } from "../fixes.ts";
 import { isOpen, loginKindOf, publishedComponent } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 import { openingsOf, randomPortsOf } from "../view-queries.ts";
-import { clientPortLabels } from "./open-client-port.ts";
+import { attuOpeningsBeside, clientPortLabels } from "./open-client-port.ts";
 
 export const exposedConsole = defineRule({
   code: "exposed-console",
@@ -49,6 +49,7 @@ export const exposedConsole = defineRule({
   },
   yaml: {
     via: "program",
+    withoutLabels: true,
     help: "Put `127.0.0.1:` before the host port (`host_ip` in the long form), or remove the entry from `ports`.",
     examples: {
       wrong: {
@@ -64,7 +65,7 @@ export const exposedConsole = defineRule({
     },
     check(context) {
       const isMeant = ({ product = "" }: Workload) => productOf(product)?.kind === "console";
-      for (const opening of openingsOf(context, isMeant))
+      for (const opening of [...openingsOf(context, isMeant), ...attuOpeningsBeside(context)])
         context.report("service", {
           ...opening,
           severity: "warning",

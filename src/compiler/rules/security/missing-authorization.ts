@@ -1,14 +1,15 @@
 import { isTrue } from "../../catalog/keys/values.ts";
+import { clientPort } from "../../catalog/milvus/roles.ts";
 import { isKubernetes } from "../../model/queries.ts";
 import { waysInOf } from "../../model/target-settings.ts";
 import { resolvedOf } from "../../read/value.ts";
-import { settingOf } from "../../read/view.ts";
+import { settingOf, type Workload } from "../../read/view.ts";
 import { standalone, withoutLogin } from "../examples.ts";
 import { addStatements, fixAt, write } from "../fixes.ts";
 import { isOpen } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 import { isSettled } from "../view-queries.ts";
-import { doorsIn } from "./open-client-port.ts";
+import { doorsIn, openClientPorts } from "./open-client-port.ts";
 
 const switchKey = "common.security.authorizationEnabled";
 
@@ -16,7 +17,7 @@ export const missingAuthorization = defineRule({
   code: "missing-authorization",
   severity: { development: "off", test: "off", production: "warning" },
   hasOwnSeverities: true,
-  summary: "authorization is off in production, or anywhere behind a load balancer or an Ingress",
+  summary: "authorization is off in production, or anywhere with a way in from outside",
   why: "Anyone who reaches the port can read, change and drop every collection.",
   help: 'Write `authorization on { root secret "NAME" }`. If the cluster runs, see `milvusc explain passwords`.',
   source: "milvus-io/milvus configs/milvus.yaml, common.security.authorizationEnabled",
@@ -62,18 +63,31 @@ export const missingAuthorization = defineRule({
       },
     },
     check(context) {
-      const { view, environment, report } = context;
-      const textOf = (key: string, unset: string) => {
-        const setting = settingOf(view, key);
+      const { view, roles, environment, report } = context;
+      // In production, the check of the program has reported it.
+      if (environment === "production" || !isSettled(context, switchKey)) return;
+
+      const textOf = ({ name }: Workload, key: string, unset: string) => {
+        const setting = settingOf({ settings: view.roleSettings?.get(name) ?? view.settings }, key);
         return setting === undefined ? unset : resolvedOf(setting);
       };
-      const isGuarded =
-        isTrue(textOf(switchKey, "false") ?? "true") ||
-        textOf("common.security.tlsMode", "0") === "2";
-      // In production, the check of the program has reported it.
-      if (environment === "production" || isGuarded || !isSettled(context, switchKey)) return;
+      const isGuarded = (role: Workload) =>
+        isTrue(textOf(role, switchKey, "false") ?? "true") ||
+        textOf(role, "common.security.tlsMode", "0") === "2";
+      const unguarded = roles.filter(
+        (role) => ["proxy", "standalone"].includes(role.component) && !isGuarded(role),
+      );
 
-      const [wayIn] = doorsIn(context);
+      for (const role of unguarded) {
+        const [port] = openClientPorts(role, Number(textOf(role, "proxy.port", `${clientPort}`)));
+        if (port === undefined) continue;
+        const help =
+          `Put \`127.0.0.1:\` before the host port, or set \`${switchKey}\` to true for ${role.name}. ` +
+          "See `milvusc explain passwords`.";
+        report("open", { at: port.at, component: role.component, severity: "warning", help });
+      }
+
+      const [wayIn] = unguarded.length > 0 ? doorsIn(context) : [];
       if (wayIn === undefined) return;
 
       const help = `Set \`${switchKey}\` to true, and change the password of root. See \`milvusc explain passwords\`.`;

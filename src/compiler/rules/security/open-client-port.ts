@@ -4,13 +4,17 @@ import { uniqueBy } from "../../../base/text/lists.ts";
 import type { Span } from "../../../base/text/source.ts";
 import { clientPort } from "../../catalog/milvus/roles.ts";
 import { type IrPath, publicationPath } from "../../model/origins.ts";
-import { accessRole } from "../../model/queries.ts";
+import { accessRole, isLoopback } from "../../model/queries.ts";
 import type { Publication } from "../../model/schema.ts";
+import { exposed, knownAt, ofKind } from "../../read/kubernetes/objects.ts";
+import { get, itemsAt, textAt } from "../../read/node.ts";
+import { currentText } from "../../read/value.ts";
 import type { Port, Workload } from "../../read/view.ts";
+import { hasLabels, nameOf, objectsAround, otherNamespace } from "../pods.ts";
 import { isOpen } from "../queries.ts";
 import { routesOf } from "../routes.ts";
 import type { DeploymentContext } from "../rule.ts";
-import { openingsOf } from "../view-queries.ts";
+import { isEmitted, type Opening, openingsOf } from "../view-queries.ts";
 import type { LintContext } from "../yaml.ts";
 
 /**
@@ -37,6 +41,39 @@ export function clientPortLabels(
   return isGuarded || written(at) === undefined ? [] : [{ at, message }];
 }
 
+/** The entries of a hand-written Compose file that open a role's client port to other hosts. */
+export function openClientPorts({ ports }: Workload, listening: number): readonly Port[] {
+  return ports
+    .filter(({ via, target, at }) => via === "host" && target === listening && !isEmitted(at))
+    .filter(({ address }) => !isLoopback(currentText(address)));
+}
+
+/** The Services that open an Attu with manifests of its own, beside Helm values or the operator's resource. */
+export function attuOpeningsBeside(context: LintContext): readonly Opening[] {
+  if (context.view.values === undefined) return [];
+  const objects = objectsAround(context).filter(({ at }) => !isEmitted(at));
+
+  return ofKind(objects, "Deployment").flatMap((deployment) => {
+    const template = get(deployment, "spec", "template");
+    const images = itemsAt(template, "spec", "containers").flatMap(
+      (container) => textAt(container, "image") ?? [],
+    );
+    if (!images.some((image) => /(?:^|\/)attu(?:[:@]|$)/.test(image))) return [];
+
+    return ofKind(objects, "Service")
+      .filter((service) => get(service, "spec", "selector") && !otherNamespace(deployment, service))
+      .filter((service) => hasLabels(template, get(service, "spec", "selector")))
+      .flatMap((service) => exposed(knownAt(service, "spec", "type"), attuPort))
+      .map(({ via, at }) => ({
+        at,
+        component: "attu",
+        params: { service: via.replace("-", " "), name: nameOf(deployment), field: "type" },
+      }));
+  });
+}
+
+const attuPort = 3000;
+
 interface Door {
   /** Such as `the load balancer`. */
   readonly door: string;
@@ -47,10 +84,12 @@ interface Door {
 export function doorsIn(context: LintContext): readonly Door[] {
   const isEntry = ({ product }: Workload, { target }: Port) =>
     product === "attu" || (product === "milvus" && target === clientPort);
-  const services = openingsOf(context, isEntry).map(({ at, params }) => ({
-    door: `the ${params.service}`,
-    at,
-  }));
+  const services = [...openingsOf(context, isEntry), ...attuOpeningsBeside(context)].map(
+    ({ at, params }) => ({
+      door: `the ${params.service}`,
+      at,
+    }),
+  );
   const routes = routesOf(context)
     .filter(({ port, isGuarded }) => port === clientPort && !isGuarded)
     .map(({ title, at }) => ({ door: title, at }));

@@ -3,7 +3,7 @@ import { uniqueBy } from "../../../base/text/lists.ts";
 import { hasCurlEverywhere } from "../../catalog/image-traits.ts";
 import { imageOf, isReleaseAtLeast, releaseOf } from "../../catalog/images.ts";
 import { canFollow } from "../../catalog/stores/store-releases.ts";
-import { lines } from "../../catalog/version.ts";
+import { lineName, lines, stableVersion } from "../../catalog/version.ts";
 import { hasChartDefaults } from "../../model/own-values.ts";
 import { get } from "../../read/node.ts";
 import { currentText } from "../../read/value.ts";
@@ -81,7 +81,14 @@ function minioCopy(image: string, members: number): string | undefined {
 
 function helpFor(image: string, members: number): string {
   const there = moved.find(({ from }) => from.test(image))?.to(image, members);
-  return `Copy the image into a registry of your own${there ? `, or make a backup and change to ${there}` : ""}.`;
+  if (there !== undefined)
+    return `Copy the image into a registry of your own, or make a backup and change to ${there}.`;
+
+  return (
+    `If the store has no data yet, write ${imageOf("minio", lineName(stableVersion))}. ` +
+    "That release may not read existing disks: for those, push the image from the host that runs it into a " +
+    "registry of your own."
+  );
 }
 
 /** The stores whose image the files leave to the chart. Another chart may have another default. */

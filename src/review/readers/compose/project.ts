@@ -2,6 +2,7 @@
 
 import type { SourceFile, Span } from "../../../base/text/source.ts";
 import { flagAt, get, textAt, type YamlNode } from "../../../compiler/read/node.ts";
+import { projectOfFolder } from "../../../compiler/read/paths.ts";
 import {
   joined,
   known,
@@ -38,15 +39,11 @@ export function projectOf(
   given: Given,
   scopes: ReadonlyMap<SourceFile, Scope> = new Map(),
 ): Project {
-  const fromFolder = given.folderName
-    ?.toLowerCase()
-    .replace(/[^a-z0-9_-]/g, "")
-    .replace(/^[_-]+/, "");
   const names = [
     known(given.place?.project ?? ""),
     environment.get("COMPOSE_PROJECT_NAME")?.value,
     valueAt({ environment }, root, "name"),
-    known(fromFolder ?? ""),
+    known(projectOfFolder(given.folderName) ?? ""),
   ];
   const name = names.find((one) => one?.text) ?? symbolic({ kind: "place", name: "project" });
 

@@ -43,7 +43,7 @@ interface Manifest {
 interface ScannedFolder extends ListedFolder {
   /** The files that may deploy Milvus. */
   readonly candidates: readonly string[];
-  /** The other Compose files, if a candidate is one. They may amend it. */
+  /** What may add to a candidate: the manifests of Attu, and for a Compose file the other ones. */
   readonly siblings: readonly string[];
   /** The files with Kubernetes objects. */
   readonly objects: readonly string[];
@@ -63,7 +63,7 @@ export function discover(
   const folders = listing.folders.map((folder): ScannedFolder => {
     const { files, isLeftOut } = folder;
     const [candidates, objects, milvus]: [string[], string[], string[]] = [[], [], []];
-    const composeFiles: string[] = [];
+    const [composeFiles, attuFiles]: [string[], string[]] = [[], []];
     const chart = files.find((name) => /(?:^|[\\/])Chart\.yaml$/.test(name));
     // Chart.yaml is searched too, because the values do not name Milvus if that dependency has an alias.
     const isParentChart = chart !== undefined && mentionsMilvus(contentOf(host, chart));
@@ -80,6 +80,7 @@ export function discover(
       if (usersOf(name).length > 0) continue;
       const hasObjects = /^\ufeff?kind:/m.test(source.text) || kustomization.test(name);
       if (hasObjects) objects.push(name);
+      if (hasObjects && /\battu\b/.test(source.text)) attuFiles.push(name);
       if (mayBeCompose(source)) composeFiles.push(name);
       const isValues =
         (isParentChart && /values[^\\/]*$/.test(name)) || projects.defaultsOf(name).isValues;
@@ -88,7 +89,9 @@ export function discover(
       if (hasObjects && deploysMilvus(source)) milvus.push(source.text);
     }
     const hasCompose = composeFiles.some((name) => candidates.includes(name));
-    const siblings = hasCompose ? composeFiles.filter((name) => !isLeftOut(name)) : [];
+    const siblings = [...(hasCompose ? composeFiles : []), ...attuFiles].filter(
+      (name) => !isLeftOut(name),
+    );
     return { ...folder, candidates, siblings, objects, milvus };
   });
   const manifestsOf = once(({ objects, isLeftOut }: ScannedFolder) =>

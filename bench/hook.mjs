@@ -1,0 +1,80 @@
+/** Measures the hooks against `check`. A figure is the median CPU time, with that of Git, and without pre-commit's. */
+import { execFileSync, spawnSync } from "node:child_process";
+import { appendFileSync, cpSync, readFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { parse } from "yaml";
+import { composeOf, count, describeMachine, median, program, verdict } from "./lib.mjs";
+import { repository, root, write } from "./repositories.mjs";
+
+const hooks = parse(readFileSync(new URL("../.pre-commit-hooks.yaml", import.meta.url), "utf8"));
+const wordsOf = (id) =>
+  hooks
+    .find((hook) => hook.id === id)
+    .entry.split(" ")
+    .slice(1);
+
+function git(folder, ...words) {
+  const identity = ["-c", "user.name=a", "-c", "user.email=a@example.com"];
+  execFileSync("git", [...identity, ...words], { cwd: join(root, folder) });
+}
+
+function commitAndEdit(folder, file) {
+  git(folder, "init", "--quiet");
+  git(folder, "add", "--all");
+  git(folder, "commit", "--quiet", "--message", "more");
+  appendFileSync(join(root, folder, file), "\n");
+  git(folder, "add", "--all");
+}
+
+/** Node cannot tell the CPU time of its children, but a shell can. */
+function cpuTime(folder, words) {
+  const script = 'TIMEFORMAT="%U %S"; time "$@"';
+  const { status, stderr } = spawnSync(
+    "bash",
+    ["-c", script, "-", process.execPath, program, ...words],
+    {
+      cwd: join(root, folder),
+      encoding: "utf8",
+      env: { ...process.env, LC_ALL: "C" },
+    },
+  );
+  if (status > 1 || /^milvusc:/m.test(stderr)) throw new Error(`${words.join(" ")}: ${stderr}`);
+  const [user, system] = stderr.trim().split("\n").at(-1).split(" ").map(Number);
+  return (user + system) * 1000;
+}
+
+function compare(title, folder, file, limit) {
+  commitAndEdit(folder, file);
+  const hook = file.endsWith(".mvs")
+    ? wordsOf("milvusc-check")
+    : [...wordsOf("milvusc-check-yaml"), file];
+
+  // The first round fills the code cache.
+  const rounds = Array.from({ length: count("runs", 9) + 1 }, () =>
+    [hook, ["check", "."]].map((words) => cpuTime(folder, words)),
+  ).slice(1);
+  const time = Math.round(median(rounds.map(([ofHook]) => ofHook)));
+  const ratio = median(rounds.map(([ofHook, ofCheck]) => ofHook / ofCheck));
+  const end = limit === undefined ? "" : `, ${verdict(ratio, limit)}`;
+  process.stdout.write(`${title.padEnd(38)} CPU ${time} ms, ${ratio.toFixed(2)} x check .${end}\n`);
+}
+
+try {
+  process.stdout.write(`${describeMachine()}\n`);
+  write("program/cluster.mvs", "cluster dev standalone < milvus 2.6.27; expose etcd 2379 >\n");
+  compare("a program", "program", "cluster.mvs", 2);
+
+  write("compose/compose.yaml", composeOf(100));
+  compare("a Compose file", "compose", "compose.yaml", 2);
+
+  cpSync(new URL("../fixtures/inputs/manifests", import.meta.url), join(root, "manifests"), {
+    recursive: true,
+  });
+  compare("one of several manifests", "manifests", "etcd.yaml", 2);
+
+  const [deployment] = repository("large", 5000);
+  compare("an unrelated YAML file among 5,000", "large", "team1/service21/215.yaml");
+  compare("a deployment among 5,000 files", "large", deployment);
+} finally {
+  rmSync(root, { recursive: true });
+}
