@@ -26,7 +26,7 @@ export const compose = `services:
     depends_on: { meta: { condition: service_healthy }, blobs: { condition: service_healthy } }
     healthcheck: { test: curl -f localhost:9091/healthz, start_period: 90s }
     restart: always
-    ports: ["19530:19530"]
+    ports: ["127.0.0.1:19530:19530"]
     volumes: [./volumes/milvus:/var/lib/milvus]
 volumes:
   objects:

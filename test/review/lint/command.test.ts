@@ -7,7 +7,7 @@ import { createNodeHost } from "../../../src/base/host/node.ts";
 import { compose, manifests, overridden } from "../../compiler/read/support.ts";
 import { milvusc } from "../../support/command-line.ts";
 
-const open = compose.replace("19530:19530", "9091:9091");
+const open = compose.replace("127.0.0.1:19530:19530", "9091:9091");
 
 test.each([
   ["json", '"line": 24'],

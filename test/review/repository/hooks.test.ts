@@ -3,14 +3,13 @@ import { cpSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { parse } from "yaml";
-import { compose as published } from "../../compiler/read/support.ts";
+import { compose } from "../../compiler/read/support.ts";
 import { createRepository } from "../../support/repository.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const hooks = parse(readFileSync(join(root, ".pre-commit-hooks.yaml"), "utf8"));
 
-const compose = published.replace('"19530:19530"', "");
-const open = published.replace("19530:19530", "9091:9091");
+const open = compose.replace("127.0.0.1:19530:19530", "9091:9091");
 const broken = compose.replace("ENDPOINTS=meta", "ENDPOINTS=localhost");
 const program = "cluster dev standalone <\n  milvus 2.6.27\n  expose etcd 2379\n>\n";
 

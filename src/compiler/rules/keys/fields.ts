@@ -189,5 +189,7 @@ const isOwn = once((view: View): ((object: YamlNode) => boolean) => {
 
 /** kubectl applies each object by itself, so a mistake in one that the cluster does not use leaves it running. */
 export function isForeign(view: View, { tool, node }: Pick<Part, "tool" | "node">): boolean {
+  // The resource itself, if its kind is misspelt.
+  if (textAt(node, "apiVersion")?.startsWith("milvus.io/")) return false;
   return tool === "Kubernetes" && !isOwn(view)(node);
 }
