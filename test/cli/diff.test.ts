@@ -124,7 +124,7 @@ describe("build --out", () => {
       const stopped = await milvuscOn(host, words);
       expect(stopped.exit).toBe(1);
       expect(stopped.errors).toContain("error[data-left-behind]: metadata would be left behind");
-      expect(stopped.errors).toContain("\nsh move.sh\n");
+      expect(stopped.errors).toContain(" --move\n");
       expect(stopped.files["compose.yaml"]).toBe(files["compose.yaml"]);
     }
     host.writeFile("a.mvs", members.replace(" >", '; allow data-left-behind for etcd "copied" >'));
@@ -182,7 +182,7 @@ describe("build --out", () => {
     const host = createMemoryHost({ files: { "a.mvs": before + other } });
     await milvuscOn(host, out);
     host.writeFile("a.mvs", before.replace("cluster a", "cluster b") + other);
-    const commands = "\nsh move.sh\n";
+    const commands = "then run: sh move.sh\n";
     expect((await milvuscOn(host, out)).errors).toContain(commands);
     expect((await milvuscOn(host, ["diff", ".", "a.mvs"])).output).toContain(commands);
     const { files } = await milvuscOn(host, [...out, "--script", "move.sh"]);

@@ -135,7 +135,7 @@ describe.each(targets)("%s", (target) => {
   ])("refuses %j becoming %j in a clone without earlier output", async (before, after) => {
     const world = await installed(program(target, before));
     world.clone(program(target, after));
-    await expectRefusal(world, /refused: data is at risk.*apply --move.*allow data-left-behind/s);
+    await expectRefusal(world, /refused: data is at risk.*with a backup.*allow data-left-behind/s);
   });
 
   test("refuses what the guard of the build refuses", async () => {

@@ -91,14 +91,14 @@ describe("the application is in the override file", () => {
     const { exit, errors } = await build(program("", 'project "store"'));
     expect(exit).toBe(1);
     expect(errors).toContain("the volume shop_pg becomes the volume store_pg");
-    expect(errors).not.toContain("(set -e");
+    expect(errors).not.toContain("--move");
     expect((await diffOn(host, "shop", "c.mvs")).data).toContain("moved-neighbour");
   });
 
   test("a move of Milvus' own data has commands", async () => {
     const { build } = shop(files);
     await build(program());
-    expect((await build(program("storage etcd(3)"))).errors).toContain("(set -e");
+    expect((await build(program("storage etcd(3)"))).errors).toContain("--move");
   });
 
   test("a subfolder would take its relative folder away", async () => {
@@ -169,7 +169,7 @@ describe("the application includes the output", () => {
     );
     const { errors } = await build(standalone("storage etcd(3)"), "shop/milvus");
     expect(errors).toContain("would work on another one");
-    expect(errors).not.toContain("(set -e");
+    expect(errors).not.toContain("--move");
     expect((await build(program(), "shop/milvus")).exit).toBe(0);
   });
 

@@ -25,6 +25,7 @@ export const settledCodes = {
     ...downgradeCodes,
     ...recreationCodes,
     "refused-claim",
+    "unexpandable-claim",
     "unreadable-store",
     "dropped-section",
   ],

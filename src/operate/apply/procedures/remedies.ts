@@ -17,6 +17,7 @@ const remedies: Readonly<Record<string, FindRemedy>> = {
   "older-milvus": offerRollback,
   "data-left-behind": offerMove,
   "refused-claim": offerNewClaims,
+  "unexpandable-claim": offerNewClaims,
   "immutable-field": offerNewClaims,
 };
 

@@ -44,7 +44,7 @@ export async function takeBaseline(
   return { count, hadDefaultPassword: restores && (await acceptsDefaultPassword(session)) };
 }
 
-/** Returns `outcome`, which is the doctor's, unless rows or root's password are lost. It prints the run's last lines. */
+/** Returns `outcome`, which is the doctor's, unless rows or root's password are lost. Prints the last lines. */
 export async function verifyResult(
   session: Session,
   outcome: Outcome,

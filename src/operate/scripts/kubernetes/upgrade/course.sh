@@ -96,8 +96,6 @@ bring_back_copy() {
   try_old_files "$folder" 'statefulset/*' 'deployment/*' 'persistentvolumeclaim/*' 'milvus/*'
 
   if ! has_state restored; then
-    made=$(field "configmap/$record" '{.metadata.creationTimestamp}')
-    announce_rollback "$made"
     hand_over stop
     step_mark restoring
     show_step "2 of 4: remove Milvus and its stores"

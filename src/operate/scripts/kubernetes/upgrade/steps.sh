@@ -170,6 +170,8 @@ step_verify() {
   for pvc in $(pvcs_with pvc); do check_spare "$pvc"; done
   for pvc in $(pvcs_with volumesnapshot); do check_snapshot "$pvc"; done
   keep_copies
+  made=$(field "configmap/$record" '{.metadata.creationTimestamp}')
+  announce_rollback "$made"
 }
 
 step_restore() {
