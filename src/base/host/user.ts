@@ -1,4 +1,5 @@
 /** The person or the CI job that runs `apply`: questions, Ctrl-C, and the name that a lock records. */
+import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { userInfo } from "node:os";
 import { createInterface } from "node:readline";
@@ -15,6 +16,8 @@ export interface User {
   answer(): Promise<string>;
   /** Whether a process of this computer is alive. */
   isRunning(processId: number): boolean;
+  /** When a process began, as `process_start` in docker/lock.sh prints it. Undefined if that is unknown. */
+  startOf(processId: number): string | undefined;
 }
 
 export function createUser(): User {
@@ -29,6 +32,7 @@ export function createUser(): User {
     interruption: controller.signal,
     answer: () => readLine(controller.signal),
     isRunning,
+    startOf,
   };
 }
 
@@ -53,6 +57,20 @@ function isRunning(processId: number): boolean {
     return process.kill(processId, 0) && !isZombie(processId);
   } catch (error) {
     return (error as NodeJS.ErrnoException).code !== "ESRCH";
+  }
+}
+
+function startOf(processId: number): string | undefined {
+  try {
+    if (existsSync("/proc/self/stat"))
+      return readFileSync(`/proc/${processId}/stat`, "utf8").replace(/.*\) /s, "").split(" ")[19];
+
+    const env = { PATH: "/bin:/usr/bin", TZ: "UTC", LC_ALL: "C" };
+    const words = ["-o", "lstart=", "-p", String(processId)];
+    // The shell keeps the spaces at the end.
+    return execFileSync("ps", words, { env, encoding: "utf8", stdio: "pipe" }).replace(/\n+$/, "");
+  } catch {
+    return undefined;
   }
 }
 

@@ -2,6 +2,7 @@
 
 import { formatTime } from "../../base/host/machine.ts";
 import type { Procedure } from "../doctor/observations.ts";
+import type { Inspected } from "../running/docker/objects.ts";
 import type { Environment } from "../running/tools.ts";
 import type { Refusal } from "./installer.ts";
 
@@ -17,18 +18,64 @@ export function utcTime({ machine }: Environment): string {
   return formatTime(machine.now());
 }
 
-/** Whether an `apply` has left its lock behind. Only the same user on the same computer can see that it is over. */
-export function isAbandoned(
-  lock: Pick<Procedure, "job" | "holder">,
-  processId: number,
+/** The run that holds a lock. */
+export interface LockRun {
+  /** What TAKE_OVER must name. Undefined between two runs of an unfinished job. */
+  readonly id: string | undefined;
+  readonly holder: string | undefined;
+  readonly processId: number;
+  /** When that process began. After a reboot, another one may have its number. */
+  readonly start?: string | undefined;
+}
+
+/** Returns the run in the labels of a lock on Docker. The `apply` of 0.10 has noted only its number. */
+export function readProjectRun(lock: Inspected | undefined): LockRun {
+  const labels = lock?.Config?.Labels;
+  const process = labels?.["milvusc.process"] ?? labels?.["milvusc.apply"];
+  const [, processId, start] = process?.match(/^(\d+)(?: (.+))?/) ?? [];
+  return {
+    id: lock?.Id.slice(0, 8),
+    holder: labels?.["milvusc.holder"],
+    processId: Number(processId),
+    start,
+  };
+}
+
+/** Returns the run in the data of a lock on Kubernetes. */
+export function readNamespaceRun(data: Readonly<Record<string, string>> = {}): LockRun {
+  // A pasted plan of milvusc 0.9 goes on after the process that has taken its lock.
+  const namesItsProcess = data.finish?.startsWith(finish) === true;
+  const [holder, processId] = (namesItsProcess && data.holder?.split(", process ")) || [];
+  return { id: data.run || undefined, holder, processId: Number(processId) };
+}
+
+/**
+ * Returns whether a run is known to have ended, or TAKE_OVER names it. Only the same user on the same computer can see
+ * its process. `has_ended` in docker/lock.sh gives the same answers.
+ */
+export function isRunOver(
+  { id, holder, processId, start }: LockRun,
   environment: Environment,
 ): boolean {
-  const isOwn = lock.job === job && lock.holder === holderOf(environment);
-  return isOwn && processId > 0 && !environment.user.isRunning(processId);
+  const { user, takeOver } = environment;
+  if (id === undefined || id === takeOver) return true;
+  if (holder !== holderOf(environment) || !(processId > 0)) return false;
+  if (!user.isRunning(processId)) return true;
+
+  return start !== undefined && (user.startOf(processId) ?? start) !== start;
+}
+
+/** Returns the labels by which `apply` and the scripts, also those of 0.10, see that this run has ended. */
+export function labelProcess({ user }: Environment): Readonly<Record<string, string>> {
+  const { processId } = user;
+  return {
+    "milvusc.process": [processId, user.startOf(processId)].join(" "),
+    "milvusc.apply": String(processId),
+  };
 }
 
 /** `run` is what TAKE_OVER must name. */
-export function lockRefusal(place: string, procedure: Procedure, run: string): Refusal {
+export function lockRefusal(place: string, procedure: Procedure, run: string | undefined): Refusal {
   const { job: name, step, holder, since, finish: command, trace, isUnfinished } = procedure;
   const seen = [trace, step && `step: ${step}`, holder && `run by ${holder}, since ${since}`];
   const details = seen.flatMap((line) => line || []);

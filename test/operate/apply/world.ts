@@ -89,6 +89,7 @@ export class World {
       interruption: controller.signal,
       answer: async () => (typeof answer === "function" ? answer() : answer),
       isRunning: (id) => id === processId || id < 100,
+      startOf: () => "1",
     };
     [this.calls, this.changed] = [[], []];
     Object.assign(this.host.written, { output: "", errors: "" });

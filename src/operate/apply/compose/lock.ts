@@ -5,7 +5,16 @@ import type { Engine } from "../../running/docker/engine.ts";
 import { type Inspected, listImageIds, projectLabel } from "../../running/docker/objects.ts";
 import { Failure } from "../../running/tools.ts";
 import type { Lock, Refusal } from "../installer.ts";
-import { finish, holderOf, isAbandoned, job, lockRefusal, utcTime } from "../locks.ts";
+import {
+  finish,
+  holderOf,
+  isRunOver,
+  job,
+  labelProcess,
+  lockRefusal,
+  readProjectRun,
+  utcTime,
+} from "../locks.ts";
 import { refuseImage } from "./images.ts";
 
 export class ProjectLock implements Lock {
@@ -41,7 +50,7 @@ export class ProjectLock implements Lock {
       "milvusc.step": "apply the files",
       "milvusc.holder": holderOf(environment),
       "milvusc.since": utcTime(environment),
-      "milvusc.apply": String(environment.user.processId),
+      ...labelProcess(environment),
     };
     const labels = Object.entries(this.#labels).map(([key, value]) => `--label=${key}=${value}`);
     try {
@@ -107,13 +116,9 @@ export class ProjectLock implements Lock {
     const procedure = procedureInMarkers([...locks, ...unfinished], project);
     if (procedure === undefined) return { lock, refusal: undefined };
 
-    const run = lock?.Id.slice(0, 8) ?? "";
-    const processId = Number(lock?.Config?.Labels?.["milvusc.apply"]);
-    const isOver =
-      this.#isOwn(lock) ||
-      run === environment.takeOver ||
-      isAbandoned(procedure, processId, environment);
+    const run = readProjectRun(lock);
+    const isOver = this.#isOwn(lock) || isRunOver(run, environment);
     const isFree = isOver && !procedure.isUnfinished;
-    return { lock, refusal: isFree ? undefined : lockRefusal(project, procedure, run) };
+    return { lock, refusal: isFree ? undefined : lockRefusal(project, procedure, run.id) };
   }
 }

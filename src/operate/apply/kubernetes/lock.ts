@@ -5,7 +5,15 @@ import { procedureInNamespace } from "../../doctor/collect/procedures.ts";
 import type { KubeObject } from "../../running/kubernetes/objects.ts";
 import { Failure, failureOf } from "../../running/tools.ts";
 import type { Lock, Refusal } from "../installer.ts";
-import { finish, holderOf, isAbandoned, job, lockRefusal, utcTime } from "../locks.ts";
+import {
+  finish,
+  holderOf,
+  isRunOver,
+  job,
+  lockRefusal,
+  readNamespaceRun,
+  utcTime,
+} from "../locks.ts";
 import type { Namespace } from "./namespace.ts";
 
 export class NamespaceLock implements Lock {
@@ -89,12 +97,9 @@ export class NamespaceLock implements Lock {
     const procedure = procedureInNamespace({ locks, workloads: [], claims: [] }, instance);
     if (procedure === undefined) return undefined;
 
-    const run = lock?.data?.run ?? "";
-    const [holder, processId] = (procedure.holder ?? "").split(", process ");
-    const isOver =
-      ["", this.#run, tools.environment.takeOver].includes(run) ||
-      isAbandoned({ job: procedure.job, holder }, Number(processId), tools.environment);
-    return isOver && !procedure.isUnfinished ? undefined : lockRefusal(instance, procedure, run);
+    const run = readNamespaceRun(lock?.data);
+    const isOver = run.id === this.#run || isRunOver(run, tools.environment);
+    return isOver && !procedure.isUnfinished ? undefined : lockRefusal(instance, procedure, run.id);
   }
 
   #labels(): Readonly<Record<string, string>> {

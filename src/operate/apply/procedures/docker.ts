@@ -1,4 +1,5 @@
 /** Reads the markers of the scripts in src/operate/scripts/docker, and the containers of the project. */
+
 import * as z from "zod/mini";
 import { listed, uniqueBy } from "../../../base/text/lists.ts";
 import { currentText } from "../../../compiler/read/value.ts";
@@ -11,10 +12,10 @@ import { type Inspected, isOneOff, labelOf, projectLabel } from "../../running/d
 import { parsed } from "../../running/output.ts";
 import type { Environment } from "../../running/tools.ts";
 import { isMilvus } from "../../scripts/kubernetes/workloads.ts";
+import { isRunOver, readProjectRun } from "../locks.ts";
 import { readCopies } from "./docker-copies.ts";
 import {
   findRoleNamed,
-  hasEnded,
   type InstalledRole,
   type JobLock,
   type ProcedureReader,
@@ -95,16 +96,11 @@ function parseLock(
   const procedure = procedureInMarkers([...(lock ? [lock] : []), ...unfinished], project);
   if (procedure === undefined) return undefined;
 
-  const labels = lock?.Config?.Labels;
-  const processId = Number(labels?.["milvusc.process"]?.split(" ")[0] ?? labels?.["milvusc.apply"]);
-  const run = lock?.Id.slice(0, 8);
-  const isOver =
-    run === undefined ||
-    run === environment.takeOver ||
-    hasEnded(procedure.holder, processId, environment);
+  const run = readProjectRun(lock);
+  const isOver = isRunOver(run, environment);
 
   const [job = procedure.job, from] = procedure.job.split(" from ");
-  return { procedure, job, from: procedure.isUnfinished ? from : undefined, run, isOver };
+  return { procedure, job, from: procedure.isUnfinished ? from : undefined, run: run.id, isOver };
 }
 
 /** An application may have a service named `proxy`, so a role that the files lack must also run Milvus. */

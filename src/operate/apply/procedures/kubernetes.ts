@@ -13,11 +13,10 @@ import { type KubeObject, titleOf } from "../../running/kubernetes/objects.ts";
 import { claimsOf } from "../../scripts/kubernetes/claims.ts";
 import { chartDeployments, ownWorkloads } from "../../scripts/kubernetes/own-workloads.ts";
 import { instanceLabel, milvusIn, type Namespace } from "../kubernetes/namespace.ts";
-import { finish } from "../locks.ts";
+import { isRunOver, readNamespaceRun } from "../locks.ts";
 import {
   type Copy,
   findRoleNamed,
-  hasEnded,
   type InstalledRole,
   type JobLock,
   markPassedCopies,
@@ -195,17 +194,11 @@ function parseLock({ data = {} }: KubeObject, namespace: Namespace): JobLock | u
   const procedure = procedureInNamespace({ locks, workloads: [], claims: [] }, instance);
   if (procedure === undefined) return undefined;
 
-  // A pasted plan of milvusc 0.9 goes on after the process that has taken its lock.
-  const namesItsProcess = procedure.finish?.startsWith(finish) === true;
-  const [holder, processId] = procedure.holder?.split(", process ") ?? [];
-  const run = data.run || undefined;
-  const isOver =
-    run === undefined ||
-    run === tools.environment.takeOver ||
-    (namesItsProcess && hasEnded(holder, Number(processId), tools.environment));
+  const run = readNamespaceRun(data);
+  const isOver = isRunOver(run, tools.environment);
 
   const from = data.unfinished?.match(/^\d+-\d+-\d+$/)?.[0].replaceAll("-", ".");
-  return { procedure, job: procedure.job, from, run, isOver };
+  return { procedure, job: procedure.job, from, run: run.id, isOver };
 }
 
 /** Labels get copied, so a role must also have a name that milvusc or the chart gives it, or belong to the resource. */

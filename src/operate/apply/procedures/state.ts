@@ -7,8 +7,6 @@ import { compareVersions } from "../../../compiler/catalog/version.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import type { Exec } from "../../doctor/collect/inside/fetch.ts";
 import type { Container, Procedure } from "../../doctor/observations.ts";
-import type { Environment } from "../../running/tools.ts";
-import { holderOf } from "../locks.ts";
 
 /** Reads one cluster on Docker or on Kubernetes. */
 export interface ProcedureReader {
@@ -99,16 +97,6 @@ export function findOldestVersion(installed: readonly InstalledRole[]): string |
 /** Returns the role for which milvusc emits a workload of this name, such as `indexnode`. */
 export function findRoleNamed(name: string): string | undefined {
   return roles.find((role) => role.name === name.replace(/\d+$/, ""))?.name;
-}
-
-/** Returns whether a process has ended. Only the same user on the same computer can see that. */
-export function hasEnded(
-  holder: string | undefined,
-  processId: number,
-  environment: Environment,
-): boolean {
-  const isOwn = holder === holderOf(environment);
-  return isOwn && processId > 0 && !environment.user.isRunning(processId);
 }
 
 /** Returns whether both times are known, and the first is the earlier one. */

@@ -3,7 +3,6 @@ import { describe, expect, test } from "vitest";
 import { Output } from "../../../../src/cli/apply/output.ts";
 import { Run } from "../../../../src/operate/apply/carry-out.ts";
 import { describeService } from "../../../../src/operate/apply/flow/finding.ts";
-import { isAbandoned } from "../../../../src/operate/apply/locks.ts";
 import { reachesRank } from "../../../../src/operate/apply/plan.ts";
 import { refuseChanges } from "../../../../src/operate/apply/refusals.ts";
 import { Failure } from "../../../../src/operate/running/tools.ts";
@@ -54,20 +53,9 @@ function createEnvironment() {
   return {
     seconds: 60,
     machine: { name: "laptop", now: () => time, wait },
-    user: { name: "ada", interruption: new AbortController().signal, isRunning: (id) => id === 7 },
+    user: { name: "ada", interruption: new AbortController().signal },
   };
 }
-
-test.each([
-  ["a run that has ended", "apply", "ada@laptop", 8, true],
-  ["a living run", "apply", "ada@laptop", 7, false],
-  ["an unknown process", "apply", "ada@laptop", Number.NaN, false],
-  ["another computer", "apply", "ada@desk", 8, false],
-  ["another user", "apply", "bob@laptop", 8, false],
-  ["a script", "move", "ada@laptop", 8, false],
-])("whether the lock of %s may be taken", (_, job, holder, processId, expected) => {
-  expect(isAbandoned({ job, holder }, processId, createEnvironment())).toBe(expected);
-});
 
 describe("a run", () => {
   const done = { ready: ["etcd"], waiting: [], steps: [] };

@@ -51,8 +51,12 @@ create_marker() (
 
 # has_ended LOCK: whether its run is known to be over, which only its own user on its own computer can see.
 has_ended() (
-  holder=$(container_label "$1" holder) && process=$(container_label "$1" process) &&
-    [ "$holder" = "$lock_holder" ] && [ -n "${process#* }" ] && [ "$(process_start "${process%% *}")" != "${process#* }" ]
+  holder=$(container_label "$1" holder) && process=$(container_label "$1" process) || exit
+  # The `apply` of milvusc 0.10 has noted only its number.
+  [ -n "$process" ] || process="$(container_label "$1" apply) " || exit
+  [ "$holder" = "$lock_holder" ] && [ -n "${process%% *}" ] && [ -n "$(process_start $$)" ] || exit
+  start=$(process_start "${process%% *}")
+  [ -z "$start" ] || { [ -n "${process#* }" ] && [ "$start" != "${process#* }" ]; }
 )
 
 # Prints when a living process began, because another one may have its number after a reboot.
