@@ -97,7 +97,7 @@ export interface Lock {
 export interface Installed {
   /** What is installed, as the files that it would have come from. Undefined if nothing is. */
   readonly before: readonly YamlFile[] | undefined;
-  /** The workloads that `before` takes from the new files, because they do not exist. They show nothing. */
+  /** The workloads in `before` that do not exist. The record and the real disks speak for them. */
   readonly missing?: readonly string[];
   /** The pods of one of them still run, and `before` has their template. */
   readonly hasOrphanedPods?: boolean;

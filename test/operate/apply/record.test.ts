@@ -1,4 +1,5 @@
 /** The data remembers what ran on it: a stopped cluster gets the verdicts of a running one, in any checkout. */
+import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { parseRecord } from "../../../src/operate/apply/record/format.ts";
@@ -233,6 +234,31 @@ test("the old location of a move is refused, also without a record", async () =>
   expect(await verdict(stop(world), program("compose"))).toBe("");
 });
 
+test("after a plain start on the old location of a move, each location needs an `allow`", async () => {
+  const world = await installed(program("compose"));
+  const { volumes } = world.docker;
+  const labels = volumes.get(findVolume(world));
+  labels["milvusc.content"] = labels["milvusc.content"].replaceAll("shop_etcd", "moved");
+  volumes.set("moved", {});
+  volumes.set("shop-milvusc-moved-1", { "milvusc.moved": "shop", "milvusc.location": "shop_etcd" });
+  expect(await verdict(world, program("compose"))).toBe("outdated-data");
+
+  expect((await world.destroy(["--yes"])).exit).toBe(0);
+  expect(await verdict(world)).toBe("outdated-data");
+  world.clone(program("compose", "", { block: 'data etcd "moved"' }));
+  expect((await world.apply()).errors).toContain("To return to the moved data");
+});
+
+test.each([
+  ["k8s", "StatefulSet etcd"],
+  ["helm", "StatefulSet shop-etcd"],
+])("%s: deleting a StatefulSet does not let its PVC shrink", async (target, title) => {
+  const world = await installed(program(target));
+  world.kubernetes.remove(title);
+  expect(await verdict(world, program(target))).toBe("");
+  expect(await verdict(world, program(target, "storage etcd { disk 9Gi }"))).toBe("refused-claim");
+});
+
 test("the data of another project is refused, whether that runs or not", async () => {
   const world = await installed(program("compose"));
   for (const { Config } of world.docker.containers)
@@ -240,6 +266,21 @@ test("the data of another project is refused, whether that runs or not", async (
   const copied = program("compose", "", { block: 'project wiki; data etcd "shop_etcd"' });
   expect(await verdict(world, copied)).toMatch(/^data-in-use/);
   expect(await verdict(stop(world), copied)).toMatch(/^data-/);
+});
+
+test("the scripts can replace the version in a record", async () => {
+  const world = await installed(program("helm"));
+  await succeed(world);
+  const script = ". src/operate/scripts/shell/steps.sh; with_recorded_version 3.0.6";
+  const input = readRecord(world);
+  const { ready, ...before } = parseRecord(input);
+
+  expect([ready, before.claims.length]).toEqual(["2.6.27", 2]);
+  expect(parseRecord(execFileSync("sh", ["-c", script], { input, encoding: "utf8" }))).toEqual({
+    ...before,
+    cluster: { ...before.cluster, milvus: "3.0.6" },
+    claims: [],
+  });
 });
 
 test.each([

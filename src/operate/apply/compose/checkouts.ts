@@ -94,18 +94,19 @@ export function refuseDataInUse(
     mounts
       .filter(({ kind, isReadOnly }) => kind !== "none" && !isReadOnly)
       .map(({ kind, source }) => (kind === "folder" ? resolveFolder(project, source) : source));
-  // A stopped predecessor, as after `milvusc import`, does not block a cluster that has the data already.
   const taken = containers.flatMap(listWritten);
+  // A cluster that has the data already is not blocked by its stopped predecessor, or by a folder further up.
+  const isRival = (other: EngineContainer, source: string): boolean =>
+    taken.includes(source)
+      ? isActive(other) && listWritten(other).includes(source)
+      : listWritten(other).some((path) => isWithin(source, path) || isWithin(path, source));
   const others = outsiders
     .filter((other) => other.project !== project.name && !isFromHere(other, project))
     .filter((other) => (isStore(other) || isMilvus(other.raw)) && other.startedAt !== undefined);
 
   const refusals = listOwnSources(project).flatMap((source) =>
     others
-      .filter((other) => isActive(other) || !taken.includes(source))
-      .filter((other) =>
-        listWritten(other).some((path) => isWithin(source, path) || isWithin(path, source)),
-      )
+      .filter((other) => isRival(other, source))
       .map(
         ({ name }): Refusal => ({
           code: "data-in-use",

@@ -103,7 +103,7 @@ export async function recordInstalled(
   const milvus = chooseVersion(images, cluster, survey);
   const record = advanceRecord(previous, { ...cluster, milvus }, survey);
   const next = { ...record, owned: joinOwned(data, record.owned) };
-  if (!isCurrent(survey.record, next)) await installer.records.write(next);
+  if (!isCurrent(survey.record, next)) await installer.records.write(next, history?.outdated ?? survey.moved);
 }
 
 const unrecordedWarning =

@@ -69,7 +69,7 @@ export class ProjectRecords implements Records {
     };
   }
 
-  async write(record: DataRecord): Promise<void> {
+  async write(record: DataRecord, outdated: readonly string[] = []): Promise<void> {
     const { engine, name, built } = this.#project;
     const { tools, program } = engine;
     const { deployment } = built.resolved;
@@ -88,12 +88,11 @@ export class ProjectRecords implements Records {
     const ended = await tools.attempt([...create, ...labels, volume]);
     if (ended.status !== 0) throw failureOf([...create, volume], ended);
 
-    // A location that is in use again has no old data any more.
     const isInUse = (move: Volume): boolean =>
-      listDisks(record.cluster).some(({ source }) => source === this.#readLocation(move));
-    const outdated = [...records.filter((other) => this.#isOwn(other)), ...moves.filter(isInUse)];
-    if (outdated.length > 0)
-      await tools.read([program, "volume", "rm", ...outdated.map(({ Name }) => Name)]);
+      listDisks(record.cluster).some(({ source }) => source === this.#readLocation(move) && !outdated.includes(source));
+    const replaced = [...records.filter((other) => this.#isOwn(other)), ...moves.filter(isInUse)];
+    if (replaced.length > 0)
+      await tools.read([program, "volume", "rm", ...replaced.map(({ Name }) => Name)]);
   }
 
   /** The newest record comes last. */

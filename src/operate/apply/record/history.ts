@@ -2,7 +2,7 @@
 import { parseBytes } from "../../../compiler/model/quantity.ts";
 import type { Change } from "../../../review/changes/kind.ts";
 import type { ClusterView } from "../../../review/changes/pair.ts";
-import type { ClaimSummary, DataRecord, StoreSummary, Summary } from "./format.ts";
+import type { ClaimSummary, DataRecord, DiskSummary, StoreSummary, Summary } from "./format.ts";
 import { findValidRecord, isDeleted, listDisks, type Survey } from "./records.ts";
 import { rootPasswordKey, summarizeView } from "./summary.ts";
 
@@ -23,8 +23,8 @@ export interface History extends Evidence {
   readonly source: "workloads" | "record" | "output" | "nothing";
   /** The volumes, folders and PVCs that exist. */
   readonly existing: readonly string[];
-  /** The disks that installed workloads have. */
-  readonly mounted: readonly string[];
+  /** The volumes and folders that have the data from before a move. */
+  readonly outdated: readonly string[];
 }
 
 export interface Sides {
@@ -52,6 +52,7 @@ export function readHistory({ survey, earlier }: Evidence, sides: Sides): Histor
   const remembered = withRealDisks(record?.cluster ?? output ?? wanted, wanted, survey, record);
   const last = installed ? withWorkloads(remembered, installed, names, hasMilvus) : remembered;
 
+  const mounted = (installed ? listDisks(installed) : []).filter(({ workload }) => names.includes(workload));
   const found = [last, wanted].flatMap(listDisks).flatMap((disk) => survey.find(disk) ?? []);
   // What a deleted cluster has left behind earlier is no sign of a cluster without a record.
   const named = survey.record === undefined ? survey.named : [];
@@ -63,10 +64,18 @@ export function readHistory({ survey, earlier }: Evidence, sides: Sides): Histor
     last,
     source: hasMilvus ? "workloads" : record ? "record" : output ? "output" : "nothing",
     existing: [...new Set(found.length > 0 ? found.map(({ name }) => name) : named)],
-    mounted: (installed ? listDisks(installed) : [])
-      .filter(({ workload }) => names.includes(workload))
-      .map(({ source }) => source),
+    outdated: listOutdated(survey, mounted),
   };
+}
+
+/** An old location that is in use may have been emptied and filled again, unless the record has the data elsewhere. */
+function listOutdated(survey: Survey, mounted: readonly DiskSummary[]): readonly string[] {
+  const recorded = findValidRecord(survey)?.cluster;
+  const isInUse = (location: string): boolean =>
+    [mounted, recorded ? listDisks(recorded) : mounted].every((disks) =>
+      disks.some(({ source }) => source === location),
+    );
+  return survey.moved.filter((location) => !isInUse(location));
 }
 
 /** A store whose disks were deleted has nothing to lose. Root's password goes with the metadata. */
@@ -157,10 +166,10 @@ function findStore({ stores }: Summary, { kind }: StoreSummary): StoreSummary | 
 }
 
 /** Returns a change for each store that would start on what a move has left behind. */
-export function findOutdatedData({ survey, wanted, mounted }: History): readonly Change[] {
+export function findOutdatedData({ survey, wanted, outdated }: History): readonly Change[] {
   return wanted.stores.flatMap(({ product, disks }) =>
     disks
-      .filter(({ source }) => survey.moved.includes(source) && !mounted.includes(source))
+      .filter(({ source }) => outdated.includes(source))
       .filter((disk) => survey.find(disk)?.length !== 0)
       .map(({ workload, kind, source }) => ({
         code: "outdated-data",

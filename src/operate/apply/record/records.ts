@@ -4,8 +4,11 @@ import type { Checkout, DataRecord, DiskSummary, Holder, Summary } from "./forma
 
 export interface Records {
   survey(): Promise<Survey>;
-  /** Replaces the record in one step. The caller holds the lock. */
-  write(record: DataRecord): Promise<void>;
+  /**
+   * Replaces the record in one step. Its disks no longer count as moved away from, except for those in `outdated`.
+   * The caller holds the lock.
+   */
+  write(record: DataRecord, outdated?: readonly string[]): Promise<void>;
 }
 
 export interface Survey {

@@ -1,5 +1,6 @@
 /** What a plan says about a cluster whose Milvus is not installed, while its data exists. */
 
+import { listDisks } from "./records.ts";
 import { listed } from "../../../base/text/lists.ts";
 import { type Change, isUnaccepted, summarize } from "../../../review/changes/kind.ts";
 import type { Refusal } from "../installer.ts";
@@ -49,12 +50,20 @@ export function explainRefusals(
 ): readonly Refusal[] {
   if (history === undefined) return refusals;
   const outdated = changes.filter(isUnaccepted).filter(({ code }) => code === "outdated-data");
+  const hasRunOnOldData = listDisks(history.last).some(({ source }) => history.outdated.includes(source));
 
   return refusals.map((refusal) => {
     if (refusal.code === "data-left-behind" && outdated.length > 0) return refuseOutdated(outdated);
+    if (refusal.code === "data-left-behind" && hasRunOnOldData) return { ...refusal, remedy: returnToMovedData };
     return needRunningCluster.includes(refusal.code) ? startFirst(refusal, history) : refusal;
   });
 }
+
+const returnToMovedData = [
+  "Plain commands have started Milvus on the old location of a move, so each location may have rows of its own.",
+  "To return to the moved data, and give up what was written to the old location since, write into the cluster:",
+  '  allow data-left-behind "REASON"',
+];
 
 function refuseOutdated(changes: readonly Change[]): Refusal {
   return {
@@ -78,7 +87,7 @@ function startFirst(refusal: Refusal, { source, last, survey }: History): Refusa
     source === "output"
       ? "If the earlier output was never applied, delete it, and run `milvusc build --new-cluster`."
       : survey.holder &&
-        "Only if this program has run last, through plain commands, delete the outdated record: " +
+        "Only if plain commands have run this program since, or the data is gone, delete the record: " +
           survey.holder.deletion;
   return { ...refusal, remedy: [start, ...refusal.remedy, ...(doubt ? [doubt] : [])] };
 }

@@ -120,6 +120,28 @@ remove_other_services() (
 # forget_locations SERVICE: that of the data check. It still compares the markers, which have moved with the data.
 forget_locations() { new run --rm -T --label "milvusc.helper=$project" "$1" 'rm -f /data/is' </dev/null; }
 
+# `milvusc apply` records in a label of an empty volume what has run on the data. The highest number counts.
+data_records() { docker volume ls --quiet --filter "label=milvusc.record=$project"; }
+
+# record_project_version VERSION: replaces that record, if there is one.
+record_project_version() (
+  records=$(data_records)
+  [ -n "$records" ] || return 0
+  number=$(echo "$records" | sed 's/.*-//' | sort -n | tail -n 1)
+  content=$(docker volume inspect --format '{{index .Labels "milvusc.content"}}' "$project-milvusc-record-$number")
+  content=$(printf '%s\n' "$content" | with_recorded_version "$1")
+  docker volume create --label "milvusc.record=$project" --label "milvusc.content=$content" \
+    "$project-milvusc-record-$((number + 1))" >/dev/null
+  for record in $records; do docker volume rm "$record" >/dev/null; done
+)
+
+# After a move, that record would lead `milvusc apply` to the old data.
+forget_project_record() (
+  records=$(data_records)
+  [ -z "$records" ] || each_copy record_old_location
+  for record in $records; do docker volume rm "$record" >/dev/null; done
+)
+
 delete_saved_files() { rm -rf "$saved"; }
 
 replace_compose_files() {

@@ -73,6 +73,7 @@ start_old_version() {
     hand_over install
   else
     if ! is_file_of "$version" || grep -q '^The .* is unfinished' compose.yaml; then copy_own_files "$saved" .; fi
+    record_project_version "$version"
     start_project current
   fi
   finish_job
@@ -121,6 +122,7 @@ apply_version() {
   on_own_services current stop
   remove_other_services current
   enter_step "3 of 3: start Milvus $2"
+  record_project_version "$2"
   shift 2
   start_project current "$@"
   finish_job

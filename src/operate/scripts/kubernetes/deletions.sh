@@ -195,8 +195,12 @@ put_back_old_files() {
     for file in $added_files; do rm -f "$file"; done
     copy_restore_script "$folder" .
     cp "$folder"/*.yaml .
+    record_cluster_version "$(echo "$suffix" | tr - .)"
   fi
 }
+
+# After a move, the record of `milvusc apply` would describe the old stores.
+forget_cluster_record() { delete_object "configmap/milvusc-record-$instance"; }
 
 delete_old_files() { rm -rf ".milvus-$(echo "$suffix" | tr - .)"; }
 

@@ -24,6 +24,15 @@ test("an upgrade, its rollback and the last step leave the old cluster, and noth
   expect(one.list("volumes")).not.toContain("a-2.5.27");
 });
 
+test("an upgrade and its rollback keep the record of `apply` true", () => {
+  const labels = `--label milvusc.record=a --label 'milvusc.content={"milvus":"2.5.27"}'`;
+  const one = after(`docker volume create ${labels} a-milvusc-record-9`, copy, upgrade);
+  const readRecords = () => one.succeed('grep -h content "$VOLUMES"/a-milvusc-record-*/labels');
+  expect(readRecords()).toBe('milvusc.content={"milvus":"2.6.27"}\n');
+  one.succeed(back);
+  expect(readRecords()).toBe('milvusc.content={"milvus":"2.5.27"}\n');
+});
+
 test.each([
   ["a rehearsal", "REHEARSE=1", /Estimated downtime/],
   ["a missing image", "MISSING_IMAGE='*2.6.27'", /cannot get the image/],

@@ -102,6 +102,7 @@ end_if_moved() {
 }
 
 finish_move() {
+  is_run_by_apply || forget_cluster_record
   hand_over install
   write_record "milvusc-moves-$instance" finished "$finished $target"
   close_move

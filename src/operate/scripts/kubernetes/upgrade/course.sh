@@ -117,7 +117,15 @@ bring_back_copy() {
 write_new_files() {
   if is_run_by_apply; then hand_over write; else build_files; fi
   grep -qF "Milvus $1." "${old_files%% *}" || fail "the files are not those of Milvus $1. Edit the program as the plan shows."
+  is_run_by_apply || record_cluster_version "$1"
 }
+
+# record_cluster_version VERSION: updates the record of `milvusc apply`, if there is one.
+record_cluster_version() (
+  content=$(field "configmap/milvusc-record-$instance" '{.data.record}')
+  [ -n "$content" ] || return 0
+  write_record "milvusc-record-$instance" record "$(printf '%s\n' "$content" | with_recorded_version "$1")"
+)
 
 save_old_files() {
   ! is_run_by_apply || return 0
