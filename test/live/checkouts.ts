@@ -144,7 +144,7 @@ export class Checkouts {
   listStorage(): Promise<string> {
     return this.shell(
       this.#target === "compose"
-        ? "docker volume ls -q --filter name=$name; docker ps -aq --filter name=$name-milvusc"
+        ? "docker volume ls -q --filter name=$name | grep -v milvusc-record; docker ps -aq --filter name=$name-milvusc"
         : "k get pvc,configmaps -o name | grep -e ^persistent -e milvusc-lock -e milvusc-upgrade",
     );
   }

@@ -1,9 +1,11 @@
 /** The data remembers what ran on it: a stopped cluster gets the verdicts of a running one, in any checkout. */
+
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { parseRecord } from "../../../src/operate/apply/record/format.ts";
 import { listDisks } from "../../../src/operate/apply/record/records.ts";
+import { lastAppliedOf } from "../../../src/operate/running/kubernetes/objects.ts";
 import { onKubernetes, program, targets, World } from "./world.ts";
 
 const recordTitle = "ConfigMap milvusc-record-shop";
@@ -115,6 +117,14 @@ describe.each(targets)("%s", (target) => {
     expect((await succeed(world)).output).toContain(`${target}: starts again, with its data`);
   });
 
+  test("--upgrade in-place gives a stopped cluster another series, and records it", async () => {
+    const world = stop(await installed(withVersion("2.4.23")));
+    world.edit(withVersion("2.5.16"));
+    const { exit, said } = await world.apply(["--yes", "--upgrade", "in-place"]);
+    expect(exit, said).toBe(0);
+    expect(await verdict(stop(world), withVersion("2.4.23"))).toBe("older-milvus");
+  });
+
   test("once the data is deleted, any program installs, also beside earlier output", async () => {
     const world = deleteData(stop(await installed(base)));
     world.edit(
@@ -211,6 +221,29 @@ test("the record speaks for a workload that was deleted", async () => {
   );
 });
 
+test.each([
+  [0, ""],
+  [1, "storage minio { memory 3Gi }"],
+])("with an orphaned StatefulSet, --fail-on outage exits with %d for %j", async (code, edit) => {
+  const world = await installed(program("k8s"));
+  const { kubernetes } = world;
+  const { metadata } = kubernetes.objects.get("Pod minio-0");
+  // This server's dry run adds no defaults.
+  const { spec } = lastAppliedOf(kubernetes.objects.get("StatefulSet minio"));
+  const labels = { ...metadata.labels, "controller-revision-hash": "minio-1a" };
+  Object.assign(metadata, { labels, ownerReferences: [] });
+  kubernetes.put({
+    kind: "ControllerRevision",
+    metadata: { name: "minio-1a", labels },
+    data: { spec },
+  });
+  kubernetes.remove("StatefulSet minio");
+
+  world.edit(program("k8s", edit));
+  const { exit, said } = await world.apply(["--dry-run", "--fail-on=outage"]);
+  expect([exit, said.includes("exceeded-rank")], said).toEqual([code, code === 1]);
+});
+
 test("containers win over the record, and destroy records them, not its program", async () => {
   const world = await installed(program("compose"));
   world.docker.named("shop-standalone-1").Config.Image = "milvusdb/milvus:v3.0.6";
@@ -250,13 +283,13 @@ test("after a plain start on the old location of a move, each location needs an 
 });
 
 test.each([
-  ["k8s", "StatefulSet etcd"],
-  ["helm", "StatefulSet shop-etcd"],
-])("%s: deleting a StatefulSet does not let its PVC shrink", async (target, title) => {
+  ["k8s", "StatefulSet etcd", "refused-claim"],
+  ["helm", "StatefulSet shop-etcd", "immutable-field"],
+])("%s: deleting a StatefulSet does not let its PVC shrink", async (target, title, code) => {
   const world = await installed(program(target));
   world.kubernetes.remove(title);
   expect(await verdict(world, program(target))).toBe("");
-  expect(await verdict(world, program(target, "storage etcd { disk 9Gi }"))).toBe("refused-claim");
+  expect(await verdict(world, program(target, "storage etcd { disk 9Gi }"))).toBe(code);
 });
 
 test("the data of another project is refused, whether that runs or not", async () => {

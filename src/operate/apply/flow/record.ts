@@ -1,7 +1,7 @@
 /** Reads the record beside the data for each plan, and says when a run writes it. record/README.md explains it. */
 import { compareVersions } from "../../../compiler/catalog/version.ts";
 import { isSame } from "../../../compiler/read/fields.ts";
-import { Failure } from "../../running/tools.ts";
+import { type Command, Failure } from "../../running/tools.ts";
 import { type Destruction, type Installed, nothingInstalled, type OwnData } from "../installer.ts";
 import { type Plan, planOf } from "../plan.ts";
 import { readImageVersion } from "../procedures/state.ts";
@@ -9,7 +9,7 @@ import { addUses, closeUses } from "../record/allows.ts";
 import type { DataRecord, Summary } from "../record/format.ts";
 import { refuseNamesake, type Survey } from "../record/records.ts";
 import { advanceRecord, joinOwned, keepExisting } from "../record/update.ts";
-import { commandStep } from "../steps/step.ts";
+import { commandStep, type Step } from "../steps/step.ts";
 import { summarizeEarlierOutput } from "./guard.ts";
 import { catchFailure, type Session, withLock } from "./session.ts";
 
@@ -79,8 +79,18 @@ export async function readDestruction({ installer }: Session): Promise<Destructi
   return {
     ...plan,
     kept: [...plan.kept, "The record of what has run on the data"],
-    dataDeletions: [...plan.dataDeletions, commandStep(holder.command)],
+    dataDeletions: addDeletion(plan.dataDeletions, holder.command),
   };
+}
+
+/** The record goes with the command that deletes the volumes or PVCs, if there is one. */
+function addDeletion(steps: readonly Step[], command: Command): readonly Step[] {
+  const [first, ...others] = steps;
+  const isAlike =
+    first?.action === "run" &&
+    command.slice(0, -1).every((word, index) => word === first.command[index]);
+  if (!isAlike) return [...steps, commandStep(command)];
+  return [{ ...first, command: [...first.command, ...command.slice(-1)] }, ...others];
 }
 
 /** Records what is installed, which need not be the program. `images` are those of Milvus' workloads. */
@@ -103,7 +113,8 @@ export async function recordInstalled(
   const milvus = chooseVersion(images, cluster, survey);
   const record = advanceRecord(previous, { ...cluster, milvus }, survey);
   const next = { ...record, owned: joinOwned(data, record.owned) };
-  if (!isCurrent(survey.record, next)) await installer.records.write(next, history?.outdated ?? survey.moved);
+  if (!isCurrent(survey.record, next))
+    await installer.records.write(next, history?.outdated ?? survey.moved);
 }
 
 const unrecordedWarning =

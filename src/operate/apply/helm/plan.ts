@@ -109,7 +109,6 @@ export async function planRelease(situation: Situation): Promise<ReleasePlan> {
   const plan: ReleasePlan = {
     before,
     after,
-    missing: built.view.workloads.filter(({ name, product }) => product !== "milvus" && isStatefulSetDeleted(name, seen)).map(({ name }) => name),
     steps,
     wanted: [...rendered, ...beside],
     withPresentDisks: disks.withPresentDisks,
@@ -141,7 +140,7 @@ export async function planRelease(situation: Situation): Promise<ReleasePlan> {
       downgradeCodes.includes(change.code)
         ? downgrade.isHarmless
         : change.code === "dropped-replicas" ||
-          (change.code === "immutable-field" && isStatefulSetDeleted(change.object, seen)) ||
+          isStatefulSetDeleted(change, seen) ||
           applied.isSettled(change),
   };
 
@@ -296,10 +295,10 @@ function describeState({ release }: Seen, { setUp }: Decision): readonly string[
 }
 
 /** The help for a field that cannot change is to delete the StatefulSet, and to keep its pods. */
-function isStatefulSetDeleted(workload: string, { release, live }: Seen): boolean {
+function isStatefulSetDeleted({ code, object }: Change, { release, live }: Seen): boolean {
   const isDeleted = (rendered: KubeObject): boolean =>
     rendered.kind === "StatefulSet" &&
-    rendered.metadata.name.includes(workload.toLowerCase()) &&
+    rendered.metadata.name.includes(object.toLowerCase()) &&
     !findSame(live, rendered);
-  return release?.objects.some(isDeleted) ?? false;
+  return code === "immutable-field" && (release?.objects.some(isDeleted) ?? false);
 }

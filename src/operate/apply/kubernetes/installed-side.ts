@@ -44,8 +44,13 @@ export function assembleInstalled(
   return [...installed, ...standIns];
 }
 
-const revision = z.object({
-  data: z.object({ spec: z.object({ template: z.record(z.string(), z.unknown()) }) }),
+const revisionList = z.object({
+  items: z.array(
+    z.object({
+      metadata: z.object({ name: z.string() }),
+      data: z.object({ spec: z.object({ template: z.record(z.string(), z.unknown()) }) }),
+    }),
+  ),
 });
 
 /**
@@ -61,12 +66,15 @@ export async function recoverOrphaned(
   if (statefulSets.length === 0) return [];
 
   const selector = `--selector=${instanceLabel}=${namespace.instance}`;
-  const { objects } = await namespace.tryList("pods,controllerrevisions", selector);
+  const { objects } = await namespace.tryList("pods", selector);
   const orphans = objects.filter(
     ({ kind, metadata }) =>
       kind === "Pod" && !metadata.ownerReferences?.length && !metadata.deletionTimestamp,
   );
+  if (orphans.length === 0) return [];
 
+  const command = namespace.kubectl("get", "controllerrevisions", selector, "--output=json");
+  const { items: revisions } = await namespace.tools.readAs(revisionList, command);
   return statefulSets.flatMap((wanted) => {
     const pod = orphans.find(
       ({ metadata }) => metadata.name.replace(/-\d+$/, "") === wanted.metadata.name,
@@ -74,7 +82,7 @@ export async function recoverOrphaned(
     if (pod === undefined) return [];
 
     const name = pod.metadata.labels?.["controller-revision-hash"];
-    const stored = revision.safeParse(objects.find(({ metadata }) => metadata.name === name)).data;
+    const stored = revisions.find(({ metadata }) => metadata.name === name);
     const answer = findSame(dryRun.objects, wanted) ?? wanted;
     const template = stored
       ? without(stored.data.spec.template, "$patch")

@@ -89,7 +89,9 @@ export class ProjectRecords implements Records {
     if (ended.status !== 0) throw failureOf([...create, volume], ended);
 
     const isInUse = (move: Volume): boolean =>
-      listDisks(record.cluster).some(({ source }) => source === this.#readLocation(move) && !outdated.includes(source));
+      listDisks(record.cluster).some(
+        ({ source }) => source === this.#readLocation(move) && !outdated.includes(source),
+      );
     const replaced = [...records.filter((other) => this.#isOwn(other)), ...moves.filter(isInUse)];
     if (replaced.length > 0)
       await tools.read([program, "volume", "rm", ...replaced.map(({ Name }) => Name)]);

@@ -52,7 +52,9 @@ export function readHistory({ survey, earlier }: Evidence, sides: Sides): Histor
   const remembered = withRealDisks(record?.cluster ?? output ?? wanted, wanted, survey, record);
   const last = installed ? withWorkloads(remembered, installed, names, hasMilvus) : remembered;
 
-  const mounted = (installed ? listDisks(installed) : []).filter(({ workload }) => names.includes(workload));
+  const mounted = (installed ? listDisks(installed) : []).filter(({ workload }) =>
+    names.includes(workload),
+  );
   const found = [last, wanted].flatMap(listDisks).flatMap((disk) => survey.find(disk) ?? []);
   // What a deleted cluster has left behind earlier is no sign of a cluster without a record.
   const named = survey.record === undefined ? survey.named : [];

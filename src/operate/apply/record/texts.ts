@@ -1,12 +1,12 @@
 /** What a plan says about a cluster whose Milvus is not installed, while its data exists. */
 
-import { listDisks } from "./records.ts";
 import { listed } from "../../../base/text/lists.ts";
 import { type Change, isUnaccepted, summarize } from "../../../review/changes/kind.ts";
 import type { Refusal } from "../installer.ts";
 import type { Plan } from "../plan.ts";
 import { downgradeCodes, seriesCodes } from "../refusals.ts";
 import type { History } from "./history.ts";
+import { listDisks } from "./records.ts";
 
 const mostNames = 4;
 
@@ -50,11 +50,14 @@ export function explainRefusals(
 ): readonly Refusal[] {
   if (history === undefined) return refusals;
   const outdated = changes.filter(isUnaccepted).filter(({ code }) => code === "outdated-data");
-  const hasRunOnOldData = listDisks(history.last).some(({ source }) => history.outdated.includes(source));
+  const hasRunOnOldData = listDisks(history.last).some(({ source }) =>
+    history.outdated.includes(source),
+  );
 
   return refusals.map((refusal) => {
     if (refusal.code === "data-left-behind" && outdated.length > 0) return refuseOutdated(outdated);
-    if (refusal.code === "data-left-behind" && hasRunOnOldData) return { ...refusal, remedy: returnToMovedData };
+    if (refusal.code === "data-left-behind" && hasRunOnOldData)
+      return { ...refusal, remedy: returnToMovedData };
     return needRunningCluster.includes(refusal.code) ? startFirst(refusal, history) : refusal;
   });
 }

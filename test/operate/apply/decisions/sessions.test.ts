@@ -45,6 +45,7 @@ test("where nothing is installed, earlier output warns and protects the volumes"
     "k8s: new\nwarning: earlier output exists, but nothing is installed",
   );
 
+  world.kubernetes.put({ kind: "PersistentVolumeClaim", metadata: { name: "data-minio-0" } });
   world.edit(edited("config { minio.bucketName other }"));
   expect(await report(world, "--yes")).toMatchObject({
     exit: 1,
@@ -126,23 +127,6 @@ test("a failed read is in the JSON too", async () => {
     failure: expect.stringContaining("kubectl"),
   });
 });
-
-test.each(["compose", "k8s", "helm", "operator"])(
-  "%s: a stopped cluster gets another release series only with --upgrade in-place",
-  async (target) => {
-    const running = new World(program(target, "", { version: "2.4.23" }));
-    await running.apply();
-    const stopped = new World("", running.host.files());
-    stopped.edit(program(target, "", { version: "2.5.16" }));
-
-    const plain = await stopped.apply();
-    expect([plain.exit, plain.changed]).toEqual([1, []]);
-    expect(plain.errors).toMatch(/than the earlier output \(.*2\.4\.23.*code: other-milvus-line/s);
-
-    const inPlace = await stopped.apply(["--yes", "--upgrade", "in-place"]);
-    expect(inPlace.exit, inPlace.said).toBe(0);
-  },
-);
 
 test("mounts that Docker lists in another order are no change since the plan", async () => {
   const world = new World(program("compose"));
