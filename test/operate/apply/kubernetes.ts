@@ -237,6 +237,10 @@ export class Kubernetes {
         if (rest.includes(object.metadata.name)) this.remove(titleOf(object));
       return "";
     }
+    if (words.includes("--create-annotation") && JSON.parse(input).kind === "StatefulSet")
+      return this.patch(titleOf(JSON.parse(input)), {
+        metadata: { annotations: { [lastApplied]: input } },
+      });
     if (verb !== "apply") throw new Error(`kubectl ${all.join(" ")}`);
 
     const paths = first === "-k" ? parse(read("kustomization.yaml")).resources : [after("-f")];

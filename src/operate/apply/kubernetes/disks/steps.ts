@@ -1,7 +1,8 @@
 /** The steps that resize a PVC and create a StatefulSet again, and their dry runs. */
 import { groupBy, listed } from "../../../../base/text/lists.ts";
+import { without } from "../../../../compiler/read/fields.ts";
 import { type DryRunError, parseErrors } from "../../../running/kubernetes/dry-run.ts";
-import { type KubeObject, titleOf } from "../../../running/kubernetes/objects.ts";
+import { type KubeObject, lastAppliedKey, titleOf } from "../../../running/kubernetes/objects.ts";
 import type { Findings, Refusal } from "../../installer.ts";
 import { identify, type Step } from "../../steps/step.ts";
 import type { Namespace } from "../namespace.ts";
@@ -27,6 +28,7 @@ export function growthStep(namespace: Namespace, { claim, to }: Growth): Step {
  */
 export function recreationSteps(namespace: Namespace, renewed: KubeObject): readonly Step[] {
   const { managedFields } = renewed.metadata;
+  const record = renewed.metadata.annotations?.[lastAppliedKey];
   const patch = namespace.kubectl("patch", referTo(renewed), "--type=merge");
   // Whoever creates an object owns all its fields, and Helm could then remove none of them.
   const handBack: Step = {
@@ -43,12 +45,20 @@ export function recreationSteps(namespace: Namespace, renewed: KubeObject): read
       ...requestCreation(renewed),
       comment: `${referTo(renewed)} as it was, with the new disks`,
     },
+    ...(record ? [restoreRecord(record)] : []),
     ...(managedFields ? [handBack] : []),
   ];
 }
 
+function restoreRecord(input: string): Step {
+  const command = ["kubectl", "apply", "set-last-applied", "--create-annotation", "-f", "-"];
+  return { action: "run", command, input, comment: "as it was" };
+}
+
 function requestCreation({ apiVersion, kind, metadata, spec }: KubeObject) {
-  const { name, namespace, labels, annotations, ownerReferences } = metadata;
+  const { name, namespace, labels, ownerReferences } = metadata;
+  // `kubectl create` would fill this record with all live fields, and the next apply would remove those of others.
+  const annotations = without(metadata.annotations ?? {}, lastAppliedKey);
   const object = {
     apiVersion,
     kind,
