@@ -46,6 +46,42 @@ jobs:
           sudo ip route add 10.96.0.0/16 via "$node"
       - run: helm pull milvus --repo https://zilliztech.github.io/milvus-helm/ --version 5.0.19 --untar --untardir chart
       - run: npm run test:live -- apply.test.ts -t "$TARGET"
+  lifetime:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    strategy:
+      fail-fast: false
+      matrix:
+        target: [compose, k8s, helm]
+    env:
+      TARGET: ${{ matrix.target }}
+      SEED: ${{ github.run_number }}
+      MILVUSC_NODE_KUBECONFIG: ${{ github.workspace }}/kubeconfig
+      MILVUSC_NODE_LOAD: kind load docker-image
+      MILVUSC_HELM_CHART: ${{ github.workspace }}/chart/milvus
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 22
+      - run: npm ci
+      - name: Build 0.10.0, with which some sequences begin
+        run: |
+          git worktree add "$RUNNER_TEMP/last" f40a8ce0
+          (cd "$RUNNER_TEMP/last" && npm ci)
+          echo "MILVUSC_LAST_RELEASE=$RUNNER_TEMP/last/dist/milvusc.js" >>"$GITHUB_ENV"
+      - if: ${{ matrix.target != 'compose' }}
+        run: kind create cluster --kubeconfig "$MILVUSC_NODE_KUBECONFIG" --wait 5m
+      - if: ${{ matrix.target == 'helm' }}
+        run: helm pull milvus --repo https://zilliztech.github.io/milvus-helm/ --version 5.0.19 --untar --untardir chart
+      - run: npm run test:oracles -- lifetime/ -t "lifetime-$TARGET"
+      - if: ${{ failure() }}
+        uses: actions/upload-artifact@v4
+        with:
+          name: lifetime-${{ matrix.target }}
+          path: /tmp/milvusc-oracles/lifetime/*.log
   seeds:
     runs-on: ubuntu-24.04
     timeout-minutes: 60

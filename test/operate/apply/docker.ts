@@ -131,7 +131,12 @@ export class Docker {
     const filled = text.replace(/\$\$|\$\{(\w+)[^}]*\}/g, (_, name) =>
       name ? (values[name] ?? "") : "$",
     );
-    return parse(filled, { merge: true });
+    const file = parse(filled, { merge: true });
+
+    const nameOf = (key) => file.volumes?.[key]?.name ?? `shop_${key}`;
+    for (const service of Object.values(file.services))
+      service.volumes &&= service.volumes.map((volume) => volume.replace(/^[^:]+/, nameOf));
+    return file;
   }
 
   #up(container, name, service, isForced) {
@@ -149,13 +154,13 @@ export class Docker {
       environment = {},
       volumes = [],
       ports = [],
-      networks,
+      networks = [],
       deploy,
       labels,
     } = service;
     const [, amount = 0, unit] = /(\d+)([mg])/.exec(deploy?.resources?.limits?.memory ?? "") ?? [];
     for (const volume of volumes)
-      this.volumes.set(`shop_${volume.split(":")[0]}`, compose({ project: "shop" }));
+      this.volumes.set(volume.split(":")[0], compose({ project: "shop" }));
     const bindings = ports.map((port) => port.split(":").reverse());
     this.add(
       container,
@@ -186,7 +191,7 @@ export class Docker {
           .map((volume) => volume.split(":"))
           .map(([source, Destination]) => ({
             Type: "volume",
-            Name: `shop_${source}`,
+            Name: source,
             Destination,
             RW: true,
           })),

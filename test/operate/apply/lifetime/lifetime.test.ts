@@ -1,0 +1,39 @@
+/** The model against the decisions of `apply` alone. test/oracles/lifetime runs it on the real tools. */
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { isSample, patience, runs } from "../../../generator/runs.ts";
+import { parseSequence, renderTally, runSequence, sequences } from "./commands.ts";
+import { InMemory } from "./in-memory.ts";
+
+/** Each of these has once lost or hidden rows. */
+const formerFaults = [
+  "upgrade copy (series), rollback, apply an edit (patch), rollback",
+  "move, destroy, older commit, move",
+];
+
+test(
+  "no order of commands loses a row, changes a verdict, or ends in a dead end",
+  patience,
+  async () => {
+    const tally = new Map();
+    const property = fc.asyncProperty(
+      sequences("compose", [isSample ? 3 : 10]),
+      async (sequence) => {
+        const site = new InMemory();
+        await runSequence(sequence, site, tally).catch((cause) => {
+          throw new Error(site.lines.join("\n"), { cause });
+        });
+      },
+    );
+    await fc.assert(property, runs(20, ...formerFaults.map(parseSequence)));
+
+    if (process.env.RUNS) process.stderr.write(renderTally(tally));
+    const expected = [
+      "apply --upgrade copy: done",
+      "apply --rollback: done",
+      "apply --move: done",
+      "dry run of a harmful edit, removed",
+    ];
+    expect([...tally.keys()]).toEqual(expect.arrayContaining(expected));
+  },
+);

@@ -1,0 +1,62 @@
+/** Reads the remedies in what a command has printed, as a user would. A code alone leads nowhere. */
+import type { Model } from "./model.ts";
+import type { Program, Result } from "./site.ts";
+
+export interface Remedy {
+  readonly name: string;
+  /** Each edit is one of the refused program. */
+  readonly steps: readonly { line: string; edit?: Partial<Program>; takeOver?: string }[];
+}
+
+const optionPattern = /--(?:upgrade (?:copy|rolling|in-place)|rollback|move|delete-copy)/g;
+
+/** Returns the ways on from the command `line`. A failure has none, unless a kill came before it. */
+export function readRemedies(
+  { outcome, said }: Result,
+  line: string,
+  model: Model,
+  target: string,
+): readonly Remedy[] {
+  // A script refuses these itself, before any change, and `apply` reports a failure.
+  const isDeclined = /because a new location has files|Milvus is not running, so the /.test(said);
+  if (outcome === "failed" && !isDeclined) throw new Error(`\`${line}\` has failed`);
+
+  const text = said.slice(said.search(/^(?:refused|error)\b/m)).replace(/^refused.*/gm, "");
+  const ran = model.installed?.program;
+  const remedies: Remedy[] = [];
+  const offer = (name: string, ...steps: Remedy["steps"]) => remedies.push({ name, steps });
+
+  if (/program that ran last|Undo the edit, and run `milvusc apply`/.test(text))
+    return [{ name: "apply what ran last", steps: [{ line: "apply", edit: ran }, { line }] }];
+
+  const takeOver = /TAKE_OVER=(\w+)/.exec(text)?.[1];
+  if (takeOver) offer("take the lock over", { line, takeOver });
+
+  for (const option of new Set(text.match(optionPattern))) {
+    const step = { line: `apply ${option}` };
+    if (step.line !== line) offer(option, step, ...(option === "--delete-copy" ? [{ line }] : []));
+  }
+
+  for (const [, version] of text.matchAll(/`milvus ([\d.]+)`/g))
+    offer("write the named version", { line, edit: { version } });
+  if (/Write the installed version/.test(text))
+    offer("write the installed version", { line, edit: { version: ran.version } });
+  if (
+    /match what is installed|leave the data where it is|Undo the change|commit that has the move|Change only the version/.test(
+      text,
+    )
+  )
+    offer("write the installed location", { line, edit: { place: ran.place } });
+
+  if (/`milvusc apply`/.test(text) && line !== "apply") offer("apply", { line: "apply" });
+
+  // The model knows no rows but the present ones, so it gives them up only for an empty location.
+  const isEmpty = target === "compose" && model.program.place >= model.newPlace;
+  if (/allow data-left-behind /.test(text) && isEmpty)
+    offer("allow", { line: "apply", edit: { allow: `reason ${model.nextNumber()}` } });
+
+  // A second cluster is beyond the model. The first one must still be usable.
+  if (/Restore a backup into a new cluster|Only a backup leads back/.test(text) || isDeclined)
+    offer("give up", { line: "apply", edit: ran });
+  return remedies;
+}
