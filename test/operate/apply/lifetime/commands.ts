@@ -16,7 +16,7 @@ interface Kind {
   readonly isLocal?: boolean;
   readonly isForCompose?: boolean;
   when?(model: Model, variant: string): boolean;
-  run(user: User, variant: string): Promise<unknown> | void;
+  run(user: User, variant: string): unknown;
 }
 
 const isRunning = (model: Model) => model.state === "running";
