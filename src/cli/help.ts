@@ -7,8 +7,8 @@ import { type Command, shortOptions } from "./command.ts";
 export function commandHelp({ name, summary, usage, about, options, examples }: Command): string {
   const rows = [...options, { name: "help", summary: "show this help" }].map((option) => {
     const value = "value" in option ? ` ${option.value}` : "";
-    const short = option.name in shortOptions ? `-${shortOptions[option.name]}, ` : "";
-    return [`${short}--${option.name}${value}${"many" in option ? " …" : ""}`, option.summary];
+    const short = option.name in shortOptions ? ` (short: -${shortOptions[option.name]})` : "";
+    return [`--${option.name}${value}${"many" in option ? " …" : ""}`, option.summary + short];
   });
   return page([
     `milvusc ${name}: ${summary}`,
