@@ -36,6 +36,11 @@ export function weighResult(address: string): number {
   return /\/(?:rules|reference)\/|troubleshooting\./.test(address) ? 0.7 : 1;
 }
 
+/** Returns the words of a text, and also each whole code such as `exceeded-quota`. VitePress copies this source too. */
+export function splitIntoTerms(text: string): string[] {
+  return [...text.split(/[\n\r\p{Z}\p{P}]+/u), ...(text.match(/\b\w+(?:-\w+)+/g) ?? [])];
+}
+
 /** The results show titles as HTML. */
 function escapeHtml(text: string): string {
   return text.replaceAll("&", "&amp;").replaceAll("<", "&lt;");

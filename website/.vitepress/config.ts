@@ -5,7 +5,7 @@ import mvs from "../../grammar/generated/mvs.tmLanguage.json" with { type: "json
 import milvusc from "../../package.json" with { type: "json" };
 import { followGitHub, labelCells } from "../markdown.ts";
 import { writeRedirects } from "../redirects.ts";
-import { searchSections, weighResult } from "../search.ts";
+import { searchSections, splitIntoTerms, weighResult } from "../search.ts";
 import { sidebar } from "../sidebar.ts";
 
 // GitHub Actions sets both, so the site of a fork links to the fork.
@@ -47,6 +47,7 @@ export default defineConfig({
       options: {
         miniSearch: {
           _splitIntoSections: searchSections,
+          options: { tokenize: splitIntoTerms },
           searchOptions: { boostDocument: weighResult },
         },
       },
