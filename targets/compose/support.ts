@@ -337,6 +337,6 @@ function checkOwnImages({ deployment }: Layout, { ignored, isWritten }: ComposeL
     found.map(pathOf),
     { components: found.map(({ name }) => name).join(", ") },
     "For a mirror, write `registry` in place of `image`. Otherwise add both yourself: " +
-      "see `milvusc explain compose-reference`.",
+      "see `milvusc explain compose`.",
   );
 }

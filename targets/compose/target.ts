@@ -2,6 +2,7 @@
 
 import { groupBy } from "../../src/base/text/lists.ts";
 import { toolText } from "../../src/base/text/shell.ts";
+import { minimumVersions } from "../../src/compiler/catalog/minimum-versions.ts";
 import { type Artifact, yamlFile } from "../../src/compiler/emit/artifact.ts";
 import { allowedLines, contextLines, noticeLines } from "../../src/compiler/emit/header.ts";
 import { standbyScript } from "../../src/compiler/emit/standby/script.ts";
@@ -80,7 +81,7 @@ function composeHeader(layout: Layout, hasConfigs: boolean): readonly string[] {
   return [
     ...contextLines(context),
     // Older versions reject inline `content` in `configs` (docs.docker.com/reference/compose-file/configs).
-    ...(hasConfigs ? ["Needs Docker Compose 2.23.1 or later."] : []),
+    ...(hasConfigs ? [`Needs Docker Compose ${minimumVersions.compose} or later.`] : []),
     ...(values === "" ? [] : [`Before the first start: set ${values} in .env (see .env.example).`]),
     ...(needsLogin(deployment) ? ["Before the first start: docker login, for your registry."] : []),
     ...secretFileLines(deployment),

@@ -1,6 +1,7 @@
 /** The Milvus operator: a custom resource, and objects that the operator does not support. */
 
 import { once } from "../../src/base/text/once.ts";
+import { minimumVersions } from "../../src/compiler/catalog/minimum-versions.ts";
 import { type Artifact, type Yaml, yamlFile } from "../../src/compiler/emit/artifact.ts";
 import {
   accessObjects,
@@ -59,7 +60,7 @@ import { summary } from "./summary.ts";
 import { checkSupport } from "./support.ts";
 
 /** The first version with `topologySpreadConstraints` (config/crd/bases/milvus.io_milvuses.yaml). */
-const oldestOperator = "1.3.6";
+const oldestOperator = minimumVersions.operator;
 /** The first version that reads Kafka's login from a Secret, and that has `groups`. */
 const newerOperator = "1.3.8";
 
