@@ -106,7 +106,8 @@ export function renderInputsOf(tree: Tree, root: Root, run: YamlRun): readonly s
   const users = [...installers, ...terraform].filter(({ text }) =>
     text.includes(tree.paths.basename(root.folder)),
   );
-  return [...loaded, ...users.map(({ name }) => name)];
+  // `loaded` is empty for a chart that cannot be rendered.
+  return [...loaded, tree.paths.join(root.folder, "values.yaml"), ...users.map(({ name }) => name)];
 }
 
 function sideOf({ top }: Tree, { host, commit }: YamlRun): RenderSide {

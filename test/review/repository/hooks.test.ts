@@ -187,6 +187,14 @@ test("the hook diff stops a renamed data folder", async () => {
   expect(await runHook("diff")).toMatch(/^1 .*volumes\/etcd is no longer used/s);
 });
 
+/** Removes one finding for each of `others`. */
+function without(findings: string[], others: string[]): string[] {
+  return others.reduce(
+    (rest, other) => rest.filter((_, index) => index !== rest.indexOf(other)),
+    findings,
+  );
+}
+
 const faults: Record<string, (text: string) => string | undefined> = {
   deleted: () => undefined,
   "no YAML": (text) => `${text}\n]: [\n`,
@@ -207,6 +215,7 @@ test.each(fixtures)(
     const checkAll = async () =>
       findingsIn(await repository.milvusc("check", "--tracked", "--format", "json"));
     const before = await checkAll();
+    const oldErrors = before.filter((finding) => finding.startsWith("error"));
 
     for (const name of namesFrom("ls-files")) {
       const original = repository.read(name);
@@ -218,11 +227,9 @@ test.each(fixtures)(
         repository.git("add", "--force", name);
 
         const isCompared = (finding: string) => !finding.startsWith("note");
-        const isNew = (finding: string) => !before.includes(finding);
-        const added = (await checkAll()).filter(isCompared).filter(isNew);
-        const shown = findingsIn(await runHook("check-yaml", "--format", "json"))
-          .filter(isCompared)
-          .filter((finding) => isNew(finding) || !finding.startsWith("error"));
+        const added = without(await checkAll(), before).filter(isCompared);
+        const ofHook = findingsIn(await runHook("check-yaml", "--format", "json"));
+        const shown = without(ofHook, oldErrors).filter(isCompared);
         expect.soft(shown.sort(), `${name}: ${fault}`).toEqual(added.sort());
       }
       repository.git("reset", "--quiet", "--hard");
