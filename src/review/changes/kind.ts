@@ -39,6 +39,8 @@ export interface ChangeKind {
 export interface FoundChange {
   /** The name of the Compose service, the Kubernetes object or the section of Helm values. */
   readonly object: string;
+  /** Each of them, if `object` lists several. */
+  readonly objects?: readonly string[] | undefined;
   readonly message: string;
   /** Overrides `ChangeKind.rank`, if that depends on how the component's containers are replaced. */
   readonly rank?: Rank;

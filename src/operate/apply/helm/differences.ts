@@ -86,7 +86,8 @@ export function findOtherRestarts(
 ): readonly Change[] {
   const sections = ranked
     .filter(({ code }) => code === "rolling-restart" || code === "replaced-together")
-    .flatMap(({ object }) => object.toLowerCase().replaceAll("coordinator", "coord").split(", "));
+    .flatMap(({ object, objects = [object] }) => objects)
+    .map((name) => name.toLowerCase().replaceAll("coordinator", "coord"));
   const isRanked = ({ metadata }: KubeObject): boolean =>
     sections.some((section) => metadata.name.includes(`-${section.replace(/\W.*/, "")}`));
 

@@ -104,7 +104,7 @@ class Helm implements Installer {
     this.#plan = plan;
     this.#preflight.intend({
       objects: plan.wanted,
-      removed: plan.removed ?? [],
+      removed: plan.deleted,
       writesSecrets: true,
       withPresentDisks: plan.withPresentDisks,
     });

@@ -58,6 +58,7 @@ export interface ReleasePlan extends Installed {
   /** The objects of the chart and of the second file, after the steps. */
   readonly wanted: readonly KubeObject[];
   readonly withPresentDisks: DiskPlan["withPresentDisks"];
+  readonly deleted: readonly KubeObject[];
   readonly areStoresEmpty: boolean;
 }
 
@@ -103,6 +104,7 @@ export async function planRelease(situation: Situation): Promise<ReleasePlan> {
   const before = release && [asValuesFile(release, namespace), installedFile(applied.before)];
   const after = [values.main, ...built.view.files.slice(1)];
   const ranked = before && rendering ? await compareFiles(built.snapshot, before, after) : [];
+  const deleted = [...leftovers.going, ...applied.removed];
   const restarts = findOtherRestarts(recorded, rendered, ranked);
   const drifted = drift.changes.filter(({ object }) => rendered.map(titleOf).includes(object));
 
@@ -115,7 +117,8 @@ export async function planRelease(situation: Situation): Promise<ReleasePlan> {
     areStoresEmpty: decision.areStoresEmpty,
     changes: release ? [...drifted, ...restarts, ...patches.changes, ...applied.changes] : [],
     fields: [...describeUpgrade(situation, decision), ...patches.fields, ...applied.fields],
-    removed: [...leftovers.going.map(titleOf), ...applied.removed],
+    deleted,
+    removed: deleted.map(titleOf),
     kept: [...leftovers.kept, ...applied.kept],
     notes: describeState(seen, decision),
     unchecked: [

@@ -47,7 +47,7 @@ export interface Applied {
   /** A change for each missing object that `before` has all the same, and one for new marks. */
   readonly changes: readonly Change[];
   readonly fields: readonly string[];
-  readonly removed: readonly string[];
+  readonly removed: readonly KubeObject[];
   readonly kept: readonly string[];
   readonly unchecked: readonly string[];
   readonly refusals: readonly Refusal[];
@@ -126,7 +126,7 @@ export async function readApplied(
         .map((object) => `${titleOf(object)}: new`),
       ...describeUpdates([...updates, ...orphaned], passwords),
     ],
-    removed: [...leftovers.closed, ...leftovers.lifted, ...leftovers.last].map(titleOf),
+    removed: [...leftovers.closed, ...leftovers.lifted, ...leftovers.last],
     kept: leftovers.kept,
     unchecked: [...describeUnanswered(dryRun), ...candidates.unchecked],
     refusals: [
@@ -134,8 +134,8 @@ export async function readApplied(
       ...leftovers.stopped.flatMap(refuseProtectedRole),
     ],
     steps: planSteps(namespace, wanted, updates, leftovers, outdated.length > 0),
-    isSettled: ({ code, object }) =>
-      code === "left-in-place" && object.split(", ").every((title) => leftTitles.includes(title)),
+    isSettled: ({ code, object, objects = [object] }) =>
+      code === "left-in-place" && objects.every((title) => leftTitles.includes(title)),
   };
 }
 

@@ -3,7 +3,7 @@
 import type { Files } from "../../../base/host/host.ts";
 import { applyFolder } from "../../../compiler/emit/steps.ts";
 import { fileOf } from "../../../compiler/read/node.ts";
-import { isWorkload, type KubeObject } from "../../running/kubernetes/objects.ts";
+import { isWorkload, type KubeObject, titleOf } from "../../running/kubernetes/objects.ts";
 import { printObjects } from "../../running/kubernetes/reader.ts";
 import type { Environment } from "../../running/tools.ts";
 import { type Built, type Installed, type Installer, nothingInstalled } from "../installer.ts";
@@ -104,7 +104,7 @@ async function readManifests(
     fields: isInstalled ? applied.fields : [],
     missing: applied.missing,
     hasOrphanedPods: applied.hasOrphanedPods,
-    removed: applied.removed,
+    removed: applied.removed.map(titleOf),
     kept: [...kept, ...applied.kept],
     unchecked: [...applied.unchecked, ...secrets.unchecked, ...sharing.unchecked],
     notes: overlay

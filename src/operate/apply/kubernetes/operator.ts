@@ -2,7 +2,7 @@
 
 import type { Files } from "../../../base/host/host.ts";
 import { applyFile } from "../../../compiler/emit/steps.ts";
-import { findSame, type KubeObject } from "../../running/kubernetes/objects.ts";
+import { findSame, type KubeObject, titleOf } from "../../running/kubernetes/objects.ts";
 import type { Environment } from "../../running/tools.ts";
 import { type Built, type Installed, type Installer, nothingInstalled } from "../installer.ts";
 import { withPasswords } from "../passwords.ts";
@@ -97,7 +97,7 @@ async function readOperator(
     after: [main, ...beside],
     changes: live ? applied.changes : [],
     fields: [...applied.fields, ...remnants.fields],
-    removed: [...applied.removed, ...remnants.removed],
+    removed: [...applied.removed.map(titleOf), ...remnants.removed],
     kept: [...applied.kept, ...remnants.kept],
     unchecked: [applied, remnants, store, secrets, sharing].flatMap(({ unchecked }) => unchecked),
     notes: [],

@@ -65,6 +65,7 @@ export function describeReplacement({ name, replaced, what, after }: ComponentCh
   const shown = more === "" ? what : what.slice(0, 3);
   return {
     object: namesOf(replaced),
+    objects: replaced.map(({ name }) => name),
     message: what.length === 0 ? "replaced" : `${shown.join(", ")}${more} changed`,
     causes: causesOf(name, what),
     at: after[0]?.at,

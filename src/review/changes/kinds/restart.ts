@@ -165,8 +165,9 @@ const leftInPlace = defineChange({
   },
   find: ({ before, after, isOtherInstallation }, platform) =>
     (isOtherInstallation ? [] : (platform.leftovers?.(before, after) ?? [])).map(
-      ({ what, command, help }) => ({
+      ({ what, objects, command, help }) => ({
         object: what,
+        objects,
         message: "stays in effect",
         help: `Run \`${command}\`.${help === undefined ? "" : ` ${help}`}`,
         causes: [],

@@ -6,6 +6,7 @@ import { printObjects } from "../../../running/kubernetes/reader.ts";
 import type { Command } from "../../../running/tools.ts";
 import type { Findings, Refusal } from "../../installer.ts";
 import type { Namespace } from "../namespace.ts";
+import { referTo } from "../removal.ts";
 import type { Situation } from "./situation.ts";
 
 const remediesByGroup: Readonly<Record<string, string>> = {
@@ -40,9 +41,7 @@ export async function checkRights(
   const records = ["ConfigMap", ...(writesSecrets ? ["Secret"] : [])].map((kind) =>
     namespace.withLabels({ apiVersion: "v1", kind, metadata: { name } }),
   );
-  const deleted = [`ConfigMap milvusc-lock-${namespace.instance}`, ...removed].map((title) =>
-    title.toLowerCase().replace(" ", "/"),
-  );
+  const deleted = [`configmap/milvusc-lock-${namespace.instance}`, ...removed.map(referTo)];
 
   const ask = async (command: Command, input?: string): Promise<readonly DryRunError[]> => {
     const ended = await namespace.tools.attempt(command, { input });

@@ -99,7 +99,7 @@ function listNeeds(
   const wanted = [...objects, ...claims];
   const created = wanted.filter((object) => !findSame(live, object));
   const deleted = live
-    .filter((object) => removed.includes(titleOf(object)))
+    .filter((object) => findSame(removed, object))
     .flatMap((object) => [object, ...selectRunningPods(object, live)]);
   const needOfObject = (object: KubeObject, sign: number): Need => {
     const change = sign * measureObject(object, resource);

@@ -9,8 +9,8 @@ import { planRollout, type Rollout } from "./planned-rollout.ts";
 export interface Intent {
   /** All objects of the cluster, changed or not. */
   readonly objects: readonly KubeObject[];
-  /** What the steps delete, such as `Deployment attu`. */
-  readonly removed: readonly string[];
+  /** What the steps delete. */
+  readonly removed: readonly KubeObject[];
   /** The server would reject a StatefulSet with other disks, which the steps create again. */
   readonly withPresentDisks?: ((object: KubeObject) => KubeObject) | undefined;
   /** Helm keeps its release in Secrets. */
