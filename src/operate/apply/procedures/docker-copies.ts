@@ -49,7 +49,8 @@ export async function readCopies(
       continue;
     const isInherited = ({ version, time }: Copy): boolean =>
       isEarlier(time, move?.time) && !copies.some((copy) => copy.version === version);
-    copies.push(...(await readCopiesOf(former)).filter(isInherited));
+    // They come first, so that they are deleted before the volumes that lead to them.
+    copies.unshift(...(await readCopiesOf(former)).filter(isInherited));
   }
   return markPassedCopies(copies);
 }

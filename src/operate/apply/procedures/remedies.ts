@@ -17,7 +17,7 @@ const remedies: Readonly<Record<string, FindRemedy>> = {
   "older-milvus": offerRollback,
   "data-left-behind": offerMove,
   "refused-claim": offerNewClaims,
-  "unexpandable-claim": offerNewClaims,
+  "unexpandable-claim": offerLargerClaims,
   "immutable-field": offerNewClaims,
 };
 
@@ -97,4 +97,13 @@ async function offerNewClaims(cluster: Cluster, { remedy }: Refusal): Promise<re
   const decision = await decideOption(cluster, "--move");
   if (decision.kind === "skip" || needsStart(decision)) return remedy;
   return decision.kind === "run" ? [moveOffer] : decision.refusal.remedy;
+}
+
+/** The first line says when a PVC can grow, and the others offer the move. */
+async function offerLargerClaims(
+  cluster: Cluster,
+  { remedy }: Refusal,
+): Promise<readonly string[]> {
+  const decision = await decideOption(cluster, "--move");
+  return decision.kind === "refuse" ? [...remedy.slice(0, 1), ...decision.refusal.remedy] : remedy;
 }
