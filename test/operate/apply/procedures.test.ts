@@ -237,3 +237,14 @@ test("a move starts neither from outdated output, nor from a stopped cluster", a
     /`milvus 2.6.27`.*code: not-installed/s,
   );
 });
+
+test("a failed upgrade in place advises no undo, which would be refused", async () => {
+  const world = await upgraded("compose", "2.5.27", "2.6.27");
+  world.fault = (call) =>
+    / up -d --wait/.test(call) && !call.includes("dry-run") ? "lost" : undefined;
+  const { said } = await world.apply(["--upgrade", "in-place", "--yes"]);
+  expect(said).toContain("Remove the cause, and run `milvusc apply --upgrade in-place` again.");
+
+  world.fault = () => undefined;
+  expect((await world.apply(["--upgrade", "in-place", "--yes"])).exit).toBe(0);
+});

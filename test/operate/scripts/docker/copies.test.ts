@@ -77,3 +77,21 @@ test.each([
   host.run(asApply("sh upgrade.sh delete-copy"));
   expect(host.read(rows), host.log()).toBe(left);
 });
+
+test("a rollback restores a folder that is inside another", () => {
+  const nest = `sed -i 's, a_etcd$, /data/etcd,; s, a_standalone$, /data,' compose.yaml "$BUILT/compose.yaml" "$OTHER/compose.yaml"`;
+  const host = machine(plan, `${nest}; mkdir "$VOLUMES/data"; ${up}`);
+  for (const steps of ["copy upgrade", "rollback"]) host.succeed(asApply(`sh upgrade.sh ${steps}`));
+  expect(["volumes/data/rows", "volumes/data/etcd/rows"].map(host.read)).toEqual(["55\n", "55\n"]);
+});
+
+test("a copy is deleted only while a query node runs", () => {
+  const script = plan.old["upgrade.sh"].replace("own_services='", "$&querynode ");
+  const host = machine({ ...plan, old: { ...plan.old, "upgrade.sh": script } });
+  host.succeed('mkdir -p "$VOLUMES/a-2.5.27/complete"');
+  const statuses = ["exited", "running"].map(
+    (state) =>
+      host.run(`echo none ${state} >"$SERVICES/a.querynode"; sh upgrade.sh delete-copy`).status,
+  );
+  expect(statuses, host.log()).toEqual([1, 0]);
+});
