@@ -149,6 +149,19 @@ describe("no data is at risk", () => {
   );
 });
 
+test.each(["k8s", "helm", "operator"])(
+  "on %s, the size and class of PVCs replace no pod",
+  async (target) => {
+    const disks = (size) => `storage etcd { disk ${size} }, minio(4) { disk ${size} }`;
+    for (const queue of ["woodpecker", "pulsar", "kafka"]) {
+      const after = `${disks("200Gi")}, ${queue}; target k8s { storage-class fast }`;
+      const { codes } = await edited(S(`${disks("100Gi")}, ${queue}`), S(after), target);
+      expect(codes).toContain("refused immutable-field");
+      expect(codes.join(), queue).not.toMatch(/replaced-together|rolling-restart/);
+    }
+  },
+);
+
 describe("under the operator, etcd's StatefulSet is never deleted", () => {
   const disk = (size: string) => S(`storage etcd { disk ${size} }`);
 

@@ -79,6 +79,17 @@ export const besideStorePods: readonly string[] = [
   "podDisruptionBudget",
 ];
 
+/** The sizes and classes of PVCs change no pod. They are compared as mounts. */
+const ofDisks: readonly string[] = [
+  ...["persistence", "zookeeper.persistence"].flatMap((disk) => [
+    `${disk}.size`,
+    `${disk}.storageClass`,
+  ]),
+  ...["zookeeper.volumes.data", "bookkeeper.volumes.journal", "bookkeeper.volumes.ledgers"].flatMap(
+    (disk) => [`${disk}.size`, `${disk}.storageClassName`],
+  ),
+];
+
 /** The first of `hosts` is the one that Milvus dials. */
 export function subchartWorkload(chart: Subchart, manifests: Manifests): Workload {
   const { name, product, values, release, namespace } = chart;
@@ -87,9 +98,8 @@ export function subchartWorkload(chart: Subchart, manifests: Manifests): Workloa
 
   // A single MinIO is a Deployment with a claim of its own, which can grow and does not touch the pod.
   const hasOwnClaim = product === "minio" && values.value("mode")?.text !== "distributed";
-  const ofClaim = hasOwnClaim ? ["persistence.size", "persistence.annotations"] : [];
-  const grown = chart.growsClaims ? ["persistence.size"] : [];
-  const section = withoutPaths(values.overrides(), [...besideStorePods, ...ofClaim, ...grown]);
+  const ofClaim = hasOwnClaim ? ["persistence.annotations"] : [];
+  const section = withoutPaths(values.overrides(), [...besideStorePods, ...ofDisks, ...ofClaim]);
   const services =
     product === "pulsar" ? ["-proxy", "-broker"] : ["", "-headless", `-0.${full.text}-headless`];
   return {

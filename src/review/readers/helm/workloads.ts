@@ -49,7 +49,11 @@ const besidePods = {
 };
 
 /** The claim of a standalone is an object of its own. */
-const ofClaim = ["persistence.persistentVolumeClaim.size", "persistence.annotations"];
+const ofClaim = [
+  "persistence.persistentVolumeClaim.size",
+  "persistence.persistentVolumeClaim.storageClass",
+  "persistence.annotations",
+];
 
 export function valuesBesidePods({ values }: Pick<Release, "values">): Fields {
   const paths = [
