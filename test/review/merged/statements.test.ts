@@ -84,8 +84,8 @@ describe("an error", () => {
 
   test("shows no password", async () => {
     const text = await differences({
-      statements: 'authorization on { root secret "root" }',
-      own: variable("COMMON_SECURITY_DEFAULTROOTPASSWORD", "made-up-for-a-test"),
+      statements: 'config { kafka.saslPassword "made-up-too" }',
+      own: variable("KAFKA_SASLPASSWORD", "made-up-for-a-test"),
     });
     expect(text).toMatch(/^error: .* \/ another password/m);
     expect(text).not.toContain("made-up");

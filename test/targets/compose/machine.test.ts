@@ -157,7 +157,9 @@ describe("without `configs`", () => {
   });
 
   test("`check` and `import` see through what we add", async () => {
-    const text = await emitted(standalone("config { proxy.maxNameLength 12 }"));
+    const text = await emitted(
+      standalone("expose client 127.0.0.1:19530; config { proxy.maxNameLength 12 }"),
+    );
     const files = { "compose.yaml": text.replace(/^#.*\n/gm, "") };
     expect(await milvusc(["check", "compose.yaml"], { files })).toMatchObject({
       exit: 0,
