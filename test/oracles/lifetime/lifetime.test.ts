@@ -18,6 +18,7 @@ import { Manifests, Release } from "./namespace.ts";
 import { Project } from "./project.ts";
 
 const { MILVUSC_NODE_KUBECONFIG, MILVUSC_NODE_LOAD, MILVUSC_HELM_CHART, ONLY } = process.env;
+const lengths = (process.env.LENGTHS ?? "4,6,8,10").split(",").map(Number);
 const hour = 3_600_000;
 const images = [
   ...versions.map((version) => `milvusdb/milvus:v${version}`),
@@ -61,7 +62,7 @@ function testSequences(target, count: number, Site): void {
   });
 
   // Otherwise, manifests and Helm would get the same sequences.
-  const drawn = fc.sample(sequences(target, [3, 4, 4, 5, 6, 7, 10]), {
+  const drawn = fc.sample(sequences(target, lengths), {
     seed: seed + target.length,
     numRuns,
   });

@@ -16,16 +16,18 @@ test(
   patience,
   async () => {
     const tally = new Map();
-    const property = fc.asyncProperty(
-      sequences("compose", [isSample ? 3 : 10]),
-      async (sequence) => {
-        const site = new InMemory();
-        await runSequence(sequence, site, tally).catch((cause) => {
-          throw new Error(site.lines.join("\n"), { cause });
-        });
-      },
+    const property = fc.asyncProperty(sequences("compose", [10]), async (sequence) => {
+      const site = new InMemory();
+      await runSequence(sequence, site, tally).catch((cause) => {
+        throw new Error(site.lines.join("\n"), { cause });
+      });
+    });
+    // A sequence takes about a second, so `npm test` draws only one.
+    const options = runs(20, ...formerFaults.map(parseSequence));
+    await fc.assert(
+      property,
+      isSample ? { ...options, numRuns: formerFaults.length + 1 } : options,
     );
-    await fc.assert(property, runs(20, ...formerFaults.map(parseSequence)));
 
     if (process.env.RUNS) process.stderr.write(renderTally(tally));
     const expected = [
