@@ -19,7 +19,7 @@ const slow = [
   "compiler/rules/{advice,alone,installers,output}",
   "compiler/syntax/limits",
   "docs/recipe*",
-  "operate/apply/{apply,destroy,properties,record}",
+  "operate/apply/{apply,destroy,properties,record,summary}",
   "operate/doctor/{collect,remedies}",
   "operate/scripts/**/*",
   "package",

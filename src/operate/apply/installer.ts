@@ -8,7 +8,7 @@ import type { Snapshot } from "../../review/changes/files/snapshot.ts";
 import type { Change } from "../../review/changes/kind.ts";
 import type { ClusterView } from "../../review/changes/pair.ts";
 import type { Tools } from "../running/tools.ts";
-import type { RefusalCode } from "./codes/index.ts";
+import type { Refusal } from "./codes/index.ts";
 import type { Evidence } from "./record/history.ts";
 import type { Records } from "./record/records.ts";
 import type { Step } from "./steps/step.ts";
@@ -135,12 +135,7 @@ export const nothingInstalled: Installed = {
   steps: [],
 };
 
-export interface Refusal {
-  readonly code: RefusalCode;
-  readonly reason: string;
-  /** Sentences, and indented commands. */
-  readonly remedy: readonly string[];
-}
+export type { Refusal };
 
 export interface Progress {
   readonly ready: readonly string[];

@@ -130,9 +130,16 @@ function compareWithHistory(
   platform: Platform,
   presence: Plan["presence"],
 ): readonly Change[] {
-  const { last, wanted } = history;
-  const changes = presence === "whole" ? [] : compareSummaries(last, wanted, view, platform);
-  return [...findOutdatedData(history), ...changes].map((change) =>
+  const { last, wanted, source, existing } = history;
+  const isNew = source === "nothing" && existing.length === 0;
+  const changes =
+    presence === "whole" || isNew ? [] : compareSummaries(last, wanted, view, platform);
+
+  const outdated = findOutdatedData(history);
+  const others = changes.filter(
+    (change) => !outdated.some(({ object }) => object === change.object),
+  );
+  return [...outdated, ...others].map((change) =>
     withCauseAndAcceptance(change, undefined, snapshot),
   );
 }

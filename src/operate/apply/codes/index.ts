@@ -29,6 +29,13 @@ interface Description {
   readonly help: string;
 }
 
+export interface Refusal {
+  readonly code: RefusalCode;
+  readonly reason: string;
+  /** Sentences, and indented commands. */
+  readonly remedy: readonly string[];
+}
+
 export interface RefusalKind extends Description {
   readonly code: string;
   readonly group: string;

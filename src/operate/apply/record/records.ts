@@ -1,5 +1,5 @@
 /** Defines `Records`: how a platform keeps the record, and what it has of a cluster's data. */
-import type { Refusal } from "../installer.ts";
+import type { Refusal } from "../codes/index.ts";
 import type { Checkout, DataRecord, DiskSummary, Holder, Summary } from "./format.ts";
 
 export interface Records {

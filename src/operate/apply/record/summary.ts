@@ -31,6 +31,7 @@ export const rootPasswordKey = "common.security.defaultRootPassword";
 const publicKeys = [
   "common.security.authorizationEnabled",
   "common.security.tlsMode",
+  "common.entityExpiration",
   "rootCoord.dmlChannelNum",
   "minio.region",
 ];
@@ -144,7 +145,9 @@ export function compareSummaries(
   view: ClusterView,
   platform: Platform,
 ): readonly Change[] {
-  const comparison = comparisonOf(toView(before, view), toView(after, view));
+  // A start runs the hooks of a chart, as a change of its values does. One of them can empty a bucket.
+  const root = { ...view.root, value: {} };
+  const comparison = comparisonOf(toView(before, { ...view, root }), toView(after, view));
   return changeKinds
     .filter(({ rank, code }) => rank === "data" || lastingCodes.includes(code))
     .flatMap((kind) => kind.find(comparison, platform).map((change) => changeOf(kind, change)));

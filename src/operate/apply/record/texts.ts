@@ -1,9 +1,9 @@
 /** What a plan says about a cluster whose Milvus is not installed, while its data exists. */
 
 import { listed } from "../../../base/text/lists.ts";
+import type { Difference } from "../../../review/changes/difference.ts";
 import { type Change, isUnaccepted, summarize } from "../../../review/changes/kind.ts";
 import type { Refusal } from "../installer.ts";
-import type { Plan } from "../plan.ts";
 import { downgradeCodes, seriesCodes } from "../refusals.ts";
 import type { History } from "./history.ts";
 import { listDisks } from "./records.ts";
@@ -26,7 +26,9 @@ export function describeStart({ source, existing }: History): string | undefined
 }
 
 /** Returns the note that says what the program was compared with. */
-export function describeHistory({ source, last, existing }: History): readonly string[] {
+export function describeHistory(history: History): readonly string[] {
+  const { source, last, existing } = history;
+  if (isOfOtherProject(history)) return [];
   if (source === "record")
     return [
       `The cluster is stopped. Its record says that ${nameMilvus(last)} has run on the data.`,
@@ -46,7 +48,10 @@ export function describeHistory({ source, last, existing }: History): readonly s
 /** Returns the refusals with the remedies that the history of the data calls for. */
 export function explainRefusals(
   refusals: readonly Refusal[],
-  { difference: { changes }, history }: Plan,
+  {
+    difference: { changes },
+    history,
+  }: { readonly difference: Difference; readonly history?: History | undefined },
 ): readonly Refusal[] {
   if (history === undefined) return refusals;
   const outdated = changes.filter(isUnaccepted).filter(({ code }) => code === "outdated-data");
@@ -81,8 +86,9 @@ function refuseOutdated(changes: readonly Change[]): Refusal {
   };
 }
 
-function startFirst(refusal: Refusal, { source, last, survey }: History): Refusal {
-  if (source !== "record" && source !== "output") return refusal;
+function startFirst(refusal: Refusal, history: History): Refusal {
+  const { source, last, survey } = history;
+  if (source === "workloads" || source === "nothing" || isOfOtherProject(history)) return refusal;
 
   const version = last.milvus === undefined ? "" : `, with \`milvus ${last.milvus}\``;
   const start = `The cluster is stopped. First start it: apply the program that ran last${version}.`;
@@ -93,6 +99,11 @@ function startFirst(refusal: Refusal, { source, last, survey }: History): Refusa
         "Only if plain commands have run this program since, or the data is gone, delete the record: " +
           survey.holder.deletion;
   return { ...refusal, remedy: [start, ...refusal.remedy, ...(doubt ? [doubt] : [])] };
+}
+
+/** The containers of that project were not looked at, so it may be running. */
+function isOfOtherProject({ last, wanted }: History): boolean {
+  return last.place.project !== wanted.place.project;
 }
 
 function nameMilvus({ milvus }: History["last"]): string {

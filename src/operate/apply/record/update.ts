@@ -53,14 +53,17 @@ export function joinOwned(...all: readonly OwnData[]): Owned {
 }
 
 /** Returns what the record owns, as far as it still exists. Somebody else may take a name that has become free. */
-export function keepExisting({ record, isForeign, find }: Survey): Owned {
+export function keepExisting({ record, isForeign, moved, find }: Survey): Owned {
   if (record === undefined || isForeign) return joinOwned();
 
+  // The old data of a move is a copy, which `--delete-copy` deletes.
+  const remains = (kind: DiskSummary["kind"]) => (source: string) =>
+    find({ kind, source })?.length !== 0 && !moved.includes(source);
   const { claims, volumes, folders } = record.owned;
   return {
     claims,
-    volumes: volumes.filter((source) => find({ kind: "volume", source })?.length !== 0),
-    folders: folders.filter((source) => find({ kind: "folder", source })?.length !== 0),
+    volumes: volumes.filter(remains("volume")),
+    folders: folders.filter(remains("folder")),
   };
 }
 

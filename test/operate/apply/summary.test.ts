@@ -1,0 +1,48 @@
+/** The record keeps enough: what two views show of a risk to the data or the login, their summaries show too. */
+import { expect, test } from "vitest";
+import { compareSummaries, summarizeView } from "../../../src/operate/apply/record/summary.ts";
+import {
+  confirmableCodes,
+  downgradeCodes,
+  seriesCodes,
+} from "../../../src/operate/apply/refusals.ts";
+import { loadTarget } from "../../../src/operate/scripts/upgrade/plan.ts";
+import { changeKinds, compareViews } from "../../../src/review/changes/compare.ts";
+import { targetEntries } from "../../../src/review/targets.ts";
+import { rankedEdits } from "../../review/changes/ranked-edits.ts";
+import { resolveSources } from "../../support/compile.ts";
+
+const refusedCodes = [...confirmableCodes, ...downgradeCodes, ...seriesCodes, "fewer-channels"];
+/** These harm only containers and objects that exist. */
+const ofRunning = ["recreated-store", "changed-selector"];
+
+const isGuarded = ({ rank, code }) =>
+  (rank === "data" || refusedCodes.includes(code)) && !ofRunning.includes(code);
+const listCodes = (changes) =>
+  [...new Set(changes.filter(isGuarded).map(({ code }) => code))].sort();
+
+const examples = changeKinds
+  .filter(isGuarded)
+  .map(({ example }) => example)
+  .filter(({ before }) => before.includes(" < "));
+
+test.each([...examples, ...rankedEdits])("$before becomes $after", async ({ before, after }) => {
+  const clusters = [before, after].map(
+    (text) =>
+      resolveSources([{ name: "a.mvs", text: text.replace(/^(?!cluster )/, "cluster a ") }])
+        .resolved[0],
+  );
+
+  for (const entry of targetEntries) {
+    const { platform, viewOf } = await loadTarget(entry);
+    const views = clusters.map((cluster) => ({ ...viewOf(cluster), cluster: "a", folder: "" }));
+    const summaries = JSON.parse(
+      JSON.stringify(views.map((view) => summarizeView(view, (path) => path))),
+    );
+
+    expect(
+      listCodes(compareSummaries(...summaries, views[1], platform)),
+      `${entry.name}: ${after}`,
+    ).toEqual(listCodes(compareViews(...views, platform).changes));
+  }
+});
