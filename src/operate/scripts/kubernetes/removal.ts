@@ -69,9 +69,12 @@ export function deleteOwnClaims(view: View): Commands {
   if (claims.length === 0) return [];
 
   const fields = `{range .items[*]}{.metadata.name},${labelPath("instance")},{.metadata.labels.release}{"\\n"}{end}`;
+  // Our own pods may still be ending. Their lines start with a time.
+  const mounts = String.raw`{range .items[*]}{.metadata.deletionTimestamp} {.spec..claimName}{"\n"}{end}`;
   return [
     `claims=$(${kubectl(view)} get pvc -o jsonpath='${fields}')`,
-    `mounted=$(${kubectl(view)} get deployments,statefulsets,pods -o jsonpath='{.items[*].spec..claimName}')`,
+    `mounts=$(${kubectl(view)} get deployments,statefulsets,pods -o jsonpath='${mounts}')`,
+    String.raw`mounted=$(echo "$mounts" | sed -n '/^ /p' | tr '\n' ' ')`,
     'delete_pvcs() { for one in $(echo "$claims" | grep -E "^($2),"); do',
     `  name=\${one%%,*}`,
     '  case "$one $mounted " in',
