@@ -111,6 +111,7 @@ export async function planObjectStore(
   const remedy = [
     "Give the store the image of Silo, a fork of MinIO that reads its disks:",
     `  storage minio { image "${imageOf("silo", "all")}" }`,
+    "If the program has a `registry`, copy that image into it, and write its name there.",
   ];
   return {
     steps,
