@@ -15,7 +15,7 @@ describe("diff", () => {
     expect(exit).toBe(0);
     expect(output).toContain("a, compose: data at risk\n");
     expect(output).toContain("metadata: etcd(1)/by-dev becomes etcd(3)/by-dev  (new.mvs:1:59)");
-    expect(output).toContain("milvusc build new.mvs --target compose --out . --stage");
+    expect(output).toContain("milvusc apply new.mvs --cluster a --target compose --out . --move");
   });
 
   test.each([
@@ -158,7 +158,7 @@ describe("build --out", () => {
     expect(moved.errors).toContain(
       "data of etcd would be left behind: the folder ./data/etcd is no longer",
     );
-    expect(moved.errors).toContain("--target compose --target k8s --out . --stage");
+    expect(moved.errors).toContain("run this command again with --script move.sh");
     const named = createMemoryHost({ files: { "a.mvs": before } });
     await milvuscOn(named, out);
     expect((await milvuscOn(named, [...out, "--target", "k8s"])).exit).toBe(0);
@@ -174,7 +174,7 @@ describe("build --out", () => {
     const { exit, errors } = await milvuscOn(host, out);
     expect(exit).toBe(1);
     expect(errors).toContain("all data would be left behind: project a becomes b");
-    expect(errors).toContain("a script that makes the change");
+    expect(errors).toContain("--cluster b --target compose --out . --move");
   });
 
   test("a renamed cluster is also recognized beside another one", async () => {

@@ -78,8 +78,8 @@ describe.each([
   test("prints commands for the folder of the cluster", async () => {
     change('"deploy/test"; data all "./volumes"', '"deploy/test"; data all "./other"');
     const text = await milvusc("diff", ...words);
-    expect(text).toContain("--cluster test");
-    expect(text).toContain("--out deploy/test");
+    expect(text).toContain("milvusc apply cluster.mvs --cluster test --move");
+    expect(await milvusc("diff", ...words, "--format", "json")).toContain("--out deploy/test");
   });
 
   test("names a deleted cluster", async () => {

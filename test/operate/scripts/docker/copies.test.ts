@@ -12,6 +12,7 @@ const rows = "volumes/a_etcd/rows";
 function asApply(command) {
   const files = /rollback|cancel/.test(command) ? "$OTHER" : "$BUILT";
   return `pipes=$(mktemp -d); mkfifo $pipes/in $pipes/out
+    export IN_HELPER=ESTIMATES= # Measuring the disk's speed takes seconds.
     MILVUSC_APPLY='milvusc apply' MILVUSC_PROJECT=a MILVUSC_FOLDER=. ${command} <$pipes/in >$pipes/out &
     while read -r line; do
       case $line in *:task\\ write) cp "${files}/compose.yaml" . ;; *:task\\ install) ${up} ;; esac
