@@ -104,7 +104,13 @@ test("both plans name the doctor in the step that needs the new image", async ()
 describe.each(["k8s", "helm", "operator"])("the commands for %s", async (target) => {
   const text = cluster("2.6.22", `mixcoord x2; querynode x2..8 { cpu 1 }; ${backup}`);
   const options = { targets: [target] };
-  const requests = ["check_drift", "check_over", "step_roll", "step_finish"];
+  const requests = [
+    "check_drift",
+    "check_over",
+    "record_cluster_version",
+    "step_roll",
+    "step_finish",
+  ];
   const script = withoutCluster(await scriptFor(text, target), requests);
   const files = {
     old: { ...(await build(text, options)).files, "upgrade.sh": script },
@@ -134,8 +140,12 @@ describe.each(["k8s", "helm", "operator"])("the commands for %s", async (target)
   test("leave the upgrade unfinished if a role is not replaced", () => {
     const calls = (refused) =>
       shell(save, `REFUSED=${refused} ${replace}`, 'uniq "$VOLUMES/calls" | xargs');
-    expect(calls("")).toMatch(/ take_lock check_drift step_roll kubectl step_finish\n$/);
-    expect(calls("kubectl")).toMatch(/ take_lock check_drift step_roll kubectl\n$/);
+    expect(calls("")).toMatch(
+      / take_lock check_drift record_cluster_version step_roll kubectl step_finish\n$/,
+    );
+    expect(calls("kubectl")).toMatch(
+      / take_lock check_drift record_cluster_version step_roll kubectl\n$/,
+    );
   });
 
   test("keep the old files if a check fails", () => {
