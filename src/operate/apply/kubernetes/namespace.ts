@@ -155,7 +155,8 @@ export function nameChartObjects(
 }
 
 export async function openNamespace(view: View, environment: Environment): Promise<Namespace> {
-  const command = ["kubectl", "config", "view", "--output=json"];
+  const named = environment.context === undefined ? [] : [`--context=${environment.context}`];
+  const command = ["kubectl", ...named, "config", "view", "--output=json"];
   const config = await new Tools(environment).readAs(kubeconfig, command);
   const context = environment.context ?? (config["current-context"] || undefined);
 
