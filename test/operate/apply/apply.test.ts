@@ -451,7 +451,9 @@ describe("a first installation that never started", () => {
   test("is repaired also after a plain upgrade has failed to", async () => {
     const world = await unstarted("helm");
     await milvuscOn(world.host, ["build"]);
-    world.helm.run(["upgrade", "-f", "values.yaml"], { cwd: "deploy" });
+    world.helm.run(["upgrade", "--install", "shop", "milvus.tgz", "-f", "values.yaml"], {
+      cwd: "deploy",
+    });
     world.kubernetes.remove("Pod shop-etcd-0");
     world.pass(600);
     const { exit, steps } = await world.apply(short);

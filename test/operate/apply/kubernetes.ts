@@ -22,6 +22,14 @@ export function merge(live, patch, earlier = {}) {
   return result;
 }
 
+/** It runs in another namespace. */
+const operator = {
+  apiVersion: "apps/v1",
+  kind: "Deployment",
+  metadata: { name: "milvus-operator", labels: { "app.kubernetes.io/version": "1.3.8" } },
+  spec: { template: { spec: { containers: [] } } },
+};
+
 export class Kubernetes {
   objects = new Map();
   hasNamespace = false;
@@ -302,6 +310,13 @@ export class Kubernetes {
   }
 
   #list(resources, options) {
+    const asksForOperator = [
+      "--all-namespaces",
+      "--selector=app.kubernetes.io/name=milvus-operator",
+    ];
+    if (asksForOperator.every((option) => options.includes(option)))
+      return JSON.stringify({ items: this.hasOperator ? [operator] : [] });
+
     const terms =
       options
         .find((word) => word.startsWith("--selector="))

@@ -202,7 +202,7 @@ test.each(onKubernetes)("%s: a stopped cluster is compared with its real PVCs", 
 
 test("a hook that empties the bucket is refused where data exists", async () => {
   const world = stop(await installed(program("helm")));
-  const files = { "own.yaml": "minio: { buckets: [{ name: milvus-bucket, purge: true }] }" };
+  const files = { "own.yaml": "minio: { buckets: [{ name: a-bucket, purge: true }] }" };
   world.clone(program("helm", "", { block: 'values "own.yaml"' }), files);
   expect([await verdict(world), await verdict(deleteData(world))]).toEqual([
     "data-left-behind",

@@ -183,7 +183,7 @@ function toStore({ addresses, names, identity, disks, ...store }: StoreSummary):
   };
 }
 
-function toWorkload(summary: WorkloadSummary, { root: { at } }: ClusterView): Workload {
+function toWorkload(summary: WorkloadSummary, { root: { at }, workloads }: ClusterView): Workload {
   const { name, component, product, image, isInstalled = false, variables, claims } = summary;
   const mounts = claims.map(
     ({ source, size, storageClass }): Mount => ({
@@ -200,6 +200,7 @@ function toWorkload(summary: WorkloadSummary, { root: { at } }: ClusterView): Wo
     component,
     product,
     at,
+    node: workloads.find((workload) => workload.name === name)?.node,
     isInstalled,
     mounts,
     image: toValue(image),
