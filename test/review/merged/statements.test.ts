@@ -6,7 +6,8 @@ import { diagnosticsOf, findings, userFile } from "./support.ts";
 const login = 'omit proxy.extraEnv.COMMON_SECURITY_AUTHORIZATIONENABLED "true"';
 const s3 = 'external s3 "s3.example.com:443" { bucket data }';
 const rest = userFile("proxy.http.port: 8080");
-const variable = (name, value) => `proxy: { extraEnv: [{ name: ${name}, value: "${value}" }] }`;
+const variable = (name, value, role = "proxy") =>
+  `${role}: { extraEnv: [{ name: ${name}, value: "${value}" }] }`;
 
 /** `error: SUBJECT is A / B «words»` */
 async function differences(parts) {
@@ -85,7 +86,7 @@ describe("an error", () => {
   test("shows no password", async () => {
     const text = await differences({
       statements: 'config { kafka.saslPassword "made-up-too" }',
-      own: variable("KAFKA_SASLPASSWORD", "made-up-for-a-test"),
+      own: variable("KAFKA_SASLPASSWORD", "made-up-for-a-test", "mixCoordinator"),
     });
     expect(text).toMatch(/^error: .* \/ another password/m);
     expect(text).not.toContain("made-up");

@@ -3,7 +3,7 @@ import { uniqueBy } from "../../../base/text/lists.ts";
 import { hasCurlEverywhere } from "../../catalog/image-traits.ts";
 import { imageOf, isReleaseAtLeast, releaseOf } from "../../catalog/images.ts";
 import { canFollow } from "../../catalog/stores/store-releases.ts";
-import { lineName, lines, stableVersion } from "../../catalog/version.ts";
+import { lines } from "../../catalog/version.ts";
 import { hasChartDefaults } from "../../model/own-values.ts";
 import { get } from "../../read/node.ts";
 import { currentText } from "../../read/value.ts";
@@ -85,9 +85,8 @@ function helpFor(image: string, members: number): string {
     return `Copy the image into a registry of your own, or make a backup and change to ${there}.`;
 
   return (
-    `If the store has no data yet, write ${imageOf("minio", lineName(stableVersion))}. ` +
-    "That release may not read existing disks: for those, push the image from the host that runs it into a " +
-    "registry of your own."
+    "On a host that still has the image, push it to a registry of your own. " +
+    "For a cluster without data, choose another store: see `milvusc explain object-stores`."
   );
 }
 
