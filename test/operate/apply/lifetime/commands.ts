@@ -305,7 +305,7 @@ export async function runSequence(
 
   model.oldSteps = 0;
   site.log("## the last apply");
-  if (kinds.apply.when(model)) await kinds.apply.run(user);
+  if (kinds.apply.when(model) || !model.isRecorded) await kinds.apply.run(user);
 }
 
 /** Returns how often each command, refusal and remedy really ran. */
