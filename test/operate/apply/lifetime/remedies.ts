@@ -42,7 +42,7 @@ export function readRemedies(
   if (/Write the installed version/.test(text))
     offer("write the installed version", { line, edit: { version: ran.version } });
   if (
-    /match what is installed|leave the data where it is|Undo the change|commit that has the move|Change only the version/.test(
+    /leave the data where it is|Undo the change|commit that has the move|Change only the version/.test(
       text,
     )
   )

@@ -124,7 +124,7 @@ export class User {
     }
   }
 
-  /** A remedy may hold only under a condition, as in "to go back, run…". If it is refused too, the next one is tried. */
+  /** A remedy may hold only under a condition, as in "to go back". If it is refused too, the next one is tried. */
   async #reach(line: string, options: RunOptions, path: readonly string[]): Promise<boolean> {
     const { model, site } = this;
     const { program, installed, copies, hasMoved } = model;
