@@ -1,3 +1,4 @@
+import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import { groupBy } from "../../../base/text/lists.ts";
 import { namespaceOfHost } from "../../model/hosts.ts";
 import type { Resolved } from "../../model/origins.ts";
@@ -29,6 +30,7 @@ export const unexposedStore = defineWorkspaceRule({
   summary: "`external` names a store of another cluster, whose network policies block it",
   why: "Milvus cannot connect to the store, and does not start.",
   help: "Use a store outside that cluster, or let this one in with `expose` and `clients namespace NAME` there.",
+  dataWarning: dataWarnings.otherStore,
   source: "kubernetes/website concepts/services-networking/network-policies.md",
   messages: {
     closed: message`the network policies of cluster "${"owner"}" keep "${"caller"}" away from its ${"store"}`,
