@@ -90,6 +90,7 @@ const modules: Readonly<Record<string, Allowed>> = {
   },
   "src/operate/scripts": {
     modules: [
+      "src/operate/running/kubernetes/labels.ts",
       "src/review/programs.ts",
       "src/review/repository",
       ...reading,
@@ -138,6 +139,7 @@ const modules: Readonly<Record<string, Allowed>> = {
   },
   targets: {
     modules: [
+      "src/compiler/catalog/minimum-versions.ts",
       ...base,
       "src/compiler/rules/order/stages.ts",
       "src/compiler/emit",

@@ -27,10 +27,14 @@ const earlier: Readonly<Record<string, readonly [target: string, program: string
   ],
 };
 
+/** A program without a `target` block gets these notes, whether it is right or wrong. */
+const isNoteOfCompose = ({ code, severity }: Found) =>
+  code === "unsupported-by-compose" && severity === "note";
+
 async function codesOf(code: string, wrong: string): Promise<readonly string[]> {
   const [target, program] = earlier[code] ?? [];
   if (target === undefined || program === undefined)
-    return (await check(wrong)).map((one) => one.code);
+    return (await check(wrong)).filter((one) => !isNoteOfCompose(one)).map((one) => one.code);
   const host = createMemoryHost({ files: { "a.mvs": program } });
   const words = ["build", "a.mvs", "--target", target, "--out", "."];
   const { files } = await milvuscOn(host, words);

@@ -47,7 +47,10 @@ function kubernetesStores(objects) {
 /** A subchart gets its own section and `global`. The header's command names its release, namespace and version. */
 function helmStores(documents, text) {
   const values = documents.find(({ kind }) => kind === undefined);
-  const command = /helm upgrade --install \S+ \S+ --version \S+ --namespace \S+/.exec(text)[0];
+  const command =
+    /helm (?:--kube-context \S+ )?upgrade --install \S+ \S+ --version \S+ --namespace \S+/.exec(
+      text,
+    )[0];
   // MinIO's chart gives these only to the PVC of a single server, which is an object of its own.
   delete values.minio?.persistence?.annotations;
   return ["etcd", "minio", "pulsar", "pulsarv3", "kafka"]

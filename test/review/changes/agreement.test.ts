@@ -12,18 +12,17 @@ const compared = (old, now, ...flags) =>
     ...flags,
   );
 
-test("a new version with another default queue leads to `upgrade`, which plans it", async () => {
+test("a new version with another default queue leads to the edit that keeps the queue", async () => {
   const old = standalone("milvus 2.5.16");
   const { host, build } = await built(old);
   host.writeFile("c.mvs", standalone("milvus 2.6.27"));
   const { exit, errors } = await build();
   expect([exit, /new cluster/.test(errors)]).toEqual([1, false]);
-  host.writeFile("c.mvs", old);
-  const [command] = /(?<=^milvusc )upgrade .*/m.exec(errors);
-  expect(await milvuscOn(host, command.split(" "))).toMatchObject({
-    exit: 0,
-    output: expect.stringContaining("storage rocksmq"),
-  });
+  expect(errors).toContain("`milvusc apply --upgrade copy`");
+
+  const [, statement] = /Keep the old queue with `(.*?)`/.exec(errors);
+  host.writeFile("c.mvs", standalone(`milvus 2.6.27; ${statement}`));
+  expect((await build()).exit).toBe(0);
 });
 
 test("separate coordinators must be merged before the upgrade", async () => {

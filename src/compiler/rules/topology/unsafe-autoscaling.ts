@@ -16,8 +16,8 @@ export const unsafeAutoscaling = defineRule({
   source: "milvus-io/milvus configs/milvus.yaml (enableActiveStandby, streaming.walBalancer)",
   messages: { role: message`${"role"} cannot be scaled automatically` },
   examples: {
-    wrong: "distributed < streamingnode x2..4 >",
-    right: "distributed < querynode x2..8 >",
+    wrong: "distributed < streamingnode x2..4; target k8s { } >",
+    right: "distributed < querynode x2..8; target k8s { } >",
   },
   check({ deployment, report }) {
     for (const { name, role, count, maxCount } of milvusComponents(deployment))

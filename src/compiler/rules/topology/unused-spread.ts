@@ -10,8 +10,8 @@ export const unusedSpread = defineRule({
   source: "kubernetes.io/docs concepts/scheduling-eviction/topology-spread-constraints",
   messages: { single: message`"spread ${"what"}" has no effect: there is only one ${"component"}` },
   examples: {
-    wrong: "distributed < querynode { spread zone } >",
-    right: "distributed < querynode x2 { spread zone } >",
+    wrong: "distributed < querynode { spread zone }; target k8s { } >",
+    right: "distributed < querynode x2 { spread zone }; target k8s { } >",
   },
   check({ deployment: { components }, place, report }) {
     const settingOf = (name: string) => place(["components", name, "spread"]);
