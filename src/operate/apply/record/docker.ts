@@ -13,7 +13,7 @@ import { failureOf } from "../../running/tools.ts";
 import { isEmittedName } from "../compose/leftovers.ts";
 import type { Project } from "../compose/project.ts";
 import { printCommand } from "../steps/print.ts";
-import { type DataRecord, type Holder, parseRecord, requireRecord } from "./format.ts";
+import { type DataRecord, type Holder, parseRecord, printRecord, requireRecord } from "./format.ts";
 import { Checkouts } from "./namesakes.ts";
 import { listDisks, type Records, type Survey } from "./records.ts";
 import { summarizeView } from "./summary.ts";
@@ -81,7 +81,7 @@ export class ProjectRecords implements Records {
     const labels = [
       ...forAll.map(({ key, value }) => [key, value]),
       [recordLabel, name],
-      [contentLabel, JSON.stringify(record)],
+      [contentLabel, printRecord(record)],
     ].map(([key, value]) => `--label=${key}=${value}`);
     const volume = `${name}-milvusc-record-${Math.max(0, ...records.map(readNumber)) + 1}`;
     const create = [program, "volume", "create"];

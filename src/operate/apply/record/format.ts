@@ -92,6 +92,11 @@ export type WorkloadSummary = z.infer<typeof workload>;
 export type UsedAllow = z.infer<typeof usedAllow>;
 export type Checkout = z.infer<typeof checkout>;
 
+/** Returns the text that is stored. The schema orders the fields, so equal records have equal texts. */
+export function printRecord(data: DataRecord): string {
+  return JSON.stringify(record.parse(data));
+}
+
 /** Returns the record in this text. Undefined if it is damaged, or has another format. */
 export function parseRecord(text: string | undefined): DataRecord | undefined {
   return text === undefined ? undefined : record.safeParse(parsed(text)).data;

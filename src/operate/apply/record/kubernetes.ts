@@ -3,7 +3,7 @@ import * as z from "zod/mini";
 import { instanceOf } from "../../doctor/collect/pods.ts";
 import { type KubeObject, titleOf } from "../../running/kubernetes/objects.ts";
 import type { Namespace } from "../kubernetes/namespace.ts";
-import { type DataRecord, requireRecord } from "./format.ts";
+import { type DataRecord, printRecord, requireRecord } from "./format.ts";
 import type { Location, Records, Survey } from "./records.ts";
 
 const claimSpec = z.object({
@@ -54,7 +54,7 @@ export class NamespaceRecords implements Records {
 
   async write(record: DataRecord): Promise<void> {
     const namespace = this.#namespace;
-    const input = JSON.stringify({ ...this.#object, data: { record: JSON.stringify(record) } });
+    const input = JSON.stringify({ ...this.#object, data: { record: printRecord(record) } });
     await namespace.tools.read(namespace.kubectl("apply", "-f", "-"), { input });
   }
 }
