@@ -13,7 +13,7 @@ import { Server } from "./server.ts";
 import { labelSetting, openFront } from "./unfriendly.ts";
 
 const { MILVUSC_HELM, MILVUSC_HELM_CHART, MILVUSC_KUBERNETES_OLDEST, PATH } = process.env;
-const findServer = () => findApiServer({ ...newest, port: 16543 });
+const findServer = () => findApiServer({ ...newest, port: 16583 });
 
 withOracle("apply", findServer, (apiServer) => {
   const server = connect(apiServer);
