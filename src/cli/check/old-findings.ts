@@ -28,7 +28,7 @@ export function oldFindingsLine(
   return `already in ${call.value("against")}: ${summaryText(old)}${risk}. See \`${command}\``;
 }
 
-/** A hook may name thousands of files, or none. */
+/** A hook may name thousands of files. */
 function operandsOf(call: Call, { units, tally }: CheckOutcome): readonly string[] {
   if (!call.has("related")) return call.operands;
   if (call.has("merge")) return call.operands.filter((name) => /\.ya?ml$/i.test(name));

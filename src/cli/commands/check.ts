@@ -101,14 +101,8 @@ export const check: Command = {
     "check a cluster for production": "milvusc check --as production cluster.mvs",
     "report for code scanning": "milvusc check --format sarif . > milvusc.sarif",
   },
-  run: (call) => checkFiles(withDefaultOperand(call)),
+  run: (call) => checkFiles(call.operands.length > 0 ? call : retyped(call, { operands: ["."] })),
 };
-
-function withDefaultOperand(call: Call): Call {
-  // For a commit that only deletes, a hook names no file.
-  const isComplete = call.operands.length > 0 || (call.has("related") && isInHook(call.host));
-  return isComplete ? call : retyped(call, { operands: ["."] });
-}
 
 async function checkFiles(call: Call): Promise<number> {
   if (call.has("fix") && call.operands.includes("-"))
@@ -210,7 +204,10 @@ async function finish(call: Call, outcome: ComparedOutcome): Promise<number> {
   });
 
   if (!isPretty) await report(host, inFull, format);
-  if ((isPretty && diagnostics.length > 0) || host.errors.isTerminal || hasGaps(tally)) {
+  // An open client port of a program has no finding of its own in development.
+  const isOpenInHook = isInHook(host) && Boolean(tally.open);
+  const hasNews = (isPretty && diagnostics.length > 0) || hasGaps(tally) || isOpenInHook;
+  if (hasNews || host.errors.isTerminal) {
     const { renderReport } = await import("../../base/diagnostics/render/pretty.ts");
     const [style, summary] = [styleOf(host, host.errors), summaryOf(tally, diagnostics)];
     host.writeError(renderReport(isPretty ? inFull : [], style, summary, fixStatus, folded));

@@ -236,3 +236,17 @@ test.each(fixtures)(
     }
   },
 );
+
+test("with `pass_filenames: false`, the YAML hook checks all deployments", async () => {
+  stage({ "db.yml": open });
+  const { entry } = hooks.find(({ id }) => id === "milvusc-check-yaml");
+  vi.stubEnv("PRE_COMMIT", "1");
+  expect(codesIn(await repository.milvusc(...entry.split(" ").slice(1)))).toContain(
+    "exposed-metrics",
+  );
+});
+
+test("the hook names a program's open client port without any other finding", async () => {
+  stage({ "cluster.mvs": "cluster a standalone < milvus 2.6.27; expose client 19530 >" });
+  expect(await runHook("check")).toContain("1 cluster is open to other hosts without a login");
+});
