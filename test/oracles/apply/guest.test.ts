@@ -220,7 +220,15 @@ function testTarget(server, target) {
         },
       });
     write(sized("20Gi"), target === "operator" ? "" : `storage-class ${name}`);
-    await apply(["--fail-on=outage"]);
+    // Each upgrade of Helm 3 removes the mark of the restart from etcd, so the plan must show an outage.
+    const losesMark = before.metadata.managedFields.some(
+      ({ manager, operation }) => manager === "helm" && operation === "Update",
+    );
+    if (losesMark) {
+      await apply(["--fail-on=outage"], "exceeded-rank");
+      delete before.spec.template.metadata.annotations;
+    }
+    await apply(losesMark ? [] : ["--fail-on=outage"]);
 
     const after = get(`statefulset/${store}`);
     const sizes = [await server.request("GET", claim), ...after.spec.volumeClaimTemplates].map(

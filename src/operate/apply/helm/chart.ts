@@ -5,7 +5,7 @@ import type { Ended } from "../../../base/host/machine.ts";
 import { chartName, chartRepository } from "../../../compiler/catalog/charts/index.ts";
 import type { Installation } from "../../../compiler/emit/charts/installation.ts";
 import { values as anyValues, isPending } from "../../running/helm/history.ts";
-import { parseManifest, type Release } from "../../running/helm/release.ts";
+import { parseManifest, type Release, selectUnannotated } from "../../running/helm/release.ts";
 import type { KubeObject } from "../../running/kubernetes/objects.ts";
 import { errorLines, forbiddenError, unknownKindError } from "../../running/kubernetes/reader.ts";
 import { whyOf } from "../../running/output.ts";
@@ -24,6 +24,7 @@ export interface Rendering {
   readonly values: unknown;
   /** Undefined if Helm refuses. */
   readonly objects: readonly KubeObject[] | undefined;
+  readonly unannotated?: readonly KubeObject[];
   readonly refusals: readonly Refusal[];
 }
 
@@ -70,7 +71,12 @@ export async function renderChart(
   const { manifest, config = values } = isBlocked
     ? { manifest: ended.output }
     : parseOutput(dryRunRelease, command, ended.output);
-  return { values: config, objects: parseManifest(manifest), refusals: [] };
+  return {
+    values: config,
+    objects: parseManifest(manifest),
+    unannotated: selectUnannotated(manifest),
+    refusals: [],
+  };
 }
 
 function explainRejection(ended: Ended, { namespace }: Installation): Refusal {

@@ -98,6 +98,22 @@ export function findOtherRestarts(
   });
 }
 
+/** Returns the restarts of an upgrade without server-side apply, which takes an empty `annotations:` for a removal. */
+export function findLostAnnotations(
+  unannotated: readonly KubeObject[],
+  live: readonly KubeObject[],
+): readonly Change[] {
+  return live
+    .filter((object) => isWorkload(object) && findSame(unannotated, object))
+    .filter(({ spec }) => fieldsOf(fieldsOf(spec?.template).metadata).annotations !== undefined)
+    .map((object) =>
+      describeRestart(
+        object,
+        "Helm removes the annotations of its pods, such as that of `rollout restart`",
+      ),
+    );
+}
+
 /** Returns the change for new pods of a workload. It is an outage if no old pod serves until a new one is ready. */
 export function describeRestart(workload: KubeObject, message: string): Change {
   const { kind, spec = {} } = workload;

@@ -32,6 +32,7 @@ import { commandStep, type Step } from "../steps/step.ts";
 import { type Rendering, renderChart } from "./chart.ts";
 import {
   describeObjects,
+  findLostAnnotations,
   findOtherRestarts,
   hasOtherTemplates,
   selectChanged,
@@ -105,7 +106,11 @@ export async function planRelease(situation: Situation): Promise<ReleasePlan> {
   const after = [values.main, ...built.view.files.slice(1)];
   const ranked = before && rendering ? await compareFiles(built.snapshot, before, after) : [];
   const deleted = [...leftovers.going, ...applied.removed];
-  const restarts = findOtherRestarts(recorded, rendered, ranked);
+  const unannotated = upgradesOnServer(release, layout) ? [] : (rendering?.unannotated ?? []);
+  const restarts = [
+    ...findOtherRestarts(recorded, rendered, ranked),
+    ...findLostAnnotations(unannotated, live),
+  ];
   const drifted = drift.changes.filter(({ object }) => rendered.map(titleOf).includes(object));
 
   const plan: ReleasePlan = {

@@ -117,15 +117,26 @@ const renderedObject = z.looseObject({
 
 /** Returns the objects in what a chart has rendered, without the keys that its templates have left empty. */
 export function parseManifest(text: string): readonly KubeObject[] {
+  const json = JSON.stringify(parseDocuments(text), (_, value) => value ?? undefined);
+  const documents: readonly unknown[] = JSON.parse(json);
+  return documents.flatMap((document) => renderedObject.safeParse(document).data ?? []);
+}
+
+const emptyAnnotations = z.object({
+  spec: z.object({ template: z.object({ metadata: z.object({ annotations: z.null() }) }) }),
+});
+
+/** Returns the workloads whose pod template has `annotations:` without a value, as that of the chart's etcd. */
+export function selectUnannotated(text: string): readonly KubeObject[] {
+  return parseDocuments(text)
+    .filter((document) => emptyAnnotations.safeParse(document).success)
+    .flatMap((document) => renderedObject.safeParse(document).data ?? []);
+}
+
+function parseDocuments(text: string): readonly unknown[] {
   // Kubernetes reads `defaultMode: 0755` as an octal number.
   const file = parseYaml({ name: "manifest.yaml", text }, "1.1");
   if (file instanceof YamlProblem)
     throw new Failure(`what the chart has rendered cannot be read: ${file.message}`);
-
-  const json = JSON.stringify(
-    file.documents.map(({ value }) => value),
-    (_, value) => value ?? undefined,
-  );
-  const documents: readonly unknown[] = JSON.parse(json);
-  return documents.flatMap((document) => renderedObject.safeParse(document).data ?? []);
+  return file.documents.map(({ value }) => value);
 }
