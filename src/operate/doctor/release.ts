@@ -16,7 +16,7 @@ import { compareValues, fieldsOf, isEmptyValue } from "../../compiler/read/field
 import { get, type YamlNode } from "../../compiler/read/node.ts";
 import { ownValuesOf } from "../../compiler/read/own-values.ts";
 import type { View } from "../../compiler/read/view.ts";
-import { withoutHeldValues } from "../running/helm/held-replicas.ts";
+import { withoutHeldValues } from "../running/helm/held-values.ts";
 
 const maybeText = z.optional(z.string());
 

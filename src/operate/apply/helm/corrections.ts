@@ -1,7 +1,8 @@
 /** The steps around `helm upgrade` for the fields that Helm alone would get wrong. */
 import { compareValues, fieldsOf, without } from "../../../compiler/read/fields.ts";
 import type { View } from "../../../compiler/read/view.ts";
-import { holdOption, isDeploymentOf } from "../../running/helm/held-replicas.ts";
+import { isDeploymentOf } from "../../running/helm/held-replicas.ts";
+import { holdOption } from "../../running/helm/held-values.ts";
 import type { Release } from "../../running/helm/release.ts";
 import {
   findSame,

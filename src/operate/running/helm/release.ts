@@ -5,7 +5,8 @@ import { parseYaml, YamlProblem } from "../../../compiler/read/yaml.ts";
 import type { KubeObject } from "../kubernetes/objects.ts";
 import { forbiddenError } from "../kubernetes/reader.ts";
 import { type Command, Failure, failureOf, parseOutput, type Tools } from "../tools.ts";
-import { listHeldRoles, withoutHeldCount, withoutHeldValues } from "./held-replicas.ts";
+import { withoutHeldCount } from "./held-replicas.ts";
+import { listHeldRoles, withoutHeldValues } from "./held-values.ts";
 import {
   type History,
   history,
