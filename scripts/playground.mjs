@@ -23,7 +23,7 @@ const lateModules = {
         return { contents };
       });
     defer(/\/standby\.py\.ejs$/, "default");
-    defer(/\/operations\/backup\/folder\.ts$/, "folderBackupScript");
+    defer(/\/scripts\/backup\/folder\.ts$/, "folderBackupScript");
     defer(
       /\/bind\/unknown-names\.ts$/,
       "reportUnknown",
@@ -44,9 +44,10 @@ const onlyCompiler = {
   setup({ onResolve }) {
     // The readers of Helm and the operator stay, because they check own values.
     const filter =
-      /\/(?:changes|import|doctor|lint|render|compose\/read|k8s\/read)\/|\/platform\.ts$/;
+      /\/(?:changes|import|importers|doctor|lint|render|readers\/(?:compose|k8s))\/|\/(?:platform|k8s|operator)\.ts$/;
+    const registry = /(?:index|targets)\.ts$/;
     onResolve({ filter }, ({ kind, importer }) =>
-      kind === "dynamic-import" && importer.endsWith("index.ts") ? { external: true } : undefined,
+      kind === "dynamic-import" && registry.test(importer) ? { external: true } : undefined,
     );
   },
 };
@@ -55,7 +56,7 @@ const onlyCompiler = {
 const separateYaml = {
   name: "separate-yaml",
   setup({ onResolve }) {
-    onResolve({ filter: /\/service\/pasted\.ts$/ }, () => ({
+    onResolve({ filter: /\/editor\/pasted\.ts$/ }, () => ({
       path: "./pasted.js",
       external: true,
     }));
