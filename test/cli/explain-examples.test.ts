@@ -27,14 +27,26 @@ const earlier: Readonly<Record<string, readonly [target: string, program: string
   ],
 };
 
-/** A program without a `target` block gets these notes, whether it is right or wrong. */
-const isNoteOfCompose = ({ code, severity }: Found) =>
-  code === "unsupported-by-compose" && severity === "note";
+/** These wrong examples have no `target` block, and a statement on which Compose has a note. */
+const withNoteOfCompose = [
+  "backup-beside-data",
+  "known-data-loss",
+  "multiple-pulsar-addresses",
+  "old-dependency",
+  "shared-channels",
+  "small-etcd-disk",
+  "unknown-image",
+  "unpaused-backup",
+  "unpinned-image",
+  "unrestorable-backup",
+  "unsupported-backup",
+  "workload-exceeds-disk",
+];
 
 async function codesOf(code: string, wrong: string): Promise<readonly string[]> {
   const [target, program] = earlier[code] ?? [];
   if (target === undefined || program === undefined)
-    return (await check(wrong)).filter((one) => !isNoteOfCompose(one)).map((one) => one.code);
+    return (await check(wrong)).map((one) => one.code);
   const host = createMemoryHost({ files: { "a.mvs": program } });
   const words = ["build", "a.mvs", "--target", target, "--out", "."];
   const { files } = await milvuscOn(host, words);
@@ -79,7 +91,8 @@ describe.each(allCodes().map((code) => [code.code, code] as const))("%s", (code,
   if (fileRules.some((rule) => rule.code === code)) return;
 
   test("wrong", async () => {
-    expect([...new Set(await codesOf(code, about.wrong))]).toEqual([code]);
+    const notes = withNoteOfCompose.includes(code) ? ["unsupported-by-compose"] : [];
+    expect(new Set(await codesOf(code, about.wrong))).toEqual(new Set([code, ...notes]));
   });
 
   test("right", async () => {
