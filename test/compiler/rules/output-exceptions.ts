@@ -55,7 +55,6 @@ export const exceptions = [
     because: "the chart has one probe for all roles, so the output lacks those of single roles",
   },
   { codes: ["small-etcd-disk"], targets: ["compose"], because: "a volume of Docker has no size" },
-  { codes: ["unsafe-autoscaling"], targets: ["compose"], because: "Compose has no autoscaler" },
   {
     codes: ["even-quorum"],
     targets: installers,
