@@ -2,8 +2,8 @@
 
 import { Failure } from "../../running/tools.ts";
 import type { Destruction } from "../installer.ts";
-import { openReader } from "../procedures/cluster.ts";
 import { withKeptCopies } from "../procedures/notes.ts";
+import { openReader } from "../procedures/reader.ts";
 import { renderDestruction, renderSections } from "../render.ts";
 import type { Outcome } from "../report.ts";
 import { printStep } from "../steps/print.ts";

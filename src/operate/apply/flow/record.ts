@@ -4,6 +4,7 @@ import { isSame } from "../../../compiler/read/fields.ts";
 import { type Command, Failure } from "../../running/tools.ts";
 import { type Destruction, type Installed, nothingInstalled, type OwnData } from "../installer.ts";
 import { type Plan, planOf } from "../plan.ts";
+import { openReader } from "../procedures/reader.ts";
 import { readImageVersion } from "../procedures/state.ts";
 import { addUses, closeUses } from "../record/allows.ts";
 import type { DataRecord, Summary } from "../record/format.ts";
@@ -37,9 +38,28 @@ export async function recordStart(session: Session, plan: Plan): Promise<void> {
   const record = describeStart(session, plan);
 
   // Afterwards, no workload proves whose the abandoned disks are.
-  const abandonsData = plan.difference.changes.some(({ rank }) => rank === "data");
-  const data = abandonsData ? (await installer.readDestruction(record.owned)).data : {};
-  await installer.records.write({ ...record, owned: joinOwned(data, record.owned) });
+  const mayAbandonDisks =
+    plan.removed.length > 0 || plan.difference.changes.some(({ rank }) => rank === "data");
+  const data = mayAbandonDisks ? (await installer.readDestruction(record.owned)).data : {};
+
+  const orphanedCopies = (await listOrphanedCopies(session, plan)) ?? record.orphanedCopies;
+  await installer.records.write({
+    ...record,
+    owned: joinOwned(data, record.owned),
+    orphanedCopies,
+  });
+}
+
+/** Returns the times of the upgrades' copies that a first installation finds, if there are any. */
+async function listOrphanedCopies(
+  session: Session,
+  { history }: Plan,
+): Promise<string[] | undefined> {
+  if (history?.source !== "nothing" || history.existing.length > 0) return undefined;
+
+  const copies = await (await openReader(session)).readCopies();
+  const times = copies.flatMap(({ version, time }) => (version && time ? time : []));
+  return times.length > 0 ? times : undefined;
 }
 
 /** Records that what `recordStart` has announced is ready, with the disks that it has created. */

@@ -1,6 +1,5 @@
 /** What all procedures know of their cluster: its state, its copies, and the program's plan against it. */
 
-import type { View } from "../../../compiler/read/view.ts";
 import type { UpgradeContext } from "../../../review/changes/platform.ts";
 import { readInstalled } from "../flow/record.ts";
 import type { Session } from "../flow/session.ts";
@@ -58,25 +57,6 @@ export function toRun(procedure: Procedure): Decision {
 
 export function toRefuse(refusal: Refusal): Decision {
   return { kind: "refuse", refusal };
-}
-
-/** Returns the reader for the platform of the session, in the context that its installer has chosen. */
-export async function openReader(
-  session: Session,
-  view: View = session.built.view,
-): Promise<ProcedureReader> {
-  const { environment, installer } = session;
-  const { engine, context } = installer.doctorOptions;
-
-  if (engine === "docker" || engine === "podman") {
-    const { Engine } = await import("../../running/docker/engine.ts");
-    const { readOnDocker } = await import("./docker.ts");
-    return readOnDocker(view, new Engine(engine, environment));
-  }
-
-  const { Namespace } = await import("../kubernetes/namespace.ts");
-  const { readOnKubernetes } = await import("./kubernetes.ts");
-  return readOnKubernetes(view, new Namespace(view, environment, context));
 }
 
 const changedStores: Refusal = {

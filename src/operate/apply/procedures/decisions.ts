@@ -147,11 +147,7 @@ export function chooseRollback(
   }
   if (copy !== undefined && leadsBack(copy)) return { kind: "restore", copy };
 
-  const whySpent =
-    copy &&
-    (copy.state === "used"
-      ? `an earlier rollback has used up ${describeCopy(copy)}`
-      : `the upgrade from Milvus ${version} was cancelled, so its copy is outdated`);
+  const whySpent = copy && explainSpentCopy(copy);
   if (whySpent && other === undefined) return { kind: "skip", why: whySpent };
 
   const ready = copies.filter(leadsBack);
@@ -168,6 +164,18 @@ export function chooseRollback(
     "Only a backup leads back to an older Milvus: see `milvusc explain backups`.",
   ];
   return { kind: "refuse", refusal: { code: "missing-copy", reason, remedy } };
+}
+
+function explainSpentCopy(copy: Copy): string {
+  if (copy.state === "used") return `an earlier rollback has used up ${describeCopy(copy)}`;
+  if (copy.state === "orphaned")
+    return `${describeCopy(copy)} belongs to an earlier installation, whose data was deleted`;
+  return `the upgrade from Milvus ${copy.version} was cancelled, so its copy is outdated`;
+}
+
+/** An orphan may be all that is left of data that was deleted by mistake. */
+function isWorthKeeping(copy: Copy): boolean {
+  return leadsBack(copy) || copy.state === "orphaned";
 }
 
 function leadsBack({ version, state }: Copy): boolean {
@@ -206,7 +214,7 @@ export function refuseSecondCopy(
       reason: `the rollback to Milvus ${from} is unfinished`,
       remedy: [`Write \`milvus ${from}\` again, and run \`milvusc apply --rollback\`.`],
     };
-  if (copy === undefined || !leadsBack(copy) || lock?.from !== undefined) return undefined;
+  if (copy === undefined || !isWorthKeeping(copy) || lock?.from !== undefined) return undefined;
 
   return {
     code: "existing-copy",
@@ -225,7 +233,9 @@ export function refuseMoveBesideCopy(
   // If milvusc 0.10 has moved the data since the copy, the rollback may need a move back.
   const lastMove = copies.find(({ version }) => version === undefined)?.time;
   const endangered = copies.filter((copy) =>
-    isRenamed ? copy.version !== undefined : leadsBack(copy) && !isEarlier(copy.time, lastMove),
+    isRenamed
+      ? copy.version !== undefined
+      : isWorthKeeping(copy) && !isEarlier(copy.time, lastMove),
   );
   if (endangered.length === 0) return undefined;
 

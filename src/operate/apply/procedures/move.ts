@@ -21,7 +21,6 @@ import {
   applyCommand,
   type Cluster,
   type Decision,
-  openReader,
   type Procedure,
   readSettledPlan,
   toRefuse,
@@ -29,6 +28,7 @@ import {
 } from "./cluster.ts";
 import { refuseMoveBesideCopy, refuseStopped, settledCodes } from "./decisions.ts";
 import { createMoveEnding } from "./jobs.ts";
+import { openReader } from "./reader.ts";
 import { renderJob } from "./script-run.ts";
 
 /** Returns the move from the earlier output to the program. Without such output, the cluster is the old side. */

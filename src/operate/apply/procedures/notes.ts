@@ -5,7 +5,8 @@ import { Failure } from "../../running/tools.ts";
 import type { Session } from "../flow/session.ts";
 import type { Destruction } from "../installer.ts";
 import { type Plan, withFindings } from "../plan.ts";
-import { applyCommand, openReader } from "./cluster.ts";
+import { applyCommand } from "./cluster.ts";
+import { openReader } from "./reader.ts";
 import { type Copy, describeCopy, describeStorage, mentionCopies } from "./state.ts";
 
 /** Returns the plan with a line on the copies that exist, and one on an upgrade that makes none. */

@@ -13,7 +13,6 @@ import {
   applyCommand,
   type Cluster,
   type Decision,
-  openReader,
   type Procedure,
   readSettledPlan,
   toRefuse,
@@ -21,6 +20,7 @@ import {
 import { decideDeletion, decideRollback } from "./copies.ts";
 import { refuseLocked } from "./decisions.ts";
 import { decideMove } from "./move.ts";
+import { openReader } from "./reader.ts";
 import { runScript } from "./script-run.ts";
 import { mentionCopies } from "./state.ts";
 import { decideCopy, decideRolling, refuseInPlace } from "./upgrade.ts";

@@ -23,7 +23,8 @@ export interface ProcedureReader {
 }
 
 /** README.md has what a rollback does in each state. */
-export type CopyState = "making" | "copied" | "ready" | "restoring" | "used" | "unknown";
+export type CopyState =
+  "making" | "copied" | "ready" | "restoring" | "used" | "orphaned" | "unknown";
 
 const statesByWord: Readonly<Record<string, CopyState>> = {
   copied: "copied",
@@ -137,7 +138,8 @@ export function describeStorage({ kind, name }: Storage): string {
 export function mentionCopies(copies: readonly Copy[], deletion: string): readonly string[] {
   if (copies.length === 0) return [];
 
-  const isSpent = ({ state }: Copy): boolean => ["making", "copied", "used"].includes(state);
+  const isSpent = ({ state }: Copy): boolean =>
+    ["making", "copied", "used", "orphaned"].includes(state);
   const subjects = copies.map(
     (copy) => describeCopy(copy) + (isSpent(copy) ? " (no rollback can use it)" : ""),
   );

@@ -6,7 +6,8 @@ import { createRun } from "../flow/finding.ts";
 import type { Session } from "../flow/session.ts";
 import type { Outcome } from "../report.ts";
 import { type Connection, connect, type NoConnection } from "./client.ts";
-import { openReader, type Procedure } from "./cluster.ts";
+import type { Procedure } from "./cluster.ts";
+import { openReader } from "./reader.ts";
 import {
   type Count,
   type CountChange,

@@ -79,6 +79,8 @@ const record = z.object({
   /** All that the cluster has created for its data, also what it has left behind since. */
   owned: z.object({ claims: claimIds, volumes: texts, folders: texts }),
   allows: z.array(usedAllow),
+  /** The times of the copies that are older than the data, because they have outlasted a deleted cluster. */
+  orphanedCopies: z.optional(texts),
   /** On Compose: where it was started from. */
   checkout: z.optional(checkout),
 });

@@ -30,6 +30,7 @@ export function advanceRecord(
     claims: listLocations(listDisks(cluster), survey).claims,
     owned: joinOwned(listOwned(cluster, survey), keepExisting(survey)),
     allows: previous?.allows ?? [],
+    orphanedCopies: survey.record?.orphanedCopies,
     checkout: checkout && { ...checkout, marks: [...marks].slice(0, mostMarks) },
   };
 }

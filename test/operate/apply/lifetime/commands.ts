@@ -205,7 +205,7 @@ const kinds: Record<string, Kind> = {
       model.state = command === "stop" ? "stopped" : "removed";
       if (command !== "wipe") return;
 
-      [model.installed, model.rows] = [undefined, []];
+      [model.installed, model.rows, model.copies] = [undefined, [], []];
       model.usedAllows.clear();
     },
   },

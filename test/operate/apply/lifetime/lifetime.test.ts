@@ -9,6 +9,7 @@ import { InMemory } from "./in-memory.ts";
 const formerFaults = [
   "upgrade copy (series), rollback, apply an edit (patch), rollback",
   "move, destroy, older commit, move",
+  "upgrade copy (patch), plain (wipe), apply, rollback",
 ];
 
 test(
