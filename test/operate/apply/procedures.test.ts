@@ -222,6 +222,46 @@ test("an old tag does not hide a ready copy", async () => {
   await expectNoChange(world, "--rollback --dry-run", 0, /bring back the copy/);
 });
 
+test("after a plain downgrade, the advised upgrade keeps the copy", async () => {
+  const world = await upgraded("k8s", "2.6.26", "3.0.6");
+  putCopy(world, "changed");
+  await expectNoChange(world, "--yes", 1, /To keep that copy.*--upgrade in-place/);
+  await expectNoChange(world, "--upgrade in-place --dry-run", 0, /still has the copy/);
+});
+
+test("the copy of a deleted cluster is neither brought back nor replaced", async () => {
+  const [old, newer] = ["2.6.26", "2.6.27"].map((version) => program("k8s", "", { version }));
+  const world = new World(old);
+  putCopy(world, "changed");
+  expect((await world.apply()).exit).toBe(0);
+
+  world.clone(old);
+  await expectNoChange(world, "--rollback --dry-run", 0, /Nothing to do.*an earlier installation/);
+  world.clone(newer);
+  await expectNoChange(world, "--upgrade copy --yes", 1, /existing-copy/);
+});
+
+test("a namesake neither deletes a copy, nor is told to", async () => {
+  const world = await edited(program("compose"), program("compose"));
+  const labels = { "milvusc.moved": "shop", "milvusc.location": "old" };
+  world.docker.volumes.set("shop-milvusc-moved-1", labels);
+  for (const { Config } of world.docker.containers)
+    Config.Labels["com.docker.compose.project.working_dir"] = "/other";
+
+  await expectNoChange(world, "--delete-copy --yes", 1, /foreign-project/);
+  expect((await world.apply()).said).not.toContain("--delete-copy");
+});
+
+test("no checkout starts on the volumes that an unfinished rename fills", async () => {
+  const world = new World(program("compose"));
+  world.docker.add("old-milvusc-job-1", {
+    "milvusc.unfinished": "old",
+    "milvusc.note": "etcd\told_etcd\tshop_etcd\t",
+    "milvusc.finish": "milvusc apply --move",
+  });
+  await expectNoChange(world, "--yes", 1, /project old is unfinished.*apply --move/s);
+});
+
 test("a move starts neither from outdated output, nor from a stopped cluster", async () => {
   const inFolder = program("compose", "", { block: 'data minio "/disk"' });
   const { files } = await milvusc(["build"], { files: { "cluster.mvs": inFolder } });

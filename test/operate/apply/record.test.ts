@@ -125,6 +125,12 @@ describe.each(targets)("%s", (target) => {
     expect(await verdict(stop(world), withVersion("2.4.23"))).toBe("older-milvus");
   });
 
+  test("a patch of a stopped cluster says that there is no way back", async () => {
+    const world = stop(await installed(base));
+    world.edit(withVersion("2.6.28"));
+    expect((await world.apply(["--dry-run"])).output).toContain("no way back to 2.6.27");
+  });
+
   test("once the data is deleted, any program installs, also beside earlier output", async () => {
     const world = deleteData(stop(await installed(base)));
     world.edit(
@@ -286,6 +292,12 @@ test("after a plain start on the old location of a move, each location needs an 
   volumes.set("shop-milvusc-moved-1", { "milvusc.moved": "shop", "milvusc.location": "shop_etcd" });
   expect(await verdict(world, program("compose"))).toBe("outdated-data");
 
+  world.clone(program("compose", "", { block: 'data etcd "moved"' }));
+  expect((await world.apply(["--move", "--dry-run"])).errors).toContain(
+    "To return to the moved data",
+  );
+
+  world.clone(program("compose"));
   expect((await world.destroy(["--yes"])).exit).toBe(0);
   expect(await verdict(world)).toBe("outdated-data");
   world.clone(program("compose", "", { block: 'data etcd "moved"' }));
@@ -309,6 +321,40 @@ test("the data of another project is refused, whether that runs or not", async (
   const copied = program("compose", "", { block: 'project wiki; data etcd "shop_etcd"' });
   expect(await verdict(world, copied)).toMatch(/^data-in-use/);
   expect(await verdict(stop(world), copied)).toMatch(/^data-/);
+});
+
+test("running or stopped, a project is not renamed away from its data", async () => {
+  const world = await installed(program("compose"));
+  const renamed = (statements = "") => program("compose", statements, { block: "project wiki" });
+  expect(await verdict(world, renamed())).toBe("other-project");
+  expect(await verdict(stop(world), renamed())).toBe("other-project");
+  expect(await verdict(world, renamed('allow data-left-behind "a new start"'))).toBe("");
+  expect(await verdict(deleteData(world), renamed())).toBe("");
+});
+
+test("`down -v` leaves the collections of an external etcd", async () => {
+  const withVersion = (version) =>
+    program("compose", 'external etcd "etcd.infra:2379"', { version });
+  const world = deleteData(stop(await installed(withVersion("2.6.27"))));
+  expect(await verdict(world, withVersion("2.6.26"))).toBe("older-milvus");
+});
+
+test("a move by script revives no `allow`", async () => {
+  const first = program("compose", bucket("one", "copied"));
+  const world = await installed(first);
+  world.clone(program("compose", bucket("two", "copied again")));
+  await succeed(world);
+
+  const script = ". src/operate/scripts/shell/steps.sh; with_recorded_move";
+  const content = execFileSync("sh", ["-c", script], {
+    input: readRecord(world),
+    encoding: "utf8",
+  });
+  world.docker.volumes.get(findVolume(world))["milvusc.content"] = content;
+  expect(await verdict(world.copy(), first)).toBe("data-left-behind");
+  await succeed(world);
+  expect(parseRecord(readRecord(world)).isOutdated).toBeUndefined();
+  expect(await verdict(world, first)).toBe("data-left-behind");
 });
 
 test("the scripts can replace the version in a record", async () => {

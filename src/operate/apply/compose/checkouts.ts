@@ -85,6 +85,29 @@ export function refuseOtherProject(
   ];
 }
 
+/** Returns a refusal if an unfinished rename is filling our volumes. Its lock is that of the old project. */
+export function refuseUnfinishedRename(
+  project: Project,
+  { outsiders }: Inventory,
+): readonly Refusal[] {
+  const own = listOwnSources(project);
+  const job = outsiders
+    .map(({ raw }) => raw.Config?.Labels ?? {})
+    .filter((labels) => labels["milvusc.unfinished"] !== project.name)
+    .find((labels) =>
+      labels["milvusc.note"]?.split("\t").some((location) => own.includes(location)),
+    );
+  if (job === undefined) return [];
+
+  return [
+    {
+      code: "other-project",
+      reason: `the move from the project ${job["milvusc.unfinished"]} is unfinished, so its copy may lack rows`,
+      remedy: [`To finish it, run this in the checkout where it began: ${job["milvusc.finish"]}`],
+    },
+  ];
+}
+
 /** Returns a refusal if a Milvus or a store outside the project writes where our stores would. */
 export function refuseDataInUse(
   project: Project,

@@ -19,7 +19,7 @@ import {
   type Refusal,
 } from "../installer.ts";
 import { ProjectRecords } from "../record/docker.ts";
-import { refuseDataInUse, refuseOtherProject } from "./checkouts.ts";
+import { refuseDataInUse, refuseOtherProject, refuseUnfinishedRename } from "./checkouts.ts";
 import { checkHost } from "./checks.ts";
 import { type Comparison, compareProject } from "./comparison.ts";
 import { planDestruction } from "./destruction.ts";
@@ -105,7 +105,9 @@ class Compose implements Installer {
     const refusals =
       installed.steps.length === 0
         ? []
-        : [...refuseOtherProject(project, inventory), ...refuseDataInUse(project, inventory)];
+        : [refuseUnfinishedRename, refuseOtherProject, refuseDataInUse].flatMap((refuse) =>
+            refuse(project, inventory),
+          );
     return refusals.length > 0 ? { ...installed, notes: [], refusals } : installed;
   }
 

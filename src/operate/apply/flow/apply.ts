@@ -26,6 +26,7 @@ import {
   refuse,
   requireSamePlan,
   type Session,
+  tryOut,
   withLock,
 } from "./session.ts";
 
@@ -121,15 +122,6 @@ async function changeCluster(session: Session, shown: Plan): Promise<Outcome> {
 
   const outcome = await conclude(session, "applied", failure, adviseOnUpgrade(session, shown));
   return baseline ? await verifyResult(session, outcome, baseline) : outcome;
-}
-
-async function tryOut({ installer, output, report }: Session): Promise<readonly Refusal[]> {
-  const findings = await installer.tryOut();
-
-  for (const warning of findings.warnings) output.print(`warning: ${warning}\n`);
-  for (const gap of findings.unchecked) output.print(`Not checked: ${gap}\n`);
-  if (report.plan) report.plan = withFindings(report.plan, findings);
-  return findings.refusals;
 }
 
 /** It still waits, because an earlier run may have been interrupted while it waited. */

@@ -2,7 +2,13 @@
 import { compareVersions } from "../../../compiler/catalog/version.ts";
 import { isSame } from "../../../compiler/read/fields.ts";
 import { type Command, Failure } from "../../running/tools.ts";
-import { type Destruction, type Installed, nothingInstalled, type OwnData } from "../installer.ts";
+import {
+  type Destruction,
+  type Installed,
+  nothingInstalled,
+  type OwnData,
+  type Refusal,
+} from "../installer.ts";
 import { type Plan, planOf } from "../plan.ts";
 import { openReader } from "../procedures/reader.ts";
 import { readImageVersion } from "../procedures/state.ts";
@@ -29,7 +35,32 @@ export async function readInstalled(session: Session): Promise<Installed> {
   if (namesake.length > 0) return { ...nothingInstalled, refusals: namesake };
 
   const earlier = await summarizeEarlierOutput(session, survey);
-  return { ...installed, evidence: { survey, earlier } };
+  const isNew = before === undefined && refusals.length === 0;
+  return {
+    ...installed,
+    refusals: isNew ? refuseRename(session, survey) : refusals,
+    evidence: { survey, earlier },
+  };
+}
+
+/** Containers show the rename of a running project, and only its record that of a stopped one. */
+function refuseRename({ built }: Session, { checkout }: Survey): readonly Refusal[] {
+  const former = checkout?.formerProject;
+  const isAllowed = built.resolved.deployment.allowances.some(
+    ({ code }) => code === "data-left-behind",
+  );
+  if (former === undefined || isAllowed) return [];
+
+  return [
+    {
+      code: "other-project",
+      reason: `these files have run as the project ${former}, and the new one would start without its data`,
+      remedy: [
+        `Write \`target compose { project "${former}" }\`.`,
+        'To start empty instead, write `allow data-left-behind "REASON"` into the cluster.',
+      ],
+    },
+  ];
 }
 
 /** Records the program as what runs on the data. Call it before the first step, so that no kill can hide a start. */

@@ -4,6 +4,7 @@ import type { Host } from "../../../base/host/host.ts";
 import type { PlannedBuild } from "../../../review/guard/plan.ts";
 import { type Environment, Failure } from "../../running/tools.ts";
 import type { Built, Installer, Refusal } from "../installer.ts";
+import { withFindings } from "../plan.ts";
 import type { Outcome, Report } from "../report.ts";
 import type { Builder, Doctor, Printer, Request } from "./request.ts";
 
@@ -73,6 +74,16 @@ export async function withLock<T>(session: Session, work: () => Promise<T>): Pro
     const failure = await catchFailure(installer.lock.release());
     if (failure) output.error(`warning: the lock stays until the next run: ${failure.message}\n`);
   }
+}
+
+/** Returns the refusals of the trials that need the lock, and reports their other findings. */
+export async function tryOut({ installer, output, report }: Session): Promise<readonly Refusal[]> {
+  const findings = await installer.tryOut();
+
+  for (const warning of findings.warnings) output.print(`warning: ${warning}\n`);
+  for (const gap of findings.unchecked) output.print(`Not checked: ${gap}\n`);
+  if (report.plan) report.plan = withFindings(report.plan, findings);
+  return findings.refusals;
 }
 
 /** Throws unless what was read under the lock equals what the user has agreed to. */

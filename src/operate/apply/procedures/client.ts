@@ -3,6 +3,7 @@
 import { clientPort, restPort } from "../../../compiler/catalog/milvus/roles.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import { databasesIn } from "../../doctor/collect/inside/contents.ts";
+import type { Exec } from "../../doctor/collect/inside/fetch.ts";
 import { type Result, type Send, senderFor } from "../../doctor/collect/inside/rest.ts";
 import {
   type Client,
@@ -45,7 +46,14 @@ export async function connect(
   });
   if (containers instanceof Failure) return { kind: "busy", why: containers.message };
 
-  const { running, exec } = containers;
+  let isLate = false;
+  const exec: Exec = async (...call) => {
+    const ended = await containers.exec(...call);
+    isLate ||= ended.status === "late" || /timed? ?out|deadline exceeded/i.test(ended.errors);
+    return ended;
+  };
+
+  const { running } = containers;
   const servers = running.filter((container) => servesClients(identityOf(container)));
   const milvus = servers.find(({ health }) => health === "healthy") ?? servers[0];
   if (milvus === undefined) return { kind: "unreachable", why: "Milvus is not running" };
@@ -59,7 +67,7 @@ export async function connect(
       if (list?.kind === "done") return { kind: "connected", api, send, findDatabases };
       if (list?.kind === "refused")
         return { kind: "login", why: "Milvus needs a valid login: see --token-env NAME" };
-      if (list?.kind === "failed")
+      if (list?.kind === "failed" || isLate)
         return { kind: "busy", why: "Milvus does not list its collections" };
       if (list?.kind !== "absent") break;
     }

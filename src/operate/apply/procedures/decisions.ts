@@ -220,6 +220,9 @@ export function refuseSecondCopy(
     code: "existing-copy",
     reason: `the new copy would replace ${describeCopy(copy)}`,
     remedy: [
+      ...(leadsBack(copy)
+        ? ["To keep that copy as the way back, run `milvusc apply --upgrade in-place`."]
+        : []),
       "Once you need no way back, run `milvusc apply --delete-copy`, and then `milvusc apply --upgrade copy`.",
     ],
   };

@@ -17,6 +17,7 @@ import { renderScript } from "../../scripts/scripts.ts";
 import type { Refusal } from "../installer.ts";
 import type { Plan } from "../plan.ts";
 import { listDisks } from "../record/records.ts";
+import { refuseOutdatedSource } from "../record/texts.ts";
 import {
   applyCommand,
   type Cluster,
@@ -39,6 +40,9 @@ export async function decideMove(cluster: Cluster): Promise<Decision> {
   if (state.lock?.procedure.isUnfinished) return await findMove(cluster, ofOutput);
 
   const plan = await readSettledPlan(cluster, []);
+  const outdatedSource = refuseOutdatedSource(plan.history);
+  if (outdatedSource) return toRefuse(outdatedSource);
+
   const difference = hasOutdatedOutput(plan) ? undefined : ofOutput;
   const earlier = difference?.before && (await sideOf(difference.before)).value;
   if (earlier === undefined && state.roles.length === 0) return toRefuse(refuseStopped(state));

@@ -11,6 +11,8 @@ import { type Copy, describeCopy, describeStorage, mentionCopies } from "./state
 
 /** Returns the plan with a line on the copies that exist, and one on an upgrade that makes none. */
 export async function withUpgradeNotes(session: Session, plan: Plan): Promise<Plan> {
+  if (plan.refusals.some(({ code }) => code === "foreign-project")) return plan;
+
   const notes = [...plan.notes, ...(await warnOfUpgrade(session, plan))];
   try {
     const copies = await (await openReader(session)).readCopies();
@@ -32,7 +34,7 @@ export async function withUpgradeNotes(session: Session, plan: Plan): Promise<Pl
 /** Returns the plan of `destroy` with the copies, which it keeps. */
 export async function withKeptCopies(session: Session, plan: Destruction): Promise<Destruction> {
   const copies = await (await openReader(session)).readCopies();
-  if (copies.length === 0) return plan;
+  if (copies.length === 0 || plan.refusals.length > 0) return plan;
 
   const kept = copies.map(
     (copy) => `${copy.objects.map(describeStorage).join(", ")}: ${describeCopy(copy)}`,
@@ -61,9 +63,13 @@ function warnOfBypass(
   ];
 }
 
-/** Returns the installed version, if the plan replaces it with a newer one. */
-function findUpgradedVersion({ built }: Session, { installedView }: Plan): string | undefined {
-  const from = installedView?.milvus.text.match(/^\d+\.\d+\.\d+/)?.[0];
+/** Returns the version that has run last, if the plan replaces it with a newer one. */
+function findUpgradedVersion(
+  { built }: Session,
+  { installedView, history }: Plan,
+): string | undefined {
+  const last = history?.source === "record" ? history.last.milvus : installedView?.milvus.text;
+  const from = last?.match(/^\d+\.\d+\.\d+/)?.[0];
   const to = built.resolved.deployment.milvusVersion;
   return from !== undefined && compareVersions(from, to) < 0 ? from : undefined;
 }

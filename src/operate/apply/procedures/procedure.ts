@@ -6,6 +6,7 @@ import { isAgreed, refuse, type Session } from "../flow/session.ts";
 import type { Refusal } from "../installer.ts";
 import { nothingInstalled } from "../installer.ts";
 import { type Plan, planOf, withFindings } from "../plan.ts";
+import { refuseNamesake } from "../record/records.ts";
 import { explainRefusals } from "../record/texts.ts";
 import { renderPlan } from "../render.ts";
 import type { Outcome } from "../report.ts";
@@ -45,6 +46,9 @@ export async function runProcedure(
   session: Session,
   option: ProcedureOption,
 ): Promise<Outcome | undefined> {
+  const namesake = refuseNamesake(await session.installer.records.survey());
+  if (namesake.length > 0) return refuse(session, namesake);
+
   const cluster = await readCluster(session);
   const choice = option === "--upgrade in-place" ? undefined : choices[option];
   const { name } = session.built.resolved.deployment;

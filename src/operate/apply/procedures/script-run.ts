@@ -46,7 +46,8 @@ export async function runScript(
     MILVUSC_FOLDER: host.paths.resolve(host.cwd, installer.folder ?? built.folder),
     MILVUSC_COPY: procedure.restores?.objects.find(({ kind }) => kind === "volume")?.name,
     MILVUSC_KILLED: state.lock?.procedure.isUnfinished ? "yes" : undefined,
-    TAKE_OVER: state.lock?.run,
+    // The lock of a rename stays with the old project.
+    TAKE_OVER: state.lock?.run ?? environment.takeOver,
     REHEARSE: undefined,
   });
   interruption.addEventListener("abort", script.stop);

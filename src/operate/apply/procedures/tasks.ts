@@ -3,7 +3,7 @@
 import { Failure } from "../../running/tools.ts";
 import { createRun } from "../flow/finding.ts";
 import { recordEnd, recordStart } from "../flow/record.ts";
-import { catchFailure, isAgreed, requireSamePlan } from "../flow/session.ts";
+import { catchFailure, isAgreed, requireSamePlan, tryOut } from "../flow/session.ts";
 import type { Installer, Refusal } from "../installer.ts";
 import { withEarlierRemnants } from "../kubernetes/operator/remnants.ts";
 import type { Plan } from "../plan.ts";
@@ -77,7 +77,7 @@ export class Tasks {
 
   /** Another run may have begun or ended a procedure between the plan and the lock. */
   async #check(): Promise<void> {
-    const { reader, state, installer, output } = this.#cluster;
+    const { reader, state } = this.#cluster;
     const now = await reader.readState();
     requireSamePlan([state.roles, state.lock?.from], [now.roles, now.lock?.from]);
     await this.#requireSameCopies();
@@ -86,9 +86,7 @@ export class Tasks {
     const { fields, removed } = await this.#readAcceptedPlan();
     requireSamePlan([this.#shown.fields, this.#shown.removed], [fields, removed]);
 
-    const { refusals, warnings, unchecked } = await installer.tryOut();
-    for (const warning of warnings) output.print(`warning: ${warning}\n`);
-    for (const gap of unchecked) output.print(`Not checked: ${gap}\n`);
+    const refusals = await tryOut(this.#cluster);
     if (refusals.length > 0) throw new Refused(refusals);
 
     if (this.#procedure.isRolling) await this.#count();

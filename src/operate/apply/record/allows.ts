@@ -11,7 +11,8 @@ export const singleUseCodes = ["data-left-behind", "manual-step"];
 
 /** Returns whether an earlier run has had this `allow`. */
 export function isUsedUp(allowance: Allowance, history: History | undefined): boolean {
-  const use = history?.record?.allows.find(({ id }) => id === identify(allowance));
+  const uses = history?.record?.allows ?? history?.survey.formerAllows;
+  const use = uses?.find(({ id }) => id === identify(allowance));
   return history !== undefined && use !== undefined && use.goal !== hashGoal(history.wanted);
 }
 

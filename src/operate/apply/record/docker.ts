@@ -15,7 +15,7 @@ import type { Project } from "../compose/project.ts";
 import { printCommand } from "../steps/print.ts";
 import { type DataRecord, type Holder, parseRecord, printRecord, requireRecord } from "./format.ts";
 import { Checkouts } from "./namesakes.ts";
-import { listDisks, type Records, type Survey } from "./records.ts";
+import { listDisks, type Records, type Survey, withoutOutdated } from "./records.ts";
 import { summarizeView } from "./summary.ts";
 
 const recordLabel = "milvusc.record";
@@ -44,11 +44,16 @@ export class ProjectRecords implements Records {
     const record =
       holder && this.#followRename(requireRecord(volume.Labels?.[contentLabel], holder));
     const isForeign = volume !== undefined && !this.#isOwn(volume);
+    const moved = moves.flatMap((move) => this.#readLocation(move) ?? []);
+    const unmoved = names.filter((other) => !moved.includes(other));
+    const former = volume
+      ? undefined
+      : records.findLast((other) => this.#isFromOurFile(other, unmoved));
     return {
+      ...withoutOutdated(record),
       holder,
-      record,
       isForeign,
-      moved: moves.flatMap((move) => this.#readLocation(move) ?? []),
+      moved,
       named: names.filter(
         (other) => other.startsWith(`${name}_`) && isEmittedName(other.slice(name.length + 1)),
       ),
@@ -58,6 +63,7 @@ export class ProjectRecords implements Records {
       },
       resolveFolder: (path) => resolveFolder(this.#project, path),
       checkout: {
+        formerProject: former?.Labels?.[recordLabel],
         describe: () => this.#checkouts.describe(),
         refuseNamesake: (hasData) =>
           this.#checkouts.refuseNamesake(
@@ -124,6 +130,13 @@ export class ProjectRecords implements Records {
     return (
       record !== undefined && listDisks(record.cluster).some(({ source }) => own.includes(source))
     );
+  }
+
+  /** Whether its project was started from our Compose file, and has data in one of these volumes. */
+  #isFromOurFile({ Labels }: Volume, volumes: readonly string[]): boolean {
+    const record = parseRecord(Labels?.[contentLabel]);
+    if (record?.checkout?.file !== this.#checkouts.file) return false;
+    return listDisks(record.cluster).some(({ source }) => volumes.includes(source));
   }
 
   #describe({ Name }: Volume): Holder {

@@ -66,10 +66,13 @@ const usedAllow = z.object({
   goal: optionalText,
 });
 
-const checkout = z.object({ folder: z.string(), marks: texts });
+/** `folder` has the program, and `file` is the emitted Compose file. */
+const checkout = z.object({ folder: z.string(), file: optionalText, marks: texts });
 
 const record = z.object({
   format: z.literal(recordFormat),
+  /** Set by a script that has moved the data without `apply`. Only `allows` still holds. */
+  isOutdated: z.optional(z.boolean()),
   /** What has run on the data last, or was about to. */
   cluster: summary,
   /** The last Milvus that was seen ready. */

@@ -4,7 +4,7 @@ import { instanceOf } from "../../doctor/collect/pods.ts";
 import { type KubeObject, titleOf } from "../../running/kubernetes/objects.ts";
 import type { Namespace } from "../kubernetes/namespace.ts";
 import { type DataRecord, printRecord, requireRecord } from "./format.ts";
-import type { Location, Records, Survey } from "./records.ts";
+import { type Location, type Records, type Survey, withoutOutdated } from "./records.ts";
 
 const claimSpec = z.object({
   storageClassName: z.optional(z.string()),
@@ -41,7 +41,7 @@ export class NamespaceRecords implements Records {
     };
     return {
       holder,
-      record: holder && requireRecord(stored.data?.record, holder),
+      ...withoutOutdated(holder && requireRecord(stored.data?.record, holder)),
       moved: [],
       named: [],
       find: ({ kind, source }) =>

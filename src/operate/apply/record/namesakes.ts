@@ -19,6 +19,8 @@ const searchedCommits = 1000;
 export class Checkouts {
   /** The folder of the program. */
   readonly folder: string;
+  /** The emitted Compose file, which need not exist yet. */
+  readonly file: string;
   readonly #project: Project;
   readonly #host: Host;
   #marks: string[] | undefined;
@@ -29,11 +31,12 @@ export class Checkouts {
     this.#project = project;
     this.#host = host;
     this.folder = this.#realPath(paths.dirname(program));
+    this.file = paths.resolve(project.main.path);
   }
 
   describe(): Checkout {
     this.#marks ??= readMarks(this.#host, this.folder, 1);
-    return { folder: this.folder, marks: this.#marks };
+    return { folder: this.folder, file: this.file, marks: this.#marks };
   }
 
   /** Returns a refusal if the project has only its name in common with this checkout. */

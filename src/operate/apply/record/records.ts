@@ -1,6 +1,6 @@
 /** Defines `Records`: how a platform keeps the record, and what it has of a cluster's data. */
 import type { Refusal } from "../codes/index.ts";
-import type { Checkout, DataRecord, DiskSummary, Holder, Summary } from "./format.ts";
+import type { Checkout, DataRecord, DiskSummary, Holder, Summary, UsedAllow } from "./format.ts";
 
 export interface Records {
   survey(): Promise<Survey>;
@@ -14,6 +14,8 @@ export interface Records {
 export interface Survey {
   /** As it is stored. Its data may have been deleted since. */
   readonly record: DataRecord | undefined;
+  /** What remains of a record that a script has outdated. */
+  readonly formerAllows?: readonly UsedAllow[];
   readonly holder: Holder | undefined;
   /** Set if it is the record of another project, which has run on the same data since. */
   readonly isForeign?: boolean;
@@ -29,6 +31,8 @@ export interface Survey {
   readonly checkout?: {
     describe(): Checkout;
     refuseNamesake(hasData: boolean): readonly Refusal[];
+    /** Another project that was started from the same Compose file, and whose data still exists. */
+    readonly formerProject: string | undefined;
   };
 }
 
@@ -40,13 +44,23 @@ export interface Location {
   readonly storageClass?: string | undefined;
 }
 
+/** Returns what still holds of a stored record. */
+export function withoutOutdated(
+  record: DataRecord | undefined,
+): Pick<Survey, "record" | "formerAllows"> {
+  return record?.isOutdated ? { record: undefined, formerAllows: record.allows } : { record };
+}
+
 /** Returns the disks that outlast their containers. */
 export function listDisks({ stores }: Pick<Summary, "stores">): readonly DiskSummary[] {
   return stores.flatMap(({ disks }) => disks).filter(({ kind }) => kind !== "none");
 }
 
-/** Returns whether all data of these stores is known to be gone. Of an external store, nothing is known. */
+/** Returns whether the data of these stores is known to be gone. An external etcd may still have the collections. */
 export function isDeleted(cluster: Pick<Summary, "stores">, survey: Pick<Survey, "find">): boolean {
+  const metadata = cluster.stores.find(({ kind }) => kind === "metadata");
+  if (metadata?.placement === "external" && metadata.disks.length === 0) return false;
+
   const disks = listDisks(cluster);
   if (disks.length === 0) return cluster.stores.every(({ placement }) => placement !== "external");
   return disks.every((disk) => survey.find(disk)?.length === 0);

@@ -55,16 +55,26 @@ export function explainRefusals(
 ): readonly Refusal[] {
   if (history === undefined) return refusals;
   const outdated = changes.filter(isUnaccepted).filter(({ code }) => code === "outdated-data");
-  const hasRunOnOldData = listDisks(history.last).some(({ source }) =>
-    history.outdated.includes(source),
-  );
 
   return refusals.map((refusal) => {
     if (refusal.code === "data-left-behind" && outdated.length > 0) return refuseOutdated(outdated);
-    if (refusal.code === "data-left-behind" && hasRunOnOldData)
+    if (refusal.code === "data-left-behind" && hasRunOnOldData(history))
       return { ...refusal, remedy: returnToMovedData };
     return needRunningCluster.includes(refusal.code) ? startFirst(refusal, history) : refusal;
   });
+}
+
+function hasRunOnOldData({ last, outdated }: History): boolean {
+  return listDisks(last).some(({ source }) => outdated.includes(source));
+}
+
+/** Returns a refusal if a move would copy the old data of an earlier one, perhaps in place of the newer rows. */
+export function refuseOutdatedSource(history: History | undefined): Refusal | undefined {
+  if (history === undefined || !hasRunOnOldData(history)) return undefined;
+
+  const reason = "the cluster runs on the old location of a move";
+  const remedy = [...returnToMovedData, "Then run `milvusc apply`."];
+  return { code: "outdated-data", reason, remedy };
 }
 
 const returnToMovedData = [

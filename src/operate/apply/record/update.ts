@@ -29,7 +29,7 @@ export function advanceRecord(
     ready: isRolledBack ? cluster.milvus : previous?.ready,
     claims: listLocations(listDisks(cluster), survey).claims,
     owned: joinOwned(listOwned(cluster, survey), keepExisting(survey)),
-    allows: previous?.allows ?? [],
+    allows: previous?.allows ?? [...(survey.formerAllows ?? [])],
     orphanedCopies: survey.record?.orphanedCopies,
     checkout: checkout && { ...checkout, marks: [...marks].slice(0, mostMarks) },
   };

@@ -55,11 +55,12 @@ delete_moved_data() (
     if [ -z "$users" ] && { [ "$now" = "$at_move" ] || [ -z "$answer" ]; }; then
       erase_location "$location"
       case $location in /*) ;; *) docker volume rm "$location" >/dev/null ;; esac
+      docker volume rm "$record" >/dev/null
       echo "The old data in $location is deleted."
     else
       echo "$location stays, because it has changed since the move, or a container mounts it."
+      echo "If you need none of its rows, delete it yourself, and run this command again."
     fi
-    docker volume rm "$record" >/dev/null
   done
 )
 
@@ -123,23 +124,28 @@ forget_locations() { new run --rm -T --label "milvusc.helper=$project" "$1" 'rm 
 # `milvusc apply` records in a label of an empty volume what has run on the data. The highest number counts.
 data_records() { docker volume ls --quiet --filter "label=milvusc.record=$project"; }
 
-# record_project_version VERSION: replaces that record, if there is one.
-record_project_version() (
+# edit_project_record FILTER...: replaces that record, if there is one, with what the filter makes of it.
+edit_project_record() (
   records=$(data_records)
   [ -n "$records" ] || return 0
-  number=$(echo "$records" | sed 's/.*-//' | sort -n | tail -n 1)
-  content=$(docker volume inspect --format '{{index .Labels "milvusc.content"}}' "$project-milvusc-record-$number")
-  content=$(printf '%s\n' "$content" | with_recorded_version "$1")
+  newest=$project-milvusc-record-$(highest_record_number "$records")
+  content=$(docker volume inspect --format '{{index .Labels "milvusc.content"}}' "$newest")
+  content=$(printf '%s\n' "$content" | "$@")
+
+  all=$(docker volume ls --quiet)
   docker volume create --label "milvusc.record=$project" --label "milvusc.content=$content" \
-    "$project-milvusc-record-$((number + 1))" >/dev/null
+    "$project-milvusc-record-$(($(highest_record_number "$all") + 1))" >/dev/null
   for record in $records; do docker volume rm "$record" >/dev/null; done
 )
 
-# After a move, that record would lead `milvusc apply` to the old data.
-forget_project_record() (
+highest_record_number() { echo "$1" | sed -n 's/.*-milvusc-record-//p' | sort -n | tail -n 1; }
+
+record_project_version() { edit_project_record with_recorded_version "$1"; }
+
+record_project_move() (
   records=$(data_records)
   [ -z "$records" ] || each_copy record_old_location
-  for record in $records; do docker volume rm "$record" >/dev/null; done
+  edit_project_record with_recorded_move
 )
 
 delete_saved_files() { rm -rf "$saved"; }

@@ -198,7 +198,7 @@ start_on_copy() {
   [ -z "$job_note" ] || enter_step "4 of 4: start Milvus on the copy"
   replace_compose_files
   milvus_project=$new_project
-  is_run_by_apply || forget_project_record
+  is_run_by_apply || record_project_move
   if is_run_by_apply; then install_on_copy; else start_project current; fi
   finish_job
   rm -f compose.next.places "$work/created"

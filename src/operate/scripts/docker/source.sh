@@ -28,6 +28,7 @@ source_unlock() {
 source_run() (
   location=$(old_location "$1" "$2")
   check_no_writers "$location" "$own_services"
+  printf '%s\n' "$location" >>"$work/sources"
   in_helper "$3" -v "$location:/from:ro"
 )
 
@@ -66,9 +67,18 @@ source_check_stopped() (
 # Removes the containers, but not the volumes. Without compose.yaml, nothing starts a second Milvus on the old data.
 source_retire() {
   require_lock
+  record_old_sources
   remove_project
   find_job
   finish_job
   [ ! -e compose.old.yaml ] || mv compose.old.yaml "compose.old.$(date +%s).yaml"
   mv compose.yaml compose.old.yaml
 }
+
+# Keeps `milvusc apply` in an older checkout from starting Milvus on the data that source_run has read.
+record_old_sources() (
+  records=$(data_records) new_project=$project
+  [ -n "$records" ] && [ -e "$work/sources" ] || return 0
+  sort -u -o "$work/sources" "$work/sources"
+  while read -r from <&4; do record_old_location "" "$from"; done 4<"$work/sources"
+)

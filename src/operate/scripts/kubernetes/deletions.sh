@@ -199,9 +199,6 @@ put_back_old_files() {
   fi
 }
 
-# After a move, the record of `milvusc apply` would describe the old stores.
-forget_cluster_record() { delete_object "configmap/milvusc-record-$instance"; }
-
 delete_old_files() { rm -rf ".milvus-$(echo "$suffix" | tr - .)"; }
 
 # A helm that was killed leaves a pending revision, which fails each later `helm upgrade`. `milvusc apply` sets

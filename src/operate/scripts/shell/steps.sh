@@ -53,3 +53,6 @@ with_recorded_version() {
   sed -E -e "s/\"milvus\":\"[^\"]*\"/\"milvus\":\"$1\"/" -e 's/"ready":"[^"]*",//' \
     -e 's/"claims":\[[^]]*\],"owned"/"claims":[],"owned"/'
 }
+
+# Marks that JSON as outdated, because it would lead `milvusc apply` to the old stores.
+with_recorded_move() { sed '/"isOutdated":true/!s/^{/{"isOutdated":true,/'; }

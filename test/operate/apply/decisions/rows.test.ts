@@ -43,13 +43,16 @@ async function verify(before, after, procedure = {}) {
     wait: async (pause) => {
       seconds += pause;
     },
-    run: async (_, [verb], { input }) => ({
-      status: 0,
-      errors: "",
-      output:
-        { ps: "1", container: JSON.stringify([container]) }[verb] ??
-        input.split("next\n").map(reply).join(""),
-    }),
+    run: async (_, [verb], { input }) =>
+      verb === "exec" && seconds < milvus.frozenUntil
+        ? { status: "late", errors: "", output: "" }
+        : {
+            status: 0,
+            errors: "",
+            output:
+              { ps: "1", container: JSON.stringify([container]) }[verb] ??
+              input.split("next\n").map(reply).join(""),
+          },
   };
   const print = (text) => {
     said += text;
@@ -99,6 +102,7 @@ test.each([
     "failed",
     /other.drafts is gone.*Roll back.$/s,
   ],
+  ["a frozen engine", { rows, frozenUntil: 100 }, "applied", /After: .* 500 rows$/],
   ["a busy host", { rows, busyUntil: 100, loadingUntil: 200 }, "applied", /After: .* 500 rows$/],
   [
     "no answer",

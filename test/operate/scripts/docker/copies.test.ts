@@ -77,6 +77,18 @@ test.each([
   host.succeed(between);
   host.run(asApply("sh upgrade.sh delete-copy"));
   expect(host.read(rows), host.log()).toBe(left);
+  const markers = host.run('cat "$VOLUMES"/a-milvusc-moved-*/labels').output;
+  expect(markers.includes("milvusc.location=a_etcd")).toBe(left !== "");
+});
+
+test("a saved move outdates the record of `apply`, under the highest number of the engine", () => {
+  const host = machine(move);
+  host.succeed(`docker volume create b-milvusc-record-10
+    docker volume create --label milvusc.record=a --label 'milvusc.content={"allows":[]}' a-milvusc-record-9
+    sh move.sh`);
+  expect(host.read("volumes/a-milvusc-record-11/labels")).toContain(
+    '{"isOutdated":true,"allows":[]}',
+  );
 });
 
 test("a rollback restores a folder that is inside another", () => {

@@ -102,7 +102,7 @@ end_if_moved() {
 }
 
 finish_move() {
-  is_run_by_apply || forget_cluster_record
+  is_run_by_apply || edit_cluster_record with_recorded_move
   hand_over install
   write_record "milvusc-moves-$instance" finished "$finished $target"
   close_move

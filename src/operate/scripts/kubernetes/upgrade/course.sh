@@ -120,11 +120,13 @@ write_new_files() {
   is_run_by_apply || record_cluster_version "$1"
 }
 
-# record_cluster_version VERSION: updates the record of `milvusc apply`, if there is one.
-record_cluster_version() (
+record_cluster_version() { edit_cluster_record with_recorded_version "$1"; }
+
+# edit_cluster_record FILTER...: replaces the record of `milvusc apply`, if there is one, with what the filter makes of it.
+edit_cluster_record() (
   content=$(field "configmap/milvusc-record-$instance" '{.data.record}')
   [ -n "$content" ] || return 0
-  write_record "milvusc-record-$instance" record "$(printf '%s\n' "$content" | with_recorded_version "$1")"
+  write_record "milvusc-record-$instance" record "$(printf '%s\n' "$content" | "$@")"
 )
 
 save_old_files() {
