@@ -3,11 +3,18 @@ import { describe, expect, test } from "vitest";
 import { milvusc } from "../../support/command-line.ts";
 import { program, targets, World } from "./world.ts";
 
+const installed = new Map();
+
 /** Returns a new clone with the second program, beside a cluster that runs the first. */
 async function edited(before, after) {
-  const world = new World(before);
-  const { exit, said } = await world.apply();
-  expect(exit, said).toBe(0);
+  if (!installed.has(before)) {
+    const first = new World(before);
+    const { exit, said } = await first.apply();
+    expect(exit, said).toBe(0);
+    installed.set(before, first);
+  }
+
+  const world = installed.get(before).copy();
   world.pass(3600);
   world.clone(after);
   return world;
