@@ -1,15 +1,22 @@
-/** Hides the files that Git does not track, so that a hook sees what a fresh clone will have. */
+/** Hides the files that Git does not track, so that a hook sees what will be committed, and its local inputs. */
 import { askGit, recordsIn, withoutMonitor } from "./git-command.ts";
 import type { Host } from "./host.ts";
 
 /**
  * Returns a host that has only the files of Git's index, and the `named` ones. Their content comes from the disk:
  * pre-commit puts unstaged edits aside for a commit, and leaves them in place for `--all-files`.
+ * A local input, such as an ignored `.env`, can be read by its name, but no search finds it.
  */
 export function withTrackedFiles(host: Host, named: readonly string[]): Host {
-  const isVisible = createTrackedTest(host, named);
+  const isTracked = createTrackedTest(host, named);
+  const isLocalInput = createLocalInputTest(host);
+  const isVisible = (path: string) => isTracked(path) || isLocalInput(path);
+
   const { entries } = host;
-  const isListed = (folder: string, name: string) => isVisible(host.paths.join(folder, name));
+  const isListed = (folder: string, name: string) => {
+    const path = host.paths.join(folder, name);
+    return isTracked(folder) ? isTracked(path) : isLocalInput(path);
+  };
 
   return {
     ...host,
@@ -26,6 +33,25 @@ export function withTrackedFiles(host: Host, named: readonly string[]): Host {
 
 function whyHidden(host: Host, path: string): string {
   return host.kindOf(path) === "nothing" ? "no such file or folder" : "Git does not track it";
+}
+
+/** Programs, and the files that would change the verdict although no deployment names them. */
+const mustBeTracked = /\.mvs$|^\.milvusc\.ya?ml$|compose\.override\.ya?ml$/i;
+
+/** Returns a test for the files and folders that are kept out of Git on purpose. */
+function createLocalInputTest(host: Host): (path: string) => boolean {
+  const { basename, relative, resolve } = host.paths;
+  const query = { options: withoutMonitor, mayFindNothing: true };
+  const answers = new Map<string, boolean>();
+
+  return (name) => {
+    if (mustBeTracked.test(basename(name)) || host.kindOf(name) === "nothing") return false;
+
+    const path = `./${relative(host.cwd, resolve(host.cwd, name))}`;
+    const isIgnored = answers.get(path) ?? askGit(host, ["check-ignore", "--", path], query) !== "";
+    answers.set(path, isIgnored);
+    return isIgnored;
+  };
 }
 
 function createTrackedTest(host: Host, named: readonly string[]): (path: string) => boolean {

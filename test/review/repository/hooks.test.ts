@@ -250,3 +250,41 @@ test("the hook names a program's open client port without any other finding", as
   stage({ "cluster.mvs": "cluster a standalone < milvus 2.6.27; expose client 19530 >" });
   expect(await runHook("check")).toContain("1 cluster is open to other hosts without a login");
 });
+
+describe("a file that Git ignores", () => {
+  test("is read as an `env_file`", async () => {
+    const text = compose.replace('ports: ["127.0.0.1:', 'env_file: [.env]\n    ports: ["');
+    commit({ ".gitignore": ".env\n", ".env": "TZ=UTC\n", "compose.yaml": text });
+    stage({ "compose.yaml": text.replace("=meta:2379", "=meta:2378") });
+
+    const report = await runHook("check-yaml");
+    expect(report).toMatch(/^1 error\[wrong-port\]/);
+    expect(codesIn(report)).toEqual(["wrong-port"]);
+    expect(codesIn(await runHook("check-yaml", "--strict"))).toContain("missing-authorization");
+  });
+
+  test.each(["user.yaml", "local/user.yaml"])("is read if mounted from %s", async (name) => {
+    stage({
+      ".gitignore": "/user.yaml\nlocal/\n",
+      [name]: "log: { level: warn }\n",
+      "compose.yaml": compose.replace("lib/milvus", `$&, ./${name}:/milvus/configs/user.yaml`),
+    });
+    expect(findingsIn(await runHook("check-yaml", "--format", "json"))).toEqual(
+      findingsIn(await repository.milvusc("check", "--format", "json")),
+    );
+  });
+
+  test("is no deployment, no override and no import", async () => {
+    stage({
+      ".gitignore": "db.yaml\n*.override.yaml\nbase.mvs\n",
+      "compose.yaml": compose,
+      "db.yaml": broken,
+      "compose.override.yaml": broken,
+      "base.mvs": "cluster base < milvus 2.6.27 >\n",
+    });
+    expect(await runHook("check")).toMatch(/^0 /);
+
+    stage({ "cluster.mvs": `import "base.mvs"\n${program}` });
+    expect(await runHook("check")).toMatch(/^1 .*Git does not track it/);
+  });
+});
