@@ -1,4 +1,5 @@
 /** Decides whether two clusters run on the same Docker host or Kubernetes cluster. */
+import { coversCode } from "../../base/diagnostics/former-codes.ts";
 import type { Deployment } from "./schema.ts";
 import { contextOf, outOf } from "./target-settings.ts";
 
@@ -18,12 +19,17 @@ export function installerOf(deployment: Deployment, target: string): string {
   return ["helm", "operator"].find((name) => Object.hasOwn(deployment.targets, name)) ?? target;
 }
 
-/** `host` decides before `context`: two contexts can lead to one platform, and `default` exists on each machine. */
+/** Each machine has a context of this name, so it identifies none. */
+const localContext = "default";
+
+/** `host` decides before `context`, because two contexts can lead to one platform. */
 export function comparePlacements(one: Placement, other: Placement): "same" | "apart" | "unknown" {
-  for (const key of ["host", "context"] as const)
-    if (one[key] !== undefined && other[key] !== undefined)
-      return one[key] === other[key] ? "same" : "apart";
-  return "unknown";
+  if (one.host !== undefined && other.host !== undefined)
+    return one.host === other.host ? "same" : "apart";
+
+  if (one.context === undefined || other.context === undefined) return "unknown";
+  if (one.context !== other.context) return "apart";
+  return one.context === localContext ? "unknown" : "same";
 }
 
 export function compareDockerHosts(
@@ -38,6 +44,24 @@ export function dockerHostNames(deployment: Deployment): readonly string[] {
   const { host, context } = placementOf(deployment, "compose");
   return [
     ...(host === undefined ? [] : [`on host "${host}"`]),
-    ...(context === undefined ? [] : [`in context "${context}"`]),
+    ...(context === undefined || context === localContext ? [] : [`in context "${context}"`]),
   ];
+}
+
+/** Whether either cluster has an `allow` for a conflict, which says that only one of them is meant to run. */
+export function isConflictAllowed(code: string, one: Deployment, other: Deployment): boolean {
+  return [...one.allowances, ...other.allowances].some((allowance) =>
+    coversCode(allowance.code, code),
+  );
+}
+
+/** Whether a conflict on Docker is an error: always on one `host`, and in one `context` unless it is allowed. */
+export function isDockerConflictCertain(code: string, one: Deployment, other: Deployment): boolean {
+  if (one.host !== undefined && one.host === other.host) return true;
+  return compareDockerHosts(one, other) === "same" && !isConflictAllowed(code, one, other);
+}
+
+/** Returns the keys under which to look for a cluster's neighbours. Those of one file without `host` may be such. */
+export function dockerHostKeys(deployment: Deployment, file: string): readonly string[] {
+  return [...dockerHostNames(deployment), ...(deployment.host === undefined ? [file] : [])];
 }

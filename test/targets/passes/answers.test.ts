@@ -134,6 +134,48 @@ describe("two clusters", () => {
     expect(await problems(pair(body, "two"))).toEqual([]);
   });
 
+  describe.each([
+    ["duplicate-host-port", "note", "target compose { CONTEXT }"],
+    ["duplicate-project", "warning", "expose client PORT; target compose { CONTEXT; project p }"],
+    [
+      "shared-data-folder",
+      "warning",
+      'expose client PORT; target compose { CONTEXT; data etcd "/etcd" }',
+    ],
+    [
+      "duplicate-host-name",
+      "warning",
+      'expose client PORT; target compose { CONTEXT; join "app" { members all } }',
+    ],
+    ["conflicting-objects", "warning", "target k8s { CONTEXT; namespace n }"],
+  ])("with the conflict %s", (code, whenUnsure, body) => {
+    const text = pair(body, "one");
+    const severities = async (...texts: string[]) =>
+      (await check(texts.map((text, index) => ({ name: `${index}.mvs`, text }))))
+        .filter((finding) => [code, "unused-allow"].includes(finding.code))
+        .map(({ severity }) => severity);
+
+    test("can allow it in one context", async () => {
+      const allowed = text.replace("b standalone <", `$& allow ${code} "only one runs";`);
+      expect(await severities(text)).toEqual(["error"]);
+      expect(await severities(allowed)).toEqual([]);
+      expect(await severities(...allowed.trim().split("\n"))).toEqual([]);
+    });
+
+    test("may run apart in the context `default`", async () => {
+      const local = text.replaceAll("context one", 'context "default"');
+      expect(await severities(local)).toEqual([whenUnsure]);
+      expect(await severities(...local.trim().split("\n"))).not.toContain("error");
+    });
+
+    test("may run together if only one has a context", async () => {
+      expect(await severities(text.replace(/context one;?/, ""))).toEqual([whenUnsure]);
+      expect(await severities(pair(body, "two").replace(/context two;?/, ""))).toEqual([
+        whenUnsure,
+      ]);
+    });
+  });
+
   test("on two hosts may have the same name for their context", async () => {
     expect(await problems(pair('host "PORT"; target k8s { CONTEXT; namespace n }', "one"))).toEqual(
       [],

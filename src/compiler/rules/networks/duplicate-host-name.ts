@@ -1,5 +1,9 @@
 import type { IrPath, Resolved } from "../../model/origins.ts";
-import { compareDockerHosts, dockerHostNames } from "../../model/placement.ts";
+import {
+  compareDockerHosts,
+  dockerHostKeys,
+  isDockerConflictCertain,
+} from "../../model/placement.ts";
 import { accessRole } from "../../model/queries.ts";
 import type { Component, Deployment } from "../../model/schema.ts";
 import { dockerAliasesOf } from "../../model/target-settings.ts";
@@ -186,23 +190,33 @@ interface Pair {
 
 /** Pairs each cluster with the first one that joins the same network, on the same host or else in the same file. */
 function joinedPairs(resolved: readonly Resolved[]): readonly Pair[] {
-  const byNetwork = new Map<string, Joined>();
+  const byNetwork = new Map<string, Joined[]>();
   return resolved.flatMap((one) =>
     joinsOf(one.deployment).flatMap((join): Pair[] => {
       const { network } = join;
       // Skip networks that an environment variable names (`network` is empty), because the value is unknown here.
       if (network === "") return [];
 
-      const names = dockerHostNames(one.deployment);
-      const machines = names.length > 0 ? names : [one.origins.placeOf([]).source.name];
+      const machines = dockerHostKeys(one.deployment, one.origins.placeOf([]).source.name);
       const keys = machines.map((machine) => `${machine}\n${network}`);
       const later = { ...join, one };
-      const earlier = keys
-        .flatMap((key) => byNetwork.get(key) ?? [])
-        .find((other) => compareDockerHosts(other.one.deployment, one.deployment) !== "apart");
-      for (const key of keys) byNetwork.set(key, byNetwork.get(key) ?? later);
+      const others = keys.flatMap((key) => byNetwork.get(key) ?? []);
+      const earlier =
+        others.find((other) => isCertain(other, later)) ??
+        others.find(
+          (other) => compareDockerHosts(other.one.deployment, one.deployment) !== "apart",
+        );
+      for (const key of keys) byNetwork.set(key, [...(byNetwork.get(key) ?? []), later]);
       return earlier === undefined || earlier.one === one ? [] : [{ network, earlier, later }];
     }),
+  );
+}
+
+function isCertain(earlier: Joined, later: Joined): boolean {
+  return isDockerConflictCertain(
+    "duplicate-host-name",
+    earlier.one.deployment,
+    later.one.deployment,
   );
 }
 
@@ -238,8 +252,7 @@ function checkJoined(pair: Pair, report: Report): void {
   const place = {
     in: later.one,
     see: [{ at: earlier.path, in: earlier.one, message: "also joined here" }],
-    // Without `host` or `context`, the two may run on different machines.
-    ...(dockerHostNames(later.one.deployment).length === 0 && { severity: "warning" as const }),
+    ...(!isCertain(earlier, later) && { severity: "warning" as const }),
   };
 
   const mixUp = mixUpIn(pair);

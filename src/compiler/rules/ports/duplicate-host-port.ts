@@ -1,6 +1,11 @@
 import type { Fix } from "../../../base/diagnostics/diagnostic.ts";
 import { publicationPath, type Resolved } from "../../model/origins.ts";
-import { compareDockerHosts, dockerHostNames } from "../../model/placement.ts";
+import {
+  compareDockerHosts,
+  dockerHostKeys,
+  dockerHostNames,
+  isDockerConflictCertain,
+} from "../../model/placement.ts";
 import type { Publication } from "../../model/schema.ts";
 import { currentText } from "../../read/value.ts";
 import { addStatements, writeWithin } from "../fixes.ts";
@@ -41,22 +46,25 @@ export const duplicateHostPort = defineWorkspaceRule({
     for (const [index, one] of resolved.entries()) {
       // On Kubernetes, each Service has its own address, so the ports of two clusters cannot conflict.
       const isOnDocker = isForCompose(targetsOf(one.deployment));
-      const names = dockerHostNames(one.deployment);
-      const known = names.length > 0 ? names : [machineOf(one) ?? `\n${index}`];
+      const isPlaced = dockerHostNames(one.deployment).length > 0;
+      const known = dockerHostKeys(one.deployment, machineOf(one) ?? `\n${index}`);
       const hosts = isOnDocker ? known : [`\n${index}`];
       for (const publication of one.deployment.publications) {
         const keys = hosts.map((host) => `${host}\n${publication.port}`);
         const clashes = keys
           .flatMap((key) => byHost.get(key) ?? [])
           .filter((other) => addressesOverlap(other.publication, publication));
-        const clash =
+        const certain =
           clashes.find((other) => other.one === one) ??
+          clashes.find((other) => isPlaced && isCertain(other.one, one));
+        const clash =
+          certain ??
           clashes.find(
             (other) => compareDockerHosts(other.one.deployment, one.deployment) !== "apart",
           );
         const pair = `${clash?.one.deployment.name} ${one.deployment.name}`;
         const port = keys.join();
-        const isGuess = clash?.one !== one && names.length === 0;
+        const isGuess = certain === undefined;
         if (clash !== undefined && !(isGuess && (perhaps.has(pair) || perhaps.has(port)))) {
           reportClash(inOrder(clash, { one, publication }), report);
           if (isGuess) perhaps.add(pair).add(port);
@@ -93,6 +101,10 @@ export const duplicateHostPort = defineWorkspaceRule({
   },
 });
 
+function isCertain(one: Resolved, other: Resolved): boolean {
+  return isDockerConflictCertain("duplicate-host-port", one.deployment, other.deployment);
+}
+
 function reportClash(
   [first, second]: readonly [Published, Published],
   report: RuleReport<typeof messages>,
@@ -113,12 +125,13 @@ function reportClash(
     "Publish one of them on another port, or name their hosts with `host` if they run apart.";
   if (first.one === second.one) report("twice", place);
   // No fix: one note stands for all clusters on this port, and they may run on different machines.
-  else if (host === "") report("perhaps", { ...place, severity: "note", help, fixes: [] });
+  else if (!isCertain(first.one, second.one))
+    report("perhaps", { ...place, severity: "note", help, fixes: [] });
   else report("clusters", place);
 }
 
 /**
- * Identifies the machine of a cluster without `host` and `context`. Clusters in the same file are assumed to share a
+ * Identifies the machine of a cluster without `host`. Clusters in the same file are assumed to share a
  * machine, so this returns the file name.
  */
 function machineOf({ origins }: Resolved): string | undefined {

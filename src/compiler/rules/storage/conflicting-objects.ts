@@ -1,11 +1,11 @@
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import type { Fix } from "../../../base/diagnostics/diagnostic.ts";
-import { coversCode } from "../../../base/diagnostics/former-codes.ts";
 import { type Span, textOfSpan } from "../../../base/text/source.ts";
 import type { IrPath, Resolved } from "../../model/origins.ts";
 import {
   comparePlacements,
   installerOf,
+  isConflictAllowed,
   type Placement,
   placementOf,
 } from "../../model/placement.ts";
@@ -185,14 +185,15 @@ function mayShareKubernetes(first: ClaimedName, second: ClaimedName): boolean {
   return comparePlacements(first.placement, second.placement) !== "apart";
 }
 
-/** Whether `apply` would overwrite one with the other. With an `allow`, only one of them is meant to run. */
+/** Whether `apply` would overwrite one with the other. */
 function isCertain(first: ClaimedName, second: ClaimedName): boolean {
   const { context } = first.placement;
   if (context === undefined || context !== second.placement.context) return false;
-  return [first, second].every(
-    ({ one, isInstalled }) =>
-      isInstalled &&
-      !one.deployment.allowances.some(({ code }) => coversCode(code, "conflicting-objects")),
+  return (
+    first.isInstalled &&
+    second.isInstalled &&
+    comparePlacements(first.placement, second.placement) === "same" &&
+    !isConflictAllowed("conflicting-objects", first.one.deployment, second.one.deployment)
   );
 }
 

@@ -1,6 +1,10 @@
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import type { Resolved } from "../../model/origins.ts";
-import { compareDockerHosts, dockerHostNames } from "../../model/placement.ts";
+import {
+  compareDockerHosts,
+  dockerHostNames,
+  isDockerConflictCertain,
+} from "../../model/placement.ts";
 import type { Deployment } from "../../model/schema.ts";
 import { outOf, projectOf } from "../../model/target-settings.ts";
 import { bothNames, isForCompose } from "../queries.ts";
@@ -68,13 +72,18 @@ const uncertainHelp =
   "Give each cluster its own `project` in `target compose`. If they run on different hosts, name those with `host`.";
 
 function isCertain(one: Deployment, other: Deployment): boolean {
+  return isSameProject(one, other) && isDockerConflictCertain("duplicate-project", one, other);
+}
+
+function isSameProject(one: Deployment, other: Deployment): boolean {
   const isFixed = [one, other].every((each) => typeof projectOf(each) === "string");
   return isFixed && compareDockerHosts(one, other) === "same";
 }
 
 /** Clusters of one name in two programs are variants for different sites, unless both name the same host. */
 function mayMeet(one: Deployment, other: Deployment): boolean {
-  return one.name !== other.name && compareDockerHosts(one, other) !== "apart";
+  if (one.name === other.name) return isSameProject(one, other);
+  return compareDockerHosts(one, other) !== "apart";
 }
 
 /** A child inherits the block of its parent, also if its `out` is for another target. */

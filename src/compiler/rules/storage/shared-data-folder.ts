@@ -1,7 +1,7 @@
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import { groupBy, uniqueBy } from "../../../base/text/lists.ts";
 import type { IrPath, Resolved } from "../../model/origins.ts";
-import { compareDockerHosts } from "../../model/placement.ts";
+import { compareDockerHosts, isDockerConflictCertain } from "../../model/placement.ts";
 import { dataPlacesOf, dataSettingsOf } from "../../model/target-settings.ts";
 import { currentText } from "../../read/value.ts";
 import { defineWorkspaceRule, message } from "../rule.ts";
@@ -116,8 +116,13 @@ const uncertainHelp =
 /** A variable can have another value for each cluster, and `..` depends on where each is built. */
 function isCertain(later: DataLocation, earlier: DataLocation): boolean {
   if (later.place !== earlier.place) return false;
-  const isSameHost = compareDockerHosts(later.one.deployment, earlier.one.deployment) === "same";
-  return later.one === earlier.one || (isSameHost && !/^[.$]/.test(later.place));
+  if (later.one === earlier.one) return true;
+
+  const isFixed = !/^[.$]/.test(later.place);
+  return (
+    isFixed &&
+    isDockerConflictCertain("shared-data-folder", later.one.deployment, earlier.one.deployment)
+  );
 }
 
 function mayMeet({ deployment: one }: Resolved, { deployment: other }: Resolved): boolean {
