@@ -29,6 +29,13 @@ export interface Fix {
   readonly edits: readonly Edit[];
 }
 
+/** A port that is published on a host. */
+export interface HostBinding {
+  /** Missing for all addresses. */
+  readonly address: string | undefined;
+  readonly port: string;
+}
+
 export interface Diagnostic {
   /** The name of the defect, in kebab-case. */
   readonly code: string;
@@ -54,6 +61,8 @@ export interface Diagnostic {
   readonly harm?: Harm | undefined;
   /** Findings with the same group are printed together, such as the open ports of one deployment. */
   readonly group?: string | undefined;
+  /** Where an open port is published. With a further or wider binding, `--against` calls the finding new. */
+  readonly bindings?: readonly HostBinding[] | undefined;
   /** Only while binding: the words that the user has to write anew, and whether `help` has all that replaces them. */
   readonly covers?: { readonly span: Span; readonly isAnswered: boolean } | undefined;
 }

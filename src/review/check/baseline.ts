@@ -30,6 +30,7 @@ export function oldFindings(
           !paired.has(earlier) &&
           // A finding has a label for each further role with the same mistake.
           earlier.labels.length >= finding.labels.length &&
+          hasAllBindings(earlier, finding) &&
           matches(earlier.primary, finding.primary),
       );
       if (partner === undefined) continue;
@@ -37,6 +38,14 @@ export function oldFindings(
       old.add(finding);
     }
   return old;
+}
+
+function hasAllBindings(earlier: Diagnostic, { bindings = [] }: Diagnostic): boolean {
+  return bindings.every(({ address, port }) =>
+    earlier.bindings?.some(
+      (old) => old.port === port && (old.address === undefined || old.address === address),
+    ),
+  );
 }
 
 function identityOf({ code, severity, harm, component, message, primary }: Diagnostic): string {

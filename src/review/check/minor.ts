@@ -41,11 +41,14 @@ const portRules = [
   security.missingAuthorization,
 ];
 
+export function isAboutOpenPort({ code }: Diagnostic): boolean {
+  return portRules.some((rule) => rule.code === code);
+}
+
 /** Puts the open ports among one deployment's findings into a group. */
 export function withPortsTogether(
   findings: readonly Diagnostic[],
   group: string,
 ): readonly Diagnostic[] {
-  const isPort = ({ code }: Diagnostic) => portRules.some((rule) => rule.code === code);
-  return findings.map((finding) => (isPort(finding) ? { ...finding, group } : finding));
+  return findings.map((finding) => (isAboutOpenPort(finding) ? { ...finding, group } : finding));
 }

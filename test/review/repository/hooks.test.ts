@@ -288,3 +288,20 @@ describe("a file that Git ignores", () => {
     expect(await runHook("check")).toMatch(/^1 .*Git does not track it/);
   });
 });
+
+test.each([
+  ["10.0.0.5:19530:19530", "19530:19530", ["missing-authorization"]],
+  ["10.0.0.5:19530:19530", "10.0.0.5:19530:19530, 19531:19530", ["missing-authorization"]],
+  ["10.0.0.5:9091:9091", "9091:9091", ["exposed-metrics"]],
+  ["19530:19530", "10.0.0.5:19530:19530", []],
+  ["19530:19530, 19531:19530", "'0.0.0.0:19531:19530'", []],
+])("from the ports [%s] to [%s], %j is new", async (before, after, codes) => {
+  const withPorts = (ports: string) => compose.replace('"127.0.0.1:19530:19530"', ports);
+  commit({ "compose.yaml": withPorts(before) });
+  stage({ "compose.yaml": withPorts(after) });
+
+  expect(codesIn(await runHook("check-yaml"))).toEqual(codes);
+  const inProduction = await runHook("check-yaml", "--as", "production");
+  const oldError = "plaintext-credentials";
+  expect(codesIn(inProduction)).toEqual([oldError, ...codes]);
+});

@@ -79,12 +79,16 @@ export const missingAuthorization = defineRule({
       );
 
       for (const role of unguarded) {
-        const [port] = openClientPorts(role, Number(textOf(role, "proxy.port", `${clientPort}`)));
+        const [port, ...others] = openClientPorts(
+          role,
+          Number(textOf(role, "proxy.port", `${clientPort}`)),
+        );
         if (port === undefined) continue;
         const help =
           `Put \`127.0.0.1:\` before the host port, or set \`${switchKey}\` to true for ${role.name}. ` +
           "See `milvusc explain passwords`.";
-        report("open", { at: port.at, component: role.component, severity: "warning", help });
+        const see = others.map(({ at }) => ({ span: at, message: "also published here" }));
+        report("open", { at: port.at, see, component: role.component, severity: "warning", help });
       }
 
       const [wayIn] = unguarded.length > 0 ? doorsIn(context) : [];
