@@ -3,8 +3,10 @@ import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { baseCommitOf, createGitTree } from "../../base/host/git.ts";
 import { withTrackedFiles } from "../../base/host/git-tracked.ts";
 import { type Host, type ListedCommit, UsageError } from "../../base/host/host.ts";
-import type { SourceFile } from "../../base/text/source.ts";
+import { type SourceFile, spanOf } from "../../base/text/source.ts";
+import { readStamp } from "../../compiler/emit/stamp.ts";
 import { mayBeCompose, mayDeployMilvus } from "../../compiler/read/find/signs.ts";
+import { uncheckedNote } from "../lint/unread.ts";
 import { contentOf, isInside } from "../repository/files/sources.ts";
 import { oldFindings } from "./baseline.ts";
 import { type CheckOutcome, type Compile, checkPaths } from "./check.ts";
@@ -40,12 +42,13 @@ export async function checkChanges(
   const { scope } = request;
 
   const first = await checkPaths(request, compile);
-  if (base === undefined || (!scope && first.diagnostics.length === 0)) return first;
+  const hasOnlyPrograms = !scope && !request.flags.all && first.tally.programs > 0;
+  if (base === undefined || (hasOnlyPrograms && first.diagnostics.length === 0)) return first;
 
   // Only now, because `--fix` changes files.
   const commit = createGitTree(host, base);
   const deleted = commit.changedPaths().filter((path) => host.kindOf(path) === "nothing");
-  const mayHaveLeft = (path: string) => yamlName.test(path) && scope?.covers(path);
+  const mayHaveLeft = (path: string) => yamlName.test(path) && (scope?.covers(path) ?? true);
   const needsCommit =
     first.diagnostics.length + deleted.length > 0 || commit.changedPaths().some(mayHaveLeft);
   if (!needsCommit) return first;
@@ -69,7 +72,35 @@ export async function checkChanges(
     ) ||
     refersTo(host, from, to) ||
     refersTo(host, to, from);
-  return { ...now, old: oldFindings(now.diagnostics, before.diagnostics, mayMove) };
+
+  const changed = new Scope(host, commit.changedPaths());
+  const notes = [...new Set(mainsOf(before))]
+    .filter((name) => changed.covers(name) && !mentionsFile(now, name))
+    .flatMap((name) => formerDeploymentNote(host, name, against ?? base) ?? []);
+  return {
+    ...now,
+    diagnostics: [...now.diagnostics, ...notes],
+    old: oldFindings(now.diagnostics, before.diagnostics, mayMove),
+  };
+}
+
+function mentionsFile({ units, diagnostics }: CheckOutcome, name: string): boolean {
+  return (
+    units.some((unit) => unit.includes(name)) ||
+    diagnostics.some(({ primary }) => primary.source.name === name)
+  );
+}
+
+/** Returns only a note, because Milvus may be gone on purpose. A file that is deleted, or now emitted, gets none. */
+function formerDeploymentNote(host: Host, name: string, revision: string): Diagnostic | undefined {
+  const text = contentOf(host, name);
+  if (text === undefined || readStamp(text) !== undefined) return undefined;
+
+  return uncheckedNote({
+    why: `it was a deployment of Milvus in ${revision}, and no longer counts as one`,
+    at: spanOf({ name, text }, 0, 0),
+    help: "If you did not mean that, look for a misspelled key or image in your edit.",
+  });
 }
 
 function mainsOf({ units }: CheckOutcome): readonly string[] {

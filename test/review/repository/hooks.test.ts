@@ -305,3 +305,19 @@ test.each([
   const oldError = "plaintext-credentials";
   expect(codesIn(inProduction)).toEqual([oldError, ...codes]);
 });
+
+test.each(["check", "check-yaml"])(
+  "the hook %s says once that a deployment is gone",
+  async (id) => {
+    commit({ "compose.yaml": compose });
+    stage({ "compose.yaml": compose.replace("services:", "servces:") });
+    expect(await runHook(id)).toMatch(/^0 note.*was a deployment of Milvus in HEAD/);
+
+    stage({ "compose.yaml": "services: { web: { image: nginx } }\n" });
+    expect(await runHook(id, "--strict")).toMatch(/^0 note/);
+
+    repository.commit();
+    stage({ "compose.yaml": "services: { web: { image: caddy } }\n" });
+    expect(await runHook(id)).toBe("0 ");
+  },
+);
