@@ -6,6 +6,7 @@ import {
   type Call,
   type Choices,
   type Command,
+  isInHook,
   type Option,
   shortOptions,
   UsageError,
@@ -25,7 +26,7 @@ export function parseArguments(
     ] as const;
   });
   const { tokens, positionals: operands } = parseArgs({
-    args: [...args],
+    args: isInHook(host) ? args.map((word) => escapeFileName(word, host)) : [...args],
     options: { ...Object.fromEntries(types), help: { type: "boolean", short: "h" } },
     allowPositionals: true,
     // Strict mode would make Node report unknown options itself, without suggesting a similar name.
@@ -51,6 +52,11 @@ export function parseArguments(
     value: (option) => options.get(option)?.at(-1),
     values: (option) => options.get(option) ?? [],
   };
+}
+
+/** pre-commit appends the changed files to the user's options, with no `--` between them. */
+function escapeFileName(word: string, host: Host): string {
+  return word.startsWith("-") && host.kindOf(word) !== "nothing" ? `./${word}` : word;
 }
 
 /** Creates the error for an unknown name. Its help suggests a similar name, or falls back to `list`. */

@@ -321,3 +321,10 @@ test.each(["check", "check-yaml"])(
     expect(await runHook(id)).toBe("0 ");
   },
 );
+
+test("a changed file whose name starts with a dash is no option", async () => {
+  commit({ "-db.yaml": compose });
+  stage({ "-db.yaml": broken, "--notes.txt": "a\n", "-h": "a\n" });
+  expect(await runHook("check-yaml", "--fail-on", "data")).toMatch(/^1 error\[loopback-external\]/);
+  expect(await runHook("check-yaml", "--strct")).toContain("has no option --strct");
+});
