@@ -64,3 +64,15 @@ test.each([
   });
   expect(errors.includes("1 cluster is open to other hosts")).toBe(isOpen);
 });
+
+test.each([
+  ["distributed", "compose", "copy"],
+  ["standalone", "k8s", "copy"],
+  ["distributed", "k8s", "rolling"],
+])("`upgrade --rolling` of an edited %s on %s offers `%s`", async (mode, target, method) => {
+  const files = { "cluster.mvs": `cluster a ${mode} < milvus 2.6.27; target ${target} { } >` };
+  const { errors } = await milvusc(["upgrade", "--to", "2.6.27", "--rolling"], { files });
+
+  expect(errors).toContain(`--upgrade ${method}`);
+  expect(errors.includes("There is no rolling upgrade")).toBe(method === "copy");
+});

@@ -22,6 +22,7 @@ import {
 } from "../../operate/scripts/upgrade/plan.ts";
 import { compilerFor, openProgram } from "../../operate/scripts/upgrade/program.ts";
 import { renderJson, renderMarkdown, renderPretty } from "../../operate/scripts/upgrade/render.ts";
+import { findBasicObstacle } from "../../operate/scripts/upgrade/rolling.ts";
 import type { OutputLocation, TargetEntry } from "../../review/changes/platform.ts";
 import { destinationsOf } from "../../review/guard/destinations.ts";
 import { contentOf, Sources, standardInput } from "../../review/repository/files/sources.ts";
@@ -129,7 +130,8 @@ async function printUpgrade(call: Call): Promise<number> {
   if (await reportErrors(call, diagnostics)) return exitCodes.errors;
   const location = locate(call, selected, target.name, resolved.length);
   const [cluster] = selectClusters(resolved, name);
-  if (cluster.deployment.milvusVersion === to) return await refuse(call, editedAlready(call, to));
+  if (cluster.deployment.milvusVersion === to)
+    return await refuse(call, await editedAlready(call, cluster, target));
   const plan =
     lineNamed(lineName(to)) === undefined
       ? unknownSeries(to)
@@ -160,12 +162,21 @@ function selectionOptions(call: Call): readonly string[] {
   );
 }
 
-function editedAlready(call: Call, to: string): Refusal {
-  const method = call.has("rolling") ? "rolling" : "copy";
+async function editedAlready(
+  call: Call,
+  { deployment }: Resolved,
+  target: TargetEntry,
+): Promise<Refusal> {
+  const to = deployment.milvusVersion;
+  const { platform } = await loadTarget(target);
+  const obstacle = call.has("rolling") ? findBasicObstacle(deployment, to, platform) : undefined;
+
+  const method = call.has("rolling") && obstacle === undefined ? "rolling" : "copy";
   const words = [...call.operands.map(pathWord), ...selectionOptions(call), `--upgrade ${method}`];
   return {
     reason: `the program has Milvus ${to} already`,
     help:
+      (obstacle ? `There is no rolling upgrade: ${obstacle.reason}.\n` : "") +
       `To upgrade the cluster to it, run: milvusc apply ${words.join(" ")}\n` +
       "With GitOps, undo the edit, and run this command again: its plan starts from the version that runs.",
   };
