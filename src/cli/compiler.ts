@@ -1,6 +1,6 @@
 /** Glue between the commands and the public API: converts options and prints diagnostics. */
 
-import type { Diagnostic } from "../base/diagnostics/diagnostic.ts";
+import { type Diagnostic, hasErrors } from "../base/diagnostics/diagnostic.ts";
 import type { PrettyStyle } from "../base/diagnostics/render/style.ts";
 import type { Host, Terminal } from "../base/host/host.ts";
 import type { Resolved } from "../compiler/model/origins.ts";
@@ -97,9 +97,6 @@ export function styleOf(host: Host, { isTerminal, columns }: Terminal): PrettySt
   };
 }
 
-export function exitOf(diagnostics: readonly Diagnostic[], strict = false): number {
-  const isFailure = diagnostics.some(
-    ({ severity }) => severity === "error" || (strict && severity === "warning"),
-  );
-  return isFailure ? exitCodes.errors : exitCodes.success;
+export function exitOf(diagnostics: readonly Diagnostic[]): number {
+  return hasErrors(diagnostics) ? exitCodes.errors : exitCodes.success;
 }

@@ -34,11 +34,6 @@ async function follow(blocks, { program, files = {}, saveAs = "cluster.mvs" }) {
   return { said, ...host.files() };
 }
 
-/** For the pages that quote the commands which milvusc prints. */
-function _commandsOf(page, heading) {
-  return recipe(page, heading).flatMap(({ lang, text }) => (lang === "sh" ? text.split("\n") : []));
-}
-
 const withLogin = programOf(
   "standalone",
   version,
@@ -161,16 +156,31 @@ const needCluster = [
   "Delete the copy",
 ];
 
+/** These sections of the pages are no recipes. Neither is the first, below the title, unless it has code. */
+const background = [
+  "Limits",
+  "What can be moved",
+  "Undoing a move",
+  "Where the copy is",
+  "What changes in the program",
+  "What Milvus 3.0 changes",
+];
+
 const recipes = [
   ...recipePages.flatMap((page) =>
-    [...recipesIn(page)].map(([heading, blocks]) => ({ page, heading, blocks })),
+    [...recipesIn(page)]
+      .filter(
+        ([heading, blocks], index) =>
+          blocks.length > 0 || (index > 0 && !background.includes(heading)),
+      )
+      .map(([heading, blocks]) => ({ page, heading, blocks })),
   ),
   ...Object.entries(singleRecipes).map(([heading, page]) => ({
     page,
     heading,
     blocks: recipe(page, heading),
   })),
-].filter(({ blocks }) => blocks.length > 0);
+];
 
 test("the index links to each recipe", () => {
   const index = readFileSync("docs/operate/how-to.md", "utf8").replace(/\.\.\/\w+\//g, "");
@@ -178,12 +188,11 @@ test("the index links to each recipe", () => {
   expect(recipes.filter((one) => !isLinked(one))).toEqual([]);
 });
 
-test.each(recipes.filter(({ heading }) => !needCluster.includes(heading)))(
-  "$page: $heading",
-  async ({ heading, blocks }) => {
-    const { has, ...situation } = expectations[heading];
-    const result = await follow(blocks, situation);
-    for (const [name, texts] of Object.entries(has))
-      for (const text of texts) expect(result[name], name).toContain(text);
-  },
-);
+test.each(
+  recipes.filter(({ heading, blocks }) => blocks.length > 0 && !needCluster.includes(heading)),
+)("$page: $heading", async ({ heading, blocks }) => {
+  const { has, ...situation } = expectations[heading];
+  const result = await follow(blocks, situation);
+  for (const [name, texts] of Object.entries(has))
+    for (const text of texts) expect(result[name], name).toContain(text);
+});
