@@ -47,6 +47,7 @@ const surroundings = {
     ),
     claim("data-etcd-7", instance("shop-2")),
     claim("data-etcd-8"),
+    claim("backup-etcd-0", { ...instance("shop"), "app.kubernetes.io/component": "etcd" }),
   ],
   helm({ helm }) {
     const ofChart = [

@@ -88,14 +88,14 @@ function isMadeBy({ metadata, spec }: KubeObject, claim: KubeObject): boolean {
   return hasTemplate && (Number(member) < Number(spec?.replicas ?? 1) || hasLabels);
 }
 
-/** Whether a StatefulSet of our manifests has made the PVC. It may have left the program long ago. */
+/** Whether a StatefulSet of our manifests has made the PVC. It may be long gone, but its template was `data`. */
 function isComponentClaim({ metadata: { name, labels } }: KubeObject, instance: string): boolean {
   const component = labels?.[componentLabel];
   return (
     component !== undefined &&
     isComponent(component) &&
     labels?.[instanceLabel] === instance &&
-    numbered.exec(name)?.[1]?.replace(/^[a-z]+-/, "") === component
+    numbered.exec(name)?.[1] === `data-${component}`
   );
 }
 
