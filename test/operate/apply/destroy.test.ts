@@ -206,3 +206,27 @@ describe("the operator's object store", () => {
     });
   });
 });
+
+describe("a PVC that is mounted", () => {
+  const { spec } = workload("reader", {}, "reader", "data-etcd-0");
+  const deletion = "persistentvolumeclaim/data-etcd-0";
+
+  test.each([
+    ["Pod", spec.template.spec],
+    ["Job", spec],
+    ["DaemonSet", spec],
+    ["CronJob", { jobTemplate: { spec } }],
+  ])("by a foreign %s is named, and stays", async (kind, fields) => {
+    const world = installed.k8s.copy();
+    world.kubernetes.put({ ...object(kind, "reader"), spec: fields });
+    const { output } = await world.destroy(["--dry-run"]);
+    expect(output).toContain(`data-etcd-0: holds data, and ${kind} reader mounts it too`);
+    expect(output).not.toContain(deletion);
+  });
+
+  test("by our own pod is offered for deletion", async () => {
+    const world = installed.k8s.copy();
+    world.kubernetes.patch("Pod etcd-0", { spec: { volumes: spec.template.spec.volumes } });
+    expect((await world.destroy(["--dry-run"])).output).toContain(deletion);
+  });
+});

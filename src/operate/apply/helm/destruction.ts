@@ -15,7 +15,7 @@ import type { Built, Destruction, OwnData, Refusal } from "../installer.ts";
 import { readOwnObjects, refuseDataInPods, refuseOwnedClaims } from "../kubernetes/destruction.ts";
 import { viewObjects } from "../kubernetes/installed-side.ts";
 import type { Namespace } from "../kubernetes/namespace.ts";
-import { isClaim, sortClaims } from "../kubernetes/pruning/claims.ts";
+import { isClaim, readClaims } from "../kubernetes/pruning/claims.ts";
 import { readRole } from "../kubernetes/pruning/leftovers.ts";
 import { awaitSteps, deletionSteps, referTo } from "../kubernetes/removal.ts";
 import { commandStep, type Step } from "../steps/step.ts";
@@ -63,7 +63,7 @@ export async function readReleaseDestruction(
   );
 
   const views = [built.view, installed, viewObjects(live)].filter((view) => view !== undefined);
-  const { claims, data, kept } = sortClaims(running, {
+  const { claims, data, kept, unchecked } = await readClaims(namespace, running, {
     owner: namespace.owner,
     own: [...live.filter((object) => isOfRelease(object, namespace)), ...own.objects],
     views,
@@ -78,7 +78,7 @@ export async function readReleaseDestruction(
     ],
     kept: [...kept, ...leftovers.kept, ...own.kept],
     data,
-    unchecked: own.unchecked,
+    unchecked: [...own.unchecked, ...unchecked],
     warnings: [],
     refusals: [
       ...own.refusals,

@@ -7,7 +7,7 @@ import type { Destruction, OwnData, Refusal } from "../installer.ts";
 import type { Step } from "../steps/step.ts";
 import { viewObjects } from "./installed-side.ts";
 import type { Namespace } from "./namespace.ts";
-import { isClaim, sortClaims } from "./pruning/claims.ts";
+import { isClaim, readClaims } from "./pruning/claims.ts";
 import {
   deletesClaims,
   explainProtection,
@@ -68,7 +68,7 @@ export async function readManifestDestruction(
   const workloads = own.objects.filter(isWorkload);
   const installed = viewObjects(own.objects);
   const views = installed ? [view, installed] : [view];
-  const { claims, data, kept } = sortClaims(all, {
+  const { claims, data, kept, unchecked } = await readClaims(namespace, all, {
     owner: namespace.owner,
     own: own.objects,
     views,
@@ -81,6 +81,7 @@ export async function readManifestDestruction(
   return {
     ...own,
     data,
+    unchecked: [...own.unchecked, ...unchecked],
     kept: [...kept, ...own.kept],
     refusals: [
       ...own.refusals,

@@ -73,7 +73,7 @@ export function deleteOwnClaims(view: View): Commands {
   const mounts = String.raw`{range .items[*]}{.metadata.deletionTimestamp} {.spec..claimName}{"\n"}{end}`;
   return [
     `claims=$(${kubectl(view)} get pvc -o jsonpath='${fields}')`,
-    `mounts=$(${kubectl(view)} get deployments,statefulsets,pods -o jsonpath='${mounts}')`,
+    `mounts=$(${kubectl(view)} get deployments,statefulsets,daemonsets,cronjobs,jobs,pods -o jsonpath='${mounts}')`,
     String.raw`mounted=$(echo "$mounts" | sed -n '/^ /p' | tr '\n' ' ')`,
     'delete_pvcs() { for one in $(echo "$claims" | grep -E "^($2),"); do',
     `  name=\${one%%,*}`,

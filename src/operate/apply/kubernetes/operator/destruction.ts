@@ -13,7 +13,7 @@ import { readOwnObjects, refuseDataInPods, refuseOwnedClaims } from "../destruct
 import { installedFile } from "../installed-side.ts";
 import type { Namespace } from "../namespace.ts";
 import { findResource } from "../operator-rollout.ts";
-import { isClaim, sortClaims, usesClaim } from "../pruning/claims.ts";
+import { isClaim, readClaims, usesClaim } from "../pruning/claims.ts";
 import { managerLabel } from "../pruning/ownership.ts";
 import { managedRefusals, otherInstallerRefusals } from "../refusals.ts";
 import { awaitSteps, deletionSteps, referTo, stopSteps } from "../removal.ts";
@@ -69,7 +69,7 @@ export async function readOperatorDestruction(
   const workloads = [...roles, ...going.flatMap((store) => store.workloads)];
   const resting = stopped.flatMap((store) => store.workloads);
   const deleted = live ? [live, ...workloads] : [];
-  const { claims, data, kept } = sortClaims(all, {
+  const { claims, data, kept, unchecked } = await readClaims(namespace, all, {
     owner: namespace.owner,
     own: [...own.objects, ...workloads, ...resting],
     views: [installed ?? view],
@@ -90,7 +90,7 @@ export async function readOperatorDestruction(
       ...refuseOwnedClaims(all, [...deleted, ...resting]),
     ],
     warnings: [],
-    unchecked: own.unchecked,
+    unchecked: [...own.unchecked, ...unchecked],
     steps: [
       ...own.steps.first,
       ...(live ? deleteResource(namespace, live, stores) : []),

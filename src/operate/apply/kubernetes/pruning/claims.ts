@@ -9,6 +9,8 @@ import {
 } from "../../../running/kubernetes/objects.ts";
 import { listCreatedClaims, ordinal } from "../../../scripts/kubernetes/claims.ts";
 import type { OwnData } from "../../installer.ts";
+import { isTerminating, selectPods } from "../checks/pods.ts";
+import type { Namespace } from "../namespace.ts";
 import { componentLabel, instanceLabel, isComponent, type Owner } from "./ownership.ts";
 
 export interface ClaimEvidence {
@@ -23,7 +25,7 @@ export interface ClaimEvidence {
 export interface SortedClaims {
   /** Those that this cluster has created, and that nothing else mounts. Only they are offered for deletion. */
   readonly claims: readonly KubeObject[];
-  /** The same, for the record. */
+  /** For the record: the same, and those that no foreign Deployment or StatefulSet mounts. */
   readonly data: OwnData;
   /** A line for each of them, and for each that is shared or doubtful. */
   readonly kept: readonly string[];
@@ -35,18 +37,32 @@ export function isClaim({ kind }: KubeObject): boolean {
   return kind === "PersistentVolumeClaim";
 }
 
+/** Returns what `sortClaims` does, after a look at the other kinds that can mount a PVC. */
+export async function readClaims(
+  namespace: Namespace,
+  objects: readonly KubeObject[],
+  evidence: ClaimEvidence,
+): Promise<SortedClaims & { readonly unchecked: readonly string[] }> {
+  const { objects: more, forbidden } = await namespace.tryList("daemonsets,cronjobs,jobs,pods");
+  const gap = `who else mounts the PVCs: you may not list ${forbidden.join(", ")}`;
+  return {
+    ...sortClaims([...objects, ...more], evidence),
+    unchecked: forbidden.length > 0 ? [gap] : [],
+  };
+}
+
 /** Returns the PVCs of this cluster. `objects` has all PVCs and workloads of the namespace. */
 export function sortClaims(objects: readonly KubeObject[], evidence: ClaimEvidence): SortedClaims {
-  const strangers = objects.filter(
-    (object) => isWorkload(object) && !isAmong(object, evidence.own),
-  );
+  const strangers = selectStrangers(objects, evidence.own);
   const claims: KubeObject[] = [];
+  const owned: KubeObject[] = [];
   const kept: string[] = [];
 
   for (const claim of objects.filter(isClaim)) {
     const stranger = strangers.find((workload) => usesClaim(workload, claim));
     if (isProven(claim, evidence)) {
       if (stranger === undefined) claims.push(claim);
+      if (stranger === undefined || !isWorkload(stranger)) owned.push(claim);
       kept.push(
         `${titleOf(claim)}: holds data${stranger ? `, and ${titleOf(stranger)} mounts it too` : ""}`,
       );
@@ -54,8 +70,26 @@ export function sortClaims(objects: readonly KubeObject[], evidence: ClaimEviden
       kept.push(`${titleOf(claim)}: has a name of this cluster, but may be somebody else's`);
   }
 
-  const data = { claims: claims.map(({ metadata: { name, uid } }) => ({ name, uid })) };
+  const data = { claims: owned.map(({ metadata: { name, uid } }) => ({ name, uid })) };
   return { claims, data, kept };
+}
+
+function selectStrangers(
+  objects: readonly KubeObject[],
+  own: readonly KubeObject[],
+): readonly KubeObject[] {
+  const schedules = own
+    .filter(({ kind }) => kind === "CronJob")
+    .map(({ metadata }) => metadata.uid);
+  const jobs = objects.filter(({ metadata }) =>
+    metadata.ownerReferences?.some(({ uid }) => schedules.includes(uid)),
+  );
+  const ours = [...own, ...jobs].flatMap((owner) => [owner, ...selectPods(owner, objects)]);
+
+  // A pod that is ending may be of a workload that we have just deleted.
+  return objects
+    .filter((object) => !isClaim(object) && !isAmong(object, ours))
+    .filter((object) => object.kind !== "Pod" || !isTerminating(object));
 }
 
 function isProven(claim: KubeObject, { owner, own, views, recorded }: ClaimEvidence): boolean {
