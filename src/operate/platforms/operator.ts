@@ -19,7 +19,9 @@ import {
   deleteOwnObjects,
   labelPath,
   listRemovable,
+  readMounts,
   setDeletionPolicies,
+  storeOwnerKey,
 } from "../scripts/kubernetes/removal.ts";
 import { rollingCommands } from "../scripts/kubernetes/rolling.ts";
 import { upgradeWith } from "../scripts/kubernetes/upgrade/upgrading.ts";
@@ -198,22 +200,32 @@ function startWithObjectStore(before: View, after: View): Commands {
   ];
 }
 
+/** A single MinIO has a PVC of its own name in its release, and is itself one of those that mount it. */
+function uninstallObjectStore(view: View): Commands {
+  const [helm, name] = [toolText("helm", view.context), releaseOf(view)];
+  const fields = `{.spec.replicas},{.metadata.annotations.${storeOwnerKey}}`;
+  const claim = listCreatedClaims(view).find(({ instance }) => instance === `${name}-minio`);
+  const mount = shellWord(`^ (.* )?${claim?.pattern ?? `${name}-minio`}( |$)`);
+
+  return nameObjectStore(view).flatMap((store) => [
+    `found=$(${kubectl(view)} get ${store} --ignore-not-found -o jsonpath='${fields}')`,
+    readMounts(view),
+    `case $found,$(echo "$mounts" | grep -cE ${mount} || true) in`,
+    `  0,${name},[01]) ${helm} uninstall ${name}-minio --namespace ${view.place.namespace?.text} --no-hooks --wait ;;`,
+    `  [0-9]*) echo "The release ${name}-minio stays: milvusc has not stopped it, or others mount its PVC." ;;`,
+    "esac",
+  ]);
+}
+
 function remove(view: View, { staying }: RemovalContext): ReturnType<Platform["remove"]> {
   const [tool, name] = [kubectl(view), releaseOf(view)];
   const ifPresent = (object: string, command: string): string =>
     `[ -z "$(${tool} get ${object} --ignore-not-found -o name)" ] || ${tool} ${command}`;
 
   const stopStore = nameObjectStore(view).flatMap((store) => [
+    ifPresent(store, `annotate --overwrite ${store} ${storeOwnerKey}=${name}`),
     ifPresent(store, `scale ${store} --replicas=0`),
     "echo 'The object store stays installed, with 0 replicas. milvusc apply starts it again.'",
-  ]);
-  const [helm, namespace] = [
-    toolText("helm", view.context),
-    `--namespace ${view.place.namespace?.text}`,
-  ];
-  const uninstallStore = nameObjectStore(view).flatMap((store) => [
-    `replicas=$(${tool} get ${store} --ignore-not-found -o jsonpath='{.spec.replicas}')`,
-    `[ "$replicas" != 0 ] || ${helm} uninstall ${name}-minio ${namespace} --no-hooks --wait`,
   ]);
   // The operator gives this PVC no label, and nothing else would show later whose it is.
   const labelClaim = listCreatedClaims(view)
@@ -243,6 +255,6 @@ function remove(view: View, { staying }: RemovalContext): ReturnType<Platform["r
       "esac",
       ...deleteOwnObjects(view, listRemovable(view, staying)),
     ]),
-    erase: untilFailure([...uninstallStore, ...deleteOwnClaims(view)]),
+    erase: untilFailure([...uninstallObjectStore(view), ...deleteOwnClaims(view)]),
   };
 }

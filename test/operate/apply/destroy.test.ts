@@ -181,7 +181,26 @@ describe("the operator's object store", () => {
       new RegExp(`Helm release shop-minio: only stopped, because .*${reason}`),
     );
     expect(output).toContain('"storage":{"inCluster":{"deletionPolicy":"Retain"');
+    expect(output).toContain("deployment/shop-minio milvusc/store-of=shop");
     expect(output).toContain("scale deployment/shop-minio --replicas=0");
+  });
+
+  const mark = { "milvusc/store-of": "shop" };
+  test.each([
+    ["we have stopped it", mark, [], true],
+    ["somebody else has stopped it", {}, [], false],
+    ["an application mounts its PVC", mark, [workload("reader", {}, "a", "shop-minio")], false],
+  ])("whether it is offered for deletion if %s", async (_, marks, others, isOffered) => {
+    const world = new World(program("operator"));
+    const annotations = { ...released("shop-minio"), ...marks };
+    const store = workload("shop-minio", { annotations }, "minio/minio", "shop-minio");
+    store.spec.replicas = 0;
+    const disk = claim("shop-minio", { release: "shop-minio" }, released("shop-minio"));
+    for (const added of [store, disk, ...others]) world.kubernetes.put(added);
+
+    const { output } = await world.destroy(["--dry-run"]);
+    expect(output.includes("helm uninstall shop-minio")).toBe(isOffered);
+    expect(output.includes("persistentvolumeclaim/shop-minio")).toBe(isOffered);
   });
 
   test("is started again with its image", async () => {

@@ -15,7 +15,9 @@ async function afterEdit(target, before, after) {
 
 async function removed(target, text) {
   const ran = await afterEdit(target, text, "// Gone.\n");
-  const [, stop, erase] = /keep its data:\n(.*)To DELETE(.*)To delete its files/s.exec(ran.errors);
+  const [, stop, erase] = /keep its data:\n(.*)To DELETE[^\n]*\n(.*)To delete its files/s.exec(
+    ran.errors,
+  );
   return { ...ran, stop, erase };
 }
 
@@ -110,3 +112,19 @@ test("YAML gets the plain steps for a larger disk, and a narrow terminal does no
   expect(output).toContain("Resize the PVCs");
   expect(output).toMatch(/^ +`kubectl --namespace a delete statefulset\/etcd --cascade=orphan`,$/m);
 });
+
+test.each([
+  ["0,a", " a-minio\n a-minio-2\n2026-01-01T00:00:00Z a-minio", true],
+  ["0,", " a-minio", false],
+  ["1,a", " a-minio", false],
+  ["0,a", " a-minio\n logs a-minio", false],
+])(
+  "operator: whether a store with %s and the mounts %j is uninstalled",
+  async (store, mounts, isUninstalled) => {
+    const { old, erase } = await removed("operator", cluster(""));
+    const answers = `*store-of*) echo ${store} ;; *claimName*) echo '${mounts}' ;;`;
+    const tools = `kubectl() { case "$*" in ${answers} esac; }; helm() { echo $1; }`;
+    const { status, output } = run({ old, now: {} }, [tools, erase]);
+    expect([status, output.includes("uninstall")]).toEqual([0, isUninstalled]);
+  },
+);

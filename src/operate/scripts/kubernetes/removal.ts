@@ -11,6 +11,9 @@ import { type Commands, refuse } from "../../../review/changes/shell.ts";
 import { listCreatedClaims } from "./claims.ts";
 import { instanceOf, kubectl, releaseOf, resourceOf } from "./workloads.ts";
 
+/** The annotation that says whose a stopped object store is, once the operator's resource is gone. */
+export const storeOwnerKey = "milvusc/store-of";
+
 /** Returns the JSONPath of a label such as `app.kubernetes.io/instance`. */
 export function labelPath(name: string): string {
   return String.raw`{.metadata.labels.app\.kubernetes\.io/${name}}`;
@@ -63,17 +66,22 @@ export function deleteOwnObjects(view: View, titles: readonly string[]): Command
   ];
 }
 
+/** Sets `mounts` to a line of PVCs for each object. That of an ending pod starts with a time, others with a space. */
+export function readMounts(view: View): string {
+  const kinds = "deployments,statefulsets,daemonsets,cronjobs,jobs,pods";
+  const fields = String.raw`{range .items[*]}{.metadata.deletionTimestamp} {.spec..claimName}{"\n"}{end}`;
+  return `mounts=$(${kubectl(view)} get ${kinds} -o jsonpath='${fields}')`;
+}
+
 /** Returns commands that delete the PVCs which the files create, if they have our label and nothing mounts them. */
 export function deleteOwnClaims(view: View): Commands {
   const claims = [...groupBy(listCreatedClaims(view), ({ instance }) => instance)];
   if (claims.length === 0) return [];
 
   const fields = `{range .items[*]}{.metadata.name},${labelPath("instance")},{.metadata.labels.release}{"\\n"}{end}`;
-  // Our own pods may still be ending. Their lines start with a time.
-  const mounts = String.raw`{range .items[*]}{.metadata.deletionTimestamp} {.spec..claimName}{"\n"}{end}`;
   return [
     `claims=$(${kubectl(view)} get pvc -o jsonpath='${fields}')`,
-    `mounts=$(${kubectl(view)} get deployments,statefulsets,daemonsets,cronjobs,jobs,pods -o jsonpath='${mounts}')`,
+    readMounts(view),
     String.raw`mounted=$(echo "$mounts" | sed -n '/^ /p' | tr '\n' ' ')`,
     'delete_pvcs() { for one in $(echo "$claims" | grep -E "^($2),"); do',
     `  name=\${one%%,*}`,

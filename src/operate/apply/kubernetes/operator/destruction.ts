@@ -5,7 +5,7 @@ import type { View } from "../../../../compiler/read/view.ts";
 import { reader } from "../../../../review/readers/operator/reader.ts";
 import { parseStoredManifest } from "../../../running/helm/stored-manifest.ts";
 import { isWorkload, type KubeObject, titleOf } from "../../../running/kubernetes/objects.ts";
-import { setDeletionPolicies } from "../../../scripts/kubernetes/removal.ts";
+import { setDeletionPolicies, storeOwnerKey } from "../../../scripts/kubernetes/removal.ts";
 import { hasKeepPolicy } from "../../helm/leftovers.ts";
 import type { Built, Destruction, OwnData, Refusal } from "../../installer.ts";
 import { commandStep, type Step } from "../../steps/step.ts";
@@ -55,14 +55,16 @@ export async function readOperatorDestruction(
 
   const going = live ? stores.filter(({ risk }) => risk === undefined) : [];
   const staying = stores.filter((store) => !going.includes(store));
-  // Without the resource, only the record or the stop that `destroy` has left shows whose a store is.
+  // Without the resource, only the record or the mark of our stop shows whose a store is.
   const known = all.filter(({ metadata }) =>
     recorded.claims?.some(({ uid }) => uid === metadata.uid),
   );
   const isRecorded = ({ workloads }: Store): boolean =>
     workloads.some((workload) => known.some((claim) => usesClaim(workload, claim)));
   const stopped = staying.filter(
-    (store) => store.field === "storage" && (live || isStopped(store) || isRecorded(store)),
+    (store) =>
+      store.field === "storage" &&
+      (live || isStoppedBy(store, namespace.instance) || isRecorded(store)),
   );
 
   const roles = all.filter((object) => live && isWorkload(object) && isOwnedBy(object, live));
@@ -75,6 +77,16 @@ export async function readOperatorDestruction(
     views: [installed ?? view],
     recorded,
   });
+  const mark = `${storeOwnerKey}=${namespace.instance}`;
+  const marks = resting.map((store) =>
+    commandStep(namespace.kubectl("annotate", "--overwrite", referTo(store), mark)),
+  );
+  // Helm would take a PVC of the release with it, also one that is not offered for deletion.
+  const erasable = stopped.filter(({ release }) =>
+    selectReleased(all, release)
+      .filter(isClaim)
+      .every((claim) => claims.includes(claim)),
+  );
 
   return {
     removed: [...deleted.map(titleOf), ...own.removed],
@@ -93,7 +105,7 @@ export async function readOperatorDestruction(
     unchecked: [...own.unchecked, ...unchecked],
     steps: [
       ...own.steps.first,
-      ...(live ? deleteResource(namespace, live, stores) : []),
+      ...(live ? [...marks, ...deleteResource(namespace, live, stores)] : []),
       ...awaitSteps(namespace, workloads),
       ...stopSteps(
         namespace,
@@ -104,7 +116,7 @@ export async function readOperatorDestruction(
     data,
     dataDeletions: [
       ...deletionSteps(namespace, claims),
-      ...stopped.map(({ release }) =>
+      ...erasable.map(({ release }) =>
         commandStep(["helm", "uninstall", release, "--namespace", namespace.name, "--no-hooks"]),
       ),
     ],
@@ -146,15 +158,24 @@ async function explainClaimLoss(
   return doomed && `Helm would delete ${titleOf(doomed)} with its release`;
 }
 
-function isStopped({ workloads }: Store): boolean {
-  return workloads.length > 0 && workloads.every(({ spec }) => spec?.replicas === 0);
+function isStoppedBy({ workloads }: Store, instance: string): boolean {
+  return (
+    workloads.length > 0 &&
+    workloads.every(
+      ({ metadata, spec }) =>
+        spec?.replicas === 0 && metadata.annotations?.[storeOwnerKey] === instance,
+    )
+  );
 }
 
 function describeStaying({ release, workloads, risk }: Store, isOurs: boolean): readonly string[] {
   if (isOurs) return [`Helm release ${release}: only stopped${risk ? `, because ${risk}` : ""}`];
 
-  const advice = risk ? `but ${risk}` : "so remove it with `helm uninstall`";
-  return workloads.map((workload) => `${titleOf(workload)}: its resource is gone, ${advice}`);
+  const advice = risk ? `note that ${risk}` : "remove it with `helm uninstall`";
+  return workloads.map(
+    (workload) =>
+      `${titleOf(workload)}: has no resource, and may be somebody else's. If it is yours, ${advice}`,
+  );
 }
 
 function readDependencies({ spec }: KubeObject): Fields {
