@@ -249,3 +249,17 @@ describe("a PVC that is mounted", () => {
     expect((await world.destroy(["--dry-run"])).output).toContain(deletion);
   });
 });
+
+test.each(["uninstalling", "uninstalled"])(
+  "a release that is %s gets its Secret back",
+  async (status) => {
+    const world = installed.helm.copy();
+    world.helm.history.at(-1).status = status;
+    for (const title of ["Secret shop-minio", "Deployment shop-milvus-standalone"])
+      world.kubernetes.remove(title);
+
+    const { output } = await world.destroy(["--dry-run"]);
+    expect(output).toContain("# puts secret/shop-minio back\n  helm uninstall shop");
+    expect(output.includes("--keep-history")).toBe(status === "uninstalling");
+  },
+);

@@ -89,4 +89,18 @@ export function testRelease(open) {
     await apply("distributed", ranged);
     expect(await cluster.read()).toMatchObject(Object.fromEntries(staying));
   });
+
+  test("destroy puts back the Secrets that an interrupted run has lost", slow, async () => {
+    await apply("distributed", ranged);
+    const path = `/api/v1/namespaces/${cluster.name}/secrets/shop-minio`;
+    const { data } = await cluster.server.request("GET", path);
+    const helm = (...words) => run("helm", [...words, "shop", "-n", cluster.name]);
+    expect(helm("uninstall", "--no-hooks", "--keep-history").status).toBe(0);
+
+    const { exit, output, errors } = await checkout.destroy();
+    expect(exit, output + errors).toBe(0);
+    expect((await cluster.server.request("GET", path)).data).toEqual(data);
+    expect(helm("history").stderr).toContain("not found");
+    await apply("distributed", ranged);
+  });
 }

@@ -12,17 +12,20 @@ import {
 import { printObjects } from "../../running/kubernetes/reader.ts";
 import { Failure } from "../../running/tools.ts";
 import type { Built, Destruction, OwnData, Refusal } from "../installer.ts";
+import { isTerminating } from "../kubernetes/checks/pods.ts";
 import { readOwnObjects, refuseDataInPods, refuseOwnedClaims } from "../kubernetes/destruction.ts";
 import { viewObjects } from "../kubernetes/installed-side.ts";
 import type { Namespace } from "../kubernetes/namespace.ts";
 import { isClaim, readClaims } from "../kubernetes/pruning/claims.ts";
 import { readRole } from "../kubernetes/pruning/leftovers.ts";
+import { managerLabel } from "../kubernetes/pruning/ownership.ts";
 import { awaitSteps, deletionSteps, referTo } from "../kubernetes/removal.ts";
 import { commandStep, type Step } from "../steps/step.ts";
 import { asValuesFile, type Seen } from "./installed.ts";
 import {
   hasKeepPolicy,
   isOfRelease,
+  markRelease,
   policyKey,
   type ReleaseLeftovers,
   sortReleaseLeftovers,
@@ -39,10 +42,11 @@ export async function readReleaseDestruction(
   if (forbidden.length > 0) throw namespace.lackOfRights("get", forbidden);
   const own = await readOwnObjects(namespace);
 
-  const files = release && [asValuesFile(release, namespace)];
+  const isUninstalled = release?.latest.status === "uninstalled";
+  const files = release && !isUninstalled ? [asValuesFile(release, namespace)] : undefined;
   const installed =
     files && (await sideOf({ ...built.snapshot, files, counterpart: built.view.files })).value;
-  if (release && installed === undefined)
+  if (files && installed === undefined)
     throw new Failure(
       `the values of the release ${namespace.instance} do not show where its data is`,
     );
@@ -58,9 +62,10 @@ export async function readReleaseDestruction(
     namespace,
     true,
   );
-  const spared = live.filter(
-    (object) => findSame(doomed, object) && !leftovers.going.includes(object),
-  );
+  const spared = live
+    .filter((object) => findSame(doomed, object) && !leftovers.going.includes(object))
+    .filter((object) => !isUninstalled || isTerminating(object));
+  const lost = recoverSecrets(seen, doomed, namespace);
 
   const views = [built.view, installed, viewObjects(live)].filter((view) => view !== undefined);
   const { claims, data, kept, unchecked } = await readClaims(namespace, running, {
@@ -89,18 +94,47 @@ export async function readReleaseDestruction(
     ],
     steps: [
       ...own.steps.first,
-      ...(release ? planUninstall(namespace, leftovers, spared) : []),
+      ...(release ? planUninstall(namespace, leftovers, { spared, lost, isUninstalled }) : []),
       ...own.steps.last,
     ],
     dataDeletions: deletionSteps(namespace, claims),
   };
 }
 
+/** Returns the Secrets that an interrupted run has not put back, as Helm has created them. */
+function recoverSecrets(
+  { release, live }: Seen,
+  doomed: readonly KubeObject[],
+  namespace: Namespace,
+): readonly KubeObject[] {
+  if (!release?.latest.status.startsWith("uninstall")) return [];
+
+  return doomed
+    .filter((object) => object.kind === "Secret" && !findSame(live, object))
+    .map(({ metadata, ...secret }) => ({
+      ...secret,
+      metadata: {
+        ...metadata,
+        labels: { ...metadata.labels, [managerLabel]: "Helm" },
+        annotations: { ...metadata.annotations, ...markRelease(namespace) },
+      },
+    }));
+}
+
+interface Restoration {
+  /** The live objects that Helm deletes although they must stay. */
+  readonly spared: readonly KubeObject[];
+  /** Those that it has deleted already. */
+  readonly lost: readonly KubeObject[];
+  /** Only the history is left of the release. */
+  readonly isUninstalled: boolean;
+}
+
 /** Milvus needs its stores to shut down. The release goes last, so that a second run knows what is left. */
 function planUninstall(
   namespace: Namespace,
   { going, closed }: ReleaseLeftovers,
-  spared: readonly KubeObject[],
+  { spared, lost, isUninstalled }: Restoration,
 ): readonly Step[] {
   const roles = going.filter(readRole);
   const others = going.filter((object) => !roles.includes(object) && !closed.includes(object));
@@ -108,21 +142,23 @@ function planUninstall(
 
   // A hook may delete anything.
   const uninstall = [...helmCommand(namespace, "uninstall"), "--no-hooks"];
-  if (spared.length === 0) return [...deletions, commandStep(uninstall)];
+  if (spared.length + lost.length === 0) return [...deletions, commandStep(uninstall)];
 
   // Helm has no option that spares an object. Until these are back, its history still has them.
-  const copies = spared.map(({ metadata: { uid, resourceVersion, ...metadata }, ...object }) => ({
-    ...object,
-    metadata,
-  }));
+  const copies = [...spared, ...lost].map(
+    ({ metadata: { uid, resourceVersion, ...metadata }, ...object }) => ({
+      ...object,
+      metadata,
+    }),
+  );
   return [
     ...deletions,
-    commandStep([...uninstall, "--keep-history"]),
+    ...(isUninstalled ? [] : [commandStep([...uninstall, "--keep-history"])]),
     ...awaitSteps(namespace, spared),
     {
       ...commandStep(["kubectl", "create", "-f", "-"]),
       input: printObjects(copies, namespace.name),
-      comment: `puts ${spared.map(referTo).join(", ")} back`,
+      comment: `puts ${copies.map(referTo).join(", ")} back`,
     },
     commandStep(uninstall),
   ];

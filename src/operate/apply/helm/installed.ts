@@ -3,7 +3,7 @@
 import { uniqueBy } from "../../../base/text/lists.ts";
 import type { Installation } from "../../../compiler/emit/charts/installation.ts";
 import type { YamlFile } from "../../../compiler/read/node.ts";
-import { isPending } from "../../running/helm/history.ts";
+import { hasMilvusChart, isPending } from "../../running/helm/history.ts";
 import { helmCommand, type Release, readRelease } from "../../running/helm/release.ts";
 import { type KubeObject, titleOf } from "../../running/kubernetes/objects.ts";
 import type { Refusal } from "../installer.ts";
@@ -23,9 +23,12 @@ export interface Seen {
 }
 
 /** Returns the release, and what the namespace has. */
-export async function lookAtRelease(namespace: Namespace): Promise<Seen> {
+export async function lookAtRelease(
+  namespace: Namespace,
+  read: typeof readRelease = readRelease,
+): Promise<Seen> {
   const [release, running] = await Promise.all([
-    readRelease(namespace),
+    read(namespace),
     namespace.list(`${runningKinds},persistentvolumeclaims`),
   ]);
 
@@ -58,10 +61,11 @@ export function refuseRelease(
   namespace: Namespace,
   followsKilledRun: boolean,
 ): readonly Refusal[] {
-  if (release === undefined) return otherInstallerRefusals(namespace, running);
+  if (release === undefined || release.latest.status === "uninstalled")
+    return otherInstallerRefusals(namespace, running);
 
   const { latest, base } = release;
-  if (!/^milvus-\d/.test(latest.chart))
+  if (!hasMilvusChart(latest))
     return [
       {
         code: "foreign-release",

@@ -2,7 +2,7 @@
 
 import { layOutRelease } from "../../../../targets/helm/layout.ts";
 import type { Installation } from "../../../compiler/emit/charts/installation.ts";
-import { readManifest } from "../../running/helm/release.ts";
+import { readManifest, readReleaseOrHistory } from "../../running/helm/release.ts";
 import type { KubeObject } from "../../running/kubernetes/objects.ts";
 import type { Environment } from "../../running/tools.ts";
 import type { OwnData } from "../installer.ts";
@@ -123,7 +123,7 @@ class Helm implements Installer {
     );
     if (ofParent.length > 0) return refuseDestruction(ofParent);
 
-    const seen = await lookAtRelease(this.#namespace);
+    const seen = await lookAtRelease(this.#namespace, readReleaseOrHistory);
     const ofOwner = refuseRelease(seen, this.#namespace, this.lock.followsKilledRun);
     if (ofOwner.length > 0) return refuseDestruction(ofOwner);
     return await readReleaseDestruction(this.#built, this.#namespace, seen, recorded);

@@ -47,3 +47,7 @@ export function isReleaseAbsent({ status, errors }: Ended): boolean {
 export function isPending({ status }: Revision): boolean {
   return status.startsWith("pending");
 }
+
+export function hasMilvusChart({ chart }: Revision): boolean {
+  return /^milvus-\d/.test(chart);
+}

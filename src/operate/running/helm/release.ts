@@ -9,6 +9,7 @@ import { withoutHeldCount } from "./held-replicas.ts";
 import { listHeldRoles, withoutHeldValues } from "./held-values.ts";
 import {
   type History,
+  hasMilvusChart,
   history,
   isPending,
   isReleaseAbsent,
@@ -51,7 +52,17 @@ export function helmCommand({ name, instance }: ReleasePlace, ...verb: readonly 
 export async function readRelease(place: ReleasePlace): Promise<Release | undefined> {
   const known = await readHistory(place);
   if (known === undefined || known.latest.status === "uninstalled") return undefined;
+  return await readRevisions(place, known);
+}
 
+/** Returns what `readRelease` does, and also an uninstalled Milvus whose history Helm has kept. */
+export async function readReleaseOrHistory(place: ReleasePlace): Promise<Release | undefined> {
+  const known = await readHistory(place);
+  if (known?.latest.status === "uninstalled" && !hasMilvusChart(known.latest)) return undefined;
+  return known && (await readRevisions(place, known));
+}
+
+async function readRevisions(place: ReleasePlace, known: History): Promise<Release> {
   const { revisions, latest, base } = known;
   const get = (what: string): Command => [
     ...helmCommand(place, "get", what),
