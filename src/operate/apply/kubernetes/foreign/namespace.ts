@@ -1,6 +1,11 @@
 /** Keeps the files' Namespace away from one that somebody else has set up. `kubectl apply` would remove its labels. */
 import { listed } from "../../../../base/text/lists.ts";
-import { type KubeObject, lastAppliedKey, titleOf } from "../../../running/kubernetes/objects.ts";
+import {
+  type KubeObject,
+  lastAppliedKey,
+  lastAppliedOf,
+  titleOf,
+} from "../../../running/kubernetes/objects.ts";
 import type { Namespace } from "../namespace.ts";
 import { instanceLabel, managerLabel } from "../pruning/ownership.ts";
 
@@ -31,15 +36,15 @@ export async function withoutForeignNamespace(
   };
 }
 
-function isForeign(
-  { metadata: { labels, annotations } }: KubeObject,
-  written: KubeObject,
-): boolean {
+function isForeign(live: KubeObject, written: KubeObject): boolean {
+  const { labels, annotations } = live.metadata;
   const isOurs = [managerLabel, instanceLabel].every(
     (key) => labels?.[key] === written.metadata.labels?.[key],
   );
+  const hasAppliedName = lastAppliedOf(live)?.metadata.labels?.name !== undefined;
   return (
     !isOurs &&
-    Object.keys({ ...labels, ...annotations }).some((key) => !automaticKeys.includes(key))
+    (hasAppliedName ||
+      Object.keys({ ...labels, ...annotations }).some((key) => !automaticKeys.includes(key)))
   );
 }
