@@ -27,7 +27,7 @@ import {
 } from "./pruning/leftovers.ts";
 import type { Owner } from "./pruning/ownership.ts";
 import { foreignRefusals, managedRefusals } from "./refusals.ts";
-import { deletionSteps, referTo, replacementStep, stopSteps } from "./removal.ts";
+import { awaitSteps, deletionSteps, referTo, replacementStep, stopSteps } from "./removal.ts";
 import { forgetCount, planUpdate, type Update } from "./updates.ts";
 
 export { installedFile } from "./installed-side.ts";
@@ -192,6 +192,8 @@ function describeUpdates(updates: readonly Update[], passwords: unknown): readon
       const fields = changedFields(...sides, hidden).map((line) => `${titleOf(wanted)}, ${line}`);
       if (step === "keep-replicas")
         return [`${titleOf(wanted)}: keeps its replicas until the autoscaler acts`, ...fields];
+      if (step === "await-deletion")
+        return [`${titleOf(wanted)}: is being deleted, and is created again`, ...fields];
       return fields.length > 0 ? fields : [`${titleOf(wanted)}: changes`];
     });
 
@@ -269,6 +271,10 @@ function planSteps(
       ...deletionSteps(namespace, closed),
       ...select("restore-rules").map((update) =>
         replacementStep(namespace, update.live, "/spec", update.wanted.spec),
+      ),
+      ...awaitSteps(
+        namespace,
+        select("await-deletion").map(({ live }) => live),
       ),
       ...stopSteps(namespace, running),
       ...deletionSteps(

@@ -42,7 +42,7 @@ export function progressOf(
     const current = findSame(live, object);
     // Kubernetes may delete a Job that has ended.
     if (object.kind === "Job") return current === undefined || isComplete(current);
-    return current !== undefined && isRolledOut(current);
+    return current !== undefined && !isTerminating(current) && isRolledOut(current);
   };
   const waiting = awaited.filter((object) => !isDone(object));
 

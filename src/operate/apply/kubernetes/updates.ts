@@ -22,7 +22,7 @@ export interface Update {
   readonly sides: readonly [KubeObject, KubeObject];
   /** `mark`: only the owner's mark or kubectl's record changes. `unknown`: the server has not answered. */
   readonly outcome: "same" | "mark" | "changed" | "unknown";
-  readonly step?: "restore-rules" | "keep-replicas" | "recreate" | undefined;
+  readonly step?: "restore-rules" | "keep-replicas" | "recreate" | "await-deletion" | undefined;
 }
 
 /** Returns what applying `wanted` does to `live`. */
@@ -56,7 +56,8 @@ function chooseStep(
   live: KubeObject,
   { objects, errors }: DryRun,
 ): Update["step"] {
-  if (isVanishing(live) && !isWorkload(live)) return "recreate";
+  // A second deletion would take the pods that the first one may be orphaning.
+  if (isVanishing(live)) return isWorkload(live) ? "await-deletion" : "recreate";
 
   // kubectl keeps a rule that somebody has added.
   if (wanted.kind === "NetworkPolicy") {
