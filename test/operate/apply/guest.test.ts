@@ -34,3 +34,31 @@ test("a workload that a finalizer holds is awaited, and created again", async ()
   expect((await world.apply()).exit).toBe(0);
   expect(world.kubernetes.objects.get("StatefulSet etcd").metadata.finalizers).toBeUndefined();
 });
+
+/** `answer` gets each call of kubectl with its input, and returns an error or nothing. */
+function intercept({ kubernetes }, answer) {
+  const run = kubernetes.run.bind(kubernetes);
+  kubernetes.run = (words, options) => {
+    const error = answer(words.join(" "), options.input);
+    if (error) throw error;
+    return run(words, options);
+  };
+}
+
+function requireTeamLabel(call, input) {
+  if (!call.startsWith("create -f - --dry-run=server")) return undefined;
+  const pod = JSON.parse(input).items?.find(
+    ({ kind, metadata }) => kind === "Pod" && !metadata.labels?.team,
+  );
+  return (
+    pod &&
+    `Error from server (Forbidden): error when creating "STDIN": pods "${pod.metadata.name}" is forbidden: no team`
+  );
+}
+
+test("a denial of a pod that the operator has yet to make is named as not checked", async () => {
+  const world = new World(program("operator"));
+  intercept(world, requireTeamLabel);
+  const { exit, said } = await world.apply(["--dry-run"]);
+  expect([exit, said]).toEqual([0, expect.stringMatching(/Not checked.*no team/s)]);
+});

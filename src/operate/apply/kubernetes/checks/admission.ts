@@ -66,11 +66,25 @@ export async function checkAdmission(
     ...estimated.errors.filter(({ message }) => aboutImageOrSize.test(message)),
   ];
   const { refusals, unchecked } = judgeAdmission(errors, lacksAccount);
+  // No estimate meets Pod Security, which preflight.ts names as not checked.
+  const doubts = judgeAdmission(
+    estimated.errors.filter(
+      (error) => !errors.includes(error) && !/violates PodSecurity/.test(error.message),
+    ),
+    lacksAccount,
+  );
   const admitted = [...known.admitted, ...estimated.admitted];
   return {
     refusals,
     warnings: describeCaps(admitted),
-    unchecked: [...unchecked, ...describeConstraints(admitted)],
+    unchecked: [
+      ...unchecked,
+      ...doubts.unchecked,
+      ...doubts.refusals.map(
+        ({ reason }) => `${subject}: without what the operator adds, ${reason}`,
+      ),
+      ...describeConstraints(admitted),
+    ],
   };
 }
 
