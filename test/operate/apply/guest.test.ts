@@ -62,3 +62,17 @@ test("a denial of a pod that the operator has yet to make is named as not checke
   const { exit, said } = await world.apply(["--dry-run"]);
   expect([exit, said]).toEqual([0, expect.stringMatching(/Not checked.*no team/s)]);
 });
+
+test("the operator's pod is tried with the labels that the edit adds", async () => {
+  const world = new World(program("operator"));
+  await world.apply();
+  intercept(world, requireTeamLabel);
+
+  world.edit(program("operator", "standalone { memory 12Gi }"));
+  expect((await world.apply(["--dry-run"])).errors).toContain("refused-pod");
+  world.edit(
+    program("operator", "standalone { memory 12Gi }", { block: "label pod all team search" }),
+  );
+  const { exit, said } = await world.apply(["--dry-run"]);
+  expect(exit, said).toBe(0);
+});

@@ -35,9 +35,19 @@ export function listRoles({ metadata, spec }: KubeObject): readonly Role[] {
     return parts.map((group) => ({
       component,
       name: group ? `${name}-${group.name}` : name,
-      fields: { ...shared, ...own, ...group },
+      fields: {
+        ...shared,
+        ...own,
+        ...group,
+        podLabels: mergeMaps(shared.podLabels, own.podLabels, group?.podLabels),
+        podAnnotations: mergeMaps(shared.podAnnotations, own.podAnnotations, group?.podAnnotations),
+      },
     }));
   });
+}
+
+function mergeMaps(...maps: readonly unknown[]): Fields {
+  return Object.assign({}, ...maps.map(fieldsOf));
 }
 
 /** Returns the live Deployments of a role. */
@@ -81,9 +91,13 @@ function predictStores(
     const { registry, repository, tag } = fieldsOf(values.image);
     const image =
       repository && tag ? `${registry ? `${registry}/` : ""}${repository}:${tag}` : undefined;
-    const { resources, nodeSelector, tolerations } = values;
+    const { resources, nodeSelector, tolerations, podLabels, podAnnotations } = values;
     return estimate(
-      { component, name, fields: { image, resources, nodeSelector, tolerations } },
+      {
+        component,
+        name,
+        fields: { image, resources, nodeSelector, tolerations, podLabels, podAnnotations },
+      },
       workload,
     );
   });
@@ -108,11 +122,16 @@ function estimate(
 
   const containers = [{ ...main, image, resources }, ...sidecars];
   const spec = { ...pod, containers, imagePullSecrets, nodeSelector, tolerations };
+  const { labels, annotations } = fieldsOf(template.metadata);
+  const metadata = {
+    labels: mergeMaps(labels, fields.podLabels),
+    annotations: mergeMaps(annotations, fields.podAnnotations),
+  };
   const wanted: KubeObject = {
     apiVersion: "apps/v1",
     kind: live?.kind ?? "Deployment",
     metadata: { name: live?.metadata.name ?? name },
-    spec: { ...live?.spec, template: { ...template, spec } },
+    spec: { ...live?.spec, template: { metadata, spec } },
   };
 
   // An autoscaled role has -1 replicas.
