@@ -76,3 +76,24 @@ test("the operator's pod is tried with the labels that the edit adds", async () 
   const { exit, said } = await world.apply(["--dry-run"]);
   expect(exit, said).toBe(0);
 });
+
+test("a quota must hold the growth of all the operator's PVCs", async () => {
+  const world = new World(program("operator", "storage minio(4) { disk 10Gi }"));
+  await world.apply();
+  for (const member of [0, 1, 2, 3])
+    world.kubernetes.put({
+      kind: "PersistentVolumeClaim",
+      metadata: { name: `export-shop-minio-${member}`, labels: { release: "shop-minio" } },
+      spec: { resources: { requests: { storage: "10Gi" } } },
+    });
+  world.kubernetes.put({
+    kind: "ResourceQuota",
+    metadata: { name: "team" },
+    spec: { hard: { "requests.storage": "60Gi" } },
+    status: { used: { "requests.storage": "40Gi" } },
+  });
+
+  world.edit(program("operator", "storage minio(4) { disk 20Gi }"));
+  const { errors, changed } = await world.apply();
+  expect([errors, changed]).toEqual([expect.stringContaining("then needs 80Gi"), []]);
+});

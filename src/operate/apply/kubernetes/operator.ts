@@ -75,7 +75,11 @@ async function readOperator(
     checkSharedData(built, namespace),
     planDisks(namespace, (objects) => listOperatorRequests(built.view, namespace.owner, objects)),
   ]);
-  preflight.intend({ objects: [resource, ...objectsOf(beside)], removed: applied.removed });
+  preflight.intend({
+    objects: [resource, ...objectsOf(beside)],
+    removed: applied.removed,
+    grown: disks.grown,
+  });
 
   const isBeside = ({ kind }: KubeObject): boolean => kind !== resource.kind;
   const written = live && findSame(applied.before, resource);

@@ -90,13 +90,13 @@ function checkLimit(quota: KubeObject, key: string, situation: Situation): reado
 
 function listNeeds(
   resource: string,
-  { rollouts, objects, removed, live }: Situation,
+  { rollouts, objects, removed, live, grown = [] }: Situation,
 ): readonly Need[] {
   // A rollout has the disks of today, and the files have those to come.
   const claims = rollouts.flatMap((rollout) =>
     listClaims({ ...rollout, wanted: findSame(objects, rollout.wanted) ?? rollout.wanted }),
   );
-  const wanted = [...objects, ...claims];
+  const wanted = [...objects, ...grown, ...claims.filter((claim) => !findSame(grown, claim))];
   const created = wanted.filter((object) => !findSame(live, object));
   const deleted = live
     .filter((object) => findSame(removed, object))

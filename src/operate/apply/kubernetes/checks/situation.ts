@@ -11,6 +11,8 @@ export interface Intent {
   readonly objects: readonly KubeObject[];
   /** What the steps delete. */
   readonly removed: readonly KubeObject[];
+  /** The PVCs that grow, if `objects` does not show that. */
+  readonly grown?: readonly KubeObject[];
   /** The server would reject a StatefulSet with other disks, which the steps create again. */
   readonly withPresentDisks?: ((object: KubeObject) => KubeObject) | undefined;
   /** Helm keeps its release in Secrets. */

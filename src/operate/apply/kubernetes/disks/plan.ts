@@ -15,6 +15,8 @@ export interface DiskPlan
   extends Required<Pick<Installed, "changes" | "notes" | "refusals" | "unchecked" | "steps">> {
   /** The live StatefulSets and single PVCs that get other disks. */
   readonly changed: readonly KubeObject[];
+  /** The PVCs that grow, with their new size. */
+  readonly grown: readonly KubeObject[];
   /** Returns an object of the files with the disks that it has now, so that a dry run judges the rest of it. */
   withPresentDisks(object: KubeObject): KubeObject;
   readonly requests: readonly DiskRequest[];
@@ -52,6 +54,9 @@ export async function planDisks(
 
   return {
     changed,
+    grown: growths.map(({ claim, to }) =>
+      withDisks(claim, () => ({ size: to, storageClass: readDisk(claim)?.storageClass })),
+    ),
     changes: [...growths.map(describeGrowth), ...statefulSets.map(describeRecreation)],
     notes: describeUnfinished(claims),
     refusals: [...refusals, ...refuseOwnedClaims(claims, statefulSets)],
