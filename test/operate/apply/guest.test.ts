@@ -97,3 +97,16 @@ test("a quota must hold the growth of all the operator's PVCs", async () => {
   const { errors, changed } = await world.apply();
   expect([errors, changed]).toEqual([expect.stringContaining("then needs 80Gi"), []]);
 });
+
+test.each([
+  ["operator", "", "its version is unknown"],
+  ["k8s", 'external etcd "etcd.test:2379"', "the same data, in other namespaces"],
+])("%s: a list of all namespaces that times out is unknown", async (target, statements, gap) => {
+  const world = new World(program(target, statements));
+  intercept(
+    world,
+    (call) => call.includes("--all-namespaces") && "Error from server (Timeout): slow",
+  );
+  const { exit, said } = await world.apply(["--dry-run"]);
+  expect([exit, said]).toEqual([0, expect.stringContaining(gap)]);
+});

@@ -5,7 +5,7 @@ import type { Store, View } from "../../../compiler/read/view.ts";
 import { isSameStore, shownStore } from "../../../review/changes/stores.ts";
 import { reader as operatorReader } from "../../../review/readers/operator/reader.ts";
 import type { KubeObject } from "../../running/kubernetes/objects.ts";
-import { parseReading, selectServed } from "../../running/kubernetes/reader.ts";
+import { hasTimedOut, parseReading, selectServed } from "../../running/kubernetes/reader.ts";
 import { whyOf } from "../../running/output.ts";
 import type { Tools } from "../../running/tools.ts";
 import type { Built, Findings, Refusal } from "../installer.ts";
@@ -71,7 +71,7 @@ async function listIn(tools: Tools, name: string | undefined, kinds: string): Pr
   const command = ["kubectl", "get", kinds, scope, "--output=json"];
   const ended = await tools.attempt(command);
   const place = name ?? "other namespaces";
-  if (typeof ended.status !== "number")
+  if (typeof ended.status !== "number" || hasTimedOut(ended))
     return { objects: [], gap: { place, why: whyOf("kubectl", ended) } };
 
   const { objects, forbidden } = parseReading(command, ended);

@@ -63,6 +63,15 @@ export function errorLines({ errors }: Ended): readonly string[] {
   return lines.slice(Math.max(0, lines.findIndex(startsError))).filter((line) => !noise.test(line));
 }
 
+/** Returns whether kubectl, the server or a proxy has given up waiting. kubectl prints a 504 as `Timeout`. */
+export function hasTimedOut(ended: Ended): boolean {
+  const timeout = /\((?:Server)?Timeout\)|Gateway Time-?out|deadline exceeded|request timed out/;
+  return (
+    ended.status === "late" ||
+    (ended.status !== 0 && errorLines(ended).some((line) => timeout.test(line)))
+  );
+}
+
 /** Returns what a `kubectl get` has found. It goes on after a missing right or CRD. Any other error throws. */
 export function parseReading(command: Command, ended: Ended): Reading {
   if (ended.status === 0)

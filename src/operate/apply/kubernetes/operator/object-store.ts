@@ -5,6 +5,7 @@ import { compareVersions } from "../../../../compiler/catalog/version.ts";
 import { fieldsOf } from "../../../../compiler/read/fields.ts";
 import type { View } from "../../../../compiler/read/view.ts";
 import { isWorkload, type KubeObject } from "../../../running/kubernetes/objects.ts";
+import { hasTimedOut, parseReading } from "../../../running/kubernetes/reader.ts";
 import { ownWorkloads } from "../../../scripts/kubernetes/own-workloads.ts";
 import type { Findings } from "../../installer.ts";
 import { commandStep, type Step } from "../../steps/step.ts";
@@ -64,7 +65,11 @@ export async function findInstallObstacle(
 async function readOperatorVersion(namespace: Namespace): Promise<string | undefined> {
   const selector = "--selector=app.kubernetes.io/name=milvus-operator";
   for (const scope of [[], ["--all-namespaces"]]) {
-    const { objects } = await namespace.tryList("deployments", selector, ...scope);
+    const command = namespace.kubectl("get", "deployments", selector, ...scope, "--output=json");
+    const ended = await namespace.tools.attempt(command);
+    if (hasTimedOut(ended)) return undefined;
+
+    const { objects } = parseReading(command, ended);
     if (objects.length > 0) return objects.flatMap(readVersion).toSorted(compareVersions).at(-1);
   }
   return undefined;
