@@ -53,6 +53,7 @@ export function leftovers(
   before: unknown,
   after: unknown,
   running: readonly string[] = [],
+  tool = "kubectl",
 ): readonly OperatorLeftover[] {
   const { name, namespace } = at(after, "metadata");
   const update: Update = {
@@ -70,7 +71,7 @@ export function leftovers(
   ];
 
   const kubectl =
-    namespace === undefined ? "kubectl" : `kubectl --namespace ${pathWord(String(namespace))}`;
+    namespace === undefined ? tool : `${tool} --namespace ${pathWord(String(namespace))}`;
   return removals.map((removal) => {
     const { verb, kind, names, options } = removal;
     const quoted = options.map((word) =>

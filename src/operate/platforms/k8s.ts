@@ -23,8 +23,10 @@ import {
   deleteGone,
   instanceOf,
   isMilvus,
+  keyOf,
   kubectl,
   leftObjects,
+  objectOf,
   placeSettings,
   resourceOf,
   wakeAutoscaled,
@@ -58,7 +60,7 @@ export const platform: Platform = {
   upgrade: {
     ...upgradeWith(installer, (versions, remove) => {
       // A Job cannot be updated, and the one that initializes Pulsar has the image of its version.
-      const jobs = versions[0].workloads.filter(({ name }) => name.startsWith("Job "));
+      const jobs = versions[0].workloads.map(objectOf).filter(({ kind }) => kind === "Job");
       const names = [...ownNames(...versions).map(shellWord), ...jobs.map(resourceOf)];
       return wrappedCommand([remove, ...names].join(" "));
     }),
@@ -68,10 +70,10 @@ export const platform: Platform = {
 };
 
 function removal(view: View, { staying }: RemovalContext): ReturnType<Platform["remove"]> {
-  const titles = listRemovable(view, staying);
+  const objects = listRemovable(view, staying);
   // These stay until the data goes, because one of the ConfigMaps is the record of the data check.
-  const kept = titles.filter((title) => /^(?:ConfigMap|ServiceAccount) /.test(title));
-  const running = titles.filter((title) => !kept.includes(title));
+  const kept = objects.filter(({ kind }) => kind === "ConfigMap" || kind === "ServiceAccount");
+  const running = objects.filter((object) => !kept.includes(object));
 
   return {
     stop: untilFailure(deleteOwnObjects(view, running)),
@@ -85,7 +87,7 @@ function applyAndWait(before: View, after: View, first: readonly string[]): Comm
     "kubectl apply -k .",
     ...wakeAutoscaled(after),
     ...deleteGone(before, after),
-    `for one in ${after.workloads.filter(isMilvus).map(resourceOf).join(" ")}; do`,
+    `for one in ${after.workloads.filter(isMilvus).map(objectOf).map(resourceOf).join(" ")}; do`,
     `  ${kubectl(after)} rollout status $one --timeout=1h`,
     "done",
   ];
@@ -103,9 +105,9 @@ function replaceRoles(before: View, after: View, roles: readonly RoleComponents[
     `apply_selected '${label} notin (${words.join(",")})'`,
     ...roles.flatMap(({ components }) => {
       const selector = `-l 'app.kubernetes.io/instance=${instanceOf(after)},${label} in (${components.join(",")})'`;
-      const workloads = after.workloads.filter(({ name }) =>
-        components.includes(name.replace(/^\S+ /, "")),
-      );
+      const workloads = after.workloads
+        .map(objectOf)
+        .filter(({ name }) => components.includes(name));
       return [
         `kubectl apply -k . ${selector}`,
         ...waitForRole(after, workloads.map(resourceOf), selector),
@@ -116,7 +118,7 @@ function replaceRoles(before: View, after: View, roles: readonly RoleComponents[
 }
 
 function deletion(view: View, workloads: readonly Workload[]): string {
-  return `${kubectl(view)} delete ${workloads.map(resourceOf).join(" ")}`;
+  return `${kubectl(view)} delete ${workloads.map(objectOf).map(resourceOf).join(" ")}`;
 }
 
 function droppedCounts(before: View, after: View): readonly DroppedCount[] {
@@ -124,11 +126,13 @@ function droppedCounts(before: View, after: View): readonly DroppedCount[] {
     workloads.find(
       (one) => one.name === name && textAt(one.node, "spec", "replicas") !== undefined,
     );
-  return autoscaled(after).flatMap(({ name }) => {
+  return autoscaled(after).flatMap((object) => {
+    const name = keyOf(object);
     const workload = withCount(before, name);
     if (workload === undefined || withCount(after, name) !== undefined) return [];
     const tool = toolText("kubectl", after.context);
-    const command = `${tool} apply set-last-applied -f ${resourceOf(workload).replace("/", "-")}.yaml`;
+    const file = shellWord(`${object.kind.toLowerCase()}-${object.name}.yaml`);
+    const command = `${tool} apply set-last-applied -f ${file}`;
     return [
       {
         workload,

@@ -53,9 +53,9 @@ export const platform: Platform = {
       before.root.value,
       after.root.value,
       after.workloads.filter(isMilvus).map(({ component }) => component),
+      toolText("kubectl", after.context),
     ).map((one) => ({
       ...one,
-      command: toolText("kubectl", after.context) + one.command.slice("kubectl".length),
       help: "Do that after you apply the files.",
     })),
   ],

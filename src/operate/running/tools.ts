@@ -75,10 +75,6 @@ export class Tools {
     return ended.output;
   }
 
-  async readJson<T>(command: Command, options?: Options): Promise<T> {
-    return jsonOf<T>(command, await this.read(command, options));
-  }
-
   /** Returns the JSON that the command prints. Throws if it does not fit the schema. */
   async readAs<T>(schema: z.ZodMiniType<T>, command: Command, options?: Options): Promise<T> {
     return parseOutput(schema, command, await this.read(command, options));
@@ -131,15 +127,12 @@ export class Tools {
   }
 }
 
-export function jsonOf<T>(command: Command, text: string): T {
-  const value = parsed<T>(text);
-  if (value === undefined) throw new Failure(`\`${commandText(command)}\` printed no JSON`);
-  return value;
-}
-
 /** Returns the JSON that `command` has printed as `text`. Throws if it does not fit the schema. */
 export function parseOutput<T>(schema: z.ZodMiniType<T>, command: Command, text: string): T {
-  const result = schema.safeParse(jsonOf<unknown>(command, text));
+  const value = parsed<unknown>(text);
+  if (value === undefined) throw new Failure(`\`${commandText(command)}\` printed no JSON`);
+
+  const result = schema.safeParse(value);
   if (result.success) return result.data;
 
   const paths = result.error.issues.map(({ path }) => `at .${path.join(".")}`);

@@ -125,9 +125,7 @@ export function objectsView(
   const objects = nodes.map(({ value }) => withoutOwnerMark(withoutCiphertext(fieldsOf(value))));
   return {
     addresses: objects.flatMap(addressesOf),
-    required: [...new Set([installer?.value, ...objects].flatMap(secretsIn))].filter(
-      (secret) => !objects.map(nameOf).includes(secret),
-    ),
+    required: listRequiredSecrets(objects, installer?.value).map((name) => `Secret ${name}`),
     others: Object.fromEntries(
       objects.map((object) => [
         nameOf(object),
@@ -135,6 +133,17 @@ export function objectsView(
       ]),
     ),
   };
+}
+
+/** Returns the names of the Secrets that the objects or the installer refer to, and that are not among the objects. */
+export function listRequiredSecrets(
+  objects: readonly Fields[],
+  installer?: unknown,
+): readonly string[] {
+  const present = objects.map(nameOf);
+  return [...new Set([installer, ...objects].flatMap(secretsIn))].filter(
+    (name) => !present.includes(`Secret ${name}`),
+  );
 }
 
 function nameOf({ kind, metadata }: Fields): string {
@@ -193,7 +202,7 @@ function secretsIn(value: unknown): readonly string[] {
     ...[secretKeyRef, ...listOf(imagePullSecrets)].map((one) => fieldsOf(one).name),
   ];
   return [
-    ...own.flatMap((name) => (name ? [`Secret ${name}`] : [])),
+    ...own.flatMap((name) => (name ? [String(name)] : [])),
     ...Object.values(value).flatMap(secretsIn),
   ];
 }

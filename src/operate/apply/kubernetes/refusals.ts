@@ -6,8 +6,7 @@ import { listRequiredObjects } from "../../../compiler/emit/kubernetes/requireme
 import { withoutGivenLogins } from "../../../compiler/emit/own-values/passwords.ts";
 import { isSameMark, ownerKey } from "../../../compiler/model/owner-mark.ts";
 import { fieldsOf } from "../../../compiler/read/fields.ts";
-import { objectsView } from "../../../compiler/read/kubernetes/objects.ts";
-import { nodeOf } from "../../../compiler/read/node.ts";
+import { listRequiredSecrets } from "../../../compiler/read/kubernetes/objects.ts";
 import {
   findSame,
   isWorkload,
@@ -143,9 +142,8 @@ function requirementsOf({ resolved, view }: Built, instance: string): readonly R
 
   // Own values and pull secrets add more. A chart creates the Secrets that are named after the release.
   const documents = view.files.flatMap((file) => file.documents);
-  const needed = documents.map(({ value, at }) => nodeOf(withoutOptional(value), at));
-  const ofFiles = objectsView(needed)
-    .required.map((title) => title.replace("Secret ", ""))
+  const needed = documents.map(({ value }) => fieldsOf(withoutOptional(value)));
+  const ofFiles = listRequiredSecrets(needed)
     .filter((name) => view.target === "k8s" || !name.startsWith(`${instance}-`))
     .map((name) => ({ kind: "Secret", name, keys: [] }));
   return [...ofProgram, ...ofFiles];

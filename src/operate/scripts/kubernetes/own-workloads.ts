@@ -9,7 +9,7 @@ import { fullName } from "../../../compiler/read/kubernetes/subcharts.ts";
 import { textAt } from "../../../compiler/read/node.ts";
 import { known } from "../../../compiler/read/value.ts";
 import type { View, Workload } from "../../../compiler/read/view.ts";
-import { isMilvus } from "./workloads.ts";
+import { isMilvus, objectOf } from "./workloads.ts";
 
 export interface OwnWorkloads {
   /** What stops with Milvus. With the operator, `milvus/NAME` stands for all that this resource owns. */
@@ -61,8 +61,13 @@ function workloadsOf(view: View): OwnWorkloads {
 }
 
 function inManifests({ workloads }: View): OwnWorkloads {
-  const lasting = workloads.filter(({ name }) => /^(?:Deployment|StatefulSet) /.test(name));
-  const nameOf = ({ name }: Workload) => name.toLowerCase().replace(" ", "/");
+  const lasting = workloads.filter((workload) =>
+    ["Deployment", "StatefulSet"].includes(objectOf(workload).kind),
+  );
+  const nameOf = (workload: Workload): string => {
+    const { kind, name } = objectOf(workload);
+    return `${kind.toLowerCase()}/${name}`;
+  };
   return {
     milvus: lasting.filter(isMilvus).map(nameOf),
     stores: lasting.filter((workload) => !isMilvus(workload)).map(nameOf),

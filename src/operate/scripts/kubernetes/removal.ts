@@ -9,7 +9,15 @@ import { fieldsOf } from "../../../compiler/read/fields.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import { type Commands, refuse } from "../../../review/changes/shell.ts";
 import { listCreatedClaims } from "./claims.ts";
-import { instanceOf, kubectl, releaseOf, resourceOf } from "./workloads.ts";
+import {
+  instanceOf,
+  keyOf,
+  kubectl,
+  listStateless,
+  type ObjectName,
+  releaseOf,
+  resourceOf,
+} from "./workloads.ts";
 
 /** The annotation that says whose a stopped object store is, once the operator's resource is gone. */
 export const storeOwnerKey = "milvusc/store-of";
@@ -20,29 +28,27 @@ export function labelPath(name: string): string {
 }
 
 /** Returns the objects in the files that a stopped cluster does not need, and that no cluster of `staying` has. */
-export function listRemovable(view: View, staying: readonly View[]): readonly string[] {
+export function listRemovable(view: View, staying: readonly View[]): readonly ObjectName[] {
   const neighbours = staying.filter(
     ({ place }) => place.namespace?.text === view.place.namespace?.text,
   );
-  const shared = neighbours.flatMap(listTitles);
-  const titles = listTitles(view).filter(
-    (title) => !shared.includes(title) && !/^(?:Namespace |PersistentVolume|Secret )/.test(title),
+  const objects = listStateless(view).filter(
+    (object) => !neighbours.some(({ others }) => Object.hasOwn(others, keyOf(object))),
   );
 
-  // kubectl fails for a kind whose definition is not installed, so those come last.
-  const isCustom = (title: string): boolean =>
-    /\.coreos\.com\/|^gateway\./.test(String(fieldsOf(view.others[title]).apiVersion));
-  return titles.toSorted((first, second) => Number(isCustom(first)) - Number(isCustom(second)));
-}
-
-function listTitles({ workloads, others }: View): readonly string[] {
-  const titles = new Set([...workloads.map(({ name }) => name), ...Object.keys(others)]);
-  return [...titles].filter((title) => /^[A-Z]\w+ \S+$/.test(title));
+  // Workloads come first. kubectl fails for a kind whose definition is not installed, so those come last.
+  const rank = (object: ObjectName): number => {
+    const index = view.workloads.findIndex(({ name }) => name === keyOf(object));
+    const { apiVersion } = fieldsOf(view.others[keyOf(object)]);
+    const isCustom = /\.coreos\.com\/|^gateway\./.test(String(apiVersion));
+    return index >= 0 ? index : view.workloads.length + Number(isCustom);
+  };
+  return objects.toSorted((first, second) => rank(first) - rank(second));
 }
 
 /** Returns commands that delete those of the objects which have their own mark, or no mark and our labels. */
-export function deleteOwnObjects(view: View, titles: readonly string[]): Commands {
-  if (titles.length === 0) return [];
+export function deleteOwnObjects(view: View, objects: readonly ObjectName[]): Commands {
+  if (objects.length === 0) return [];
 
   const instance = shellWord(instanceOf(view));
   const manager = `{.metadata.ownerReferences[*].kind}${labelPath("managed-by")}`;
@@ -53,7 +59,7 @@ export function deleteOwnObjects(view: View, titles: readonly string[]): Command
     // Most objects beside the operator's resource have no label for the instance.
     ...(view.target === "operator" ? ["milvusc,,"] : []),
   ];
-  const kinds = [...groupBy(titles, (title) => title.replace(/ .*/, "")).values()];
+  const kinds = [...groupBy(objects, ({ kind }) => kind).values()];
   return [
     "delete_own() { for one; do",
     `  proof=$(${kubectl(view)} get "$one" --ignore-not-found -o jsonpath='${fields}')`,
@@ -62,7 +68,7 @@ export function deleteOwnObjects(view: View, titles: readonly string[]): Command
     '    ?*) echo "$one is not of this cluster, and stays." ;;',
     "  esac",
     "done; }",
-    ...kinds.map((names) => `delete_own ${names.map((name) => resourceOf({ name })).join(" ")}`),
+    ...kinds.map((names) => `delete_own ${names.map(resourceOf).join(" ")}`),
   ];
 }
 

@@ -63,9 +63,33 @@ export function isMilvus({ product, isTask }: Workload): boolean {
   return product === "milvus" && isTask !== true;
 }
 
-/** Returns kubectl's name for a workload: `statefulset/etcd` for `StatefulSet etcd`. */
-export function resourceOf({ name }: Pick<Workload, "name">): string {
-  return shellWord(name.replace(/^\S+/, (kind) => kind.toLowerCase()).replace(" ", "/"));
+export interface ObjectName {
+  readonly kind: string;
+  readonly name: string;
+}
+
+/** Returns the object that a workload of manifests is. */
+export function objectOf({ node }: Workload): ObjectName {
+  return { kind: textAt(node, "kind") ?? "", name: textAt(node, "metadata", "name") ?? "" };
+}
+
+/** Returns the key of an object in `View.others`, which is also the name of a workload. */
+export function keyOf({ kind, name }: ObjectName): string {
+  return `${kind} ${name}`;
+}
+
+/** Returns the objects of the files that hold no data, without the operator's resource. */
+export function listStateless({ others }: View): readonly ObjectName[] {
+  const lasting = ["Namespace", "PersistentVolume", "PersistentVolumeClaim", "Secret"];
+  return Object.values(others)
+    .map(fieldsOf)
+    .map(({ kind, metadata }) => ({ kind: String(kind), name: String(fieldsOf(metadata).name) }))
+    .filter((object) => Object.hasOwn(others, keyOf(object)) && !lasting.includes(object.kind));
+}
+
+/** Returns kubectl's name for an object, such as `statefulset/etcd`. */
+export function resourceOf({ kind, name }: ObjectName): string {
+  return shellWord(`${kind.toLowerCase()}/${name}`);
 }
 
 /** Returns the label selector for the Milvus objects of one installation. */
@@ -73,15 +97,15 @@ export function milvusOf(instance: string, name = "milvus"): string {
   return `-l app.kubernetes.io/instance=${instance},app.kubernetes.io/name=${name}`;
 }
 
-/** Lists the workloads that a HorizontalPodAutoscaler scales, such as `Deployment proxy`, with their minimum. */
-export function autoscaled({ others }: View): readonly { name: string; least: number }[] {
+/** Lists the workloads that a HorizontalPodAutoscaler scales, with their minimum. */
+export function autoscaled({ others }: View): readonly (ObjectName & { least: number })[] {
   return Object.values(others)
     .map(fieldsOf)
     .filter(({ kind }) => kind === "HorizontalPodAutoscaler")
     .map(({ spec }) => {
       const { scaleTargetRef, minReplicas = 1 } = fieldsOf(spec);
       const { kind, name } = fieldsOf(scaleTargetRef);
-      return { name: `${kind} ${name}`, least: Number(minReplicas) };
+      return { kind: String(kind), name: String(name), least: Number(minReplicas) };
     });
 }
 
@@ -100,15 +124,14 @@ export function applyOthers({ files }: View): Commands {
 }
 
 /** Lists the objects that the new files lack and `kubectl apply` leaves, except those that hold or protect data. */
-function goneObjects(before: View, after: Pick<View, "others">): readonly string[] {
-  return Object.keys(before.others)
-    .filter((name) => /^[A-Z]\w+ \S+$/.test(name) && !Object.hasOwn(after.others, name))
-    .filter((name) => !/^(?:Namespace |PersistentVolume|Secret |ConfigMap data-check)/.test(name));
+function goneObjects(before: View, after: Pick<View, "others">): readonly ObjectName[] {
+  return listStateless(before)
+    .filter((object) => !Object.hasOwn(after.others, keyOf(object)))
+    .filter(({ kind, name }) => !(kind === "ConfigMap" && name.startsWith("data-check")));
 }
 
-function deleteNamed(view: View, names: readonly string[]): string {
-  const resources = names.map((name) => resourceOf({ name }));
-  return `${kubectl(view)} delete --ignore-not-found ${resources.join(" ")}`;
+function deleteNamed(view: View, objects: readonly ObjectName[]): string {
+  return `${kubectl(view)} delete --ignore-not-found ${objects.map(resourceOf).join(" ")}`;
 }
 
 export function deleteGone(before: View, after: View): Commands {
@@ -118,15 +141,16 @@ export function deleteGone(before: View, after: View): Commands {
 
 /** Reports the objects that the new files lack, and that keep acting until they are deleted, such as an Ingress. */
 export function leftObjects(before: View, after: View): readonly Leftover[] {
-  const kinds = /^\w*(?:Policy|Ingress|Route|Autoscaler|CronJob|Budget|Monitor|Rule) /;
-  const gone = goneObjects(before, after).filter((name) => {
-    const { type } = fieldsOf(fieldsOf(before.others[name]).spec);
-    return kinds.test(name) || type === "LoadBalancer" || type === "NodePort";
+  const kinds = /(?:Policy|Ingress|Route|Autoscaler|CronJob|Budget|Monitor|Rule)$/;
+  const gone = goneObjects(before, after).filter((object) => {
+    const { type } = fieldsOf(fieldsOf(before.others[keyOf(object)]).spec);
+    return kinds.test(object.kind) || type === "LoadBalancer" || type === "NodePort";
   });
   if (gone.length === 0) return [];
-  const left = { what: gone.join(", "), objects: gone, command: deleteNamed(after, gone) };
+  const objects = gone.map(keyOf);
+  const left = { what: objects.join(", "), objects, command: deleteNamed(after, gone) };
   const help = `To keep the policies for all pods, write \`namespace ${after.place.namespace?.text} dedicated\`.`;
-  return [gone.includes("NetworkPolicy default-deny") ? { ...left, help } : left];
+  return [objects.includes("NetworkPolicy default-deny") ? { ...left, help } : left];
 }
 
 /**
