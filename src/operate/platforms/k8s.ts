@@ -9,13 +9,18 @@ import type {
   RemovalContext,
   RoleComponents,
 } from "../../review/changes/platform.ts";
-import { type Commands, indented, untilFailure } from "../../review/changes/shell.ts";
+import { type Commands, indented } from "../../review/changes/shell.ts";
 import { deletions } from "../scripts/kubernetes/deletions.ts";
 import type { Installer } from "../scripts/kubernetes/installer.ts";
 import { adoptWith } from "../scripts/kubernetes/move/adopt.ts";
 import { moveWith } from "../scripts/kubernetes/move/move.ts";
 import { ownNames } from "../scripts/kubernetes/own-workloads.ts";
-import { deleteOwnClaims, deleteOwnObjects, listRemovable } from "../scripts/kubernetes/removal.ts";
+import {
+  deleteOwnClaims,
+  deleteOwnObjects,
+  listRemovable,
+  protectData,
+} from "../scripts/kubernetes/removal.ts";
 import { rollingCommands, waitForRole } from "../scripts/kubernetes/rolling.ts";
 import { upgradeWith } from "../scripts/kubernetes/upgrade/upgrading.ts";
 import {
@@ -75,10 +80,10 @@ function removal(view: View, { staying }: RemovalContext): ReturnType<Platform["
   const kept = objects.filter(({ kind }) => kind === "ConfigMap" || kind === "ServiceAccount");
   const running = objects.filter((object) => !kept.includes(object));
 
-  return {
-    stop: untilFailure(deleteOwnObjects(view, running)),
-    erase: untilFailure([...deleteOwnClaims(view), ...deleteOwnObjects(view, kept)]),
-  };
+  return protectData(view, {
+    stop: deleteOwnObjects(view, running),
+    erase: [...deleteOwnClaims(view), ...deleteOwnObjects(view, kept)],
+  });
 }
 
 function applyAndWait(before: View, after: View, first: readonly string[]): Commands {

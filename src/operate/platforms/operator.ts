@@ -8,7 +8,7 @@ import { changedPaths } from "../../compiler/read/fields.ts";
 import { entriesAt, get, textAt } from "../../compiler/read/node.ts";
 import type { View, Workload } from "../../compiler/read/view.ts";
 import type { Platform, ProcedureObstacle, RemovalContext } from "../../review/changes/platform.ts";
-import { type Commands, indented, refuse, untilFailure } from "../../review/changes/shell.ts";
+import { type Commands, indented, refuse } from "../../review/changes/shell.ts";
 import { listCreatedClaims } from "../scripts/kubernetes/claims.ts";
 import { deletions } from "../scripts/kubernetes/deletions.ts";
 import type { Installer } from "../scripts/kubernetes/installer.ts";
@@ -19,6 +19,7 @@ import {
   deleteOwnObjects,
   labelPath,
   listRemovable,
+  protectData,
   readMounts,
   setDeletionPolicies,
   storeOwnerKey,
@@ -238,8 +239,8 @@ function remove(view: View, { staying }: RemovalContext): ReturnType<Platform["r
     );
 
   const fields = `{.kind} ${labelPath("managed-by")} {.spec.dependencies.*.persistence.pvcDeletion}`;
-  return {
-    stop: untilFailure([
+  return protectData(view, {
+    stop: [
       `found=$(${on(view, "get")} --ignore-not-found -o jsonpath='${fields}')`,
       "case $found in",
       `*true*) ${refuse("The operator would delete a PVC. First set persistence.pvcDeletion to false.")} ;;`,
@@ -254,7 +255,7 @@ function remove(view: View, { staying }: RemovalContext): ReturnType<Platform["r
       `?*) ${refuse("milvusc has not installed this resource, so it stays.")} ;;`,
       "esac",
       ...deleteOwnObjects(view, listRemovable(view, staying)),
-    ]),
-    erase: untilFailure([...uninstallObjectStore(view), ...deleteOwnClaims(view)]),
-  };
+    ],
+    erase: [...uninstallObjectStore(view), ...deleteOwnClaims(view)],
+  });
 }

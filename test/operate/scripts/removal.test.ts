@@ -128,3 +128,27 @@ test.each([
     expect([status, output.includes("uninstall")]).toEqual([0, isUninstalled]);
   },
 );
+
+test.each(["k8s", "helm", "operator"])(
+  "%s: a store without a PVC goes only with the data",
+  async (target) => {
+    const body = "storage etcd { disk off }";
+    const { old, stop, erase } = await removed(target, cluster(body));
+    expect(run({ old, now: {} }, [stop])).toEqual({
+      status: 1,
+      output: expect.stringContaining("has no PVC"),
+    });
+    expect(stop).not.toContain("kubectl");
+    expect(erase).toContain("delete_own networkpolicy/");
+  },
+);
+
+test.each(["k8s", "helm", "operator"])("%s: no stop takes a PVC with it", async (target) => {
+  const { old, stop } = await removed(target, cluster(""));
+  const statuses = ["u1 Retain", "u1 Delete", "u2 Retain"].map((workload) => {
+    const answers = `*whenDeleted*) echo ${workload} ;; *"get pvc -o"*) echo u2 ;;`;
+    const tools = `kubectl() { case "$*" in ${answers} esac; }; helm() { :; }`;
+    return run({ old, now: {} }, [tools, stop]).status;
+  });
+  expect(statuses).toEqual([0, 1, 1]);
+});

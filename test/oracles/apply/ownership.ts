@@ -49,10 +49,23 @@ const removals = {
     const [, stop, erase] = /keep its data:\n(.*)To DELETE[^\n]*\n(.*)To delete its files/s.exec(
       errors,
     );
+    if (cluster.target !== "operator") await expectKeptClaims(cluster, stop);
     await cluster.paste(stop);
     await cluster.paste(erase);
   },
 };
+
+async function expectKeptClaims(cluster, stop) {
+  const etcd = (await cluster.list(["StatefulSet"])).find(({ metadata }) =>
+    ["etcd", "p-etcd"].includes(metadata.name),
+  );
+  const setPolicy = (whenDeleted) =>
+    cluster.patch(etcd, { spec: { persistentVolumeClaimRetentionPolicy: { whenDeleted } } });
+
+  await setPolicy("Delete");
+  await cluster.paste(`{ ${stop}\n} 2>&1 | grep 'Kubernetes would delete PVCs'`);
+  await setPolicy("Retain");
+}
 
 export function testOwnership({ target, open }) {
   test.each(Object.keys(removals))(

@@ -7,7 +7,7 @@ import { writtenChartOf } from "../../../compiler/model/target-settings.ts";
 import { textAt } from "../../../compiler/read/node.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import type { Platform, RoleComponents } from "../../../review/changes/platform.ts";
-import { type Commands, untilFailure } from "../../../review/changes/shell.ts";
+import type { Commands } from "../../../review/changes/shell.ts";
 import { deletions } from "../../scripts/kubernetes/deletions.ts";
 import { chartMemberMove } from "../../scripts/kubernetes/move/chart.ts";
 import { moveWith } from "../../scripts/kubernetes/move/move.ts";
@@ -16,6 +16,7 @@ import {
   deleteOwnClaims,
   deleteOwnObjects,
   listRemovable,
+  protectData,
   uninstallRelease,
 } from "../../scripts/kubernetes/removal.ts";
 import { rollingCommands, waitForRole } from "../../scripts/kubernetes/rolling.ts";
@@ -44,14 +45,12 @@ export const platform: Platform = {
   droppedCounts,
   patches: changedPatches,
   deletions,
-  remove: (view, context) => ({
-    // The policies protect the stores until their pods are gone.
-    stop: untilFailure([
-      ...uninstall(view),
-      ...deleteOwnObjects(view, listRemovable(view, context.staying)),
-    ]),
-    erase: untilFailure(deleteOwnClaims(view)),
-  }),
+  remove: (view, context) =>
+    protectData(view, {
+      // The policies protect the stores until their pods are gone.
+      stop: [...uninstall(view), ...deleteOwnObjects(view, listRemovable(view, context.staying))],
+      erase: deleteOwnClaims(view),
+    }),
   move: (comparison, rebuild) =>
     moveWith({ ...installer, memberMove: chartMemberMove }, comparison, rebuild),
   recreate: orphanOwners,

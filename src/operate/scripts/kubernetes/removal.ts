@@ -2,13 +2,14 @@
  * The commands that `build` and `diff` print for a removed cluster. These never see the cluster, so each command proves
  * for itself what is ours. test/oracles/apply/ownership.ts holds them and `destroy` to one table of cases.
  */
-import { groupBy } from "../../../base/text/lists.ts";
+import { groupBy, listed } from "../../../base/text/lists.ts";
 import { shellWord, toolText } from "../../../base/text/shell.ts";
 import { ownerKey } from "../../../compiler/model/owner-mark.ts";
 import { fieldsOf } from "../../../compiler/read/fields.ts";
 import type { View } from "../../../compiler/read/view.ts";
-import { type Commands, refuse } from "../../../review/changes/shell.ts";
+import { type Commands, refuse, untilFailure } from "../../../review/changes/shell.ts";
 import { listCreatedClaims } from "./claims.ts";
+import { ownNames } from "./own-workloads.ts";
 import {
   instanceOf,
   keyOf,
@@ -25,6 +26,42 @@ export const storeOwnerKey = "milvusc/store-of";
 /** Returns the JSONPath of a label such as `app.kubernetes.io/instance`. */
 export function labelPath(name: string): string {
   return String.raw`{.metadata.labels.app\.kubernetes\.io/${name}}`;
+}
+
+type Removal = Readonly<Record<"stop" | "erase", Commands>>;
+
+/** Returns the commands to paste. As `destroy` does, the stop refuses if data would go with a workload. */
+export function protectData(view: View, { stop, erase }: Removal): Removal {
+  const names = view.stores
+    .flatMap(({ disks }) => disks)
+    .flatMap(({ kind, workload }) => (kind === "none" ? workload : []));
+  if (names.length === 0)
+    return {
+      stop: untilFailure([...refuseOwnedClaims(view), ...stop]),
+      erase: untilFailure(erase),
+    };
+
+  const message = `Nothing was stopped: the data of ${listed([...new Set(names)])} has no PVC to stay in.`;
+  return {
+    stop: [`echo ${shellWord(message)} >&2; false`],
+    erase: untilFailure([...stop, ...erase]),
+  };
+}
+
+/** Fails if a live workload has the policy `Delete` for its PVCs, or its UID is that of a PVC's owner. */
+function refuseOwnedClaims(view: View): Commands {
+  const statefulSets = listStateless(view).filter(({ kind }) => kind === "StatefulSet");
+  const names = new Set([...ownNames(view).map(shellWord), ...statefulSets.map(resourceOf)]);
+  const fields = "{..metadata.uid} {..whenDeleted} {..whenScaled}";
+  const message =
+    "Kubernetes would delete PVCs. First set their retention policy to Retain, or remove their ownerReferences.";
+  return [
+    `owners=$(${kubectl(view)} get pvc -o jsonpath='{.items[*].metadata.ownerReferences[*].uid}')`,
+    `found=$(${kubectl(view)} get ${[...names].join(" ")} --ignore-not-found -o jsonpath='${fields}')`,
+    'for one in $(echo "$found"); do case " Delete $owners " in',
+    `  *" $one "*) ${refuse(message)} ;;`,
+    "esac; done",
+  ];
 }
 
 /** Returns the objects in the files that a stopped cluster does not need, and that no cluster of `staying` has. */
