@@ -98,7 +98,10 @@ export function pvcProcedure(
     ? `Do not apply the files yourself. ${mover} copies the data into new PVCs.`
     : `${procedure.title} ${procedure.commands.join(" ").replaceAll("# ", "")}`;
   const namesClass = replaced.every((pvc) => growthOf(pvc) >= 0 && !pvc.before.storageClass?.text);
-  const shortcut = namesClass
+  // The operator keeps the old template of etcd's StatefulSet.
+  const isOperatorEtcd = ({ workload }: Pvc): boolean =>
+    comparison.after.target === "operator" && workload === "etcd";
+  const shortcut = namesClass && !replaced.some(isOperatorEtcd)
     ? " If the PVCs have this class already, `milvusc apply` is enough."
     : "";
   const help = `${how}${shortcut} See \`milvusc explain disks\`.`;
