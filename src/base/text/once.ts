@@ -10,6 +10,18 @@ export function once<About extends object, T>(answer: (about: About) => T): (abo
   };
 }
 
+/** Like `once`, but keyed by a text. The results stay as long as the returned function. */
+export function oncePerText<T extends object | string>(
+  answer: (text: string) => T,
+): (text: string) => T {
+  const answers = new Map<string, T>();
+  return (text) => {
+    const value = answers.get(text) ?? answer(text);
+    answers.set(text, value);
+    return value;
+  };
+}
+
 /**
  * Like `once`, but keyed by several objects. A result is cached until any of them is garbage-collected. List the
  * longest-lived object first.

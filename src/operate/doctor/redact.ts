@@ -6,6 +6,7 @@
 import { secretsInValue } from "../../base/diagnostics/secrets/find.ts";
 import { isPublicValue, kindOfName } from "../../base/diagnostics/secrets/names.ts";
 import { positionAt } from "../../base/text/lines.ts";
+import { oncePerText } from "../../base/text/once.ts";
 import type { SourceFile } from "../../base/text/source.ts";
 import { findKey } from "../../compiler/catalog/configuration.ts";
 import { productNames } from "../../compiler/catalog/products.ts";
@@ -50,20 +51,27 @@ export function redact(
     return words.get(value) ?? value;
   };
   const secrets = new Set(["minioadmin", ...more]);
+  // Most containers have the same scripts and variables.
+  const findPasswords = oncePerText(passwordsIn);
+  const add: AddSecrets = (name, value) => {
+    if (isWholeSecret(name, value)) secrets.add(value);
+    for (const password of findPasswords(value)) secrets.add(password);
+  };
+
   const { files, containers, outsiders } = seen;
   const loaded = Object.values(files?.loaded ?? {});
   for (const file of [...(files?.main ?? []), ...loaded.filter((one) => !isDotenv(one))])
-    for (const document of loadYaml(file).value?.documents ?? []) collect(document.value, secrets);
+    for (const document of loadYaml(file).value?.documents ?? []) collect(document.value, add);
   for (const { stores = [] } of view ? [view] : [])
     for (const { login } of stores) if (login?.password) secrets.add(currentText(login.password));
 
   const unneeded = unneededNames(loaded.filter(isDotenv), view);
   const variable = (name: string, value: string): string => {
-    addSecrets(name, value, secrets);
+    add(name, value);
     return isNamedSecret(name, value) || unneeded.has(name) ? wordFor(value) : value;
   };
   const container = (one: Container): Container => {
-    collect({ ...one, variables: undefined, log: undefined, lastLines: undefined }, secrets);
+    collect({ ...one, variables: undefined, log: undefined, lastLines: undefined }, add);
     const pairs = Object.entries(one.variables).map(([name, value]) => [
       name,
       variable(name, value),
@@ -94,33 +102,36 @@ export function redact(
   };
   const services = new Set(containers?.map(({ service }) => service));
   const wanted = [...secrets].filter((one) => !services.has(one));
-  return mapTexts(named, createHider(wanted, wordFor)) as Observations;
+  return mapTexts(named, oncePerText(createHider(wanted, wordFor))) as Observations;
 }
 
 function isDotenv({ name, text }: SourceFile): boolean {
   return name.endsWith(".env") || (!/\.ya?ml$/i.test(name) && /^(?:export )?\w+=/m.test(text));
 }
 
+/** Notes what must be hidden wherever it appears, such as in a log. */
+type AddSecrets = (name: string, value: string) => void;
+
 /** Adds the values that have a secret's name: `NAME: value`, `NAME=value`, `--name value`, `name:` with `value:`. */
-function collect(value: unknown, secrets: Set<string>, key = ""): void {
+function collect(value: unknown, add: AddSecrets, key = ""): void {
   if (typeof value === "object" && value !== null) {
     // A flag and its value are two words of a command.
     if (Array.isArray(value) && value.every((word) => typeof word === "string"))
-      for (const text of [value.join(" "), ...value]) addSecrets("", text, secrets);
+      for (const text of [value.join(" "), ...value]) add("", text);
 
     const { name } = fieldsOf(value);
     const entries = Object.entries(value);
     for (const [index, [field, one]] of entries.entries()) {
       const before = String(entries[index - 1]?.[1]);
       const flag = Array.isArray(value) && before.startsWith("--") ? before : field;
-      collect(one, secrets, field === "value" ? String(name) : flag);
+      collect(one, add, field === "value" ? String(name) : flag);
     }
     return;
   }
   const [, name = key, text = String(value)] =
     (kindOfName(key) ? null : /^([\w.-]+)=(.*)$/s.exec(String(value))) ?? [];
   const literal = /^\$\{\w+:?-(.*)\}$/s.exec(text)?.[1] ?? text;
-  if (referencesIn(literal).length === 0) addSecrets(name, literal.replaceAll("$$", "$"), secrets);
+  if (referencesIn(literal).length === 0) add(name, literal.replaceAll("$$", "$"));
 }
 
 function isNamedSecret(name: string, value: string): boolean {
@@ -128,17 +139,21 @@ function isNamedSecret(name: string, value: string): boolean {
   return kind !== undefined && !isPublicValue(value, kind);
 }
 
-/** Adds what must be hidden wherever it appears, such as in a log. */
-function addSecrets(name: string, value: string, secrets: Set<string>): void {
-  // `AUTH: none` says nothing about `network_mode: none`.
-  const isWord = (text: string): boolean => /^[a-z]{1,10}$/.test(text);
-  const mayBeWord = kindOfName(name) === "possible" && isWord(value);
-  if (isNamedSecret(name, value) && !mayBeWord) secrets.add(value);
+/** `AUTH: none` says nothing about `network_mode: none`. */
+function isWord(text: string): boolean {
+  return /^[a-z]{1,10}$/.test(text);
+}
 
-  for (const { start, end, kind } of secretsInValue(value)) {
-    const part = value.slice(start, end);
-    if (kind === "password" && !isWord(part)) secrets.add(part);
-  }
+function isWholeSecret(name: string, value: string): boolean {
+  const mayBeWord = kindOfName(name) === "possible" && isWord(value);
+  return isNamedSecret(name, value) && !mayBeWord;
+}
+
+function passwordsIn(value: string): readonly string[] {
+  return secretsInValue(value)
+    .filter(({ kind }) => kind === "password")
+    .map(({ start, end }) => value.slice(start, end))
+    .filter((part) => !isWord(part));
 }
 
 /** `.env` may hold the secrets of a whole application, under any names. Only what the rules read keeps its value. */

@@ -1,5 +1,6 @@
 /** `System`: observations and views put together, as the doctor's rules read them. */
 
+import { once } from "../../base/text/once.ts";
 import { withoutGroup } from "../../compiler/catalog/milvus/groups.ts";
 import { productOf } from "../../compiler/catalog/products.ts";
 import { groupVariable } from "../../compiler/model/groups.ts";
@@ -36,7 +37,10 @@ export interface Member extends Container {
 /** How long a container without a health check may take to start. */
 export const startSeconds = 180;
 
-export function identityOf({
+/** A command can hold the whole script of the data check, so each container is searched only once. */
+export const identityOf = once(identifyContainer);
+
+function identifyContainer({
   service,
   image,
   command,

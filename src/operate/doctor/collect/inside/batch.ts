@@ -55,7 +55,7 @@ export function inBatches(exec: Exec): Exec {
 
 function sendBatch(exec: Exec, container: Container, batch: readonly Question[]): void {
   const askAlone = ({ words, options }: Question): Promise<Ended> =>
-    exec(container, words, options);
+    exec(container, words, { ...options, isUrgent: true });
   if (batch.length === 1) {
     for (const question of batch) question.answer(askAlone(question));
     return;

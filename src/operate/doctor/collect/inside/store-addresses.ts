@@ -4,6 +4,7 @@
  * variables and configuration files.
  */
 
+import { once, oncePerText } from "../../../../base/text/once.ts";
 import { spanOf } from "../../../../base/text/source.ts";
 import { separateCoordinators } from "../../../../compiler/catalog/milvus/roles.ts";
 import { lineName, lineNamed, lines } from "../../../../compiler/catalog/version.ts";
@@ -121,6 +122,11 @@ function asWorkload({ service, command }: Container, variables: Container["varia
   };
 }
 
+/** All roles have the same long milvus.yaml, which one look at a cluster parses only once. */
+const parserOf = once((_: Inside) =>
+  oncePerText((text) => layerOfNode(loadYaml({ name: "milvus.yaml", text }).value?.documents[0])),
+);
+
 /** Undefined unless the first file, milvus.yaml, was read. The files have passwords, so nothing of them is kept. */
 async function readConfigFiles(
   inside: Inside,
@@ -140,7 +146,7 @@ async function readConfigFiles(
     const fileLines = printed.flatMap((line) =>
       line.startsWith(`${name}:`) ? line.slice(name.length + 1) : [],
     );
-    const [root] = loadYaml({ name, text: fileLines.join("\n") }).value?.documents ?? [];
-    return layerOfNode(root).map((one) => ({ ...one, from: index === 0 ? "base" : "file" }));
+    const layer = parserOf(inside)(fileLines.join("\n"));
+    return layer.map((one) => ({ ...one, from: index === 0 ? "base" : "file" }));
   });
 }
