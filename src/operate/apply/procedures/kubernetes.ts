@@ -3,7 +3,7 @@
 import * as z from "zod/mini";
 import { listed } from "../../../base/text/lists.ts";
 import { parseBytes } from "../../../compiler/model/quantity.ts";
-import { fieldsOf } from "../../../compiler/read/fields.ts";
+import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import { loadYaml } from "../../../compiler/read/yaml.ts";
 import { containersOf } from "../../doctor/collect/pods.ts";
@@ -27,7 +27,11 @@ import {
   type Storage,
 } from "./state.ts";
 
-const fieldManagers = z.array(z.object({ time: z.optional(z.string()) }));
+/** The entry of `managedFields` that has set a copy's state. A run that takes the lock over adds another entry. */
+const stateManager = z.object({
+  time: z.string(),
+  fieldsV1: z.object({ "f:data": z.object({ "f:state": z.object({}) }) }),
+});
 const claimSpec = z.object({
   spec: z.object({
     storageClassName: z.nullish(z.string()),
@@ -64,14 +68,13 @@ export function findCopies(objects: readonly KubeObject[], instance: string): re
         claim: String(claim),
       }),
     );
-    const writes = fieldManagers.safeParse(metadata.managedFields).data ?? [];
     return [
       {
         version: suffix.replaceAll("-", "."),
         time: metadata.creationTimestamp,
         state: parseCopyState(data?.state),
-        stateTime: writes
-          .flatMap(({ time }) => time ?? [])
+        stateTime: listOf(metadata.managedFields)
+          .flatMap((entry) => stateManager.safeParse(entry).data?.time ?? [])
           .sort()
           .at(-1),
         objects: holders,

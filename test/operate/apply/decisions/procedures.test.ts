@@ -118,6 +118,16 @@ test("a spare that may have the only data, and a clone of a spare, are no copies
   ]);
 });
 
+test("an annotation does not change the time of a copy's state", () => {
+  const managedFields = [
+    { time: "2026-03-01T12:00:00Z", fieldsV1: { "f:data": { "f:state": {} } } },
+    { time: "2026-03-02T12:00:00Z", fieldsV1: { "f:metadata": { "f:annotations": {} } } },
+  ];
+  const metadata = { name: "milvusc-upgrade-shop-2-6-26", managedFields };
+  const [copy] = findClaims([{ kind: "ConfigMap", metadata, data: { state: "changed" } }], "shop");
+  expect(copy.stateTime).toBe("2026-03-01T12:00:00Z");
+});
+
 test.each([
   // The stored state, and the choices with the old and the new Milvus installed: afterwards, and while unfinished.
   ["", "skip refuse cancel cancel"],
