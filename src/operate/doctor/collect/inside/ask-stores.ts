@@ -88,20 +88,29 @@ function etcdAnswerOf(health: Reply | undefined): Container["answer"] {
 /** Fills in `answer` and `etcd`. */
 export async function askEtcd(inside: Inside, etcd: Container): Promise<void> {
   const port = portIn(etcd, "listen-client-urls", etcd.variables.ETCD_LISTEN_CLIENT_URLS) || 2379;
-  const [health, metrics, alarms] = await Promise.all([
+  const [health, metrics] = await Promise.all([
     fetchOf(inside, etcd, port, "/health"),
     fetchBeside(inside, etcd, port, "/metrics"),
-    inside.exec(etcd, insideCommands.alarms),
   ]);
-  const found = alarms.status === 0 ? (alarms.output.match(/(?<=alarm:)\w+/g) ?? []) : undefined;
-  etcd.etcd = { ...etcd.etcd, ...etcdOf(metrics?.body ?? ""), alarms: found };
-  // Only an etcd with a quorum lists its alarms.
-  etcd.answer = found?.length === 0 ? good : etcdAnswerOf(health);
-  inside.session.note(
-    `the alarms of ${nameOf(etcd)}`,
-    alarms.status === 1 ? { ...alarms, errors: "etcdctl got no answer" } : alarms,
-  );
+  const answer = etcdAnswerOf(health);
+
+  // /health fails during any alarm, and only an etcd with a quorum lists its alarms.
+  const alarms = answer?.isGood ? [] : await listAlarms(inside, etcd);
+  etcd.etcd = { ...etcd.etcd, ...etcdOf(metrics?.body ?? ""), alarms };
+  etcd.answer = alarms?.length === 0 ? good : answer;
   if (etcd.etcd.size === undefined) noteUnasked(inside, `the metrics of ${nameOf(etcd)}`, metrics);
+}
+
+async function listAlarms(
+  { exec, session }: Inside,
+  etcd: Container,
+): Promise<string[] | undefined> {
+  const ended = await exec(etcd, insideCommands.alarms, { isUrgent: true });
+  session.note(
+    `the alarms of ${nameOf(etcd)}`,
+    ended.status === 1 ? { ...ended, errors: "etcdctl got no answer" } : ended,
+  );
+  return ended.status === 0 ? (ended.output.match(/(?<=alarm:)\w+/g) ?? []) : undefined;
 }
 
 /** Fills in `etcd` of the Milvus that embeds it. */
