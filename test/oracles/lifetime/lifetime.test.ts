@@ -8,7 +8,12 @@ import { join } from "node:path";
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { runs } from "../../generator/runs.ts";
-import { renderTally, runSequence, sequences } from "../../operate/apply/lifetime/commands.ts";
+import {
+  formerFaults,
+  renderTally,
+  runSequence,
+  sequences,
+} from "../../operate/apply/lifetime/commands.ts";
 import { registry } from "../../operate/apply/lifetime/program.ts";
 import { versions } from "../../operate/apply/lifetime/site.ts";
 import { commandOrThrow } from "../../support/command.ts";
@@ -66,7 +71,7 @@ function testSequences(target, count: number, Site): void {
     seed: seed + target.length,
     numRuns,
   });
-  for (const [number, sequence] of drawn.entries()) {
+  for (const [number, sequence] of [...drawn, ...formerFaults].entries()) {
     if (ONLY !== undefined && !ONLY.split(",").includes(String(number))) continue;
 
     test.concurrent(`sequence ${number}`, { timeout: hour }, async ({ expect }) => {

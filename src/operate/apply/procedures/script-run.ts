@@ -49,6 +49,8 @@ export async function runScript(
     // The lock of a rename stays with the old project.
     TAKE_OVER: state.lock?.run ?? environment.takeOver,
     REHEARSE: undefined,
+    // Such a plan has shown each hotfix that is undone. That of a rename has not seen the old project.
+    ...(plan?.presence === "whole" && { OVERWRITE: "1" }),
   });
   interruption.addEventListener("abort", script.stop);
   const error = await converse(cluster, script, tasks);

@@ -278,13 +278,21 @@ export function sequences(
 }
 
 /** Returns the sequence of these commands, such as `upgrade copy (patch), destroy`. */
-export function parseSequence(text: string): Sequence {
+function parseSequence(text: string): Sequence {
   const commands = text.split(", ").map((title) => {
     const [name, variant] = title.split(/ \(|\)/);
     return createCommand(name, 0, variant);
   });
   return { commands, length: commands.length, oldSteps: 0 };
 }
+
+/** Each of these has once lost or hidden rows, or led to a remedy that failed. */
+export const formerFaults = [
+  "upgrade copy (series), rollback, apply an edit (patch), rollback",
+  "move, destroy, older commit, move",
+  "upgrade copy (patch), plain (wipe), apply, rollback",
+  "edit (setting), apply, older commit, move",
+].map(parseSequence);
 
 /** Installs a cluster, and runs the sequence. At its end, `apply` must lead to a Milvus with its rows. */
 export async function runSequence(

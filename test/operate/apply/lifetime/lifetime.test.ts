@@ -2,15 +2,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { isSample, patience, runs } from "../../../generator/runs.ts";
-import { parseSequence, renderTally, runSequence, sequences } from "./commands.ts";
+import { formerFaults, renderTally, runSequence, sequences } from "./commands.ts";
 import { InMemory } from "./in-memory.ts";
-
-/** Each of these has once lost or hidden rows. */
-const formerFaults = [
-  "upgrade copy (series), rollback, apply an edit (patch), rollback",
-  "move, destroy, older commit, move",
-  "upgrade copy (patch), plain (wipe), apply, rollback",
-];
 
 test(
   "no order of commands loses a row, changes a verdict, or ends in a dead end",
@@ -24,7 +17,7 @@ test(
       });
     });
     // A sequence takes about a second, so `npm test` draws only one.
-    const options = runs(20, ...formerFaults.map(parseSequence));
+    const options = runs(20, ...formerFaults);
     await fc.assert(
       property,
       isSample ? { ...options, numRuns: formerFaults.length + 1 } : options,
