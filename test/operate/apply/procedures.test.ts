@@ -248,6 +248,26 @@ test("the copy of a deleted cluster is neither brought back nor replaced", async
   await expectNoChange(world, "--upgrade copy --yes", 1, /existing-copy/);
 });
 
+test.each([
+  ["data-etcd-0-spare", "", "storage-class etcd fast", 1],
+  ["data-etcd-spare", "storage etcd(3)", "", 1],
+  ["data-minio-0-spare", "", "storage-class etcd fast", 0],
+])(
+  "beside %s, the plan of the move to `%s%s` exits with %d",
+  async (name, statement, block, code) => {
+    const world = await edited(program("k8s"), program("k8s", statement, { block }));
+    const labels = { "milvusc/instance": "shop", "milvusc/spare": "spare" };
+    const metadata = { name, labels, annotations: { "milvusc/state": "kept" } };
+    world.kubernetes.put({ kind: "PersistentVolumeClaim", metadata });
+    await expectNoChange(
+      world,
+      "--move --dry-run",
+      code,
+      code ? /existing-copy/ : /the data moves/,
+    );
+  },
+);
+
 test("a namesake neither deletes a copy, nor is told to", async () => {
   const world = await edited(program("compose"), program("compose"));
   const labels = { "milvusc.moved": "shop", "milvusc.location": "old" };

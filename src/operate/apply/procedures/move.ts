@@ -10,6 +10,7 @@ import { comparisonOf } from "../../../review/changes/pair.ts";
 import type { ProcedureObstacle } from "../../../review/changes/platform.ts";
 import { joinMoves } from "../../../review/changes/procedures/joined.ts";
 import { isStep, moveFor } from "../../../review/changes/procedures/procedure.ts";
+import { changedPvcs } from "../../../review/changes/procedures/pvcs.ts";
 import { buildCommand } from "../../../review/changes/shell.ts";
 import type { Step } from "../../../review/changes/step.ts";
 import { planBuild } from "../../../review/guard/plan.ts";
@@ -52,8 +53,7 @@ export async function decideMove(cluster: Cluster): Promise<Decision> {
   const source = earlier ?? plan.installedView ?? built.view;
   if (decision.kind !== "run" || source.target !== built.view.target) return decision;
 
-  const isBack = plan.difference.changes.some(({ code }) => code === "outdated-data");
-  const refusal = (await refuseSource(cluster, source)) ?? (isBack ? filledLocation : undefined);
+  const refusal = (await refuseSource(cluster, source)) ?? refuseOldData(cluster, plan);
   if (refusal) return toRefuse(refusal);
 
   const data = await cluster.reader.describeData(source);
@@ -89,11 +89,38 @@ async function refuseSource(cluster: Cluster, source: View): Promise<Refusal | u
   return state.roles.length === 0 ? refuseStopped(state) : refuseMoveBesideCopy(copies, isRenamed);
 }
 
-const filledLocation: Refusal = {
-  code: "existing-copy",
-  reason: "the new location still has the old data of an earlier move",
-  remedy: ["Delete that data with `milvusc apply --delete-copy`. Then run `milvusc apply --move`."],
-};
+/** Returns a refusal if an earlier move has left its old data where this one would write. */
+function refuseOldData(cluster: Cluster, plan: Plan): Refusal | undefined {
+  const isBack = plan.difference.changes.some(({ code }) => code === "outdated-data");
+  const place = isBack ? "the new location" : findFilledSpare(cluster, plan);
+  if (place === undefined) return undefined;
+
+  return {
+    code: "existing-copy",
+    reason: `${place} still has the old data of an earlier move`,
+    remedy: [
+      "Once you have checked your rows, delete the old data of the earlier move: `milvusc apply --delete-copy`.",
+      "Then run `milvusc apply --move`.",
+    ],
+  };
+}
+
+/** A PVC has only one spare, which is named after it. */
+function findFilledSpare({ built, copies }: Cluster, { installedView }: Plan): string | undefined {
+  if (installedView === undefined) return undefined;
+
+  const comparison = comparisonOf(installedView, built.view);
+  const disks = comparison.changedStores.flatMap(({ before }) => before.disks);
+  const moved = [
+    ...changedPvcs(comparison).map(({ name }) => name),
+    ...disks.map(({ source }) => source.text),
+  ];
+  const spare = copies
+    .flatMap(({ objects }) => objects)
+    .filter(({ kind }) => kind === "PersistentVolumeClaim")
+    .find(({ name }) => moved.includes(name.replace(/(?:-\d+)?-spare$/, "")));
+  return spare && `the PVC ${spare.name}`;
+}
 
 /** `plan` is missing in an unfinished move. */
 async function findMove(

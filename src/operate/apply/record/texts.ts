@@ -100,11 +100,13 @@ function startFirst(refusal: Refusal, history: History): Refusal {
   const { source, last, survey } = history;
   if (source === "workloads" || source === "nothing" || isOfOtherProject(history)) return refusal;
 
-  const version = last.milvus === undefined ? "" : `, with \`milvus ${last.milvus}\``;
+  // Earlier output may be of any commit, so its version is no advice.
+  const version =
+    source === "output" || last.milvus === undefined ? "" : `, with \`milvus ${last.milvus}\``;
   const start = `The cluster is stopped. First start it: apply the program that ran last${version}.`;
   const doubt =
     source === "output"
-      ? "If the earlier output was never applied, delete it, and run `milvusc build --new-cluster`."
+      ? "If this program is the one that ran last, delete the earlier output, and run `milvusc build --new-cluster`."
       : survey.holder &&
         "Only if plain commands have run this program since, or the data is gone, delete the record: " +
           survey.holder.deletion;

@@ -103,7 +103,8 @@ const kinds: Record<string, Kind> = {
     weight: 14,
     when: (model) => !isRunning(model) || model.program !== model.installed.program,
     run(user) {
-      if (user.model.isUnknown) user.edit(user.model.installed.program);
+      // Earlier output then stands in for the record, so it must be that of the installed commit.
+      if (user.model.isUnknown) user.checkOut(user.model.installed);
       return user.pursue("apply");
     },
   },
