@@ -11,7 +11,7 @@ import {
 } from "../../running/kubernetes/objects.ts";
 import { hasSameRules, normalizeRules } from "../../running/kubernetes/policies.ts";
 import { undoOperatorRewrites } from "./operator/rewrites.ts";
-import { isVanishing } from "./pruning/leftovers.ts";
+import { isStore, isVanishing } from "./pruning/leftovers.ts";
 
 export interface Update {
   readonly wanted: KubeObject;
@@ -42,13 +42,21 @@ export function planUpdate(wanted: KubeObject, live: KubeObject, dryRun: DryRun)
   }
 
   const sides = [withoutMark(old), withoutMark(now)] as const;
-  const update = { wanted, live, sides, step, before: revert(wanted, ...sides) as KubeObject };
+  const before = withAllMembers(revert(wanted, ...sides) as KubeObject, live);
+  const update = { wanted, live, sides, step, before };
   if (!isSame(...sides) || step !== undefined) return { ...update, outcome: "changed" };
   if (answer === undefined) return { ...update, outcome: "unknown" };
 
   // kubectl later removes only the fields that its record has.
   const isRecorded = changedPaths(lastAppliedOf(live), lastAppliedOf(answer)).length === 0;
   return { ...update, outcome: isRecorded && isSame(old, now) ? "same" : "mark" };
+}
+
+/** `kubectl scale` only stops the members of a store. Their disks still belong to as many as were applied. */
+function withAllMembers(before: KubeObject, live: KubeObject): KubeObject {
+  const replicas = lastAppliedOf(live)?.spec?.replicas;
+  const isScaledDown = isStore(live) && Number(live.spec?.replicas) < Number(replicas);
+  return isScaledDown ? { ...before, spec: { ...before.spec, replicas } } : before;
 }
 
 function chooseStep(
