@@ -218,6 +218,10 @@ function uninstallObjectStore(view: View): Commands {
   ]);
 }
 
+const foreignResource =
+  "milvusc has not installed this resource, so it stays. " +
+  "If it is yours, give it the label app.kubernetes.io/managed-by=milvusc.";
+
 function remove(view: View, { staying }: RemovalContext): ReturnType<Platform["remove"]> {
   const [tool, name] = [kubectl(view), releaseOf(view)];
   const ifPresent = (object: string, command: string): string =>
@@ -252,7 +256,7 @@ function remove(view: View, { staying }: RemovalContext): ReturnType<Platform["r
         ...stopStore,
         ";;",
       ]),
-      `?*) ${refuse("milvusc has not installed this resource, so it stays.")} ;;`,
+      `?*) ${refuse(foreignResource)} ;;`,
       "esac",
       ...deleteOwnObjects(view, listRemovable(view, staying)),
     ],

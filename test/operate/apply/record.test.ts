@@ -216,6 +216,29 @@ test("a hook that empties the bucket is refused where data exists", async () => 
   ]);
 });
 
+test.each([
+  ["", 0, "storage etcd(3)"],
+  ["storage etcd(3), minio(4)", 0, "storage etcd(3)"],
+  ["storage etcd(3), minio(4)", 1, "storage minio(4)"],
+])(
+  "the stores of %j, scaled to %d, start again with all their members",
+  async (stores, replicas, other) => {
+    const world = await installed(program("k8s", stores));
+    for (const name of ["etcd", "minio"])
+      world.kubernetes.patch(`StatefulSet ${name}`, { spec: { replicas } });
+    expect(await verdict(world.copy(), program("k8s", other))).toMatch(/data-left-behind/);
+    expect((await succeed(world)).output).toContain(`etcd, spec.replicas: ${replicas} becomes`);
+  },
+);
+
+test("a resource without our label is destroyed once `apply` has taken it over", async () => {
+  const world = forget(await installed(program("operator", "", { block: "defaults chart" })));
+  expect((await world.destroy(["--dry-run"])).errors).toContain("run `milvusc apply` first");
+  await succeed(world);
+  const { exit, said } = await world.destroy(["--dry-run"]);
+  expect(exit, said).toBe(0);
+});
+
 test("PVCs that were deleted and made again have other data", async () => {
   const world = await installed(program("helm"));
   await succeed(world);

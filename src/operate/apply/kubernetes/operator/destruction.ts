@@ -8,6 +8,7 @@ import { isWorkload, type KubeObject, titleOf } from "../../../running/kubernete
 import { setDeletionPolicies, storeOwnerKey } from "../../../scripts/kubernetes/removal.ts";
 import { hasKeepPolicy } from "../../helm/leftovers.ts";
 import type { Built, Destruction, OwnData, Refusal } from "../../installer.ts";
+import { NamespaceRecords } from "../../record/kubernetes.ts";
 import { commandStep, type Step } from "../../steps/step.ts";
 import { readOwnObjects, refuseDataInPods, refuseOwnedClaims } from "../destruction.ts";
 import { installedFile } from "../installed-side.ts";
@@ -97,6 +98,7 @@ export async function readOperatorDestruction(
     ],
     refusals: [
       ...own.refusals,
+      ...(live ? await refuseForeign(namespace, live, resource) : []),
       ...(live ? refuseResource(live, stores) : otherInstallerRefusals(namespace, all)),
       ...refuseDataInPods(installed),
       ...refuseOwnedClaims(all, [...deleted, ...resting]),
@@ -193,14 +195,23 @@ function listStores(resource: KubeObject): readonly (readonly [field: string, su
   });
 }
 
-function refuseResource(live: KubeObject, stores: readonly Store[]): readonly Refusal[] {
-  if (live.metadata.labels?.[managerLabel] !== "milvusc") {
-    const remedy = ["To take it over, run `milvusc apply` first."];
-    return [
-      { code: "foreign-object", reason: `milvusc has not installed ${titleOf(live)}`, remedy },
-    ];
-  }
+/** With `defaults chart`, the files give the resource no label. Then only the record shows that it is ours. */
+async function refuseForeign(
+  namespace: Namespace,
+  live: KubeObject,
+  written: KubeObject,
+): Promise<readonly Refusal[]> {
+  const manager = live.metadata.labels?.[managerLabel];
+  if (manager === "milvusc") return [];
 
+  const isAsWritten = manager === written.metadata.labels?.[managerLabel];
+  if (isAsWritten && (await new NamespaceRecords(namespace).survey()).holder) return [];
+
+  const remedy = ["To take it over, run `milvusc apply` first."];
+  return [{ code: "foreign-object", reason: `milvusc has not installed ${titleOf(live)}`, remedy }];
+}
+
+function refuseResource(live: KubeObject, stores: readonly Store[]): readonly Refusal[] {
   const settings = Object.entries(readDependencies(live)).flatMap(([field, store]) =>
     ["inCluster", "persistence"]
       .filter((section) => fieldsOf(fieldsOf(store)[section]).pvcDeletion === true)
