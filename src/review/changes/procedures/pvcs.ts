@@ -101,9 +101,10 @@ export function pvcProcedure(
   // The operator keeps the old template of etcd's StatefulSet.
   const isOperatorEtcd = ({ workload }: Pvc): boolean =>
     comparison.after.target === "operator" && workload === "etcd";
-  const shortcut = namesClass && !replaced.some(isOperatorEtcd)
-    ? " If the PVCs have this class already, `milvusc apply` is enough."
-    : "";
+  const shortcut =
+    namesClass && !replaced.some(isOperatorEtcd)
+      ? " If the PVCs have this class already, `milvusc apply` is enough."
+      : "";
   const help = `${how}${shortcut} See \`milvusc explain disks\`.`;
   // A refused change with `needsManualStep`, such as a new root password, needs a manual step that the script lacks.
   const isSolvedByCopy = ({ rank, object, needsManualStep }: Change) =>
