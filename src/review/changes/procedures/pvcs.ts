@@ -98,11 +98,12 @@ export function pvcProcedure(
     ? `Do not apply the files yourself. ${mover} copies the data into new PVCs.`
     : `${procedure.title} ${procedure.commands.join(" ").replaceAll("# ", "")}`;
   const namesClass = replaced.every((pvc) => growthOf(pvc) >= 0 && !pvc.before.storageClass?.text);
-  // The operator keeps the old template of etcd's StatefulSet.
-  const isOperatorEtcd = ({ workload }: Pvc): boolean =>
-    comparison.after.target === "operator" && workload === "etcd";
+  // A class gets into a StatefulSet only if that can be created again.
+  const isFixed = comparison.after.workloads
+    .filter(({ name }) => replaced.some(({ workload }) => workload === name))
+    .some((workload) => platform.whyNotRecreated?.(comparison.after, workload) !== undefined);
   const shortcut =
-    namesClass && !replaced.some(isOperatorEtcd)
+    namesClass && !isFixed
       ? " If the PVCs have this class already, `milvusc apply` is enough."
       : "";
   const help = `${how}${shortcut} See \`milvusc explain disks\`.`;
