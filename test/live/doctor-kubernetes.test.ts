@@ -50,7 +50,12 @@ withOracle(
         for (let status = ""; status !== "ready"; await shell("sleep 4")) {
           status = await expectNoError(cluster, "k8s");
         }
-        expect((await first("ready")).notLookedAt).toEqual([]);
+        expect((await first("ready")).notLookedAt).toEqual([
+          {
+            what: "whether etcd and the objects belong together",
+            why: "the doctor needs the files to compare them",
+          },
+        ]);
       });
 
       test("a Service that leads nowhere, and a write", async () => {

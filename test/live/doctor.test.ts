@@ -105,8 +105,10 @@ await withClusters(() => {
     });
 
     test("the application dials its own loopback, or shares no network", async () => {
+      // Under Milvus' own name, the image would count as a second Milvus, and `--write` would refuse.
+      await cluster.shell(`docker tag ${image} doctor-app`);
       const app = (uri: string, more: string) =>
-        `${good}  app:\n    image: ${image}\n    command: [sleep, "600"]\n    environment:\n` +
+        `${good}  app:\n    image: doctor-app\n    command: [sleep, "600"]\n    environment:\n` +
         `      MILVUS_URI: ${uri}\n      SESSION_SECRET: ${otherPassword}\n${more}`;
       await up(app("http://127.0.0.1:19530", ""));
       await expectFirst(cluster, "misdirected-client.loopback", "misdirected-client");
