@@ -282,9 +282,8 @@ await withClusters(() => {
         "refused-store-login.emitted",
         "refused-store-login",
       );
-      await cluster.shell(
-        `set -e\n${diagnostics[0]?.commands.join("\n")}\ndocker compose up -d --wait`,
-      );
+      const remedy = diagnostics[0]?.commands.join("\n").replace("milvusc apply", "$& --yes");
+      await cluster.shell(`set -e\n${remedy}\ndocker compose up -d --wait`);
       await smoke(cluster.place, "--check");
     });
 
