@@ -244,6 +244,7 @@ test("the copy of a deleted cluster is neither brought back nor replaced", async
 
   world.clone(old);
   await expectNoChange(world, "--rollback --dry-run", 0, /Nothing to do.*an earlier installation/);
+  await expectNoChange(world, "--dry-run", 0, /data was deleted\)\. Once you need no way back/);
   world.clone(newer);
   await expectNoChange(world, "--upgrade copy --yes", 1, /existing-copy/);
 });

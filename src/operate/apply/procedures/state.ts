@@ -138,11 +138,12 @@ export function describeStorage({ kind, name }: Storage): string {
 export function mentionCopies(copies: readonly Copy[], deletion: string): readonly string[] {
   if (copies.length === 0) return [];
 
-  const isSpent = ({ state }: Copy): boolean =>
-    ["making", "copied", "used", "orphaned"].includes(state);
-  const subjects = copies.map(
-    (copy) => describeCopy(copy) + (isSpent(copy) ? " (no rollback can use it)" : ""),
-  );
+  const isSpent = ({ state }: Copy): boolean => ["making", "copied", "used"].includes(state);
+  const subjects = copies.map((copy) => {
+    if (copy.state === "orphaned")
+      return `${describeCopy(copy)} (of an earlier installation, whose data was deleted)`;
+    return describeCopy(copy) + (isSpent(copy) ? " (no rollback can use it)" : "");
+  });
   const occasion = copies.every(isSpent) ? "To free the space" : "Once you need no way back";
   return [`The cluster still has ${listed(subjects)}. ${occasion}, run \`${deletion}\`.`];
 }
