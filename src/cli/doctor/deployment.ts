@@ -186,10 +186,15 @@ export async function readDeployment(
     const own = files.loaded[path];
     if (own !== undefined) return own;
     const found = within.given.load?.(path, from) ?? { problem: "missing", text: "" };
-    if (!("problem" in found)) files.loaded[path] = { name: found.name, text: found.text };
-    return found;
+    if ("problem" in found) return found;
+
+    files.loaded[path] = { name: found.name, text: found.text };
+    return files.loaded[path];
   };
-  await readFileView(files, { ...givenOf(files, undefined), load });
+  const read = async (): Promise<View | undefined> =>
+    (await readFileView(files, { ...givenOf(files, undefined), load })).value;
+  const view = await read();
+
   // Compose prefers the variables of the shell, so they are added at the end of `.env`.
   const names = [
     ...composeVariables,
@@ -204,7 +209,7 @@ export async function readDeployment(
   return {
     files,
     context: readContext(trees.flatMap((tree) => tree ?? [])),
-    view: (await readFileView(files, { ...givenOf(files, undefined), load })).value,
+    view: lines.length > 0 ? await read() : view,
   };
 }
 

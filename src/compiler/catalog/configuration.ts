@@ -1,6 +1,7 @@
 /** The keys of milvus.yaml in each Milvus line: their types, their defaults, and which ones milvusc sets itself. */
 
 import { groupBy } from "../../base/text/lists.ts";
+import { oncePerText } from "../../base/text/once.ts";
 import type { Variable } from "../model/schema.ts";
 import type { ClusterContext } from "./catalog.ts";
 import { configurationTable } from "./generated/configuration-table.ts";
@@ -81,11 +82,14 @@ function rowsStartingWith(letters: string): ReadonlyMap<string, readonly string[
   return byName;
 }
 
+/** Each role may have the hundreds of keys of a whole milvus.yaml. */
+const rowReaderOf = oncePerText((line) => oncePerText((row) => keyIn(line, row)));
+
 /** Lines can spell one normalized name differently. */
 function keyNamed(line: string, normalized: string): ConfigurationKey | undefined {
   if (!/^[a-z]{2}/.test(normalized)) return undefined;
   const rows = rowsStartingWith(normalized.slice(0, 2)).get(normalized);
-  return rows?.flatMap((row) => keyIn(line, row))[0];
+  return rows?.flatMap(rowReaderOf(line))[0];
 }
 
 const keysByLine = new Map<string, ReadonlyMap<string, ConfigurationKey>>();

@@ -16,6 +16,7 @@ import {
 import { diagnosticOf } from "../../base/diagnostics/define.ts";
 import type { Diagnostic, Result } from "../../base/diagnostics/diagnostic.ts";
 import { hideSecrets, masked } from "../../base/diagnostics/secrets/hide.ts";
+import { once } from "../../base/text/once.ts";
 import { type SourceFile, type Span, spanOf, textOfSpan } from "../../base/text/source.ts";
 import { pasteHelp, readCodes, startScriptIn } from "./diagnostics.ts";
 import { isTolerated, lenient } from "./go-yaml.ts";
@@ -40,13 +41,13 @@ export class YamlProblem extends Error {
 }
 
 /** Reads all documents of a file. After a problem there is no value, and exactly one diagnostic. */
-export function loadYaml(source: SourceFile): Result<YamlFile | undefined> {
+export const loadYaml = once((source: SourceFile): Result<YamlFile | undefined> => {
   const script = startScriptIn(source);
   if (script !== undefined) return { value: undefined, diagnostics: [script] };
   const file = parseYaml(source, "1.2");
   if (file instanceof YamlProblem) return { value: undefined, diagnostics: [explained(file)] };
   return { value: file, diagnostics: [] };
-}
+});
 
 /** In version 1.1, which Milvus reads, `yes` is true and `0123` is 83. */
 export function parseYaml(source: SourceFile, version: "1.1" | "1.2"): YamlFile | YamlProblem {

@@ -10,15 +10,13 @@ import { loadYaml } from "../yaml.ts";
 
 export const releasesIn = once(embeddedIn);
 
-const loaded = once((source: SourceFile) => loadYaml(source).value);
-
 export function fileBeside(
   source: SourceFile,
   name: string,
   load: Load | undefined,
 ): YamlFile | undefined {
   const found = load?.(name, source);
-  return found && "name" in found ? loaded(found) : undefined;
+  return found && "name" in found ? loadYaml(found).value : undefined;
 }
 
 /** Whether a release takes values from this file. */
@@ -42,7 +40,7 @@ function helmfilesNear(source: SourceFile, load: Load | undefined): readonly Yam
   return ["", "../", "../../", "../../../"].flatMap((way) =>
     ["helmfile.yaml", "helmfile.yaml.gotmpl"].flatMap((name) => {
       const found = load?.(way + name, source);
-      return (found && "name" in found && (loaded(found) ?? withoutActions(found))) || [];
+      return (found && "name" in found && (loadYaml(found).value ?? withoutActions(found))) || [];
     }),
   );
 }

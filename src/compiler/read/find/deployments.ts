@@ -1,7 +1,6 @@
 /** Finds the deployments of Milvus among YAML files. `check`, `diff` and `import` all start here. */
 import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
-import { createCache } from "../../../base/text/once.ts";
 import type { SourceFile } from "../../../base/text/source.ts";
 import type { YamlFile } from "../node.ts";
 import { readFiles } from "../read.ts";
@@ -26,18 +25,16 @@ export async function findDeployments(
   groups: readonly (readonly SourceFile[])[],
   plan: FindPlan,
 ): Promise<readonly FoundDeployment[]> {
-  const cache = createCache<ReturnType<typeof loadYaml>>();
-  const parse = (source: SourceFile) => cache([source], () => loadYaml(source));
   const sources = [...new Set(groups.flat())];
-  const files = sources.flatMap((source) => parse(source).value ?? []);
+  const files = sources.flatMap((source) => loadYaml(source).value ?? []);
   const search: Search = { ...plan, sources, files, releases: files.flatMap(releasesIn) };
   const found = sources.flatMap((source) => {
-    const { value, diagnostics } = parse(source);
+    const { value, diagnostics } = loadYaml(source);
     return value ? [] : refused([source], diagnostics, search);
   });
   if (plan.merge && files.length < sources.length) return found;
   for (const group of groups) {
-    const parsed = group.flatMap((source) => parse(source).value ?? []);
+    const parsed = group.flatMap((source) => loadYaml(source).value ?? []);
     found.push(...(await findInGroup(parsed, search)));
   }
   const embedded = await Promise.all(files.map((file) => releasesWithin(file, found, search)));

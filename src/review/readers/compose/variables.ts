@@ -25,6 +25,10 @@ export function interpolate(
   depth = 0,
 ): Value {
   if (!text.includes("$")) return known(text, at);
+  // The script of the data check has hundreds of escaped dollars, and no variable.
+  const parts = text.split("$$");
+  if (!parts.some((part) => part.includes("$"))) return known(parts.join("$"), at);
+
   const pieces: (Value | string)[] = [];
   const reference = /\$(?:\$|([A-Za-z_]\w*)|\{([A-Za-z_]\w*)(:?[-+?])?)/g;
   let done = 0;
