@@ -44,6 +44,7 @@ export type Feature =
   | "restore"
   | "restPort"
   | "rootPassword"
+  | "secondRestApi"
   | "sendLatency"
   | "settingsFile"
   | "storedQueue"

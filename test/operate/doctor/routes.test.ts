@@ -43,6 +43,23 @@ describe("on Docker", () => {
     ]);
   });
 
+  test("the configuration in the container wins over the expected address", async () => {
+    const answers = {
+      "user.yaml": "/milvus/configs/milvus.yaml:minio: {port: 9100}",
+      "http://minio:9100/": { status: 7 },
+    };
+    const found = await examine({ env: ["MINIO_ADDRESS=minio"], answers });
+    expect(found.diagnostics[0].seen[0]).toBe("standalone cannot connect to minio:9100");
+  });
+
+  test("one `exec` reads the configuration, and asks the expected stores", async () => {
+    const { calls } = await examine({});
+    const scripts = calls.filter((words) => words.includes("sh")).map((words) => words.at(-1));
+    expect(scripts.filter((script) => script.includes("curl"))).toEqual([
+      expect.stringMatching(/milvus\.yaml.*etcd:2379.*minio:9000/s),
+    ]);
+  });
+
   test("one address of several is enough", async () => {
     const env = ["ETCD_ENDPOINTS=gone:2379,etcd:2379"];
     const found = await examine({ env, answers: { "http://gone:2379/health": { status: 6 } } });

@@ -42,6 +42,8 @@ export const line24: MilvusLine = {
     remoteStorage: "2.4.0",
     // Added the key `common.security.defaultRootPassword` (configs/milvus.yaml).
     rootPassword: "2.4.7",
+    // The routes below /v2/vectordb/: internal/distributed/proxy/httpserver/handler_v2.go.
+    secondRestApi: "2.4.0",
     // user.yaml overrides milvus.yaml: 6055a897130, pkg/util/paramtable/base_table.go. Earlier releases only support
     // overrides through environment variables.
     settingsFile: "2.4.1",

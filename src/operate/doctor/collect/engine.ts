@@ -77,7 +77,7 @@ export async function observeEngine(
   };
   const hasStarted = ({ startedAt }: Container): boolean => startedAt !== undefined;
   const [composeVersion, volumes, absentImages, client] = await Promise.all([
-    view && all && composeVersionOf(session),
+    view && all && (survey.composeVersion || composeVersionOf(session)),
     all && volumesOf(view, session),
     absentImagesOf(view, members, session),
     lookInside(members, running, {

@@ -19,6 +19,8 @@ export interface Survey {
   readonly machine: Pick<MachineFacts, "memory" | "architecture">;
   /** From before the containers were listed, so that a container which starts meanwhile is no stranger. */
   readonly listeners: ReturnType<Machine["listeners"]>;
+  /** Docker names it among its plugins, and Podman does not. */
+  readonly composeVersion: string | undefined;
   /** The engine's folder, if it runs on this machine and not in a virtual one. */
   readonly localRoot: string | undefined;
   /** How many seconds the engine's clock is ahead of this machine's. */
@@ -37,6 +39,7 @@ export async function surveyEngine(
     listAll(session),
   ]);
   const architecture = info.Architecture ?? info.host?.arch;
+  const compose = info.ClientInfo?.Plugins?.find(({ Name }) => Name === "compose");
   const ahead = (timeOf(info.SystemTime) ?? machine.now()) - machine.now();
   return {
     session,
@@ -53,6 +56,7 @@ export async function surveyEngine(
     },
     all,
     listeners,
+    composeVersion: compose?.Version?.replace(/^v/, ""),
     machine: {
       memory: info.MemTotal || info.host?.memTotal,
       architecture:

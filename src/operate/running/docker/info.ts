@@ -15,7 +15,12 @@ export const Info = z.object({
   DockerRootDir: text,
   SystemTime: text,
   SecurityOptions: z.nullish(z.array(z.string())),
-  ClientInfo: z.nullish(z.object({ Context: text })),
+  ClientInfo: z.nullish(
+    z.object({
+      Context: text,
+      Plugins: z.nullish(z.array(z.object({ Name: text, Version: text }))),
+    }),
+  ),
   version: z.optional(z.object({ Version: text })),
   store: z.optional(z.object({ graphRoot: text })),
   host: z.optional(

@@ -5,6 +5,9 @@
 
 import { counted } from "../../../../base/text/lists.ts";
 import { clientPort, metricsPort, restPort } from "../../../../compiler/catalog/milvus/roles.ts";
+import { hasFeature } from "../../../../compiler/catalog/version.ts";
+import { catalogVersion, versionOf } from "../../../../compiler/read/cluster/cluster.ts";
+import { known } from "../../../../compiler/read/value.ts";
 import type { View } from "../../../../compiler/read/view.ts";
 import type { Container } from "../../observations.ts";
 import { settingIn } from "../../settings.ts";
@@ -105,8 +108,10 @@ async function connect(
     const [list] = await send([api.list(defaultDatabase)], readLimits.requestSeconds);
     return { client: { api, send }, list: list as Result };
   };
-  const second = await listWith(secondApi);
-  const first = second.list.kind === "absent" ? await listWith(firstApi) : second;
+  const version = catalogVersion(versionOf(known(milvus.image), {}));
+  const expected = await listWith(hasFeature(version, "secondRestApi") ? secondApi : firstApi);
+  const isOlder = expected.list.kind === "absent" && expected.client.api === secondApi;
+  const first = isOlder ? await listWith(firstApi) : expected;
   if (first.list.kind !== "failed") return first;
   // A busy Milvus may miss one request.
   const again = await listWith(first.client.api);

@@ -16,7 +16,7 @@ interface Question {
 const batchedPrograms: readonly unknown[] = ["cat", "curl", "grep", "ls"];
 
 /** The requests of a batch run at once, and each takes some of the container's memory. */
-const mostQuestions = 16;
+const mostQuestions = 20;
 
 const endMark = "-- end of command";
 

@@ -63,11 +63,14 @@ async function compare(
   // A coordinator that runs renews etcd's time, so no file can be newer.
   const isInUse = inside.running.map(identityOf).some(isCoordinator);
   const segment = isInUse ? undefined : await newestSegment(inside, objects);
-  return {
-    ...known,
-    unknownCollection: (await isUnknown(`${newest}/`)) ? newest : undefined,
-    unknownSegment: segment && (await isUnknown(segment.path)) ? segment : undefined,
-  };
+  const unknownCollection = (await isUnknown(`${newest}/`)) ? newest : undefined;
+  const unknownSegment = segment && (await isUnknown(segment.path)) ? segment : undefined;
+
+  const knowsAll =
+    objects.collections[0] === known.oldest.segment && !unknownCollection && !unknownSegment;
+  return knowsAll
+    ? known
+    : { ...known, unknownCollection, unknownSegment, ...(await readTimes(keys)) };
 }
 
 /** The names of Milvus' databases. Undefined if etcd cannot be read. */
@@ -118,16 +121,14 @@ function keysOf(
   };
 }
 
-/** Who is registered, the oldest collection with a segment and with a file, and when Milvus used this etcd. */
-async function readKeys({ root, meta, kv, read }: Keys): Promise<Etcd> {
+/** Who is registered, and the oldest collection with a segment and with a file. */
+async function readKeys({ root, meta, read }: Keys): Promise<Etcd> {
   const first = (prefix: string): Promise<string | undefined> =>
     read(insideCommands.firstKey, prefix);
-  const [registered, segment, file, database, clock] = await Promise.all([
+  const [registered, segment, file] = await Promise.all([
     read(insideCommands.values, `${meta}session/`),
     first(`${meta}datacoord-meta/s/`),
     first(`${meta}datacoord-meta/binlog/`),
-    read(insideCommands.binaryValue, `${meta}root-coord/database/db-info/1`),
-    read(insideCommands.binaryValue, `${kv}gid/timestamp`),
   ]);
   if (registered === undefined || segment === undefined || file === undefined) return {};
   // If etcd has keys only elsewhere, the image may have a root path that no file shows.
@@ -142,9 +143,16 @@ async function readKeys({ root, meta, kv, read }: Keys): Promise<Etcd> {
   return {
     sessions: uniqueBy(sessions, ({ address }) => address),
     oldest: { segment: collectionIn(segment), file: collectionIn(file) },
-    createdAt: creationTimeIn(bytesIn(database)),
-    usedAt: clockIn(bytesIn(clock)),
   };
+}
+
+/** When Milvus used this etcd first and last. That tells whether a file which etcd does not know is a fault. */
+async function readTimes({ meta, kv, read }: Keys): Promise<Etcd> {
+  const [database, clock] = await Promise.all([
+    read(insideCommands.binaryValue, `${meta}root-coord/database/db-info/1`),
+    read(insideCommands.binaryValue, `${kv}gid/timestamp`),
+  ]);
+  return { createdAt: creationTimeIn(bytesIn(database)), usedAt: clockIn(bytesIn(clock)) };
 }
 
 function bytesIn(output = ""): Buffer {

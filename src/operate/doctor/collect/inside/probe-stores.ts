@@ -1,11 +1,14 @@
 /** Asks each store the way Milvus does: from its container, at the address that it has. */
 
 import { groupBy } from "../../../../base/text/lists.ts";
+import { hostOf } from "../../../../compiler/read/cluster/stores.ts";
+import { isSame } from "../../../../compiler/read/fields.ts";
 import type { View } from "../../../../compiler/read/view.ts";
+import { namesOf } from "../../evidence/clients.ts";
 import type { Container, StoreProbe } from "../../observations.ts";
 import { nameOf } from "../../system.ts";
 import { fetchFrom, type Inside, noteReply, type Reply } from "./fetch.ts";
-import { type DialledStore, storesDialledBy } from "./store-addresses.ts";
+import { type DialledStore, listStores, storesDialledBy } from "./store-addresses.ts";
 
 /** Fills in `probes`. The replicas of a workload have one configuration and one set of labels, so one of them asks. */
 export async function probeStores(
@@ -21,12 +24,27 @@ export async function probeStores(
   const askers = workloads.flatMap(
     (own) => own.find((one) => inside.running.includes(one)) ?? own[0] ?? [],
   );
-  await Promise.all(
-    askers.map(async (milvus) => {
-      const stores = await storesDialledBy(inside, milvus, view);
-      milvus.probes = await Promise.all(stores.map((store) => probeStore(inside, milvus, store)));
-    }),
-  );
+  await Promise.all(askers.map((milvus) => probeFrom(inside, milvus, view)));
+}
+
+async function probeFrom(inside: Inside, milvus: Container, view: View | undefined): Promise<void> {
+  // An `exec` is slow, so the expected stores are asked in the one that reads the configuration.
+  const expected = listStores(milvus, view).filter((store) => isOwnContainer(inside, store));
+  const early = expected.map((store) => probeStore(inside, milvus, store));
+  const stores = await storesDialledBy(inside, milvus, view);
+
+  const probes = stores.map((store) => {
+    const index = expected.findIndex((other) => isSame(other, store));
+    return early[index] ?? probeStore(inside, milvus, store);
+  });
+  await Promise.all([...early, ...probes]);
+  milvus.probes = await Promise.all(probes);
+}
+
+/** No other server gets a request before the configuration has confirmed its address. */
+function isOwnContainer({ running }: Inside, { addresses }: DialledStore): boolean {
+  const names = running.flatMap((container) => (container.pod ? [] : namesOf(container)));
+  return addresses.every((address) => names.includes(hostOf(address)));
 }
 
 /** Milvus needs only one of a store's addresses. A failure counts after a second try, of all addresses. */

@@ -42,14 +42,24 @@ export async function storesDialledBy(
   milvus: Container,
   fileView: View | undefined,
 ): Promise<readonly DialledStore[]> {
+  const asked = { ...milvus, variables: await readVariables(inside, milvus) };
+  const paths = configPaths(asWorkload(asked), catalogVersion(versionOf(known(milvus.image), {})));
+  return listStores(asked, fileView, await readConfigFiles(inside, milvus, paths));
+}
+
+/** Returns the stores by the container's variables, and by its `configFiles` or else `fileView`. */
+export function listStores(
+  milvus: Container,
+  fileView: View | undefined,
+  configFiles?: readonly Layer[],
+): readonly DialledStore[] {
+  const { variables } = milvus;
   const { component } = identityOf(milvus);
   const imageVersion = versionOf(known(milvus.image), {});
   const knownVersion = catalogVersion(imageVersion);
-  const variables = await readVariables(inside, milvus);
-  const workload = asWorkload(milvus, variables);
-  const configFiles = await readConfigFiles(inside, milvus, configPaths(workload, knownVersion));
+
   const layers = configFiles ?? [[...(settingsOf(milvus, fileView)?.values() ?? [])]];
-  const configuration = configure([workload], knownVersion, () => layers);
+  const configuration = configure([asWorkload(milvus)], knownVersion, () => layers);
   const stores = dialledStores(configuration, knownVersion, component === "standalone");
   return stores.flatMap(({ kind, product, addresses }) => {
     if (addresses === undefined || !roleConnectsTo(component, kind, imageVersion.text)) return [];
@@ -104,7 +114,7 @@ async function readVariables(inside: Inside, milvus: Container): Promise<Contain
 }
 
 /** The container in the form that the reader of configurations takes. Only its command and variables matter. */
-function asWorkload({ service, command }: Container, variables: Container["variables"]): Workload {
+function asWorkload({ service, command, variables }: Container): Workload {
   const at = spanOf({ name: service, text: "" }, 0, 0);
   const pairs = Object.entries(variables).map(
     ([name, value]) => [name, { value: known(value), at }] as const,
