@@ -346,6 +346,42 @@ test("the data of another project is refused, whether that runs or not", async (
   expect(await verdict(stop(world), copied)).toMatch(/^data-/);
 });
 
+test.each([
+  ["exited", "no", false],
+  ["exited", "always", true],
+  ["running", "no", true],
+])("a container of `docker run` that is %s, with restart %s", async (Status, Name, isRefused) => {
+  const world = await installed(program("compose"));
+  for (const container of world.docker.containers) {
+    container.Config.Labels = {};
+    container.State = { ...container.State, Status };
+    container.HostConfig = { ...container.HostConfig, RestartPolicy: { Name } };
+  }
+  const copied = program("compose", "", { block: 'project wiki; data etcd "shop_etcd"' });
+  expect((await verdict(world, copied)).includes("data-in-use")).toBe(isRefused);
+});
+
+test("only a new `allow` for all stores accepts the rename of a stopped project", async () => {
+  const used = 'allow data-left-behind "the bucket was empty"';
+  const world = stop(await installed(program("compose", used)));
+  const rename = (allow) => verdict(world, program("compose", allow, { block: "project wiki" }));
+  expect(await rename(used)).toBe("other-project");
+  expect(await rename('allow data-left-behind for minio "no objects"')).toBe("other-project");
+  expect(await rename('allow data-left-behind "a new start"')).toBe("");
+});
+
+test.each([
+  ["querynode", /^$/],
+  ["mixcoord", /^data-/],
+])("a root path that only the %s has got by hand", async (role, expected) => {
+  const text = program("compose").replace("standalone", "distributed");
+  const world = await installed(text);
+  const { Config } = world.docker.containers.find(({ Name }) => Name.includes(role));
+  Config.Env.push("ETCD_ROOTPATH=other");
+  Config.Labels["com.docker.compose.config-hash"] = "edited";
+  expect(await verdict(world, text)).toMatch(expected);
+});
+
 test("running or stopped, a project is not renamed away from its data", async () => {
   const world = await installed(program("compose"));
   const renamed = (statements = "") => program("compose", statements, { block: "project wiki" });

@@ -14,7 +14,7 @@ export const dataRefusals = {
     help: "Pull the commit that has the move. To give those rows up, write the `allow` that the refusal prints.",
   },
   "data-in-use": {
-    summary: "a store of another Compose project mounts the same folder or volume",
+    summary: "a Milvus or a store outside the Compose project mounts the same folder or volume",
     why: "Two clusters on the same files damage the data.",
     help: "Give this cluster its own `data`. If it replaces the other cluster, destroy that one first.",
   },

@@ -54,9 +54,9 @@ export const ownerRefusals = {
     help: "Use the target that installed it, or give this cluster another name or namespace.",
   },
   "other-project": {
-    summary: "the files run under another Compose project name",
+    summary: "the data belongs to another Compose project name",
     why: "Volumes carry the project's name, so Milvus would start without its data.",
-    help: "Write the running project's name as `project` in `target compose`.",
+    help: "Write the former name as `project` in `target compose`. If a move is unfinished, finish it first.",
   },
   "network-in-use": {
     summary: "a Docker network must be created anew, and has other containers",

@@ -125,7 +125,8 @@ export function refuseDataInUse(
       : listWritten(other).some((path) => isWithin(source, path) || isWithin(path, source));
   const others = outsiders
     .filter((other) => other.project !== project.name && !isFromHere(other, project))
-    .filter((other) => (isStore(other) || isMilvus(other.raw)) && other.startedAt !== undefined);
+    .filter((other) => (isStore(other) || isMilvus(other.raw)) && other.startedAt !== undefined)
+    .filter((other) => !isRetired(other));
 
   const refusals = listOwnSources(project).flatMap((source) =>
     others
@@ -142,6 +143,12 @@ export function refuseDataInUse(
       ),
   );
   return refusals.slice(0, 1);
+}
+
+/** Whoever adopts the data of a `docker run` keeps that container as the way back. No `up` or reboot starts it. */
+function isRetired(container: EngineContainer): boolean {
+  const { project, restartPolicy } = container;
+  return project === undefined && !isActive(container) && restartPolicy !== "always";
 }
 
 /** Returns the notes of a plan about containers that another checkout has started, and about what they mount there. */

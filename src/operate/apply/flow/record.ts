@@ -12,7 +12,7 @@ import {
 import { type Plan, planOf } from "../plan.ts";
 import { openReader } from "../procedures/reader.ts";
 import { readImageVersion } from "../procedures/state.ts";
-import { addUses, closeUses } from "../record/allows.ts";
+import { addUses, closeUses, findUse } from "../record/allows.ts";
 import type { DataRecord, Summary } from "../record/format.ts";
 import { refuseNamesake, type Survey } from "../record/records.ts";
 import { advanceRecord, joinOwned, keepExisting } from "../record/update.ts";
@@ -46,18 +46,20 @@ export async function readInstalled(session: Session): Promise<Installed> {
 /** Containers show the rename of a running project, and only its record that of a stopped one. */
 function refuseRename({ built }: Session, { checkout }: Survey): readonly Refusal[] {
   const former = checkout?.formerProject;
-  const isAllowed = built.resolved.deployment.allowances.some(
-    ({ code }) => code === "data-left-behind",
-  );
-  if (former === undefined || isAllowed) return [];
+  if (former === undefined) return [];
+
+  const isAllowed = built.resolved.deployment.allowances
+    .filter(({ code, component }) => code === "data-left-behind" && component === undefined)
+    .some((allowance) => findUse(allowance, former.allows) === undefined);
+  if (isAllowed) return [];
 
   return [
     {
       code: "other-project",
-      reason: `these files have run as the project ${former}, and the new one would start without its data`,
+      reason: `these files have run as the project ${former.name}, and the new one would start without its data`,
       remedy: [
-        `Write \`target compose { project "${former}" }\`.`,
-        'To start empty instead, write `allow data-left-behind "REASON"` into the cluster.',
+        `Write \`target compose { project "${former.name}" }\`.`,
+        'To start empty instead, write `allow data-left-behind "REASON"` into the cluster, with a new reason.',
       ],
     },
   ];

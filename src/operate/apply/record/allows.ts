@@ -12,8 +12,13 @@ export const singleUseCodes = ["data-left-behind", "manual-step"];
 /** Returns whether an earlier run has had this `allow`. */
 export function isUsedUp(allowance: Allowance, history: History | undefined): boolean {
   const uses = history?.record?.allows ?? history?.survey.formerAllows;
-  const use = uses?.find(({ id }) => id === identify(allowance));
+  const use = findUse(allowance, uses ?? []);
   return history !== undefined && use !== undefined && use.goal !== hashGoal(history.wanted);
+}
+
+/** Returns what a record has noted of this `allow`. */
+export function findUse(allowance: Allowance, uses: readonly UsedAllow[]): UsedAllow | undefined {
+  return uses.find(({ id }) => id === identify(allowance));
 }
 
 /** Returns the recorded uses with those of a run that begins. As in `build`, a needless `allow` is used up too. */
@@ -25,7 +30,7 @@ export function addUses(
 ): UsedAllow[] {
   const added = allowances
     .filter(({ code }) => singleUseCodes.includes(code))
-    .filter((allowance) => !earlier.some(({ id }) => id === identify(allowance)))
+    .filter((allowance) => findUse(allowance, earlier) === undefined)
     .map((allowance) => ({
       id: identify(allowance),
       changes: changes

@@ -63,7 +63,10 @@ export class ProjectRecords implements Records {
       },
       resolveFolder: (path) => resolveFolder(this.#project, path),
       checkout: {
-        formerProject: former?.Labels?.[recordLabel],
+        formerProject: former && {
+          name: former.Labels?.[recordLabel] ?? "",
+          allows: parseRecord(former.Labels?.[contentLabel])?.allows ?? [],
+        },
         describe: () => this.#checkouts.describe(),
         refuseNamesake: (hasData) =>
           this.#checkouts.refuseNamesake(

@@ -32,7 +32,9 @@ export interface Survey {
     describe(): Checkout;
     refuseNamesake(hasData: boolean): readonly Refusal[];
     /** Another project that was started from the same Compose file, and whose data still exists. */
-    readonly formerProject: string | undefined;
+    readonly formerProject:
+      | { readonly name: string; readonly allows: readonly UsedAllow[] }
+      | undefined;
   };
 }
 
