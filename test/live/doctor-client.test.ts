@@ -75,7 +75,12 @@ def create(name, key="id", vector="vector"):
     return Collection(name, CollectionSchema(fields))
 def fill(collection, rows):
     collection.insert([list(range(rows)), [[random.random() for _ in range(64)] for _ in range(rows)]])
-    collection.flush()
+    # After a restart, Milvus 2.3.5 refuses a flush until it has found its channels again.
+    for left in reversed(range(40)):
+        try: return collection.flush()
+        except MilvusException:
+            if not left: raise
+            time.sleep(10)
 ${script}
 `,
       );
@@ -149,6 +154,7 @@ ${script}
       await anew(withVariable('QUOTAANDLIMITS_LIMITWRITING_DISKPROTECTION_DISKQUOTA: "1"'));
       await client('fill(create("large"), 8000)');
       await expectFirst(cluster, "denied-writes", "denied-writes");
+      await expect(client('fill(Collection("large"), 1)')).rejects.toThrow(/quota/i);
       const report = await examineWithWrite(cluster);
       expect(report.exit).toBe(1);
       if (hasSecondApi) expect(lineOf(report, "write")?.text).toMatch(/^insert fails.*disk quota/);
@@ -172,9 +178,12 @@ ${script}
         "find volumes/minio/a-bucket/files/index_files -type f -size +20k -exec truncate -s 3000 {} +",
       );
       await up();
-      const [found] = (
-        await expectFirst(cluster, "unloaded-collection", "unloaded-collection", "", 240)
-      ).diagnostics;
+      // It is only a warning until the failure in the log has lasted.
+      await expect
+        .poll(async () => (await examine(cluster)).status, { timeout: 240_000, interval: 8000 })
+        .toBe("failing");
+      const [found] = (await expectFirst(cluster, "unloaded-collection", "unloaded-collection"))
+        .diagnostics;
       expect(found).toMatchObject({ severity: "error", message: expect.stringContaining("books") });
       expect(found?.seen.join("\n")).toContain("index_files");
       const rows = await client(

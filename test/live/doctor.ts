@@ -60,6 +60,8 @@ const beyondClients = [
   "moved-project",
   "full-disk",
   "unwritable-folder",
+  // The disk quota of Milvus 2.3 spares a new collection, so its test writes into a filled one.
+  "denied-writes",
   // The client that fails is the application's.
   "misdirected-client",
 ];
