@@ -84,14 +84,14 @@ export class Checkouts {
   }
 
   /** Starts the cluster with 500 rows, and the application. */
-  async install(): Promise<void> {
+  async install(milvusc = "milvusc"): Promise<void> {
     const target = this.#target;
     if (target === "helm") await this.#serveChart();
     const rendered = target === "helm" ? `| helm template shop ${chart} -f -` : "";
     await this.shell(`milvusc build --target ${target} 2>/dev/null ${rendered} >../images.yaml
       sed -n 's/v${milvusVersion}/v${nextPatch}/p' ../images.yaml >../later.yaml
       for file in ../images.yaml ../later.yaml; do ${target === "compose" ? tag : load} $file >/dev/null; done
-      milvusc apply --yes`);
+      ${milvusc} apply --yes`);
 
     const services = {
       web: { image, init: true, entrypoint: ["sleep", "1d"], network_mode: "none" },

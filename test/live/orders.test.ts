@@ -1,0 +1,128 @@
+/** Orders of commands that could lose or hide rows, each as far as a client's search. */
+import { expect, test } from "vitest";
+import { Checkouts } from "./checkouts.ts";
+import { milvusVersion, python, usualQueue, withClusters } from "./smoke.ts";
+import { nextPatch, withNode } from "./upgraded.ts";
+
+const long = { timeout: 3_600_000 };
+const lastRelease = 'node "$MILVUSC_LAST_RELEASE"';
+const withLastRelease = test.skipIf(!process.env.MILVUSC_LAST_RELEASE);
+const apply = (option = "") => `milvusc apply --yes ${option}`;
+const addSetting = (setting) => `sed -i "s|out \\"deploy\\"|&; ${setting}|" cluster.mvs`;
+
+async function install(target, milvusc = "milvusc") {
+  const cluster = new Checkouts(target, "standalone", `storage ${usualQueue}, etcd, minio`);
+  await cluster.install(milvusc);
+  return cluster;
+}
+
+/** Runs `edit` and `apply` in a new clone, which has no earlier output. */
+async function expectRefusal(cluster, edit, reason, option = "") {
+  const { isGood, output } = await cluster.attempt(`clone=$(mktemp -d ../clone.XXXX)
+    cp cluster.mvs own.yaml $clone; cd $clone; ${edit}; ${apply(option)}`);
+  expect(output).toMatch(reason);
+  expect([isGood, output.includes("Nothing was changed.")], output).toEqual([false, true]);
+}
+
+function testLastRelease(target) {
+  withLastRelease(`${target}: what the last release has left`, long, async () => {
+    const cluster = await install(target, lastRelease);
+    const readStarts = () =>
+      cluster.shell(
+        target === "compose"
+          ? "docker inspect -f '{{.State.StartedAt}}' $(docker ps -q --filter name=$name)"
+          : "k get pods --field-selector status.phase=Running -o jsonpath={..running.startedAt}",
+      );
+
+    await cluster.setVersion(nextPatch);
+    await cluster.shell(`${lastRelease} apply --yes --upgrade copy`);
+    const starts = await readStarts();
+    await cluster.shell(apply());
+    expect(await readStarts()).toBe(starts);
+    await cluster.expectAfterInsert(nextPatch, 501);
+
+    await cluster.shell(`${lastRelease} destroy --yes`);
+    // That release writes no record.
+    await cluster.shell(
+      target === "compose"
+        ? "docker volume rm $(docker volume ls -q --filter name=$name-milvusc-record)"
+        : "k get configmaps -o name | grep milvusc-record | xargs -r kubectl -n $name delete",
+    );
+    await cluster.shell(apply());
+    await cluster.expectAfterInsert(nextPatch, 502);
+
+    await cluster.setVersion(milvusVersion);
+    await cluster.shell(apply("--rollback"));
+    await cluster.expectAfterInsert(milvusVersion, 501);
+  });
+}
+
+await withClusters(() => {
+  test("compose: neither moved data nor a used copy comes back", long, async () => {
+    const cluster = await install("compose");
+    await cluster.shell(`cp cluster.mvs ../older.mvs
+      ${addSetting('data all \\"$(dirname $PWD)/data\\"')}; ${apply("--move")}`);
+    await cluster.expectAfterInsert(milvusVersion, 501);
+    await cluster.shell("milvusc destroy --yes");
+    await expectRefusal(cluster, "cp ../older.mvs cluster.mvs", /was moved away/);
+    await cluster.shell(apply());
+    await cluster.expectAfterInsert(milvusVersion, 502);
+
+    await cluster.setVersion(nextPatch);
+    await cluster.shell(apply("--upgrade copy"));
+    await cluster.setVersion(milvusVersion);
+    await cluster.shell(apply("--rollback"));
+    await cluster.expectAfterInsert(milvusVersion, 503);
+
+    await cluster.setVersion(nextPatch);
+    await cluster.shell(apply());
+    const undo = `sed -i s/${nextPatch}/${milvusVersion}/ cluster.mvs`;
+    await expectRefusal(cluster, undo, /copy/, "--rollback");
+    await cluster.expectAfterInsert(nextPatch, 504);
+  });
+
+  test("compose: a rollback to the public password is no success", long, async () => {
+    const cluster = await install("compose");
+    const setPassword = `${python} -W ignore -c 'from pymilvus import *
+connections.connect(port=21841, host="127.0.0.1", token="root:Milvus")
+utility.reset_password("root", "Milvus", "test-password-4")'`;
+    await cluster.setVersion(nextPatch);
+    await cluster.shell(`${apply("--upgrade copy")}; ${setPassword}
+      sed -i '/config {/a authorization on { root secret root }; allow manual-step "it is set"' cluster.mvs
+      echo ROOT_PASSWORD=test-password-4 >deploy/.env; ${apply()}`);
+
+    await cluster.setVersion(milvusVersion);
+    const { isGood, output } = await cluster.attempt(apply("--rollback"));
+    expect(output).toMatch(/passwords.*password.*`Milvus`/s);
+    expect(isGood).toBe(false);
+
+    await cluster.shell(`${setPassword}
+      TOKEN=root:test-password-4 milvusc doctor --write --token-env TOKEN
+      sed -i /authorization/d cluster.mvs; ${apply()}`);
+    await cluster.expectAfterInsert(milvusVersion, 501);
+  });
+
+  testLastRelease("compose");
+});
+
+withNode(() => {
+  test("helm: a stopped cluster, `helm rollback`, and a move beside a copy", long, async () => {
+    const cluster = await install("helm");
+    await cluster.shell("milvusc destroy --yes");
+    await expectRefusal(cluster, "sed -i 's/, minio$/, minio(4)/' cluster.mvs", /data is at risk/);
+    await cluster.shell(apply());
+    await cluster.expectAfterInsert(milvusVersion, 501);
+
+    await cluster.setVersion(nextPatch);
+    await cluster.shell(apply("--upgrade copy"));
+    await cluster.expectAfterInsert(nextPatch, 502);
+    await expectRefusal(cluster, addSetting("storage-class etcd fast"), /--delete-copy/, "--move");
+
+    await cluster.shell("helm -n $name rollback shop --wait");
+    await cluster.setVersion(milvusVersion);
+    expect(await cluster.shell(apply("--rollback"))).toMatch(/All writes since 2\S+ are lost/);
+    await cluster.expectAfterInsert(milvusVersion, 502);
+  });
+
+  testLastRelease("helm");
+});
