@@ -73,11 +73,15 @@ withNode(() => {
   ])("from Compose, with %s stores", hours(1), async (name, stores, port) => {
     const mover = new Mover(`from-${name}`, "k8s", port);
     await mover.startOnCompose(stores);
+    await mover.shell("milvusc apply\nmkdir ../older; cp cluster.mvs ../older");
     const [edit, build, run] = recipe("moving-data", "Move from Compose to Kubernetes");
     await mover.follow(edit, build);
     expect((await mover.attempt("sh move.sh")).errors).toMatch(/has no namespace.*not stopped/s);
     await mover.follow(run);
     await mover.hasMoved();
+    expect((await mover.attempt("cd ../older; milvusc apply --yes 2>&1")).output).toMatch(
+      /was moved away.*Nothing was changed/s,
+    );
     await mover.shell("milvusc build\ndocker compose -f compose.old.yaml down -v");
   });
 });

@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import { recipe } from "../docs/recipes.ts";
 import { withOracle } from "../oracles/support.ts";
+import { Checkouts } from "./checkouts.ts";
 import { forward } from "./forward.ts";
 import { Reader } from "./reader.ts";
 import { milvusVersion, usualQueue } from "./smoke.ts";
@@ -14,6 +15,25 @@ withOracle(
   "kubernetes-node",
   () => (kubeconfig ? { oracle: kubeconfig } : { reason: "MILVUSC_NODE_KUBECONFIG is not set" }),
   () => {
+    test.skipIf(!process.env.MILVUSC_HELM_CHART)(
+      "change a Secret with Helm",
+      { timeout: 3_600_000 },
+      async () => {
+        const stores = `storage ${usualQueue}, etcd, minio { credentials secret minio }`;
+        const cluster = new Checkouts("helm", "standalone", stores);
+        await cluster.shell(`kubectl create namespace $name
+        k create secret generic minio --from-literal=accesskey=milvus --from-literal=secretkey=12345678`);
+        await cluster.install();
+
+        const commands = recipe("passwords", "Change a Secret")[0]
+          .text.replace(/(?<=delete pod -l ).*/, "app=minio,release=dev")
+          .replaceAll("--namespace dev", "--namespace $name")
+          .replaceAll("=dev", "=shop");
+        expect(await cluster.shell(commands)).toMatch(/deleted.*restarted.*Milvus is ready/s);
+        await cluster.expectAfterInsert(milvusVersion, 501);
+      },
+    );
+
     test.skipIf(usualQueue !== "woodpecker")(
       "grow a disk, reset the password, go distributed, and remove the cluster",
       { timeout: 3_600_000 },
