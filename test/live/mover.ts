@@ -4,7 +4,7 @@ import { expect, onTestFinished } from "vitest";
 import { withOracle } from "../oracles/support.ts";
 import { forward } from "./forward.ts";
 import { Reader } from "./reader.ts";
-import { milvusVersion, python } from "./smoke.ts";
+import { milvusVersion } from "./smoke.ts";
 
 const {
   MILVUSC_NODE_KUBECONFIG: kubeconfig,
@@ -101,26 +101,6 @@ export class Mover extends Reader {
     this.port = (
       await forward(await this.shell(`${this.kubectl} get service/${service} -o json`))
     ).port;
-  }
-
-  /** As the manual's script, which pymilvus 2.3 cannot run. */
-  override tryCount() {
-    return this.attempt(`timeout 240 ${python} -W ignore - <<'END'
-import time
-from pymilvus import Collection, MilvusException, connections, utility
-connections.connect(host="${this.host}", port=${this.port}, timeout=60)
-for name in utility.list_collections():
-    # As in add-row.py: a flush fails while the sessions of Milvus' last run still live.
-    for seconds_left in range(120, -1, -2):
-        try:
-            Collection(name).flush()
-            break
-        except MilvusException:
-            if seconds_left == 0:
-                raise
-            time.sleep(2)
-    print(name, Collection(name).num_entities)
-END`);
   }
 
   /** `NAME CLASS SIZE` for each PVC. */

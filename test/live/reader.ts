@@ -1,6 +1,6 @@
 /** A reader of the manual, who pastes the blocks of a recipe into a terminal in the folder of a running cluster. */
 import { expect } from "vitest";
-import { stableVersion } from "../../src/compiler/catalog/version.ts";
+import { isAtLeast, stableVersion } from "../../src/compiler/catalog/version.ts";
 import { type Block, edited, recipe, withVariables } from "../docs/recipes.ts";
 import { Cluster } from "./cluster.ts";
 import { milvusVersion, python, smoke, usualQueue } from "./smoke.ts";
@@ -9,6 +9,22 @@ const prepare = process.env.MILVUSC_LIVE_PREPARE ?? ":";
 /** `apply` starts the files that it writes, so the images must be known before. */
 const prepareImages = `milvusc images --target compose | sed 's/^/  image: /' >../images.yaml; ${prepare} ../images.yaml`;
 const [counting] = recipe("how-to", "Count the rows");
+
+/** As the manual's script, which pymilvus before 2.5 cannot run. */
+const olderCounting = `import time
+from pymilvus import Collection, MilvusException, connections, utility
+connections.connect(uri="http://127.0.0.1:19530", token="root:YOUR-PASSWORD", timeout=60)
+for name in utility.list_collections():
+    # As in add-row.py: a flush fails while the sessions of Milvus' last run still live.
+    for seconds_left in range(120, -1, -2):
+        try:
+            Collection(name).flush()
+            break
+        except MilvusException:
+            if seconds_left == 0:
+                raise
+            time.sleep(2)
+    print(name, Collection(name).num_entities)`;
 
 const inserting = `from pymilvus import DataType, MilvusClient
 
@@ -136,7 +152,10 @@ export class Reader {
 
   /** Runs the manual's script. */
   tryCount(password = this.password) {
-    return this.#asClient(counting.text, password);
+    return this.#asClient(
+      isAtLeast(milvusVersion, "2.5.0") ? counting.text : olderCounting,
+      password,
+    );
   }
 
   /** All rows are there, and Milvus takes new ones. */
