@@ -71,3 +71,21 @@ test("a written project takes over, and deleted data has no owner", () => {
   expect(open("wiki", [{ name: "project" }]).refuseNamesake([], recorded, true)).toEqual([]);
   expect(open("wiki").refuseNamesake([], recorded, false)).toEqual([]);
 });
+
+test.each([
+  ["git clone -q ../shop .", "rm -rf .git; git clone -q ../wiki .", false],
+  ["git clone -q ../shop .", "rm -rf .git; git clone -q ../fork .", true],
+  ["git clone -q ../shop .", "rm -rf .git", true],
+  ["git init -q", "commit -m first", true],
+  ["git init -q; commit -m first", "commit --amend -m other", true],
+])("in one folder, %s, and then %s: %s", (first, second, mayTakeOver) => {
+  const cwd = fs.mkdtempSync(`${top}/workspace`);
+  const commit =
+    'commit() { git -c user.name=a -c user.email=a@example.com commit -q --allow-empty "$@"; }';
+  const openAfter = (script) => {
+    execFileSync("sh", ["-ec", `${commit}; ${script}`], { cwd, env });
+    return open(paths.basename(cwd));
+  };
+  const recorded = openAfter(first).describe();
+  expect(openAfter(second).refuseNamesake([], recorded, true).length === 0).toBe(mayTakeOver);
+});

@@ -57,18 +57,40 @@ export class Checkouts {
     }));
     if (owners.length === 0 && recorded && hasData) owners.push(recorded);
     const [owner] = owners;
-    if (owner === undefined || owners.some((other) => this.#isSame(other))) return [];
+    if (owner === undefined) return [];
 
+    const isReplaced = recorded !== undefined && hasData && this.#replaces(recorded);
+    if (!isReplaced && owners.some((other) => this.#isSame(other))) return [];
+
+    const origin = isReplaced
+      ? "another repository in this folder"
+      : `${owner.folder}, which is no checkout of this repository`;
     return [
       {
         code: "foreign-project",
-        reason: `the project ${name} was started from ${owner.folder}, which is no checkout of this repository`,
+        reason: `the project ${name} was started from ${origin}`,
         remedy: [
           "If that is another cluster, give this one another `project` in `target compose`.",
           `If it is this one, write \`target compose { project "${name}" }\` to take it over with its data.`,
         ],
       },
     ];
+  }
+
+  /** The CI jobs of several repositories may check out into one folder. The reflog has an amended first commit. */
+  #replaces({ folder, marks }: Checkout): boolean {
+    if (folder !== this.folder) return false;
+
+    const ask = (...words: readonly string[]) => askGit(this.#host, folder, words);
+    const [path] = ask("rev-parse", "--show-toplevel").map(normalizeAddress).map(contentHash);
+    const theirs = marks.filter((mark) => mark !== path);
+    const isTheirs = (mark: string): boolean => theirs.includes(mark);
+    if (path === undefined || theirs.length === 0 || this.describe().marks.some(isTheirs))
+      return false;
+
+    return !ask("rev-list", "--all", "--reflog", `-${searchedCommits}`)
+      .map(contentHash)
+      .some(isTheirs);
   }
 
   #isSame(other: Checkout): boolean {
@@ -107,10 +129,7 @@ export class Checkouts {
 
 /** Returns the marks of the repository that has this folder, with its last `commits`. Empty without one. */
 export function readMarks(host: Host, folder: string, commits: number): string[] {
-  const ask = (repository: string, ...words: readonly string[]): readonly string[] => {
-    const result = host.runGit(["-C", repository, ...withoutMonitor, ...words], "");
-    return result?.status === 0 ? result.output.split(/\r?\n/).filter(Boolean) : [];
-  };
+  const ask = (repository: string, ...words: readonly string[]) => askGit(host, repository, words);
   const top = ask(folder, "rev-parse", "--show-toplevel");
   if (top.length === 0) return [];
 
@@ -123,6 +142,11 @@ export function readMarks(host: Host, folder: string, commits: number): string[]
   );
   const recent = ask(folder, "rev-list", "--first-parent", `-${commits}`, "HEAD", "--");
   return [...[...remotes, ...top].map(normalizeAddress), ...roots, ...recent].map(contentHash);
+}
+
+function askGit(host: Host, repository: string, words: readonly string[]): readonly string[] {
+  const result = host.runGit(["-C", repository, ...withoutMonitor, ...words], "");
+  return result?.status === 0 ? result.output.split(/\r?\n/).filter(Boolean) : [];
 }
 
 /** `git@example.com:shop/app.git` and `https://token@example.com/shop/app` are one repository. */
