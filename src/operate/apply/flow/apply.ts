@@ -5,7 +5,7 @@ import { isChange } from "../../../review/guard/file-states.ts";
 import type { Refusal } from "../installer.ts";
 import { type Plan, planOf, reachesRank, withFindings } from "../plan.ts";
 import { settledCodes, settlePlan } from "../procedures/decisions.ts";
-import { adviseOnUpgrade, withUpgradeNotes } from "../procedures/notes.ts";
+import { adviseOnUpgrade, findUpgradedVersion, withUpgradeNotes } from "../procedures/notes.ts";
 import { takeBaseline, verifyResult } from "../procedures/verify.ts";
 import { explainRefusals } from "../record/texts.ts";
 import { renderPlan } from "../render.ts";
@@ -101,8 +101,9 @@ async function changeCluster(session: Session, shown: Plan): Promise<Outcome> {
   if (!(await isAgreed(session, `Apply this to ${installer.subject}?`))) return "declined";
   output.print("\n");
 
-  const baseline =
-    request.procedure === "--upgrade in-place" ? await takeBaseline(session) : undefined;
+  const isUpgrade =
+    request.procedure === "--upgrade in-place" || findUpgradedVersion(session, shown) !== undefined;
+  const baseline = isUpgrade ? await takeBaseline(session) : undefined;
   const { refusals, failure } = await withLock(session, async () => {
     const plan = await readPlan(session);
     requireSamePlan(summarizePlan(shown), summarizePlan(plan));

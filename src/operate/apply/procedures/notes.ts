@@ -64,7 +64,7 @@ function warnOfBypass(
 }
 
 /** Returns the version that has run last, if the plan replaces it with a newer one. */
-function findUpgradedVersion(
+export function findUpgradedVersion(
   { built }: Session,
   { installedView, history }: Plan,
 ): string | undefined {
