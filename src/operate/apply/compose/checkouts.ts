@@ -63,7 +63,10 @@ export function refuseOtherProject(
       {
         code: "other-project",
         reason: `these files run as the project ${renamed.project}, and ${name} would start without its data`,
-        remedy: [`Write \`target compose { project "${renamed.project}" }\`.`],
+        remedy: [
+          `Write \`target compose { project "${renamed.project}" }\`.`,
+          "To start empty instead, first run `milvusc destroy` under the old name.",
+        ],
       },
     ];
 

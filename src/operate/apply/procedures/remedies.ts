@@ -16,6 +16,7 @@ const remedies: Readonly<Record<string, FindRemedy>> = {
   ...Object.fromEntries(seriesCodes.map((code) => [code, offerUpgrades])),
   "older-milvus": offerRollback,
   "data-left-behind": offerMove,
+  "other-project": offerRename,
   "refused-claim": offerNewClaims,
   "unexpandable-claim": offerLargerClaims,
   "immutable-field": offerNewClaims,
@@ -82,9 +83,18 @@ async function offerRollback(cluster: Cluster, { remedy }: Refusal): Promise<rea
 
 const moveOffer = "To move the data, run `milvusc apply --move`.";
 
+const moveAfterStart =
+  "Once the cluster runs, make the edit again, to see whether milvusc can move the data.";
+
+async function offerRename(cluster: Cluster, { remedy }: Refusal): Promise<readonly string[]> {
+  const { kind } = await decideOption(cluster, "--move");
+  return kind === "run" ? [moveOffer, ...remedy] : remedy;
+}
+
 async function offerMove(cluster: Cluster, { remedy }: Refusal): Promise<readonly string[]> {
   const decision = await decideOption(cluster, "--move");
-  if (decision.kind === "skip" || needsStart(decision)) return remedy;
+  if (decision.kind === "skip") return remedy;
+  if (needsStart(decision)) return [moveAfterStart, ...remedy];
   return [...(decision.kind === "run" ? [moveOffer] : decision.refusal.remedy), ...remedy];
 }
 
@@ -95,7 +105,8 @@ async function offerNewClaims(cluster: Cluster, { remedy }: Refusal): Promise<re
   if (changed.length === 0) return remedy;
 
   const decision = await decideOption(cluster, "--move");
-  if (decision.kind === "skip" || needsStart(decision)) return remedy;
+  if (decision.kind === "skip") return remedy;
+  if (needsStart(decision)) return [moveAfterStart, ...remedy];
   return decision.kind === "run" ? [moveOffer] : decision.refusal.remedy;
 }
 

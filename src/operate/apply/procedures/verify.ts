@@ -131,7 +131,9 @@ async function judgeLogin(session: Session, { hadDefaultPassword }: Baseline): P
         "warning: the password of root was not checked. It is that from the time of the copy.",
       ],
     };
-  if (!isDefault) return { lines: [] };
+  const reminder =
+    "The passwords are those from the time of the copy. Repeat each later change of one.";
+  if (!isDefault) return { lines: authorization ? [reminder] : [] };
   if (hadDefaultPassword && rootPassword === undefined)
     return { lines: ["warning: root still has the default password `Milvus`."] };
 

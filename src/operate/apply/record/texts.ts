@@ -1,6 +1,7 @@
 /** What a plan says about a cluster whose Milvus is not installed, while its data exists. */
 
 import { listed } from "../../../base/text/lists.ts";
+import { isSame } from "../../../compiler/read/fields.ts";
 import type { Difference } from "../../../review/changes/difference.ts";
 import { type Change, isUnaccepted, summarize } from "../../../review/changes/kind.ts";
 import type { Refusal } from "../installer.ts";
@@ -60,8 +61,21 @@ export function explainRefusals(
     if (refusal.code === "data-left-behind" && outdated.length > 0) return refuseOutdated(outdated);
     if (refusal.code === "data-left-behind" && hasRunOnOldData(history))
       return { ...refusal, remedy: returnToMovedData };
+    if (refusal.code === "data-left-behind" && undoesPlainCommands(history))
+      return { ...refusal, remedy: [afterPlainCommands, ...refusal.remedy] };
     return needRunningCluster.includes(refusal.code) ? startFirst(refusal, history) : refusal;
   });
+}
+
+const afterPlainCommands =
+  "The program has the stores that were applied last, and plain commands have installed others since. " +
+  "If that was a mistake, and nobody has written rows to those, write the `allow` below.";
+
+function undoesPlainCommands({ source, record, last, wanted }: History): boolean {
+  const [recorded, installed, written] = [record?.cluster, last, wanted].map((summary) =>
+    JSON.parse(JSON.stringify(summary?.stores ?? [])),
+  );
+  return source === "workloads" && isSame(recorded, written) && !isSame(installed, written);
 }
 
 function hasRunOnOldData({ last, outdated }: History): boolean {

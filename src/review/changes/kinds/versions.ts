@@ -57,6 +57,13 @@ function requiredStepBetween(old: string, now: string): string | undefined {
 const upgradeHelp =
   "Upgrade in steps. `milvusc apply --upgrade copy` shows the next edit: see `milvusc explain upgrades`.";
 
+/** `apply` cannot install a parent chart. */
+function chooseUpgradeHelp({ after }: Comparison, ofApply: string): string {
+  return after.hasParent
+    ? "`milvusc upgrade --to VERSION` prints the steps: see `milvusc explain scripts`."
+    : ofApply;
+}
+
 /** Both versions, if Milvus goes to a later release series. */
 export function seriesUpgrade({
   before,
@@ -68,6 +75,10 @@ export function seriesUpgrade({
 }
 
 const upgradeSource = "milvus-io/web-content, upgrade_milvus_cluster-*.md of 2.3 to 3.0";
+
+const downgradeHelp =
+  "If the upgrade made a copy, run `milvusc apply --rollback`. Otherwise keep the version, or restore a backup. " +
+  "No `allow` lets `apply` downgrade.";
 
 const olderMilvus = defineChange({
   code: "older-milvus",
@@ -84,9 +95,10 @@ const olderMilvus = defineChange({
   find: (comparison) =>
     findVersionChange(comparison, (old, now) => {
       if (isAtLeast(now, old)) return false;
-      if (lineName(old) !== lineName(now)) return {};
+      const help = comparison.after.hasParent ? {} : { helpForProgram: downgradeHelp };
+      if (lineName(old) !== lineName(now)) return help;
       const change = formatChangeBetween(now, old);
-      return change !== undefined && { why: `${change}, which ${now} may not read.` };
+      return change !== undefined && { ...help, why: `${change}, which ${now} may not read.` };
     }),
 });
 
@@ -127,7 +139,12 @@ const skippedVersion = defineChange({
     findVersionChange(comparison, (old, now) => {
       const least = requiredStepBetween(old, now);
       const message = `Milvus ${old} becomes ${now}, which needs ${least} or newer first`;
-      return least !== undefined && { message, helpForProgram: upgradeHelp };
+      return (
+        least !== undefined && {
+          message,
+          helpForProgram: chooseUpgradeHelp(comparison, upgradeHelp),
+        }
+      );
     }),
 });
 
@@ -250,8 +267,10 @@ const otherMilvusLine = defineChange({
       return {
         object: "milvus",
         message: `${old} becomes ${now}`,
-        helpForProgram:
+        helpForProgram: chooseUpgradeHelp(
+          comparison,
           "`milvusc apply --upgrade copy` upgrades with a way back: see `milvusc explain upgrades`.",
+        ),
       };
     }),
 });
@@ -284,7 +303,11 @@ const skippedMerge = defineChange({
     return findVersionChange(comparison, (old, now) => {
       if (roles.length === 0) return false;
       const message = `must be merged before Milvus ${old} becomes ${now}`;
-      return { object: namesOf(roles), message, helpForProgram: upgradeHelp };
+      return {
+        object: namesOf(roles),
+        message,
+        helpForProgram: chooseUpgradeHelp(comparison, upgradeHelp),
+      };
     });
   },
 });

@@ -103,7 +103,7 @@ export function pvcProcedure(
     .filter(({ name }) => replaced.some(({ workload }) => workload === name))
     .some((workload) => platform.whyNotRecreated?.(comparison.after, workload) !== undefined);
   const shortcut =
-    namesClass && !isFixed
+    namesClass && !isFixed && !comparison.after.hasParent
       ? " If the PVCs have this class already, `milvusc apply` is enough."
       : "";
   const help = `${how}${shortcut} See \`milvusc explain disks\`.`;
