@@ -10,8 +10,12 @@ const withLastRelease = test.skipIf(!process.env.MILVUSC_LAST_RELEASE);
 const apply = (option = "") => `milvusc apply --yes ${option}`;
 const addSetting = (setting) => `sed -i "s|out \\"deploy\\"|&; ${setting}|" cluster.mvs`;
 
-async function install(target, milvusc = "milvusc") {
-  const cluster = new Checkouts(target, "standalone", `storage ${usualQueue}, etcd, minio`);
+async function install(target, milvusc = "milvusc", statements = "") {
+  const cluster = new Checkouts(
+    target,
+    "standalone",
+    `storage ${usualQueue}, etcd, minio\n${statements}`,
+  );
   await cluster.install(milvusc);
   return cluster;
 }
@@ -96,9 +100,29 @@ utility.reset_password("root", "Milvus", "test-password-4")'`;
     expect(output).toMatch(/passwords.*password.*`Milvus`/s);
     expect(isGood).toBe(false);
 
-    await cluster.shell(`${setPassword}
+    // Milvus 2.3.5 sends the change also to the proxy of its last run, until that session has expired.
+    await cluster.shell(`sleep 60; ${setPassword}
       TOKEN=root:test-password-4 milvusc doctor --write --token-env TOKEN
       sed -i /authorization/d cluster.mvs; ${apply()}`);
+    await cluster.expectAfterInsert(milvusVersion, 501);
+  });
+
+  test("compose: only a finished restore lets an older Milvus start", long, async () => {
+    const cluster = await install("compose", "milvusc", 'backup "0 2 * * *" { to "./backups" }');
+    const restore = 'sh deploy/backup.sh restore "$(sh deploy/backup.sh list | tail -n 1)"';
+    await cluster.shell("sh deploy/backup.sh");
+    await cluster.setVersion(nextPatch);
+    expect(await cluster.shell(apply())).toContain("After:  1 collection with 500 rows");
+    await cluster.expectAfterInsert(nextPatch, 501);
+
+    await cluster.shell("milvusc destroy --yes");
+    await cluster.setVersion(milvusVersion);
+    expect((await cluster.attempt(`milvusc build; ${restore}`)).output).toContain(
+      "data of its own",
+    );
+    await expectRefusal(cluster, ":", /older Milvus/);
+
+    await cluster.shell(`${restore} --replace; ${apply()}`);
     await cluster.expectAfterInsert(milvusVersion, 501);
   });
 

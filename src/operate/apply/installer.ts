@@ -97,6 +97,8 @@ export interface Lock {
 export interface Installed {
   /** What is installed, as the files that it would have come from. Undefined if nothing is. */
   readonly before: readonly YamlFile[] | undefined;
+  /** The workloads in `before` whose containers have never started. */
+  readonly unstarted?: readonly string[];
   /** The workloads in `before` that do not exist. The record and the real disks speak for them. */
   readonly missing?: readonly string[];
   /** The pods of one of them still run, and `before` has their template. */

@@ -18,6 +18,7 @@ import { isUsedUp, singleUseCodes } from "./record/allows.ts";
 import { findOutdatedData, type History, readHistory, type Sides } from "./record/history.ts";
 import { compareSummaries } from "./record/summary.ts";
 import { describeHistory, describeStart } from "./record/texts.ts";
+import { isOverruledByRecord } from "./record/unstarted.ts";
 import {
   confirmableCodes,
   downgradeCodes,
@@ -49,20 +50,25 @@ const removalCodes = ["removed-component", "removed-console"];
 export async function planOf(built: Built, installed: Installed): Promise<Plan> {
   const { snapshot } = built;
   const { before, after = snapshot.files, fields, steps } = installed;
-  const { removed = [], kept = [], unchecked = [] } = installed;
+  const { removed = [], kept = [], unchecked = [], missing = [], unstarted = [] } = installed;
 
   const platform = await loadPlatform(snapshot.entry);
   const wanted = await readSide(
     after === snapshot.files ? snapshot : { ...snapshot, files: after },
   );
   const compared = before && (await compareSides(snapshot, before, after));
-  const sides = { installed: compared?.installedView, missing: installed.missing ?? [], wanted };
+  const found = { installed: compared?.installedView, missing, wanted };
+
+  const survey = installed.evidence?.survey;
+  const isOverruled = survey && isOverruledByRecord(found, unstarted, survey, platform);
+  const sides = isOverruled ? { ...found, missing: [...missing, ...unstarted] } : found;
   const presence = measurePresence(sides);
   const history = installed.evidence && readHistory(installed.evidence, sides);
 
   // Where no workload exists, only an object that cannot change is in the way.
+  const hasWorkloads = (presence !== "none" && !isOverruled) || installed.hasOrphanedPods;
   const ofObjects = (compared?.changes ?? []).filter(
-    ({ code }) => presence !== "none" || installed.hasOrphanedPods || code === "immutable-field",
+    ({ code }) => hasWorkloads || code === "immutable-field",
   );
   const ofHistory = history
     ? compareWithHistory(snapshot, history, wanted, platform, presence)

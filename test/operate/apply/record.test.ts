@@ -382,6 +382,41 @@ test.each([
   expect(await verdict(world, text)).toMatch(expected);
 });
 
+test.each([
+  ["an older Milvus", program("compose", "", { version: "2.6.26" }), "older-milvus"],
+  ["a password", program("compose", password("other")), "first-start-setting"],
+  ["another volume", program("compose", "", { block: 'data etcd "other"' }), "data-left-behind"],
+])(
+  "containers with %s that have never started do not overrule the record",
+  async (_, text, code) => {
+    const world = await installed(program("compose"));
+    world.docker.containers = (await installed(text)).docker.containers;
+    for (const container of world.docker.containers) container.State = { Status: "created" };
+    expect(await verdict(world, program("compose"))).toBe("");
+    expect(await verdict(world, text)).toBe(code);
+
+    expect((await world.destroy(["--yes"])).exit).toBe(0);
+    expect(await verdict(world, text)).toBe(code);
+  },
+);
+
+test("the refusal says if plain commands have changed the stores, and not the program", async () => {
+  const world = await installed(program("compose"));
+  const wrong = program("compose", "config { minio.bucketName wrong }");
+  const edited = world.copy();
+  edited.clone(wrong);
+  expect((await edited.apply()).errors).not.toContain("plain commands");
+
+  world.docker.containers = (await installed(wrong)).docker.containers;
+  expect((await world.apply()).errors).toContain("plain commands have installed others");
+});
+
+test("a patch release says whether its rows were compared", async () => {
+  const world = await installed(program("compose", "", { version: "2.6.26" }));
+  world.clone(program("compose"));
+  expect((await succeed(world)).output).toMatch(/Before: .*\nAfter: /);
+});
+
 test("running or stopped, a project is not renamed away from its data", async () => {
   const world = await installed(program("compose"));
   const renamed = (statements = "") => program("compose", statements, { block: "project wiki" });
@@ -419,7 +454,7 @@ test("a move by script revives no `allow`", async () => {
 test("the scripts can replace the version in a record", async () => {
   const world = await installed(program("helm"));
   await succeed(world);
-  const script = ". src/operate/scripts/shell/steps.sh; with_recorded_version 3.0.6";
+  const script = ". src/compiler/emit/scripts/recorded-version.sh; with_recorded_version 3.0.6";
   const input = readRecord(world);
   const { ready, ...before } = parseRecord(input);
 

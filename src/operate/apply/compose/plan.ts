@@ -15,7 +15,13 @@ import { describeDifferences } from "./differences.ts";
 import { describeContainer } from "./leftovers.ts";
 import { findOtherUsers, isAttached, sortLeftoverNetworks } from "./networks.ts";
 import { isStarted } from "./progress.ts";
-import { type EngineContainer, listServices, type Project, readServices } from "./project.ts";
+import {
+  type EngineContainer,
+  listServices,
+  nameServices,
+  type Project,
+  readServices,
+} from "./project.ts";
 import {
   addDependents,
   recreateServices,
@@ -38,6 +44,7 @@ export function planProject(project: Project, comparison: Comparison): Installed
   const documents = [running?.file, wanted.merged].flatMap((file) => file ?? []);
   return {
     missing: findMissing(comparison),
+    unstarted: findUnstarted(comparison),
     before: running && [running.file],
     ...(wanted.merged && { after: [wanted.merged] }),
     changes: findStopped(comparison).map((name) => ({
@@ -109,6 +116,11 @@ function listSteps(
 function findMissing({ running, inventory: { containers } }: Comparison): readonly string[] {
   const names = running?.view?.workloads.map(({ name }) => name) ?? [];
   return names.filter((name) => !containers.some(({ service }) => service === name));
+}
+
+function findUnstarted({ inventory: { containers } }: Comparison): readonly string[] {
+  const started = nameServices(containers.filter(({ startedAt }) => startedAt !== undefined));
+  return nameServices(containers).filter((name) => !started.includes(name));
 }
 
 /** The installed services that are only started. */

@@ -163,7 +163,8 @@ export async function recordInstalled(
     return;
   }
 
-  const milvus = chooseVersion(images, cluster, survey);
+  const milvus =
+    history?.source === "record" ? cluster.milvus : chooseVersion(images, cluster, survey);
   const record = advanceRecord(previous, { ...cluster, milvus }, survey);
   const next = { ...record, owned: joinOwned(data, record.owned) };
   if (!isCurrent(survey.record, next))

@@ -121,27 +121,6 @@ remove_other_services() (
 # forget_locations SERVICE: that of the data check. It still compares the markers, which have moved with the data.
 forget_locations() { new run --rm -T --label "milvusc.helper=$project" "$1" 'rm -f /data/is' </dev/null; }
 
-# `milvusc apply` records in a label of an empty volume what has run on the data. The highest number counts.
-data_records() { docker volume ls --quiet --filter "label=milvusc.record=$project"; }
-
-# edit_project_record FILTER...: replaces that record, if there is one, with what the filter makes of it.
-edit_project_record() (
-  records=$(data_records)
-  [ -n "$records" ] || return 0
-  newest=$project-milvusc-record-$(highest_record_number "$records")
-  content=$(docker volume inspect --format '{{index .Labels "milvusc.content"}}' "$newest")
-  content=$(printf '%s\n' "$content" | "$@")
-
-  all=$(docker volume ls --quiet)
-  docker volume create --label "milvusc.record=$project" --label "milvusc.content=$content" \
-    "$project-milvusc-record-$(($(highest_record_number "$all") + 1))" >/dev/null
-  for record in $records; do docker volume rm "$record" >/dev/null; done
-)
-
-highest_record_number() { echo "$1" | sed -n 's/.*-milvusc-record-//p' | sort -n | tail -n 1; }
-
-record_project_version() { edit_project_record with_recorded_version "$1"; }
-
 record_project_move() (
   records=$(data_records)
   [ -z "$records" ] || each_copy record_old_location

@@ -5,6 +5,7 @@
 
 import lock from "../../../compiler/emit/scripts/docker/lock.sh?raw";
 import lockGlobals from "../../../compiler/emit/scripts/docker/lock-globals.sh?raw";
+import record from "../../../compiler/emit/scripts/docker/record.sh?raw";
 import unlock from "../../../compiler/emit/scripts/docker/unlock.sh?raw";
 import { type Library, linesOf } from "../../../compiler/emit/scripts/library.ts";
 import { objectCopyFunction, sharedFunctions, sharedGlobals } from "../shell/shared.ts";
@@ -27,7 +28,7 @@ export function composeLibrary(): Library {
     name: "compose",
     scope: "each move, upgrade and switch on Compose",
     globals: [linesOf(globals), linesOf(lockGlobals), sharedGlobals()],
-    deletions: [deletions, unlock].map(linesOf),
+    deletions: [deletions, record, unlock].map(linesOf),
     functions: [...sources.map(linesOf), ...sharedFunctions(), objectCopyFunction()],
   };
 }

@@ -52,6 +52,12 @@ pull_images() {
   done
 }
 
+# Otherwise, `milvusc apply` would take the data for that of the Milvus that ran last.
+record_restored_version() (
+  version=$(sed -nE 's/.*:v([23]\.[0-9]+\.[0-9]+).*/\1/p' "$backup/milvus-image")
+  [ -z "$version" ] || record_project_version "$version"
+)
+
 finish_restore() {
   read_job
   if [ -n "$is_unfinished" ] || [ -e "$unfinished" ]; then
@@ -118,8 +124,10 @@ restore() {
   enter_step "4 of 4: write the data to the disk"
   sync
   [ "$(last_starts)" = "$starts" ] || abort "Something started the stores while they were restored."
+  record_restored_version
   rm "$unfinished"
   finish_job
   echo "Restored $backup into the project $project."
+  echo "Users and passwords are those of the backup. If it is from before authentication, root's password is Milvus again."
   echo "Start it in $home: $up"
 }

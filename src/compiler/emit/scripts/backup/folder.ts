@@ -3,8 +3,10 @@ import retention from "../../../catalog/backup/retention.sh?raw";
 import { renderTemplate } from "../../template.ts";
 import lock from "../docker/lock.sh?raw";
 import lockGlobals from "../docker/lock-globals.sh?raw";
+import record from "../docker/record.sh?raw";
 import unlock from "../docker/unlock.sh?raw";
 import { type Library, linesOf, scriptText } from "../library.ts";
+import recordedVersion from "../recorded-version.sh?raw";
 import template from "./folder.sh.ejs?raw";
 import backUp from "./folder-backup.sh?raw";
 import deletions from "./folder-deletions.sh?raw";
@@ -51,10 +53,10 @@ function folderLibrary(): Library {
     name: "backup",
     scope: "the backup.sh of each cluster",
     globals: [globals, lockGlobals].map(linesOf),
-    deletions: [deletions, unlock].map(linesOf),
+    deletions: [deletions, record, unlock].map(linesOf),
     functions: [
       retention.trimEnd().split(/\r?\n/),
-      ...[backUp, restore, history, engine, lock].map(linesOf),
+      ...[backUp, restore, recordedVersion, history, engine, lock].map(linesOf),
     ],
   };
 }
