@@ -8,11 +8,19 @@ import { connect, createServer } from "node:net";
  * so the address stays valid when pods are replaced.
  */
 export async function forward(json: string): Promise<{ host: string; port: number }> {
-  const { kind, metadata } = JSON.parse(json);
+  const { kind, metadata, spec } = JSON.parse(json);
+  // `expose client` gives the Service another port, which is its first.
+  const ports = spec.ports?.map(({ port }) => port) ?? [19530];
+  const clientPort = ports.includes(19530) ? 19530 : ports[0];
   const words = [
     `--kubeconfig=${process.env.MILVUSC_NODE_KUBECONFIG}`,
     `--namespace=${metadata.namespace}`,
-    ...["port-forward", "--address=127.0.0.1", `${kind.toLowerCase()}/${metadata.name}`, ":19530"],
+    ...[
+      "port-forward",
+      "--address=127.0.0.1",
+      `${kind.toLowerCase()}/${metadata.name}`,
+      `:${clientPort}`,
+    ],
   ];
 
   const server = createServer((client) => {
