@@ -49,7 +49,16 @@ const glogInfo = /^I\d{4,8} \d\d:/;
 const longestText = 400;
 const mostGroups = 2000;
 /** How many entries are kept of each level and of each signature: the latest. */
-const kept = { signature: 3, verdict: 6, check: 40, fatal: 4, error: 10, repeated: 6, warning: 4 };
+const kept = {
+  signature: 3,
+  verdict: 6,
+  check: 40,
+  fatal: 4,
+  error: 10,
+  "repeated error": 6,
+  "repeated warning": 6,
+  warning: 4,
+};
 
 /** Whether a line is an error, or a warning about one. */
 export function isFailure({ level, text }: LogEntry): boolean {
@@ -141,7 +150,7 @@ function keepLatest(groups: Map<string, LogEntry>): void {
     const known = text.includes(stopText) ? stopText : ofServers.exec(text)?.[0];
     if (known !== undefined) return known;
     if (text.startsWith(dataCheckPrefix)) return verdictKindOf(text) ? "verdict" : "check";
-    return count >= 10 && level !== "fatal" && isFailure(entry) ? "repeated" : level;
+    return count >= 10 && level !== "fatal" && isFailure(entry) ? `repeated ${level}` : level;
   };
   for (const [kind, entries] of groupBy(groups, kindOf)) {
     const count = Object.hasOwn(kept, kind) ? kept[kind as keyof typeof kept] : kept.signature;

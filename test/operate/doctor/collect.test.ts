@@ -242,6 +242,16 @@ describe("logs", () => {
     ]);
   });
 
+  test("the warnings that follow a repeated error do not push it out", () => {
+    const digest = createDigest(false);
+    const round = [
+      "[ERROR] cannot read index_files",
+      ...[..."abcdefgh"].map((task) => `[WARN] task ${task} failed`),
+    ];
+    for (const line of Array(12).fill(round).flat()) digest.add(`2026-03-01T12:00:00Z ${line}`);
+    expect(digest.result({}).log.map(({ text }) => text)).toContain(round[0]);
+  });
+
   test("an application that logs a failed connection to its loopback", async () => {
     const line =
       "MilvusException: Fail connecting to server on 127.0.0.1:19530, illegal connection params";
