@@ -102,7 +102,7 @@ utility.reset_password("root", "Milvus", "test-password-4")'`;
 
     // Milvus 2.3.5 sends the change also to the proxy of its last run, until that session has expired.
     await cluster.shell(`sleep 60; ${setPassword}
-      TOKEN=root:test-password-4 milvusc doctor --write --token-env TOKEN
+      TOKEN=root:test-password-4 milvusc doctor --token-env TOKEN | grep "1 queried"
       sed -i /authorization/d cluster.mvs; ${apply()}`);
     await cluster.expectAfterInsert(milvusVersion, 501);
   });

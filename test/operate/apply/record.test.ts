@@ -451,6 +451,22 @@ test("a move by script revives no `allow`", async () => {
   expect(await verdict(world, first)).toBe("data-left-behind");
 });
 
+test.each([
+  ["2.6.26", ""],
+  ["3.0.6", "older-milvus"],
+])("a stopped cluster starts with %s once a script has recorded it", async (version, ofFormer) => {
+  const world = stop(await installed(program("compose")));
+  const script = `. src/compiler/emit/scripts/recorded-version.sh; with_recorded_version ${version}`;
+  const content = execFileSync("sh", ["-c", script], {
+    input: readRecord(world),
+    encoding: "utf8",
+  });
+  world.docker.volumes.get(findVolume(world))["milvusc.content"] = content;
+
+  expect(await verdict(world, program("compose", "", { version }))).toBe("");
+  expect(await verdict(world, program("compose"))).toBe(ofFormer);
+});
+
 test("the scripts can replace the version in a record", async () => {
   const world = await installed(program("helm"));
   await succeed(world);

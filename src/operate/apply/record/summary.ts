@@ -22,6 +22,7 @@ import {
 import { versionOf } from "../../../review/changes/kinds/versions.ts";
 import { type ClusterView, comparisonOf } from "../../../review/changes/pair.ts";
 import type { Platform } from "../../../review/changes/platform.ts";
+import { readImageVersion } from "../procedures/state.ts";
 import type { StoreSummary, Summary, WorkloadSummary } from "./format.ts";
 import type { Survey } from "./records.ts";
 
@@ -147,10 +148,27 @@ export function compareSummaries(
 ): readonly Change[] {
   // A start runs the hooks of a chart, as a change of its values does. One of them can empty a bucket.
   const root = { ...view.root, value: {} };
-  const comparison = comparisonOf(toView(before, { ...view, root }), toView(after, view));
+  const comparison = comparisonOf(
+    toView(withCurrentImages(before), { ...view, root }),
+    toView(after, view),
+  );
   return changeKinds
     .filter(({ rank, code }) => rank === "data" || lastingCodes.includes(code))
     .flatMap((kind) => kind.find(comparison, platform).map((change) => changeOf(kind, change)));
+}
+
+/** A script replaces only `milvus` in a record, and leaves the tags of the images as they were. */
+function withCurrentImages(summary: Summary): Summary {
+  const { milvus, workloads } = summary;
+  const readVersion = ({ product, image }: WorkloadSummary): string | undefined =>
+    product === "milvus" ? readImageVersion(image ?? "") : undefined;
+  if (milvus === undefined || workloads.map(readVersion).includes(milvus)) return summary;
+
+  const retag = (workload: WorkloadSummary): WorkloadSummary => {
+    const version = readVersion(workload);
+    return version ? { ...workload, image: workload.image?.replace(version, milvus) } : workload;
+  };
+  return { ...summary, workloads: workloads.map(retag) };
 }
 
 function toView(summary: Summary, view: ClusterView): ClusterView {
