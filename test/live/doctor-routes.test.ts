@@ -34,7 +34,7 @@ async function repair(cluster: Cluster, saved: string, evidence: RegExp, options
   const { seen, commands } = report.diagnostics.find(({ code }) => code === "unreachable-store");
   expect(report.status).toBe("failing");
   expect(seen.join("\n")).toMatch(evidence);
-  await cluster.shell(`set -e\n${commands.join("\n")}`);
+  await cluster.shell(`set -e\n${commands.join("\n").replace("milvusc apply", "$& --yes")}`);
   await until(cluster, "ready", options);
 }
 
@@ -115,6 +115,9 @@ withOracle(
           /cannot resolve the name of ectd:2379\nthe namespace has no Service ectd/,
         ],
       ])("Milvus starts with %s", async (variable, evidence) => {
+        // `apply` cannot know that no etcd has the mistyped name, so it asks for this.
+        const allow = 'allow data-left-behind for etcd "a typo"';
+        if (variable.includes("ectd")) cluster.write(program.replace(/>\n$/, `${allow}\n$&`));
         await shell(
           `k set env statefulset/standalone ${variable}; k delete pod standalone-0 --grace-period=5`,
         );
