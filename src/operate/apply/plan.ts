@@ -18,7 +18,7 @@ import { isUsedUp, singleUseCodes } from "./record/allows.ts";
 import { findOutdatedData, type History, readHistory, type Sides } from "./record/history.ts";
 import { compareSummaries } from "./record/summary.ts";
 import { describeHistory, describeStart } from "./record/texts.ts";
-import { isOverruledByRecord } from "./record/unstarted.ts";
+import { overruleUnstarted } from "./record/unstarted.ts";
 import {
   confirmableCodes,
   downgradeCodes,
@@ -59,14 +59,14 @@ export async function planOf(built: Built, installed: Installed): Promise<Plan> 
   const compared = before && (await compareSides(snapshot, before, after));
   const found = { installed: compared?.installedView, missing, wanted };
 
-  const survey = installed.evidence?.survey;
-  const isOverruled = survey && isOverruledByRecord(found, unstarted, survey, platform);
-  const sides = isOverruled ? { ...found, missing: [...missing, ...unstarted] } : found;
+  const { evidence } = installed;
+  const overruled = evidence && overruleUnstarted(found, unstarted, evidence, platform);
+  const sides = overruled ?? found;
   const presence = measurePresence(sides);
-  const history = installed.evidence && readHistory(installed.evidence, sides);
+  const history = evidence && readHistory(evidence, sides);
 
   // Where no workload exists, only an object that cannot change is in the way.
-  const hasWorkloads = (presence !== "none" && !isOverruled) || installed.hasOrphanedPods;
+  const hasWorkloads = (presence !== "none" && !overruled) || installed.hasOrphanedPods;
   const ofObjects = (compared?.changes ?? []).filter(
     ({ code }) => hasWorkloads || code === "immutable-field",
   );

@@ -395,10 +395,31 @@ test.each([
     expect(await verdict(world, program("compose"))).toBe("");
     expect(await verdict(world, text)).toBe(code);
 
+    const restored = world.copy();
+    const script = ". src/compiler/emit/scripts/backup/folder-restore.sh; with_recorded_restore";
+    const content = execFileSync("sh", ["-c", script], {
+      input: readRecord(world),
+      encoding: "utf8",
+    });
+    restored.docker.volumes.set(findVolume(world), {
+      "milvusc.record": "shop",
+      "milvusc.content": content,
+    });
+    expect(await verdict(restored, text)).toBe("");
+
     expect((await world.destroy(["--yes"])).exit).toBe(0);
     expect(await verdict(world, text)).toBe(code);
   },
 );
+
+test("neither does a store that has never started", async () => {
+  const world = await installed(program("compose"));
+  const text = program("compose", "", { block: 'data etcd "other"' });
+  const etcd = (await installed(text)).docker.named("shop-etcd-1");
+  world.docker.containers = [{ ...etcd, State: { Status: "created" } }];
+  expect(await verdict(world, program("compose"))).toBe("");
+  expect(await verdict(world, text)).toBe("data-left-behind");
+});
 
 test("the refusal says if plain commands have changed the stores, and not the program", async () => {
   const world = await installed(program("compose"));
@@ -456,7 +477,7 @@ test.each([
   ["3.0.6", "older-milvus"],
 ])("a stopped cluster starts with %s once a script has recorded it", async (version, ofFormer) => {
   const world = stop(await installed(program("compose")));
-  const script = `. src/compiler/emit/scripts/recorded-version.sh; with_recorded_version ${version}`;
+  const script = `. src/operate/scripts/shell/steps.sh; with_recorded_version ${version}`;
   const content = execFileSync("sh", ["-c", script], {
     input: readRecord(world),
     encoding: "utf8",
@@ -470,7 +491,7 @@ test.each([
 test("the scripts can replace the version in a record", async () => {
   const world = await installed(program("helm"));
   await succeed(world);
-  const script = ". src/compiler/emit/scripts/recorded-version.sh; with_recorded_version 3.0.6";
+  const script = ". src/operate/scripts/shell/steps.sh; with_recorded_version 3.0.6";
   const input = readRecord(world);
   const { ready, ...before } = parseRecord(input);
 

@@ -73,6 +73,8 @@ const record = z.object({
   format: z.literal(recordFormat),
   /** Set by a script that has moved the data without `apply`. Only `allows` still holds. */
   isOutdated: z.optional(z.boolean()),
+  /** Set by `backup.sh restore`. The containers that it has created fit the data, although they have not started. */
+  isRestored: z.optional(z.boolean()),
   /** What has run on the data last, or was about to. */
   cluster: summary,
   /** The last Milvus that was seen ready. */

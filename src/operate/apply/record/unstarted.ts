@@ -1,27 +1,22 @@
 /** `docker compose create` makes containers from any checkout. Until they start, they say nothing about the data. */
 import type { Platform } from "../../../review/changes/platform.ts";
-import type { Sides } from "./history.ts";
-import { findValidRecord, type Survey } from "./records.ts";
-import { compareSummaries, summarizeView } from "./summary.ts";
+import { type Evidence, readHistory, type Sides } from "./history.ts";
+import { findValidRecord } from "./records.ts";
+import { compareSummaries } from "./summary.ts";
 
-/** Returns whether no installed Milvus has ever started, and the record has another version or other stores. */
-export function isOverruledByRecord(
-  { installed, missing }: Sides,
+/** Returns `sides` without the workloads that have never started, if these contradict the record. */
+export function overruleUnstarted(
+  sides: Sides,
   unstarted: readonly string[],
-  survey: Survey,
+  evidence: Evidence,
   platform: Platform,
-): boolean {
-  const recorded = findValidRecord(survey)?.cluster;
-  if (installed === undefined || recorded === undefined) return false;
+): Sides | undefined {
+  const record = unstarted.length > 0 ? findValidRecord(evidence.survey) : undefined;
+  if (record === undefined || record.isRestored) return undefined;
 
-  const roles = installed.workloads.filter(
-    ({ name, product, isTask }) => product === "milvus" && !isTask && !missing.includes(name),
-  );
-  if (roles.length === 0 || roles.some(({ name }) => !unstarted.includes(name))) return false;
-
-  const created = summarizeView(installed, survey.resolveFolder);
-  return (
-    created.milvus !== recorded.milvus ||
-    compareSummaries(recorded, created, installed, platform).length > 0
-  );
+  const started = { ...sides, missing: [...sides.missing, ...unstarted] };
+  const recorded = readHistory(evidence, started).last;
+  const created = readHistory(evidence, sides).last;
+  const changes = compareSummaries(recorded, created, sides.wanted, platform);
+  return created.milvus !== recorded.milvus || changes.length > 0 ? started : undefined;
 }

@@ -121,6 +121,8 @@ remove_other_services() (
 # forget_locations SERVICE: that of the data check. It still compares the markers, which have moved with the data.
 forget_locations() { new run --rm -T --label "milvusc.helper=$project" "$1" 'rm -f /data/is' </dev/null; }
 
+record_project_version() { edit_project_record with_recorded_version "$1"; }
+
 record_project_move() (
   records=$(data_records)
   [ -z "$records" ] || each_copy record_old_location

@@ -1,7 +1,6 @@
 /** The parts that the libraries for Compose and for Kubernetes both have. */
 import { objectCopy } from "../../../compiler/catalog/stores/object-copy.ts";
 import { linesOf } from "../../../compiler/emit/scripts/library.ts";
-import recordedVersion from "../../../compiler/emit/scripts/recorded-version.sh?raw";
 import type { Commands } from "../../../review/changes/shell.ts";
 import fileTasks from "./file-tasks.sh?raw";
 import globals from "./globals.sh?raw";
@@ -21,7 +20,6 @@ export function sharedGlobals(): Commands {
 export function sharedFunctions(): readonly Commands[] {
   return [
     linesOf(steps),
-    linesOf(recordedVersion),
     linesOf(supervise),
     ["# ---- What runs in containers"],
     printedBy("file_tasks", linesOf(fileTasks)),

@@ -47,5 +47,12 @@ announce_rollback() {
   is_run_by_apply || echo "All writes since $1 are lost. Users and passwords go back to that time too."
 }
 
-# Marks the record of `milvusc apply` as outdated, because it would lead to the old stores.
+# with_recorded_version VERSION: edits the JSON in which `milvusc apply` records what has run on the data. It drops the
+# UIDs of the PVCs, which a rollback replaces.
+with_recorded_version() {
+  sed -E -e "s/\"milvus\":\"[^\"]*\"/\"milvus\":\"$1\"/" -e 's/"ready":"[^"]*",//' \
+    -e 's/"claims":\[[^]]*\],"owned"/"claims":[],"owned"/'
+}
+
+# Marks that JSON as outdated, because it would lead `milvusc apply` to the old stores.
 with_recorded_move() { sed '/"isOutdated":true/!s/^{/{"isOutdated":true,/'; }

@@ -52,11 +52,8 @@ pull_images() {
   done
 }
 
-# Otherwise, `milvusc apply` would take the data for that of the Milvus that ran last.
-record_restored_version() (
-  version=$(sed -nE 's/.*:v([23]\.[0-9]+\.[0-9]+).*/\1/p' "$backup/milvus-image")
-  [ -z "$version" ] || record_project_version "$version"
-)
+# Marks the record, or `milvusc apply` would take the data for that of the Milvus that ran last.
+with_recorded_restore() { sed '/"isRestored":true/!s/^{/{"isRestored":true,/'; }
 
 finish_restore() {
   read_job
@@ -124,7 +121,7 @@ restore() {
   enter_step "4 of 4: write the data to the disk"
   sync
   [ "$(last_starts)" = "$starts" ] || abort "Something started the stores while they were restored."
-  record_restored_version
+  edit_project_record with_recorded_restore
   rm "$unfinished"
   finish_job
   echo "Restored $backup into the project $project."

@@ -6,7 +6,6 @@ import lockGlobals from "../docker/lock-globals.sh?raw";
 import record from "../docker/record.sh?raw";
 import unlock from "../docker/unlock.sh?raw";
 import { type Library, linesOf, scriptText } from "../library.ts";
-import recordedVersion from "../recorded-version.sh?raw";
 import template from "./folder.sh.ejs?raw";
 import backUp from "./folder-backup.sh?raw";
 import deletions from "./folder-deletions.sh?raw";
@@ -56,7 +55,7 @@ function folderLibrary(): Library {
     deletions: [deletions, record, unlock].map(linesOf),
     functions: [
       retention.trimEnd().split(/\r?\n/),
-      ...[backUp, restore, recordedVersion, history, engine, lock].map(linesOf),
+      ...[backUp, restore, history, engine, lock].map(linesOf),
     ],
   };
 }

@@ -19,5 +19,3 @@ edit_project_record() (
 )
 
 highest_record_number() { echo "$1" | sed -n 's/.*-milvusc-record-//p' | sort -n | tail -n 1; }
-
-record_project_version() { edit_project_record with_recorded_version "$1"; }
