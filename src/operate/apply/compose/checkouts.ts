@@ -65,7 +65,7 @@ export function refuseOtherProject(
         reason: `these files run as the project ${renamed.project}, and ${name} would start without its data`,
         remedy: [
           `Write \`target compose { project "${renamed.project}" }\`.`,
-          'To start empty instead, run `milvusc destroy` under the old name, and write `allow data-left-behind "REASON"`.',
+          'To start empty, run `milvusc destroy` under the old name, and write `allow data-left-behind "REASON"`.',
         ],
       },
     ];

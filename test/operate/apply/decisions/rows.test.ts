@@ -140,7 +140,12 @@ test.each([
   ["own", "Milvus", "failed", /default password `Milvus` again/],
   [undefined, "Milvus", "failed", /default password `Milvus` again/],
   ["Milvus", "Milvus", "applied", /warning: root still has/],
-  ["own", "earlier", "applied", /needs a valid login.*$/],
+  [
+    "own",
+    "earlier",
+    "applied",
+    /needs a valid login.*\nThe passwords are those from the time of the copy.*$/,
+  ],
   [undefined, undefined, "applied", /After: {2}0 collections$/],
 ])("a rollback from the password %s to %s has %s", async (before, after, outcome, pattern) => {
   const result = await verify({ rows, password: before }, { password: after }, { restores: {} });
