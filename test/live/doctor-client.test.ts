@@ -411,7 +411,9 @@ ${script}
       await cluster.shell("rm compose.override.yaml");
       const report = await examine(cluster);
       expect(report.diagnostics[0]?.commands).toEqual([expect.stringMatching(/^milvusc apply/)]);
-      await cluster.shell(`${report.diagnostics[0]?.commands[0]} --yes`);
+      const apply = `${report.diagnostics[0]?.commands[0]} --yes`;
+      const [allow] = /allow data-left-behind .*/.exec((await cluster.tryShell(apply)).errors);
+      await cluster.shell(`sed -i '1a ${allow}' cluster.mvs; ${apply}`);
       await until(cluster, "ready");
       await smoke(cluster.place, "--check");
     });

@@ -370,17 +370,22 @@ test("only a new `allow` for all stores accepts the rename of a stopped project"
   expect(await rename('allow data-left-behind "a new start"')).toBe("");
 });
 
-test.each([
-  ["querynode", /^$/],
-  ["mixcoord", /^data-/],
-])("a root path that only the %s has got by hand", async (role, expected) => {
-  const text = program("compose").replace("standalone", "distributed");
-  const world = await installed(text);
-  const { Config } = world.docker.containers.find(({ Name }) => Name.includes(role));
-  Config.Env.push("ETCD_ROOTPATH=other");
-  Config.Labels["com.docker.compose.config-hash"] = "edited";
-  expect(await verdict(world, text)).toMatch(expected);
-});
+test.each(["querynode", "mixcoord"])(
+  "an `allow` undoes a root path that the %s has got by hand",
+  async (role) => {
+    const text = program("compose").replace("standalone", "distributed");
+    const world = await installed(text);
+    const { Config } = world.docker.containers.find(({ Name }) => Name.includes(role));
+    Config.Env.push("ETCD_ROOTPATH=other");
+    Config.Labels["com.docker.compose.config-hash"] = "edited";
+    expect((await world.apply()).errors).toMatch(
+      /plain commands.*allow data-left-behind for etcd/s,
+    );
+    expect(
+      await verdict(world, text.replace("<", '< allow data-left-behind for etcd "a typo";')),
+    ).toBe("");
+  },
+);
 
 test.each([
   ["an older Milvus", program("compose", "", { version: "2.6.26" }), "older-milvus"],

@@ -88,15 +88,11 @@ export interface Configured {
 
 const precedence = { base: 0, installer: 1, file: 2, variable: 3 };
 
-/**
- * The keys that count only if these roles have them. The root coordinator creates the user root. A node with its own
- * root path never finds the coordinators, and so keeps no metadata there.
- */
+/** The keys that protect a cluster only if these roles have them. The root coordinator creates the user root. */
 const enforcingRoles: ReadonlyMap<string, readonly string[]> = new Map([
   [normalizeKey("common.security.authorizationEnabled"), ["proxy"]],
   [normalizeKey("common.security.tlsMode"), ["proxy"]],
   [normalizeKey("common.security.defaultRootPassword"), ["rootcoord", "mixcoord"]],
-  [normalizeKey("etcd.rootPath"), ["rootcoord", "datacoord", "mixcoord"]],
 ]);
 
 /** Whether a role's value of a normalized key counts for the cluster of these workloads. */
