@@ -78,7 +78,7 @@ const upgradeSource = "milvus-io/web-content, upgrade_milvus_cluster-*.md of 2.3
 
 const downgradeHelp =
   "If the upgrade made a copy, run `milvusc apply --rollback`. Otherwise keep the version, or restore a backup. " +
-  "No `allow` lets `apply` downgrade.";
+  "No `allow` lets `apply` downgrade: see `milvusc explain upgrades`.";
 
 const olderMilvus = defineChange({
   code: "older-milvus",
