@@ -9,6 +9,9 @@ import { createMemoryHost } from "../support/memory-host.ts";
 import { firstRelease, programs } from "./releases.ts";
 import { storesIn } from "./stores.ts";
 
+/** 0.1 to 0.3. */
+const releasesThatRestartStores = [firstRelease, "6148f940", "da18459a"];
+
 /** Data mounts and claims, read without the product's readers. */
 function volumesIn(files, target) {
   return Object.entries(files)
@@ -67,11 +70,7 @@ describe.each(programs)("$name of $release", ({ release, files }) => {
     const volumes = volumesIn(files, target);
     expect(volumes).not.toEqual([]);
     expect(volumesIn(ran.files, target)).toEqual(expect.arrayContaining(volumes));
-    if (
-      ["1e4f7375", "fc084d80", "9e1165eb", "1f385eb2", "325127f1", "c4feb8fb", "f40a8ce0"].includes(
-        release,
-      )
-    ) {
+    if (!releasesThatRestartStores.includes(release)) {
       const stores = storesIn(files, target);
       for (const name of [/etcd/, /minio|storage/, /pulsar/])
         if (name.test(files["main.mvs"])) expect(Object.keys(stores).join()).toMatch(name);
