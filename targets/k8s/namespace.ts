@@ -3,21 +3,26 @@
 import { toolText } from "../../src/base/text/shell.ts";
 import type { Layout } from "../../src/compiler/emit/kubernetes/layout.ts";
 import { type KubernetesObject, neverPruned } from "../../src/compiler/emit/kubernetes/objects.ts";
-import { applyFolder, type InstallStep, printAction } from "../../src/compiler/emit/steps.ts";
+import {
+  isBuiltInNamespace,
+  namespaceSteps,
+} from "../../src/compiler/emit/kubernetes/requirements.ts";
+import {
+  applyFolder,
+  type InstallStep,
+  printAction,
+  printSteps,
+} from "../../src/compiler/emit/steps.ts";
 
 /** The program says that nothing else runs in the namespace. */
 export function isDedicated({ options }: Layout): boolean {
   return options.choiceOf("namespace") === "dedicated";
 }
 
-function isBuiltIn(namespace: string): boolean {
-  return /^(?:default|kube-(?:system|public|node-lease))$/.test(namespace);
-}
-
 /** A namespace that the program names may hold other applications. One named after the cluster is made for it. */
 export function isShared(layout: Layout): boolean {
   const isNamed = layout.options.lastArgumentOf("namespace") !== undefined;
-  return !isDedicated(layout) && (isNamed || isBuiltIn(layout.namespace));
+  return !isDedicated(layout) && (isNamed || isBuiltInNamespace(layout.namespace));
 }
 
 /** The strictest Pod Security level, which all components support. */
@@ -44,12 +49,11 @@ export function namespaceObjects(layout: Layout): readonly KubernetesObject[] {
 
 /** Header lines for standard output, which has no Namespace object. */
 export function creationLines(layout: Layout): readonly string[] {
-  const { namespace, options } = layout;
-  const exists = options.choiceOf("namespace") === "existing" || isBuiltIn(namespace);
+  const { namespace } = layout;
   const kubectl = toolText("kubectl", layout.context);
   const label = `${kubectl} label namespace ${namespace} pod-security.kubernetes.io/enforce=${securityLevel}`;
   return [
-    ...(exists ? [] : [`Before: ${kubectl} create namespace ${namespace}`]),
+    ...printSteps(namespaceSteps(layout), layout.context),
     ...(isShared(layout) ? [] : [`Before: ${label}`]),
   ];
 }

@@ -26,6 +26,7 @@ import {
   withMetadata,
   withOwnerMarks,
 } from "../../src/compiler/emit/kubernetes/objects.ts";
+import { namespaceSteps } from "../../src/compiler/emit/kubernetes/requirements.ts";
 import { checkServicePorts } from "../../src/compiler/emit/kubernetes/services.ts";
 import { checkShared } from "../../src/compiler/emit/kubernetes/support.ts";
 import { checkOwnValues } from "../../src/compiler/emit/own-values/check.ts";
@@ -151,7 +152,7 @@ function listSteps(
   layout: Installation,
   beside: readonly KubernetesObject[],
 ): readonly InstallStep[] {
-  const { deployment, target, namespace, context } = layout;
+  const { deployment, target, context } = layout;
   const needed =
     secretOf(layout, "queue") || hasGroups(layout.deployment.components)
       ? newerOperator
@@ -177,7 +178,7 @@ function listSteps(
       isManual: true,
       isShared: true,
     },
-    { label: "Before", action: ["kubectl", "create", "namespace", namespace] },
+    ...namespaceSteps(layout),
     ...(externalOf(deployment, "objects") === undefined ? [] : [bucket]),
     ...passwordSteps(layout),
     ...claimSteps(layout),

@@ -105,10 +105,10 @@ describe("the next steps", () => {
   });
 
   test.each([
-    ["k8s", "kubectl apply -k .", "kustomization.yaml"],
-    ["helm", "helm upgrade --install a ", "values.yaml"],
-    ["operator", "kubectl apply -f milvus.yaml", "milvus.yaml"],
-  ])("end the first build for %s, and no later one", async (target, start, main) => {
+    ["k8s", "kubectl apply -k ."],
+    ["helm", "helm upgrade --install a "],
+    ["operator", "kubectl apply -f milvus.yaml"],
+  ])("end the first build for %s, and no later one", async (target, start) => {
     const words = ["build", "cluster.mvs", "--target", target, "--out", "my db"];
     const files = { "cluster.mvs": program('authorization on { root secret "root" }') };
     const first = await milvusc(words, { files });
@@ -118,7 +118,11 @@ describe("the next steps", () => {
     );
     expect(text).toMatch(/ {4}First: {2}cd 'my db'\n.* {2}Look: {3}kubectl [^\n]+\n$/s);
     expect(text).toContain(`  Start:  ${start}`);
-    expect(text).toContain(`  Create: Secret root. The commands are at the top of ${main}.`);
+    expect(text.match(/create namespace a|create secret generic root|milvusc apply/g)).toEqual([
+      "create namespace a",
+      "create secret generic root",
+      "milvusc apply",
+    ]);
     expect((await milvusc(words, { files: first.files })).errors).not.toContain("Next");
   });
 

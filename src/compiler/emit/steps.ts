@@ -2,7 +2,7 @@
 import { inContext, shellWord } from "../../base/text/shell.ts";
 
 export interface InstallStep {
-  readonly label: "Needs" | "Once" | "Before" | "Start" | "Also" | "Then";
+  readonly label: "Needs" | "Once" | "Before" | "Create" | "Start" | "Also" | "Then";
   /** The words of a command, without the context. A string is printed as it is. */
   readonly action: readonly string[] | string;
   readonly why?: string;

@@ -1,5 +1,6 @@
 /** What a user does after a build for Kubernetes. The steps are those in the header of the main file. */
 
+import { uniqueBy } from "../../../base/text/lists.ts";
 import { pathWord } from "../../../base/text/shell.ts";
 import { entrancesTo, type ReachTable } from "../../model/reach.ts";
 import { clientsText, loginText, outboundText } from "../reach/lines.ts";
@@ -7,7 +8,7 @@ import { type InstallStep, printAction, printSteps } from "../steps.ts";
 import type { Written } from "../target.ts";
 import { lookLine } from "./header.ts";
 import { type Layout, printKubectl } from "./layout.ts";
-import { listRequiredObjects } from "./requirements.ts";
+import { listFirstSteps } from "./requirements.ts";
 import { waitLines } from "./waiting.ts";
 
 interface Installation {
@@ -29,26 +30,20 @@ export function kubernetesSteps(
   installation: Installation,
 ): readonly string[] {
   const { isFirst, isSetUpKnown } = written;
-  const { mainFile, steps, waits, status, table } = installation;
+  const { steps, waits, status, table } = installation;
   if (!isFirst) return printChoices(selectChangeSteps(steps, written, layout), written, layout);
 
-  const required = listRequiredObjects(layout).map(({ title }) => title);
-  const creation =
-    required.length === 0
-      ? []
-      : [`Create: ${required.join(", ")}. The commands are at the top of ${mainFile}.`];
+  // The steps of the operator create the namespace too.
+  const allSteps = uniqueBy(
+    [...listFirstSteps(layout), ...(isSetUpKnown ? withoutSetUp(installation) : steps)],
+    ({ action }) => printAction(action, layout.context),
+  );
   const connect = connectLines(layout, installation);
-  if (isSetUpKnown)
-    return [
-      ...creation,
-      ...printChoices(withoutSetUp(installation), written, layout),
-      ...connect.slice(0, 1),
-    ];
+  if (isSetUpKnown) return [...printChoices(allSteps, written, layout), ...connect.slice(0, 1)];
 
   const outbound = outboundText(table, layout.deployment);
   return [
-    ...creation,
-    ...printChoices(steps, written, layout, waitLines(layout, waits)),
+    ...printChoices(allSteps, written, layout, waitLines(layout, waits)),
     ...connect,
     ...(outbound === undefined ? [] : [`Note:   ${outbound}`]),
     lookLine(layout, status),

@@ -1,8 +1,9 @@
-/** The Secrets and ConfigMaps that the user creates, with the commands for that. Their values are in no file. */
+/** What must exist before the pods can start, with the commands for that: the namespace, Secrets and ConfigMaps. */
 
 import { uniqueBy } from "../../../base/text/lists.ts";
 import { shellWord } from "../../../base/text/shell.ts";
 import type { Component, Deployment } from "../../model/schema.ts";
+import type { InstallStep } from "../steps.ts";
 import { type Layout, printKubectl } from "./layout.ts";
 
 export interface RequiredObject {
@@ -12,6 +13,38 @@ export interface RequiredObject {
   readonly explanation: string;
   /** The command that creates the object, and what the user types into it. */
   readonly lines: readonly string[];
+  /** `milvusc apply` creates it. */
+  readonly isGenerated?: boolean;
+}
+
+/** Returns the steps that create these objects, after their namespace. Both `build` and `apply` print them. */
+export function listFirstSteps(
+  layout: Layout,
+  objects: readonly RequiredObject[] = listRequiredObjects(layout),
+): readonly InstallStep[] {
+  if (objects.length === 0) return [];
+
+  const creations = objects.map(
+    ({ title, explanation, lines, isGenerated }): InstallStep => ({
+      label: "Create",
+      action: `${title} ${explanation}`,
+      notes: lines,
+      isManual: !isGenerated,
+    }),
+  );
+  const isManual = creations.some((step) => step.isManual);
+  const why = "unless it exists";
+  return [...namespaceSteps(layout).map((step) => ({ ...step, why, isManual })), ...creations];
+}
+
+/** Returns the step that creates the namespace, or none if it is known to exist. */
+export function namespaceSteps({ namespace, options }: Layout): readonly InstallStep[] {
+  if (options.choiceOf("namespace") === "existing" || isBuiltInNamespace(namespace)) return [];
+  return [{ label: "Before", action: ["kubectl", "create", "namespace", namespace] }];
+}
+
+export function isBuiltInNamespace(namespace: string): boolean {
+  return /^(?:default|kube-(?:system|public|node-lease))$/.test(namespace);
 }
 
 /** Returns the objects that must exist before the pods can start. */

@@ -2,8 +2,12 @@
 
 import { listed } from "../../../base/text/lists.ts";
 import { layOut } from "../../../compiler/emit/kubernetes/layout.ts";
-import { listRequiredObjects } from "../../../compiler/emit/kubernetes/requirements.ts";
+import {
+  listFirstSteps,
+  listRequiredObjects,
+} from "../../../compiler/emit/kubernetes/requirements.ts";
 import { withoutGivenLogins } from "../../../compiler/emit/own-values/passwords.ts";
+import { printSteps } from "../../../compiler/emit/steps.ts";
 import { isSameMark, ownerKey } from "../../../compiler/model/owner-mark.ts";
 import { fieldsOf } from "../../../compiler/read/fields.ts";
 import { listRequiredSecrets } from "../../../compiler/read/kubernetes/objects.ts";
@@ -211,9 +215,6 @@ function creationLines(
     (object) => object.title === title,
   );
 
-  return [
-    `If the namespace is new, first run \`${namespace.advice(["kubectl", "create", "namespace", namespace.name])}\`.`,
-    required ? `Create ${title} ${required.explanation}` : `Create ${title}.`,
-    ...(required?.lines ?? []).map((line) => `  ${line}`),
-  ];
+  const unknown = { title, explanation: "(the files refer to it).", lines: [] };
+  return printSteps(listFirstSteps(layout, [required ?? unknown]), context);
 }
