@@ -108,6 +108,15 @@ export const credentials = (fallback: string, change: readonly string[]) =>
     },
   );
 
+/** Only a store that milvusc deploys takes any credentials, so only those can be generated. */
+export const ownCredentials = (fallback: string, change: readonly string[]) => ({
+  ...credentials(fallback, change),
+  ...entry(
+    "user and password, from a Secret that exists or that `apply` generates, given at installation, or as values",
+    "secret SECRET:object-name | generated secret SECRET:object-name | given |",
+  ),
+});
+
 export const sizes = { cpu, memory, disk };
 export const common = {
   spread,

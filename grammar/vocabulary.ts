@@ -18,6 +18,7 @@ import {
   memory,
   mount,
   newValue,
+  ownCredentials,
   restartMilvus,
   secret,
   sizes,
@@ -69,7 +70,7 @@ export const statements = {
       settings: {
         ...sizes,
         ...common,
-        credentials: credentials("those in the documentation of MinIO", [
+        credentials: ownCredentials("those in the documentation of MinIO", [
           newValue,
           "On Compose, run `milvusc apply`. On Kubernetes, restart all pods of the object store at once, and " +
             'then Milvus. The commands are under "Change a Secret" in `milvusc explain passwords`.',
@@ -241,13 +242,12 @@ export const statements = {
     child: "merges",
     settings: {
       root: entry(
-        "password of the Milvus user root. Without KEY, the Secret's key is `password`",
-        `${secret} KEY:secret-key | ${secret} | env VARIABLE:variable`,
+        "password of the Milvus user root. Without KEY, the key is `password`. `apply` creates a `generated` one",
+        `${secret} KEY:secret-key | ${secret} | generated ${secret} | env VARIABLE:variable`,
         {
           change: [
-            'Change it in Milvus, for example with pymilvus: `client.update_password("root", OLD, NEW)`. ' +
-              "Nothing restarts. Clients need the new password when they connect again.",
-            `${newValue} Milvus reads it only before its first start, but backups use it.`,
+            newValue,
+            "Run `milvusc apply --set-root-password`. Clients need the new password at once.",
           ],
         },
       ),

@@ -1,6 +1,7 @@
 /** What a user does after a build: set variables, start, connect. */
 
 import { pathWord } from "../../src/base/text/shell.ts";
+import { printRandomValues } from "../../src/compiler/emit/random-values.ts";
 import { clientsText, loginText, outboundText } from "../../src/compiler/emit/reach/lines.ts";
 import { composeUp, printAction } from "../../src/compiler/emit/steps.ts";
 import type { Written } from "../../src/compiler/emit/target.ts";
@@ -18,14 +19,20 @@ import { secretFileSource } from "./text.ts";
 /** A later build only names what is missing, and the command that applies the change. */
 export function nextSteps({ deployment }: Resolved, written: Written): readonly string[] {
   const layout = layOut(deployment);
-  const missing = [...variableSteps(layout, written), ...fileSteps(deployment, written)];
+  const missing = listMissingInputs(layout, written);
   const { includedBy, applyCommand } = written;
   const folder =
     includedBy === undefined ? written.folder : includedBy.replace(/\/?[^/]*$/, "") || ".";
   const enter = folder === "." ? "" : `cd ${pathWord(folder)} && `;
   const up = enter + printAction(composeUp, contextOf(deployment, "compose"));
   const apply = applyCommand === undefined ? [] : [`Run:      ${applyCommand}`];
-  const start = [...apply, apply.length > 0 ? `By hand:  ${up}` : `Start:    ${up}`];
+  const generated = selectUnset(generatedVariables(layout), written);
+  const [first, ...rest] = [...generationCommands(generated, written), up];
+  const start = [
+    ...apply,
+    apply.length > 0 ? `By hand:  ${first}` : `Start:    ${first}`,
+    ...rest.map((command) => `          ${command}`),
+  ];
   if (!written.isFirst) return [...missing, ...(written.isRoutineChange ? start : apply)];
 
   const beside =
@@ -46,16 +53,48 @@ export function nextSteps({ deployment }: Resolved, written: Written): readonly 
 
 const mainFiles = ["compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml"];
 
-/** The variables that the user must set. */
-export function requiredVariables({ secretVariables }: Layout): readonly string[] {
-  return secretVariables.used.flatMap(({ name, isNeeded }) => (isNeeded ? name : []));
+type Folder = Pick<Written, "folder" | "read" | "exists">;
+
+/** Returns a sentence for the variables, and one for the files, that the user has yet to provide. */
+export function listMissingInputs(layout: Layout, folder: Folder): readonly string[] {
+  return [...variableSteps(layout, folder), ...fileSteps(layout.deployment, folder)];
 }
 
-function variableSteps(layout: Layout, written: Written): readonly string[] {
+/** The variables that the user must set. */
+export function requiredVariables({ secretVariables }: Layout): readonly string[] {
+  return secretVariables.used.flatMap(({ name, isNeeded, isGenerated }) =>
+    isNeeded && !isGenerated ? name : [],
+  );
+}
+
+/** Returns the variables whose values `apply` creates. */
+export function generatedVariables({ secretVariables }: Layout): readonly string[] {
+  return secretVariables.used.flatMap(({ name, isGenerated }) => (isGenerated ? name : []));
+}
+
+/** Returns the commands that add random values to `.env`. A second run replaces none of them. */
+export function generationCommands(
+  names: readonly string[],
+  place: Pick<Written, "folder">,
+): readonly string[] {
+  if (names.length === 0) return [];
+
+  const [file, ignored] = [".env", ".gitignore"].map((name) => pathWord(shown(name, place)));
+  return [
+    `echo >>${file} && chmod 600 ${file} && printf '\\n/.env\\n' >>${ignored}`,
+    `${printRandomValues(names, `grep -q "^[^#]*$name=." ${file}`)} >>${file}`,
+  ];
+}
+
+function selectUnset(names: readonly string[], written: Folder): readonly string[] {
   const present = written.read(".env");
   const set: readonly string[] =
     present?.match(/(?<=^\s*(?:export\s+)?)\w+(?=[ \t]*[=:][ \t]*(?!""|'')\S)/gm) ?? [];
-  const names = requiredVariables(layout).filter((name) => !set.includes(name));
+  return names.filter((name) => !set.includes(name));
+}
+
+function variableSteps(layout: Layout, written: Folder): readonly string[] {
+  const names = selectUnset(requiredVariables(layout), written);
   if (names.length === 0) return [];
   const [file, example] = [".env", ".env.example"].map((name) => shown(name, written));
   // A copy would overwrite the values of an application in the same folder.
@@ -64,7 +103,7 @@ function variableSteps(layout: Layout, written: Written): readonly string[] {
     : [`Copy ${example} to ${file} and set ${names.join(", ")}`];
 }
 
-function fileSteps({ components }: Deployment, written: Written): readonly string[] {
+function fileSteps({ components }: Deployment, written: Folder): readonly string[] {
   const files = components.flatMap(({ secretFiles, mounts = [] }) => [
     ...secretFiles.map(({ secret, key }) => secretFileSource(secret, key).file),
     // Other paths may be those of the machine that runs the cluster.
@@ -76,7 +115,7 @@ function fileSteps({ components }: Deployment, written: Written): readonly strin
 }
 
 /** A path from the Compose file, as seen from where the build ran. */
-function shown(path: string, { folder }: Written): string {
+function shown(path: string, { folder }: Pick<Written, "folder">): string {
   const plain = path.replace(/^\.\//, "");
   return folder === "." ? plain : `${folder}/${plain}`;
 }

@@ -20,7 +20,12 @@ import { backupLines, backupScript } from "./backup.ts";
 import { composeFile } from "./compose-file.ts";
 import { checkFile, scriptLines } from "./data-check.ts";
 import { type Layout, layOut } from "./layout.ts";
-import { nextSteps, requiredVariables } from "./next-steps.ts";
+import {
+  generatedVariables,
+  generationCommands,
+  nextSteps,
+  requiredVariables,
+} from "./next-steps.ts";
 import { reachOf } from "./reach.ts";
 import { summary } from "./summary.ts";
 import { composeLimits } from "./support.ts";
@@ -51,7 +56,7 @@ export const compose: Target = {
 
 /** `.env.example`, only if there are variables that the user must set. */
 function example(used: readonly UserVariable[]): Artifact[] {
-  const required = used.filter(({ isNeeded }) => isNeeded);
+  const required = used.filter(({ isNeeded, isGenerated }) => isNeeded && !isGenerated);
   const optional = used.filter(({ isNeeded }) => !isNeeded);
   if (required.length === 0) return [];
   const text = renderTemplate(exampleTemplate, { required, optional }, oneLine);
@@ -83,6 +88,7 @@ function composeHeader(layout: Layout, hasConfigs: boolean): readonly string[] {
     // Older versions reject inline `content` in `configs` (docs.docker.com/reference/compose-file/configs).
     ...(hasConfigs ? [`Needs Docker Compose ${minimumVersions.compose} or later.`] : []),
     ...(values === "" ? [] : [`Before the first start: set ${values} in .env (see .env.example).`]),
+    ...generationLines(layout),
     ...(needsLogin(deployment) ? ["Before the first start: docker login, for your registry."] : []),
     ...secretFileLines(deployment),
     ...scriptLines(layout),
@@ -92,6 +98,15 @@ function composeHeader(layout: Layout, hasConfigs: boolean): readonly string[] {
     ...backupLines(deployment),
     ...noticeLines(deployment),
     ...allowedLines(deployment),
+  ];
+}
+
+function generationLines(layout: Layout): readonly string[] {
+  const commands = generationCommands(generatedVariables(layout), { folder: "." });
+  if (commands.length === 0) return [];
+  return [
+    "`milvusc apply` generates the passwords in .env. Without it, run this before the first start:",
+    ...commands.map((command) => `        ${command}`),
   ];
 }
 

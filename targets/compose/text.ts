@@ -111,6 +111,8 @@ export interface UserVariable {
   readonly fallback?: string | undefined;
   /** Whether the user must set it. Compose starts without it if it has a default, but something does not work. */
   readonly isNeeded: boolean;
+  /** Whether `apply` creates its value. */
+  readonly isGenerated?: boolean | undefined;
 }
 
 export interface SecretVariables {
@@ -138,7 +140,11 @@ export function nameSecretVariables(deployment: Deployment): SecretVariables {
   for (const part of parts) {
     const variable =
       part.kind === "secret"
-        ? { name: nameOf(part.secret, part.key), hint: hintOf(deployment, part) }
+        ? {
+            name: nameOf(part.secret, part.key),
+            ...describeKey(deployment, part),
+            fallback: undefined,
+          }
         : { name: part.variable, hint: purposeOf(deployment, part), fallback: part.default };
     const isNeeded =
       variable.fallback === undefined || variable.name === deployment.monitoring?.alertVariable;
@@ -229,8 +235,11 @@ function purposeOf(
   return fallback === undefined ? purpose : `optional: ${purpose}`;
 }
 
-function hintOf(deployment: Deployment, part: Extract<TemplatePart, { kind: "secret" }>): string {
+function describeKey(
+  deployment: Deployment,
+  part: Extract<TemplatePart, { kind: "secret" }>,
+): Pick<UserVariable, "hint" | "isGenerated"> {
   const secret = deployment.secrets.find(({ name }) => name === part.secret);
   const key = secret?.keys.find((one) => one.key === part.key);
-  return key?.hint ?? `${part.key} of ${part.secret}`;
+  return { hint: key?.hint ?? `${part.key} of ${part.secret}`, isGenerated: key?.isGenerated };
 }

@@ -104,6 +104,8 @@ export const Secret = z.strictObject({
       /** Mounted as a file instead of passed as a variable. */
       file: z.boolean(),
       hint: Name,
+      /** From `generated secret`: `apply` creates a random value, unless there is one. */
+      isGenerated: z.optional(z.literal(true)),
     }),
   ),
   /** From `credentials given`: a target with `passwords` takes the login from that file. */

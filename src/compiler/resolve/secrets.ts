@@ -29,7 +29,9 @@ export function addSecret(
   keys: Keys,
 ): void {
   const earlier = secrets.get(name);
-  const all = new Map([...(earlier?.keys ?? []), ...keys].map((one) => [one.key, one]));
+  const all = new Map(earlier?.keys.map((entry) => [entry.key, entry]));
+  for (const entry of keys) all.set(entry.key, { ...all.get(entry.key), ...entry });
+
   secrets.set(name, {
     ...earlier,
     name,
@@ -87,15 +89,20 @@ export function credentialsIn(
   const { userLength, passwordLength } = shortestCredentials;
   const hints = loginHints(product.name);
   addSecret(context, name, `user and password of ${product.name}`, [
-    { key: user, file: false, hint: hints.user + ofLength(userLength) },
+    { key: user, file: false, hint: hints.user + ofLength(userLength), ...markGenerated(setting) },
     {
       key: password,
       file: false,
       hint: hints.password + ofLength(passwordLength),
+      ...markGenerated(setting),
     },
   ]);
   if (isGiven) context.secrets.set(name, { ...(context.secrets.get(name) as Secret), isGiven });
   return { user: secretKey(name, user), password: secretKey(name, password) };
+}
+
+function markGenerated(setting: Bound): Pick<Keys[number], "isGenerated"> {
+  return hasWord(setting, "generated") ? { isGenerated: true } : {};
 }
 
 /** A login that is `given` has a Secret too, for backups and for targets without own values. */
@@ -158,7 +165,9 @@ export function rootPassword(context: DeployContext): Template | undefined {
   const name = textArgument(root, "secret") ?? "";
   const hint = "the password of the Milvus user root, at most 72 characters";
   const key = textArgument(root, "key") ?? "password";
-  addSecret(context, name, "password of the Milvus user root", [{ key, file: false, hint }]);
+  addSecret(context, name, "password of the Milvus user root", [
+    { key, file: false, hint, ...markGenerated(root) },
+  ]);
   return secretKey(name, key);
 }
 

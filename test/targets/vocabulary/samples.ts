@@ -418,6 +418,11 @@ export const sameOutput: readonly (readonly [change: RegExp, targets: RegExp, wh
   [/«gpu devices/, /k8s|helm|operator/, "they take the number of the devices, and say so"],
   [/backup «"0|«backup\|/, /compose/, "the schedule is in the header, as a line for cron"],
   [/(?:chart|parent) «/, /helm/, "the value is in the commands of the header"],
+  [
+    /«(\w+) (?:generated )?(secret [\w-]+)[^|]*\|\1 (?:generated )?\2[ »](?<=generated.*)/,
+    /./,
+    "who creates the Secret is in the header",
+  ],
   [/passwords [^;]*«/, /./, "the file and its keys are in the header"],
   [/omit «[^»]*» off/, /./, "no parent omits either key"],
   [

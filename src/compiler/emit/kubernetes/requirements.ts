@@ -3,6 +3,7 @@
 import { uniqueBy } from "../../../base/text/lists.ts";
 import { shellWord } from "../../../base/text/shell.ts";
 import type { Component, Deployment } from "../../model/schema.ts";
+import { printRandomValues } from "../random-values.ts";
 import type { InstallStep } from "../steps.ts";
 import { type Layout, printKubectl } from "./layout.ts";
 
@@ -77,6 +78,15 @@ function describeSecret(
 ): RequiredObject {
   const title = `Secret ${name}`;
   const command = `${create} secret generic ${name}`;
+  if (keys.every(({ isGenerated }) => isGenerated)) {
+    const values = printRandomValues(keys.map(({ key }) => key));
+    return {
+      title,
+      isGenerated: true,
+      explanation: `(${purpose}), which \`milvusc apply\` generates. By hand:`,
+      lines: [`${values} | ${command} --from-env-file=/dev/stdin`],
+    };
+  }
   if (keys.some(({ file }) => file)) {
     const files = keys.map(({ key }) => `--from-file=${key}=${key}`);
     return { title, explanation: `(${purpose}):`, lines: [[command, ...files].join(" ")] };
