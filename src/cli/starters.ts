@@ -3,6 +3,7 @@
  * letter: that is how a test tells them from commented-out statements.
  */
 import { stableVersion } from "../compiler/catalog/version.ts";
+import { productionStarter } from "./production-starter.ts";
 
 export const starterModes = ["standalone", "distributed"] as const;
 
@@ -43,9 +44,16 @@ const webUi = `  // The web UI:
 `;
 
 /** `project` is a name that Compose accepts. */
-export function starter(mode: Mode, target: string, project: string): string {
+export function starter(
+  mode: Mode,
+  target: string,
+  project: string,
+  environment = "development",
+): string {
   const { title, roles, sizes } = modeLines[mode];
   const lines = target === "compose" ? composeLines(project) : kubernetesLines(target, project);
+  if (environment === "production") return productionStarter(mode, target, lines.target);
+
   const production =
     mode === "distributed" ? "\n// milvusc check --as production   checks it for production" : "";
   return `${title}
@@ -55,7 +63,7 @@ export function starter(mode: Mode, target: string, project: string): string {
 // milvusc build                   only writes ${lines.files}${production}
 cluster dev ${mode} <
   // The Milvus version. Without it, a newer milvusc may use another default.
-  milvus ${stableVersion}
+  milvus ${stableVersion}${environment === "test" ? "\n  environment test" : ""}
 
 ${roles}${lines.storage}
 
@@ -105,11 +113,6 @@ function composeLines(project: string): TargetLines {
 
 function kubernetesLines(target: string, project: string): TargetLines {
   const namespace = nameWord(namespaceName(project));
-  const namespaceLines =
-    target === "k8s"
-      ? `    // With \`dedicated\`, network policies and Pod Security apply to all pods in it.
-    namespace ${namespace} dedicated`
-      : `    namespace ${namespace}`;
   return {
     files: "deploy/, for Argo CD, Flux or your own commands",
     storage: `  // MinIO stores data and etcd metadata, each in a PVC. The message queue runs inside Milvus.
@@ -122,7 +125,7 @@ function kubernetesLines(target: string, project: string): TargetLines {
     out "deploy"
 
     // The PVCs are in this namespace. In another one, Milvus starts empty.
-${namespaceLines}
+    namespace ${namespace}
 
     // Without this line, the PVCs get the default StorageClass.
     // storage-class standard

@@ -45,6 +45,36 @@ describe.each(starters)("$mode for $target", ({ mode, target }) => {
   });
 });
 
+describe.each(starters)("$mode for production on $target", ({ mode, target }) => {
+  const check = (text) => milvusc(["check", "--strict"], { files: { "cluster.mvs": text } });
+
+  test("is formatted, has no finding, and needs nothing before `apply`", async () => {
+    const { files } = await milvusc(["init", mode, "--target", target, "--as", "production"]);
+    const text = files["cluster.mvs"];
+    expect(print(parse({ name: "cluster.mvs", text }).value)).toBe(text);
+    expect(text).toMatch(/^ {2}environment production$.*managementMetricsOnly true/ms);
+    expect(text).not.toContain("allow");
+    const isEtcdUnconfined = target === "compose" && mode === "distributed";
+    expect(text.includes("etcd:v3.5.35")).toBe(target === "k8s" || isEtcdUnconfined);
+    expect(await check(text)).toMatchObject({
+      exit: 0,
+      errors: isEtcdUnconfined ? expect.stringMatching(/"cap_drop".*: 1 note\n$/s) : "",
+    });
+
+    const { errors } = await milvusc(["build"], { files });
+    expect(errors).toMatch(/Next:\n(?: {2}Needs .*\n(?: {4}.*\n)*)? {2}Run: +milvusc apply\n/);
+    expect(errors).toContain("with a login");
+  });
+
+  test("its hints compile", async () => {
+    const text = starter(mode, target, "work", "production")
+      .replaceAll(/^ {2}\/\/ (?=[a-z])/gm, "  ")
+      .replace(/^ {2}storage minio.*/m, "");
+    const { exit, errors } = await check(text);
+    expect(exit, errors).toBe(0);
+  });
+});
+
 test("the default is a standalone for Compose", async () => {
   const { files } = await milvusc(["init"]);
   expect(files["cluster.mvs"]).toBe(starter("standalone", "compose", "work"));

@@ -1,5 +1,5 @@
 /** `milvusc init`: writes a commented starter program. */
-import { type Call, type Command, exitCodes, targetOption } from "../command.ts";
+import { type Call, type Command, environmentOption, exitCodes, targetOption } from "../command.ts";
 import { namedTargets } from "../compiler.ts";
 import { projectName } from "../project-name.ts";
 import { starter, starterModes } from "../starters.ts";
@@ -10,7 +10,7 @@ const fileName = "cluster.mvs";
 export const init: Command = {
   name: "init",
   summary: `create a starter ${fileName} with comments`,
-  usage: ["[--target NAME]", "distributed [--target NAME]"],
+  usage: ["[--target NAME] [--as production]", "distributed [--target NAME] [--as production]"],
   about: [
     `Creates ${fileName} in the current folder, unless it exists. \`standalone\` runs Milvus in ` +
       "one process, `distributed` runs one process for each role.",
@@ -20,10 +20,17 @@ export const init: Command = {
       "too, such as `shop-milvus`, and its files go into deploy/.",
   ],
   operands: { least: 0, most: 1, choices: starterModes, what: "kind" },
-  options: [targetOption("the format that the starter builds (default: compose)")],
+  options: [
+    targetOption("the format that the starter builds (default: compose)"),
+    {
+      ...environmentOption,
+      summary: "`production` adds authentication, generated passwords, sizes and replicas",
+    },
+  ],
   examples: {
     "create a standalone cluster": "milvusc init",
     "create a small distributed cluster": "milvusc init distributed",
+    "create a cluster for production": "milvusc init --as production",
     "start on Kubernetes, with plain manifests": "milvusc init --target k8s",
     "start with values for the Helm chart": "milvusc init --target helm",
   },
@@ -38,7 +45,8 @@ function writeProgram(call: Call): number {
     return exitCodes.errors;
   }
   const mode = starterModes.find((one) => one === operands[0]) ?? "standalone";
-  const text = starter(mode, namedTargets(call).at(-1)?.name ?? "compose", projectName(host));
+  const target = namedTargets(call).at(-1)?.name ?? "compose";
+  const text = starter(mode, target, projectName(host), call.value("as"));
   writeAll(host, [{ path, before: undefined, after: text }]);
   host.writeError(`created ${fileName}. Next, run \`milvusc apply\`\n`);
   return exitCodes.success;
