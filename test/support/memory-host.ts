@@ -10,6 +10,8 @@ import {
 import { forTerminal } from "../../src/base/host/node.ts";
 
 export interface MemoryOptions {
+  /** The current folder, if not /work. */
+  readonly cwd?: string;
   /** Texts by path. Relative paths start at the current folder. */
   readonly files?: Readonly<Record<string, string>>;
   /** Link targets by the path of the link. */
@@ -46,7 +48,7 @@ export function createMemoryHost(options: MemoryOptions = {}): MemoryHost {
   const shown = terminal.isTerminal ? forTerminal : (text: string) => text;
   let time = 0;
   return {
-    cwd: home,
+    cwd: options.cwd ?? home,
     paths: posix,
     output: terminal,
     errors: terminal,
@@ -112,23 +114,26 @@ function readingOf(text: string): Reading {
 
 class MemoryDisk {
   readonly #files = new Map<string, string>();
-  readonly #folders = new Set<string>(["/", home]);
+  readonly #folders = new Set<string>(["/"]);
+  readonly #cwd: string;
   readonly #links = new Map<string, string>();
   readonly #fails: (operation: string, path: string) => boolean;
   #temporaries = 0;
 
-  constructor({ files = {}, links = {}, fails = () => false }: MemoryOptions) {
+  constructor({ cwd = home, files = {}, links = {}, fails = () => false }: MemoryOptions) {
+    this.#cwd = cwd;
     this.#fails = fails;
+    this.#makeFolders(`${cwd}/.`);
     for (const [path, text] of Object.entries(files)) this.writeFile(path, text);
     for (const [path, to] of Object.entries(links)) {
-      const full = posix.resolve(home, path);
+      const full = posix.resolve(this.#cwd, path);
       this.#makeFolders(full);
       this.#links.set(full, posix.resolve(posix.dirname(full), to));
     }
   }
 
   dump(): Record<string, string> {
-    const entries = [...this.#files].map(([path, text]) => [posix.relative(home, path), text]);
+    const entries = [...this.#files].map(([path, text]) => [posix.relative(this.#cwd, path), text]);
     return Object.fromEntries(entries.sort(([a = ""], [b = ""]) => (a < b ? -1 : 1)));
   }
 
@@ -206,7 +211,7 @@ class MemoryDisk {
 
   /** Follows links in the folders of a path, as a real file system does. */
   #place(path: string): string {
-    const full = posix.resolve(home, path);
+    const full = posix.resolve(this.#cwd, path);
     if (full === "/" || this.#links.size === 0) return full;
     const folder = this.#place(posix.dirname(full));
     const target = this.#links.get(folder);

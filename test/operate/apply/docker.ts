@@ -17,6 +17,9 @@ export class Docker {
   /** The labels of each volume, by its name. */
   volumes = new Map();
   count = 0;
+  /** The project of the next `up`, and the folder of its Compose file. */
+  project = "shop";
+  folder = "/work/deploy";
 
   constructor(world) {
     this.world = world;
@@ -102,7 +105,12 @@ export class Docker {
     const chosen = started.filter(([name]) => names.length === 0 || names.includes(name));
     for (const [name, service] of fault ? chosen.slice(0, -1) : chosen)
       for (let number = 1; number <= (service.scale ?? service.deploy?.replicas ?? 1); number += 1)
-        this.#up(`shop-${name}-${number}`, name, service, words.includes("--force-recreate"));
+        this.#up(
+          `${this.project}-${name}-${number}`,
+          name,
+          service,
+          words.includes("--force-recreate"),
+        );
     return "";
   }
 
@@ -133,7 +141,7 @@ export class Docker {
     );
     const file = parse(filled, { merge: true });
 
-    const nameOf = (key) => file.volumes?.[key]?.name ?? `shop_${key}`;
+    const nameOf = (key) => file.volumes?.[key]?.name ?? `${this.project}_${key}`;
     for (const service of Object.values(file.services))
       service.volumes &&= service.volumes.map((volume) => volume.replace(/^[^:]+/, nameOf));
     return file;
@@ -160,18 +168,18 @@ export class Docker {
     } = service;
     const [, amount = 0, unit] = /(\d+)([mg])/.exec(deploy?.resources?.limits?.memory ?? "") ?? [];
     for (const volume of volumes)
-      this.volumes.set(volume.split(":")[0], compose({ project: "shop" }));
+      this.volumes.set(volume.split(":")[0], compose({ project: this.project }));
     const bindings = ports.map((port) => port.split(":").reverse());
     this.add(
       container,
       {
         ...labels,
         ...compose({
-          project: "shop",
+          project: this.project,
           service: name,
           "config-hash": hashOf(service),
-          "project.working_dir": "/work/deploy",
-          "project.config_files": "/work/deploy/compose.yaml",
+          "project.working_dir": this.folder,
+          "project.config_files": `${this.folder}/compose.yaml`,
         }),
       },
       {
@@ -197,7 +205,7 @@ export class Docker {
           })),
         NetworkSettings: {
           Networks: Object.fromEntries(
-            networks.map((network) => [`shop_${network}`, { Aliases: [name] }]),
+            networks.map((network) => [`${this.project}_${network}`, { Aliases: [name] }]),
           ),
         },
       },

@@ -36,6 +36,8 @@ export class Kubernetes {
   hasOperator = true;
   hasEtcdData = false;
   isQueueSetUp = false;
+  /** No node takes a pod of Milvus, as during a drain. */
+  isDrained = false;
   version = 0;
 
   constructor(world) {
@@ -142,7 +144,9 @@ export class Kubernetes {
       : spec.template;
 
     const [container] = template.spec.containers;
-    const isPending = template.spec.nodeSelector !== undefined || container.image.endsWith(".99");
+    const isEvicted = this.isDrained && /milvus:/.test(container.image);
+    const isPending =
+      isEvicted || template.spec.nodeSelector !== undefined || container.image.endsWith(".99");
     const waitsForCluster =
       container.env?.some(({ value }) => value === "existing") && !this.hasEtcdData;
     const lacksEtcd =
@@ -190,8 +194,11 @@ export class Kubernetes {
 
     const [available] = workload.status?.conditions ?? [];
     const status = isReady ? "True" : "False";
+    const completed = isReady ? JSON.stringify(template) : workload.status?.currentRevision;
+    const progressing = { type: "Progressing", status: "True", reason: "NewReplicaSetAvailable" };
     workload.status = {
       observedGeneration: metadata.generation,
+      currentRevision: completed,
       updateRevision: revision,
       replicas: spec.replicas,
       updatedReplicas: JSON.stringify(template) === revision ? spec.replicas : 0,
@@ -200,6 +207,7 @@ export class Kubernetes {
         available?.status === status
           ? available
           : { type: "Available", status, lastTransitionTime: this.world.now() },
+        ...(kind === "Deployment" && completed === revision ? [progressing] : []),
       ],
     };
   }

@@ -127,7 +127,12 @@ export class World {
       if (fault === "ctrl-c") controller.abort();
       isKilled ||= fault === "killed";
 
-      const tool = { kubectl: this.kubernetes, helm: this.helm, docker: this.docker }[name];
+      const tool = {
+        kubectl: this.kubernetes,
+        helm: this.helm,
+        docker: this.docker,
+        podman: this.podman,
+      }[name];
       if (tool === undefined) return { status: "missing", output: "", errors: "" };
       let ended = failed;
       try {
