@@ -343,8 +343,8 @@ ${script}
         "doctor-token",
         "standalone",
         `storage ${usualQueue}; expose client 127.0.0.1:21222; tls server { certificate secret own }
-         authorization on { root secret "root" }`,
-        `echo ROOT_PASSWORD=Milvus >.env; mkdir -p secrets/own; cd secrets/own
+         authorization on`,
+        `mkdir -p secrets/own; cd secrets/own
         openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=localhost -keyout tls.key -out tls.crt; chmod 644 *`,
       );
       onTestFinished(() => cluster.remove(), timeout);
@@ -353,8 +353,7 @@ ${script}
       expect(await examineWithWrite(cluster)).toMatchObject({ exit: 2, status: "running" });
       const login = "--token-env DOCTOR_TOKEN";
       process.env.DOCTOR_TOKEN = "root:test-password-3";
-      expect(await examineWithWrite(cluster, login)).toMatchObject({ exit: 2, status: "running" });
-      expect((await examine(cluster, login)).status).toBe("running");
+      expect(await examineWithWrite(cluster, login)).toMatchObject({ exit: 1, status: "failing" });
       process.env.DOCTOR_TOKEN = "root:Milvus";
       const report = await expectFirst(cluster, "ready.token", "ready", login);
       expect(lineOf(report, "address")?.outcome).toBe("passed");

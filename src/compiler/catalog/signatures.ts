@@ -182,4 +182,6 @@ export const harmlessTexts: readonly string[] = [
   "not create a loggingfile",
   "not create logging file",
   "set runtime dir at",
+  // A wrong password of a client, or the doctor's own test of the default one.
+  "verify password failed",
 ];

@@ -3,6 +3,7 @@
  * A later release may add optional fields. Anything else needs a new `observationsVersion` and a conversion here.
  */
 import * as z from "zod/mini";
+import { ClientRequest } from "./client-request.ts";
 import { Release } from "./release.ts";
 
 const text = z.string();
@@ -212,8 +213,7 @@ const Container = z.object({
   lastLines: maybe(texts),
   /** Of Milvus, this is what `/healthz` says. */
   answer: maybe(Answer),
-  /** What came of asking Milvus for its collections. `login`: it wants one, or has refused the request with `text`. */
-  request: maybe(z.object({ outcome: z.enum(["answered", "login", "failed"]), text: maybe(text) })),
+  request: maybe(ClientRequest),
   /** The port on which it was seen to listen for clients. */
   clientPort: maybe(number),
   /** Of a store: the port on which it has answered. */

@@ -128,6 +128,8 @@ export function createMilvus({ collections = {}, answers = {}, isFirstApi = fals
     "entities/search": existing(search, "data"),
   };
 
+  const logins = [];
+
   function answer(config: string) {
     const values = (name) =>
       [...config.matchAll(new RegExp(`^${name} = (.*)`, "gm"))].map(([, text]) => JSON.parse(text));
@@ -135,6 +137,11 @@ export function createMilvus({ collections = {}, answers = {}, isFirstApi = fals
     const [data] = values("data-raw");
     const body = data ? JSON.parse(data) : Object.fromEntries(url.searchParams);
     const route = url.pathname.replace(isFirstApi ? "/v1/vector/" : "/v2/vectordb/", "");
+    logins.push(
+      values("header")
+        .find((header) => header.startsWith("Authorization"))
+        ?.slice(15),
+    );
     requests.push({ origin: url.origin, route, body });
     const handle = (isFirstApi ? first : second)[route];
     if (handle === undefined) return { http: 404 };
@@ -146,6 +153,7 @@ export function createMilvus({ collections = {}, answers = {}, isFirstApi = fals
 
   return {
     requests,
+    logins,
     names: () => [...stored.keys()],
     /** What `curl --fail-early --config -` does with this input. */
     curl(input: string) {

@@ -318,10 +318,10 @@ describe("a login", () => {
   });
 
   test.each([
-    ["is wrong", { ...milvus, token: "other" }],
-    ["sees no collection", { token }],
-  ])("that %s confirms nothing", async (_, own) => {
-    expect(summary(await examine({ milvus: own, words, options: { variables } }))).toBe("running");
+    ["is wrong", { ...milvus, token: "other" }, "failing rejected-login"],
+    ["sees no collection", { token }, "running"],
+  ])("that %s confirms nothing", async (_, own, expected) => {
+    expect(summary(await examine({ milvus: own, words, options: { variables } }))).toBe(expected);
   });
 
   test.each([

@@ -2,10 +2,9 @@
 
 import { fullName } from "../../../../targets/helm/names.ts";
 import { type Fields, fieldsOf } from "../../../compiler/read/fields.ts";
-import { textAt } from "../../../compiler/read/node.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import { subjectOf } from "../../doctor/analyse.ts";
-import { containersOf } from "../../doctor/collect/pods.ts";
+import { containersOf, instanceNameOf } from "../../doctor/collect/pods.ts";
 import { identityOf } from "../../doctor/system.ts";
 import type { Pod } from "../../running/kubernetes/kinds.ts";
 import { readOwnLabels } from "../../running/kubernetes/labels.ts";
@@ -38,10 +37,8 @@ export class Namespace {
 
   /** Each call names the context, so that `kubectl config use-context` in another terminal cannot redirect one. */
   constructor(view: View, environment: Environment, context: string | undefined) {
-    const milvus = view.workloads.find(({ product }) => product === "milvus");
-    const label = textAt(milvus?.node, "metadata", "labels", instanceLabel);
     this.name = view.place.namespace?.text ?? "default";
-    this.instance = view.place.release?.text ?? label ?? "";
+    this.instance = instanceNameOf(view) ?? "";
     this.context = context;
     this.#view = view;
     this.owner = {

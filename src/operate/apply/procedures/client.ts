@@ -4,7 +4,12 @@ import { clientPort, restPort } from "../../../compiler/catalog/milvus/roles.ts"
 import type { View } from "../../../compiler/read/view.ts";
 import { databasesIn } from "../../doctor/collect/inside/contents.ts";
 import type { Exec } from "../../doctor/collect/inside/fetch.ts";
-import { type Result, type Send, senderFor } from "../../doctor/collect/inside/rest.ts";
+import {
+  isLoginRejected,
+  type Result,
+  type Send,
+  senderFor,
+} from "../../doctor/collect/inside/rest.ts";
 import {
   type Client,
   defaultDatabase,
@@ -65,8 +70,10 @@ export async function connect(
     for (const api of [secondApi, firstApi]) {
       const [list] = await send([api.list(defaultDatabase)], requestSeconds);
       if (list?.kind === "done") return { kind: "connected", api, send, findDatabases };
-      if (list?.kind === "refused")
+      if (list && isLoginRejected(list))
         return { kind: "login", why: "Milvus needs a valid login: see --token-env NAME" };
+      if (list?.kind === "refused")
+        return { kind: "unreachable", why: "Milvus refuses to list its collections" };
       if (list?.kind === "failed" || isLate)
         return { kind: "busy", why: "Milvus does not list its collections" };
       if (list?.kind !== "absent") break;

@@ -10,6 +10,7 @@ import { identityOf } from "../../doctor/system.ts";
 import type { Engine } from "../../running/docker/engine.ts";
 import { type Inspected, isOneOff, labelOf, projectLabel } from "../../running/docker/objects.ts";
 import { parsed } from "../../running/output.ts";
+import { readRootPassword } from "../../running/root-password.ts";
 import type { Environment } from "../../running/tools.ts";
 import { isMilvus } from "../../scripts/kubernetes/workloads.ts";
 import { isRunOver, readProjectRun } from "../locks.ts";
@@ -34,6 +35,7 @@ export function readOnDocker(view: View, engine: Engine): ProcedureReader {
     readCopies: () => readCopies(engine, project, () => findMilvusImage(view, engine, project)),
     readState: () => readState(view, engine, project),
     openContainers: () => openContainers(engine, project),
+    readRootPassword: () => readRootPassword(view),
     describeData: (side) => describeData(side, engine),
   };
 }

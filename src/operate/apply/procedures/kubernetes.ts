@@ -10,6 +10,7 @@ import { containersOf } from "../../doctor/collect/pods.ts";
 import { procedureInNamespace } from "../../doctor/collect/procedures.ts";
 import type { Pod } from "../../running/kubernetes/kinds.ts";
 import { type KubeObject, titleOf } from "../../running/kubernetes/objects.ts";
+import { readRootPassword } from "../../running/root-password.ts";
 import { claimsOf } from "../../scripts/kubernetes/claims.ts";
 import { chartDeployments, ownWorkloads } from "../../scripts/kubernetes/own-workloads.ts";
 import { instanceLabel, milvusIn, type Namespace } from "../kubernetes/namespace.ts";
@@ -50,6 +51,12 @@ export function readOnKubernetes(view: View, namespace: Namespace): ProcedureRea
     readState: () => readState(view, namespace),
     compareDisks: async (copy) => compareDisks(view, copy, await findStorage(copy, namespace)),
     openContainers: () => openContainers(namespace),
+    readRootPassword: () =>
+      readRootPassword(view, (name) =>
+        namespace.tools.attempt(
+          namespace.kubectl("get", "secrets", name, "--ignore-not-found", "--output=json"),
+        ),
+      ),
     describeData: async (side) =>
       describeData(side, await namespace.list("persistentvolumeclaims")),
   };

@@ -7,6 +7,7 @@ import { compareVersions } from "../../../compiler/catalog/version.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import type { Exec } from "../../doctor/collect/inside/fetch.ts";
 import type { Container, Procedure } from "../../doctor/observations.ts";
+import type { RootPassword } from "../../running/root-password.ts";
 
 /** Reads one cluster on Docker or on Kubernetes. */
 export interface ProcedureReader {
@@ -16,6 +17,8 @@ export interface ProcedureReader {
   compareDisks?(copy: Copy): Promise<readonly string[]>;
   /** Returns the cluster's running containers, and a function that runs a command in one of them. */
   openContainers(): Promise<{ readonly running: readonly Container[]; readonly exec: Exec }>;
+  /** Undefined if the program names no password. */
+  readRootPassword(): Promise<RootPassword | undefined>;
   /** Returns the volumes or PVCs of the stores in `view` with their sizes, as a phrase. */
   describeData(view: View): Promise<string>;
   /** The environment variables that lead a script to this cluster. */

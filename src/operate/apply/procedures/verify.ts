@@ -5,9 +5,8 @@ import { Failure } from "../../running/tools.ts";
 import { createRun } from "../flow/finding.ts";
 import type { Session } from "../flow/session.ts";
 import type { Outcome } from "../report.ts";
-import { type Connection, connect, type NoConnection } from "./client.ts";
 import type { Procedure } from "./cluster.ts";
-import { openReader } from "./reader.ts";
+import { acceptsDefaultPassword, logIn, requireValidToken } from "./login.ts";
 import {
   type Count,
   type CountChange,
@@ -40,6 +39,9 @@ export async function takeBaseline(
   session: Session,
   { restores }: Expectation = {},
 ): Promise<Baseline> {
+  // Before a rollback, the login may be that of the copy.
+  if (restores === undefined) await requireValidToken(session);
+
   const count = await countPatiently(session, restores === undefined);
   session.output.print(`Before: ${describeCount(count)}\n`);
   return { count, hadDefaultPassword: restores && (await acceptsDefaultPassword(session)) };
@@ -145,26 +147,6 @@ async function judgeLogin(session: Session, { hadDefaultPassword }: Baseline): P
   };
 }
 
-/** Returns whether Milvus needs a login, and takes the public one. Undefined if it does not tell. */
-async function acceptsDefaultPassword(session: Session): Promise<boolean | undefined> {
-  const anonymous = await connectAs(session, undefined);
-  if (anonymous.kind !== "login") return anonymous.kind === "connected" ? false : undefined;
-
-  const { kind } = await connectAs(session, "root:Milvus");
-  return kind === "connected" || kind === "login" ? kind === "connected" : undefined;
-}
-
-/** One request can fail on a busy host. */
-async function connectAs(
-  session: Session,
-  token: string | undefined,
-): Promise<Connection | NoConnection> {
-  const reader = await openReader(session);
-  const first = await connect(reader, session.built.view, token);
-  const hasAnswered = first.kind === "connected" || first.kind === "login";
-  return hasAnswered ? first : await connect(reader, session.built.view, token);
-}
-
 /** A loss against the `earlier` count is asked for again, because a new Milvus first replays its queue. */
 async function countPatiently(
   session: Session,
@@ -177,7 +159,7 @@ async function countPatiently(
 
   for (;;) {
     output.activity("counting the rows");
-    const connection = await connectAs(session, request.token);
+    const connection = await logIn(session);
     const count: Count =
       connection.kind === "connected"
         ? await countRows(connection, earlier)

@@ -4,6 +4,7 @@ import { compareText } from "../../../base/text/lists.ts";
 import { textAt } from "../../../compiler/read/node.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import type { View } from "../../../compiler/read/view.ts";
+import { rootPasswordKey } from "../../../review/merged/settings.ts";
 import {
   findImage,
   type Image,
@@ -13,14 +14,17 @@ import {
   listImageIds,
 } from "../../running/docker/objects.ts";
 import { parsed } from "../../running/output.ts";
+import { type RootPassword, readRootPassword } from "../../running/root-password.ts";
 import { milvusAddressesOf, milvusAddressIn, namesOf } from "../evidence/clients.ts";
 import { givenOf } from "../files.ts";
 import { createDigest, linesFor } from "../logs.ts";
 import type { Container, Files, MachineFacts, Observations } from "../observations.ts";
 import { runningView } from "../running.ts";
+import { settingIn } from "../settings.ts";
 import { identityOf, killedCode } from "../system.ts";
 import { engineCommands } from "./commands.ts";
 import { type Collected, lookInside } from "./inside/inside.ts";
+import { isFromProgram } from "./inside/login.ts";
 import { containerOf } from "./inspect.ts";
 import { factsOf, knockAtPorts, publishedBy, readLocal } from "./local.ts";
 import { procedureOnEngine } from "./procedures.ts";
@@ -60,6 +64,9 @@ export async function observeEngine(
     for (const one of members) readLocal(one, raws.get(one) as Inspected, survey, files, view);
   const running = runningView({ containers, files }, view, givenOf(files, place));
 
+  const rootPassword =
+    view && isFromProgram(files) ? await findRootPassword(view, place, members) : undefined;
+
   const readLog = async (container: Container): Promise<void> => {
     const isClient = !members.includes(container);
     const digest = createDigest(isClient);
@@ -89,6 +96,7 @@ export async function observeEngine(
         ),
       session,
       token,
+      rootPasswordOf: () => rootPassword,
     }),
     ...members.filter(hasStarted).map(readLog),
     members.some(({ restarts }) => restarts > 0) && readEnds(members, idOf, session),
@@ -125,7 +133,27 @@ export async function observeEngine(
     procedure: procedureOnEngine(survey, place, files),
     notLookedAt: session.gaps,
   };
-  return { seen, secrets: [], client, session };
+  return { seen, secrets: rootPassword?.value ? [rootPassword.value] : [], client, session };
+}
+
+/**
+ * Returns the password of the files for their own project. A new clone has no `.env`, and `--project` may name another
+ * cluster, so there the containers get only the value with which they were started.
+ */
+async function findRootPassword(
+  view: View,
+  project: string | undefined,
+  members: readonly Container[],
+): Promise<RootPassword | undefined> {
+  const password = await readRootPassword(view);
+  const isOwnProject = project === currentText(view.place.project);
+  if (password === undefined || (isOwnProject && password.value !== undefined)) return password;
+
+  const value = members
+    .map((member) => settingIn(member, undefined, rootPasswordKey))
+    .find(Boolean);
+  if (value !== undefined) return { source: password.source, value };
+  return isOwnProject ? password : undefined;
 }
 
 /** Whether a container was started from several Compose files in a folder above that of `files`. */

@@ -7,12 +7,14 @@ import { hasLoginHelper, kubeconfig } from "../../running/kubernetes/login.ts";
 import { kubeObject } from "../../running/kubernetes/objects.ts";
 import { oneOrList } from "../../running/kubernetes/reader.ts";
 import { parsed } from "../../running/output.ts";
+import { readRootPassword } from "../../running/root-password.ts";
 import { createDigest, linesFor } from "../logs.ts";
 import type { Container, Files, Objects, Observations } from "../observations.ts";
 import { identityOf, nameOf } from "../system.ts";
 import { kubernetesCommands } from "./commands.ts";
 import { type Collected, lookInside } from "./inside/inside.ts";
-import { containersOf, instanceOf } from "./pods.ts";
+import { isFromProgram } from "./inside/login.ts";
+import { containersOf, instanceNameOf, instanceOf } from "./pods.ts";
 import { findDriftedPolicies, listWrittenPolicies } from "./policies.ts";
 import { procedureInNamespace } from "./procedures.ts";
 import { routesOf, serviceAt } from "./services.ts";
@@ -142,6 +144,15 @@ export async function observeKubernetes(
   const logged = containers
     .filter(({ startedAt, reason }) => startedAt !== undefined && reason !== "Evicted")
     .sort((one, other) => Number(one.health === "healthy") - Number(other.health === "healthy"));
+
+  const ownPods =
+    view && isFromProgram(files)
+      ? pods.filter((pod) => instanceOf(pod) === instanceNameOf(view))
+      : [];
+  const getSecret = (name: string) => session.run(kubernetesCommands.secrets, [[name]]);
+  const rootPassword =
+    view && ownPods.length > 0 ? await readRootPassword(view, getSecret) : undefined;
+
   const [secrets, client] = await Promise.all([
     secretsOf(pods, session),
     lookInside(containers, view, {
@@ -153,6 +164,8 @@ export async function observeKubernetes(
         ),
       session,
       token,
+      rootPasswordOf: ({ name }) =>
+        ownPods.some(({ metadata }) => metadata.name === name) ? rootPassword : undefined,
     }),
     ...logged.map(readLog),
   ]);
@@ -172,7 +185,12 @@ export async function observeKubernetes(
     objects,
     procedure: procedureInNamespace({ locks, workloads: allWorkloads, claims }, release),
   } as const;
-  return { seen: { ...seen, notLookedAt: session.gaps }, secrets, client, session };
+  return {
+    seen: { ...seen, notLookedAt: session.gaps },
+    secrets: secrets.concat(rootPassword?.value ?? []),
+    client,
+    session,
+  };
 }
 
 /** Returns undefined, and notes `what` as not looked at, if the command fails or prints something else. */

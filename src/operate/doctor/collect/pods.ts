@@ -1,6 +1,8 @@
 /** Converts the pods that `kubectl get` prints. */
 
 import { parseQuantity } from "../../../compiler/model/quantity.ts";
+import { textAt } from "../../../compiler/read/node.ts";
+import type { View } from "../../../compiler/read/view.ts";
 import type { ContainerSpec, Metadata, Pod } from "../../running/kubernetes/kinds.ts";
 import type { Container } from "../observations.ts";
 import { timeOf } from "./session.ts";
@@ -8,6 +10,14 @@ import { timeOf } from "./session.ts";
 /** The Helm release, the operator's resource or the cluster to which an object belongs. */
 export function instanceOf({ metadata }: { readonly metadata: Metadata }): string | undefined {
   return metadata.labels?.["app.kubernetes.io/instance"] ?? metadata.labels?.release;
+}
+
+/** Returns the instance of the pods that these files deploy. */
+export function instanceNameOf({ place, workloads }: View): string | undefined {
+  const milvus = workloads.find(({ product }) => product === "milvus");
+  return (
+    place.release?.text ?? textAt(milvus?.node, "metadata", "labels", "app.kubernetes.io/instance")
+  );
 }
 
 /** How long a container may be unready after its start, if it has no startup probe that says more. */

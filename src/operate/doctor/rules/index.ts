@@ -31,6 +31,9 @@ import { refusedPod } from "./kubernetes/refused-pod.ts";
 import { stuckRollout } from "./kubernetes/stuck-rollout.ts";
 import { unpullableImage } from "./kubernetes/unpullable-image.ts";
 import { unschedulablePod } from "./kubernetes/unschedulable-pod.ts";
+import { publicRootPassword } from "./logins/public-root-password.ts";
+import { rejectedLogin } from "./logins/rejected-login.ts";
+import { unusableRootPassword } from "./logins/unusable-root-password.ts";
 import { dockerSnap } from "./machine/docker-snap.ts";
 import { oldEngine } from "./machine/old-engine.ts";
 import { smallMachine } from "./machine/small-machine.ts";
@@ -149,6 +152,9 @@ export const systemRules: readonly SystemRule[] = [
   stuckRollout,
   growingLog,
   smallMachine,
+  rejectedLogin,
+  publicRootPassword,
+  unusableRootPassword,
   // Last, so that it silences no rule that says why the procedure has failed.
   unfinishedProcedure,
 ];

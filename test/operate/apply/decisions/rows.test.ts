@@ -1,5 +1,7 @@
 /** How the rows and the login after a procedure decide its outcome. Milvus answers through `docker exec curl`. */
 import { expect, test } from "vitest";
+import { normalizeKey } from "../../../../src/compiler/catalog/configuration.ts";
+import { known } from "../../../../src/compiler/read/value.ts";
 import { takeBaseline, verifyResult } from "../../../../src/operate/apply/procedures/verify.ts";
 import { endOfReply } from "../../../../src/operate/doctor/collect/inside/rest.ts";
 
@@ -34,7 +36,7 @@ function answer({ rows = {}, password, busyUntil, loadingUntil, isReleased }, se
   return { code: 0, data: data[route] };
 }
 
-async function verify(before, after, procedure = {}) {
+async function verify(before, after, procedure = {}, { token, named } = {}) {
   let [milvus, seconds, said] = [before, 0, ""];
   const reply = (request) =>
     `HTTP/1.1 200 OK\r\n\r\n${JSON.stringify(answer(milvus, seconds, request))}${endOfReply}`;
@@ -58,12 +60,18 @@ async function verify(before, after, procedure = {}) {
     said += text;
   };
   const session = {
-    request: {},
+    request: { token },
     report: {},
     environment: { machine, user: { interruption: new AbortController().signal } },
     installer: { doctorOptions: { engine: "docker" } },
     built: {
-      view: { place: {}, workloads: [], settings: new Map() },
+      view: {
+        place: {},
+        workloads: [],
+        settings: new Map(
+          named && [[normalizeKey("common.security.defaultRootPassword"), { value: known(named) }]],
+        ),
+      },
       resolved: { deployment: { authorization: after.password !== undefined } },
     },
     output: {
@@ -126,6 +134,25 @@ test.each([
   const [outcome, said] = await verify({ rows }, after);
   expect(said).toMatch(pattern);
   expect([outcome, said.includes("Delete the copy.")]).toEqual([expected, expected === "applied"]);
+});
+
+test.each([
+  [{ named: "own" }, "failed", /data is missing/],
+  [{ named: "outdated", token: "root:own" }, "failed", /data is missing/],
+  [{ named: "outdated" }, "applied", /rejects the password of root in the program\n.*not compared/],
+])(
+  "with the login %j, an upgrade that loses a collection has %s",
+  async (login, outcome, pattern) => {
+    const result = await verify({ rows, password: "own" }, { password: "own" }, {}, login);
+    expect(result).toEqual([outcome, expect.stringMatching(pattern)]);
+  },
+);
+
+test("a rejected --token-env ends an upgrade before Milvus stops", async () => {
+  const milvus = { rows, password: "own" };
+  await expect(verify(milvus, milvus, {}, { named: "own", token: "root:wrong" })).rejects.toThrow(
+    "rejects the login of --token-env",
+  );
 });
 
 test("a released collection is compared by its statistics", async () => {

@@ -13,9 +13,10 @@ import type { Container } from "../../observations.ts";
 import { settingIn } from "../../settings.ts";
 import { hasChannels, identityOf, isCoordinator, nameOf } from "../../system.ts";
 import { fetchFrom, type Inside, noteReply, type Reply } from "./fetch.ts";
+import { chooseLogin, describeRefusal, takesDefaultLogin } from "./login.ts";
 import { channelsOf, collectionCountOf, quotaStatesOf } from "./metrics.ts";
 import { readCollections, readLimits } from "./read-collections.ts";
-import { isDisliked, type Result, senderFor } from "./rest.ts";
+import { type Result, senderFor } from "./rest.ts";
 import { type Client, defaultDatabase, firstApi, namesIn, secondApi } from "./rest-api.ts";
 
 /** Fills in `answer` from `/healthz`, and `channels`, `quotaStates` and `collectionCount` from `/metrics`. */
@@ -64,30 +65,32 @@ export async function askClientPort(
   const setting = (key: string): string | undefined => settingIn(milvus, view, key);
   const port = Number(setting("proxy.port")) || clientPort;
   const scheme = Number(setting("common.security.tlsMode")) > 0 ? "https" : "http";
-  const origin = `${scheme}://localhost:${Number(setting("proxy.http.port")) || port}`;
-  let contact = await connect(inside, milvus, origin);
+  let origin = `${scheme}://localhost:${Number(setting("proxy.http.port")) || port}`;
+  const login = chooseLogin(inside, milvus);
+  const access = { exec: inside.exec, token: login.token };
+  let contact = await connect(access, milvus, origin);
   if (contact.list.kind !== "closed" && contact.list.kind !== "unasked") milvus.clientPort = port;
   // Without the files, TLS shows only in a client port that does not answer REST.
-  if (contact.list.kind === "foreign" && view === undefined && scheme === "http")
-    contact = await connect(inside, milvus, `https://localhost:${restPort}`);
+  if (contact.list.kind === "foreign" && view === undefined && scheme === "http") {
+    origin = `https://localhost:${restPort}`;
+    contact = await connect(access, milvus, origin);
+  }
 
   const { client, list } = contact;
-  if (list.kind === "done") {
-    milvus.request = { outcome: "answered" };
-    return { milvus, client, collections: namesIn(list.data) };
-  }
-  if (list.kind === "failed") milvus.request = { outcome: "failed", text: list.text };
-  else if (list.kind === "refused")
-    milvus.request = {
-      outcome: "login",
-      text: inside.token === undefined && !isDisliked(list.code) ? undefined : list.text,
-    };
+  const listAs = async (token: string | undefined): Promise<Result> =>
+    (await connect({ ...access, token }, milvus, origin)).list;
+
+  if (list.kind === "done" || list.kind === "refused") {
+    milvus.request = list.kind === "done" ? { outcome: "answered" } : describeRefusal(login, list);
+    if (await takesDefaultLogin(login.token, list, listAs)) milvus.request.takesDefaultLogin = true;
+  } else if (list.kind === "failed") milvus.request = { outcome: "failed", text: list.text };
   else {
     const isOff = list.kind === "foreign" || list.kind === "absent";
     const why = isOff ? "its REST API is off, or wants a client's certificate" : list.text;
     inside.session.gaps.push({ what: `a request to ${nameOf(milvus)}`, why });
   }
-  return undefined;
+
+  return list.kind === "done" ? { milvus, client, collections: namesIn(list.data) } : undefined;
 }
 
 /** A Milvus that has listed the collections of its default database. */
@@ -99,7 +102,7 @@ export interface Connection {
 
 /** Finds the version of the API by asking for the list of collections. */
 async function connect(
-  inside: Inside,
+  inside: Pick<Inside, "exec" | "token">,
   milvus: Container,
   origin: string,
 ): Promise<{ client: Client; list: Result }> {

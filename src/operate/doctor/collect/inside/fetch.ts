@@ -1,6 +1,7 @@
 /** HTTP requests from inside a container, with its own curl. */
 
 import type { Ended } from "../../../../base/host/machine.ts";
+import type { RootPassword } from "../../../running/root-password.ts";
 import type { Container } from "../../observations.ts";
 import { filled, insideCommands } from "../commands.ts";
 import { type RunOptions, type Session, timeOf } from "../session.ts";
@@ -19,6 +20,8 @@ export interface Inside {
   readonly running: readonly Container[];
   /** The login that the user has given. */
   readonly token: string | undefined;
+  /** Undefined for a container of another cluster, which must not get the program's password. */
+  readonly rootPasswordOf: (milvus: Container) => RootPassword | undefined;
 }
 
 export interface Reply {

@@ -90,13 +90,19 @@ function curlConfig(
     option("max-time", String(seconds)),
     option("write-out", endOfReply),
   ];
-  if (token !== undefined) lines.push(option("header", `Authorization: Bearer ${token}`));
+  if (token !== undefined) lines.push(option("header", `Authorization: ${authorizationOf(token)}`));
   if (body !== undefined)
     lines.push(
       option("header", "Content-Type: application/json"),
       option("data-raw", JSON.stringify(body)),
     );
   return `${lines.join("\n")}\n`;
+}
+
+/** A header cannot end with a space or contain a line break, as a password can. */
+function authorizationOf(token: string): string {
+  const needsEncoding = token.includes(":") && /\s$|\p{Cc}/u.test(token);
+  return needsEncoding ? `Basic ${Buffer.from(token).toString("base64")}` : `Bearer ${token}`;
 }
 
 function curlFailure(exitCode: number | string, seconds: number): Result {
@@ -127,6 +133,11 @@ export const errorCodes = {
 /** Milvus dislikes the request itself, for example a query without the key that `proxy.mustUsePartitionKey` wants. */
 export function isDisliked(code: number | undefined): boolean {
   return code === errorCodes.invalidParameter || code === errorCodes.missingParameter;
+}
+
+/** Returns whether the login is missing or wrong. A missing privilege or a rate limit is another refusal. */
+export function isLoginRejected({ code }: Result): boolean {
+  return code === errorCodes.loginNeeded || code === errorCodes.notAuthenticated;
 }
 
 function isRefusal(status: number, code: number, message: string): boolean {

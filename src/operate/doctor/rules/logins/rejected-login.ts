@@ -1,0 +1,24 @@
+import { defineSystemRule, message } from "../../rule.ts";
+import { milvusOf, nameOf } from "../../system.ts";
+
+export const rejectedLogin = defineSystemRule({
+  code: "rejected-login",
+  severity: "error",
+  effect: "none",
+  // A proxy that cannot reach its coordinator rejects each login.
+  mayBeEffect: true,
+  summary: "Milvus rejects the login that `--token-env` gives",
+  symptoms: ["a client gets `user hasn't authenticated`"],
+  why: "Clients with this login cannot connect, and the doctor can test no request.",
+  help:
+    "Put a valid USER:PASSWORD into that variable. Without `--token-env`, milvusc logs in with " +
+    "the password that the program names.",
+  source: "the answer of Milvus' REST API",
+  messages: { rejected: message`Milvus rejects the login of --token-env` },
+  check(system, report) {
+    const milvus = milvusOf(system).find(({ request }) => request?.isFlagRejected);
+    if (milvus === undefined) return;
+
+    report("rejected", { at: undefined, seen: [`${nameOf(milvus)}: ${milvus.request?.text}`] });
+  },
+});

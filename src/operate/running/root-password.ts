@@ -1,0 +1,55 @@
+/** Reads the password of root from where the program keeps it. */
+
+import type { Ended } from "../../base/host/machine.ts";
+import { resolvedOf, variableNamesOf } from "../../compiler/read/value.ts";
+import { settingOf, type View } from "../../compiler/read/view.ts";
+import { rootPasswordKey } from "../../review/merged/settings.ts";
+import { kinds } from "./kubernetes/kinds.ts";
+import { forbiddenError, oneOrList } from "./kubernetes/reader.ts";
+import { parsed } from "./output.ts";
+
+/** The login of each Milvus whose password was never set. */
+export const defaultLogin = "root:Milvus";
+
+export interface RootPassword {
+  /** Such as `the Secret milvus-root`. */
+  readonly source: string;
+  readonly value?: string;
+  /** Why there is no value, as a clause. */
+  readonly problem?: string;
+}
+
+/** Runs `kubectl get secrets --ignore-not-found --output=json` for this name. */
+type GetSecret = (name: string) => Promise<Ended>;
+
+/** Returns undefined if the files name no password. Milvus may have another one, because a client can change it. */
+export async function readRootPassword(
+  view: View,
+  getSecret?: GetSecret,
+): Promise<RootPassword | undefined> {
+  const setting = settingOf(view, rootPasswordKey);
+  if (setting === undefined || setting.kind === "unknown") return undefined;
+
+  const [part] = setting.kind === "symbolic" ? setting.parts : [];
+  if (typeof part === "object" && part.kind === "secret" && getSecret)
+    return parseSecret(await getSecret(part.name), part.name, part.key);
+
+  const [variable] = variableNamesOf(setting);
+  const source = variable === undefined ? "the program" : `the variable ${variable}`;
+  const value = resolvedOf(setting);
+  return value ? { source, value } : { source, problem: `${source} has no password` };
+}
+
+function parseSecret({ status, output, errors }: Ended, name: string, key: string): RootPassword {
+  const source = `the Secret ${name}`;
+  if (status !== 0 && forbiddenError.test(errors))
+    return { source, problem: `you may not read ${source}` };
+  if (status !== 0) return { source, problem: `kubectl could not read ${source}` };
+
+  const [secret] = oneOrList(kinds.secret).safeParse(parsed(output)).data ?? [];
+  if (secret === undefined) return { source, problem: `${source} is missing` };
+
+  const encoded = secret.data?.[key];
+  if (!encoded) return { source, problem: `${source} has no key ${key}` };
+  return { source, value: Buffer.from(encoded, "base64").toString() };
+}

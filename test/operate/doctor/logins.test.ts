@@ -1,0 +1,113 @@
+/** Which login the doctor uses, where it sends it, and what it reports of it. */
+import { expect, test } from "vitest";
+import { normalizeKey } from "../../../src/compiler/catalog/configuration.ts";
+import { symbolic } from "../../../src/compiler/read/value.ts";
+import { analyse } from "../../../src/operate/doctor/analyse.ts";
+import { readRootPassword } from "../../../src/operate/running/root-password.ts";
+import { milvusc } from "../../support/command-line.ts";
+import { examine, summary } from "./cluster.ts";
+
+const password = "Planted7password";
+
+async function examineProgram({
+  accepted = password,
+  stored = password,
+  project = "work",
+  token,
+  ...more
+}) {
+  const program = `cluster dev standalone <
+    milvus 2.6.27; storage woodpecker, etcd, minio; authorization on { root env ROOT_PW }
+    target compose { out "."; project ${project} } >`;
+  const { files } = await milvusc(["build"], { files: { "cluster.mvs": program } });
+  const report = await examine({
+    milvus: { token: `root:${accepted}` },
+    words: token ? ["--token-env", "LOGIN"] : [],
+    options: {
+      files: { ...files, ...(stored && { ".env": `ROOT_PW="${stored}"\n` }) },
+      variables: { LOGIN: token },
+    },
+    answers: { "volume ls --quiet": "" },
+    ...more,
+  });
+
+  expect(JSON.stringify([report.calls, report.seen])).not.toContain(password);
+  return { ...report, request: report.seen.containers.at(-1).request };
+}
+
+test("the program's password is the only login that a healthy cluster gets", async () => {
+  const { line, milvus } = await examineProgram({ log: [`[WARN] ${password}`] });
+  expect(line("request")).toMatch(/^passed/);
+  expect(new Set(milvus.logins)).toEqual(new Set([`Bearer root:${password}`]));
+});
+
+test.each([
+  [
+    { accepted: "changed" },
+    {
+      outcome: "login",
+      loginProblem: "Milvus rejects the password of root in the variable ROOT_PW",
+    },
+  ],
+  [{ accepted: "Milvus" }, { outcome: "login", takesDefaultLogin: true }],
+  [
+    { accepted: "Milvus", stored: "Milvus" },
+    { outcome: "answered", takesDefaultLogin: true },
+  ],
+  [{ accepted: "changed", token: "root:changed" }, { outcome: "answered" }],
+  [{ token: "root:wrong" }, { isFlagRejected: true }],
+  [{ stored: "" }, { loginProblem: "the variable ROOT_PW has no password" }],
+  [
+    { stored: "", env: [`COMMON_SECURITY_DEFAULTROOTPASSWORD=${password}`] },
+    { outcome: "answered" },
+  ],
+])("%j gives %j", async (situation, request) => {
+  expect((await examineProgram(situation)).request).toMatchObject(request);
+});
+
+test("a password that ends with a space arrives whole", async () => {
+  const { milvus } = await examineProgram({ stored: `${password} ` });
+  expect(milvus.logins[0]).toBe(`Basic ${btoa(`root:${password} `)}`);
+});
+
+test("the Milvus of another project does not get the password", async () => {
+  const { milvus } = await examineProgram({ project: "shop" });
+  expect(milvus.logins).toEqual([undefined, "Bearer root:Milvus"]);
+});
+
+test.each([
+  ["root:Milvus", [], "running public-root-password"],
+  ["root:Milvus", ["--token-env", "LOGIN"], "ready public-root-password"],
+  ["root:own", [], "running"],
+  [undefined, ["--token-env", "LOGIN"], "ready"],
+])("a Milvus that takes %s, asked with %j, is %s", async (token, words, expected) => {
+  const options = { variables: { LOGIN: "root:Milvus" } };
+  expect(summary(await examine({ milvus: { token }, words, options }))).toBe(expected);
+});
+
+test("an outdated password of the program is only a warning", async () => {
+  const { seen } = await examineProgram({ accepted: "changed" });
+  // The containers of this test differ from the files in other ways too.
+  expect(summary(await analyse({ ...seen, files: undefined }))).toBe(
+    "running unusable-root-password",
+  );
+});
+
+test.each([
+  [{ output: JSON.stringify({ data: { password: btoa(password) } }) }, { value: password }],
+  [{ output: '{"data":{}}' }, { problem: "the Secret root has no key password" }],
+  [{}, { problem: "the Secret root is missing" }],
+  [
+    { status: 1, errors: 'User "a" cannot get resource "secrets"' },
+    { problem: "you may not read the Secret root" },
+  ],
+  [{ status: "late" }, { problem: "kubectl could not read the Secret root" }],
+])("kubectl's answer %j gives %j", async (answer, expected) => {
+  const value = symbolic({ kind: "secret", name: "root", key: "password" });
+  const settings = new Map([[normalizeKey("common.security.defaultRootPassword"), { value }]]);
+  const getSecret = async () => ({ status: 0, output: "", errors: "", ...answer });
+  expect(await readRootPassword({ settings }, getSecret)).toEqual({
+    source: "the Secret root",
+    ...expected,
+  });
+});
