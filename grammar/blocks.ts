@@ -32,6 +32,24 @@ export const targetBlocks = {
         { default: "the current context" },
       ),
       project: entry("name of the Compose project", orEnv("NAME:project"), clusterName),
+      "service-name": entry(
+        "name and host name of a component's service. Its data stays where it is",
+        "COMPONENT:member off | COMPONENT:member NAME:text",
+        {
+          keyBy: ["component"],
+          example: 'target compose { service-name standalone "milvus" }',
+          default: "the name of the component",
+        },
+      ),
+      "container-name": entry(
+        "name of a component's only container, which must be unique on the host",
+        `COMPONENT:member off | ${orEnv("NAME:text", "COMPONENT:member")}` as string,
+        {
+          keyBy: ["component"],
+          example: 'target compose { container-name standalone "milvus-standalone" }',
+          default: "the project, the service and a number",
+        },
+      ),
       data: entry(
         "folder for the data of all components, or folder or volume of one component",
         dataForms,
@@ -42,8 +60,8 @@ export const targetBlocks = {
         },
       ),
       "data-check-script": entry(
-        "whether `build --out` writes the script of the data check to data-check.sh, or into compose.yaml",
-        "file | inline",
+        "where `build --out` writes the data check: data-check.yaml, a mounted data-check.sh, or compose.yaml",
+        "extends | file | inline",
         { default: "`inline`" },
       ),
       join: entry("an existing Docker network that components join", orEnv("NETWORK:text"), {

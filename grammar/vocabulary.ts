@@ -162,8 +162,13 @@ export const statements = {
   monitor,
   backup,
   expose: entry(
-    "publishes an endpoint outside the cluster",
-    "WHAT:endpoint-name off | WHAT:endpoint-name PORT:host-port",
+    "publishes an endpoint outside the cluster. With port 0, Docker chooses a free one",
+    [
+      "WHAT:endpoint-name off",
+      "WHAT:endpoint-name env VARIABLE:variable PORT:host-port",
+      "WHAT:endpoint-name PORT:host-port and MORE:host-port…",
+      "WHAT:endpoint-name PORT:host-port",
+    ].join(" | "),
     {
       default: "`client 19530`",
       example: "expose minio.console 127.0.0.1:9001",

@@ -43,8 +43,9 @@ export function clusterValues(deployment: Deployment): NamedValue[] {
       return [`storage.${kind}`, ["dependencies", kind], product + count];
     }),
     ...rootPaths(deployment),
-    ...deployment.publications.map(({ component, endpoint, port, address }): Row => {
-      const text = address === undefined ? String(port) : `${address}:${port}`;
+    ...deployment.publications.map(({ component, endpoint, port, address, variable }): Row => {
+      const place = address === undefined ? String(port) : `${address}:${port}`;
+      const text = variable === undefined ? place : `env ${variable} ${place}`;
       return [`expose.${component}.${endpoint}`, publicationPath({ component, endpoint }), text];
     }),
     ...deployment.networks.map(({ name, internal, members }): Row => {

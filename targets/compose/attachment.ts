@@ -4,6 +4,7 @@
  * other networks, the load balancer stands in for it.
  */
 
+import { groupBy } from "../../src/base/text/lists.ts";
 import { takeName } from "../../src/compiler/emit/target.ts";
 import {
   componentsByName,
@@ -36,8 +37,8 @@ interface Joined extends Network {
 export interface Served {
   readonly component: Component;
   readonly endpoint: Endpoint;
-  /** The port published on the host. Undefined if the endpoint is served only to Docker networks. */
-  readonly outside?: Publication;
+  /** The ports published on the host. Empty if the endpoint is served only to Docker networks. */
+  readonly outside: readonly Publication[];
 }
 
 export interface Attachments {
@@ -246,17 +247,18 @@ function findOpened(deployment: Deployment, networksOf: NetworksOf) {
  * component is absent if a `join` setting names it, but its containers cannot join that network themselves.
  */
 function findServed(deployment: Deployment, absent: readonly Component[]): readonly Served[] {
-  const served = deployment.publications
-    .filter((one) => isBalanced(deployment, one))
-    .map((outside): Served => {
-      const component = componentsByName(deployment).get(outside.component) as Component;
-      return { component, endpoint: publishedEndpoint(deployment, outside), outside };
-    });
+  const balanced = deployment.publications.filter((one) => isBalanced(deployment, one));
+  const byEndpoint = groupBy(balanced, ({ component, endpoint }) => `${component}.${endpoint}`);
+  const served = [...byEndpoint.values()].map((outside): Served => {
+    const first = outside[0] as Publication;
+    const component = componentsByName(deployment).get(first.component) as Component;
+    return { component, endpoint: publishedEndpoint(deployment, first), outside };
+  });
   const others = absent.flatMap((component) =>
     component.endpoints
       .filter((endpoint) => isForOthers(deployment, component, endpoint))
       .filter((endpoint) => !served.some((one) => one.endpoint === endpoint))
-      .map((endpoint) => ({ component, endpoint })),
+      .map((endpoint) => ({ component, endpoint, outside: [] })),
   );
   return [...served, ...others];
 }

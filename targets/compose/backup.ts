@@ -5,10 +5,10 @@ import { type Archive, folderBackupScript } from "../../src/compiler/emit/script
 import { isMilvus, storeComponents } from "../../src/compiler/model/queries.ts";
 import { deletionVariable, manual } from "../../src/compiler/model/schedule.ts";
 import type { Component, Deployment, Site, Variable } from "../../src/compiler/model/schema.ts";
+import { defaultName, serviceNames, serviceOf } from "../../src/compiler/model/service-names.ts";
 import { contextOf, dataPlacesOf } from "../../src/compiler/model/target-settings.ts";
 import { startOrder } from "../../src/compiler/rules/order/stages.ts";
 import type { Layout } from "./layout.ts";
-import { serviceName, serviceNames } from "./names.ts";
 import { longestStop, stopSecondsOf } from "./shared.ts";
 import { recordPlaces } from "./volume.ts";
 
@@ -30,13 +30,13 @@ export function backupScript(layout: Layout): Artifact[] {
     folder: folderWord(backup.folder),
     keep: backup.keep ?? "all",
     deadlineSeconds: backup.deadlineSeconds,
-    milvus: milvus.name,
+    milvus: serviceOf(milvus.name, deployment),
     line: milvusVersion.replace(/\.\d+$/, ""),
     stores: storeArchives(deployment),
     // All roles mount the same record.
     records: [...recordPlaces(milvus, layout).keys()].map((path) => ({
       name: path.slice(1),
-      service: milvus.name,
+      service: serviceOf(milvus.name, deployment),
       path,
     })),
     pair: pairOf(deployment),
@@ -78,7 +78,7 @@ function storeArchives(deployment: Deployment): readonly Archive[] {
     .filter(({ component }) => stores.includes(component))
     .map(({ name, component, member, volume }) => ({
       name,
-      service: serviceName(component, member),
+      service: serviceOf(defaultName(component, member), deployment),
       path: volume.path,
     }));
 }
@@ -88,7 +88,11 @@ function stagesOf(deployment: Deployment): readonly (readonly string[])[] {
   const stores = storeComponents(deployment);
   const stopped = deployment.components.filter((one) => isMilvus(one) || stores.includes(one));
   return startOrder(deployment)
-    .map((stage) => stopped.filter(({ name }) => stage.includes(name)).flatMap(serviceNames))
+    .map((stage) =>
+      stopped
+        .filter(({ name }) => stage.includes(name))
+        .flatMap((component) => serviceNames(component, deployment)),
+    )
     .filter((stage) => stage.length > 0);
 }
 
@@ -98,7 +102,10 @@ export function backupVariables(
   deployment: Deployment,
 ): readonly Variable[] {
   if (schedule === undefined) return [];
-  return [{ name: deletionVariable, value: `${printRun(deployment)} -e DELETE=BACKUPS ${name}` }];
+  const service = serviceOf(name, deployment);
+  return [
+    { name: deletionVariable, value: `${printRun(deployment)} -e DELETE=BACKUPS ${service}` },
+  ];
 }
 
 /** Compose cannot run anything on a schedule, so the header says how cron starts the backup. */
@@ -111,8 +118,9 @@ export function backupLines(deployment: Deployment): readonly string[] {
     ];
 
   const run = printRun(deployment);
-  return components.flatMap(({ name, schedule }) => {
+  return components.flatMap(({ name: component, schedule }) => {
     if (schedule === undefined) return [];
+    const name = serviceOf(component, deployment);
     return [
       ...startLines(schedule, `${run} ${name}`, `cd FOLDER && ${run} -T ${name}`),
       ...restoreLines(deployment, "compose", (backup) => `${run} -e RESTORE=${backup} ${name}`),

@@ -6,11 +6,12 @@ import { takeName } from "../../src/compiler/emit/target.ts";
 import { renderTemplate } from "../../src/compiler/emit/template.ts";
 import { wgetCheck } from "../../src/compiler/model/hosts.ts";
 import type { Check, Component } from "../../src/compiler/model/schema.ts";
+import { serviceNames, serviceOf } from "../../src/compiler/model/service-names.ts";
 import { restartOf } from "../../src/compiler/model/target-settings.ts";
 import type { Served } from "./attachment.ts";
 import { list, logging, privileges, waitFor, writtenLabels } from "./container.ts";
 import type { Layout } from "./layout.ts";
-import { ownName, serviceNames } from "./names.ts";
+import { ownName } from "./names.ts";
 import { aliasesOn, networkList, publishedPort, replicasHost } from "./network.ts";
 import { balancerCommand, type SharedText, textVariable } from "./settings-files.ts";
 import { fieldsOf, type Service } from "./shared.ts";
@@ -47,7 +48,7 @@ export function balancer(layout: Layout): Balancer | undefined {
   const healthPort = freePort(8404, new Set(fronts.map(({ port }) => port)));
   const components = [...new Set(fronts.map(({ served }) => served.component))];
   const ports = fronts.flatMap(({ served: { outside, endpoint }, port }) =>
-    outside === undefined ? [] : [publishedPort(outside, port, endpoint.protocol)],
+    outside.map((publication) => publishedPort(publication, port, endpoint.protocol)),
   );
   const file = {
     path: configurationFile,
@@ -66,12 +67,14 @@ export function balancer(layout: Layout): Balancer | undefined {
     ports: nonEmpty(ports),
     networks: networkList([...attachments.balancerNetworks.keys()], (network) =>
       (attachments.balancerNetworks.get(network) ?? []).flatMap((one) => [
-        one.name,
+        serviceOf(one.name, deployment),
         ...aliasesOn(network, one, layout),
       ]),
     ),
     depends_on: new Map(
-      components.flatMap(serviceNames).map((service) => [service, waitFor("service_healthy")]),
+      components
+        .flatMap((component) => serviceNames(component, deployment))
+        .map((service) => [service, waitFor("service_healthy")]),
     ),
     healthcheck: {
       // The image is based on Alpine, which has wget (docker-library/haproxy, 3.0/alpine/Dockerfile).
@@ -105,7 +108,8 @@ function balancerComment(components: readonly Component[]): string {
 function listen(all: readonly Served[]): readonly Frontend[] {
   const taken = new Set<number>();
   return all.map((served) => {
-    const { endpoint, outside = endpoint } = served;
+    const { endpoint } = served;
+    const outside = served.outside.find(({ port }) => port !== 0) ?? endpoint;
     const isExpected = all.some((other) => other.endpoint.port === outside.port);
     const wanted = isExpected ? [endpoint.port] : [endpoint.port, outside.port];
     const port = wanted.find((one) => !taken.has(one)) ?? freePort(20_000, taken);
@@ -120,18 +124,14 @@ function freePort(first: number, taken: ReadonlySet<number>): number {
   return port;
 }
 
-function configuration(
-  fronts: readonly Frontend[],
-  healthPort: number,
-  { attachments }: Layout,
-): string {
+function configuration(fronts: readonly Frontend[], healthPort: number, layout: Layout): string {
   const names = new Set<string>();
   const view = fronts.map(({ served: { component, endpoint }, port }) => {
     const name = takeName(`${component.name}-${endpoint.name}`, names);
     return {
       name,
       port,
-      host: replicasHost(component, attachments),
+      host: replicasHost(component, layout),
       target: endpoint.port,
       slots:
         component.identity === "members" ? component.count : Math.max(component.count, spareSlots),

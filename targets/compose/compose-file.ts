@@ -1,9 +1,9 @@
 /** Builds the Compose file. */
-import { nonEmpty, noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
+import { type Artifact, nonEmpty, noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
 import type { Component, Deployment, Job } from "../../src/compiler/model/schema.ts";
 import { projectOf } from "../../src/compiler/model/target-settings.ts";
 import { balancer } from "./balancer.ts";
-import { hasInlineScript, withDataCheck } from "./data-check.ts";
+import { extractCommands, hasInlineScript, withDataCheck } from "./data-check.ts";
 import type { Layout } from "./layout.ts";
 import { usesComposeSecrets } from "./mounts.ts";
 import { configName } from "./names.ts";
@@ -21,7 +21,13 @@ import { fieldsOf, share } from "./shared.ts";
 import { renderPlace, secretDeclarations } from "./text.ts";
 import { volumeDeclarations } from "./volume.ts";
 
-export function composeFile(layout: Layout): ReadonlyMap<string, Yaml> {
+interface ComposeFile {
+  readonly content: ReadonlyMap<string, Yaml>;
+  /** The files that its services extend. */
+  readonly extended: readonly Artifact[];
+}
+
+export function composeFile(layout: Layout): ComposeFile {
   const { deployment } = layout;
   const front = balancer(layout);
   const all = [
@@ -30,7 +36,8 @@ export function composeFile(layout: Layout): ReadonlyMap<string, Yaml> {
     ),
     ...(front === undefined ? [] : [front.service]),
   ];
-  const { blocks, services } = share(withLabels(withDataCheck(all, layout), deployment));
+  const checked = extractCommands(withDataCheck(all, layout), layout);
+  const { blocks, services } = share(withLabels(checked.services, deployment));
   const texts = [milvusSettings(deployment), front?.configuration].flatMap((one) => one ?? []);
   const declarations = {
     networks: section(networkDeclarations(layout)),
@@ -43,12 +50,13 @@ export function composeFile(layout: Layout): ReadonlyMap<string, Yaml> {
     ? { ...declarations, services: section(services) }
     : { services: section(services), ...declarations };
   const name = renderPlace(projectOf(deployment));
-  return new Map<string, Yaml>([
+  const content = new Map<string, Yaml>([
     ["name", name],
     ...texts.map(textBlock),
     ...blocks,
     ...fieldsOf(sections),
   ]);
+  return { content, extended: checked.files };
 }
 
 /** Places each job before the first component that waits for it. */

@@ -1,12 +1,19 @@
 /**
  * Adds the data check to a Compose file. The check is a bash script that starts Milvus only if its stores belong
  * together. So it becomes the command of each Milvus service, with Milvus' own command as its arguments. The script is
- * in compose.yaml once, under a YAML anchor, or in a mounted file. A further service lets the user run the check alone.
+ * in compose.yaml once, under a YAML anchor, or in a file that the services extend or mount. A further service lets
+ * the user run the check alone.
  */
 
 import { contentHash } from "../../src/base/text/hash.ts";
 import { once } from "../../src/base/text/once.ts";
-import { type Artifact, Noted, noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
+import {
+  type Artifact,
+  Noted,
+  noted,
+  type Yaml,
+  yamlFile,
+} from "../../src/compiler/emit/artifact.ts";
 import { checkScript } from "../../src/compiler/emit/data-check/script.ts";
 import {
   checkPrefix,
@@ -20,7 +27,7 @@ import { selinuxOf } from "../../src/compiler/model/target-settings.ts";
 import { printRun } from "./backup.ts";
 import { list, privileges } from "./container.ts";
 import type { Layout } from "./layout.ts";
-import { checkFileName, dataCheckName } from "./names.ts";
+import { checkFileName, checkServicesName, dataCheckName } from "./names.ts";
 import { type Fields, fieldsOf, type Service } from "./shared.ts";
 import { literal } from "./text.ts";
 import { helperPlace, mount } from "./volume.ts";
@@ -41,13 +48,14 @@ const mountedFile = `/${checkFileName}`;
 const restartWithoutCrlf = String.raw`# Git on Windows may have changed the line ends of this file to CRLF.
 if grep -qs $'\r' "$0"; then exec bash -c "$(tr -d '\r' <"$0")" data-check "$@"; fi # runs it with LF`;
 
-export function hasInlineScript({ deployment, hasCheckFile }: Layout): boolean {
-  return !hasCheckFile && dataCheckName(deployment) !== undefined;
+export function hasInlineScript({ deployment, checkScript: form }: Layout): boolean {
+  return form === "inline" && dataCheckName(deployment) !== undefined;
 }
 
 /** Returns the header's line on where the script is. */
 export function scriptLines(layout: Layout): readonly string[] {
-  if (layout.hasCheckFile) return [`Needs ${checkFileName} in the same folder.`];
+  if (layout.checkScript === "extends") return [`Needs ${checkServicesName} in the same folder.`];
+  if (layout.checkScript === "file") return [`Needs ${checkFileName} in the same folder.`];
   if (!hasInlineScript(layout)) return [];
   return [
     "Script: the data check, which starts Milvus only on its own data. " +
@@ -57,7 +65,7 @@ export function scriptLines(layout: Layout): readonly string[] {
 
 /** The script as a file beside compose.yaml, if the program asks for that. */
 export function checkFile(layout: Layout): readonly Artifact[] {
-  if (!layout.hasCheckFile) return [];
+  if (layout.checkScript !== "file") return [];
   const header = [
     "compose.yaml mounts this file into Milvus' containers. Keep and commit the two together.",
   ];
@@ -70,8 +78,8 @@ export function checkFile(layout: Layout): readonly Artifact[] {
  * create a folder in place of a missing file. The label is for Podman under SELinux, and has no
  * effect elsewhere. Docker Compose applies a label only in the short form, so `selinux` adds a mount in that form.
  */
-function fileMounts({ deployment, hasCheckFile }: Layout): readonly Yaml[] {
-  if (!hasCheckFile) return [];
+function fileMounts({ deployment, checkScript: form }: Layout): readonly Yaml[] {
+  if (form !== "file") return [];
   const source = `./${checkFileName}`;
   const isLabelled = selinuxOf(deployment) !== "off";
   const limit = { after: "under SELinux, Docker Compose also needs `selinux shared`" };
@@ -86,13 +94,13 @@ function fileMounts({ deployment, hasCheckFile }: Layout): readonly Yaml[] {
 
 /** The variables that the check adds to those of a component. */
 export function dataCheckVariables(component: Component, layout: Layout): readonly Variable[] {
-  const { deployment, hasCheckFile } = layout;
+  const { deployment } = layout;
   if (!isChecked(component, deployment)) return [];
   return [
     { name: `${checkPrefix}STORES`, value: storedValues(deployment) },
     ...checkVariables(dataCheckModeOf(component, deployment), deployment),
     // Compose does not look into mounted files, and would keep a container that runs the old script.
-    ...(hasCheckFile
+    ...(layout.checkScript === "file"
       ? [{ name: `${checkPrefix}SCRIPT_HASH`, value: contentHash(scriptOf(layout)) }]
       : []),
   ];
@@ -118,13 +126,48 @@ export function withDataCheck(services: readonly Service[], layout: Layout): rea
       const fields = isOnlyMilvus ? withEnvironmentAnchor(one) : one.fields;
       return {
         ...one,
-        fields: layout.hasCheckFile
-          ? withMountedScript(fields, layout)
-          : withInlineScript(fields, index === 0, layout),
+        fields:
+          layout.checkScript === "file"
+            ? withMountedScript(fields, layout)
+            : withInlineScript(fields, index === 0, layout),
       };
     }),
     manualCheckService(name, modelService, isOnlyMilvus, layout),
   ];
+}
+
+/** The services of compose.yaml, and the file that they extend, if any. */
+interface Extended {
+  readonly services: readonly Service[];
+  readonly files: readonly Artifact[];
+}
+
+/**
+ * Moves the commands that have the script into a file of their own, if the program asks for that. Compose merges them
+ * back before it compares a service with its container, so the move restarts nothing.
+ */
+export function extractCommands(services: readonly Service[], layout: Layout): Extended {
+  if (layout.checkScript !== "extends") return { services, files: [] };
+
+  const { deployment } = layout;
+  const commands = new Map<string, Yaml>();
+  const extending = services.map((service) => {
+    const { name, runs, fields } = service;
+    const hasScript = runs ? isChecked(runs, deployment) : name === dataCheckName(deployment);
+    if (!hasScript) return service;
+
+    const base = runs?.name ?? name;
+    commands.set(base, { command: fields.get("command") });
+    const reference = noted({ file: checkServicesName, service: base }, { flow: true });
+    const others = [...fields].filter(([key]) => key !== "command");
+    return { ...service, fields: new Map([["extends", reference], ...others]) };
+  });
+
+  const header = ["The services of compose.yaml extend these. Keep and commit the two together."];
+  return {
+    services: extending,
+    files: [yamlFile(checkServicesName, header, [{ services: commands }])],
+  };
 }
 
 function withMountedScript(fields: Fields, layout: Layout): Fields {
@@ -153,8 +196,8 @@ function itemsOf(node: Yaml): readonly Yaml[] {
 }
 
 /** With one Milvus service, the manual check refers to its variables, and does not repeat them. */
-function withEnvironmentAnchor({ name, fields }: Service): Fields {
-  const environment = noted(fields.get("environment"), { anchor: `${name}-environment` });
+function withEnvironmentAnchor({ runs, fields }: Service): Fields {
+  const environment = noted(fields.get("environment"), { anchor: `${runs?.name}-environment` });
   return new Map([...fields, ["environment", environment]]);
 }
 
@@ -172,9 +215,10 @@ function manualCheckService(
   const variables = fields.get("environment") as Fields;
   const isReadByCheck = ([key]: readonly [string, Yaml]) =>
     /^(?:ETCD|MINIO|METASTORE|DATA_CHECK)_/.test(key);
-  const script = layout.hasCheckFile
-    ? `bash ${mountedFile}`
-    : noted(inlineScriptOf(layout), { alias: scriptAnchor });
+  const script =
+    layout.checkScript === "file"
+      ? `bash ${mountedFile}`
+      : noted(inlineScriptOf(layout), { alias: scriptAnchor });
   return {
     name,
     before: `Never starts by itself. To check the running stores: ${printRun(layout.deployment)} ${name}`,
@@ -188,7 +232,7 @@ function manualCheckService(
       entrypoint: list(["bash", "-c"]),
       command: noted([script], { flow: true }),
       environment: isOnlyMilvus
-        ? noted(variables, { alias: `${modelService.name}-environment` })
+        ? noted(variables, { alias: `${runs?.name}-environment` })
         : new Map([...variables].filter(isReadByCheck)),
       secrets: fields.get("secrets"),
       // `/data` is the path in the command that forgets the record.

@@ -17,9 +17,10 @@ import type {
   Template,
   TemplatePart,
 } from "../../src/compiler/model/schema.ts";
+import { defaultNames, hostNameOf, serviceOf } from "../../src/compiler/model/service-names.ts";
 import { projectOf } from "../../src/compiler/model/target-settings.ts";
 import { type Attachments, isOnForeignNetwork } from "./attachment.ts";
-import { ownHost, serviceNames } from "./names.ts";
+import { ownHost } from "./names.ts";
 
 export interface Hosts {
   /** The name under which `caller` connects to `host`, which is `callee` or one of its members. */
@@ -49,22 +50,24 @@ export function nameHosts(deployment: Deployment, attachments: Attachments): Hos
     if (part.kind !== "host" && part.kind !== "each") return [];
     const callee = byName.get(part.component);
     if (callee === undefined || !needsAlias(caller.name, callee.name)) return [];
-    return part.kind === "host" ? [callee.name] : serviceNames(callee);
+    return part.kind === "host" ? [callee.name] : defaultNames(callee);
   };
   const aliased = new Set([
     ...exposed.flatMap((caller) =>
       partsUsedBy(caller, deployment).flatMap((part) => hostsIn(caller, part)),
     ),
-    ...advertisers.filter(advertisesItself).flatMap(serviceNames),
+    ...advertisers.filter(advertisesItself).flatMap(defaultNames),
   ]);
 
   return {
     dialled: (caller, callee, host) =>
-      needsAlias(caller, callee) && aliased.has(host) ? ownHost(host, deployment.name) : host,
+      needsAlias(caller, callee) && aliased.has(host)
+        ? ownHost(host, deployment.name)
+        : hostNameOf(host, deployment),
     advertised: (component, member) =>
       advertisers.some(({ name }) => name === component)
         ? ownHost(member, deployment.name)
-        : member,
+        : hostNameOf(member, deployment),
     aliasesOf: (host) => (aliased.has(host) ? [ownHost(host, deployment.name)] : []),
   };
 }
@@ -111,8 +114,10 @@ export function sharedName(
   network: string,
   { deployment, attachments }: { deployment: Deployment; attachments: Attachments },
 ): string {
-  const hasProjectAlias = attachments.foreign.has(network) && deployment.tls === "off";
-  return component.aliases[0] ?? (hasProjectAlias ? projectAlias(deployment) : component.name);
+  const service = serviceOf(component.name, deployment);
+  const hasProjectAlias =
+    service === component.name && attachments.foreign.has(network) && deployment.tls === "off";
+  return component.aliases[0] ?? (hasProjectAlias ? projectAlias(deployment) : service);
 }
 
 /** Prometheus takes the name of a component from its host name. This makes it drop the end of an alias. */
@@ -120,9 +125,30 @@ export function withPlainLabels(data: Data, cluster: string): Data {
   if (Array.isArray(data)) return data.map((item) => withPlainLabels(item, cluster));
   if (typeof data !== "object" || "template" in data) return data;
 
-  const copiesHostName = String(data.source_labels) === "__meta_dns_name" && !("regex" in data);
-  if (copiesHostName) return { ...data, regex: `(.+?)(?:${ownHost("", cluster)})?` };
+  if (copiesHostName(data)) return { ...data, regex: `(.+?)(?:${ownHost("", cluster)})?` };
 
   const fields = Object.entries(data).map(([key, value]) => [key, withPlainLabels(value, cluster)]);
   return Object.fromEntries(fields);
+}
+
+/** Returns settings with which Prometheus labels a renamed service by its component, as the alerts expect. */
+export function withComponentLabels(data: Data, deployment: Deployment): Data {
+  if (typeof data !== "object" || "template" in data) return data;
+  if (!Array.isArray(data))
+    return Object.fromEntries(
+      Object.entries(data).map(([key, value]) => [key, withComponentLabels(value, deployment)]),
+    );
+
+  const renames = deployment.components
+    .map(({ name }) => ({ regex: hostNameOf(name, deployment), replacement: name }))
+    .filter(({ regex, replacement }) => regex !== replacement);
+  return data.flatMap((item): Data[] =>
+    typeof item === "object" && !Array.isArray(item) && copiesHostName(item)
+      ? [item, ...renames.map((rename) => ({ ...item, ...rename }))]
+      : [withComponentLabels(item, deployment)],
+  );
+}
+
+function copiesHostName(rule: Readonly<Record<string, unknown>>): boolean {
+  return String(rule.source_labels) === "__meta_dns_name" && !("regex" in rule);
 }

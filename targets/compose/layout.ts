@@ -1,17 +1,18 @@
 /** Values that all services of a deployment need, computed once. */
 import type { Form } from "../../src/compiler/emit/target.ts";
+import { type CheckScriptForm, checkScriptFormOf } from "../../src/compiler/model/data-check.ts";
 import { componentsByName } from "../../src/compiler/model/queries.ts";
 import type { Deployment } from "../../src/compiler/model/schema.ts";
-import { dockerAliasesOf, wantsCheckFile } from "../../src/compiler/model/target-settings.ts";
+import { serviceOf } from "../../src/compiler/model/service-names.ts";
+import { dockerAliasesOf } from "../../src/compiler/model/target-settings.ts";
 import { type Attachments, attach } from "./attachment.ts";
 import { nameHosts } from "./hosts.ts";
 import { nameSecretVariables, type TextContext } from "./text.ts";
 
 export interface Layout extends TextContext {
-  readonly deployment: Deployment;
   readonly attachments: Attachments;
-  /** Whether the script of the data check is a file of its own. Standard output is one file, so it never is there. */
-  readonly hasCheckFile: boolean;
+  /** Where the script of the data check is. Standard output is one file, so it is inline there. */
+  readonly checkScript: CheckScriptForm;
 }
 
 export function layOut(given: Deployment, form: Form = "files"): Layout {
@@ -21,7 +22,8 @@ export function layOut(given: Deployment, form: Form = "files"): Layout {
     deployment,
     attachments,
     hosts: nameHosts(deployment, attachments),
-    hasCheckFile: form === "files" && deployment.dataCheck !== "off" && wantsCheckFile(deployment),
+    checkScript:
+      form === "files" && deployment.dataCheck !== "off" ? checkScriptFormOf(deployment) : "inline",
     componentByName: componentsByName(deployment),
     secretVariables: nameSecretVariables(deployment),
   };
@@ -33,7 +35,7 @@ function withAliases(deployment: Deployment): Deployment {
   if (all.length === 0) return deployment;
   const components = deployment.components.map((one) => {
     const added = all.flatMap(({ name, components: named }) =>
-      named.includes(one.name) && name !== one.name ? [name] : [],
+      named.includes(one.name) && name !== serviceOf(one.name, deployment) ? [name] : [],
     );
     return { ...one, aliases: [...new Set([...one.aliases, ...added])] };
   });

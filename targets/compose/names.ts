@@ -3,26 +3,13 @@
 import { once } from "../../src/base/text/once.ts";
 import { takeName } from "../../src/compiler/emit/target.ts";
 import type { Component, Deployment } from "../../src/compiler/model/schema.ts";
-
-/** Whether the component gets one service per member (`etcd-0`, `etcd-1`, …). Replicas share a single service. */
-export function isSplit(component: Component): boolean {
-  return component.identity === "members" && component.count > 1;
-}
-
-/** Service names of a component, which are also host names. */
-export function serviceNames(component: Component): readonly string[] {
-  return isSplit(component)
-    ? Array.from({ length: component.count }, (_, member) => `${component.name}-${member}`)
-    : [component.name];
-}
-
-export function serviceName(component: Component, member: number): string {
-  return isSplit(component) ? `${component.name}-${member}` : component.name;
-}
+import { hostNameOf, isSplit, serviceNames } from "../../src/compiler/model/service-names.ts";
 
 /** Host names of all members in the notation of MinIO: `minio-{0...3}`. */
-export function ellipsisName(component: Component): string {
-  return isSplit(component) ? `${component.name}-{0...${component.count - 1}}` : component.name;
+export function ellipsisName(component: Component, deployment: Deployment): string {
+  return isSplit(component)
+    ? `${component.name}-{0...${component.count - 1}}`
+    : hostNameOf(component.name, deployment);
 }
 
 /** The alias of a service on its cluster's own networks. A label in DNS has at most 63 characters. */
@@ -39,7 +26,11 @@ export function isDockerName(text: string): boolean {
 export function ownName(wanted: string, deployment: Deployment): string {
   const taken = new Set(deployment.jobs.map(({ name }) => name));
   for (const component of deployment.components)
-    for (const name of [component.name, ...serviceNames(component), ...component.aliases])
+    for (const name of [
+      component.name,
+      ...serviceNames(component, deployment),
+      ...component.aliases,
+    ])
       taken.add(name);
   return takeName(wanted, taken);
 }
@@ -51,6 +42,9 @@ export const dataCheckName = once((deployment: Deployment): string | undefined =
 
 /** The script of the data check, beside compose.yaml and in the root folder of a container. */
 export const checkFileName = "data-check.sh";
+
+/** The Compose file with that script, whose services those of compose.yaml extend. */
+export const checkServicesName = "data-check.yaml";
 
 /** A file's key under `configs`, derived from its base name. */
 export function configName(path: string): string {

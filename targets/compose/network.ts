@@ -2,11 +2,12 @@
 import { nonEmpty, noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
 import { accessRole, isMilvus, publishedEndpoint } from "../../src/compiler/model/queries.ts";
 import type { Component, Deployment, Publication } from "../../src/compiler/model/schema.ts";
+import { hostNameOf, isSplit, serviceOf } from "../../src/compiler/model/service-names.ts";
 import { type Attachments, dialsDockerHost } from "./attachment.ts";
 import { projectAlias } from "./hosts.ts";
 import type { Layout } from "./layout.ts";
-import { dockerHost, isSplit } from "./names.ts";
-import { literal, renderPlace } from "./text.ts";
+import { dockerHost } from "./names.ts";
+import { hostPortOf, literal, renderPlace } from "./text.ts";
 
 /** The top-level `networks`, without unused ones. */
 export function networkDeclarations({ deployment, attachments }: Layout): Yaml {
@@ -54,10 +55,11 @@ export function networkDeclarations({ deployment, attachments }: Layout): Yaml {
 export function serviceNetworks(component: Component, service: string, layout: Layout): Yaml {
   const { attachments } = layout;
   const names = attachments.networksOf.get(component.name) ?? [];
-  const replicas = replicasHost(component, attachments);
+  const replicas = replicasHost(component, layout);
+  const host = hostNameOf(component.name, layout.deployment);
 
   const networks = networkList(names, (network) => [
-    ...(replicas !== component.name && network === names[0] ? [replicas] : []),
+    ...(replicas !== host && network === names[0] ? [replicas] : []),
     ...(isSplit(component) ? [component.name] : []),
     ...aliasesOn(network, component, layout, service),
   ]);
@@ -77,8 +79,10 @@ export function aliasesOn(
 ): readonly string[] {
   const isOwn = carriesOwnAliases(network, component, deployment, attachments);
   const servesClients = component.name === accessRole(deployment);
+  const host = hostNameOf(component.name, deployment);
 
   const aliases = [
+    ...(host === serviceOf(component.name, deployment) ? [] : [host]),
     ...component.aliases,
     ...(isOwn ? [component.name, service].flatMap(hosts.aliasesOf) : []),
     ...(servesClients && attachments.foreign.has(network) ? [projectAlias(deployment)] : []),
@@ -113,7 +117,7 @@ export function extraHosts(component: Component, { deployment }: Layout): Yaml {
  * The host name under which the balancer finds a component. It is `NAME-replicas` if NAME may lead elsewhere: to the
  * balancer itself, or to an application's service on a shared network, where `proxy` is a common name.
  */
-export function replicasHost(component: Component, attachments: Attachments): string {
+export function replicasHost(component: Component, { attachments, deployment }: Layout): string {
   const { balancerNetworks, served, joined, foreign } = attachments;
   const isRepresented = [...balancerNetworks.values()].some((all) => all.includes(component));
   const isJoinedRole =
@@ -121,7 +125,9 @@ export function replicasHost(component: Component, attachments: Attachments): st
   const isBalancerExposed = [...balancerNetworks.keys()].some((network) => foreign.has(network));
   const isShared =
     served.some((one) => one.component === component) && (isJoinedRole || isBalancerExposed);
-  return isRepresented || isShared ? `${component.name}-replicas` : component.name;
+  return isRepresented || isShared
+    ? `${component.name}-replicas`
+    : hostNameOf(component.name, deployment);
 }
 
 export function networkList(
@@ -157,11 +163,14 @@ export function directPorts(component: Component, layout: Layout): Yaml {
 
 /** An entry of `ports`. Always quoted, because YAML 1.1 reads `22:22` as a number. */
 export function publishedPort(
-  { address, port }: { readonly address?: Publication["address"]; readonly port: number },
+  publication: Publication,
   inside: number,
   protocol: "tcp" | "udp",
 ): Yaml {
+  const { address } = publication;
+  const port = renderPlace(hostPortOf(publication));
   const host = address?.includes(":") && !address.startsWith("[") ? `[${address}]` : address;
-  const text = `${host === undefined ? "" : `${host}:`}${port}:${inside}`;
-  return noted(literal(protocol === "udp" ? `${text}/udp` : text), { quote: true });
+  const outside = host === undefined ? port : `${literal(host)}:${port}`;
+  const text = outside === "" ? String(inside) : `${outside}:${inside}`;
+  return noted(protocol === "udp" ? `${text}/udp` : text, { quote: true });
 }

@@ -1,18 +1,25 @@
 /** What a user does after a build: set variables, start, connect. */
 
-import { pathWord } from "../../src/base/text/shell.ts";
+import { pathWord, toolText } from "../../src/base/text/shell.ts";
 import { printRandomValues } from "../../src/compiler/emit/random-values.ts";
 import { clientsText, loginText, outboundText } from "../../src/compiler/emit/reach/lines.ts";
 import { composeUp, printAction } from "../../src/compiler/emit/steps.ts";
 import type { Written } from "../../src/compiler/emit/target.ts";
 import type { Resolved } from "../../src/compiler/model/origins.ts";
-import { accessRole, isMilvus, publishedEndpoint } from "../../src/compiler/model/queries.ts";
+import {
+  accessRole,
+  isBalanced,
+  isMilvus,
+  publishedEndpoint,
+} from "../../src/compiler/model/queries.ts";
 import { entrancesTo, type ReachTable } from "../../src/compiler/model/reach.ts";
 import type { Component, Deployment, Publication } from "../../src/compiler/model/schema.ts";
+import { serviceOf } from "../../src/compiler/model/service-names.ts";
 import { contextOf } from "../../src/compiler/model/target-settings.ts";
 import { sharedName } from "./hosts.ts";
 import { type Layout, layOut } from "./layout.ts";
 import { hostPathOf } from "./mounts.ts";
+import { ownName } from "./names.ts";
 import { reachOf } from "./reach.ts";
 import { secretFileSource } from "./text.ts";
 
@@ -130,7 +137,7 @@ function addresses(layout: Layout, table: ReachTable): readonly string[] {
   );
   const published = publications.flatMap((one) => {
     const component = componentByName.get(one.component) as Component;
-    const place = `${hostOf(one)}:${one.port}`;
+    const place = `${hostOf(one)}:${one.port || "PORT"}`;
     if (component.group === accessRole(deployment) && one.endpoint === "metrics")
       return hasWebUi
         ? `Open:     http://${place}/webui/ (the WebUI, from Milvus 2.5 on) or /metrics`
@@ -152,12 +159,28 @@ function addresses(layout: Layout, table: ReachTable): readonly string[] {
   const shared = entrancesTo(table, table.client.name, table.client.port)
     .flatMap(({ from }) => (from.kind === "network" ? from.name : []))
     .map((name) => `Connect:  ${url(name)} from containers on the network ${name}, ${login}`);
-  const lines = [...new Set([...published, ...shared])].sort();
+  const lines = [...new Set([...published, ...shared, ...portLines(layout)])].sort();
 
   // An override file can publish a port that the program does not.
   const clients = clientsText(table);
   const isUnsaid = clients !== undefined && !lines.some((line) => line.startsWith("Connect:"));
   return isUnsaid ? [`Connect:  ${clients}, ${login}`, ...lines] : lines;
+}
+
+/** Returns how to find each host port that the program does not fix. */
+function portLines(layout: Layout): readonly string[] {
+  const { deployment } = layout;
+  const docker = toolText("docker", contextOf(deployment, "compose"));
+  return deployment.publications.flatMap((publication) => {
+    const { component, port, variable } = publication;
+    if (port !== 0)
+      return variable === undefined ? [] : `Port:     ${port}, unless ${variable} is set`;
+
+    const service = isBalanced(deployment, publication)
+      ? ownName("balancer", deployment)
+      : serviceOf(component, deployment);
+    return `Port:     \`${docker} compose ps ${service}\` shows the PORT that Docker chose`;
+  });
 }
 
 function hostOf({ address = "0.0.0.0" }: Publication): string {

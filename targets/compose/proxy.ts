@@ -4,8 +4,8 @@
  */
 import { noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
 import type { Component } from "../../src/compiler/model/schema.ts";
+import { defaultNames, hostNameOf } from "../../src/compiler/model/service-names.ts";
 import type { Layout } from "./layout.ts";
-import { serviceNames } from "./names.ts";
 
 /** Docker's and Podman's networks are in these ranges. Milvus connects to its roles, and to itself, by address. */
 const privateRanges = ["10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16"];
@@ -36,8 +36,8 @@ function directHosts(own: Component, { deployment, hosts }: Layout): readonly st
       connections.some(({ from, to }) => to === name && group.includes(from)),
   );
   const names = called.flatMap((callee) => [
-    ...[callee.name, ...serviceNames(callee)].flatMap((host) => [
-      host,
+    ...[callee.name, ...defaultNames(callee)].flatMap((host) => [
+      hostNameOf(host, deployment),
       hosts.dialled(own.name, callee.name, host),
     ]),
     ...callee.aliases,

@@ -6,6 +6,7 @@ import { publicationPath } from "../../src/compiler/model/origins.ts";
 import {
   accessRole,
   allowedConnections,
+  hostPortText,
   isLoopback,
   publishedEndpoint,
 } from "../../src/compiler/model/queries.ts";
@@ -121,7 +122,7 @@ function hostPortRows(layout: Layout, { hostPorts }: MergedProject): readonly Re
 
 function publishedRows({ deployment }: Layout): readonly Reach[] {
   return deployment.publications.map((publication) => {
-    const why = `host port ${publication.port}`;
+    const why = `host port ${hostPortText(publication)}`;
     const origin = { kind: "expose", why, at: publicationPath(publication) } as const;
     const ports = [publishedEndpoint(deployment, publication)];
     return neededRow(callersOf(publication.address), own(publication.component), ports, origin);

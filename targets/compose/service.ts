@@ -14,6 +14,13 @@ import type {
   Template,
   Variable,
 } from "../../src/compiler/model/schema.ts";
+import {
+  containerNameOf,
+  defaultName,
+  hostNameOf,
+  isSplit,
+  serviceNames,
+} from "../../src/compiler/model/service-names.ts";
 import { restartOf } from "../../src/compiler/model/target-settings.ts";
 import { isOnForeignNetwork } from "./attachment.ts";
 import { backupVariables } from "./backup.ts";
@@ -28,10 +35,10 @@ import {
   writtenLabels,
 } from "./container.ts";
 import { dataCheckVariables } from "./data-check.ts";
-import { withPlainLabels } from "./hosts.ts";
+import { withComponentLabels, withPlainLabels } from "./hosts.ts";
 import type { Layout } from "./layout.ts";
 import { fileMounts, usesComposeSecrets } from "./mounts.ts";
-import { checksumLabel, configName, isSplit, ownName, serviceName, serviceNames } from "./names.ts";
+import { checksumLabel, configName, ownName } from "./names.ts";
 import { directPorts, extraHosts, serviceNetworks } from "./network.ts";
 import { proxyExceptions } from "./proxy.ts";
 import {
@@ -42,12 +49,12 @@ import {
   writingWords,
 } from "./settings-files.ts";
 import { type Fields, fieldsOf, type Service, stopSecondsOf } from "./shared.ts";
-import { literal, type Member, renderText, secretMounts } from "./text.ts";
+import { literal, type Member, renderPlace, renderText, secretMounts } from "./text.ts";
 import { logFolderWords, mountsToChown, volumes } from "./volume.ts";
 
 export function componentServices(component: Component, layout: Layout): Service[] {
   const owner = ownerService(component, layout);
-  const members = serviceNames(component).map((name, member) => ({
+  const members = serviceNames(component, layout.deployment).map((name, member) => ({
     name,
     fields: memberService(component, member, layout, owner?.name),
     runs: component,
@@ -68,14 +75,16 @@ function memberService(
   layout: Layout,
   owner: string | undefined,
 ): Fields {
-  const name = serviceName(component, member);
+  const name = defaultName(component, member);
+  const containerName = containerNameOf(component, layout.deployment);
   const reader = { name, number: member, component: component.name };
   const runsAlways = component.schedule === undefined;
   const settings = isMilvus(component) ? milvusSettings(layout.deployment) : undefined;
   return fieldsOf({
     image: literal(component.image),
+    container_name: containerName && renderPlace(containerName),
     profiles: runsAlways ? undefined : noted([component.name], { flow: true }),
-    hostname: component.identity === "members" ? name : undefined,
+    hostname: component.identity === "members" ? hostNameOf(name, layout.deployment) : undefined,
     scale: scale(component),
     init: component.needsInit ? true : undefined,
     restart: runsAlways
@@ -157,7 +166,8 @@ export function settingsContent(file: SettingsFile, component: Component, layout
   const reader = { name: component.name, number: 0, component: component.name };
   const hasAliases =
     typeof file.content === "object" && isOnForeignNetwork(component.name, layout.attachments);
-  const content = hasAliases ? withPlainLabels(file.content, name) : file.content;
+  const labelled = withComponentLabels(file.content, layout.deployment);
+  const content = hasAliases ? withPlainLabels(labelled, name) : labelled;
 
   return settingsText({ ...file, content } as SettingsFile, {
     render: (text) => renderText(text, reader, layout),
@@ -212,11 +222,10 @@ function listWaits(component: Component, layout: Layout): readonly StartDependen
 
 /** Builds `depends_on`. A dependency on `etcd(3)` expands to `etcd-0`, `etcd-1` and `etcd-2`. */
 function dependsOn(waits: readonly StartDependency[], layout: Layout, owner?: string): Yaml {
-  const { componentByName } = layout;
   const conditions = new Map<string, Yaml>();
   if (owner !== undefined) conditions.set(owner, waitFor("service_completed_successfully"));
   for (const wait of waits)
-    for (const service of waitedFor(wait, componentByName))
+    for (const service of waitedFor(wait, layout))
       conditions.set(
         service,
         wait.until === "ready"
@@ -237,10 +246,10 @@ function restartsWith(wait: StartDependency, layout: Layout): true | undefined {
 
 function waitedFor(
   wait: StartDependency,
-  componentByName: Layout["componentByName"],
+  { componentByName, deployment }: Layout,
 ): readonly string[] {
   const component = componentByName.get(wait.for);
-  return component === undefined ? [wait.for] : serviceNames(component);
+  return component === undefined ? [wait.for] : serviceNames(component, deployment);
 }
 
 function texts(all: readonly Template[] | undefined, reader: Member, layout: Layout): Yaml {

@@ -3,10 +3,17 @@ import type { Diagnostic } from "../../src/base/diagnostics/diagnostic.ts";
 import { checkReach } from "../../src/compiler/emit/reach/check.ts";
 import { createLimits, environmentUses, type Limits } from "../../src/compiler/emit/support.ts";
 import type { Target } from "../../src/compiler/emit/target.ts";
-import type { ComponentValue, Resolved } from "../../src/compiler/model/origins.ts";
+import { checkScriptFormOf } from "../../src/compiler/model/data-check.ts";
+import {
+  type ComponentValue,
+  publicationPath,
+  type Resolved,
+} from "../../src/compiler/model/origins.ts";
 import {
   accessRole,
   allowedConnections,
+  isAdvertisedPort,
+  isFixedPort,
   isKubernetes,
   isMilvus,
 } from "../../src/compiler/model/queries.ts";
@@ -15,17 +22,16 @@ import type { Component } from "../../src/compiler/model/schema.ts";
 import {
   dataPlacesOf,
   dataSettingsOf,
-  dockerAliasesOf,
   dockerLabelsOf,
   dockerNetworksOf,
-  wantsCheckFile,
 } from "../../src/compiler/model/target-settings.ts";
 import { anyAddress, rolesOutside } from "./attachment.ts";
 import { type Layout, layOut } from "./layout.ts";
 import { hostPathOf } from "./mounts.ts";
-import { isDockerName, isReservedLabel, serviceNames } from "./names.ts";
+import { isDockerName, isReservedLabel } from "./names.ts";
 import { reachOf } from "./reach.ts";
 import { summary } from "./summary.ts";
+import { characters, checkNames } from "./support-names.ts";
 import { isValidDefault } from "./text.ts";
 import { isAnonymous } from "./volume.ts";
 
@@ -41,7 +47,8 @@ function checkSupport(input: Resolved): readonly Diagnostic[] {
   checkNetworks(layout, limits);
   checkSharedNetworks(layout, limits);
   checkJoinedRoles(layout, limits);
-  checkAliases(layout, limits);
+  checkNames(layout, limits);
+  checkBrokerPorts(layout, limits);
   checkPlaces(layout, limits);
   checkMounts(layout, limits);
   checkLabels(layout, limits);
@@ -117,7 +124,7 @@ function checkLosses(
   const balancer = ["targets", "compose", "balancer"] as const;
   // A standalone may inherit the setting from a parent that it shares with a distributed cluster.
   if (isWritten(balancer) && attachments.served.length === 0) ignored("noBalancer", balancer, {});
-  if (deployment.dataCheck === "off" && wantsCheckFile(deployment))
+  if (deployment.dataCheck === "off" && checkScriptFormOf(deployment) !== "inline")
     ignored("noCheck", ["targets", "compose", "data-check-script"], {});
   if (isShared) return;
   for (const setting of ["disk", "storage-class", "claim"])
@@ -177,8 +184,6 @@ function checkNetworks({ attachments, deployment }: Layout, { unsupported }: Com
   unsupported("unattachable", ["networks", network], { component: torn, network, peer }, help);
 }
 
-const characters = "Use only letters, digits, `.`, `_` and `-`.";
-
 function checkSharedNetworks({ deployment }: Layout, { unsupported }: ComposeLimits): void {
   const all = dockerNetworksOf(deployment);
   for (const { path, key, name, members } of all) {
@@ -233,29 +238,17 @@ function checkJoinedRoles(
   }
 }
 
-function checkAliases({ deployment }: Layout, { unsupported }: ComposeLimits): void {
-  for (const { path, name, components } of dockerAliasesOf(deployment)) {
-    const owners = deployment.components
-      .filter((one) =>
-        [one.name, ...serviceNames(one), ...one.aliases].some(
-          (own) => own.toLowerCase() === name.toLowerCase(),
-        ),
-      )
-      // An alias is for all members, so the name of one member would lead to the others too.
-      .flatMap((one) =>
-        components.includes(one.name) && serviceNames(one).includes(name)
-          ? serviceNames(one)
-          : one.name,
-      );
-    if (!isDockerName(name)) unsupported("name", path, { name }, characters);
-    else if (owners.length > 1)
+/** A broker tells its clients where to connect, so it must know its one address. */
+function checkBrokerPorts({ deployment }: Layout, { unsupported }: ComposeLimits): void {
+  const advertised = deployment.publications.filter(isAdvertisedPort);
+  for (const publication of advertised)
+    if (advertised.length > 1 || !isFixedPort(publication))
       unsupported(
-        "alias",
-        path,
-        { name, owners: owners.join(", ") },
-        "Give each name to one component.",
+        "brokerPort",
+        publicationPath(publication),
+        { component: publication.component },
+        "Write one port, without `env`.",
       );
-  }
 }
 
 function checkPlaces({ deployment }: Layout, { dropped, unsupported }: ComposeLimits): void {

@@ -40,12 +40,13 @@ export const compose: Target = {
   nextSteps,
   emit: (input, form) => {
     const layout = layOut(input.deployment, form);
-    const content = composeFile(layout);
+    const { content, extended } = composeFile(layout);
     const main: Artifact = yamlFile("compose.yaml", composeHeader(layout, content.has("configs")), [
       content,
     ]);
     return [
       main,
+      ...extended,
       ...checkFile(layout),
       ...example(layout.secretVariables.used),
       ...backupScript(layout),

@@ -8,9 +8,11 @@ import { clientLogin, partsOf, templateParts } from "../../src/compiler/model/qu
 import type {
   Component,
   Deployment,
+  Publication,
   Template,
   TemplatePart,
 } from "../../src/compiler/model/schema.ts";
+import { defaultName, hostNameOf, nameSettingsOf } from "../../src/compiler/model/service-names.ts";
 import {
   dataSettingsOf,
   dockerNetworksOf,
@@ -18,7 +20,7 @@ import {
   projectOf,
 } from "../../src/compiler/model/target-settings.ts";
 import { type Hosts, partsInSettings } from "./hosts.ts";
-import { ellipsisName, serviceName, variableName } from "./names.ts";
+import { ellipsisName, variableName } from "./names.ts";
 
 /** The container that a template is rendered for. */
 export interface Member {
@@ -28,6 +30,7 @@ export interface Member {
 }
 
 export interface TextContext {
+  readonly deployment: Deployment;
   readonly componentByName: ReadonlyMap<string, Component>;
   readonly secretVariables: SecretVariables;
   readonly hosts: Hosts;
@@ -55,6 +58,12 @@ export function renderPlace(place: Place): string {
     : `\${${place.variable}:-${literal(place.default)}}`;
 }
 
+/** Returns the host port of an entry of `ports`. Docker chooses one if it is empty. */
+export function hostPortOf({ port, variable }: Publication): Place {
+  const text = port === 0 ? "" : String(port);
+  return variable === undefined ? text : { kind: "environment", variable, default: text };
+}
+
 export function renderText(text: Template, reader: Member, context: TextContext): string {
   if (typeof text === "string") return literal(text);
   return text
@@ -76,14 +85,15 @@ function isAdvertised(part: TemplatePart, next: unknown, own: Component | undefi
 function renderPart(part: TemplatePart, reader: Member, context: TextContext): string {
   switch (part.kind) {
     case "self":
+      if (part.what === "host") return literal(hostNameOf(reader.name, context.deployment));
       return part.what === "number" ? String(reader.number + part.offset) : literal(reader.name);
     case "host":
       return literal(context.hosts.dialled(reader.component, part.component, part.component));
     case "ellipsis":
-      return literal(ellipsisName(find(part.component, context)));
+      return literal(ellipsisName(find(part.component, context), context.deployment));
     case "each": {
       const component = find(part.component, context);
-      const names = Array.from({ length: component.count }, (_, at) => serviceName(component, at));
+      const names = Array.from({ length: component.count }, (_, at) => defaultName(component, at));
       const members = names.map((name) => ({
         name,
         host: context.hosts.dialled(reader.component, component.name, name),
@@ -190,6 +200,8 @@ function userParts(deployment: Deployment): readonly UserPart[] {
   return [
     ...[...deployment.components, ...deployment.jobs].flatMap(templateParts),
     projectOf(deployment),
+    ...nameSettingsOf(deployment).map(({ name }) => name),
+    ...deployment.publications.map(hostPortOf),
     ...dataSettingsOf(deployment).flatMap(({ sources }) => sources.map(({ base }) => base)),
     ...dockerNetworksOf(deployment).map(({ name }) => name),
     ...deployment.components.flatMap(({ files }) => partsInSettings(files)),
@@ -218,6 +230,16 @@ function purposeOf(
     [isIn(deployment.rootPassword), "the password of the Milvus user root, at most 72 characters"],
     ...logins,
     [isIt(projectOf(deployment)), "the name of the Compose project"],
+    ...nameSettingsOf(deployment).map(
+      ({ subject, name }) => [isIt(name), `the name of the container of ${subject}`] as const,
+    ),
+    ...deployment.publications.map(
+      (port) =>
+        [
+          port.variable === variable,
+          `the host port of ${port.component}.${port.endpoint}`,
+        ] as const,
+    ),
     ...dataSettingsOf(deployment).map(({ subject, sources }) => {
       const owner = subject === "all" ? "all components" : subject;
       return [sources.some(({ base }) => isIt(base)), `where the data of ${owner} is`] as const;

@@ -1,7 +1,7 @@
 /** Compares an emitted Compose file with what Docker Compose reads in it. */
 import { resolve } from "node:path";
 import type { Deployment } from "../../src/compiler/model/schema.ts";
-import { serviceNames } from "../../targets/compose/names.ts";
+import { serviceNames } from "../../src/compiler/model/service-names.ts";
 import type { ComposeProject } from "../support/compose-project.ts";
 
 // biome-ignore lint/suspicious/noExplicitAny: parsed JSON has no type
@@ -72,7 +72,7 @@ export function differences(
 export function losses(deployment: Deployment, read: Tree): readonly string[] {
   const lost: string[] = [];
   for (const component of deployment.components)
-    for (const service of serviceNames(component)) {
+    for (const service of serviceNames(component, deployment)) {
       const { environment = {}, deploy = {} } = read.services[service] ?? {};
       for (const { name, value } of component.variables)
         if (typeof value === "string" && environment[name] !== value)

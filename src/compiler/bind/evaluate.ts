@@ -217,7 +217,7 @@ function readAddress(text: string): Value | undefined {
 function readHostPort(text: string): Value | undefined {
   const [, address, digits] =
     /^(?:(\d{1,3}(?:\.\d{1,3}){3}|\[[0-9A-Fa-f:.]+\]):)?(\d+)$/.exec(text) ?? [];
-  const port = readPort(digits);
+  const port = digits === "0" ? 0 : readPort(digits);
   if (port === undefined || (address !== undefined && !isAddress(address))) return undefined;
   return { kind: "host-port", address, port };
 }

@@ -242,7 +242,7 @@ export function reportTwice(report: BindReport, earlier: Bound, later: Bound): v
       see,
       label,
       params: { name: later.key.slice("expose:".length) },
-      help: "Remove one of them. An endpoint can have only one host port.",
+      help: "Remove one of them, or join their ports with `and`.",
     });
   else {
     const hasSettings = earlier.settings.size + later.settings.size > 0;

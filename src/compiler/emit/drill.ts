@@ -1,5 +1,6 @@
 /** The restore drill: a copy of a cluster that shares no data, port or public name with the original. */
 
+import { uniqueBy } from "../../base/text/lists.ts";
 import { pathWord } from "../../base/text/shell.ts";
 import {
   addressText,
@@ -10,6 +11,7 @@ import {
   isMilvus,
 } from "../model/queries.ts";
 import type { Component, Dependency, Deployment, TargetSetting } from "../model/schema.ts";
+import { nameSettingsOf } from "../model/service-names.ts";
 import {
   dataSettingsOf,
   dockerNetworksOf,
@@ -134,9 +136,10 @@ const portStep = 100;
 function ownPorts(deployment: Deployment): readonly string[] {
   const { publications } = deployment;
   const taken = new Set(publications.map(({ port }) => port));
-  return publications.map(({ component, endpoint, port, address }) => {
+  const first = uniqueBy(publications, ({ component, endpoint }) => `${component}.${endpoint}`);
+  return first.map(({ component, endpoint, port, address }) => {
     let free = port;
-    while (taken.has(free)) free += port > 60_000 ? -portStep : portStep;
+    while (free !== 0 && taken.has(free)) free += port > 60_000 ? -portStep : portStep;
     taken.add(free);
     const owner = componentsByName(deployment).get(component) as Component;
     const what = isMilvus(owner) && endpoint === "client" ? endpoint : `${component}.${endpoint}`;
@@ -165,6 +168,9 @@ function sameNames(deployment: Deployment, block: string): readonly string[] {
 function ownProject(deployment: Deployment, copy: string): readonly string[] {
   return [
     `project ${copy}`,
+    ...nameSettingsOf(deployment)
+      .filter(({ kind }) => kind === "container")
+      .map(({ subject }) => `container-name ${subject} off`),
     ...dataSettingsOf(deployment).map(({ subject }) => `data ${subject} "./${copy}-${subject}"`),
     ...(dockerNetworksOf(deployment).length === 0 ? [] : ["shared-networks off"]),
   ];

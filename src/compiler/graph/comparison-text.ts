@@ -5,6 +5,7 @@ import { wrap } from "../../base/diagnostics/render/style.ts";
 import { formatCount } from "../catalog/sizing/footprint.ts";
 import { indexKindOf } from "../catalog/sizing/indexes.ts";
 import { formatAmount } from "../model/quantity.ts";
+import { hostPortText } from "../model/queries.ts";
 import type { Dependency, Publication } from "../model/schema.ts";
 import { type Amount, formatCores, rangeText } from "../model/size.ts";
 import type { Comparison, Summary } from "./comparison.ts";
@@ -89,9 +90,9 @@ function either(names: readonly string[]): string {
   return `${names.slice(0, -1).join(", ")} or ${names.at(-1)}`;
 }
 
-function portText({ component, endpoint, port, address }: Publication): string {
+function portText({ component, endpoint, address, ...hostPort }: Publication): string {
   const where = address === undefined ? "" : ` on ${address}`;
-  return `${port}${where} (${component}.${endpoint})`;
+  return `${hostPortText(hostPort)}${where} (${component}.${endpoint})`;
 }
 
 function dependencyText(one: Summary["dependencies"][number]): string {

@@ -3,6 +3,7 @@
  * merges the arrows that a whole box has in common.
  */
 import { compareText, groupBy } from "../../base/text/lists.ts";
+import { hostPortText } from "../model/queries.ts";
 import { edgesOf, type Graph, shownAddress, type Vertex } from "./graph.ts";
 
 export interface Box {
@@ -65,7 +66,7 @@ export function drawingOf(graph: Graph): Drawing {
     texts,
     entrances: outside.map((entrance) => ({
       to: entrance.component,
-      label: [shownAddress(graph, entrance), entrance.port].filter(Boolean).join(":"),
+      label: [shownAddress(graph, entrance), hostPortText(entrance)].filter(Boolean).join(":"),
     })),
     connections: merged(arrows, boxes),
     opened: isDrawn ? opened : [],

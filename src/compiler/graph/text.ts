@@ -1,6 +1,7 @@
 /** Prints the graph as text: start order, connections, published ports, networks. */
 
 import { compareText, groupBy } from "../../base/text/lists.ts";
+import { hostPortText } from "../model/queries.ts";
 import { endText, isStranger, portsText, type Reach } from "../model/reach.ts";
 import { sizeLine } from "../model/size.ts";
 import type { Entrance, Graph } from "./graph.ts";
@@ -65,7 +66,7 @@ function entranceLine(entrance: Entrance): string {
   const where = address === undefined ? "all addresses" : address;
   const to = port === targetPort ? "" : ` to ${targetPort}`;
   const through = balanced ? ", through a load balancer" : "";
-  return `${component}.${endpoint}: port ${port}${to} on ${where}${through}`;
+  return `${component}.${endpoint}: port ${hostPortText(entrance)}${to} on ${where}${through}`;
 }
 
 function networkLine(network: Graph["networks"][number]): string {

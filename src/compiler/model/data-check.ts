@@ -1,6 +1,7 @@
 /** What the data check can ask in a deployment, and which part each Milvus role has in it. */
 import { clientLogin, dependencyOf, externalOf, isMilvus } from "./queries.ts";
 import type { Component, Configuration, Dependency, Deployment, Variable } from "./schema.ts";
+import { settingsNamed } from "./target-settings.ts";
 
 /** Variables that only the check reads start with this. */
 export const checkPrefix = "DATA_CHECK_";
@@ -174,4 +175,12 @@ export function checkVariables(
 export function lookSeconds(deployment: Deployment): number {
   const isSmall = deployment.mode === "standalone" && !externalOf(deployment, "objects");
   return isSmall ? 10 : 60;
+}
+
+export type CheckScriptForm = "inline" | "file" | "extends";
+
+/** Returns how compose.yaml gets the script of the data check. */
+export function checkScriptFormOf(deployment: Deployment): CheckScriptForm {
+  const choice = settingsNamed(deployment, "compose", "data-check-script").at(-1)?.arguments.choice;
+  return choice === "file" || choice === "extends" ? choice : "inline";
 }

@@ -1,5 +1,5 @@
 /** Functions that derive facts from a deployment. The IR itself contains no derived values. */
-import { compareText } from "../../base/text/lists.ts";
+import { compareText, uniqueBy } from "../../base/text/lists.ts";
 import { once } from "../../base/text/once.ts";
 import type {
   Component,
@@ -23,9 +23,10 @@ export const componentsByName = once(
 
 /**
  * The deployment without its own Prometheus, Grafana and Alertmanager, because Kubernetes clusters usually have them
- * already.
+ * already. Each endpoint has at most one fixed port there.
  */
-export const onKubernetes = once((whole: Deployment): Deployment => {
+export const onKubernetes = once((deployment: Deployment): Deployment => {
+  const whole = withServicePorts(deployment);
   const gone = new Set(whole.components.filter((one) => one.hostOnly).map(({ name }) => name));
   if (gone.size === 0) return whole;
   const connections = whole.connections.filter(({ from }) => !gone.has(from));
@@ -47,6 +48,19 @@ export const onKubernetes = once((whole: Deployment): Deployment => {
     publications: whole.publications.filter(({ component }) => !gone.has(component)),
   };
 });
+
+function withServicePorts(deployment: Deployment): Deployment {
+  const all = deployment.publications;
+  const first = uniqueBy(all, ({ component, endpoint }) => `${component}.${endpoint}`);
+  if (first.length === all.length && all.every(isFixedPort)) return deployment;
+
+  const publications = first.map((publication) => {
+    if (isFixedPort(publication)) return publication;
+    const port = publication.port || publishedEndpoint(deployment, publication).port;
+    return { ...publication, port, variable: undefined };
+  });
+  return { ...deployment, publications };
+}
 
 /** Targets that deploy to Kubernetes. All others run containers on a single machine. */
 export const kubernetesTargets: readonly string[] = ["k8s", "helm", "operator"];
@@ -108,6 +122,24 @@ export function clientLogin(deployment: Deployment, kind: Dependency["kind"]): L
 /** The text of the component's notice, unless one of its variables settles the matter. */
 export function noticeOf({ notice, variables }: Component): string | undefined {
   return variables.some(({ name }) => notice?.unless.includes(name)) ? undefined : notice?.text;
+}
+
+/** Whether the host port is known: neither a variable nor Docker decides it. */
+export function isFixedPort({ port, variable }: Publication): boolean {
+  return port !== 0 && variable === undefined;
+}
+
+/** Returns the host port for people to read: `19530`, `$PORT or 19530`, or `random`. */
+export function hostPortText({ port, variable }: Pick<Publication, "port" | "variable">): string {
+  const text = port === 0 ? "random" : String(port);
+  return variable === undefined ? text : `$${variable} or ${text}`;
+}
+
+/** The listener that a broker gets for clients outside the cluster. */
+export const outsideEndpoint = "outside";
+
+export function isAdvertisedPort({ endpoint }: Publication): boolean {
+  return endpoint === outsideEndpoint;
 }
 
 /** The endpoint that a publication makes available outside. */

@@ -18,6 +18,8 @@ export const Site = z.strictObject({
   targets: z.array(Name),
   /** The names by which commands find the cluster, on each target. */
   project: Name,
+  /** Set if `service-name` renames cdc. */
+  cdcService: z.optional(Name),
   namespaces: z.record(Name, Name),
   contexts: z.optional(z.record(Name, Name)),
   release: Name,

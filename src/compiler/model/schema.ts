@@ -90,8 +90,10 @@ export const Network = z.strictObject({
 export const Publication = z.strictObject({
   component: Name,
   endpoint: Name,
-  /** The external port. */
-  port: Port,
+  /** The external port, or 0 if Docker chooses it. An endpoint can have several publications. */
+  port: z.int().check(z.gte(0), z.lte(65535)),
+  /** The environment variable that has the port. `port` is then its default. */
+  variable: z.optional(Name),
   address: z.optional(Name),
 });
 

@@ -13,9 +13,10 @@ import { identityOf } from "../catalog/milvus/channels.ts";
 import { certificateSettings, showsCertificate } from "../catalog/milvus/replication.ts";
 import { clientPort } from "../catalog/milvus/roles.ts";
 import type { Resolved } from "../model/origins.ts";
-import { accessRole, kubernetesTargets } from "../model/queries.ts";
+import { accessRole, isFixedPort, isLoopback, kubernetesTargets } from "../model/queries.ts";
 import { peerName, replicatorOf, replicatorRole } from "../model/replication.ts";
 import type { Deployment, Replication, Site } from "../model/schema.ts";
+import { serviceOf } from "../model/service-names.ts";
 import {
   contextOf,
   namespaceOf,
@@ -140,6 +141,7 @@ export function joinPairs(
 function siteOf(deployment: Deployment, statement: Bound): Site {
   const { name, authorization } = deployment;
   const project = projectOf(deployment);
+  const cdcService = serviceOf(replicatorRole, deployment);
 
   return {
     name,
@@ -149,6 +151,7 @@ function siteOf(deployment: Deployment, statement: Bound): Site {
     authorization,
     targets: Object.keys(deployment.targets).sort(compareText),
     project: typeof project === "string" ? project : project.default || name,
+    ...(cdcService !== replicatorRole && { cdcService }),
     namespaces: Object.fromEntries(
       kubernetesTargets.map((one) => [one, namespaceOf(deployment, one)]),
     ),
@@ -161,7 +164,10 @@ function siteOf(deployment: Deployment, statement: Bound): Site {
 }
 
 function urlOnHost({ host, publications, tls }: Deployment): string | undefined {
-  const port = publications.find(({ endpoint }) => endpoint === "client")?.port;
+  const port = publications
+    .filter(isFixedPort)
+    .filter(({ endpoint }) => endpoint === "client")
+    .find(({ address = "" }, at, all) => !isLoopback(address) || at === all.length - 1)?.port;
   if (host === undefined || port === undefined || !isHostName(host)) return undefined;
   const url = `${tls === "off" ? "http" : "https"}://${host}:${port}`;
   return URL.canParse(url) ? url : undefined;

@@ -2,14 +2,22 @@
 
 import { nearestFix, writeFix } from "../../base/diagnostics/define.ts";
 import { suggest } from "../../base/diagnostics/suggest.ts";
-import { argumentOf, type Bound, entriesOf, hasWord, kindOf, textArgument } from "../bind/bound.ts";
+import {
+  argumentOf,
+  type Bound,
+  entriesOf,
+  hasWord,
+  kindOf,
+  textArgument,
+  valuesOf,
+} from "../bind/bound.ts";
 import { isHostName } from "../bind/evaluate.ts";
 import { webUiHint, webUiName } from "../bind/hints.ts";
 import type { PlannedComponent } from "../catalog/catalog.ts";
 import { clientPort } from "../catalog/milvus/roles.ts";
 import { exposableEndpoints, productOf } from "../catalog/products.ts";
 import { publicationPath } from "../model/origins.ts";
-import { isMilvus } from "../model/queries.ts";
+import { isMilvus, outsideEndpoint } from "../model/queries.ts";
 import type { Component, Publication } from "../model/schema.ts";
 import type { DeployContext } from "./context.ts";
 import { reportUnknownComponent } from "./networks.ts";
@@ -57,9 +65,6 @@ export function publish(context: DeployContext, components: readonly Component[]
 function serves({ endpoints }: Component, endpoint: string | undefined): boolean {
   return endpoints.some(({ name }) => name === endpoint);
 }
-
-/** Listener that `advertise` adds for clients outside the cluster. */
-const outsideEndpoint = "outside";
 
 function readExpose(
   context: DeployContext,
@@ -131,9 +136,17 @@ function readExpose(
     });
     return [];
   }
-  const outside = kindOf("host-port", argumentOf(bound, "port"));
   // Recorded for `off` too, so that a rule can tell a closed port from a forgotten one.
   context.record.written(publicationPath({ component: component.name, endpoint }), bound.words);
-  if (hasWord(bound, "off") || outside === undefined) return [];
-  return [{ component: component.name, endpoint, port: outside.port, address: outside.address }];
+
+  const variable = textArgument(bound, "variable");
+  return [...valuesOf(bound, "port"), ...valuesOf(bound, "more")]
+    .flatMap((value) => kindOf("host-port", value) ?? [])
+    .map(({ port, address }) => ({
+      component: component.name,
+      endpoint,
+      port,
+      ...(variable && { variable }),
+      address,
+    }));
 }

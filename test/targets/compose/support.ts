@@ -22,7 +22,7 @@ export function input(deployment: Deployment, written: readonly IrPath[] = []): 
 }
 
 export function tree(deployment: Deployment): Tree {
-  return plain(composeFile(layOut(withAll(deployment))));
+  return plain(composeFile(layOut(withAll(deployment))).content);
 }
 
 /** Replaces `all` in `data` settings with the components, as the compiler does. */

@@ -11,6 +11,7 @@ export const sharedCodes = defineCodes({
     source: "kubernetes/kubernetes api/openapi-spec",
     messages: {
       address: message`a Service cannot publish ${"endpoint"} on the host address ${"address"}`,
+      hostPort: message`a Service has one fixed port, so ${"endpoint"} gets ${"port"}`,
       devices: message`Kubernetes cannot select the GPUs of ${"component"} by device ID`,
       notInternal: message`on Kubernetes, network ${"network"} is not internal: ${"reason"}`,
       servicePort: message`the Service ${"service"} needs port ${"port"} for both ${"one"} and ${"other"}`,

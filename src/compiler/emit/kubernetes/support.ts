@@ -2,7 +2,12 @@
 
 import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
 import type { IrPath, Resolved } from "../../model/origins.ts";
-import { componentsByName, isLoopback } from "../../model/queries.ts";
+import {
+  componentsByName,
+  isAdvertisedPort,
+  isFixedPort,
+  isLoopback,
+} from "../../model/queries.ts";
 import type { ReachTable } from "../../model/reach.ts";
 import type { Deployment } from "../../model/schema.ts";
 import { checkReach } from "../reach/check.ts";
@@ -34,6 +39,7 @@ export function checkShared(
   checkMonitors(input.deployment, deployment, forCompose);
   checkComponents(deployment, forCompose);
   checkNetworks(deployment, forCompose);
+  checkHostPorts(input.deployment, deployment, forCompose);
   checkInternal(layout, table, limits);
   checkBackupFolder(deployment, limits);
   // Only Compose can read the user's environment variables.
@@ -180,6 +186,20 @@ function checkMonitors(
         {},
         `Add a receiver to that Alertmanager instead. ${eitherPlatform}`,
       );
+}
+
+/** Only Compose has a port from a variable, a random one, or several for one endpoint. */
+function checkHostPorts(whole: Deployment, deployed: Deployment, limits: SharedLimits): void {
+  for (const { component, endpoint, port } of deployed.publications) {
+    const written = whole.publications.filter(
+      (other) => other.component === component && other.endpoint === endpoint,
+    );
+    if (written.length <= 1 && written.every(isFixedPort)) continue;
+
+    const name = `${component}.${endpoint}`;
+    const report = written.some(isAdvertisedPort) ? limits.unsupported : limits.dropped;
+    report("hostPort", ["publications", name], { endpoint: name, port }, "Write only that port.");
+  }
 }
 
 function checkNetworks(

@@ -58,11 +58,12 @@ function commandsOf(site: Site, target: string): StandbyCommands {
   const context = site.contexts?.[target];
   if (!isKubernetes(target)) {
     const compose = composeCommand({ tool: toolText("docker", context), project: site.project });
+    const service = site.cdcService ?? cdc;
     return {
-      run: `${compose} exec -T ${cdc}`,
+      run: `${compose} exec -T ${service}`,
       stop: `${compose} down`,
-      stopCdc: `${compose} stop ${cdc}`,
-      startCdc: `${compose} start ${cdc}`,
+      stopCdc: `${compose} stop ${service}`,
+      startCdc: `${compose} start ${service}`,
     };
   }
   const kubectl = `${toolText("kubectl", context)} -n ${site.namespaces[target]}`;

@@ -3,7 +3,7 @@
 import { type Diagnostic, isError } from "../../../base/diagnostics/diagnostic.ts";
 import type { RoleName } from "../../catalog/lines.ts";
 import { roleNamed } from "../../catalog/milvus/roles.ts";
-import { isLoopback, isMilvus } from "../../model/queries.ts";
+import { hostPortText, isLoopback, isMilvus } from "../../model/queries.ts";
 import type { Component, Deployment } from "../../model/schema.ts";
 import { type Entrance, type Graph, graphOf, shownAddress } from "../graph.ts";
 import type { Findings } from "./findings.ts";
@@ -117,7 +117,7 @@ function blocksOf(count: number, tone: Tone): Shape {
 
 /** Draws a published port as a pill, which is green if the port is bound to a loopback address. */
 export function entranceOf(graph: Graph, entrance: Entrance, endpoint?: string): Shape {
-  const place = `${shownAddress(graph, entrance) ?? ""}:${entrance.port}`;
+  const place = `${shownAddress(graph, entrance) ?? ""}:${hostPortText(entrance)}`;
   const text = endpoint === undefined ? place : `${endpoint} ${place}`;
   const size = endpoint === undefined ? fontSizes.name : fontSizes.small;
   const tone = isLocal(entrance) ? "local" : "open";

@@ -1,6 +1,7 @@
 /** Builds the picture of a deployment as plain data: title, tiers, lines and legend. */
 import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
 import type { Resolved } from "../../model/origins.ts";
+import { hostPortText } from "../../model/queries.ts";
 import type { Deployment } from "../../model/schema.ts";
 import type { graphOf } from "../graph.ts";
 import { cardsOf } from "./cards.ts";
@@ -136,7 +137,8 @@ function descriptionOf({ graph }: Subject): string {
     .map(({ name, count }) => (count === 1 ? name : `${name} ×${count}`));
   const external = graph.vertices.filter(({ kind }) => kind === "external");
   const entrances = graph.outside.map(
-    (one) => `port ${one.port} leads to ${one.component} and is ${describeReach(graph, one)}`,
+    (one) =>
+      `port ${hostPortText(one)} leads to ${one.component} and is ${describeReach(graph, one)}`,
   );
   return [
     `Components: ${components.join(", ")}.`,

@@ -6,6 +6,7 @@ import {
   dockerHostNames,
   isDockerConflictCertain,
 } from "../../model/placement.ts";
+import { isFixedPort } from "../../model/queries.ts";
 import type { Publication } from "../../model/schema.ts";
 import { currentText } from "../../read/value.ts";
 import { addStatements, writeWithin } from "../fixes.ts";
@@ -44,19 +45,20 @@ export const duplicateHostPort = defineWorkspaceRule({
     // Emit one note per pair of clusters, and one per port, however many clusters publish it.
     const perhaps = new Set<string>();
     for (const [index, one] of resolved.entries()) {
-      // On Kubernetes, each Service has its own address, so the ports of two clusters cannot conflict.
-      const isOnDocker = isForCompose(targetsOf(one.deployment));
+      // On Kubernetes, each Service has its own address.
+      if (!isForCompose(targetsOf(one.deployment))) continue;
+      checkVariables(one, report);
+
       const isPlaced = dockerHostNames(one.deployment).length > 0;
-      const known = dockerHostKeys(one.deployment, machineOf(one) ?? `\n${index}`);
-      const hosts = isOnDocker ? known : [`\n${index}`];
-      for (const publication of one.deployment.publications) {
+      const hosts = dockerHostKeys(one.deployment, machineOf(one) ?? `\n${index}`);
+      for (const publication of one.deployment.publications.filter(({ port }) => port !== 0)) {
         const keys = hosts.map((host) => `${host}\n${publication.port}`);
         const clashes = keys
           .flatMap((key) => byHost.get(key) ?? [])
           .filter((other) => addressesOverlap(other.publication, publication));
         const certain =
           clashes.find((other) => other.one === one) ??
-          clashes.find((other) => isPlaced && isCertain(other.one, one));
+          clashes.find((other) => isPlaced && isCertain(other, { one, publication }));
         const clash =
           certain ??
           clashes.find(
@@ -101,8 +103,34 @@ export const duplicateHostPort = defineWorkspaceRule({
   },
 });
 
-function isCertain(one: Resolved, other: Resolved): boolean {
-  return isDockerConflictCertain("duplicate-host-port", one.deployment, other.deployment);
+/** Each cluster has its own `.env`, which may give a variable another port than its default. */
+function isCertain(first: Published, second: Published): boolean {
+  return (
+    [first, second].every(({ publication }) => isFixedPort(publication)) &&
+    isDockerConflictCertain("duplicate-host-port", first.one.deployment, second.one.deployment)
+  );
+}
+
+/** Two ports from one variable are the same as soon as the variable is set. */
+function checkVariables(cluster: Resolved, report: RuleReport<typeof messages>): void {
+  const withVariable = cluster.deployment.publications.filter(({ variable }) => variable);
+  for (const [index, publication] of withVariable.entries()) {
+    const earlier = withVariable
+      .slice(0, index)
+      .filter((other) => other.port !== publication.port || other.port === 0)
+      .find(
+        (other) => other.variable === publication.variable && addressesOverlap(other, publication),
+      );
+    if (earlier === undefined) continue;
+
+    report("twice", {
+      at: publicationPath(publication),
+      in: cluster,
+      params: { port: `$${publication.variable}` },
+      see: [{ at: publicationPath(earlier), in: cluster, message: "also published here" }],
+      help: "Give each its own variable.",
+    });
+  }
 }
 
 function reportClash(
@@ -125,7 +153,7 @@ function reportClash(
     "Publish one of them on another port, or name their hosts with `host` if they run apart.";
   if (first.one === second.one) report("twice", place);
   // No fix: one note stands for all clusters on this port, and they may run on different machines.
-  else if (!isCertain(first.one, second.one))
+  else if (!isCertain(first, second))
     report("perhaps", { ...place, severity: "note", help, fixes: [] });
   else report("clusters", place);
 }

@@ -30,14 +30,14 @@ export const exposedStore = defineRule({
     wrong: "expose etcd 2379",
     right: "expose etcd 127.0.0.1:2379",
   },
-  check({ deployment, written, nameOf, report }) {
+  check({ deployment, targets, written, nameOf, report }) {
     for (const publication of deployment.publications) {
       const component = publishedComponent(deployment, publication);
       if (!isOpen(publication)) continue;
       const product = productOf(component.product);
       if (product === undefined || product.console === publication.endpoint) continue;
       // Left to `shared-host-port`: several members cannot share a host port, even on loopback.
-      if (needsSpecificMember(component, publication)) continue;
+      if (needsSpecificMember(component, publication, targets)) continue;
       const kind = loginKindOf(component);
       report(kind, {
         at: publicationPath(publication),

@@ -20,7 +20,7 @@ export const privilegedHostPort = defineRule({
   check({ deployment, targets, report }) {
     if (!isForCompose(targets)) return;
     for (const publication of deployment.publications) {
-      if (publication.port >= firstUnprivileged) continue;
+      if (publication.port === 0 || publication.port >= firstUnprivileged) continue;
       const port = String(publication.port);
       const higher = String(publication.port + 8000);
       report("low", {

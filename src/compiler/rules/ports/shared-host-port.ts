@@ -1,8 +1,9 @@
+import { productOf } from "../../catalog/products.ts";
 import { publicationPath } from "../../model/origins.ts";
 import type { Component, Deployment, Publication } from "../../model/schema.ts";
 import { currentText } from "../../read/value.ts";
 import { remove } from "../fixes.ts";
-import { publishedComponent } from "../queries.ts";
+import { isForCompose, publishedComponent } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 import { hostPorts } from "../view-queries.ts";
 
@@ -21,10 +22,10 @@ export const sharedHostPort = defineRule({
     wrong: "distributed < querynode x2; expose querynode.metrics 127.0.0.1:9091 >",
     right: "distributed < querynode x2 >",
   },
-  check({ deployment, report }) {
+  check({ deployment, targets, report }) {
     for (const publication of deployment.publications) {
       const component = publishedComponent(deployment, publication);
-      if (!needsSpecificMember(component, publication)) continue;
+      if (!needsSpecificMember(component, publication, targets)) continue;
       const { count, group, identity } = component;
       report("several", {
         at: publicationPath(publication),
@@ -70,15 +71,23 @@ export const sharedHostPort = defineRule({
 });
 
 /** Whether several members are behind the port and clients need a specific one. */
-export function needsSpecificMember(component: Component, publication: Publication): boolean {
+export function needsSpecificMember(
+  component: Component,
+  publication: Publication,
+  targets: readonly string[],
+): boolean {
+  // A Service can lead to any number of pods, but brokers would all advertise the same address.
+  const isBroker = productOf(component.product)?.kind === "queue";
+  if (!isForCompose(targets) && !isBroker) return false;
   // For a standalone, `replicated-standalone` reports the more serious mistake.
   if (component.count === 1 || component.role === "standalone") return false;
   return !isInterchangeable(component, publication);
 }
 
-/** Whether any member can serve the port. True for object stores, and for the client and REST ports of Milvus. */
+/** Whether any member can serve the port. True for object stores, and for all ports of the proxies. */
 function isInterchangeable(component: Component, { endpoint }: Publication): boolean {
-  if (component.product === "milvus") return endpoint === "client" || endpoint === "rest";
+  if (component.product === "milvus")
+    return component.role === "proxy" || endpoint === "client" || endpoint === "rest";
   return component.endpoints.some(({ name }) => name === "api");
 }
 

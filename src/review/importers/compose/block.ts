@@ -1,10 +1,11 @@
 /** `target compose { … }` for an imported file: project, data, networks and host names. */
 
-import { isReservedLabel, ownHost, serviceNames } from "../../../../targets/compose/names.ts";
+import { isReservedLabel, ownHost } from "../../../../targets/compose/names.ts";
 import { groupBy } from "../../../base/text/lists.ts";
 import { productOf } from "../../../compiler/catalog/products.ts";
 import { isMilvus } from "../../../compiler/model/queries.ts";
 import type { Component, Deployment } from "../../../compiler/model/schema.ts";
+import { defaultNames } from "../../../compiler/model/service-names.ts";
 import { dataPlacesOf } from "../../../compiler/model/target-settings.ts";
 import { entriesAt, get, textAt, type YamlNode } from "../../../compiler/read/node.ts";
 import { joined, resolvedOf, symbolic, type Value } from "../../../compiler/read/value.ts";
@@ -187,7 +188,7 @@ function isPlainNetwork(node: YamlNode | undefined): boolean {
 function aliases(view: View, plain: Deployment): Maybe[] {
   const { components } = plain;
   const taken = new Set(
-    components.flatMap((one) => [one.name, `${one.name}-replicas`, ...serviceNames(one)]),
+    components.flatMap((one) => [one.name, `${one.name}-replicas`, ...defaultNames(one)]),
   );
   // A build adds these aliases again.
   const isEmitted = (host: string): boolean =>

@@ -1,8 +1,8 @@
 /** Compose deployments that would keep their data under a program, but would not run with it. */
 
-import { serviceNames } from "../../../../targets/compose/names.ts";
 import { isMilvus } from "../../../compiler/model/queries.ts";
 import type { Deployment } from "../../../compiler/model/schema.ts";
+import { defaultNames } from "../../../compiler/model/service-names.ts";
 import { entriesAt, get, itemsAt, spanOfNode, textAt } from "../../../compiler/read/node.ts";
 import { resolvedOf } from "../../../compiler/read/value.ts";
 import type { Given, Store, View, Workload } from "../../../compiler/read/view.ts";
@@ -77,7 +77,7 @@ function missingRoles({ workloads }: View, { components }: Deployment): Obstacle
 
 /** Compose would replace that service by ours, or Milvus would dial it in place of its own store. */
 function takenNames({ neighbours, workloads }: View, { components }: Deployment): Obstacle[] {
-  const ours = components.flatMap(serviceNames);
+  const ours = components.flatMap(defaultNames);
   return neighbours.flatMap(({ hosts, at }) =>
     hosts
       .filter((host) => ours.includes(host))
@@ -151,7 +151,7 @@ function ofService(view: View, { name, node, image, at }: Workload): Obstacle[] 
 /** Members of etcd, Kafka and Pulsar store each other's host names with their data. Object stores do not. */
 function renamedMembers(view: View, store: Store, { components }: Deployment): Obstacle[] {
   const servers = serversOf(view, store);
-  const ours = components.filter(({ group }) => group === store.product).flatMap(serviceNames);
+  const ours = components.filter(({ group }) => group === store.product).flatMap(defaultNames);
   const renamed = servers.find(({ name }) => !ours.includes(name));
   if (store.kind === "objects" || servers.length < 2 || renamed === undefined) return [];
   const what = `the members of ${store.product} know each other by name, and would become ${ours.join(", ")}`;

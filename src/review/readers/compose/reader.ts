@@ -1,9 +1,11 @@
 /** Reads Compose files as `docker compose up` does, with `.env` and the override file beside them. */
 
+import { checkServicesName } from "../../../../targets/compose/names.ts";
 import { createReport } from "../../../base/diagnostics/define.ts";
 import { createCollector, type Result } from "../../../base/diagnostics/diagnostic.ts";
-import { type SourceFile, spanOf, textOfSpan } from "../../../base/text/source.ts";
+import { type Load, type SourceFile, spanOf, textOfSpan } from "../../../base/text/source.ts";
 import { productOf } from "../../../compiler/catalog/products.ts";
+import { deletionVariable } from "../../../compiler/model/schedule.ts";
 import { findCluster } from "../../../compiler/read/cluster/cluster.ts";
 import { mountedLayers } from "../../../compiler/read/cluster/settings.ts";
 import { readCodes } from "../../../compiler/read/diagnostics.ts";
@@ -88,7 +90,24 @@ function isWithoutServices(document: YamlNode, { name }: SourceFile): boolean {
 
 type Beside = (name: string, isRequired?: boolean) => readonly SourceFile[];
 
+/** The emitted data-check.yaml is no override file. Among the passed files, it only serves `extends`. */
 function read(passed: readonly YamlFile[], given: Given): Result<View | undefined> {
+  const base = passed.find(
+    ({ source }) => source.name.split(/[\\/:]/).at(-1) === checkServicesName,
+  );
+  if (base === undefined || passed.length === 1) return readProject(passed, given);
+
+  const load: Load = (path, from) =>
+    path === checkServicesName
+      ? base.source
+      : (given.load?.(path, from) ?? { problem: "missing", text: "no such file" });
+  return readProject(
+    passed.filter((file) => file !== base),
+    { ...given, load },
+  );
+}
+
+function readProject(passed: readonly YamlFile[], given: Given): Result<View | undefined> {
   const log = createCollector();
   const report = createReport(readCodes, log.add);
   const main = passed[0]?.source ?? { name: "", text: "" };
@@ -216,12 +235,14 @@ function withProfiles(
 }
 
 /** Attu, and the services that milvusc adds. Somebody else's Prometheus or HAProxy is a neighbour. */
-function belongs({ name, product, node, isTask, count }: Workload): boolean {
+function belongs({ name, product, node, isTask, count, variables }: Workload): boolean {
   if (product === "attu") return count > 0;
-  if (name === "backup") return get(node, "cap_drop") !== undefined;
+  if (name === "backup" || variables.has(deletionVariable))
+    return get(node, "cap_drop") !== undefined;
   if (isTask) return /^data-check|^pulsar-init$|-owner(?:-\d+)?$/.test(name);
   if (name.startsWith("balancer")) return get(node, "configs") !== undefined;
   const isOurs =
     (get(node, "labels", "checksum/configuration") ?? get(node, "cap_drop")) !== undefined;
-  return isOurs && productOf(name)?.kind === "console";
+  const mayBeRenamed = get(node, "environment", "no_proxy") !== undefined;
+  return isOurs && productOf(mayBeRenamed ? (product ?? name) : name)?.kind === "console";
 }

@@ -1,0 +1,111 @@
+/** Reports names of services and containers, and aliases, that Compose cannot use. */
+import type { Limits } from "../../src/compiler/emit/support.ts";
+import type { Component, Deployment } from "../../src/compiler/model/schema.ts";
+import {
+  containerNameOf,
+  defaultNames,
+  hostNameOf,
+  isSplit,
+  type NameSetting,
+  nameSettingsOf,
+  serviceNames,
+} from "../../src/compiler/model/service-names.ts";
+import { dockerAliasesOf, type Place } from "../../src/compiler/model/target-settings.ts";
+import type { Layout } from "./layout.ts";
+import { isDockerName } from "./names.ts";
+import type { summary } from "./summary.ts";
+
+type ComposeLimits = Limits<typeof summary.codes>;
+
+export const characters = "Use only letters, digits, `.`, `_` and `-`.";
+
+/** Docker needs two characters, and a label in DNS has at most 63. */
+const validName = /^[a-z0-9][\w.-]{0,61}[a-z0-9]$/i;
+
+/** Readers know the services that milvusc adds by these names. */
+const reservedName = /^(?:data-check|balancer|localhost$)|-(?:owner|replicas)$/i;
+
+export function checkNames(layout: Layout, limits: ComposeLimits): void {
+  for (const setting of nameSettingsOf(layout.deployment)) checkName(setting, layout, limits);
+  checkAliases(layout, limits);
+}
+
+function checkName(
+  { kind, path, subject, name: place }: NameSetting,
+  { deployment, componentByName }: Layout,
+  { unsupported }: ComposeLimits,
+): void {
+  const component = componentByName.get(subject);
+  if (component === undefined || !isSingle(component, kind)) {
+    const help = "Remove it. For another host name, write `alias`.";
+    unsupported("notSingle", path, { subject, kind }, help);
+    return;
+  }
+
+  const name = knownText(place);
+  if (name === undefined) return;
+
+  const hosts = kind === "service" ? [name, hostNameOf(subject, deployment)] : [name];
+  const rivals = hosts.flatMap((host) => findHolders(host, deployment));
+  const owners = [...new Set([subject, ...rivals])];
+  if (!validName.test(name)) {
+    const help = "Use 2 to 63 letters and digits, with `.`, `_` or `-` between them.";
+    unsupported("name", path, { name }, help);
+  } else if (reservedName.test(name))
+    unsupported("reservedName", path, { name }, "Choose another name.");
+  else if (owners.length > 1)
+    unsupported("alias", path, { name, owners: owners.join(", ") }, "Choose another name.");
+}
+
+function isSingle(component: Component, kind: NameSetting["kind"]): boolean {
+  if (kind === "service") return !isSplit(component);
+  return component.count === 1 && component.schedule === undefined;
+}
+
+function knownText(place: Place | undefined): string | undefined {
+  return typeof place === "object" ? place.default : place;
+}
+
+/** Returns what answers to a host name. A renamed component keeps its claim, so that two never trade their names. */
+function findHolders(host: string, deployment: Deployment): readonly string[] {
+  const { components, jobs, externals } = deployment;
+  const isHost = (name: string | undefined): boolean => name?.toLowerCase() === host.toLowerCase();
+  const listHosts = (component: Component) => [
+    component.name,
+    hostNameOf(component.name, deployment),
+    knownText(containerNameOf(component, deployment)),
+    ...serviceNames(component, deployment),
+    ...component.aliases,
+  ];
+
+  return [
+    ...components.filter((component) => listHosts(component).some(isHost)),
+    ...jobs.filter(({ name }) => isHost(name)),
+    ...externals.filter(({ addresses }) => addresses.some((address) => isHost(address.host))),
+  ].map(({ name }) => name);
+}
+
+function checkAliases({ deployment }: Layout, { unsupported }: ComposeLimits): void {
+  for (const { path, name, components } of dockerAliasesOf(deployment)) {
+    const owners = deployment.components
+      .filter((one) =>
+        [one.name, ...defaultNames(one), ...one.aliases].some(
+          (own) => own.toLowerCase() === name.toLowerCase(),
+        ),
+      )
+      // An alias is for all members, so the name of one member would lead to the others too.
+      .flatMap((one) =>
+        components.includes(one.name) && defaultNames(one).includes(name)
+          ? defaultNames(one)
+          : one.name,
+      );
+    if (!isDockerName(name)) unsupported("name", path, { name }, characters);
+    else if (owners.length > 1)
+      unsupported(
+        "alias",
+        path,
+        { name, owners: owners.join(", ") },
+        "Give each name to one component.",
+      );
+  }
+}
