@@ -38,6 +38,8 @@ const podEntries: Entries = Object.fromEntries(
   }),
 );
 
+const gitOpsForms = "argo-cd | flux | off";
+
 /** Settings that all Kubernetes targets have in common. */
 const kubernetes: Entries = {
   out,
@@ -46,6 +48,9 @@ const kubernetes: Entries = {
     "CONTEXT:context",
     { default: "the current context" },
   ),
+  gitops: entry("the tool that installs the output folder from Git", gitOpsForms, {
+    default: "`off`",
+  }),
   namespace: entry("namespace of all objects", "NAMESPACE:label-name", clusterName),
   "storage-class": entry(
     "StorageClass of all PersistentVolumeClaims, or of those of one component",
@@ -233,6 +238,22 @@ export const kubernetesBlocks = {
       }),
       ...kubernetes,
       ...spareGpu,
+      gitops: entry(
+        "the tool that installs the output folder from Git. The folder gets a kustomization for the chart",
+        gitOpsForms,
+        {
+          default: "`off`",
+          settings: {
+            repository: entry(
+              "mirror of the chart's repository, with `https://` or `oci://`",
+              "URL:text",
+              {
+                default: "the official repository",
+              },
+            ),
+          },
+        },
+      ),
       ...helmWords,
     },
   }),

@@ -46,6 +46,7 @@ const comparedClusters: Readonly<Record<string, readonly string[]>> = {
     "woodpecker-service/logs",
   ],
   k8s: [
+    "gitops/argo",
     "backups/prod",
     "demo-with-console/demo",
     "development-and-production/prod",
@@ -63,6 +64,8 @@ const comparedClusters: Readonly<Record<string, readonly string[]>> = {
     "woodpecker-service/logs",
   ],
   helm: [
+    "gitops/argo",
+    "gitops/flux",
     "own-values/shop",
     "demo-with-console/demo",
     "development-and-production/prod",

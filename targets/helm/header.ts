@@ -7,7 +7,12 @@ import { deploymentOf } from "../../src/compiler/emit/charts/groups.ts";
 import { claimSteps, nameLines } from "../../src/compiler/emit/charts/header.ts";
 import { type Installation, slotsOf } from "../../src/compiler/emit/charts/installation.ts";
 import { contextLines } from "../../src/compiler/emit/header.ts";
-import { changeLine, instructions } from "../../src/compiler/emit/kubernetes/header.ts";
+import {
+  changeLines,
+  gitOpsLines,
+  instructions,
+} from "../../src/compiler/emit/kubernetes/header.ts";
+import { passwordsSecretOf } from "../../src/compiler/emit/kubernetes/requirements.ts";
 import { passwordLines, passwordSteps } from "../../src/compiler/emit/own-values/passwords.ts";
 import {
   applyFile,
@@ -16,15 +21,18 @@ import {
   printSteps,
 } from "../../src/compiler/emit/steps.ts";
 import type { Form } from "../../src/compiler/emit/target.ts";
+import { gitOpsNames, gitOpsOf } from "../../src/compiler/model/gitops.ts";
 import { passwordsOf } from "../../src/compiler/model/own-values.ts";
 import { withRepeatedLogin } from "./stores.ts";
 
 export const valuesFile = "values.yaml";
 export const objectsFile = "network-policies.yaml";
 
-export function leftOut(contents: string, form: Form): string | undefined {
-  if (form !== "stream" || contents === "") return undefined;
-  return `Left out: ${contents}. The chart has no values for them. \`milvusc build --out FOLDER\` writes them.`;
+export function leftOut(layout: Installation, contents: string, form: Form): string | undefined {
+  const tool = gitOpsOf(layout.deployment, layout.target)?.tool;
+  const parts = [contents, tool && `the files for ${gitOpsNames[tool]}`].filter(Boolean);
+  if (form !== "stream" || parts.length === 0) return undefined;
+  return `Left out: ${parts.join(", ")}. The chart has no values for them. \`milvusc build --out FOLDER\` writes them.`;
 }
 
 /** `contents` says what the second file holds. */
@@ -34,16 +42,17 @@ export function valuesHeader(
   form: Form,
 ): readonly string[] {
   const { name, chart, namespace, context } = layout;
-  const omission = leftOut(contents, form);
+  const omission = leftOut(layout, contents, form);
   return [
     // The values contain none of these three, and readers of the file need them.
     `milvusc:place release=${name} namespace=${namespace} chart=${chart.version}`,
     ...contextLines(context),
     ...passwordLines(layout),
+    ...gitOpsLines(layout),
     ...printSteps(listSteps(layout, omission ? "" : contents), context),
     ...(omission ? [omission] : []),
     ...retryLines(layout),
-    changeLine,
+    ...changeLines(layout),
     ...nameLines(layout),
     ...instructions(layout),
     "Manual: milvusc explain helm",
@@ -60,6 +69,7 @@ export function listSteps(layout: Installation, contents: string): readonly Inst
   };
   return [
     ...passwordSteps(layout),
+    ...passwordsSecretSteps(layout),
     ...claimSteps(layout),
     ...startSteps(layout),
     ...(contents === "" ? [] : [beside]),
@@ -71,6 +81,14 @@ export function listSteps(layout: Installation, contents: string): readonly Inst
       }),
     ),
   ];
+}
+
+function passwordsSecretSteps(layout: Installation): readonly InstallStep[] {
+  const secret = passwordsSecretOf(layout);
+  if (secret === undefined) return [];
+
+  const action = `Secret ${secret.name}, from which Flux takes the passwords. In the folder of ${valuesFile}:`;
+  return [{ label: "Create", action, notes: [secret.command], isManual: true }];
 }
 
 function startSteps(layout: Installation): readonly InstallStep[] {
@@ -176,7 +194,12 @@ export interface Patch {
   readonly why: string;
 }
 
-export function patchesOf(layout: Installation): readonly Patch[] {
+interface WantedPatch extends Patch {
+  /** The same for a JSON patch: the path below the pod's `spec`, and the value. */
+  readonly podField: { readonly path: string; readonly yaml: string };
+}
+
+export function patchesOf(layout: Installation): readonly WantedPatch[] {
   return [...gracePatches(layout), ...(layout.hasChartDefaults ? [] : drainPatches(layout))];
 }
 
@@ -196,15 +219,17 @@ export function graceFields(seconds: number): object {
   return { spec: { template: { spec: { terminationGracePeriodSeconds: seconds } } } };
 }
 
+const drainSeconds = "10";
+
 /** Returns the patch that delays the stop of a container. With `null`, the patch removes the delay. */
 export function drainFields(
   name: string,
-  lifecycle: object | null = { preStop: { exec: { command: ["sleep", "10"] } } },
+  lifecycle: object | null = { preStop: { exec: { command: ["sleep", drainSeconds] } } },
 ): object {
   return { spec: { template: { spec: { containers: [{ name, lifecycle }] } } } };
 }
 
-function gracePatches(layout: Installation): readonly Patch[] {
+function gracePatches(layout: Installation): readonly WantedPatch[] {
   const roles = slotsOf(layout, "role").filter(
     ({ component }) => component.isStopSet || !layout.hasChartDefaults,
   );
@@ -218,12 +243,13 @@ function gracePatches(layout: Installation): readonly Patch[] {
     deployments: group.map(({ slot }) => `${layout.fullName}-${deploymentOf(slot)}`),
     subject: "stop timeout",
     fields: graceFields(seconds),
+    podField: { path: "terminationGracePeriodSeconds", yaml: String(seconds) },
     why: `the chart allows ${chartSeconds} s to stop`,
   }));
 }
 
 /** Without a delay, a proxy closes its port while the Service still sends it connections. */
-function drainPatches({ client, deployment, fullName }: Installation): readonly Patch[] {
+function drainPatches({ client, deployment, fullName }: Installation): readonly WantedPatch[] {
   if (deployment.mode === "standalone") return [];
   const { role } = client.component;
   return [
@@ -231,6 +257,10 @@ function drainPatches({ client, deployment, fullName }: Installation): readonly 
       deployments: [`${fullName}-${role}`],
       subject: "delay before the stop",
       fields: drainFields(role),
+      podField: {
+        path: "containers/0/lifecycle",
+        yaml: `{ preStop: { exec: { command: [sleep, "${drainSeconds}"] } } }`,
+      },
       why: "or requests fail while a proxy stops",
     },
   ];

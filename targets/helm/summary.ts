@@ -33,6 +33,9 @@ const codes = defineCodes({
       console: message`the chart supports only Attu 2, not ${"image"}`,
       groups: message`the chart cannot deploy ${"component"} beside ${"first"}`,
       log: message`the chart gives the whole log to "${"group"}", and restarts all pods for a new group`,
+      gitOps: message`${"tool"} cannot install the folder of a program with ${"setting"}`,
+      repository: message`"${"url"}" is not the URL of a chart repository`,
+      mirror: message`the images come from your registry, but ${"tool"} takes the chart from the internet`,
       health: message`the chart ignores this health check: all Milvus roles use that of ${"component"}`,
     },
     examples: {

@@ -35,6 +35,7 @@ import type { Form, Target } from "../../src/compiler/emit/target.ts";
 import type { Resolved } from "../../src/compiler/model/origins.ts";
 import { hasOwnSettings } from "../../src/compiler/model/own-values.ts";
 import { chartService, ownSwitches, redirection } from "./access.ts";
+import { gitOpsFiles } from "./gitops.ts";
 import { leftOut, listSteps, objectsFile, valuesFile, valuesHeader } from "./header.ts";
 import { layOutRelease } from "./layout.ts";
 import { logSettings } from "./own-values.ts";
@@ -109,16 +110,21 @@ export const helm: Target = {
       valuesFile,
       valuesHeader(layout, contents, form),
       [values(layout)],
-      leftOut(contents, form),
+      leftOut(layout, contents, form),
     );
     if (form === "stream") return [main];
     const scripts = [...restoreScript(layout), ...standbyScript(input.deployment, summary.name)];
-    if (objects.length === 0) return [main, ...scripts];
+    if (objects.length === 0) return [main, ...gitOpsFiles(layout, []), ...scripts];
     const header = [
       `Holds what the chart lacks: ${contents}.`,
       `Apply in addition to the release ${layout.name}: ${printAction(applyFile(objectsFile), layout.context)}`,
     ];
     const marked = withOwnerMarks(withMetadata(objects, layout), layout, layout.name);
-    return [main, yamlFile(objectsFile, header, marked), ...scripts];
+    return [
+      main,
+      yamlFile(objectsFile, header, marked),
+      ...gitOpsFiles(layout, [objectsFile]),
+      ...scripts,
+    ];
   },
 };

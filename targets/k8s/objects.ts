@@ -5,7 +5,11 @@ import { nonEmpty, noted, type Yaml } from "../../src/compiler/emit/artifact.ts"
 import type { Layout } from "../../src/compiler/emit/kubernetes/layout.ts";
 import { logClaimObjects } from "../../src/compiler/emit/kubernetes/log-files.ts";
 import { monitoringObjects } from "../../src/compiler/emit/kubernetes/monitoring.ts";
-import { type KubernetesObject, object } from "../../src/compiler/emit/kubernetes/objects.ts";
+import {
+  type KubernetesObject,
+  object,
+  replacedWhenChanged,
+} from "../../src/compiler/emit/kubernetes/objects.ts";
 import {
   exemptionAnnotations,
   exemptions,
@@ -17,6 +21,7 @@ import { cronJob, serviceAccount } from "../../src/compiler/emit/kubernetes/sche
 import { configMapName, isStateful } from "../../src/compiler/emit/kubernetes/volumes.ts";
 import { nestSettings } from "../../src/compiler/emit/settings-file.ts";
 import { printYaml } from "../../src/compiler/emit/yaml.ts";
+import { gitOpsOf } from "../../src/compiler/model/gitops.ts";
 import { isMilvus } from "../../src/compiler/model/queries.ts";
 import type { Component, Job } from "../../src/compiler/model/schema.ts";
 import { dataCheckObjects } from "./data-check.ts";
@@ -119,20 +124,28 @@ const syncHook = {
   "argocd.argoproj.io/hook-delete-policy": "BeforeHookCreation",
 };
 
-/** A task that runs once, with the image of a component. */
+const expiry = {
+  activeDeadlineSeconds: deadlineSeconds,
+  ttlSecondsAfterFinished: noted(ttlSeconds, {
+    before: "Deleted after this time, so that it can be applied again. It is safe to repeat.",
+  }),
+};
+
+/**
+ * A task that runs once, with the image of a component. With `gitops`, it is a plain Job that stays: a pending hook
+ * would hold up each later sync of Argo CD, and Flux would create an expired Job again and again.
+ */
 function jobWorkload(job: Job, layout: Layout): KubernetesObject {
+  const tool = gitOpsOf(layout.deployment, layout.target)?.tool;
   return object("Job", job.name, layout, {
     labels: labelsOf(job, layout),
     annotations: {
       ...exemptionAnnotations(exemptions(ownerOf(job, layout), layout.options)),
-      ...syncHook,
+      ...(tool ? replacedWhenChanged[tool] : syncHook),
     },
     spec: {
       backoffLimit: 20,
-      activeDeadlineSeconds: deadlineSeconds,
-      ttlSecondsAfterFinished: noted(ttlSeconds, {
-        before: "Deleted after this time, so that it can be applied again. It is safe to repeat.",
-      }),
+      ...(tool ? {} : expiry),
       template: jobPod(job, layout),
     },
   });

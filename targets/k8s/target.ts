@@ -5,7 +5,11 @@ import { once } from "../../src/base/text/once.ts";
 import { pathWord } from "../../src/base/text/shell.ts";
 import { type Artifact, type Yaml, yamlFile } from "../../src/compiler/emit/artifact.ts";
 import { contextLines } from "../../src/compiler/emit/header.ts";
-import { certificateLines, instructions } from "../../src/compiler/emit/kubernetes/header.ts";
+import {
+  certificateLines,
+  gitOpsLines,
+  instructions,
+} from "../../src/compiler/emit/kubernetes/header.ts";
 import { type Layout, layOut, publicationsOf } from "../../src/compiler/emit/kubernetes/layout.ts";
 import { kubernetesSteps } from "../../src/compiler/emit/kubernetes/next-steps.ts";
 import {
@@ -100,6 +104,7 @@ function streamHeader(layout: Layout): readonly string[] {
   const apply = printAction(applyFile("-"), layout.context);
   return [
     ...contextLines(layout.context),
+    ...gitOpsLines(layout),
     ...creationLines(layout),
     `Start:  milvusc build ${pathWord(layout.deployment.file)} --target k8s | ${apply}`,
     ...certificateLines(layout, clientServices(layout)),
@@ -128,6 +133,7 @@ function files(layout: Layout): readonly Artifact[] {
       mainFile,
       [
         ...contextLines(layout.context),
+        ...gitOpsLines(layout),
         ...printSteps(listSteps(layout), layout.context),
         ...certificateLines(layout, clientServices(layout)),
         ...instructions(layout),

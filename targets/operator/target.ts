@@ -18,7 +18,11 @@ import {
 import { autoscalers, budgets } from "../../src/compiler/emit/charts/scaling.ts";
 import { installationQuota, installationSize } from "../../src/compiler/emit/charts/size.ts";
 import { contextLines } from "../../src/compiler/emit/header.ts";
-import { changeLine, instructions } from "../../src/compiler/emit/kubernetes/header.ts";
+import {
+  changeLines,
+  gitOpsLines,
+  instructions,
+} from "../../src/compiler/emit/kubernetes/header.ts";
 import { logClaimObjects } from "../../src/compiler/emit/kubernetes/log-files.ts";
 import { kubernetesSteps } from "../../src/compiler/emit/kubernetes/next-steps.ts";
 import {
@@ -196,9 +200,10 @@ function resourceHeader(
 ): readonly string[] {
   return [
     ...contextLines(layout.context),
+    ...gitOpsLines(layout),
     ...passwordLines(layout),
     ...printSteps(listSteps(layout, beside), layout.context),
-    changeLine,
+    ...changeLines(layout),
     ...nameLines(layout),
     ...instructions(layout, `milvus ${layout.name}`),
     "Manual: milvusc explain operator",

@@ -1,13 +1,17 @@
 /** Ends a build with what the user does next. Each target knows its own steps. */
 
 import { pathWord } from "../../base/text/shell.ts";
+import { type GitOpsTool, gitOpsOf } from "../../compiler/model/gitops.ts";
+import { isKubernetes } from "../../compiler/model/queries.ts";
 import type { Difference } from "../../review/changes/difference.ts";
+import { fileOf } from "../../review/guard/destinations.ts";
 import type { NewFiles } from "../../review/guard/file-states.ts";
 import type { FolderPlan } from "../../review/guard/folder-plan.ts";
 import { contentOf } from "../../review/repository/files/sources.ts";
 import { targetEntries } from "../../review/targets.ts";
 import type { Call } from "../command.ts";
 import { defaultPrograms } from "../default-program.ts";
+import { findInstallerNear } from "./installers.ts";
 
 /** With more new clusters, only what is missing is named. The header of each file says how to start it. */
 const mostClusters = 3;
@@ -40,6 +44,8 @@ export async function nextSteps(
       folder,
       isFirst,
       applyCommand: canApply ? printApply(call, output, all) : undefined,
+      installedBy: findInstaller(call, output),
+      needsStep: differences.some((one) => one.rank !== "nothing" && !isApplicable(one)),
       isSetUpKnown: peers[0] !== output || peers.some((one) => !added.includes(one)),
       isRoutineChange: differences.length > 0 && differences.every(isRoutine),
       earlierText: states[0]?.before,
@@ -66,12 +72,21 @@ export async function nextSteps(
     const script = pathWord(join(dirname(standby.main), "standby.py"));
     lines.push("", `When both clusters run, start the copying: python3 ${script} pair`);
   }
-  if (areMany)
+  if (areMany && added.some((output) => !findInstaller(call, output)))
     lines.push(
       "",
       `Next: run \`milvusc apply --cluster NAME\`, or the commands at the top of each main file. See ${added[0]?.main}`,
     );
   return lines;
+}
+
+function findInstaller(
+  { host }: Call,
+  { resolved, target, main }: NewFiles,
+): GitOpsTool | undefined {
+  if (!isKubernetes(target)) return undefined;
+  const written = gitOpsOf(resolved.deployment, target)?.tool;
+  return written ?? findInstallerNear(host, fileOf(resolved), host.paths.dirname(main));
 }
 
 /** Returns the `milvusc apply` for one output of this build. Undefined for a program on standard input. */

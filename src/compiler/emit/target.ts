@@ -2,6 +2,7 @@
 
 import type { CodeTable } from "../../base/diagnostics/define.ts";
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
+import type { GitOpsTool } from "../model/gitops.ts";
 import type { Resolved } from "../model/origins.ts";
 import type { Split } from "../model/own-values.ts";
 import type { MergedProject, ReachTable } from "../model/reach.ts";
@@ -29,6 +30,10 @@ export interface Written {
   readonly folder: string;
   /** Such as `milvusc apply --cluster prod`. Missing if there is nothing to apply, or if that command would refuse. */
   readonly applyCommand?: string | undefined;
+  /** The tool that installs the folder, by the setting `gitops` or by an object near the program. */
+  readonly installedBy?: GitOpsTool | undefined;
+  /** Whether a change must not be installed before the user has taken the step in its warning. */
+  readonly needsStep?: boolean;
   /** Whether the main file did not exist before. */
   readonly isFirst: boolean;
   /** Whether the steps that all clusters of this target share were printed for another cluster. */

@@ -253,6 +253,8 @@ const others: Readonly<Record<string, string>> = {
     "name-override": "«name-override other»",
     "fullname-override": "«fullname-override other»",
     "node-disk": "«node-disk on»",
+    gitops: "gitops «argo-cd|flux»",
+    "gitops repository": 'gitops flux { «repository "https://charts.example.com"» }',
     parent: '«parent "shop"»',
     values: '«values "./a"»',
     set: "«set own.first text»",

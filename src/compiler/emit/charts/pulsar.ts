@@ -1,5 +1,6 @@
 /** Values for the Pulsar charts, which always run ZooKeeper, bookies, brokers and a proxy as separate pods. */
 
+import { gitOpsOf } from "../../model/gitops.ts";
 import { formatBytes } from "../../model/quantity.ts";
 import { totalBytes } from "../../model/queries.ts";
 import type { Component } from "../../model/schema.ts";
@@ -28,7 +29,6 @@ export function pulsarValues(layout: Installation): Yaml {
   const processes = slots.flatMap((placed) =>
     withHelpers(placed.slot.parts).map((name) => [name, process(name, placed, layout)] as const),
   );
-  const { nodeSelector, tolerations } = placement(first.component, layout.options);
   const image = imageValues(first.component);
   const values = {
     images: {
@@ -36,13 +36,33 @@ export function pulsarValues(layout: Installation): Yaml {
       imagePullSecrets: nonEmpty(layout.options.pullSecrets),
     },
     // For the two Jobs of the first installation.
-    pulsar_metadata: { image, nodeSelector, tolerations },
+    pulsar_metadata: { image, ...jobPlacement(layout).values },
     affinity: { anti_affinity: slots.some(({ component }) => component.spread !== undefined) },
     // Keep the chart's auxiliary processes to a minimum.
     components: { autorecovery: true, functions: false, toolset: false, pulsar_manager: false },
     ...Object.fromEntries(processes),
   };
   return { [layout.pulsar]: values };
+}
+
+/**
+ * Returns where the two Jobs may run: the fields for the values, and those that a patch of `gitops` adds. Pulsar 3's
+ * chart writes `nodeSelector` twice, which Kustomize rejects, and Pulsar 2's has neither key.
+ */
+export function jobPlacement(
+  layout: Installation,
+): Record<"values" | "patched", Readonly<Record<string, Yaml>>> {
+  const { deployment, target, options, chart, pulsar } = layout;
+  const [first] = slotsOf(layout, "messages");
+  if (first === undefined) return { values: {}, patched: {} };
+
+  const { nodeSelector, tolerations } = placement(first.component, options);
+  const canPatch = target === "helm" && gitOpsOf(deployment, target) !== undefined;
+  if (!canPatch) return { values: { nodeSelector, tolerations }, patched: {} };
+
+  return chart.reads(pulsar, "pulsar_metadata", "tolerations")
+    ? { values: { tolerations }, patched: { nodeSelector } }
+    : { values: {}, patched: { nodeSelector, tolerations } };
 }
 
 export function processCount(

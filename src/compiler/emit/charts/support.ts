@@ -2,6 +2,7 @@
 
 import { podSettings } from "../../../../grammar/pod-fields.ts";
 import { groupBy, uniqueBy } from "../../../base/text/lists.ts";
+import { gitOpsOf } from "../../model/gitops.ts";
 import type { IrPath } from "../../model/origins.ts";
 import type { Component } from "../../model/schema.ts";
 import { podValues } from "../kubernetes/settings.ts";
@@ -64,6 +65,9 @@ function checkStop({ component, slot }: Placed, layout: Installation, limits: Re
   if (chart.reads(slot.section, "terminationGracePeriodSeconds")) return;
   // The operator's standalone gets the time as Milvus' own timeout.
   if (target === "operator" && component.role === "standalone") return;
+  const isPatched =
+    target === "helm" && slot.kind === "role" && gitOpsOf(layout.deployment, target);
+  if (isPatched) return;
   const forRoles =
     target === "helm"
       ? "Run the `kubectl patch` at the top of values.yaml, which sets it, and `allow` this."

@@ -1,14 +1,31 @@
 /** Header comments of all Kubernetes targets. */
+import { gitOpsNames, gitOpsOf, gitOpsTitle } from "../../model/gitops.ts";
 import { restoreFileName } from "../../model/schedule.ts";
 import { copyName, restoreLines } from "../drill.ts";
 import { allowedLines, noticeLines } from "../header.ts";
 import { type Layout, printKubectl } from "./layout.ts";
 import { listRequiredObjects } from "./requirements.ts";
 
-/** A header line for formats that cannot check at startup whether Milvus finds its data. */
-export const changeLine =
+const changeLine =
   "Change: edit the program, and run `milvusc apply`. Like `milvusc build --out` and `milvusc diff`, it finds a " +
   "change that would cut Milvus off from its data. Nothing in the cluster checks that.";
+
+/** Returns the line for formats that cannot check at startup whether Milvus finds its data. */
+export function changeLines({ deployment, target }: Layout): readonly string[] {
+  return gitOpsOf(deployment, target) ? [] : [changeLine];
+}
+
+/** Returns the lines above the commands that install the files, if a tool does that. */
+export function gitOpsLines({ deployment, target }: Layout): readonly string[] {
+  const tool = gitOpsOf(deployment, target)?.tool;
+  if (tool === undefined) return [];
+
+  return [
+    gitOpsTitle + tool,
+    `Change: edit the program, run \`milvusc build\`, commit and push. ${gitOpsNames[tool]} installs this folder,`,
+    "        so you need not start it with the commands below. See `milvusc explain gitops`.",
+  ];
+}
 
 /** Header lines that list required Secrets, suppressed warnings, backup commands and a status command. */
 export function instructions(layout: Layout, what = "pods"): readonly string[] {

@@ -2,13 +2,14 @@
 
 import { uniqueBy } from "../../../base/text/lists.ts";
 import { pathWord } from "../../../base/text/shell.ts";
+import { type GitOpsTool, gitOpsNames, gitOpsOf, gitOpsTitle } from "../../model/gitops.ts";
 import { entrancesTo, type ReachTable } from "../../model/reach.ts";
 import { clientsText, loginText, outboundText } from "../reach/lines.ts";
 import { type InstallStep, printAction, printSteps } from "../steps.ts";
 import type { Written } from "../target.ts";
 import { lookLine } from "./header.ts";
 import { type Layout, printKubectl } from "./layout.ts";
-import { listFirstSteps } from "./requirements.ts";
+import { listFirstSteps, listRequiredObjects } from "./requirements.ts";
 import { waitLines } from "./waiting.ts";
 
 interface Installation {
@@ -29,7 +30,9 @@ export function kubernetesSteps(
   layout: Layout,
   installation: Installation,
 ): readonly string[] {
-  const { isFirst, isSetUpKnown } = written;
+  const { isFirst, isSetUpKnown, installedBy } = written;
+  if (installedBy) return gitOpsSteps(installedBy, written, layout, installation);
+
   const { steps, waits, status, table } = installation;
   if (!isFirst) return printChoices(selectChangeSteps(steps, written, layout), written, layout);
 
@@ -47,6 +50,37 @@ export function kubernetesSteps(
     ...connect,
     ...(outbound === undefined ? [] : [`Note:   ${outbound}`]),
     lookLine(layout, status),
+  ];
+}
+
+/** `apply` does not run, so the user also creates the Secrets that it would generate. */
+function gitOpsSteps(
+  tool: GitOpsTool,
+  { isFirst, earlierText, folder, needsStep }: Written,
+  layout: Layout,
+  installation: Installation,
+): readonly string[] {
+  const { deployment, target, context } = layout;
+  const isNew = (text: string) => !earlierText?.includes(text);
+  const required = listRequiredObjects(layout).filter(({ title }) => isNew(`${title} `));
+  const manual = installation.steps.filter(
+    ({ isManual, label, action }) =>
+      isManual && label !== "Once" && isNew(printAction(action, context)),
+  );
+
+  const [name, manualPage] = [gitOpsNames[tool], "`milvusc explain gitops`"];
+  const isWritten = gitOpsOf(deployment, target) !== undefined;
+  const setUp = isWritten
+    ? `Once:   point ${name} at the folder ${pathWord(folder)}: see ${manualPage}.`
+    : `Note:   ${name} installs these files. To fit them to it, write \`gitops ${tool}\`: see ${manualPage}.`;
+  return [
+    ...printSteps([...listFirstSteps(layout, required), ...manual], context),
+    ...(isNew(gitOpsTitle + tool) ? [setUp] : []),
+    ...(isFirst ? connectLines(layout, installation) : []),
+    ...(needsStep
+      ? [`Before: see the warning above. ${manualPage} has the steps for ${name}.`]
+      : []),
+    "Then:   commit and push",
   ];
 }
 

@@ -49,6 +49,12 @@ export const neverPruned = {
   "kustomize.toolkit.fluxcd.io/prune": "disabled",
 };
 
+/** Annotations with which each tool deletes a Job and creates it again, because Kubernetes cannot change one. */
+export const replacedWhenChanged = {
+  "argo-cd": { "argocd.argoproj.io/sync-options": "Force=true,Replace=true" },
+  flux: { "kustomize.toolkit.fluxcd.io/force": "enabled" },
+} as const;
+
 /** Limit for Service names and label values. */
 const longest = 63;
 

@@ -2,7 +2,10 @@
 
 import { uniqueBy } from "../../../base/text/lists.ts";
 import { shellWord } from "../../../base/text/shell.ts";
+import { gitOpsOf } from "../../model/gitops.ts";
+import { passwordsOf } from "../../model/own-values.ts";
 import type { Component, Deployment } from "../../model/schema.ts";
+import { releaseOf } from "../../model/target-settings.ts";
 import { printRandomValues } from "../random-values.ts";
 import type { InstallStep } from "../steps.ts";
 import { type Layout, printKubectl } from "./layout.ts";
@@ -57,6 +60,20 @@ export function listRequiredObjects(layout: Layout): readonly RequiredObject[] {
     ...deployment.secrets.map((secret) => describeSecret(secret, create)),
     ...describeMountedObjects(deployment.components, create),
   ];
+}
+
+/** Returns the Secret from which Flux takes the file of `passwords`, and the command that creates it. */
+export function passwordsSecretOf(
+  layout: Layout,
+): { readonly name: string; readonly command: string } | undefined {
+  const { deployment, target } = layout;
+  const passwords = passwordsOf(deployment, target);
+  if (!passwords || target !== "helm" || gitOpsOf(deployment, target)?.tool !== "flux")
+    return undefined;
+
+  const name = `${releaseOf(deployment)}-passwords`;
+  const file = shellWord(`--from-file=values.yaml=${passwords.file}`);
+  return { name, command: `${printKubectl(layout)} create secret generic ${name} ${file}` };
 }
 
 /** It reuses `docker login`, to keep the password out of the command. */

@@ -6,9 +6,11 @@ import {
   type Chart,
   chartFor,
   chartNamed,
+  chartRepository,
   isKnownChart,
 } from "../../../compiler/catalog/charts/index.ts";
 import { compareVersions, lineName, lineNamed, lines } from "../../../compiler/catalog/version.ts";
+import { gitOpsToolIn, wrapperFiles } from "../../../compiler/model/gitops.ts";
 import { passwordsFileIn } from "../../../compiler/model/own-values.ts";
 import { catalogVersion, findCluster, versionOf } from "../../../compiler/read/cluster/cluster.ts";
 import { withMounted } from "../../../compiler/read/kubernetes/mounts.ts";
@@ -24,6 +26,7 @@ import { unreadKeys } from "../../../compiler/read/kubernetes/unread-keys.ts";
 import {
   entriesAt,
   get,
+  itemsAt,
   mapNode,
   merged,
   textAt,
@@ -68,7 +71,9 @@ const valuesShape = fields({
   externalS3: fields(),
 });
 
-function read(files: readonly YamlFile[], given: Given): Result<View | undefined> {
+function read(all: readonly YamlFile[], given: Given): Result<View | undefined> {
+  const wrapper = gitOpsToolIn(all) ? all.filter(isWrapperFile) : [];
+  const files = all.filter((file) => !wrapper.includes(file));
   const owner = ownerOf(files, given);
   const written = valuesIn(files, owner);
   const [first = mapNode([], spanOf(files[0]?.source ?? { name: "", text: "" }, 0, 0)), ...more] =
@@ -132,13 +137,26 @@ function read(files: readonly YamlFile[], given: Given): Result<View | undefined
         values.at,
       ),
     }),
-    ...surroundings(release, workloads),
+    ...surroundings(release, workloads, mirrorIn(wrapper)),
     ignored: [
       ...ignoredIn(root, named ? [chart] : possibleCharts(version)),
       ...misplaced(files, owner),
     ],
   };
   return { value, diagnostics };
+}
+
+/** The files for `gitops` install the release, and are no part of it. */
+function isWrapperFile({ source }: YamlFile): boolean {
+  return Object.values<string>(wrapperFiles).includes(source.name.replace(/.*[\\/]/, ""));
+}
+
+function mirrorIn(wrapper: readonly YamlFile[]): string | undefined {
+  return objectsIn(wrapper)
+    .map(
+      (object) => textAt(itemsAt(object, "helmCharts")[0], "repo") ?? textAt(object, "spec", "url"),
+    )
+    .find((url) => url !== undefined && url !== chartRepository);
 }
 
 function idleSections(workloads: readonly Workload[]): readonly string[] {
@@ -148,6 +166,7 @@ function idleSections(workloads: readonly Workload[]): readonly string[] {
 function surroundings(
   { values, objects }: Release,
   workloads: readonly Workload[],
+  repository: string | undefined,
 ): Pick<View, "addresses" | "required" | "others"> {
   const { addresses, required, others } = objectsView(objects, values.node);
   const [type, port, nodePort] = ["type", "port", "nodePort"].map(
@@ -158,7 +177,12 @@ function surroundings(
   return {
     addresses: [...addresses, ...listServiceAddresses(type, port, nodePort)],
     required,
-    others: { ...others, ...valuesBesidePods({ values }), switches },
+    others: {
+      ...others,
+      ...valuesBesidePods({ values }),
+      switches,
+      ...(repository && { repository }),
+    },
   };
 }
 

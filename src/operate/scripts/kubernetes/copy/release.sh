@@ -35,10 +35,20 @@ render_chart() (
   helm template "$instance" "$archive" --namespace "$namespace" --no-hooks \
     -f "$2/values.yaml" ${passwords:+-f "$passwords"} \
     --api-versions "$(echo "$apis" | tr '\n' ,)networking.k8s.io/v1/Ingress" >"$work/chart.yaml"
+  if grep -qs '^# milvusc:gitops argo-cd' "$2/values.yaml"; then patch_chart "$2"; fi
   echo --- | cat "$work/chart.yaml" - | awk '
     /^kind: / { kind = $2 }
     { text = text $0 "\n" }
     /^---/ { if (kind && kind != "Job") printf "%s", text; text = kind = "" }'
+)
+
+# patch_chart FOLDER: gives the rendered chart the patches of the emitted kustomization, as Argo CD does.
+patch_chart() (
+  mkdir -p "$work/patched"
+  cp "$work/chart.yaml" "$work/patched/"
+  { echo 'resources: [chart.yaml]' && sed -n '/^patches:/,$p' "$1/kustomization.yaml"; } \
+    >"$work/patched/kustomization.yaml"
+  kubectl kustomize "$work/patched" >"$work/chart.yaml"
 )
 
 # apply_chart VERSION: in place of `helm upgrade`, which refuses the objects of a cluster without a release.

@@ -1,0 +1,216 @@
+/** With `gitops`: the files beside the values with which Argo CD or Flux installs the folder as it is. */
+
+import { chartRepository } from "../../src/compiler/catalog/charts/index.ts";
+import {
+  type Artifact,
+  nonEmpty,
+  noted,
+  plain,
+  type Yaml,
+  yamlFile,
+} from "../../src/compiler/emit/artifact.ts";
+import {
+  type Installation,
+  slotsOf,
+  subchartName,
+} from "../../src/compiler/emit/charts/installation.ts";
+import { jobPlacement } from "../../src/compiler/emit/charts/pulsar.ts";
+import { pulsarJobs } from "../../src/compiler/emit/charts/slots.ts";
+import { neverPruned, replacedWhenChanged } from "../../src/compiler/emit/kubernetes/objects.ts";
+import {
+  isBuiltInNamespace,
+  passwordsSecretOf,
+} from "../../src/compiler/emit/kubernetes/requirements.ts";
+import { type GitOpsTool, gitOpsOf, wrapperFiles } from "../../src/compiler/model/gitops.ts";
+import { patchesOf, valuesFile } from "./header.ts";
+import { withRepeatedLogin } from "./stores.ts";
+
+const kustomizationKind = { apiVersion: "kustomize.config.k8s.io/v1beta1", kind: "Kustomization" };
+
+/** Returns no files without `gitops`. `manifests` names the emitted files that have objects. */
+export function gitOpsFiles(
+  layout: Installation,
+  manifests: readonly string[],
+): readonly Artifact[] {
+  const gitOps = gitOpsOf(layout.deployment, layout.target);
+  if (gitOps === undefined) return [];
+
+  const { tool, repository = chartRepository } = gitOps;
+  const namespace = namespaceFiles(layout);
+  const resources = [...namespace.map(({ path }) => path), ...manifests];
+  const filesOfTool = tool === "flux" ? fluxFiles : argoFiles;
+  return [...filesOfTool(layout, repository, resources), ...namespace];
+}
+
+function namespaceFiles({ namespace, options }: Installation): readonly Artifact[] {
+  if (options.choiceOf("namespace") === "existing" || isBuiltInNamespace(namespace)) return [];
+
+  const metadata = { name: namespace, annotations: neverPruned };
+  return [
+    yamlFile(wrapperFiles.namespace, [], [{ apiVersion: "v1", kind: "Namespace", metadata }]),
+  ];
+}
+
+function argoFiles(
+  layout: Installation,
+  repository: string,
+  resources: readonly string[],
+): readonly Artifact[] {
+  const { name: releaseName, namespace, chart } = layout;
+  const header = [
+    "Name this folder as the `path` of an Application.",
+    "The ConfigMap argocd-cm needs `kustomize.buildOptions: --enable-helm`.",
+  ];
+  const kustomization = {
+    ...kustomizationKind,
+    helmCharts: [
+      {
+        repo: repository,
+        name: "milvus",
+        version: chart.version,
+        releaseName,
+        namespace,
+        valuesFile,
+      },
+    ],
+    resources: nonEmpty(resources),
+    // This key must be the last: `render_chart` of the scripts copies the file from here on.
+    patches: nonEmpty([
+      ...rolePatches(layout),
+      ...jobPatches(layout, "argo-cd"),
+      ...namespacePatches(layout),
+    ]),
+  };
+  return [yamlFile(wrapperFiles.kustomization, header, [kustomization])];
+}
+
+/** The values are in a ConfigMap, because values in the HelmRelease would override those of the passwords' Secret. */
+function fluxFiles(
+  layout: Installation,
+  repository: string,
+  resources: readonly string[],
+): readonly Artifact[] {
+  const configMap = `${layout.name}-values`;
+  const kustomization = {
+    ...kustomizationKind,
+    resources: [...resources, wrapperFiles.release],
+    configMapGenerator: [{ name: configMap, namespace: layout.namespace, files: [valuesFile] }],
+    configurations: [wrapperFiles.nameReferences],
+  };
+  const fieldSpecs = [{ kind: "HelmRelease", path: "spec/valuesFrom/name" }];
+
+  return [
+    yamlFile(
+      wrapperFiles.kustomization,
+      ["Name this folder as the `path` of a Kustomization of Flux."],
+      [kustomization],
+    ),
+    yamlFile(
+      wrapperFiles.release,
+      [],
+      [helmRepository(layout, repository), helmRelease(layout, configMap)],
+    ),
+    yamlFile(
+      wrapperFiles.nameReferences,
+      ["New values get a ConfigMap with a new name, which makes Flux upgrade the release."],
+      [{ nameReference: [{ kind: "ConfigMap", fieldSpecs }] }],
+    ),
+  ];
+}
+
+function helmRepository({ fullName, namespace }: Installation, url: string): Yaml {
+  return {
+    apiVersion: "source.toolkit.fluxcd.io/v1",
+    kind: "HelmRepository",
+    metadata: { name: fullName, namespace },
+    spec: { type: url.startsWith("oci://") ? "oci" : undefined, interval: "1h", url },
+  };
+}
+
+/** It has no remediation, because a rollback would start an older Milvus on newer data. */
+function helmRelease(layout: Installation, configMap: string): Yaml {
+  const { name, namespace, fullName, chart } = layout;
+  const neverUninstalled = noted("disabled", { after: "Pruning it would uninstall Milvus." });
+  const sourceRef = { kind: "HelmRepository", name: fullName };
+  const secret = passwordsSecretOf(layout);
+  const patches = nonEmpty([...rolePatches(layout), ...jobPatches(layout, "flux")]);
+
+  return {
+    apiVersion: "helm.toolkit.fluxcd.io/v2",
+    kind: "HelmRelease",
+    metadata: {
+      name,
+      namespace,
+      annotations: { "kustomize.toolkit.fluxcd.io/prune": neverUninstalled },
+    },
+    spec: {
+      interval: "10m",
+      timeout: "30m",
+      releaseName: name,
+      chart: { spec: { chart: "milvus", version: chart.version, sourceRef } },
+      ...(withRepeatedLogin(layout) && {
+        install: { serverSideApply: false },
+        upgrade: { serverSideApply: "disabled" },
+      }),
+      valuesFrom: [
+        { kind: "ConfigMap", name: configMap },
+        ...(secret ? [{ kind: "Secret", name: secret.name }] : []),
+      ],
+      postRenderers: patches && [{ kustomize: { patches } }],
+    },
+  };
+}
+
+/**
+ * Flux upgrades a release if the text of its patches changes, and a release's first upgrade restarts etcd. So the text
+ * must stay as users of milvusc 0.11 have copied it from the manual, with the streaming nodes last.
+ */
+function rolePatches(layout: Installation): readonly Yaml[] {
+  const rankOf = (role: string) => Number(role.startsWith("streamingnode"));
+  return patchesOf(layout).map(({ deployments, podField }) => {
+    const roles = deployments
+      .map((name) => name.slice(layout.fullName.length + 1))
+      .toSorted((first, second) => rankOf(first) - rankOf(second));
+    return {
+      target: { kind: "Deployment", name: namePattern(layout.fullName, roles) },
+      patch: printAddition(`/spec/template/spec/${podField.path}`, podField.yaml),
+    };
+  });
+}
+
+/** Helm, and so Flux, creates Pulsar's Jobs only once. Argo CD renders them for each sync. */
+function jobPatches(layout: Installation, tool: GitOpsTool): readonly Yaml[] {
+  if (slotsOf(layout, "messages").length === 0) return [];
+
+  const additions = Object.entries(jobPlacement(layout).patched)
+    .filter(([, value]) => value !== undefined)
+    .map(([field, value]) =>
+      printAddition(`/spec/template/spec/${field}`, JSON.stringify(plain(value))),
+    );
+  if (tool === "argo-cd")
+    additions.push(
+      printAddition("/metadata/annotations", JSON.stringify(replacedWhenChanged[tool])),
+    );
+
+  const name = namePattern(subchartName(layout.pulsar, layout), pulsarJobs);
+  return additions.length === 0
+    ? []
+    : [{ target: { kind: "Job", name }, patch: additions.join("") }];
+}
+
+/** MinIO's chart names no namespace, and since Kustomize 5.8, a kustomization's `namespace` leaves charts out. */
+function namespacePatches(layout: Installation): readonly Yaml[] {
+  return slotsOf(layout, "objects").map(() => ({
+    target: { labelSelector: `release=${layout.name}` },
+    patch: printAddition("/metadata/namespace", JSON.stringify(layout.namespace)),
+  }));
+}
+
+function namePattern(prefix: string, endings: readonly string[]): string {
+  return endings.length === 1 ? `${prefix}-${endings[0]}` : `${prefix}-(${endings.join("|")})`;
+}
+
+/** Returns one line of a JSON patch. */
+function printAddition(path: string, yaml: string): string {
+  return `- { op: add, path: ${path}, value: ${yaml} }\n`;
+}
