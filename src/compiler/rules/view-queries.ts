@@ -82,11 +82,16 @@ export interface Published {
   readonly port: Port;
 }
 
+/** Returns the servers of the cluster, and in the Compose project of a program, all other services that run. */
+export function judgedServices({ view, servers }: LintContext): readonly Workload[] {
+  const hasProgram = view.target === "compose" && servers.some(({ at }) => isEmitted(at));
+  return hasProgram ? [...servers, ...view.neighbours.filter(({ count }) => count > 0)] : servers;
+}
+
 /** The host ports that the cluster publishes, each with a different entry that wants the same port. */
-export function hostPorts({
-  view,
-  servers,
-}: LintContext): (Published & { rival?: Published | undefined })[] {
+export function hostPorts(context: LintContext): (Published & { rival?: Published | undefined })[] {
+  const { view, servers } = context;
+  const judged = judgedServices(context);
   const published = [...servers, ...view.neighbours.filter(({ count }) => count > 0)].flatMap(
     (workload) =>
       workload.ports
@@ -94,15 +99,24 @@ export function hostPorts({
         .map((port) => ({ workload, port })),
   );
   const groups = groupBy(published, ({ port }) => currentText(port.published));
-  return [...groups.values()].flatMap(([first, ...rest]) => {
-    if (first === undefined || !servers.includes(first.workload)) return [];
-    const rival = rest.find(
-      ({ workload, port }) =>
-        overlap(first.port, port) &&
-        (workload !== first.workload || port.target !== first.port.target),
-    );
-    return [{ ...first, rival }];
+  return [...groups.values()].flatMap((group) => {
+    const entries = group
+      .map((entry, index) => ({
+        ...entry,
+        rival: group.slice(index + 1).find((later) => areRivals(entry, later)),
+      }))
+      .filter(({ workload }) => judged.includes(workload));
+    return entries.find(({ rival }) => rival) ?? entries;
   });
+}
+
+/** Compose makes one entry of two only if their addresses and both ports are the same. */
+function areRivals(one: Published, other: Published): boolean {
+  const isRepeat =
+    one.workload === other.workload &&
+    one.port.target === other.port.target &&
+    currentText(one.port.address) === currentText(other.port.address);
+  return !isRepeat && overlap(one.port, other.port);
 }
 
 function overlap(one: Port, other: Port): boolean {

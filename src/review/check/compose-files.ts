@@ -4,6 +4,7 @@ import type { Host } from "../../base/host/host.ts";
 import { readStamp } from "../../compiler/emit/stamp.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
 import { dockerNetworksOf, outOf } from "../../compiler/model/target-settings.ts";
+import { includersIn } from "../repository/files/includers.ts";
 import type { CheckRequest } from "./run.ts";
 
 const mainNames = ["compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml"];
@@ -30,7 +31,10 @@ function mayHaveApplication(host: Host, { deployment, origins }: Resolved): bool
   if (!program.endsWith(".mvs")) return false;
   if (dockerNetworksOf(deployment).some(({ name }) => name !== undefined)) return true;
 
-  const folder = host.paths.join(program, "..", outOf(deployment, "compose") ?? ".");
+  const out = outOf(deployment, "compose") ?? ".";
+  const folder = host.paths.join(program, "..", out);
+  if (out !== "." && includersIn(host, host.paths.join(folder, "..")).length > 0) return true;
+
   return [".", "..", "../..", "../../.."].some((way) =>
     names.some((name) => isHandWritten(host, host.paths.join(folder, way, name))),
   );

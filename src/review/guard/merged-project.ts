@@ -1,30 +1,36 @@
 /**
- * Checks the ports and networks of the project that Compose runs: the emitted file together with the user's override
- * file, or with the application that includes it. The rules of a program see neither.
+ * Runs the three passes on the project that Compose runs: the emitted file together with the user's override file, or
+ * with the application that includes it. Of the other rules, only those count that find why it would not start.
  */
 
 import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
+import { withSafeWords } from "../../base/diagnostics/secrets/diagnostic.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
 import { once } from "../../base/text/once.ts";
-import type { Span } from "../../base/text/source.ts";
 import type { MergedProject } from "../../compiler/model/reach.ts";
 import { currentText } from "../../compiler/read/value.ts";
 import type { View, Workload } from "../../compiler/read/view.ts";
+import { fileRules } from "../../compiler/rules/file-rules.ts";
+import { rules } from "../../compiler/rules/index.ts";
 import { isEmitted } from "../../compiler/rules/view-queries.ts";
-import { applicationAbove, type OuterApplication } from "../changes/files/above.ts";
+import { applicationAbove } from "../changes/files/above.ts";
 import { type Snapshot, sideOf } from "../changes/files/snapshot.ts";
+import { applyAllows } from "../lint/allow.ts";
 import { checkClusters } from "../lint/clusters.ts";
+import {
+  findCause,
+  servicesNamedBy,
+  usersSpanOf,
+  withOwnersHelp,
+  withShortNames,
+} from "./merged-findings.ts";
 
-/** The rules about ports and networks. The others would judge the application, or repeat those of the program. */
-const codes = [
-  "ambiguous-host",
-  "duplicate-host-name",
-  "duplicate-host-port",
-  "exposed-metrics",
-  "exposed-store",
-  "joined-store",
-  "shared-host-port",
-];
+/** The categories of the three passes. In a file, `addresses` is a part of the network pass. */
+const passes = ["ports", "order", "networks", "addresses"];
+
+const codesOfPasses = [...rules, ...fileRules]
+  .filter(({ category }) => passes.includes(category))
+  .map(({ code }) => code);
 
 /** Undefined if no file of the user adds to the emitted one. */
 export const mergedViewOf = once(async (output: Snapshot): Promise<View | undefined> => {
@@ -32,7 +38,8 @@ export const mergedViewOf = once(async (output: Snapshot): Promise<View | undefi
   if (own?.target !== "compose") return undefined;
 
   const application = await applicationAbove(output);
-  if (!application?.includes) return own.files.length > output.files.length ? own : undefined;
+  const hasOverride = own.files.some(({ documents }) => documents.some(({ at }) => !isEmitted(at)));
+  if (!application?.includes) return hasOverride ? own : undefined;
 
   // JSON is YAML too. The first line lets `isEmitted` tell this file from the user's.
   const content = JSON.stringify(own.files[0]?.documents[0]?.value);
@@ -74,59 +81,55 @@ export async function mergedProjectOf(output: Snapshot): Promise<MergedProject |
   return { networks, hostPorts };
 }
 
+/** Returns what the user's files add to the findings of the program, at the user's own words. */
 export async function checkMergedProject(output: Snapshot): Promise<readonly Diagnostic[]> {
   const view = await mergedViewOf(output);
   const deployment = output.resolved?.deployment;
   if (view?.mode === undefined || deployment === undefined) return [];
 
-  const findings = checkClusters(view, await output.entry.reader(), {
-    environment: deployment.environment,
-    knownCodes: codes,
-    wantedCodes: codes,
-    projects: (await sideOf(output)).value?.projects,
+  const reader = await output.entry.reader();
+  const projects = (await sideOf(output)).value?.projects;
+  const plan = { environment: deployment.environment, knownCodes: [], projects };
+  const findings = checkClusters(view, reader, plan).filter(
+    ({ code, harm }) => codesOfPasses.includes(code) || harm === "start",
+  );
+
+  // An override can break an emitted line. What that line has without the user's files, the program's rules report.
+  const alone = findings.every(usersSpanOf) ? undefined : await emittedViewOf(output);
+  const known = (alone ? checkClusters(alone, reader, plan) : []).map(({ message }) => message);
+  const located = findings.flatMap((finding) => {
+    const isNew = !known.includes(finding.message);
+    const primary = usersSpanOf(finding) ?? (isNew ? findCause(finding, view) : undefined);
+    const labels = finding.labels.filter(({ span }) => span !== primary && !isEmitted(span));
+    const severity = severityOf(finding, view);
+    return primary
+      ? { ...withOwnersHelp(finding, view), primary, labels, severity, fixes: [] }
+      : [];
   });
 
   const application = await applicationAbove(output);
+  const sources = [...view.files.map(({ source }) => source), ...(view.included ?? [])];
   const isAllowed = ({ code, component }: Diagnostic) =>
     deployment.allowances.some(
       (allowance) => allowance.code === code && (allowance.component ?? component) === component,
     );
-  return findings
-    .filter(({ code }) => codes.includes(code))
-    .flatMap(inUsersFile)
-    .map((finding) => withShortNames(finding, application))
-    .filter((finding) => isError(finding) || !isAllowed(finding));
+  // An error that has become a warning can now be accepted. Reports about the comments are left to `check` of YAML.
+  return applyAllows(located, view, [])
+    .filter(({ code }) => located.some((finding) => finding.code === code))
+    .filter((finding) => isError(finding) || !isAllowed(finding))
+    .map((finding) => withShortNames(withSafeWords(finding, sources), application));
 }
 
-/** Moves a finding to the user's words. One that has none is about the program alone, whose own rules report it. */
-function inUsersFile(finding: Diagnostic): readonly Diagnostic[] {
-  const spans = [finding.primary, ...finding.labels.map(({ span }) => span)];
-  const primary = spans.find((span) => !isEmitted(span));
-  if (primary === undefined) return [];
-
-  const labels = finding.labels.filter(({ span }) => span !== primary && !isEmitted(span));
-  // Only a project that cannot start stops the build. The user can accept the rest with a comment.
-  const severity = isError(finding) && finding.harm !== "start" ? "warning" : finding.severity;
-  return [{ ...finding, primary, labels, severity, fixes: [] }];
+/** Returns the view of the emitted files without the user's override file. */
+async function emittedViewOf(output: Snapshot): Promise<View | undefined> {
+  return (await sideOf({ ...output, baseFolder: undefined })).value;
 }
 
-/** The files of an application are loaded by their absolute paths. Findings name them as the user would. */
-function withShortNames(
-  finding: Diagnostic,
-  application: OuterApplication | undefined,
-): Diagnostic {
-  if (application === undefined) return finding;
-  const folderOf = (path = "") => path.replace(/[^/\\]*$/, "");
-  const [long, short] = [
-    folderOf(application.view.files[0]?.source.name),
-    folderOf(application.name),
-  ];
-
-  const shortened = (span: Span): Span => {
-    const { source } = span;
-    if (!source.name.startsWith(long)) return span;
-    return { ...span, source: { ...source, name: short + source.name.slice(long.length) } };
-  };
-  const labels = finding.labels.map((label) => ({ ...label, span: shortened(label.span) }));
-  return { ...finding, primary: shortened(finding.primary), labels };
+/** Only a fault of a pass that certainly keeps the cluster from starting stops the build. */
+function severityOf(finding: Diagnostic, view: View): Diagnostic["severity"] {
+  const { code, harm, severity } = finding;
+  const touchesCluster = servicesNamedBy(finding, view).some(({ at }) => isEmitted(at));
+  const isCertain = codesOfPasses.includes(code) && usersSpanOf(finding) !== undefined;
+  const stopsBuild = harm === "start" && touchesCluster && isCertain;
+  return isError(finding) && !stopsBuild ? "warning" : severity;
 }

@@ -10,7 +10,6 @@ import { applicationAbove } from "../changes/files/above.ts";
 import { isUnaccepted } from "../changes/kind.ts";
 import { removalSteps } from "../changes/procedures/removal.ts";
 import { allowancesFor, diagnose } from "../changes/report.ts";
-import { checkClients } from "./clients.ts";
 import type { FolderComparison } from "./compare.ts";
 import type { FileState } from "./file-states.ts";
 import { checkMergedProject, mergedProjectOf } from "./merged-project.ts";
@@ -52,7 +51,7 @@ export async function verdictOn(
   const includers = new Map<string, string>();
   const projects = new Map<string, MergedProject | undefined>();
   for (const output of new Set(outputs)) {
-    diagnostics.push(...(await checkClients(output)), ...(await checkMergedProject(output)));
+    diagnostics.push(...(await checkMergedProject(output)));
     diagnostics.push(...(await checkTakenNames(output)));
     const above = await applicationAbove(output);
     projects.set(`${output.cluster} ${output.target}`, await mergedProjectOf(output));

@@ -44,6 +44,22 @@ describe.each(Object.entries(recipes))("with %s", (_, { out, files }) => {
       "warning[exposed-store]",
       'services: { etcd: { ports: ["2379:2379"], networks: [frontend] } }',
     ],
+    ["error[duplicate-host-port]", 'services: { standalone: { ports: ["19530:19530"] } }'],
+    [
+      "warning[duplicate-host-port]",
+      'services: { a: { image: a, ports: ["80:80"] }, b: { image: a, ports: ["80:81"] } }',
+    ],
+    ["error[start-cycle]", "services: { etcd: { depends_on: [standalone] } }"],
+    ["warning[unknown-host]", "services: { web: { image: a, depends_on: [milvus] } }"],
+    ["warning[unreachable-port]", 'services: { minio: { ports: ["127.0.0.1:9001:9001"] } }'],
+    ["warning[failing-health-check]", "services: { etcd: { healthcheck: { disable: true } } }"],
+    ["warning[blocked-connection]", "services: { etcd: { networks: !override [default] } }"],
+    ["warning[undefined-reference]", "services: { web: { image: a, networks: [web] } }"],
+    ["warning[invalid-field]", "services: { milvus: { shm_size: 1g } }"],
+    [
+      "warning[unreachable-milvus]",
+      'services: { web: { image: a, environment: { MILVUS_URI: "http://standalone:19530" } } }',
+    ],
     ["warning[joined-store]", "services: { web: { image: a, networks: [backend] } }"],
     [
       "warning[ambiguous-host]",
@@ -93,6 +109,19 @@ test("check finds a clash before the first build", async () => {
     },
   });
   expect(codesIn(await milvuscOn(host, ["check"]))).toEqual(["error[duplicate-host-port]"]);
+});
+
+test.each([
+  ["error[duplicate-host-port]", 'services: { web: { image: a, ports: ["3000:80"] } }'],
+  ["warning[undefined-reference]", "services: { standalone: { shm_size: 1g } }"],
+  ["warning[undefined-reference]", "networks: { frontend: { driver: bridge } }"],
+])("an including file of any name gets %s for %s", async (code, text) => {
+  const files = {
+    "cluster.mvs": program('out "milvus"'),
+    "stack.yml": `name: shop\ninclude: [milvus/compose.yaml]\n${text}`,
+  };
+  for (const command of ["check", "build"])
+    expect(codesIn(await milvuscOn(createMemoryHost({ files }), [command]))).toEqual([code]);
 });
 
 test("a file that `include` lays over the emitted one counts, and the balancer is no second proxy", async () => {

@@ -14,7 +14,7 @@ import type { Workload } from "../../read/view.ts";
 import { listeningOf } from "../listening.ts";
 import { podOf } from "../pods.ts";
 import { defineFileRule, message } from "../rule.ts";
-import { idleStores } from "../view-queries.ts";
+import { idleStores, judgedServices } from "../view-queries.ts";
 import type { LintContext } from "../yaml.ts";
 import { probesOf } from "./probes.ts";
 
@@ -57,7 +57,8 @@ export const failingHealthCheck = defineFileRule({
   },
   check(context) {
     const { view, servers, isMain, report } = context;
-    for (const server of [...servers, ...idleStores(context)]) {
+    const known = [...servers, ...idleStores(context)];
+    for (const server of new Set([...known, ...judgedServices(context).filter(isCheckDisabled)])) {
       const { name, component, product = "", image, node } = server;
       const origin = get(node, "build") ? undefined : originOf(currentText(image));
       const waiter = [...view.workloads, ...view.neighbours].find(
@@ -65,7 +66,7 @@ export const failingHealthCheck = defineFileRule({
           count > 0 && waitsFor.some((one) => one.workload === name && one.until === "healthy"),
       );
       const help = `Use ${workingCheckFor(server) ?? "a check that the image can run"}.`;
-      if (waiter && !server.hasHealthCheck && origin !== undefined)
+      if (waiter && !server.hasHealthCheck && (origin !== undefined || isCheckDisabled(server)))
         report("none", {
           at: server.at,
           component,
@@ -114,6 +115,11 @@ export const failingHealthCheck = defineFileRule({
     }
   },
 });
+
+/** This also turns off the check that an unknown image may have. */
+function isCheckDisabled({ hasHealthCheck, node }: Workload): boolean {
+  return !hasHealthCheck && get(node, "healthcheck") !== undefined;
+}
 
 /** A health check or probe that the server's image can run, as YAML in backticks. */
 function workingCheckFor(server: Workload): string | undefined {

@@ -1,12 +1,14 @@
 import { listed } from "../../../base/text/lists.ts";
 import type { Span } from "../../../base/text/source.ts";
+import { redefinitionsOf } from "../../read/includes.ts";
 import { ofKind } from "../../read/kubernetes/objects.ts";
 import type { YamlNode } from "../../read/node.ts";
-import { entriesAt, flagAt, get, itemsAt, textAt } from "../../read/node.ts";
+import { entriesAt, flagAt, get, itemsAt, spanOfNode, textAt } from "../../read/node.ts";
 import type { Workload } from "../../read/view.ts";
+import { loadYaml } from "../../read/yaml.ts";
 import { isWhole, nameOf, objectsOf, otherNamespace, podOf, templateOf } from "../pods.ts";
 import { defineFileRule, message } from "../rule.ts";
-import { didYouMean } from "../view-queries.ts";
+import { didYouMean, isEmitted } from "../view-queries.ts";
 import type { ViewContext } from "../yaml.ts";
 import { yamlOf } from "../yaml-examples.ts";
 import { isVariable } from "./fields.ts";
@@ -19,6 +21,7 @@ const messages = {
   key: message`${"object"} has no key "${"wanted"}"`,
   namespace: message`${"object"} is in the namespace "${"namespace"}", where ${"name"} cannot use it`,
   off: message`${"name"} needs ${"wanted"}, whose profile is off`,
+  redefined: message`the ${"kind"} "${"wanted"}" differs from the one in the included file`,
   port: message`${"object"} has no port "${"wanted"}"`,
   unbound: message`${"volume"} cannot be bound to ${"claim"}: ${"reason"}`,
 };
@@ -41,7 +44,10 @@ export const undefinedReference = defineFileRule({
   },
   check(context) {
     const { view } = context;
-    if (view.target === "compose") return checkServices(context);
+    if (view.target === "compose") {
+      checkServices(context);
+      checkRedefinitions(context);
+    }
     if (view.target !== "k8s" || isPatched(view)) return;
     for (const workload of view.workloads.filter(({ node }) => isWhole(node)))
       checkPod(context, workload);
@@ -92,6 +98,24 @@ function checkServices({ view, isMain, unread, report }: Context): void {
           help: "Give both the same profile, or add `required: false`.",
           severity: "warning",
         });
+}
+
+/** Compose 5 merges two such definitions. Compose 2 refuses them unless they are equal (loader/include.go). */
+function checkRedefinitions({ view, report }: Context): void {
+  const emitted = (view.included ?? [])
+    .flatMap((source) => loadYaml(source).value?.documents ?? [])
+    .filter(({ at }) => isEmitted(at));
+  const main = view.files[0]?.documents[0];
+  if (get(main, "include") === undefined) return;
+
+  for (const { section, key, node } of emitted.flatMap((file) => redefinitionsOf(main, file)))
+    report("redefined", {
+      at: spanOfNode(node),
+      params: { kind: section.slice(0, -1), wanted: key },
+      why: "Compose 2 refuses the project. Newer releases merge the two.",
+      help: "To change what milvusc emits, move this entry into an override file. Otherwise rename or remove it.",
+      severity: "warning",
+    });
 }
 
 function referencesOf(

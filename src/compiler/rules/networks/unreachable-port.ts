@@ -2,6 +2,7 @@ import { publicationPath } from "../../model/origins.ts";
 import { fixAt, writeWithin } from "../fixes.ts";
 import { laterFirst, listed, networksOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
+import { judgedServices } from "../view-queries.ts";
 import { yamlOf } from "../yaml-examples.ts";
 
 export const unreachablePort = defineRule({
@@ -53,13 +54,13 @@ export const unreachablePort = defineRule({
       wrong: withNetwork(true),
       right: withNetwork(false),
     },
-    check({ servers, report }) {
+    check(context) {
       for (const {
         name,
         component,
         networks,
         ports: [port],
-      } of servers) {
+      } of judgedServices(context)) {
         if (
           port === undefined ||
           networks.length === 0 ||
@@ -68,7 +69,7 @@ export const unreachablePort = defineRule({
           continue;
         const params = { component: name, networks: networks.map(({ key }) => key).join(", ") };
         // Only a warning, because the containers start and reach each other.
-        report(networks.length > 1 ? "several" : "one", {
+        context.report(networks.length > 1 ? "several" : "one", {
           at: port.at,
           component,
           params,

@@ -1,4 +1,5 @@
 /** The commands that change a Compose project. None of them deletes a volume. */
+import { fileOptions } from "../../../base/text/compose.ts";
 import { composeUp } from "../../../compiler/emit/steps.ts";
 import type { Network } from "../../running/docker/objects.ts";
 import { commandStep, type Step } from "../steps/step.ts";
@@ -87,12 +88,13 @@ function runOnIds(
 
 /** Returns the step that gives services new containers, although Compose sees no reason. */
 export function recreateServices(
-  { engine, folder }: Project,
+  { engine, folder, built }: Project,
   services: readonly string[],
 ): readonly Step[] {
   const command = [
     engine.program,
     "compose",
+    ...fileOptions(built.view.includer),
     "up",
     "--no-start",
     "--force-recreate",
@@ -105,7 +107,8 @@ export function recreateServices(
 /** Returns the step that runs `up`. */
 export function startServices(project: Project): Step {
   const { engine, folder: cwd, hasDockerCompose } = project;
-  const up = composeUp.slice(1).filter((word) => hasDockerCompose || word !== "--wait");
-  const command = [engine.program, ...up, ...selectServices(project)];
+  const up = composeUp.slice(2).filter((word) => hasDockerCompose || word !== "--wait");
+  const file = fileOptions(project.built.view.includer);
+  const command = [engine.program, "compose", ...file, ...up, ...selectServices(project)];
   return { action: "start-services", command, cwd };
 }

@@ -30,6 +30,7 @@ interface EmittedSnapshot {
         readonly prefix: string;
         readonly path?: string | undefined;
         readonly loadAbove?: Load | undefined;
+        includersIn?(path: string): readonly string[];
       }
     | undefined;
   readonly resolved?: unknown;
@@ -50,30 +51,43 @@ export const applicationAbove = once(
     const outer = baseFolder?.loadAbove;
     if (!(resolved ?? stamp) || baseFolder?.path === undefined || outer === undefined)
       return undefined;
+
     const emittedMain = { name: plain(`${baseFolder.path}/${folder}${mainFiles[0]}`), text: "" };
-    const found: OuterApplication[] = [];
-    for (let level = 1; level <= levelsAbove; level += 1) {
-      const way = "../".repeat(level);
-      const [source] = mainFiles
-        .map((one) => outer(way + one, emittedMain))
-        .filter((one) => "name" in one);
-      if (source === undefined || readStamp(source.text) !== undefined) continue;
+    const readApplication = async (path: string): Promise<OuterApplication | undefined> => {
+      const source = outer(path, emittedMain);
+      if (!("name" in source) || readStamp(source.text) !== undefined) return undefined;
+
       const { value: file } = (await import("../../../compiler/read/yaml.ts")).loadYaml(source);
+      const folderName = plain(source.name).split("/").at(-2);
       let includes = false;
-      const [folderName, base] = plain(source.name).split("/").slice(-2);
       const readWith = (text?: string): View | undefined => {
-        const load: Load = (path, from) => {
-          const name = path.startsWith("/") ? path : `${from.name}/../${path}`;
-          if (plain(name) !== emittedMain.name) return outer(path, from);
+        const load: Load = (wanted, from) => {
+          const name = plain(wanted.startsWith("/") ? wanted : `${from.name}/../${wanted}`);
+          if (name !== emittedMain.name) return outer(wanted, from);
           includes = true;
-          return text === undefined ? { problem: "missing", text: "" } : { ...emittedMain, text };
+          return text === undefined ? { problem: "missing", text: "" } : { name, text };
         };
         return file && reader.read([file], { load, folderName }).value;
       };
+
       const view = readWith();
-      const name = plain(baseFolder.prefix + folder + way + base).replace(/^\.\//, "");
-      if (view !== undefined) found.push({ name, view, includes, readWith });
+      const name = plain(baseFolder.prefix + folder + path).replace(/^\.\//, "");
+      return view && { name, view, includes, readWith };
+    };
+
+    let nearest: OuterApplication | undefined;
+    for (let level = 1; level <= levelsAbove; level += 1) {
+      const paths = mainFiles.map((name) => "../".repeat(level) + name);
+      const main = paths.find((path) => "name" in outer(path, emittedMain));
+      const application = main === undefined ? undefined : await readApplication(main);
+      if (application?.includes) return application;
+      nearest ??= application;
     }
-    return found.find(({ includes }) => includes) ?? found[0];
+
+    for (const name of baseFolder.includersIn?.(`${folder}..`) ?? []) {
+      const application = await readApplication(`../${name}`);
+      if (application?.includes) return application;
+    }
+    return nearest;
   },
 );

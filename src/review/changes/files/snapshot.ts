@@ -47,6 +47,8 @@ export interface YamlFolder {
   readonly loadAbove?: Load | undefined;
   /** Lists the subfolders of a path, which may lead above this folder. */
   foldersIn?(path: string): readonly string[];
+  /** Lists the YAML files of such a path that have an `include`. */
+  includersIn?(path: string): readonly string[];
   isIgnored?(path: string): boolean;
 }
 

@@ -7,6 +7,7 @@ import type { Given } from "../../../compiler/read/view.ts";
 import { levelsAbove } from "../../changes/files/above.ts";
 import type { YamlFolder } from "../../changes/files/snapshot.ts";
 import { targetEntries } from "../../targets.ts";
+import { includersIn } from "./includers.ts";
 import { contentOf, isInside, standardInput } from "./sources.ts";
 
 /** Returns a program's path relative to the output folder, so that it does not depend on the current folder. */
@@ -64,20 +65,20 @@ export function folderWith(
       namesIn(host, paths.join(folder, path), true).filter(
         (name) => host.kindOf(paths.join(folder, path, name)) === "directory",
       ),
+    includersIn: (path) => includersIn(host, paths.join(folder, path)),
     has: (path) => host.read(paths.join(folder, path)).kind !== "failed",
   };
 }
 
 /** Tells whether the user's own Compose files may extend the output: an override file in it, or a file above it. */
-export function hasApplication(
-  { paths, kindOf }: Files,
-  { files, path = "." }: YamlFolder,
-): boolean {
+export function hasApplication(host: Files, { files, path = "." }: YamlFolder): boolean {
+  const { paths, kindOf } = host;
   const names = ["compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml"];
   const ways = Array.from({ length: levelsAbove }, (_, level) => "../".repeat(level + 1));
   return (
     files.some(({ path: name }) => /compose\.override\.ya?ml$/.test(name)) ||
-    ways.some((way) => names.some((name) => kindOf(paths.join(path, way, name)) !== "nothing"))
+    ways.some((way) => names.some((name) => kindOf(paths.join(path, way, name)) !== "nothing")) ||
+    includersIn(host, paths.join(path, "..")).length > 0
   );
 }
 

@@ -1,0 +1,84 @@
+/** Words the findings about a merged Compose project for its owner, who cannot edit the emitted file. */
+
+import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
+import type { Span } from "../../base/text/source.ts";
+import { clientPort } from "../../compiler/catalog/milvus/roles.ts";
+import { entriesAt, spanOfNode } from "../../compiler/read/node.ts";
+import type { View, Workload } from "../../compiler/read/view.ts";
+import { loadYaml } from "../../compiler/read/yaml.ts";
+import { areConnected, isEmitted } from "../../compiler/rules/view-queries.ts";
+import type { OuterApplication } from "../changes/files/above.ts";
+
+/** Returns the services that a finding is about. */
+export function servicesNamedBy({ message, component }: Diagnostic, view: View): Workload[] {
+  const words = message.split(/[^\w.-]+/);
+  return [...view.workloads, ...view.neighbours].filter(
+    (service) => words.includes(service.name) || service.component === component,
+  );
+}
+
+/** Returns the first place of a finding that is in a file of the user. */
+export function usersSpanOf({ primary, labels }: Diagnostic): Span | undefined {
+  return [primary, ...labels.map(({ span }) => span)].find((span) => !isEmitted(span));
+}
+
+/** Returns the user's entry for a service that the finding is about, or else for one of its networks. */
+export function findCause(finding: Diagnostic, view: View): Span | undefined {
+  const included = (view.included ?? []).flatMap((source) => loadYaml(source).value ?? []);
+  const documents = [...view.files, ...included]
+    .flatMap((file) => file.documents)
+    .filter(({ at }) => !isEmitted(at));
+  const entriesFor = (section: string, keys: readonly string[]): Span[] =>
+    documents
+      .flatMap((document) => entriesAt(document, section))
+      .flatMap(([key, node]) => (keys.includes(key) ? spanOfNode(node) : []));
+
+  const services = servicesNamedBy(finding, view);
+  const names = services.map(({ name }) => name);
+  const networks = services.flatMap((service) => service.networks.map(({ key }) => key));
+  return entriesFor("services", names)[0] ?? entriesFor("networks", networks)[0];
+}
+
+/** Returns the finding with a help that neither edits an emitted service nor opens the network of the stores. */
+export function withOwnersHelp(finding: Diagnostic, view: View): Diagnostic {
+  const role = view.mode === "standalone" ? "standalone" : "proxy";
+  const milvus = view.workloads.find(({ component }) => component === role);
+  const outsider = servicesNamedBy(finding, view).find(({ at }) => !isEmitted(at));
+  const network = outsider?.networks[0];
+  if (!milvus || !outsider || !network || network.key === "host") return finding;
+
+  const emitted = view.workloads.filter(({ at }) => isEmitted(at));
+  if (emitted.some((service) => areConnected(outsider, service))) return finding;
+
+  if (finding.code === "blocked-connection") {
+    const help = `Add \`${milvus.networks[0]?.key}\` to the \`networks\` of ${outsider.name}.`;
+    return { ...finding, help };
+  }
+  if (finding.code !== "unreachable-milvus") return finding;
+
+  const setting = network.isExternal ? `join "${network.name.text}"` : `network ${network.key}`;
+  const statement = `\`${setting} { members ${role} }\``;
+  const help = `Connect to ${milvus.name}:${clientPort}, and write ${statement} into \`target compose\`.`;
+  return { ...finding, help };
+}
+
+/** The files of an application are loaded by their absolute paths. Findings name them as the user would. */
+export function withShortNames(
+  finding: Diagnostic,
+  application: OuterApplication | undefined,
+): Diagnostic {
+  if (application === undefined) return finding;
+  const folderOf = (path = "") => path.replace(/[^/\\]*$/, "");
+  const [long, short] = [
+    folderOf(application.view.files[0]?.source.name),
+    folderOf(application.name),
+  ];
+
+  const shortened = (span: Span): Span => {
+    const { source } = span;
+    if (!source.name.startsWith(long)) return span;
+    return { ...span, source: { ...source, name: short + source.name.slice(long.length) } };
+  };
+  const labels = finding.labels.map((label) => ({ ...label, span: shortened(label.span) }));
+  return { ...finding, primary: shortened(finding.primary), labels };
+}
