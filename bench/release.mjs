@@ -1,6 +1,7 @@
 /**
  * Compares `check` and `build` with another built release: `node bench/release.mjs OTHER/dist/milvusc.js`. The time
- * depends on what the cache of compiled code holds, so each program runs from a fresh copy.
+ * depends on what the cache of compiled code holds, so each program runs from a fresh copy that has run all commands, or
+ * none with `--new`.
  */
 import { spawnSync } from "node:child_process";
 import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -24,6 +25,8 @@ const allCommands = [
     (name) => `build a.mvs --target ${name} --out ${name}`,
   ),
   ...[
+    "check .",
+    "check a.mvs --target helm",
     "check compose.yaml",
     "check helm/values.yaml",
     "check --format sarif a.mvs",
@@ -40,6 +43,8 @@ const allCommands = [
   ],
   ...["upgrade a.mvs --to 3.0.6", "completion bash", "doctor --help", "--help"],
 ];
+
+const history = process.argv.includes("--new") ? [] : allCommands;
 
 /** A copy of a program, which has run these commands. An older release refuses some of them. */
 function used(name, original, commands) {
@@ -69,7 +74,7 @@ function rangeOfMedian(ratios) {
 }
 
 /** How many times as long as the other release a command may take. */
-const limit = 1.1;
+const limit = 1.05;
 
 function judged(ratios) {
   const [low, high] = rangeOfMedian(ratios);
@@ -91,8 +96,8 @@ const building = (file, target) => (copy) => [
 
 try {
   writeFileSync(compose, composeOf(100));
-  const ours = used("ours", program, allCommands);
-  const theirs = used("other", other, allCommands);
+  const ours = used("ours", program, history);
+  const theirs = used("other", other, history);
   process.stdout.write(`${describeMachine()}, median of ${runs} rounds\n`);
   for (const [name, wordsFor] of [
     ["check a program of one line", () => ["check", small]],

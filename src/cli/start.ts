@@ -8,6 +8,7 @@
 import {
   accessSync,
   constants,
+  existsSync,
   mkdirSync,
   readFileSync,
   renameSync,
@@ -25,6 +26,13 @@ import { crc32 } from "node:zlib";
  */
 const worthSaving = 50_000;
 
+/**
+ * Most checks of a program need less cached code than this many bytes. One that builds for Helm, or reads a folder of
+ * YAML, needs up to twice as much, and would slow all others down. So such a command line moves to a second cache.
+ */
+const leanCacheSize = 3_200_000;
+const mostLargeChecks = 200;
+
 /** The hash of program.js, from scripts/build.mjs. Hashing it here would add 3 % to each `check`. */
 declare const programHash: string;
 
@@ -34,7 +42,9 @@ const program = `${programHash}-${statSync(filename).mtimeMs}`;
 // The file size distinguishes builds of the same Node version, such as those for different C libraries.
 const executable = `${process.version}-${process.arch}-${statSync(process.execPath).size}`;
 const folder = findFolder();
-const file = folder && join(folder, `milvusc-${cacheName()}-${executable}.cache`);
+const commandLine = hashCommandLine();
+const name = cacheName();
+const file = folder && cachePath(name);
 // Given an encoding, Node 20 reads in small pieces, which takes twice as long.
 const text = readFileSync(filename).toString();
 const cache = file === undefined ? undefined : read(file);
@@ -59,7 +69,34 @@ function cacheName(): string {
   if (!["check", "build", "fmt", "diff"].includes(command)) return "program";
   // A SARIF report describes all rules, so it loads most of the program.
   if (words.some((word) => word.endsWith("sarif"))) return "program";
-  return words.some((word) => /\.ya?ml$/i.test(word)) ? `${command}-yaml` : command;
+  if (words.some((word) => /\.ya?ml$/i.test(word))) return `${command}-yaml`;
+  if (command !== "check") return command;
+
+  // A hook names other files at each commit.
+  if (words.includes("--against")) return "check-hook";
+  return readLargeChecks().includes(commandLine) ? "check-large" : "check";
+}
+
+function hashCommandLine(): string {
+  try {
+    return String(crc32([process.cwd(), ...process.argv.slice(2)].join("\n")));
+  } catch {
+    // The current folder was deleted.
+    return "";
+  }
+}
+
+function cachePath(kind: string): string {
+  return join(folder ?? __dirname, `milvusc-${kind}-${executable}.cache`);
+}
+
+/** Returns the hashes of the command lines that have outgrown the lean cache, the newest first. */
+function readLargeChecks(): readonly string[] {
+  try {
+    return readFileSync(cachePath("command-lines"), "utf8").split("\n");
+  } catch {
+    return [];
+  }
 }
 
 /** File layout: checksum (4 bytes), V8's bytecode size at the time of saving (4 bytes), cached code. */
@@ -80,8 +117,16 @@ function save(path: string, size: number): void {
     const content = Buffer.concat([Buffer.alloc(8), script.createCachedData()]);
     content.writeUInt32LE(size, 4);
     content.writeUInt32LE(checksum(content.subarray(4)));
+
+    const hasOutgrown = name === "check" && content.length > leanCacheSize;
+    if (hasOutgrown) {
+      const largeChecks = [commandLine, ...readLargeChecks()].slice(0, mostLargeChecks);
+      writeFileSync(cachePath("command-lines"), largeChecks.join("\n"));
+      if (existsSync(cachePath("check-large"))) return;
+    }
+
     writeFileSync(temporary, content);
-    renameSync(temporary, path);
+    renameSync(temporary, hasOutgrown ? cachePath("check-large") : path);
   } catch {
     rmSync(temporary, { force: true });
   }

@@ -135,6 +135,26 @@ describe("the cache of compiled code", () => {
     expect(statSync(cache).ino).toBe(ino);
   });
 
+  test("of a small program is not changed by a check that needs far more code", () => {
+    const run = (fixture) =>
+      spawnSync(
+        process.execPath,
+        [join(dist, "milvusc.js"), "check", `fixtures/${fixture}/main.mvs`],
+        { env },
+      );
+    run("valid/distributed-one-line");
+    const lean = onlyCacheIn(dist);
+    const { ino } = statSync(lean);
+
+    run("releases/f2d458e7/production");
+    const large = lean.replace("milvusc-check-", "milvusc-check-large-");
+    writeFileSync(large, "damaged");
+    run("releases/f2d458e7/production");
+
+    expect(statSync(lean).ino).toBe(ino);
+    expect(statSync(large).size).toBeGreaterThan(statSync(lean).size);
+  });
+
   test("is replaced if it is damaged", () => {
     check();
     const cache = onlyCacheIn(dist);
