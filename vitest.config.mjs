@@ -60,6 +60,12 @@ function offline(selection, nodeOptions = []) {
       dir: "test",
       ...selection,
       expect,
+      coverage: {
+        include: ["{src,grammar,targets}/**/*.ts"],
+        exclude: ["**/generated/**"],
+        reporter: ["html", "json", "json-summary"],
+        reportOnFailure: true,
+      },
       // Each worker loads the compiler once.
       isolate: false,
       maxWorkers: 2,
