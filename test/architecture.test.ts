@@ -294,6 +294,7 @@ const modules: Readonly<Record<string, Allowed>> = {
   },
   "src/operate/apply": {
     modules: [
+      "src/compiler/rules/security/short-credentials.ts",
       "src/review/guard",
       ...reading,
       "src/compiler/catalog/charts",

@@ -54,8 +54,10 @@ export interface Call {
 }
 
 /** The call as if the user had typed these operands, or these options. */
-export function retyped(call: Call, { operands = call.operands, options = {} }: Retyped): Call {
+export function retyped(call: Call, { operands = call.operands, options = {}, omitted = [] }: Retyped): Call {
   const values = (name: string) => {
+    if (omitted.includes(name)) return [];
+
     const value = options[name];
     return value === undefined ? call.values(name) : [value];
   };
@@ -69,6 +71,7 @@ export function retyped(call: Call, { operands = call.operands, options = {} }: 
 }
 
 interface Retyped {
+  readonly omitted?: readonly string[];
   readonly operands?: readonly string[];
   readonly options?: Readonly<Record<string, string>>;
 }

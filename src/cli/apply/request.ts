@@ -28,6 +28,7 @@ export function readRequest(call: Call): Request {
     isDryRun: call.has("dry-run"),
     isApproved: call.has("yes"),
     failOn: ranks.find((rank) => rank === call.value("fail-on")),
+    setsRootPassword: call.has("set-root-password"),
     hasOwnTimeout: call.has("timeout"),
     token: tokenOf(call),
     selection: [...call.operands.map(pathWord), ...options],
@@ -39,7 +40,7 @@ export function chooseProcedure(call: Call): ProcedureOption | undefined {
   const [option, other] = procedureOptions.filter(({ name }) => call.has(name));
   if (option === undefined) return undefined;
 
-  const rival = other?.name ?? (call.has("fail-on") ? "fail-on" : undefined);
+  const rival = other?.name ?? ["fail-on", "set-root-password"].find((name) => call.has(name));
   if (rival !== undefined) throw new UsageError(`--${option.name} does not work with --${rival}`);
 
   const method = option.value ? ` ${call.value(option.name)}` : "";
@@ -72,8 +73,10 @@ export function createBuilder(call: Call, plan: BuildPlan): Builder {
 
 export function createDoctor(call: Call, machine: Machine, installer: Installer): Doctor {
   const quiet = { onSubject: () => undefined, onProgress: () => undefined, isLoggedIn: true };
+  // With a new password, the login of --token-env is the former one.
+  const omitted = call.has("set-root-password") ? ["token-env"] : [];
   const callWith = (operands: readonly string[]): Call =>
-    retyped(call, { operands, options: installer.doctorOptions });
+    retyped(call, { operands, options: installer.doctorOptions, omitted });
 
   return {
     observe: (paths) => observe(callWith(paths), machine, quiet),

@@ -11,6 +11,7 @@ import type { Tools } from "../running/tools.ts";
 import type { Refusal } from "./codes/index.ts";
 import type { Evidence } from "./record/history.ts";
 import type { Records } from "./record/records.ts";
+import type { SecretStore } from "./secrets/store.ts";
 import type { Step } from "./steps/step.ts";
 
 /** One cluster for one target, as this build makes it. The files need not be on the disk yet. */
@@ -36,6 +37,7 @@ export interface Installer {
   readonly doctorOptions: Readonly<Record<string, string>>;
   readonly lock: Lock;
   readonly records: Records;
+  readonly secrets: SecretStore;
   /** The tools that run the steps. */
   readonly tools: Tools;
   read(): Promise<Installed>;

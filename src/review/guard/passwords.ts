@@ -1,17 +1,17 @@
-/** Verifies the files that `passwords` names, for `check` and `build`. A checkout without such a file is normal. */
+/** Verifies the files with passwords, for `check` and `build`. A checkout without such a file is normal. */
 
 import { createReport } from "../../base/diagnostics/define.ts";
 import { createCollector, type Diagnostic } from "../../base/diagnostics/diagnostic.ts";
-import { askGitIfPresent } from "../../base/host/git-command.ts";
-import { GitError, type Host } from "../../base/host/host.ts";
+import type { Host } from "../../base/host/host.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
 import { pathWord } from "../../base/text/shell.ts";
-import type { SourceFile } from "../../base/text/source.ts";
+import type { SourceFile, Span } from "../../base/text/source.ts";
 import { passwordFileCodes } from "../../compiler/emit/own-values/codes.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
 import { hasParentChart, passwordsOf } from "../../compiler/model/own-values.ts";
 import { targetEntries } from "../targets.ts";
 import { destinationsOf, fromHere, realFolder } from "./destinations.ts";
+import { exposureOf, hasSecrets, listSecretFiles } from "./secret-files.ts";
 
 /** The folder of the files of one cluster and target. */
 export interface OutputFolder {
@@ -26,7 +26,7 @@ export function checkPasswordsOf(
   clusters: readonly Resolved[],
 ): Promise<readonly Diagnostic[]> {
   const withPasswords = clusters.filter(({ deployment }) =>
-    Object.keys(deployment.targets).some((target) => passwordsOf(deployment, target)),
+    hasSecrets(deployment) || Object.keys(deployment.targets).some((target) => passwordsOf(deployment, target)),
   );
   const outputs = destinationsOf(host, withPasswords).map((destination) => ({
     ...destination,
@@ -40,7 +40,7 @@ export async function checkPasswordFiles(
   outputs: readonly OutputFolder[],
 ): Promise<readonly Diagnostic[]> {
   const diagnostics: Diagnostic[] = [];
-  for (const output of outputs) diagnostics.push(...(await checkPasswordFile(host, output)));
+  for (const output of outputs) diagnostics.push(...(await checkPasswordFile(host, output)), ...(await checkComposeSecrets(host, output)));
   return uniqueBy(diagnostics, ({ message }) => message);
 }
 
@@ -105,16 +105,34 @@ async function checkPasswordFile(host: Host, output: OutputFolder): Promise<read
         help,
       });
 
-  const exposure = isConfidential ? exposureOf(host, path) : undefined;
-  const untrack = `Run \`git rm --cached ${pathWord(file)}\`, add the file to .gitignore, and change the passwords.`;
-  if (exposure !== undefined)
-    report("committed-passwords", exposure, {
-      at,
-      params: { file },
-      help: exposure === "tracked" ? untrack : undefined,
-    });
+  if (isConfidential) reportExposure(host, path, at, log.add);
 
   return log.diagnostics.filter(({ code }) => !allowed.includes(code));
+}
+
+async function checkComposeSecrets(host: Host, { resolved, target, folder }: OutputFolder): Promise<readonly Diagnostic[]> {
+  const { deployment, origins } = resolved;
+  const isAllowed = deployment.allowances.some(({ code }) => code === "committed-passwords");
+  if (target !== "compose" || isAllowed || !hasSecrets(deployment)) return [];
+
+  const log = createCollector();
+  const at = origins.placeOf(["targets", target, "out"]);
+  for (const path of await listSecretFiles(host, deployment, realFolder(host, folder)))
+    reportExposure(host, path, at, log.add);
+  return log.diagnostics;
+}
+
+function reportExposure(host: Host, path: string, at: Span, add: (diagnostic: Diagnostic) => void): void {
+  const exposure = exposureOf(host, path);
+  if (exposure === undefined) return;
+
+  const file = fromHere(host, path);
+  const untrack = `Run \`git rm --cached ${pathWord(file)}\`, add the file to .gitignore, and change the passwords.`;
+  createReport(passwordFileCodes, add)("committed-passwords", exposure, {
+    at,
+    params: { file },
+    help: exposure === "tracked" ? untrack : undefined,
+  });
 }
 
 const userFileHelp =
@@ -131,22 +149,4 @@ async function lintValues(source: SourceFile, { resolved, target }: OutputFolder
     { target: await entry.load(), reader: await entry.reader() },
     source,
   );
-}
-
-/** Undefined if Git ignores the file, or if the file is in no repository. */
-function exposureOf(host: Host, path: string): "tracked" | "unignored" | undefined {
-  // Git would store only the path of a link.
-  const real = host.realPath(path) ?? path;
-  const [folder, name] = [host.paths.dirname(real), host.paths.basename(real)];
-  const isListed = (...options: string[]): boolean =>
-    !!askGitIfPresent(host, folder, ["ls-files", ...options, "--", `:(literal)${name}`]);
-
-  try {
-    if (isListed()) return "tracked";
-    return isListed("--others", "--exclude-standard") ? "unignored" : undefined;
-  } catch (error) {
-    // A warning is no reason to fail a build, as in a container whose user does not own the repository.
-    if (error instanceof GitError) return undefined;
-    throw error;
-  }
 }

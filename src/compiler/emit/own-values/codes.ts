@@ -126,7 +126,7 @@ export const passwordFileCodes = defineCodes({
   },
   "committed-passwords": {
     severity: "warning",
-    summary: "Git tracks the file of passwords, or does not ignore it",
+    summary: "Git tracks a file with passwords or a private key, or does not ignore it",
     why: "Whoever can read the repository gets the passwords, also from its history.",
     help: "Add the file to .gitignore.",
     messages: {

@@ -18,6 +18,26 @@ export const prerequisiteRefusals = {
     why: "Kubernetes does not start a container whose key is missing.",
     help: "Add the key, or name another one in the program.",
   },
+  "lost-secret": {
+    summary: "a generated secret is missing, and the cluster or its data already uses it",
+    why: "Milvus and your applications would not know a new value.",
+    help: "Restore `.env` or the Secret. To store new values instead, see `milvusc explain passwords`.",
+  },
+  "tracked-secrets": {
+    summary: "Git tracks the file `.env`, into which `apply` would generate passwords",
+    why: "The next commit would publish them.",
+    help: "Take the file out of Git. Or choose another folder with `out`, which has a `.env` of its own.",
+  },
+  "unusable-secret": {
+    summary: "a certificate has expired or does not match its key, or a password has a length that is rejected",
+    why: "The new containers would not start, or clients could not connect.",
+    help: "Correct the value that the refusal names, and apply again.",
+  },
+  "unknown-root-password": {
+    summary: "`--set-root-password` does not know the present password of root",
+    why: "Milvus changes a password only for somebody who knows the present one.",
+    help: "Pass it with `--token-env NAME`, or reset it: see `milvusc explain passwords`.",
+  },
   "invalid-passwords": {
     summary: "the file of `passwords` is missing, or has other keys than the program names",
     why: "The chart or the operator would use its public default passwords.",

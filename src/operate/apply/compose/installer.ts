@@ -1,6 +1,7 @@
 /** Installs a Compose project with `docker compose up`. */
 
-import { nextSteps } from "../../../../targets/compose/next-steps.ts";
+import { layOut } from "../../../../targets/compose/layout.ts";
+import { listMissingInputs } from "../../../../targets/compose/next-steps.ts";
 import type { Host } from "../../../base/host/host.ts";
 import { subjectOf } from "../../doctor/analyse.ts";
 import { containerOf } from "../../doctor/collect/inspect.ts";
@@ -18,6 +19,7 @@ import {
   type Progress,
   type Refusal,
 } from "../installer.ts";
+import { EnvFile } from "../secrets/env-file.ts";
 import { ProjectRecords } from "../record/docker.ts";
 import { refuseDataInUse, refuseOtherProject, refuseUnfinishedRename } from "./checkouts.ts";
 import { checkHost } from "./checks.ts";
@@ -58,6 +60,7 @@ class Compose implements Installer {
   readonly tools: Installer["tools"];
   readonly lock: ProjectLock;
   readonly records: ProjectRecords;
+  readonly secrets: EnvFile;
   readonly #project: Project;
   /** From the last `read`. */
   #comparison: Comparison | undefined;
@@ -82,6 +85,7 @@ class Compose implements Installer {
     this.tools = engine.tools;
     this.lock = new ProjectLock(engine, name, images);
     this.records = new ProjectRecords(project, host);
+    this.secrets = new EnvFile(project, host);
     this.#project = project;
     this.#watch = this.#createWatch([]);
   }
@@ -91,7 +95,8 @@ class Compose implements Installer {
     const missing = refuseMissingInputs(project);
     if (missing.length > 0) return { ...nothingInstalled, refusals: missing };
 
-    const [wanted, inventory] = await Promise.all([readWanted(project), takeInventory(project)]);
+    const main = { ...project.main, text: this.secrets.withPlaceholders(project.main.text) };
+    const [wanted, inventory] = await Promise.all([readWanted({ ...project, main }), takeInventory(project)]);
     const comparison = await compareProject(project, wanted, inventory);
     const { containers, replaced } = comparison;
     this.#comparison = comparison;
@@ -143,24 +148,18 @@ class Compose implements Installer {
 /** The variables and files that `build` asks for. */
 function refuseMissingInputs({ built, files }: Project): readonly Refusal[] {
   const { resolved, folder, exists } = built;
-  const steps = nextSteps(resolved, {
+  const steps = listMissingInputs(layOut(resolved.deployment), {
     folder,
-    isFirst: false,
-    isSetUpKnown: true,
-    isRoutineChange: false,
-    earlierText: undefined,
-    changedFiles: [],
     read: (path) => files.loaded[path]?.text,
     exists,
   });
   if (steps.length === 0) return [];
 
-  const first = exists(".env.example") ? [] : ["Run `milvusc build`, which writes the files."];
   return [
     {
       code: "missing-secret",
       reason: "a secret or a file is missing",
-      remedy: [...first, ...steps],
+      remedy: steps,
     },
   ];
 }

@@ -3,13 +3,15 @@
 import type { Rank } from "../../../review/changes/kind.ts";
 import { isChange } from "../../../review/guard/file-states.ts";
 import type { Refusal } from "../installer.ts";
-import { type Plan, planOf, reachesRank, withFindings } from "../plan.ts";
+import { type Plan, reachesRank, withFindings } from "../plan.ts";
 import { settledCodes, settlePlan } from "../procedures/decisions.ts";
 import { adviseOnUpgrade, findUpgradedVersion, withUpgradeNotes } from "../procedures/notes.ts";
 import { takeBaseline, verifyResult } from "../procedures/verify.ts";
 import { explainRefusals } from "../record/texts.ts";
 import { renderPlan } from "../render.ts";
 import type { Outcome } from "../report.ts";
+import { printPasswordCommand } from "../secrets/generation.ts";
+import { planWithSecrets } from "../secrets/plan.ts";
 import { printStep } from "../steps/print.ts";
 import { conclude, createRun } from "./finding.ts";
 import {
@@ -62,15 +64,16 @@ export async function applyCluster(session: Session): Promise<Outcome> {
   }
   if (request.isDryRun) return "planned";
 
-  return plan.steps.length > 0
+  const outcome = plan.steps.length > 0
     ? await changeCluster(session, plan)
     : await keepCluster(session, plan);
+  if (outcome === "applied" || outcome === "unchanged") printPasswordCommand(session);
+  return outcome;
 }
 
 async function readPlan(session: Session): Promise<Plan> {
-  const { request, built } = session;
-  const installed = await readInstalled(session);
-  const plan = await planOf(built, installed);
+  const { request } = session;
+  const { installed, plan } = await planWithSecrets(session, await readInstalled(session));
   const isInPlace = request.procedure === "--upgrade in-place";
   return isInPlace ? settlePlan(plan, installed.refusals, settledCodes.upgrade) : plan;
 }
@@ -111,10 +114,15 @@ async function changeCluster(session: Session, shown: Plan): Promise<Outcome> {
     const refusals = await tryOut(session);
     if (refusals.length > 0) return { refusals, failure: undefined };
 
+    // Files and record would say that the cluster uses the secrets, so those come first.
+    const first = plan.steps.filter((step) => step.action === "secret" && !step.needsReadyCluster);
+    const rest = plan.steps.filter((step) => !first.includes(step));
+    for (const step of first) await createRun(session).runStep(step);
+
     output.clearProgress();
     builder.writeFiles();
     await recordStart(session, plan);
-    const failure = await catchFailure(createRun(session).carryOut(plan.steps));
+    const failure = await catchFailure(createRun(session).carryOut(rest));
     if (failure === undefined) await recordEnd(session);
     return { refusals, failure };
   });

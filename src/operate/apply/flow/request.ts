@@ -19,6 +19,7 @@ export interface Request {
   readonly isApproved: boolean;
   /** The mildest rank of a change that is refused. */
   readonly failOn: Rank | undefined;
+  readonly setsRootPassword: boolean;
   readonly hasOwnTimeout: boolean;
   /** The login of `--token-env`. */
   readonly token: string | undefined;

@@ -24,6 +24,7 @@ import { checkSecrets } from "../kubernetes/refusals.ts";
 import { progressOf, readRunning } from "../kubernetes/rollout.ts";
 import { checkSharedData } from "../kubernetes/shared-data.ts";
 import { withPasswords } from "../passwords.ts";
+import { NamespaceSecrets } from "../secrets/namespace.ts";
 import { NamespaceRecords } from "../record/kubernetes.ts";
 import { refuseMissingChart } from "./chart.ts";
 import { readReleaseDestruction } from "./destruction.ts";
@@ -41,6 +42,7 @@ class Helm implements Installer {
   readonly tools: Installer["tools"];
   readonly lock: NamespaceLock;
   readonly records: NamespaceRecords;
+  readonly secrets: NamespaceSecrets;
   readonly #preflight: Preflight;
   readonly #built: Built;
   readonly #namespace: Namespace;
@@ -54,6 +56,7 @@ class Helm implements Installer {
     this.doctorOptions = namespace.doctorOptions;
     this.tools = namespace.tools;
     this.lock = new NamespaceLock(namespace, true);
+    this.secrets = new NamespaceSecrets(built, namespace);
     this.records = new NamespaceRecords(namespace);
     this.#preflight = createPreflight(namespace);
     this.#built = built;

@@ -7,6 +7,7 @@ import { isWorkload, type KubeObject, titleOf } from "../../running/kubernetes/o
 import { printObjects } from "../../running/kubernetes/reader.ts";
 import type { Environment } from "../../running/tools.ts";
 import { type Built, type Installed, type Installer, nothingInstalled } from "../installer.ts";
+import { NamespaceSecrets } from "../secrets/namespace.ts";
 import { NamespaceRecords } from "../record/kubernetes.ts";
 import { downgradeCodes } from "../refusals.ts";
 import { commandStep, type Step } from "../steps/step.ts";
@@ -43,6 +44,7 @@ export async function openManifests(
     doctorOptions: namespace.doctorOptions,
     tools: namespace.tools,
     lock: new NamespaceLock(namespace, hasNamespace),
+    secrets: new NamespaceSecrets(built, namespace, wanted),
     records: new NamespaceRecords(namespace),
     read: async () =>
       refusal

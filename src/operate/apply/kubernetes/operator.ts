@@ -6,6 +6,7 @@ import { findSame, type KubeObject, titleOf } from "../../running/kubernetes/obj
 import type { Environment } from "../../running/tools.ts";
 import { type Built, type Installed, type Installer, nothingInstalled } from "../installer.ts";
 import { withPasswords } from "../passwords.ts";
+import { NamespaceSecrets } from "../secrets/namespace.ts";
 import { NamespaceRecords } from "../record/kubernetes.ts";
 import { downgradeCodes } from "../refusals.ts";
 import { commandStep, type Step } from "../steps/step.ts";
@@ -44,6 +45,7 @@ export async function openOperator(
     doctorOptions: namespace.doctorOptions,
     tools: namespace.tools,
     lock: new NamespaceLock(namespace, true),
+    secrets: new NamespaceSecrets(built, namespace),
     records: new NamespaceRecords(namespace),
     read: async () =>
       refusals.length > 0

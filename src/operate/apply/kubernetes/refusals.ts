@@ -133,7 +133,7 @@ function requirementsOf({ resolved, view }: Built, instance: string): readonly R
     ...deployment.secrets.map(({ name, keys }) => ({
       kind: "Secret",
       name,
-      keys: keys.map(({ key }) => key),
+      keys: keys.filter(({ isGenerated }) => !isGenerated).map(({ key }) => key),
     })),
     ...deployment.components
       .flatMap(({ mounts = [] }) => mounts.flatMap(({ object }) => object ?? []))
@@ -150,7 +150,11 @@ function requirementsOf({ resolved, view }: Built, instance: string): readonly R
   const ofFiles = listRequiredSecrets(needed)
     .filter((name) => view.target === "k8s" || !name.startsWith(`${instance}-`))
     .map((name) => ({ kind: "Secret", name, keys: [] }));
-  return [...ofProgram, ...ofFiles];
+
+  const generated = deployment.secrets.filter(({ keys }) => keys.every(({ isGenerated }) => isGenerated));
+  return [...ofProgram, ...ofFiles].filter(
+    ({ kind, name }) => kind !== "Secret" || !generated.some((secret) => secret.name === name),
+  );
 }
 
 /** cert-manager creates the Secret of an Ingress only once the Ingress exists. */

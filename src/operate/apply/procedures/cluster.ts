@@ -4,7 +4,8 @@ import type { UpgradeContext } from "../../../review/changes/platform.ts";
 import { readInstalled } from "../flow/record.ts";
 import type { Session } from "../flow/session.ts";
 import type { Refusal } from "../installer.ts";
-import { type Plan, planOf } from "../plan.ts";
+import type { Plan } from "../plan.ts";
+import { planWithSecrets } from "../secrets/plan.ts";
 import { settlePlan } from "./decisions.ts";
 import type { Copy, ProcedureReader, ProcedureState } from "./state.ts";
 
@@ -67,8 +68,8 @@ const changedStores: Refusal = {
 
 /** Returns the plan of a plain `apply`, without the changes and refusals that have these codes. */
 export async function readSettledPlan(session: Session, codes: readonly string[]): Promise<Plan> {
-  const installed = await readInstalled(session);
-  const plan = settlePlan(await planOf(session.built, installed), installed.refusals, codes);
+  const { installed, plan: plain } = await planWithSecrets(session, await readInstalled(session));
+  const plan = settlePlan(plain, installed.refusals, codes);
 
   // The script takes the stores from the program, so it would copy or restore the wrong ones.
   const leavesData = plan.difference.changes.some(

@@ -7,6 +7,7 @@ import { catchFailure, isAgreed, requireSamePlan, tryOut } from "../flow/session
 import type { Installer, Refusal } from "../installer.ts";
 import { withEarlierRemnants } from "../kubernetes/operator/remnants.ts";
 import type { Plan } from "../plan.ts";
+import { replaceDefaultPassword } from "../secrets/root-password.ts";
 import { type Cluster, type Procedure, readSettledPlan } from "./cluster.ts";
 import type { Copy } from "./state.ts";
 import { noBaseline, takeBaseline } from "./verify.ts";
@@ -156,6 +157,7 @@ export class Tasks {
     // A Compose that was killed can leave a half-made container. That shows only once it runs.
     if (state.lock?.procedure.isUnfinished)
       await run.carryOut((await this.#readAcceptedPlan()).steps);
+    if (this.#procedure.restores) await replaceDefaultPassword(this.#cluster);
     await recordEnd(this.#cluster);
     this.hasInstalled = true;
   }

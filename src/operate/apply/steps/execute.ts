@@ -38,6 +38,9 @@ export async function executeStep(tools: Tools, step: Step, signal?: AbortSignal
       return await runOnIds(tools, step.command, step.ids);
     case "start-services":
       return await startServices(tools, step.command, step.cwd, signal);
+    case "secret":
+      tools.stopIfInterrupted();
+      return await step.run();
     default:
       throw new Error(`only its script can run the step "${step.description}"`);
   }

@@ -34,6 +34,7 @@ export function printStep(step: Step, context?: string): string {
     case "repair":
     case "start-services":
       return print(step.command);
+    case "secret":
     case "script":
       return step.description;
   }

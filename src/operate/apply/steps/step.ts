@@ -11,7 +11,7 @@ export interface ObjectId {
   readonly uid: string | undefined;
 }
 
-export type Step = (CommandStep | KubernetesStep | EngineStep | ScriptStep) & {
+export type Step = (CommandStep | KubernetesStep | EngineStep | ScriptStep | SecretStep) & {
   /** It runs only when the steps before it have brought the cluster up. */
   readonly needsReadyCluster?: true;
   /** It runs when the operator has seen the last change of this resource. Before that, the operator would undo it. */
@@ -65,6 +65,13 @@ type EngineStep =
 interface ScriptStep {
   readonly action: "script";
   readonly description: string;
+}
+
+/** Creates or uses a secret. The value exists only inside `run`, so no plan or report can hold it. */
+interface SecretStep {
+  readonly action: "secret";
+  readonly description: string;
+  run(): Promise<void>;
 }
 
 export function commandStep(command: Command, cwd?: string): CommandStep {

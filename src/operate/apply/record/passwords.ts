@@ -1,0 +1,28 @@
+/** What the record keeps of a password: that there is one, and its Secret. Nothing is derived from its value. */
+
+import { products } from "../../../compiler/catalog/products.ts";
+import { currentText } from "../../../compiler/read/value.ts";
+import { settingOf, type View } from "../../../compiler/read/view.ts";
+
+export const rootPasswordKey = "common.security.defaultRootPassword";
+export const storePasswordKey = "minio.secretAccessKey";
+
+/** Returns the source of each password that is not a store's public one: `<secret NAME/KEY>`, or else `own`. */
+export function summarizePasswords(view: View): Record<string, string> {
+  const entries = [rootPasswordKey, storePasswordKey].flatMap((key) => {
+    const value = settingOf(view, key);
+    const isPublic = products.some(({ wellKnownCredentials }) => wellKnownCredentials?.password === currentText(value));
+    if (value === undefined || (isPublic && key === storePasswordKey)) return [];
+
+    const isInSecret =
+      value.kind === "symbolic" && value.parts.every((part) => typeof part === "object" && part.kind === "secret");
+    return [[key, isInSecret ? value.text : "own"]];
+  });
+  return Object.fromEntries(entries);
+}
+
+/** Returns whether both sides have a password from one source. A record of 0.11 has four hex digits for any source. */
+export function isSameSource(recorded: string | undefined, wanted: string | undefined): boolean {
+  if (recorded === undefined || wanted === undefined) return false;
+  return recorded === wanted || /^[\da-f]{4}$/.test(recorded);
+}

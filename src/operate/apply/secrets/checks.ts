@@ -1,0 +1,66 @@
+/** Finds the secrets with which a container would not start, or a client not connect. */
+
+import { findCertificateFault } from "../../../base/host/crypto.ts";
+import { loginIn } from "../../../compiler/model/queries.ts";
+import type { Deployment } from "../../../compiler/model/schema.ts";
+import { resolvedOf } from "../../../compiler/read/value.ts";
+import { settingOf, type View } from "../../../compiler/read/view.ts";
+import { leastLengths } from "../../../compiler/rules/security/short-credentials.ts";
+import type { Findings, Refusal } from "../installer.ts";
+import { type Lookup, type Stored, secretKeyOf } from "./store.ts";
+
+/** The limit of bcrypt, and the default of `proxy.minPasswordLength`. */
+const passwordBytes = { most: 72, least: 6 } as const;
+
+/** Returns a refusal for each certificate that has expired at `now`, or does not match its key. */
+export function checkCertificates({ secrets }: Deployment, lookUp: Lookup, now: number): Omit<Findings, "warnings"> {
+  const pairs = secrets
+    .filter(({ keys }) => ["tls.crt", "tls.key"].every((name) => keys.some(({ key }) => key === name)))
+    .map(({ name: secret }) => [lookUp({ secret, key: "tls.crt" }), lookUp({ secret, key: "tls.key" })] as const);
+
+  const refusals = pairs.flatMap(([{ title, value }, key]): readonly Refusal[] => {
+    const fault = value === undefined ? undefined : findCertificateFault(value, key.value, now);
+    if (fault === undefined) return [];
+
+    const remedy = ["Store a valid certificate as tls.crt, and its own key as tls.key."];
+    return [{ code: "unusable-secret", reason: `the certificate in ${title} ${fault}`, remedy }];
+  });
+  const unreadable = pairs.flat().filter(({ isUnreadable }) => isUnreadable);
+  return { refusals, unchecked: unreadable.map(({ title }) => `${title}: you may not read it`) };
+}
+
+/** Returns a refusal for each user or password that is too short for its object store. SeaweedFS takes any length. */
+export function refuseShortLogins({ components }: Deployment, lookUp: Lookup): readonly Refusal[] {
+  return components
+    .filter(({ product }) => product !== "seaweedfs")
+    .flatMap((store) =>
+      (["user", "password"] as const).flatMap((part): readonly Refusal[] => {
+        const key = secretKeyOf(loginIn(store, store.login)?.[part].value);
+        const stored = key && lookUp(key);
+        if (stored?.value === undefined || stored.value.length >= leastLengths[part]) return [];
+
+        const reason = `the ${part} in ${stored.title} is too short for ${store.name}`;
+        return [{ code: "unusable-secret", reason, remedy: [`Use at least ${leastLengths[part]} characters.`] }];
+      }),
+    );
+}
+
+/** Returns a refusal if Milvus would reject this password. Its first start takes a short one, but a change does not. */
+export function refuseRootPassword({ title, value }: Stored, view: View, isChange: boolean): readonly Refusal[] {
+  if (value === undefined) return [];
+
+  const configured = (key: string): number => Number(resolvedOf(settingOf(view, key)));
+  const least = configured("proxy.minPasswordLength") || passwordBytes.least;
+  const refuse = (fault: string): readonly Refusal[] => [
+    {
+      code: "unusable-secret",
+      reason: `the password of root in ${title} ${fault}`,
+      remedy: [`Store a password of ${least} to ${passwordBytes.most} bytes, on one line.`],
+    },
+  ];
+
+  const bytes = Buffer.byteLength(value);
+  if (bytes > passwordBytes.most) return refuse("is too long for Milvus");
+  if (bytes < (isChange ? least : 1)) return refuse("is too short for Milvus");
+  return isChange && /\p{Cc}/u.test(value) ? refuse("has a line break or another control character") : [];
+}

@@ -1,0 +1,100 @@
+/** Plans the creation of the secrets that the program calls `generated`. Each is created only once. */
+
+import { createPassword } from "../../../base/host/crypto.ts";
+import { groupBy } from "../../../base/text/lists.ts";
+import { hasFeature } from "../../../compiler/catalog/version.ts";
+import type { Session } from "../flow/session.ts";
+import type { Installed, Refusal } from "../installer.ts";
+import type { History } from "../record/history.ts";
+import { isSameSource, rootPasswordKey, storePasswordKey } from "../record/passwords.ts";
+import type { Step } from "../steps/step.ts";
+import { includesKey, listGeneratedKeys, type SecretKey, secretKeyOf } from "./store.ts";
+
+/** Returns a step for each secret with `missing` keys, or why they must not be generated. */
+export function planGeneration(
+  session: Session,
+  history: History,
+  missing: readonly SecretKey[],
+): Pick<Installed, "steps" | "refusals"> {
+  if (missing.length === 0) return { steps: [], refusals: [] };
+
+  const refusal =
+    refuseLost(session, history, missing) ??
+    session.installer.secrets.refuseAddition?.() ??
+    refuseInProcedure(session, missing);
+  if (refusal) return { steps: [], refusals: [refusal] };
+
+  return { steps: groupKeys(missing).map(([secret, keys]) => generationStep(session, secret, keys)), refusals: [] };
+}
+
+function groupKeys(keys: readonly SecretKey[]): readonly (readonly [string, readonly string[]])[] {
+  return [...groupBy(keys, ({ secret }) => secret)].map(([secret, own]) => [secret, own.map(({ key }) => key)]);
+}
+
+function describeKeys({ installer }: Session, keys: readonly SecretKey[]): string {
+  return groupKeys(keys).map((group) => installer.secrets.describe(...group)).join("; ");
+}
+
+/** Data without a record may use any secret. Earlier output without data proves nothing: `build` alone writes it. */
+function refuseLost(session: Session, history: History, missing: readonly SecretKey[]): Refusal | undefined {
+  const { source, existing, last, wanted } = history;
+  const hasRun = source === "workloads" || source === "record" || existing.length > 0;
+  const root = secretKeyOf(session.built.resolved.deployment.rootPassword);
+
+  const lost = missing.filter((key) => {
+    const setting = includesKey([key], root) ? rootPasswordKey : storePasswordKey;
+    return hasRun && isSameSource(last.settings[setting], wanted.settings[setting]);
+  });
+  if (lost.length === 0) return undefined;
+
+  return {
+    code: "lost-secret",
+    reason: `the cluster already uses a secret that is missing here (${describeKeys(session, lost)})`,
+    remedy: [
+      session.installer.secrets.recovery,
+      "If the values are lost, `milvusc explain passwords` shows how to reset them.",
+    ],
+  };
+}
+
+/** Returns whether a script makes the changes of this run. It starts Milvus before any step of the plan. */
+export function isRunByScript({ request: { procedure } }: Session): boolean {
+  return procedure !== undefined && procedure !== "--upgrade in-place";
+}
+
+function refuseInProcedure(session: Session, missing: readonly SecretKey[]): Refusal | undefined {
+  if (!isRunByScript(session)) return undefined;
+  return {
+    code: "missing-secret",
+    reason: `${session.request.procedure} does not generate secrets (${describeKeys(session, missing)})`,
+    remedy: ["First add the secret in an edit of its own, and run `milvusc apply`."],
+  };
+}
+
+function generationStep(session: Session, secret: string, keys: readonly string[]): Step {
+  const { secrets } = session.installer;
+  const run = async (): Promise<void> => {
+    const values = Object.fromEntries(keys.map((key) => [key, createPassword()]));
+    hidePasswords(session, Object.values(values));
+    await secrets.add(secret, values);
+  };
+  return { action: "secret", description: `generate ${secrets.describe(secret, keys)}`, run };
+}
+
+/** Keeps passwords that are in none of the files out of all later output. */
+export function hidePasswords({ output }: Session, passwords: readonly string[]): void {
+  const text = passwords.map((password) => `password: ${JSON.stringify(password)}\n`).join("");
+  output.hideSecretsOf([{ name: "passwords.yaml", text }]);
+}
+
+/** Prints how to read the password of root, if that is a generated one. */
+export function printPasswordCommand({ built, installer, output, report }: Session): void {
+  const { deployment } = built.resolved;
+  const root = secretKeyOf(deployment.rootPassword);
+  const isRead = hasFeature(deployment.milvusVersion, "rootPassword");
+  if (root === undefined || !isRead || !includesKey(listGeneratedKeys(deployment), root)) return;
+
+  const note = `Clients log in as root. To read the password:\n  ${installer.secrets.printReading(root)}`;
+  if (report.plan) report.plan = { ...report.plan, notes: [...report.plan.notes, note] };
+  output.print(`\n${note}\n`);
+}

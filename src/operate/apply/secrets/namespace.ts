@@ -1,0 +1,87 @@
+/** The Secrets in the namespace of a cluster. They have no owner's mark, so neither pruning nor `destroy` takes them. */
+
+import { listed } from "../../../base/text/lists.ts";
+import { fieldsOf } from "../../../compiler/read/fields.ts";
+import { findSame, type KubeObject } from "../../running/kubernetes/objects.ts";
+import { Failure } from "../../running/tools.ts";
+import type { Built } from "../installer.ts";
+import type { Namespace } from "../kubernetes/namespace.ts";
+import type { Lookup, SecretKey, SecretStore } from "./store.ts";
+
+export class NamespaceSecrets implements SecretStore {
+  readonly recovery = "Create the Secret again with its former values, which a running pod has in its environment.";
+  readonly lastPassword: NonNullable<SecretStore["lastPassword"]>;
+  readonly #built: Built;
+  readonly #namespace: Namespace;
+  readonly #applied: readonly KubeObject[];
+
+  /** `applied` are the objects that the run installs. An overlay may have Secrets among them. */
+  constructor(built: Built, namespace: Namespace, applied: readonly KubeObject[] = []) {
+    this.#built = built;
+    this.#namespace = namespace;
+    this.#applied = applied;
+
+    const holder = `milvusc-root-password-${namespace.instance}`;
+    this.lastPassword = {
+      read: async () => valueIn(await this.#find(holder), "password"),
+      write: async (password) => await this.#write(holder, await this.#find(holder), { password }),
+    };
+  }
+
+  async read(): Promise<Lookup> {
+    const named = this.#built.resolved.deployment.secrets.map(({ name }) => secretNamed(name));
+    const { objects, forbidden } = await this.#namespace.tryFind(named);
+
+    return ({ secret, key }) => {
+      const object = findSame([...this.#applied, ...objects], secretNamed(secret));
+      return {
+        title: `the key ${key} of the Secret ${secret}`,
+        value: valueIn(object, key),
+        isUnreadable: object === undefined && forbidden.length > 0,
+      };
+    };
+  }
+
+  describe(secret: string, keys: readonly string[]): string {
+    return `${listed(keys)} in the Secret ${secret}`;
+  }
+
+  async add(secret: string, values: Readonly<Record<string, string>>): Promise<void> {
+    const live = await this.#find(secret);
+    if (Object.keys(values).some((key) => valueIn(live, key) !== undefined))
+      throw new Failure(`the Secret ${secret} has changed since the plan was made`, ["Run this command again."]);
+
+    await this.#write(secret, live, values);
+  }
+
+  printReading({ secret, key }: SecretKey): string {
+    const template = `go-template={{index .data "${key}" | base64decode | println}}`;
+    return this.#namespace.advice(this.#namespace.kubectl("get", "secret", secret, "-o", template));
+  }
+
+  async #find(name: string): Promise<KubeObject | undefined> {
+    return (await this.#namespace.tryFind([secretNamed(name)])).objects[0];
+  }
+
+  /** The server refuses both verbs if somebody else was faster. `apply` would copy the values into an annotation. */
+  async #write(name: string, live: KubeObject | undefined, values: Readonly<Record<string, string>>): Promise<void> {
+    const namespace = this.#namespace;
+    const encoded = Object.entries(values).map(([key, value]) => [key, Buffer.from(value).toString("base64")]);
+    const data = { ...live?.data, ...Object.fromEntries(encoded) };
+
+    const input = JSON.stringify({ ...(live ?? namespace.withLabels(secretNamed(name))), data });
+    await namespace.tools.change(namespace.kubectl(live ? "replace" : "create", "-f", "-"), { input });
+  }
+}
+
+function secretNamed(name: string): KubeObject {
+  return { apiVersion: "v1", kind: "Secret", metadata: { name } };
+}
+
+function valueIn(secret: KubeObject | undefined, key: string): string | undefined {
+  const plain = fieldsOf(fieldsOf(secret).stringData)[key];
+  if (typeof plain === "string") return plain;
+
+  const encoded = secret?.data?.[key];
+  return encoded === undefined ? undefined : Buffer.from(encoded, "base64").toString();
+}

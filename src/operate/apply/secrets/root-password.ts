@@ -1,0 +1,106 @@
+/** Decides whether a run sets the password of root. README.md has the rules. */
+
+import { resolvedOf, variableNamesOf } from "../../../compiler/read/value.ts";
+import { settingOf } from "../../../compiler/read/view.ts";
+import { identityOf, servesClients } from "../../doctor/system.ts";
+import { Failure } from "../../running/tools.ts";
+import { catchFailure, type Session } from "../flow/session.ts";
+import type { Refusal } from "../installer.ts";
+import type { Plan } from "../plan.ts";
+import { acceptsDefaultPassword, connectAs } from "../procedures/login.ts";
+import { openReader } from "../procedures/reader.ts";
+import { rootPasswordKey } from "../record/passwords.ts";
+import type { Step } from "../steps/step.ts";
+import { hidePasswords, isRunByScript } from "./generation.ts";
+import { defaultPassword, listFormerPasswords, setRootPassword, unknownPassword } from "./set-password.ts";
+import { type Lookup, type Stored, secretKeyOf } from "./store.ts";
+
+export interface PasswordPlan {
+  /** Milvus has the program's password, or the step or the refusal deals with it. */
+  readonly isSettled: boolean;
+  readonly step?: Step;
+  readonly refusal?: Refusal;
+  readonly note?: string;
+}
+
+const alreadySet: PasswordPlan = { isSettled: true, note: "Milvus already accepts the program's password of root." };
+
+const noPassword: Refusal = {
+  code: "missing-secret",
+  reason: "--set-root-password finds no password of root that you may read",
+  remedy: ["Name it in the program: `authorization on { root secret NAME }`."],
+};
+
+/** Returns the password that the program names for root, also one that this run has generated. */
+export function findRootPassword({ built }: Session, lookUp: Lookup): Stored {
+  const key = secretKeyOf(built.resolved.deployment.rootPassword);
+  if (key !== undefined) return lookUp(key);
+
+  const setting = settingOf(built.view, rootPasswordKey);
+  const [variable] = variableNamesOf(setting);
+  const value = resolvedOf(setting);
+  return { title: variable ? `the variable ${variable}` : "the program", value, isUnreadable: value === undefined };
+}
+
+/** Returns what the run does about the password. It only logs in, and only if the password is in question. */
+export async function planRootPassword(session: Session, plan: Plan, password: Stored): Promise<PasswordPlan> {
+  if (session.request.setsRootPassword)
+    return password.isUnreadable ? { isSettled: true, refusal: noPassword } : await planRequested(session, plan, password);
+
+  const differs = plan.difference.changes.some(({ code }) => code === "first-start-setting");
+  const mayBeSettled = differs && !password.isUnreadable && !isRunByScript(session);
+  if (!mayBeSettled) return { isSettled: false };
+
+  const { kind } = await connectAs(session, undefined);
+  const turnsLoginOn = kind === "connected" && session.built.resolved.deployment.authorization;
+  if (turnsLoginOn) return { isSettled: true, step: passwordStep(session, password, [defaultPassword]) };
+
+  return kind === "login" && (await isAccepted(session, password)) ? alreadySet : { isSettled: false };
+}
+
+async function planRequested(session: Session, plan: Plan, password: Stored): Promise<PasswordPlan> {
+  const former = await listFormerPasswords(session, plan.installedView);
+  const step = passwordStep(session, password, former);
+
+  const { running } = await (await openReader(session)).openContainers();
+  if (!running.some((container) => servesClients(identityOf(container))))
+    return { isSettled: true, step: { ...step, needsReadyCluster: true } };
+
+  // Without authentication, only the change itself can test a password.
+  if ((await connectAs(session, undefined)).kind !== "login") return { isSettled: true, step };
+  if (await isAccepted(session, password)) return alreadySet;
+
+  for (const present of former)
+    if ((await connectAs(session, `root:${present}`)).kind !== "login") return { isSettled: true, step };
+  return { isSettled: true, refusal: unknownPassword };
+}
+
+async function isAccepted(session: Session, { value }: Stored): Promise<boolean> {
+  return value !== undefined && (await connectAs(session, `root:${value}`)).kind === "connected";
+}
+
+/** The step reads the value when it runs, so Milvus gets only a password that is stored. */
+function passwordStep(session: Session, { title }: Stored, former: readonly string[]): Step {
+  const { installer, request, output } = session;
+  const run = async (): Promise<void> => {
+    const { value } = findRootPassword(session, await installer.secrets.read());
+    if (value === undefined) throw new Failure(`${title} is missing`);
+    await setRootPassword(session, value, former);
+
+    const { lastPassword } = installer.secrets;
+    const failure = request.setsRootPassword && lastPassword && (await catchFailure(lastPassword.write(value)));
+    if (failure) output.error(`warning: the next change of the password needs --token-env: ${failure.message}\n`);
+  };
+  return { action: "secret", description: `set the password of root from ${title}`, run };
+}
+
+/** Replaces the default password that a rollback has brought back. `verifyResult` reports it if that fails. */
+export async function replaceDefaultPassword(session: Session): Promise<void> {
+  const { title, value } = findRootPassword(session, await session.installer.secrets.read());
+  if (value === undefined || !(await acceptsDefaultPassword(session))) return;
+
+  hidePasswords(session, [value]);
+  session.output.print(`+ set the password of root from ${title}\n`);
+  const failure = await catchFailure(setRootPassword(session, value, [defaultPassword]));
+  if (failure) session.output.error(`warning: ${failure.message}\n`);
+}

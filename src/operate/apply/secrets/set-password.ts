@@ -1,0 +1,97 @@
+/** Changes the password of root in the cluster's own Milvus. curl gets each password on its standard input. */
+
+import { environmentName } from "../../../compiler/catalog/configuration.ts";
+import { metricsPort } from "../../../compiler/catalog/milvus/roles.ts";
+import { resolvedOf } from "../../../compiler/read/value.ts";
+import { settingOf, type View } from "../../../compiler/read/view.ts";
+import { isLoginRejected, type Result, senderFor } from "../../doctor/collect/inside/rest.ts";
+import { identityOf, isCoordinator, servesClients } from "../../doctor/system.ts";
+import { Failure } from "../../running/tools.ts";
+import type { Session } from "../flow/session.ts";
+import { listOrigins, requestSeconds } from "../procedures/client.ts";
+import { openReader } from "../procedures/reader.ts";
+import { rootPasswordKey } from "../record/passwords.ts";
+import { hidePasswords } from "./generation.ts";
+
+export const defaultPassword = "Milvus";
+
+export const unknownPassword = {
+  code: "unknown-root-password",
+  reason: "Milvus needs the present password of root to set a new one, and accepts none that milvusc knows",
+  remedy: [
+    "Export LOGIN='root:PRESENT-PASSWORD', and run `milvusc apply --set-root-password --token-env LOGIN`.",
+    "If that password is lost, `milvusc explain passwords` shows how to reset it.",
+  ],
+} as const;
+
+/** Returns the passwords that root may have now, the most likely first. */
+export async function listFormerPasswords(session: Session, installed: View | undefined): Promise<readonly string[]> {
+  const ofUser = [
+    session.request.token?.match(/^root:(.+)/)?.[1],
+    await session.installer.secrets.lastPassword?.read(),
+    (installed && resolvedOf(settingOf(installed, rootPasswordKey))) ?? (await readFromContainer(session)),
+  ].flatMap((password) => password || []);
+
+  hidePasswords(session, ofUser.filter((password) => password !== defaultPassword));
+  return [...new Set([...ofUser, defaultPassword])];
+}
+
+/** A pod keeps the value that its Secret had when it started. */
+async function readFromContainer(session: Session): Promise<string | undefined> {
+  const { running, exec } = await (await openReader(session)).openContainers();
+  const coordinators = running.filter((container) => {
+    const identity = identityOf(container);
+    return identity.component === "standalone" || isCoordinator(identity);
+  });
+
+  for (const coordinator of coordinators) {
+    const { status, output } = await exec(coordinator, ["printenv", environmentName(rootPasswordKey)]);
+    if (status === 0) return output.replace(/\n$/, "");
+  }
+  return undefined;
+}
+
+/** Gives root the password `wanted`. Throws a `Failure` unless root has that one, or one of `former`. */
+export async function setRootPassword(session: Session, wanted: string, former: readonly string[]): Promise<void> {
+  // A change to the same password succeeds. It comes last, because a change whose answer was lost is sent again.
+  for (const present of [...former, wanted]) {
+    const result = await requestChange(session, present, wanted);
+    if (result.kind === "done") return;
+
+    if (!isLoginRejected(result))
+      throw new Failure(`Milvus did not confirm the new password of root: ${result.text}`, [
+        "Run this command again. If REST is off, change the password with a client: see `milvusc explain passwords`.",
+      ]);
+  }
+  throw new Failure(unknownPassword.reason, unknownPassword.remedy);
+}
+
+/** The management port is for Milvus 2.3, and for `tls mutual`. `managementMetricsOnly` closes it. */
+async function requestChange(session: Session, present: string, wanted: string): Promise<Result> {
+  const { running, exec } = await (await openReader(session)).openContainers();
+  const servers = running.filter((container) => servesClients(identityOf(container)));
+  const milvus = servers.find(({ health }) => health === "healthy") ?? servers[0];
+  if (milvus === undefined) return { kind: "unasked", text: "it is not running" };
+
+  const encode = (password: string): string => Buffer.from(password).toString("base64");
+  const forClients = {
+    path: "/v2/vectordb/users/update_password",
+    body: { userName: "root", password: present, newPassword: wanted },
+  };
+  const forManagement = {
+    method: "PATCH",
+    path: "/api/v1/credential",
+    body: { username: "root", oldPassword: encode(present), newPassword: encode(wanted) },
+  };
+  const routes = [
+    ...[...listOrigins(milvus, session.built.view)].map((origin) => ({ origin, request: forClients })),
+    { origin: `http://localhost:${metricsPort}`, request: forManagement },
+  ];
+
+  for (const { origin, request } of routes) {
+    const send = senderFor({ exec, token: `root:${present}` }, milvus, origin);
+    const [result] = await send([request], requestSeconds);
+    if (result && !["absent", "closed", "foreign"].includes(result.kind)) return result;
+  }
+  return { kind: "closed", text: "its REST API could not be asked" };
+}

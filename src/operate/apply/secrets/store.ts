@@ -1,0 +1,57 @@
+/** Defines `SecretStore`: where a platform keeps the values of a program's secrets. */
+
+import type { Deployment, Template } from "../../../compiler/model/schema.ts";
+import type { Refusal } from "../codes/index.ts";
+
+export interface SecretKey {
+  readonly secret: string;
+  readonly key: string;
+}
+
+export interface Stored {
+  /** Such as `the key password of the Secret root`. */
+  readonly title: string;
+  /** Undefined if it is missing or unreadable. */
+  readonly value?: string | undefined;
+  /** The user may not read it, so it may exist. */
+  readonly isUnreadable?: boolean;
+}
+
+export type Lookup = (key: SecretKey) => Stored;
+
+export interface SecretStore {
+  /** Returns the present values of the program's secrets. */
+  read(): Promise<Lookup>;
+  /** Returns where `add` puts these keys of one secret, as a phrase. */
+  describe(secret: string, keys: readonly string[]): string;
+  /** Returns why nothing may be added. */
+  refuseAddition?(): Refusal | undefined;
+  /** Stores values by their keys, all or none. Throws a `Failure` if one of the keys has a value by now. */
+  add(secret: string, values: Readonly<Record<string, string>>): Promise<void>;
+  /** Returns the shell command that prints a value. */
+  printReading(key: SecretKey): string;
+  /** A sentence on where a lost value may still be. */
+  readonly recovery: string;
+  /** The password that `apply` has set last, on a platform whose containers do not get a changed secret. */
+  readonly lastPassword?: {
+    read(): Promise<string | undefined>;
+    write(password: string): Promise<void>;
+  };
+}
+
+/** Returns the keys whose values the program asks `apply` to generate. */
+export function listGeneratedKeys({ secrets }: Deployment): readonly SecretKey[] {
+  return secrets.flatMap(({ name, keys }) =>
+    keys.filter(({ isGenerated }) => isGenerated).map(({ key }) => ({ secret: name, key })),
+  );
+}
+
+/** Returns the key from which a value of the program comes, if it comes from a secret. */
+export function secretKeyOf(value: Template | undefined): SecretKey | undefined {
+  const [part] = typeof value === "object" ? value : [];
+  return typeof part === "object" && part.kind === "secret" ? part : undefined;
+}
+
+export function includesKey(keys: readonly SecretKey[], wanted: SecretKey | undefined): boolean {
+  return keys.some(({ secret, key }) => secret === wanted?.secret && key === wanted.key);
+}
