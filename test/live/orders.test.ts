@@ -92,8 +92,8 @@ connections.connect(port=21841, host="127.0.0.1", token="root:Milvus")
 utility.reset_password("root", "Milvus", "test-password-4")'`;
     await cluster.setVersion(nextPatch);
     await cluster.shell(`${apply("--upgrade copy")}; ${setPassword}
-      sed -i '/config {/a authorization on { root secret root }; allow manual-step "it is set"' cluster.mvs
-      echo ROOT_PASSWORD=test-password-4 >deploy/.env; ${apply()}`);
+      sed -i '/config {/a authorization on' cluster.mvs
+      ${apply()}`);
 
     await cluster.setVersion(milvusVersion);
     const { isGood, output } = await cluster.attempt(apply("--rollback"));

@@ -88,7 +88,7 @@ withOracle(
         reader.password = "NEW-PASSWORD";
         await reader.hasRows();
 
-        const [, , apply] = recipe("passwords", "Replace `minioadmin`");
+        const [, apply] = recipe("passwords", "Replace `minioadmin`");
         await reader.shell(`sed -i 's/, minio$/, minio { credentials secret minio }/' cluster.mvs
           ${kubectl} create secret generic minio --from-literal=accesskey=milvus --from-literal=secretkey=12345678`);
         await reader.follow(apply, ...recipe("passwords", "Change a Secret"));

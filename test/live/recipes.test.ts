@@ -37,14 +37,12 @@ await withClusters(() => {
         await reader.hasRows();
         for (const other of others) expect((await reader.tryCount(other)).isGood).toBe(false);
       }
-      await reader.follow(...recipe("passwords", "Turn on authentication"));
-      await reader.shell("sed -i.old /manual-step/d cluster.mvs");
-      await acceptsOnly("YOUR-PASSWORD", "", "Milvus");
+      const printed = await reader.follow(...recipe("passwords", "Turn on authentication"));
+      const generated = (await reader.shell(/To read the password:\n(.*)/.exec(printed)[1])).trim();
+      await acceptsOnly(generated, "", "Milvus");
 
-      const before = await reader.shell("docker compose ps -q");
       await reader.follow(...recipe("passwords", "Change the password of root"));
-      await acceptsOnly("NEW-PASSWORD", "YOUR-PASSWORD");
-      expect(await reader.shell("docker compose ps -q")).toBe(before);
+      await acceptsOnly("NEW-PASSWORD", generated);
 
       const asUser = (code: string, token: string) =>
         reader.follow({
@@ -53,12 +51,11 @@ await withClusters(() => {
         });
       await asUser('create_user("app", "password-of-app")', "root:NEW-PASSWORD");
       reader.words.set("NEW-PASSWORD", "third $password");
-      const [line, variable, allow, commands] = recipe(
+      const [, variable, commands] = recipe(
         "passwords",
         "Reset a forgotten password of root",
       );
-      expect(await reader.shell("cat cluster.mvs")).toContain(`\n${line.text}\n`);
-      expect(await reader.follow(variable, allow, commands)).toMatch(/^1$/m);
+      expect(await reader.follow(variable, commands)).toMatch(/^1$/m);
       await acceptsOnly("third $password", "NEW-PASSWORD", "Milvus", "");
       await asUser("list_collections()", "app:password-of-app");
     },
@@ -68,7 +65,7 @@ await withClusters(() => {
     "reset the password in an embedded etcd",
     async () => {
       const reader = newReader("embedded", 21760);
-      const [line, variable, allow, , commands] = recipe(
+      const [line, variable, , commands] = recipe(
         "passwords",
         "Reset a forgotten password of root",
       );
@@ -80,7 +77,7 @@ await withClusters(() => {
       );
       reader.password = "forgotten";
       await reader.fill();
-      await reader.follow(variable, allow, commands);
+      await reader.follow(variable, commands);
       expect((await reader.tryCount()).isGood).toBe(false);
       reader.password = "NEW-PASSWORD";
       await reader.hasRows();

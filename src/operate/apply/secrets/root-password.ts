@@ -96,6 +96,8 @@ function passwordStep(session: Session, { title }: Stored, former: readonly stri
 
 /** Replaces the default password that a rollback has brought back. `verifyResult` reports it if that fails. */
 export async function replaceDefaultPassword(session: Session): Promise<void> {
+  if (settingOf(session.built.view, rootPasswordKey) === undefined) return;
+
   const { title, value } = findRootPassword(session, await session.installer.secrets.read());
   if (value === undefined || !(await acceptsDefaultPassword(session))) return;
 

@@ -1,0 +1,170 @@
+/** Generated secrets, the password of root, and the values that `apply` refuses. */
+import { execFileSync } from "node:child_process";
+import { describe, expect, test } from "vitest";
+import { run } from "../../../../src/cli/run.ts";
+import { program, targets, World } from "../world.ts";
+import { Milvus } from "./milvus.ts";
+
+const ownRoot = "authorization on { root secret root }";
+const generatedRoot = "authorization on { root generated secret root }";
+const generatedStore = "storage minio { credentials generated secret minio }";
+const both = `${generatedRoot}; ${generatedStore}`;
+const flag = "--set-root-password";
+
+function create(target, statements, files = {}) {
+  const world = new World(program(target, statements), files);
+  return { world, milvus: new Milvus(world, target) };
+}
+
+async function succeed(world, ...words) {
+  const result = await world.apply(["--yes", ...words]);
+  expect(result.exit, result.said).toBe(0);
+  return result;
+}
+
+async function expectRefusal(world, code, ...words) {
+  const files = world.host.files();
+  const { output, changed, said } = await world.apply(["--yes", "--format=json", ...words]);
+  expect(JSON.parse(output).refusals.map((refusal) => refusal.code), said).toEqual([code]);
+  expect([changed, world.host.files()]).toEqual([[], files]);
+  return said;
+}
+
+describe.each(targets)("%s", (target) => {
+  test("a secret is generated once, and not by a dry run", async () => {
+    const { world, milvus } = create(target, both);
+    await run(["build"], world.host);
+    expect((await succeed(world, "--dry-run")).said).toMatch(/generate .*password in /i);
+    expect(milvus.stored).toBeUndefined();
+
+    expect((await succeed(world)).output).toMatch(/To read the password:\n {2}(?:sed|kubectl) .*\n$/);
+    const password = milvus.stored;
+    expect(password).toMatch(/^m[\da-f]{32}$/);
+    expect((await succeed(world)).steps).toEqual([]);
+    expect(milvus.stored).toBe(password);
+
+    milvus.stored = undefined;
+    await expectRefusal(world, "lost-secret");
+  });
+
+  test("generated credentials replace minioadmin, but not lost ones", async () => {
+    const { world } = create(target, "");
+    await succeed(world);
+    world.edit(program(target, generatedStore));
+    await succeed(world);
+
+    world.clone(program(target, generatedStore));
+    world.kubernetes.remove("Secret minio");
+    await expectRefusal(world, "lost-secret");
+  });
+
+  test("a secret that the program does not ask for is not generated", async () => {
+    await expectRefusal(create(target, `${ownRoot}; ${generatedStore}`).world, "missing-secret");
+  });
+
+  test("the limit of a password counts bytes", async () => {
+    const { world, milvus } = create(target, ownRoot);
+    milvus.stored = "é".repeat(37);
+    await expectRefusal(world, "unusable-secret");
+    milvus.stored = "é".repeat(36);
+    await succeed(world, "--dry-run");
+  });
+});
+
+describe.each(["compose", "k8s"])("%s", (target) => {
+  test("a password that a client has set needs no allow, and an unknown one needs --token-env", async () => {
+    const { world, milvus } = create(target, generatedRoot);
+    await succeed(world);
+    [milvus.password, milvus.stored] = ["by-a-client-1", "by-a-client-1"];
+    await succeed(world);
+
+    [milvus.password, milvus.stored] = ["by-a-client-2", "wanted-3"];
+    await expectRefusal(world, "unknown-root-password", flag);
+    world.clone("", world.host.files(), { LOGIN: "root:by-a-client-2" });
+    await succeed(world, flag, "--token-env=LOGIN");
+    expect(milvus.password).toBe("wanted-3");
+
+    milvus.stored = "short";
+    await expectRefusal(world, "unusable-secret", flag);
+  });
+
+  test("authentication stays off if root has an unknown password", async () => {
+    const { world, milvus } = create(target, "");
+    await succeed(world);
+    milvus.password = "by-a-client-1";
+    world.edit(program(target, generatedRoot));
+    expect(await world.apply()).toMatchObject({ exit: 1, errors: expect.stringContaining("reset") });
+    expect(milvus.needsLogin).toBe(false);
+  });
+
+  test("a certificate must be valid, and match its key", async () => {
+    const request = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 -subj /CN=a -keyout -";
+    const issue = () => execFileSync("openssl", request.split(" "), { encoding: "utf8", stdio: "pipe" }).split(/(?=-----BEGIN CERT)/);
+    const [[key, certificate], [otherKey]] = [issue(), issue()];
+    const withFiles = (crt, key, days = 0) => {
+      const files = { "deploy/secrets/front/tls.crt": crt, "deploy/secrets/front/tls.key": key };
+      const { world } = create(target, "tls server { certificate secret front }", files);
+      world.kubernetes.put({ kind: "Secret", metadata: { name: "front" }, data: { "tls.crt": btoa(crt), "tls.key": btoa(key) } });
+      world.time = Date.now() / 1000 + days * 86400;
+      return world;
+    };
+
+    await succeed(withFiles(certificate, key), "--dry-run");
+    for (const [world, fault] of [
+      [withFiles(certificate, otherKey), "does not match"],
+      [withFiles(certificate, key, 3), "expired"],
+      [withFiles(key, certificate), "is not a certificate"],
+      [withFiles(certificate, ""), "not in PEM format"],
+    ])
+      expect(await expectRefusal(world, "unusable-secret")).toContain(fault);
+  });
+});
+
+test.each([
+  ["A=1", "A=1\nROOT_PASSWORD=NEW\n"],
+  ["# ROOT_PASSWORD=old\n", "# ROOT_PASSWORD=old\nROOT_PASSWORD=NEW\n"],
+  ["ROOT_PASSWORD=\r\nA=1\r\n", "ROOT_PASSWORD=NEW\r\nA=1\r\n"],
+  ["ROOT_PASSWORD='my own'\n", "ROOT_PASSWORD='my own'\n"],
+])("the other lines of .env stay: %j", async (before, after) => {
+  const { world } = create("compose", generatedRoot, { "deploy/.env": before, "deploy/.gitignore": "a" });
+  await succeed(world);
+  expect(world.read("deploy", ".env").replace(/m[\da-f]{32}/, "NEW")).toBe(after);
+  expect(world.read("deploy", ".gitignore")).toBe(before === after ? "a" : "a\n/.env\n");
+});
+
+test("a Secret keeps its other keys, and a short one is refused", async () => {
+  const { world } = create("k8s", generatedStore);
+  const store = (user) => world.kubernetes.put({ kind: "Secret", metadata: { name: "minio" }, data: { accesskey: btoa(user) } });
+  store("me");
+  await expectRefusal(world, "unusable-secret");
+  store("milvus");
+  await succeed(world);
+  expect(world.kubernetes.objects.get("Secret minio").data).toEqual({ accesskey: btoa("milvus"), secretkey: expect.any(String) });
+});
+
+test("a record with the check digits of release 0.11 opens, and loses them", async () => {
+  const { world } = create("compose", generatedRoot);
+  const findLabels = () => [...world.docker.volumes.values()].find((labels) => labels["milvusc.content"]);
+  await succeed(world);
+  await world.destroy(["--yes"]);
+  const labels = findLabels();
+  labels["milvusc.content"] = labels["milvusc.content"].replace('Password":"own"', 'Password":"3fa9"');
+  expect(labels["milvusc.content"]).toContain('"3fa9"');
+
+  await succeed(world);
+  expect(findLabels()["milvusc.content"]).not.toContain('"3fa9"');
+});
+
+test("a .env in Git gets no password, and `check` reports it once it has one", async () => {
+  const { world, milvus } = create("compose", generatedRoot, { "deploy/.env": "A=1\n" });
+  world.host.runGit = (words) => words.includes(":(literal).env") ? { status: 0, output: ".env\n", errors: "" } : undefined;
+  const check = async () => {
+    await run(["check"], world.host);
+    return world.host.written.errors + world.host.written.output;
+  };
+
+  await expectRefusal(world, "tracked-secrets");
+  expect(await check()).not.toContain("committed-passwords");
+  milvus.stored = "committed-1";
+  expect(await check()).toContain("Git tracks deploy/.env, which holds passwords");
+});
