@@ -54,7 +54,10 @@ export interface Call {
 }
 
 /** The call as if the user had typed these operands, or these options. */
-export function retyped(call: Call, { operands = call.operands, options = {}, omitted = [] }: Retyped): Call {
+export function retyped(
+  call: Call,
+  { operands = call.operands, options = {}, omitted = [] }: Retyped,
+): Call {
   const values = (name: string) => {
     if (omitted.includes(name)) return [];
 

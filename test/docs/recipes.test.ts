@@ -9,7 +9,7 @@ function withoutCluster(line: string): string | undefined {
   if (!line.startsWith("milvusc ") || line.includes("--delete-copy")) return undefined;
   return line
     .replace("apply --move", "build --script move.sh")
-    .replace(/ apply(?: --upgrade \S+)?/, " build");
+    .replace(/ apply(?: --upgrade \S+| --set-root-password)?/, " build");
 }
 
 /** Returns the files at the end, and all that milvusc has said. Only a build for a move's script may fail. */

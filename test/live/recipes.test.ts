@@ -51,10 +51,7 @@ await withClusters(() => {
         });
       await asUser('create_user("app", "password-of-app")', "root:NEW-PASSWORD");
       reader.words.set("NEW-PASSWORD", "third $password");
-      const [, variable, commands] = recipe(
-        "passwords",
-        "Reset a forgotten password of root",
-      );
+      const [, variable, commands] = recipe("passwords", "Reset a forgotten password of root");
       expect(await reader.follow(variable, commands)).toMatch(/^1$/m);
       await acceptsOnly("third $password", "NEW-PASSWORD", "Milvus", "");
       await asUser("list_collections()", "app:password-of-app");

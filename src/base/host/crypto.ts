@@ -8,7 +8,11 @@ export function createPassword(): string {
 }
 
 /** Returns why TLS would fail with these PEM texts, as a clause. Without `key`, only the certificate is checked. */
-export function findCertificateFault(certificate: string, key: string | undefined, now: number): string | undefined {
+export function findCertificateFault(
+  certificate: string,
+  key: string | undefined,
+  now: number,
+): string | undefined {
   const leaf = tryParse(() => new X509Certificate(certificate));
   if (leaf === undefined) return "is not a certificate in PEM format";
 

@@ -21,7 +21,10 @@ export const apply: Command = {
     { name: "dry-run", summary: "only show the changes and the steps" },
     { name: "yes", summary: "do not ask; without a terminal, nothing changes otherwise" },
     { name: "no-prune", summary: "keep what has left the program, and name it" },
-    { name: "set-root-password", summary: "give root the password that the program's secret has now" },
+    {
+      name: "set-root-password",
+      summary: "give root the password that the program's secret has now",
+    },
     failOnOption,
     formatOption(["pretty", "json", "markdown"]),
     ...procedureOptions,

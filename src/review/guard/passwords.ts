@@ -25,8 +25,10 @@ export function checkPasswordsOf(
   host: Host,
   clusters: readonly Resolved[],
 ): Promise<readonly Diagnostic[]> {
-  const withPasswords = clusters.filter(({ deployment }) =>
-    hasSecrets(deployment) || Object.keys(deployment.targets).some((target) => passwordsOf(deployment, target)),
+  const withPasswords = clusters.filter(
+    ({ deployment }) =>
+      hasSecrets(deployment) ||
+      Object.keys(deployment.targets).some((target) => passwordsOf(deployment, target)),
   );
   const outputs = destinationsOf(host, withPasswords).map((destination) => ({
     ...destination,
@@ -40,7 +42,11 @@ export async function checkPasswordFiles(
   outputs: readonly OutputFolder[],
 ): Promise<readonly Diagnostic[]> {
   const diagnostics: Diagnostic[] = [];
-  for (const output of outputs) diagnostics.push(...(await checkPasswordFile(host, output)), ...(await checkComposeSecrets(host, output)));
+  for (const output of outputs)
+    diagnostics.push(
+      ...(await checkPasswordFile(host, output)),
+      ...(await checkComposeSecrets(host, output)),
+    );
   return uniqueBy(diagnostics, ({ message }) => message);
 }
 
@@ -110,7 +116,10 @@ async function checkPasswordFile(host: Host, output: OutputFolder): Promise<read
   return log.diagnostics.filter(({ code }) => !allowed.includes(code));
 }
 
-async function checkComposeSecrets(host: Host, { resolved, target, folder }: OutputFolder): Promise<readonly Diagnostic[]> {
+async function checkComposeSecrets(
+  host: Host,
+  { resolved, target, folder }: OutputFolder,
+): Promise<readonly Diagnostic[]> {
   const { deployment, origins } = resolved;
   const isAllowed = deployment.allowances.some(({ code }) => code === "committed-passwords");
   if (target !== "compose" || isAllowed || !hasSecrets(deployment)) return [];
@@ -122,7 +131,12 @@ async function checkComposeSecrets(host: Host, { resolved, target, folder }: Out
   return log.diagnostics;
 }
 
-function reportExposure(host: Host, path: string, at: Span, add: (diagnostic: Diagnostic) => void): void {
+function reportExposure(
+  host: Host,
+  path: string,
+  at: Span,
+  add: (diagnostic: Diagnostic) => void,
+): void {
   const exposure = exposureOf(host, path);
   if (exposure === undefined) return;
 

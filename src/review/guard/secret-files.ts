@@ -13,25 +13,38 @@ export function hasSecrets(deployment: Deployment): boolean {
 
 /** The variables of `root env NAME` and `secret-key env NAME`. */
 function listPasswordVariables(deployment: Deployment): readonly string[] {
-  const ofStores = deployment.dependencies.map(({ kind }) => clientLogin(deployment, kind)?.password.value);
+  const ofStores = deployment.dependencies.map(
+    ({ kind }) => clientLogin(deployment, kind)?.password.value,
+  );
   return [deployment.rootPassword, ...ofStores]
     .flatMap((password) => (password === undefined ? [] : partsOf(password)))
     .flatMap((part) => (part.kind === "environment" ? part.variable : []));
 }
 
 /** Returns the files that hold secrets of the Compose project in `folder`. A certificate is public. */
-export async function listSecretFiles(host: Host, deployment: Deployment, folder: string): Promise<readonly string[]> {
-  const { nameSecretVariables, secretFileSource } = await import("../../../targets/compose/text.ts");
+export async function listSecretFiles(
+  host: Host,
+  deployment: Deployment,
+  folder: string,
+): Promise<readonly string[]> {
+  const { nameSecretVariables, secretFileSource } = await import(
+    "../../../targets/compose/text.ts"
+  );
   const { readVariables } = await import("../readers/compose/variables.ts");
   const { nameOf } = nameSecretVariables(deployment);
-  const keys = deployment.secrets.flatMap(({ name, keys }) => keys.map((entry) => ({ name, ...entry })));
+  const keys = deployment.secrets.flatMap(({ name, keys }) =>
+    keys.map((entry) => ({ name, ...entry })),
+  );
   const readText = (path: string): string => {
     const reading = host.read(path);
     return reading.kind === "text" ? reading.text : "";
   };
 
   // An application one folder up may include the project, and then its variables count too.
-  const names = [...keys.map(({ name, key }) => nameOf(name, key)), ...listPasswordVariables(deployment)];
+  const names = [
+    ...keys.map(({ name, key }) => nameOf(name, key)),
+    ...listPasswordVariables(deployment),
+  ];
   const envFiles = [".env", "../.env"]
     .map((path) => host.paths.resolve(folder, path))
     .filter((path) => {
@@ -39,7 +52,8 @@ export async function listSecretFiles(host: Host, deployment: Deployment, folder
       return names.some((name) => resolvedOf(variables.get(name)?.value));
     });
 
-  const isCertificate = (text: string): boolean => text.includes("BEGIN CERTIFICATE") && !text.includes("PRIVATE KEY");
+  const isCertificate = (text: string): boolean =>
+    text.includes("BEGIN CERTIFICATE") && !text.includes("PRIVATE KEY");
   const mounted = keys
     .filter(({ file }) => file)
     .map(({ name, key }) => host.paths.resolve(folder, secretFileSource(name, key).file))

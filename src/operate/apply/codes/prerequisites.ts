@@ -29,7 +29,8 @@ export const prerequisiteRefusals = {
     help: "Take the file out of Git. Or choose another folder with `out`, which has a `.env` of its own.",
   },
   "unusable-secret": {
-    summary: "a certificate has expired or does not match its key, or a password has a length that is rejected",
+    summary:
+      "a certificate has expired or does not match its key, or a password has a length that is rejected",
     why: "The new containers would not start, or clients could not connect.",
     help: "Correct the value that the refusal names, and apply again.",
   },

@@ -19,8 +19,8 @@ import {
   type Progress,
   type Refusal,
 } from "../installer.ts";
-import { EnvFile } from "../secrets/env-file.ts";
 import { ProjectRecords } from "../record/docker.ts";
+import { EnvFile } from "../secrets/env-file.ts";
 import { refuseDataInUse, refuseOtherProject, refuseUnfinishedRename } from "./checkouts.ts";
 import { checkHost } from "./checks.ts";
 import { type Comparison, compareProject } from "./comparison.ts";
@@ -96,7 +96,10 @@ class Compose implements Installer {
     if (missing.length > 0) return { ...nothingInstalled, refusals: missing };
 
     const main = { ...project.main, text: this.secrets.withPlaceholders(project.main.text) };
-    const [wanted, inventory] = await Promise.all([readWanted({ ...project, main }), takeInventory(project)]);
+    const [wanted, inventory] = await Promise.all([
+      readWanted({ ...project, main }),
+      takeInventory(project),
+    ]);
     const comparison = await compareProject(project, wanted, inventory);
     const { containers, replaced } = comparison;
     this.#comparison = comparison;

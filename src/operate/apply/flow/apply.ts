@@ -64,9 +64,8 @@ export async function applyCluster(session: Session): Promise<Outcome> {
   }
   if (request.isDryRun) return "planned";
 
-  const outcome = plan.steps.length > 0
-    ? await changeCluster(session, plan)
-    : await keepCluster(session, plan);
+  const outcome =
+    plan.steps.length > 0 ? await changeCluster(session, plan) : await keepCluster(session, plan);
   if (outcome === "applied" || outcome === "unchanged") printPasswordCommand(session);
   return outcome;
 }

@@ -7,9 +7,9 @@ import { isWorkload, type KubeObject, titleOf } from "../../running/kubernetes/o
 import { printObjects } from "../../running/kubernetes/reader.ts";
 import type { Environment } from "../../running/tools.ts";
 import { type Built, type Installed, type Installer, nothingInstalled } from "../installer.ts";
-import { NamespaceSecrets } from "../secrets/namespace.ts";
 import { NamespaceRecords } from "../record/kubernetes.ts";
 import { downgradeCodes } from "../refusals.ts";
+import { NamespaceSecrets } from "../secrets/namespace.ts";
 import { commandStep, type Step } from "../steps/step.ts";
 import { installedFile, objectsOf, readApplied } from "./applied.ts";
 import { createPreflight, type Preflight } from "./checks/preflight.ts";

@@ -6,9 +6,9 @@ import { findSame, type KubeObject, titleOf } from "../../running/kubernetes/obj
 import type { Environment } from "../../running/tools.ts";
 import { type Built, type Installed, type Installer, nothingInstalled } from "../installer.ts";
 import { withPasswords } from "../passwords.ts";
-import { NamespaceSecrets } from "../secrets/namespace.ts";
 import { NamespaceRecords } from "../record/kubernetes.ts";
 import { downgradeCodes } from "../refusals.ts";
+import { NamespaceSecrets } from "../secrets/namespace.ts";
 import { commandStep, type Step } from "../steps/step.ts";
 import { installedFile, objectsOf, readApplied } from "./applied.ts";
 import { createPreflight, type Preflight } from "./checks/preflight.ts";

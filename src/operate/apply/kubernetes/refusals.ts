@@ -151,7 +151,9 @@ function requirementsOf({ resolved, view }: Built, instance: string): readonly R
     .filter((name) => view.target === "k8s" || !name.startsWith(`${instance}-`))
     .map((name) => ({ kind: "Secret", name, keys: [] }));
 
-  const generated = deployment.secrets.filter(({ keys }) => keys.every(({ isGenerated }) => isGenerated));
+  const generated = deployment.secrets.filter(({ keys }) =>
+    keys.every(({ isGenerated }) => isGenerated),
+  );
   return [...ofProgram, ...ofFiles].filter(
     ({ kind, name }) => kind !== "Secret" || !generated.some((secret) => secret.name === name),
   );

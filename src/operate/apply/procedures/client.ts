@@ -83,7 +83,7 @@ export async function connect(
 }
 
 /** The same edit may turn TLS on or off, so the usual addresses follow that of the program. */
-function listOrigins(milvus: Container, view: View): ReadonlySet<string> {
+export function listOrigins(milvus: Container, view: View): ReadonlySet<string> {
   const setting = (key: string): number => Number(settingIn(milvus, view, key));
   const scheme = setting("common.security.tlsMode") > 0 ? "https" : "http";
   const port = setting("proxy.http.port") || setting("proxy.port") || clientPort;

@@ -3,10 +3,12 @@
 import { listed } from "../../../base/text/lists.ts";
 import { Failure } from "../../running/tools.ts";
 import { createRun } from "../flow/finding.ts";
-import type { Session } from "../flow/session.ts";
+import { type Session, withSelection } from "../flow/session.ts";
 import type { Outcome } from "../report.ts";
+import { unknownPassword } from "../secrets/set-password.ts";
 import type { Procedure } from "./cluster.ts";
-import { acceptsDefaultPassword, logIn, requireValidToken } from "./login.ts";
+import { acceptsDefaultPassword, connectAs, logIn, requireValidToken } from "./login.ts";
+import { openReader } from "./reader.ts";
 import {
   type Count,
   type CountChange,
@@ -135,7 +137,8 @@ async function judgeLogin(session: Session, { hadDefaultPassword }: Baseline): P
     };
   const reminder =
     "The passwords are those from the time of the copy. Repeat each later change of one.";
-  if (!isDefault) return { lines: authorization ? [reminder] : [] };
+  if (!isDefault)
+    return { lines: authorization ? [reminder, ...(await warnOfRejection(session))] : [] };
   if (hadDefaultPassword && rootPassword === undefined)
     return { lines: ["warning: root still has the default password `Milvus`."] };
 
@@ -145,6 +148,17 @@ async function judgeLogin(session: Session, { hadDefaultPassword }: Baseline): P
       "Anybody who reaches Milvus can log in. Change the password now: see `milvusc explain passwords`.",
     ],
   };
+}
+
+async function warnOfRejection(session: Session): Promise<readonly string[]> {
+  const password = await (await openReader(session)).readRootPassword();
+  if (password?.value === undefined) return [];
+  if ((await connectAs(session, `root:${password.value}`)).kind !== "login") return [];
+
+  return [
+    `warning: the password of root in ${password.source} does not work, because the copy has an earlier one.`,
+    ...unknownPassword.remedy.map((line) => withSelection(line, session.request)),
+  ];
 }
 
 /** A loss against the `earlier` count is asked for again, because a new Milvus first replays its queue. */

@@ -5,7 +5,7 @@ import { allowanceKey } from "../../../review/changes/allow.ts";
 import type { Change } from "../../../review/changes/kind.ts";
 import type { Summary, UsedAllow } from "./format.ts";
 import type { History } from "./history.ts";
-import { rootPasswordKey } from "./summary.ts";
+import { rootPasswordKey } from "./passwords.ts";
 
 export const singleUseCodes = ["data-left-behind", "manual-step"];
 

@@ -3,8 +3,9 @@ import { parseBytes } from "../../../compiler/model/quantity.ts";
 import type { Change } from "../../../review/changes/kind.ts";
 import type { ClusterView } from "../../../review/changes/pair.ts";
 import type { ClaimSummary, DataRecord, DiskSummary, StoreSummary, Summary } from "./format.ts";
+import { rootPasswordKey } from "./passwords.ts";
 import { findValidRecord, isDeleted, listDisks, type Survey } from "./records.ts";
-import { rootPasswordKey, summarizeView } from "./summary.ts";
+import { summarizeView } from "./summary.ts";
 
 /** What is known of the data besides the workloads. */
 export interface Evidence {

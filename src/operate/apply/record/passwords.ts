@@ -11,14 +11,22 @@ export const storePasswordKey = "minio.secretAccessKey";
 export function summarizePasswords(view: View): Record<string, string> {
   const entries = [rootPasswordKey, storePasswordKey].flatMap((key) => {
     const value = settingOf(view, key);
-    const isPublic = products.some(({ wellKnownCredentials }) => wellKnownCredentials?.password === currentText(value));
+    const isPublic = isPublicPassword(currentText(value));
     if (value === undefined || (isPublic && key === storePasswordKey)) return [];
 
     const isInSecret =
-      value.kind === "symbolic" && value.parts.every((part) => typeof part === "object" && part.kind === "secret");
+      value.kind === "symbolic" &&
+      value.parts.every((part) => typeof part === "object" && part.kind === "secret");
     return [[key, isInSecret ? value.text : "own"]];
   });
   return Object.fromEntries(entries);
+}
+
+/** Returns whether the documentation of a store has this password. */
+export function isPublicPassword(password: string | undefined): boolean {
+  return products.some(
+    ({ wellKnownCredentials: known }) => known !== undefined && known.password === password,
+  );
 }
 
 /** Returns whether both sides have a password from one source. A record of 0.11 has four hex digits for any source. */

@@ -24,9 +24,8 @@ import { type ClusterView, comparisonOf } from "../../../review/changes/pair.ts"
 import type { Platform } from "../../../review/changes/platform.ts";
 import { readImageVersion } from "../procedures/state.ts";
 import type { StoreSummary, Summary, WorkloadSummary } from "./format.ts";
+import { isSameSource, rootPasswordKey, summarizePasswords } from "./passwords.ts";
 import type { Survey } from "./records.ts";
-
-export const rootPasswordKey = "common.security.defaultRootPassword";
 
 /** The values of these are stored as they are. All others may be secret. */
 const publicKeys = [
@@ -67,7 +66,10 @@ export function summarizeView(view: ClusterView, resolveFolder: Survey["resolveF
     milvus: versionOf(view),
     stores: view.stores.map((store) => summarizeStore(store, view, resolveFolder)),
     workloads: workloads.map(summarizeWorkload),
-    settings: summarizeValues([...publicKeys, rootPasswordKey], (key) => settingOf(view, key)),
+    settings: {
+      ...summarizeValues(publicKeys, (key) => settingOf(view, key)),
+      ...summarizePasswords(view),
+    },
   };
 }
 
@@ -149,12 +151,20 @@ export function compareSummaries(
   // A start runs the hooks of a chart, as a change of its values does. One of them can empty a bucket.
   const root = { ...view.root, value: {} };
   const comparison = comparisonOf(
-    toView(withCurrentImages(before), { ...view, root }),
+    toView(withCurrentImages(withoutCheckDigits(before, after)), { ...view, root }),
     toView(after, view),
   );
   return changeKinds
     .filter(({ rank, code }) => rank === "data" || lastingCodes.includes(code))
     .flatMap((kind) => kind.find(comparison, platform).map((change) => changeOf(kind, change)));
+}
+
+/** A record of 0.11 has check digits in place of the source of root's password. */
+function withoutCheckDigits(recorded: Summary, wanted: Summary): Summary {
+  const source = wanted.settings[rootPasswordKey];
+  if (source === undefined || !isSameSource(recorded.settings[rootPasswordKey], source))
+    return recorded;
+  return { ...recorded, settings: { ...recorded.settings, [rootPasswordKey]: source } };
 }
 
 /** A script replaces only `milvus` in a record, and leaves the tags of the images as they were. */

@@ -7,16 +7,26 @@ import { resolvedOf } from "../../../compiler/read/value.ts";
 import { settingOf, type View } from "../../../compiler/read/view.ts";
 import { leastLengths } from "../../../compiler/rules/security/short-credentials.ts";
 import type { Findings, Refusal } from "../installer.ts";
-import { type Lookup, type Stored, secretKeyOf } from "./store.ts";
+import { isPublicPassword } from "../record/passwords.ts";
+import { includesKey, type Lookup, listGeneratedKeys, type Stored, secretKeyOf } from "./store.ts";
 
 /** The limit of bcrypt, and the default of `proxy.minPasswordLength`. */
 const passwordBytes = { most: 72, least: 6 } as const;
 
 /** Returns a refusal for each certificate that has expired at `now`, or does not match its key. */
-export function checkCertificates({ secrets }: Deployment, lookUp: Lookup, now: number): Omit<Findings, "warnings"> {
+export function checkCertificates(
+  { secrets }: Deployment,
+  lookUp: Lookup,
+  now: number,
+): Omit<Findings, "warnings"> {
   const pairs = secrets
-    .filter(({ keys }) => ["tls.crt", "tls.key"].every((name) => keys.some(({ key }) => key === name)))
-    .map(({ name: secret }) => [lookUp({ secret, key: "tls.crt" }), lookUp({ secret, key: "tls.key" })] as const);
+    .filter(({ keys }) =>
+      ["tls.crt", "tls.key"].every((name) => keys.some(({ key }) => key === name)),
+    )
+    .map(
+      ({ name: secret }) =>
+        [lookUp({ secret, key: "tls.crt" }), lookUp({ secret, key: "tls.key" })] as const,
+    );
 
   const refusals = pairs.flatMap(([{ title, value }, key]): readonly Refusal[] => {
     const fault = value === undefined ? undefined : findCertificateFault(value, key.value, now);
@@ -40,13 +50,38 @@ export function refuseShortLogins({ components }: Deployment, lookUp: Lookup): r
         if (stored?.value === undefined || stored.value.length >= leastLengths[part]) return [];
 
         const reason = `the ${part} in ${stored.title} is too short for ${store.name}`;
-        return [{ code: "unusable-secret", reason, remedy: [`Use at least ${leastLengths[part]} characters.`] }];
+        return [
+          {
+            code: "unusable-secret",
+            reason,
+            remedy: [`Use at least ${leastLengths[part]} characters.`],
+          },
+        ];
       }),
     );
 }
 
+/** Returns a refusal if a generated secret has a public password. The operator's MinIO leaves such a Secret. */
+export function refusePublicLogins(deployment: Deployment, lookUp: Lookup): readonly Refusal[] {
+  return deployment.components.flatMap((store): readonly Refusal[] => {
+    const key = secretKeyOf(loginIn(store, store.login)?.password.value);
+    if (key === undefined || !includesKey(listGeneratedKeys(deployment), key)) return [];
+
+    const { title, value } = lookUp(key);
+    if (!isPublicPassword(value)) return [];
+    const reason = `${title} already has the public password of ${store.name}, so none is generated`;
+    return [
+      { code: "unusable-secret", reason, remedy: ["Remove that value, or store one of your own."] },
+    ];
+  });
+}
+
 /** Returns a refusal if Milvus would reject this password. Its first start takes a short one, but a change does not. */
-export function refuseRootPassword({ title, value }: Stored, view: View, isChange: boolean): readonly Refusal[] {
+export function refuseRootPassword(
+  { title, value }: Stored,
+  view: View,
+  isChange: boolean,
+): readonly Refusal[] {
   if (value === undefined) return [];
 
   const configured = (key: string): number => Number(resolvedOf(settingOf(view, key)));
@@ -62,5 +97,7 @@ export function refuseRootPassword({ title, value }: Stored, view: View, isChang
   const bytes = Buffer.byteLength(value);
   if (bytes > passwordBytes.most) return refuse("is too long for Milvus");
   if (bytes < (isChange ? least : 1)) return refuse("is too short for Milvus");
-  return isChange && /\p{Cc}/u.test(value) ? refuse("has a line break or another control character") : [];
+  return isChange && /\p{Cc}/u.test(value)
+    ? refuse("has a line break or another control character")
+    : [];
 }

@@ -1,6 +1,11 @@
 /** The secrets of a Compose project: variables in `.env`, and files in `./secrets`. */
 
-import { nameSecretVariables, required, type SecretVariables, secretFileSource } from "../../../../targets/compose/text.ts";
+import {
+  nameSecretVariables,
+  required,
+  type SecretVariables,
+  secretFileSource,
+} from "../../../../targets/compose/text.ts";
 import { type Host, HostError } from "../../../base/host/host.ts";
 import { listed } from "../../../base/text/lists.ts";
 import { pathWord } from "../../../base/text/shell.ts";
@@ -10,7 +15,13 @@ import { readVariables } from "../../../review/readers/compose/variables.ts";
 import { Failure } from "../../running/tools.ts";
 import type { Refusal } from "../codes/index.ts";
 import type { Project } from "../compose/project.ts";
-import { type Lookup, listGeneratedKeys, type SecretKey, type SecretStore, type Stored } from "./store.ts";
+import {
+  type Lookup,
+  listGeneratedKeys,
+  type SecretKey,
+  type SecretStore,
+  type Stored,
+} from "./store.ts";
 
 export class EnvFile implements SecretStore {
   readonly recovery: string;
@@ -43,7 +54,10 @@ export class EnvFile implements SecretStore {
     return {
       code: "tracked-secrets",
       reason: `Git tracks ${this.#path}, so the generated passwords would be committed`,
-      remedy: ["Take the file out of Git. It stays on this disk:", `  git rm --cached ${pathWord(this.#path)}`],
+      remedy: [
+        "Take the file out of Git. It stays on this disk:",
+        `  git rm --cached ${pathWord(this.#path)}`,
+      ],
     };
   }
 
@@ -73,14 +87,19 @@ export class EnvFile implements SecretStore {
     const files = (this.#project.files.envFiles ?? [this.#path]).map((file) => pathWord(file));
     const own = this.#project.built.read(".env")?.text.split("\n");
     const isUnquoted = own?.includes(`${name}=${this.#readVariable(key).value}`);
-    return isUnquoted ? `sed -n 's/^${name}=//p' ${pathWord(this.#path)}` : `grep ${name} ${files.join(" ")}`;
+    return isUnquoted
+      ? `sed -n 's/^${name}=//p' ${pathWord(this.#path)}`
+      : `grep ${name} ${files.join(" ")}`;
   }
 
   /** Returns the Compose file with a word for each value that is not generated yet, so that Compose can plan. */
   withPlaceholders(composeFile: string): string {
     return listGeneratedKeys(this.#project.built.resolved.deployment)
       .filter((key) => this.#readVariable(key).value === undefined)
-      .reduce((text, key) => text.replaceAll(required(this.#nameOf(key)), "not-generated-yet"), composeFile);
+      .reduce(
+        (text, key) => text.replaceAll(required(this.#nameOf(key)), "not-generated-yet"),
+        composeFile,
+      );
   }
 
   #nameOf({ secret, key }: SecretKey): string {
@@ -89,7 +108,9 @@ export class EnvFile implements SecretStore {
 
   #isFile({ secret, key }: SecretKey): boolean {
     const { secrets } = this.#project.built.resolved.deployment;
-    return secrets.some(({ name, keys }) => name === secret && keys.some((entry) => entry.key === key && entry.file));
+    return secrets.some(
+      ({ name, keys }) => name === secret && keys.some((entry) => entry.key === key && entry.file),
+    );
   }
 
   #readVariable(key: SecretKey): Stored {
@@ -99,7 +120,10 @@ export class EnvFile implements SecretStore {
 
   /** The file may be readable only for the user of the container. */
   #readFile({ secret, key }: SecretKey): Stored {
-    const title = this.#host.paths.join(this.#project.built.folder, secretFileSource(secret, key).file);
+    const title = this.#host.paths.join(
+      this.#project.built.folder,
+      secretFileSource(secret, key).file,
+    );
     const reading = this.#host.read(title);
     return "text" in reading ? { title, value: reading.text } : { title, isUnreadable: true };
   }

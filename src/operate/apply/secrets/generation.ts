@@ -24,19 +24,31 @@ export function planGeneration(
     refuseInProcedure(session, missing);
   if (refusal) return { steps: [], refusals: [refusal] };
 
-  return { steps: groupKeys(missing).map(([secret, keys]) => generationStep(session, secret, keys)), refusals: [] };
+  return {
+    steps: groupKeys(missing).map(([secret, keys]) => generationStep(session, secret, keys)),
+    refusals: [],
+  };
 }
 
 function groupKeys(keys: readonly SecretKey[]): readonly (readonly [string, readonly string[]])[] {
-  return [...groupBy(keys, ({ secret }) => secret)].map(([secret, own]) => [secret, own.map(({ key }) => key)]);
+  return [...groupBy(keys, ({ secret }) => secret)].map(([secret, own]) => [
+    secret,
+    own.map(({ key }) => key),
+  ]);
 }
 
 function describeKeys({ installer }: Session, keys: readonly SecretKey[]): string {
-  return groupKeys(keys).map((group) => installer.secrets.describe(...group)).join("; ");
+  return groupKeys(keys)
+    .map((group) => installer.secrets.describe(...group))
+    .join("; ");
 }
 
 /** Data without a record may use any secret. Earlier output without data proves nothing: `build` alone writes it. */
-function refuseLost(session: Session, history: History, missing: readonly SecretKey[]): Refusal | undefined {
+function refuseLost(
+  session: Session,
+  history: History,
+  missing: readonly SecretKey[],
+): Refusal | undefined {
   const { source, existing, last, wanted } = history;
   const hasRun = source === "workloads" || source === "record" || existing.length > 0;
   const root = secretKeyOf(session.built.resolved.deployment.rootPassword);

@@ -1,4 +1,4 @@
-/** The Secrets in the namespace of a cluster. They have no owner's mark, so neither pruning nor `destroy` takes them. */
+/** The Secrets of a cluster. They have no owner's mark, so neither pruning nor `destroy` takes them. */
 
 import { listed } from "../../../base/text/lists.ts";
 import { fieldsOf } from "../../../compiler/read/fields.ts";
@@ -9,7 +9,8 @@ import type { Namespace } from "../kubernetes/namespace.ts";
 import type { Lookup, SecretKey, SecretStore } from "./store.ts";
 
 export class NamespaceSecrets implements SecretStore {
-  readonly recovery = "Create the Secret again with its former values, which a running pod has in its environment.";
+  readonly recovery =
+    "Create the Secret again with its former values, which a running pod has in its environment.";
   readonly lastPassword: NonNullable<SecretStore["lastPassword"]>;
   readonly #built: Built;
   readonly #namespace: Namespace;
@@ -49,7 +50,9 @@ export class NamespaceSecrets implements SecretStore {
   async add(secret: string, values: Readonly<Record<string, string>>): Promise<void> {
     const live = await this.#find(secret);
     if (Object.keys(values).some((key) => valueIn(live, key) !== undefined))
-      throw new Failure(`the Secret ${secret} has changed since the plan was made`, ["Run this command again."]);
+      throw new Failure(`the Secret ${secret} has changed since the plan was made`, [
+        "Run this command again.",
+      ]);
 
     await this.#write(secret, live, values);
   }
@@ -64,13 +67,22 @@ export class NamespaceSecrets implements SecretStore {
   }
 
   /** The server refuses both verbs if somebody else was faster. `apply` would copy the values into an annotation. */
-  async #write(name: string, live: KubeObject | undefined, values: Readonly<Record<string, string>>): Promise<void> {
+  async #write(
+    name: string,
+    live: KubeObject | undefined,
+    values: Readonly<Record<string, string>>,
+  ): Promise<void> {
     const namespace = this.#namespace;
-    const encoded = Object.entries(values).map(([key, value]) => [key, Buffer.from(value).toString("base64")]);
+    const encoded = Object.entries(values).map(([key, value]) => [
+      key,
+      Buffer.from(value).toString("base64"),
+    ]);
     const data = { ...live?.data, ...Object.fromEntries(encoded) };
 
     const input = JSON.stringify({ ...(live ?? namespace.withLabels(secretNamed(name))), data });
-    await namespace.tools.change(namespace.kubectl(live ? "replace" : "create", "-f", "-"), { input });
+    await namespace.tools.change(namespace.kubectl(live ? "replace" : "create", "-f", "-"), {
+      input,
+    });
   }
 }
 

@@ -4,7 +4,12 @@ import type { Change } from "../../../review/changes/kind.ts";
 import type { Session } from "../flow/session.ts";
 import type { Installed } from "../installer.ts";
 import { type Plan, planOf } from "../plan.ts";
-import { checkCertificates, refuseRootPassword, refuseShortLogins } from "./checks.ts";
+import {
+  checkCertificates,
+  refusePublicLogins,
+  refuseRootPassword,
+  refuseShortLogins,
+} from "./checks.ts";
 import { hidePasswords, planGeneration } from "./generation.ts";
 import { findRootPassword, type PasswordPlan, planRootPassword } from "./root-password.ts";
 import { defaultPassword } from "./set-password.ts";
@@ -24,16 +29,21 @@ const newPassword: Change = {
 const passwordCodes = ["first-start-setting", "changed-login"];
 
 /** Returns what the installer has read with the steps and refusals for the secrets, and the plan of that. */
-export async function planWithSecrets(session: Session, read: Installed): Promise<{ installed: Installed; plan: Plan }> {
+export async function planWithSecrets(
+  session: Session,
+  read: Installed,
+): Promise<{ installed: Installed; plan: Plan }> {
   const { built, installer, environment, request } = session;
   const { deployment } = built.resolved;
   const plan = await planOf(built, read);
-  const hasSecrets = deployment.secrets.length > 0 || deployment.authorization || request.setsRootPassword;
+  const hasSecrets =
+    deployment.secrets.length > 0 || deployment.authorization || request.setsRootPassword;
   if (!hasSecrets || plan.history === undefined) return { installed: read, plan };
 
   const lookUp = await installer.secrets.read();
   const password = findRootPassword(session, lookUp);
-  if (password.value && password.value !== defaultPassword) hidePasswords(session, [password.value]);
+  if (password.value && password.value !== defaultPassword)
+    hidePasswords(session, [password.value]);
 
   const missing = listGeneratedKeys(deployment).filter((key) => {
     const { value, isUnreadable } = lookUp(key);
@@ -41,7 +51,9 @@ export async function planWithSecrets(session: Session, read: Installed): Promis
   });
   const generation = planGeneration(session, plan.history, missing);
   const root: PasswordPlan =
-    generation.refusals.length > 0 ? { isSettled: true } : await planRootPassword(session, plan, password);
+    generation.refusals.length > 0
+      ? { isSettled: true }
+      : await planRootPassword(session, plan, password);
 
   const ofRoot = root.step ? [root.step] : [];
   const steps = root.step?.needsReadyCluster
@@ -51,6 +63,7 @@ export async function planWithSecrets(session: Session, read: Installed): Promis
   const certificates = checkCertificates(deployment, lookUp, environment.machine.now());
   const unusable = [
     ...certificates.refusals,
+    ...refusePublicLogins(deployment, lookUp),
     ...refuseShortLogins(deployment, lookUp),
     ...refuseRootPassword(password, built.view, root.step !== undefined),
   ];
@@ -63,8 +76,13 @@ export async function planWithSecrets(session: Session, read: Installed): Promis
     changes: root.step ? [...read.changes, newPassword] : read.changes,
     notes: read.notes.concat(root.note ?? [], warnings),
     unchecked: certificates.unchecked.concat(read.unchecked ?? []),
-    refusals: read.refusals.concat(generation.refusals, root.refusal ?? [], steps.length > 0 ? unusable : []),
-    isSettled: (change) => (root.isSettled && passwordCodes.includes(change.code)) || read.isSettled?.(change) === true,
+    refusals: read.refusals.concat(
+      generation.refusals,
+      root.refusal ?? [],
+      steps.length > 0 ? unusable : [],
+    ),
+    isSettled: (change) =>
+      (root.isSettled && passwordCodes.includes(change.code)) || read.isSettled?.(change) === true,
   };
   return { installed, plan: await planOf(built, installed) };
 }

@@ -12,7 +12,12 @@ import { openReader } from "../procedures/reader.ts";
 import { rootPasswordKey } from "../record/passwords.ts";
 import type { Step } from "../steps/step.ts";
 import { hidePasswords, isRunByScript } from "./generation.ts";
-import { defaultPassword, listFormerPasswords, setRootPassword, unknownPassword } from "./set-password.ts";
+import {
+  defaultPassword,
+  listFormerPasswords,
+  setRootPassword,
+  unknownPassword,
+} from "./set-password.ts";
 import { type Lookup, type Stored, secretKeyOf } from "./store.ts";
 
 export interface PasswordPlan {
@@ -23,7 +28,10 @@ export interface PasswordPlan {
   readonly note?: string;
 }
 
-const alreadySet: PasswordPlan = { isSettled: true, note: "Milvus already accepts the program's password of root." };
+const alreadySet: PasswordPlan = {
+  isSettled: true,
+  note: "Milvus already accepts the program's password of root.",
+};
 
 const noPassword: Refusal = {
   code: "missing-secret",
@@ -39,13 +47,23 @@ export function findRootPassword({ built }: Session, lookUp: Lookup): Stored {
   const setting = settingOf(built.view, rootPasswordKey);
   const [variable] = variableNamesOf(setting);
   const value = resolvedOf(setting);
-  return { title: variable ? `the variable ${variable}` : "the program", value, isUnreadable: value === undefined };
+  return {
+    title: variable ? `the variable ${variable}` : "the program",
+    value,
+    isUnreadable: value === undefined,
+  };
 }
 
 /** Returns what the run does about the password. It only logs in, and only if the password is in question. */
-export async function planRootPassword(session: Session, plan: Plan, password: Stored): Promise<PasswordPlan> {
+export async function planRootPassword(
+  session: Session,
+  plan: Plan,
+  password: Stored,
+): Promise<PasswordPlan> {
   if (session.request.setsRootPassword)
-    return password.isUnreadable ? { isSettled: true, refusal: noPassword } : await planRequested(session, plan, password);
+    return password.isUnreadable
+      ? { isSettled: true, refusal: noPassword }
+      : await planRequested(session, plan, password);
 
   const differs = plan.difference.changes.some(({ code }) => code === "first-start-setting");
   const mayBeSettled = differs && !password.isUnreadable && !isRunByScript(session);
@@ -53,12 +71,19 @@ export async function planRootPassword(session: Session, plan: Plan, password: S
 
   const { kind } = await connectAs(session, undefined);
   const turnsLoginOn = kind === "connected" && session.built.resolved.deployment.authorization;
-  if (turnsLoginOn) return { isSettled: true, step: passwordStep(session, password, [defaultPassword]) };
+  if (turnsLoginOn)
+    return { isSettled: true, step: passwordStep(session, password, [defaultPassword]) };
 
-  return kind === "login" && (await isAccepted(session, password)) ? alreadySet : { isSettled: false };
+  return kind === "login" && (await isAccepted(session, password))
+    ? alreadySet
+    : { isSettled: false };
 }
 
-async function planRequested(session: Session, plan: Plan, password: Stored): Promise<PasswordPlan> {
+async function planRequested(
+  session: Session,
+  plan: Plan,
+  password: Stored,
+): Promise<PasswordPlan> {
   const former = await listFormerPasswords(session, plan.installedView);
   const step = passwordStep(session, password, former);
 
@@ -71,7 +96,8 @@ async function planRequested(session: Session, plan: Plan, password: Stored): Pr
   if (await isAccepted(session, password)) return alreadySet;
 
   for (const present of former)
-    if ((await connectAs(session, `root:${present}`)).kind !== "login") return { isSettled: true, step };
+    if ((await connectAs(session, `root:${present}`)).kind !== "login")
+      return { isSettled: true, step };
   return { isSettled: true, refusal: unknownPassword };
 }
 
@@ -88,8 +114,12 @@ function passwordStep(session: Session, { title }: Stored, former: readonly stri
     await setRootPassword(session, value, former);
 
     const { lastPassword } = installer.secrets;
-    const failure = request.setsRootPassword && lastPassword && (await catchFailure(lastPassword.write(value)));
-    if (failure) output.error(`warning: the next change of the password needs --token-env: ${failure.message}\n`);
+    const failure =
+      request.setsRootPassword && lastPassword && (await catchFailure(lastPassword.write(value)));
+    if (failure)
+      output.error(
+        `warning: the next change of the password needs --token-env: ${failure.message}\n`,
+      );
   };
   return { action: "secret", description: `set the password of root from ${title}`, run };
 }

@@ -17,7 +17,8 @@ export const defaultPassword = "Milvus";
 
 export const unknownPassword = {
   code: "unknown-root-password",
-  reason: "Milvus needs the present password of root to set a new one, and accepts none that milvusc knows",
+  reason:
+    "Milvus needs the present password of root to set a new one, and accepts none that milvusc knows",
   remedy: [
     "Export LOGIN='root:PRESENT-PASSWORD', and run `milvusc apply --set-root-password --token-env LOGIN`.",
     "If that password is lost, `milvusc explain passwords` shows how to reset it.",
@@ -25,14 +26,21 @@ export const unknownPassword = {
 } as const;
 
 /** Returns the passwords that root may have now, the most likely first. */
-export async function listFormerPasswords(session: Session, installed: View | undefined): Promise<readonly string[]> {
+export async function listFormerPasswords(
+  session: Session,
+  installed: View | undefined,
+): Promise<readonly string[]> {
   const ofUser = [
     session.request.token?.match(/^root:(.+)/)?.[1],
     await session.installer.secrets.lastPassword?.read(),
-    (installed && resolvedOf(settingOf(installed, rootPasswordKey))) ?? (await readFromContainer(session)),
+    (installed && resolvedOf(settingOf(installed, rootPasswordKey))) ??
+      (await readFromContainer(session)),
   ].flatMap((password) => password || []);
 
-  hidePasswords(session, ofUser.filter((password) => password !== defaultPassword));
+  hidePasswords(
+    session,
+    ofUser.filter((password) => password !== defaultPassword),
+  );
   return [...new Set([...ofUser, defaultPassword])];
 }
 
@@ -45,14 +53,21 @@ async function readFromContainer(session: Session): Promise<string | undefined> 
   });
 
   for (const coordinator of coordinators) {
-    const { status, output } = await exec(coordinator, ["printenv", environmentName(rootPasswordKey)]);
+    const { status, output } = await exec(coordinator, [
+      "printenv",
+      environmentName(rootPasswordKey),
+    ]);
     if (status === 0) return output.replace(/\n$/, "");
   }
   return undefined;
 }
 
 /** Gives root the password `wanted`. Throws a `Failure` unless root has that one, or one of `former`. */
-export async function setRootPassword(session: Session, wanted: string, former: readonly string[]): Promise<void> {
+export async function setRootPassword(
+  session: Session,
+  wanted: string,
+  former: readonly string[],
+): Promise<void> {
   // A change to the same password succeeds. It comes last, because a change whose answer was lost is sent again.
   for (const present of [...former, wanted]) {
     const result = await requestChange(session, present, wanted);
@@ -84,7 +99,10 @@ async function requestChange(session: Session, present: string, wanted: string):
     body: { username: "root", oldPassword: encode(present), newPassword: encode(wanted) },
   };
   const routes = [
-    ...[...listOrigins(milvus, session.built.view)].map((origin) => ({ origin, request: forClients })),
+    ...[...listOrigins(milvus, session.built.view)].map((origin) => ({
+      origin,
+      request: forClients,
+    })),
     { origin: `http://localhost:${metricsPort}`, request: forManagement },
   ];
 

@@ -15,6 +15,8 @@ export class Milvus {
   constructor(world, target) {
     this.world = world;
     this.isCompose = target === "compose";
+    // The chart and the operator in memory give their pods no variables.
+    if (!this.isCompose && target !== "k8s") return;
 
     const tool = this.isCompose ? world.docker : world.kubernetes;
     const run = tool.run.bind(tool);
@@ -65,7 +67,9 @@ export class Milvus {
   }
 
   #findPod() {
-    const pod = this.world.kubernetes.ofKind("Pod").find(({ metadata }) => /standalone/.test(metadata.name));
+    const pod = this.world.kubernetes
+      .ofKind("Pod")
+      .find(({ metadata }) => /standalone/.test(metadata.name));
     if (pod === undefined) return [];
 
     const variables = (pod.spec.containers[0].env ?? []).map(({ name, value, valueFrom }) => [
@@ -91,7 +95,8 @@ export class Milvus {
   }
 
   #answer(request) {
-    if (this.needsLogin && !request.includes(`Bearer root:${this.password}"`)) return { code: 1800 };
+    if (this.needsLogin && !request.includes(`Bearer root:${this.password}"`))
+      return { code: 1800 };
     if (!request.includes("/users/update_password")) return { code: 0, data: [] };
 
     const { password, newPassword } = JSON.parse(JSON.parse(/data-raw = (.*)/.exec(request)[1]));

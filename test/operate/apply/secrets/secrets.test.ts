@@ -7,7 +7,7 @@ import { Milvus } from "./milvus.ts";
 
 const ownRoot = "authorization on { root secret root }";
 const generatedRoot = "authorization on { root generated secret root }";
-const generatedStore = "storage minio { credentials generated secret minio }";
+const generatedStore = "storage minio { credentials generated secret shop-minio }";
 const both = `${generatedRoot}; ${generatedStore}`;
 const flag = "--set-root-password";
 
@@ -25,7 +25,10 @@ async function succeed(world, ...words) {
 async function expectRefusal(world, code, ...words) {
   const files = world.host.files();
   const { output, changed, said } = await world.apply(["--yes", "--format=json", ...words]);
-  expect(JSON.parse(output).refusals.map((refusal) => refusal.code), said).toEqual([code]);
+  expect(
+    JSON.parse(output).refusals.map((refusal) => refusal.code),
+    said,
+  ).toEqual([code]);
   expect([changed, world.host.files()]).toEqual([[], files]);
   return said;
 }
@@ -37,7 +40,9 @@ describe.each(targets)("%s", (target) => {
     expect((await succeed(world, "--dry-run")).said).toMatch(/generate .*password in /i);
     expect(milvus.stored).toBeUndefined();
 
-    expect((await succeed(world)).output).toMatch(/To read the password:\n {2}(?:sed|kubectl) .*\n$/);
+    expect((await succeed(world)).output).toMatch(
+      /To read the password:\n {2}(?:sed|kubectl) .*\n$/,
+    );
     const password = milvus.stored;
     expect(password).toMatch(/^m[\da-f]{32}$/);
     expect((await succeed(world)).steps).toEqual([]);
@@ -54,7 +59,7 @@ describe.each(targets)("%s", (target) => {
     await succeed(world);
 
     world.clone(program(target, generatedStore));
-    world.kubernetes.remove("Secret minio");
+    world.kubernetes.remove("Secret shop-minio");
     await expectRefusal(world, "lost-secret");
   });
 
@@ -93,18 +98,29 @@ describe.each(["compose", "k8s"])("%s", (target) => {
     await succeed(world);
     milvus.password = "by-a-client-1";
     world.edit(program(target, generatedRoot));
-    expect(await world.apply()).toMatchObject({ exit: 1, errors: expect.stringContaining("reset") });
+    expect(await world.apply()).toMatchObject({
+      exit: 1,
+      errors: expect.stringContaining("reset"),
+    });
     expect(milvus.needsLogin).toBe(false);
   });
 
   test("a certificate must be valid, and match its key", async () => {
-    const request = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 -subj /CN=a -keyout -";
-    const issue = () => execFileSync("openssl", request.split(" "), { encoding: "utf8", stdio: "pipe" }).split(/(?=-----BEGIN CERT)/);
+    const request =
+      "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 -subj /CN=a -keyout -";
+    const issue = () =>
+      execFileSync("openssl", request.split(" "), { encoding: "utf8", stdio: "pipe" }).split(
+        /(?=-----BEGIN CERT)/,
+      );
     const [[key, certificate], [otherKey]] = [issue(), issue()];
     const withFiles = (crt, key, days = 0) => {
       const files = { "deploy/secrets/front/tls.crt": crt, "deploy/secrets/front/tls.key": key };
       const { world } = create(target, "tls server { certificate secret front }", files);
-      world.kubernetes.put({ kind: "Secret", metadata: { name: "front" }, data: { "tls.crt": btoa(crt), "tls.key": btoa(key) } });
+      world.kubernetes.put({
+        kind: "Secret",
+        metadata: { name: "front" },
+        data: { "tls.crt": btoa(crt), "tls.key": btoa(key) },
+      });
       world.time = Date.now() / 1000 + days * 86400;
       return world;
     };
@@ -126,7 +142,10 @@ test.each([
   ["ROOT_PASSWORD=\r\nA=1\r\n", "ROOT_PASSWORD=NEW\r\nA=1\r\n"],
   ["ROOT_PASSWORD='my own'\n", "ROOT_PASSWORD='my own'\n"],
 ])("the other lines of .env stay: %j", async (before, after) => {
-  const { world } = create("compose", generatedRoot, { "deploy/.env": before, "deploy/.gitignore": "a" });
+  const { world } = create("compose", generatedRoot, {
+    "deploy/.env": before,
+    "deploy/.gitignore": "a",
+  });
   await succeed(world);
   expect(world.read("deploy", ".env").replace(/m[\da-f]{32}/, "NEW")).toBe(after);
   expect(world.read("deploy", ".gitignore")).toBe(before === after ? "a" : "a\n/.env\n");
@@ -134,21 +153,40 @@ test.each([
 
 test("a Secret keeps its other keys, and a short one is refused", async () => {
   const { world } = create("k8s", generatedStore);
-  const store = (user) => world.kubernetes.put({ kind: "Secret", metadata: { name: "minio" }, data: { accesskey: btoa(user) } });
+  const store = (user) =>
+    world.kubernetes.put({
+      kind: "Secret",
+      metadata: { name: "shop-minio" },
+      data: { accesskey: btoa(user) },
+    });
   store("me");
   await expectRefusal(world, "unusable-secret");
   store("milvus");
   await succeed(world);
-  expect(world.kubernetes.objects.get("Secret minio").data).toEqual({ accesskey: btoa("milvus"), secretkey: expect.any(String) });
+  expect(world.kubernetes.objects.get("Secret shop-minio").data).toEqual({
+    accesskey: btoa("milvus"),
+    secretkey: expect.any(String),
+  });
+});
+
+test("minioadmin does not pass for a generated password", async () => {
+  const { world } = create("compose", generatedStore, {
+    "deploy/.env": "SHOP_MINIO_SECRETKEY=minioadmin",
+  });
+  await expectRefusal(world, "unusable-secret");
 });
 
 test("a record with the check digits of release 0.11 opens, and loses them", async () => {
   const { world } = create("compose", generatedRoot);
-  const findLabels = () => [...world.docker.volumes.values()].find((labels) => labels["milvusc.content"]);
+  const findLabels = () =>
+    [...world.docker.volumes.values()].find((labels) => labels["milvusc.content"]);
   await succeed(world);
   await world.destroy(["--yes"]);
   const labels = findLabels();
-  labels["milvusc.content"] = labels["milvusc.content"].replace('Password":"own"', 'Password":"3fa9"');
+  labels["milvusc.content"] = labels["milvusc.content"].replace(
+    'Password":"own"',
+    'Password":"3fa9"',
+  );
   expect(labels["milvusc.content"]).toContain('"3fa9"');
 
   await succeed(world);
@@ -157,7 +195,8 @@ test("a record with the check digits of release 0.11 opens, and loses them", asy
 
 test("a .env in Git gets no password, and `check` reports it once it has one", async () => {
   const { world, milvus } = create("compose", generatedRoot, { "deploy/.env": "A=1\n" });
-  world.host.runGit = (words) => words.includes(":(literal).env") ? { status: 0, output: ".env\n", errors: "" } : undefined;
+  world.host.runGit = (words) =>
+    words.includes(":(literal).env") ? { status: 0, output: ".env\n", errors: "" } : undefined;
   const check = async () => {
     await run(["check"], world.host);
     return world.host.written.errors + world.host.written.output;

@@ -13,6 +13,8 @@ export interface Request {
   readonly path: string;
   /** Without a body, the request is a GET. */
   readonly body?: object;
+  /** Replaces POST. */
+  readonly method?: string;
 }
 
 /**
@@ -75,7 +77,7 @@ export function senderFor(
 
 function curlConfig(
   origin: string,
-  { path, body }: Request,
+  { path, body, method }: Request,
   token: string | undefined,
   seconds: number,
 ): string {
@@ -91,6 +93,7 @@ function curlConfig(
     option("write-out", endOfReply),
   ];
   if (token !== undefined) lines.push(option("header", `Authorization: ${authorizationOf(token)}`));
+  if (method !== undefined) lines.push(option("request", method));
   if (body !== undefined)
     lines.push(
       option("header", "Content-Type: application/json"),
@@ -163,7 +166,9 @@ function resultOf(output: string): Result {
   const { code, message, data } =
     parsed<{ code?: unknown; message?: unknown; data?: unknown }>(body) ?? {};
   const text = withoutStackTrace(String(message ?? ""));
-  if (status === 200 && (code === 0 || code === 200)) return { kind: "done", text, data, date };
+  // The management port leaves out a code of 0.
+  if (status === 200 && (code === 0 || code === 200 || body.trim() === "{}"))
+    return { kind: "done", text, data, date };
   const own = { text: text || `HTTP status ${status}`, code: Number(code) || undefined, date };
   if (isRefusal(status, Number(code), text)) return { kind: "refused", ...own };
   if (typeof code !== "number" && status < 500) return { kind: "foreign", ...own };

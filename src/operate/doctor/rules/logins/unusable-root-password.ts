@@ -10,8 +10,9 @@ export const unusableRootPassword = defineSystemRule({
   symptoms: ["`apply` and `doctor` cannot confirm that Milvus works"],
   why: "Without a login, milvusc tests no request, and compares no rows after an upgrade.",
   help:
-    "If root's password was changed, store the current one there. For another login, pass " +
-    "`--token-env NAME`. If the password is lost, see `milvusc explain passwords`.",
+    "If root's password was changed, store the current one there. To give root the stored one, run " +
+    "`milvusc apply --set-root-password`. For another login, pass `--token-env NAME`. To reset a lost password, " +
+    "see `milvusc explain passwords`.",
   source: "the answer of Milvus' REST API",
   messages: { unusable: message`milvusc cannot log in: ${"problem"}` },
   check(system, report) {
