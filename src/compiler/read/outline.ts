@@ -4,6 +4,7 @@
  */
 import { groupBy } from "../../base/text/lists.ts";
 import { type SourceFile, type Span, spanOf } from "../../base/text/source.ts";
+import { blank, blankCodeComments } from "./code-comments.ts";
 import { listNode, mapNode, type YamlNode } from "./node.ts";
 import { limits } from "./yaml.ts";
 
@@ -32,18 +33,21 @@ export function outlineOf(
   begin = 0,
   end = source.text.length,
 ): readonly YamlNode[] {
-  const masked = maskOf(source);
-  const starts = [
-    begin,
-    ...Array.from(
-      masked.slice(begin, end).matchAll(/^---[ \t]*\r?$/gm),
-      ({ index }) => begin + index,
-    ),
-  ];
+  const text = source.text.replace(/^\ufeff/, " ").replace(/\r(?!\n)/g, "\n");
+  const code = blankCodeComments(source.name, text);
+  const masked = (code ?? text.replace(templateComments, blank)).replace(templateMarks, (mark) =>
+    hidden.repeat(mark.length),
+  );
+  const comment = /\.ya?ml\b|\.tftpl$/i.test(source.name) ? yamlComment : anyComment;
+
+  // In code, `---` can only be a part of a string.
+  const separators = code ? [] : [...masked.slice(begin, end).matchAll(/^---[ \t]*\r?$/gm)];
+  const starts = [begin, ...separators.map(({ index }) => begin + index)];
   return starts
     .map((start, index) => {
       const from = index === 0 ? start : start + "---".length;
-      return new Scanner(source, masked).scan(from, starts[index + 1] ?? end);
+      const scanner = new Scanner(source, masked, code ? undefined : comment);
+      return scanner.scan(from, starts[index + 1] ?? end);
     })
     .filter(({ children }) => children.length > 0)
     .map(nodeOfDraft);
@@ -52,34 +56,31 @@ export function outlineOf(
 /** Stands for each character of a template's mark, so that its brackets and quotes do not count. */
 const hidden = "\ue000";
 
-function maskOf({ name, text }: SourceFile): string {
-  const comments = /\.(?:tf|tfvars|hcl|nomad|\w*sonnet|cue)$/.test(name)
-    ? /(?<=^|\s)\/\*[\s\S]*?(?:\*\/|$(?![\s\S]))/gm
-    : /\{\{-? *\/\*[\s\S]{0,4000}?\*\/ *-?\}\}|(?<!\$)\{#[\s\S]{0,4000}?#\}/g;
-  return text
-    .replace(/^\ufeff/, " ")
-    .replace(/\r(?!\n)/g, "\n")
-    .replace(comments, (comment) => comment.replace(/[^\n]/g, " "))
-    .replace(templateMarks, (mark) => hidden.repeat(mark.length));
-}
+const templateComments = /\{\{-? *\/\*[\s\S]{0,4000}?\*\/ *-?\}\}|(?<!\$)\{#[\s\S]{0,4000}?#\}/g;
+const yamlComment = /(?<!\S)#/y;
+const anyComment = /#|\/\//y;
 
+/** A string with `\n` in it has several keys, so its first key does not stand for all of it. */
 const keyAhead =
-  /(?:export +)?["']?([\w./-]{1,80})["']?[ \t]*(?::(?=[\s"{[]|$)|=(?![=>]|\s*$))[ \t]*/y;
+  /(?!"[^"]*\\n)(?:export +)?["']?([\w./-]{1,80})["']?[ \t]*(?::(?=[\s"{[]|$)|=(?![=>]|\s*$))[ \t]*/y;
 const tokenAhead = /[{}[\],]|(?:"(?:\\.|[^"\\]){0,4000}"|'[^']{0,4000}'|[^\s{}[\],])+/y;
 const onlyMarks = new RegExp(`^[\\s${hidden}]+$`);
 
 class Scanner {
   readonly #source: SourceFile;
   readonly #masked: string;
+  /** What starts a comment. Undefined if the mask has no comments left. */
+  readonly #comment: RegExp | undefined;
   readonly #levels: Level[] = [];
   /** Lines such as `{{ if … }}`. Their indentation means nothing, so they belong to the line that follows. */
   #conditions: Span[] = [];
   /** The words since the last key or bracket. */
   #words: Span | undefined;
 
-  constructor(source: SourceFile, masked: string) {
+  constructor(source: SourceFile, masked: string, comment: RegExp | undefined) {
     this.#source = source;
     this.#masked = masked;
+    this.#comment = comment;
   }
 
   scan(from: number, to: number): Draft {
@@ -102,12 +103,12 @@ class Scanner {
 
   /** Reads the text of `<<EOF` as a document of its own, and returns where the next line starts. */
   #heredoc(line: string, start: number, to: number): number {
-    const [, word] = /<<-?["']?([A-Za-z_]+)["']?$/.exec(line) ?? [];
+    const [, word] = /<<-?["']?([A-Za-z_][\w-]*)["']?$/.exec(line) ?? [];
     const last =
       word && new RegExp(`^[ \\t]*${word}\\r?$`, "m").exec(this.#masked.slice(start, to));
     if (!last) return start;
-    const inner = new Scanner(this.#source, this.#masked).scan(start, start + last.index);
-    this.#top.draft.children.push(inner);
+    const inner = new Scanner(this.#source, this.#masked, yamlComment);
+    this.#top.draft.children.push(inner.scan(start, start + last.index));
     return start + last.index + last[0].length;
   }
 
@@ -115,9 +116,15 @@ class Scanner {
     return this.#levels.at(-1) as Level;
   }
 
+  #startsComment(line: string, column: number): boolean {
+    if (this.#comment === undefined) return false;
+    this.#comment.lastIndex = column;
+    return this.#comment.test(line);
+  }
+
   #line(line: string, start: number): void {
     const indent = line.search(/\S/);
-    if (indent === -1 || /^\s*(?:#|\/\/)/.test(line)) return;
+    if (indent === -1 || this.#startsComment(line, indent)) return;
     const isValue = indent > this.#top.indent && this.#top.draft.children.length === 0;
     if (onlyMarks.test(line) && !isValue) {
       this.#lineOfMarks(spanOf(this.#source, start + indent, start + line.length));
@@ -159,7 +166,7 @@ class Scanner {
     }
     tokenAhead.lastIndex = column;
     const [token = " "] = tokenAhead.exec(line) ?? [];
-    if (/^(?:#|\/\/)/.test(token)) return line.length;
+    if (this.#startsComment(line, column)) return line.length;
     const at = spanTo(column + token.length);
     if (token === "-" && !this.#words) {
       this.#top.draft.isList = true;
