@@ -11,7 +11,7 @@ import { readCodes } from "../compiler/read/diagnostics.ts";
 import { rules } from "../compiler/rules/index.ts";
 import { ruleCodes } from "../compiler/rules/run.ts";
 import { syntaxCodes } from "../compiler/syntax/diagnostics.ts";
-import { changeCodes, unexplainedCode } from "./changes/diagnostics.ts";
+import { changeCodes, refusedCodes, unexplainedCode } from "./changes/diagnostics.ts";
 import { fileCodes, projectCodes } from "./lint/diagnostics.ts";
 import { targetEntries } from "./targets.ts";
 
@@ -40,6 +40,7 @@ export const programCodes: readonly string[] = [
   ...rules.map(({ code }) => code),
   ...afterRules.flatMap(codesOf),
   unexplainedCode,
+  ...refusedCodes,
 ];
 
 /**

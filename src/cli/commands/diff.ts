@@ -40,7 +40,7 @@ export const diff: Command = {
   usage: ["[FILE]", "OLD NEW", "FILE --against REF", "[DIR] --against REF"],
   about: [
     "Compares the deployment files of two versions and ranks each change: no interruption, rolling restart, " +
-      "outage, refused (a part is not applied) or data at risk (Milvus would not find its data). " +
+      "outage, refused (by the platform or by `apply`) or data at risk (Milvus would not find its data). " +
       "Where data can be moved, it prints the commands.",
     "With only a program, or nothing, it shows what `milvusc build` would change: it compares the program with the " +
       "files in its `out` folders.",
@@ -76,7 +76,7 @@ export const diff: Command = {
   ],
   examples: {
     "see what the next build would do": "milvusc diff",
-    "protect all deployments of a repository": "milvusc diff . --against main --fail-on data",
+    "stop what `apply` would refuse": "milvusc diff . --against main --fail-on refused",
     "stop a pull request that would leave data behind":
       "milvusc diff cluster.mvs --against main --fail-on data",
     "compare with the files in a folder": "milvusc diff deploy cluster.mvs",

@@ -1,4 +1,5 @@
 /** Chooses how `diff` compares its operands. Each engine is loaded only when it is needed. */
+import { withRefusals } from "../../review/changes/refusal-report.ts";
 import { differenceWithoutSecrets } from "../../review/changes/secrets.ts";
 import type { Outcome } from "../../review/repository/pipeline.ts";
 import { type Call, UsageError } from "../command.ts";
@@ -15,10 +16,11 @@ type Engine =
 
 export async function outcomeOf(call: Call): Promise<Outcome> {
   const outcome = await runEngine(call, await chooseEngine(call));
+  const differences = await Promise.all(outcome.differences.map(withRefusals));
   // The findings about edited inputs are added after the comparison, and may quote further files.
   return {
     ...outcome,
-    differences: await Promise.all(outcome.differences.map(differenceWithoutSecrets)),
+    differences: await Promise.all(differences.map(differenceWithoutSecrets)),
   };
 }
 

@@ -6,25 +6,17 @@
 import { uniqueBy } from "../../base/text/lists.ts";
 import type { Difference } from "../../review/changes/difference.ts";
 import { type Change, isUnaccepted, summarize } from "../../review/changes/kind.ts";
+import {
+  confirmableCodes,
+  downgradeCodes,
+  needsStep,
+  seriesCodes,
+} from "../../review/changes/refusal.ts";
 import { allowancesFor } from "../../review/changes/report.ts";
 import { refusalCodeOf } from "./codes/index.ts";
 import type { Refusal } from "./installer.ts";
 
-export const downgradeCodes = ["older-milvus", "older-patch"];
-
-/** The most specific comes first. No `allow` accepts these. */
-export const seriesCodes = ["skipped-version", "skipped-merge", "other-milvus-line"];
-
-/** These ask for care at another time or on another host, and for no step of this run. */
-const adviceCodes = ["unprotected-claims", "variable-place", "changed-profiles"];
-
-/** Only the user can take the step of these changes, and says so with `allow manual-step`. */
-export const confirmableCodes = [
-  "first-start-setting",
-  "ambiguous-store",
-  "added-members",
-  "pinned-version",
-];
+export { confirmableCodes, downgradeCodes, seriesCodes };
 
 /** Returns the refusals for these changes. `forget` is the command that deletes the record of the data check. */
 export function refuseChanges(
@@ -97,9 +89,8 @@ function refuseRisks(difference: Difference): Refusal {
   };
 }
 
-function lacksStep({ code, rank, needsManualStep, allowed }: Change): boolean {
-  if (rank === "refused") return true;
-  return needsManualStep === true && allowed === undefined && !adviceCodes.includes(code);
+function lacksStep(change: Change): boolean {
+  return needsStep(change) && change.allowed === undefined;
 }
 
 function refuseStep(change: Change, forget: string | undefined): Refusal {

@@ -1,5 +1,5 @@
 /**
- * Finds the `allow` with which the user accepts a change that puts data at risk, such as
+ * Finds the `allow` with which the user accepts a change that is refused or puts data at risk, such as
  * `allow data-left-behind for etcd "copied"`. An `allow` is a statement in a program, or a comment in hand-written
  * YAML. It must be added in the same edit as the change. If the old files already had it, it is "used up", so that it
  * cannot hide a later loss.
@@ -9,7 +9,7 @@ import { commentLine } from "../../compiler/emit/yaml.ts";
 import type { Allowance, Deployment } from "../../compiler/model/schema.ts";
 import { allowsOf, isFor } from "../../compiler/read/allow.ts";
 import type { View } from "../../compiler/read/view.ts";
-import { unexplainedCode } from "./diagnostics.ts";
+import { refusedCodes, unexplainedCode } from "./diagnostics.ts";
 import { type Snapshot, sourcesOf } from "./files/snapshot.ts";
 import type { Change } from "./kind.ts";
 
@@ -30,18 +30,29 @@ export const usedUpHelp =
  * The code that an `allow` must name to accept this change. An edit with an unknown effect has a separate code, so that
  * accepting such an edit never accepts a known loss.
  */
-export function allowCodeOf({ code }: Change): string {
-  return code === unexplainedCode ? code : "data-left-behind";
+export function allowCodeOf({ code, rank }: Pick<Change, "code" | "rank">): string {
+  if (code === unexplainedCode) return code;
+  if (rank === "data") return "data-left-behind";
+  return refusedCodes.includes(code) ? code : "manual-step";
 }
 
-/** The `allow` for a change, preferably one that is not used up. Undefined if none is written, or none is needed. */
+/** Returns the `allow` for a risk to data. Only `diff` takes one for other changes. */
 export function acceptanceOf(
   change: Change,
   before: Snapshot,
   after: Snapshot,
   views: OldAndNewViews = [],
 ): Acceptance | undefined {
-  if (change.rank !== "data") return undefined;
+  return change.rank === "data" ? findAcceptance(change, before, after, views) : undefined;
+}
+
+/** Returns the `allow` for a change, preferably one that is not used up. */
+export function findAcceptance(
+  change: Change,
+  before: Snapshot,
+  after: Snapshot,
+  views: OldAndNewViews = [],
+): Acceptance | undefined {
   const deployment = after.resolved?.deployment;
   const all = deployment
     ? acceptancesInProgram(change, before, deployment)
@@ -63,7 +74,7 @@ function acceptancesInProgram(
   }));
 }
 
-/** Returns the statements of a program that would accept this risk to data, used up or not. */
+/** Returns the statements of a program that would accept this change, used up or not. */
 export function allowancesOf(change: Change, deployment: Deployment): readonly Allowance[] {
   const names = componentsHoldingData(change, deployment).map(({ name }) => name);
   return deployment.allowances

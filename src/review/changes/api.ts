@@ -6,6 +6,7 @@ import type { Resolved } from "../../compiler/model/origins.ts";
 import { baseName } from "./files/snapshot.ts";
 import { compareVersions, type DiffSide } from "./files/versions.ts";
 import type { LoadPlatform, TargetEntry } from "./platform.ts";
+import { withRefusals } from "./refusal-report.ts";
 import { reportOf } from "./render.ts";
 import type { Diffed, DiffOptions } from "./reported.ts";
 
@@ -46,7 +47,8 @@ export async function diffInputs(
   };
   const { value, diagnostics } = await compareVersions(old.value, now.value, request);
   const unread = value.flatMap((one) => one.diagnostics);
-  return { differences: value.map(reportOf), diagnostics: [...diagnostics, ...unread] };
+  const differences = (await Promise.all(value.map(withRefusals))).map(reportOf);
+  return { differences, diagnostics: [...diagnostics, ...unread] };
 }
 
 async function diffSideOf(

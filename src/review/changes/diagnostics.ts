@@ -13,11 +13,26 @@ import { defineCodes, message } from "../../base/diagnostics/define.ts";
 export const unexplainedCode = "unexplained-change";
 
 /**
+ * The refused changes that `diff` accepts with an `allow` of their own code. The others take `allow manual-step`, as
+ * in `apply`. So confirming a new password does not accept an upgrade too.
+ */
+export const refusedCodes: readonly string[] = [
+  "other-milvus-line",
+  "skipped-merge",
+  "older-patch",
+  "fewer-channels",
+  "immutable-field",
+  "refused-claim",
+  "dropped-section",
+  "missing-secret",
+];
+
+/**
  * Whether an `allow` for this code accepts only the change that is made in the same edit. Once the old files have the
  * `allow` too, it accepts nothing more, so a forgotten `allow` cannot hide a later loss.
  */
 export function acceptsChange(code: string): boolean {
-  return code === "data-left-behind" || code === unexplainedCode;
+  return ["data-left-behind", "manual-step", unexplainedCode, ...refusedCodes].includes(code);
 }
 
 export const changeCodes = defineCodes({
@@ -101,4 +116,8 @@ export const changeCodes = defineCodes({
   },
 });
 
-export const comparisonCodes: readonly string[] = [...Object.keys(changeCodes), unexplainedCode];
+export const comparisonCodes: readonly string[] = [
+  ...Object.keys(changeCodes),
+  unexplainedCode,
+  ...refusedCodes,
+];

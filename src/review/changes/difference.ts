@@ -36,6 +36,7 @@ import type { LoadPlatform } from "./platform.ts";
 import { consentsFor, procedureFor } from "./procedures/procedure.ts";
 import { pvcProcedure } from "./procedures/pvcs.ts";
 import { reclaimStep } from "./procedures/reclaim.ts";
+import { stepsOfApply } from "./refusal.ts";
 import { withGitOpsEffects } from "./releases/effects.ts";
 import type { ReportedRemoval } from "./reported.ts";
 import type { Rebuild } from "./shell.ts";
@@ -267,14 +268,6 @@ export function asDeleted(difference: Difference): Difference {
   const change = changeOf(deletedDeployment, found);
   return { ...difference, rank: "data", note: undefined, changes: [change] };
 }
-
-const stepsOfApply = [
-  "removed-component",
-  "removed-console",
-  "left-in-place",
-  "dropped-replicas",
-  "changed-patch",
-];
 
 /** `apply` does not compare through this file, so its own plans and refusals do not get the hint. */
 function withHintAtApply(change: Change): Change {

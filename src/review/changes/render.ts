@@ -9,7 +9,7 @@ import { counted, groupBy, listed } from "../../base/text/lists.ts";
 import { escaped, fenced } from "../../base/text/markdown.ts";
 import { unexplainedCode } from "./diagnostics.ts";
 import type { Difference } from "./difference.ts";
-import { type Change, type Rank, ranks } from "./kind.ts";
+import { type Change, isAtLeastRank, type Rank, ranks } from "./kind.ts";
 import { removalSteps } from "./procedures/removal.ts";
 import type { ReportedDifference, ReportedFile } from "./reported.ts";
 import type { Step } from "./step.ts";
@@ -67,8 +67,9 @@ export function notFollowedClause(files: readonly ReportedFile[]): string | unde
 export function noteOf({ rank, changes }: Difference, unchanged: string): string | undefined {
   if (rank === "nothing") return unchanged;
   const isAccepted =
-    rank === "data" && changes.every((one) => one.rank !== "data" || one.allowed !== undefined);
-  return isAccepted ? `${titles.data}, accepted` : undefined;
+    isAtLeastRank(rank, "refused") &&
+    changes.every((one) => one.rank !== rank || one.allowed !== undefined);
+  return isAccepted ? `${titles[rank]}, accepted` : undefined;
 }
 
 /**

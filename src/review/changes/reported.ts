@@ -12,7 +12,7 @@ import type { Load } from "../../base/text/source.ts";
  * - `nothing`: the cluster stays as it is.
  * - `restart`: containers or other objects change, but Milvus keeps serving.
  * - `outage`: clients cannot use Milvus for a while.
- * - `refused`: Kubernetes, Compose or a server would not apply a part of the change.
+ * - `refused`: Kubernetes, Compose or a server would not apply a part of the change, or `apply` would refuse it.
  * - `data`: data may be lost, damaged or left behind.
  */
 export const ranks = ["nothing", "restart", "outage", "refused", "data"] as const;

@@ -34,7 +34,7 @@ test("separate coordinators must be merged before the upgrade", async () => {
     "mixCoord: { replicas: 1 }",
   ];
   const skips = async (...sides) =>
-    (await compared(...sides)).codes.includes("outage skipped-merge");
+    (await compared(...sides)).codes.includes("refused skipped-merge");
   expect(await skips(resource("2.5.27", apart), resource("2.6.27", merged))).toBe(true);
   expect(await skips(resource("2.5.27", apart), resource("2.5.27", merged))).toBe(false);
   expect(await skips(resource("2.5.27", merged), resource("2.6.27", merged))).toBe(false);

@@ -101,12 +101,12 @@ test.each([
 });
 
 test.each([
-  ["2.5.27", "2.5.26", "outage older-patch"],
-  ["2.6.27", "2.6.26", "outage older-patch"],
+  ["2.5.27", "2.5.26", "refused older-patch"],
+  ["2.6.27", "2.6.26", "refused older-patch"],
   ["2.5.10", "2.5.9", "data older-milvus"],
   ["2.6.27", "2.6.8", "data older-milvus"],
   ["2.6.27", "2.5.27", "data older-milvus"],
-  ["latest", "2.5.27", "outage pinned-version"],
+  ["latest", "2.5.27", "refused pinned-version"],
   ["2.5.27", "latest", "data unknown-version"],
   ["nightly-1", "2.5.27", "data unknown-version"],
 ])("Milvus %s to %s is %s", async (old, now, code) => {
@@ -117,9 +117,9 @@ test.each([
 });
 
 test.each([
-  ["helm", "etcd(3)", "etcd(5)", "outage added-members"],
-  ["helm", "kafka(3)", "kafka(4)", "outage added-members"],
-  ["operator", "etcd(3)", "etcd(5)", "outage added-members"],
+  ["helm", "etcd(3)", "etcd(5)", "refused added-members"],
+  ["helm", "kafka(3)", "kafka(4)", "refused added-members"],
+  ["operator", "etcd(3)", "etcd(5)", "refused added-members"],
   ["helm", "etcd(5)", "etcd(3)", "data moved-metadata"],
   ["helm", "etcd(1)", "etcd(3)", "data moved-metadata"],
   ["k8s", "etcd(3)", "etcd(5)", "data moved-metadata"],

@@ -101,7 +101,7 @@ describe("no data is at risk", () => {
       S(s3("s3.amazonaws.com:443")),
       S(s3("s3.us-east-1.amazonaws.com:443")),
     ],
-    ["outage other-milvus-line", version("2.3.5"), version("2.5.27")],
+    ["refused other-milvus-line", version("2.3.5"), version("2.5.27")],
     ["restart variable-place", compose('data all "./v"'), compose('data all env D "./v"')],
     ["restart variable-place", S(), compose('project env P "a"')],
     [

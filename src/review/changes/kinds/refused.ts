@@ -87,6 +87,7 @@ function changedImmutableFields(
           : `${[...new Set(fields.map(([first]) => first))].join(", ")} cannot change`,
         help: isStoreReplaced ? mixedDataHelp : helpForImmutableField(old, now, after, platform),
         at: now.at,
+        ...(now.product !== undefined && { store: now.product }),
         causes: [
           ...(changesOnlySize ? listSizeCauses(component, after.target) : []),
           ...ownStores.map(({ kind }) => ["dependencies", kind, "members"] as const),

@@ -6,6 +6,7 @@
 import { allowsInText } from "../../../compiler/read/allow.ts";
 import { acceptanceOf, allowCodeOf, usedUpHelp } from "../../changes/allow.ts";
 import type { Change } from "../../changes/kind.ts";
+import { takesAllow } from "../../changes/refusal.ts";
 import type { Session } from "../session.ts";
 import type { EditedDeployment } from "./deployments.ts";
 import type { OldAndNewFileTrees } from "./edits.ts";
@@ -19,7 +20,7 @@ export function withAcceptance(
   change: Change,
 ): Change {
   const { before, after } = deployment.difference;
-  if (change.rank !== "data") return change;
+  if (!takesAllow(change)) return change;
   const path = change.at && now.fileOf(change.at);
   const edited = path && (now.changed.get(path) ?? old.changed.get(path))?.id;
   const parts = deployment.sides[1].subjects.flatMap(({ parts = [] }) =>
@@ -27,7 +28,10 @@ export function withAcceptance(
   );
   // `allow data-left-behind` accepts an edit of unreadable YAML, so it does for a chart's templates and values too.
   const isUnreadYaml = edited && parts.includes(edited) && edited !== mainFileOf(deployment);
-  const codes = [allowCodeOf(change), ...(isUnreadYaml ? ["data-left-behind"] : [])];
+  const codes = [
+    allowCodeOf(change),
+    ...(isUnreadYaml && change.rank === "data" ? ["data-left-behind"] : []),
+  ];
   const ids = [...new Set([mainFileOf(deployment), ...parts, ...(edited ? [edited] : [])])];
   const [earlier = [], later = []] = [old, now].map((tree) =>
     ids

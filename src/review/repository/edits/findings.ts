@@ -10,6 +10,7 @@ import { unexplainedCode } from "../../changes/diagnostics.ts";
 import type { Difference } from "../../changes/difference.ts";
 import { type Change, ranks } from "../../changes/kind.ts";
 import { unexplainedChange } from "../../changes/kinds/unexplained.ts";
+import { definesSecret } from "../inputs/objects.ts";
 import type { Session } from "../session.ts";
 import { withAcceptance } from "./acceptance.ts";
 import type { EditedDeployment } from "./deployments.ts";
@@ -45,9 +46,9 @@ export function findingsOf(
     const added = uniqueBy(found, identityOf)
       .filter((change) => !known.has(identityOf(change)))
       .map(accepted);
-    const changes = [...earlier, ...added].sort(
-      (one, other) => ranks.indexOf(other.rank) - ranks.indexOf(one.rank),
-    );
+    const changes = [...earlier, ...added]
+      .filter((change) => !isProvidedSecret(change, deployment))
+      .sort((one, other) => ranks.indexOf(other.rank) - ranks.indexOf(one.rank));
     const warnings = [
       ...difference.warnings,
       ...deployment.warnings,
@@ -56,9 +57,16 @@ export function findingsOf(
         warnings.filter((text) => !unread.includes(text)),
       ),
     ];
-    const worse = added.length > 0 && { note: undefined, rank: worstRank(changes) };
-    return { ...difference, ...worse, changes, warnings: [...new Set(warnings)] };
+    const isRevised = added.length > 0 || changes.length < earlier.length;
+    const heading = isRevised && { note: undefined, rank: worstRank(changes) };
+    return { ...difference, ...heading, changes, warnings: [...new Set(warnings)] };
   });
+}
+
+function isProvidedSecret({ code, object }: Change, { sides }: EditedDeployment): boolean {
+  if (code !== "missing-secret") return false;
+  const name = object.replace(/^Secret /, "");
+  return sides[1].subjects.some((subject) => definesSecret(subject, name));
 }
 
 function identityOf({ code, object, message, at }: Change): string {

@@ -8,7 +8,8 @@ import { isFor } from "../../../compiler/read/allow.ts";
 import { type Acceptance, allowCodeOf } from "../../changes/allow.ts";
 import type { Difference } from "../../changes/difference.ts";
 import { type Snapshot, sideOf, sourcesOf } from "../../changes/files/snapshot.ts";
-import { type Change, isUnaccepted } from "../../changes/kind.ts";
+import type { Change } from "../../changes/kind.ts";
+import { takesAllow } from "../../changes/refusal.ts";
 import type { ProjectAllow } from "../../lint/project.ts";
 import { Projects, type ProjectsView } from "./projects.ts";
 import { isInside } from "./sources.ts";
@@ -97,7 +98,7 @@ export class ProjectFiles {
     const oldPaths = before || this.#earlier !== this.current ? [pathOf(before ?? latest)] : [];
     const changes: Change[] = [];
     for (const change of difference.changes) {
-      const isOpen = isUnaccepted(change);
+      const isOpen = takesAllow(change) && change.allowed === undefined;
       const all = isOpen ? this.allowsFor(allowCodeOf(change), oldPaths, [pathOf(latest)]) : [];
       const allows = all.filter(({ isUsedUp }) => !isUsedUp);
       const view = after && allows.length > 0 ? (await sideOf(after)).value : undefined;

@@ -40,7 +40,7 @@ export function objectInputs(
     const text = tree.source(path)?.text ?? "";
     if (subject.emitted?.includes(path) || !names.some((name) => text.includes(name))) return [];
     const entries = objectsOfFile(tree, path).flatMap((object) => {
-      const name = textAt(object, "spec", "target", "name") ?? textAt(object, "metadata", "name");
+      const name = createdNameOf(object);
       const own = references.filter((one) => one.name === name);
       if (own.length === 0 || !isNearby(subject, path, textAt(object, "metadata", "namespace")))
         return [];
@@ -55,6 +55,28 @@ export function objectInputs(
       ? []
       : { id: `objects ${tree.idOf(path)}`, files: [path], entries: open };
   });
+}
+
+/** An ExternalSecret can give its Secret another name than its own. */
+function createdNameOf(object: YamlNode): string | undefined {
+  return textAt(object, "spec", "target", "name") ?? textAt(object, "metadata", "name");
+}
+
+/** Returns whether the repository has this Secret for the deployment, or an object from which a controller makes it. */
+export function definesSecret(subject: Subject, secret: string): boolean {
+  const { tree } = subject;
+  const files = tree.landmarks.objects
+    .filter(({ names }) => names.split(" ").includes(secret))
+    .map(({ name }) => tree.absolute(name));
+
+  return files.some((path) =>
+    objectsOfFile(tree, path).some(
+      (object) =>
+        /^(?:Sealed|External)?Secret$/.test(textAt(object, "kind") ?? "") &&
+        createdNameOf(object) === secret &&
+        isNearby(subject, path, textAt(object, "metadata", "namespace")),
+    ),
+  );
 }
 
 export function objectsOfFile(tree: Tree, path: string): readonly YamlNode[] {
