@@ -19,6 +19,14 @@ interface TargetLines {
   readonly authentication: string;
 }
 
+/** Where the Compose files go, and the lines that fit them to an application. */
+export interface ComposePlace {
+  readonly out: string;
+  readonly statements: readonly string[];
+  /** For `target compose`. */
+  readonly settings: readonly string[];
+}
+
 const modeLines = {
   standalone: {
     title: "// Milvus in one process, with etcd and MinIO.",
@@ -49,9 +57,11 @@ export function starter(
   target: string,
   project: string,
   environment = "development",
+  place: ComposePlace = { out: ".", statements: [], settings: [] },
 ): string {
   const { title, roles, sizes } = modeLines[mode];
-  const lines = target === "compose" ? composeLines(project) : kubernetesLines(target, project);
+  const lines =
+    target === "compose" ? composeLines(project, place) : kubernetesLines(target, project);
   if (environment === "production") return productionStarter(mode, target, lines.target);
 
   const production =
@@ -82,27 +92,26 @@ ${sizes}
 `;
 }
 
-function composeLines(project: string): TargetLines {
+function composeLines(project: string, { out, statements, settings }: ComposePlace): TargetLines {
+  const paragraph = (lines: readonly string[], indent: string): string =>
+    lines.length === 0 ? "" : `${lines.map((line) => indent + line).join("\n")}\n\n`;
+
   return {
-    files: "compose.yaml and data-check.sh",
+    files: out === "." ? "compose.yaml and data-check.yaml" : `${out}/`,
     storage: `  // Woodpecker is the message queue inside Milvus, etcd stores metadata, MinIO stores data.
   storage woodpecker, etcd, minio`,
     expose:
       "  // Only this host can connect. To let others in, remove `127.0.0.1:` and turn on authentication, below.",
-    target: `  target compose {
+    target: `${paragraph(statements, "  ")}  target compose {
     // The folder for compose.yaml, relative to this file.
-    out "."
+    out "${out}"
 
     // Containers and volumes are named after the project. With another name, Milvus starts empty.
     project ${nameWord(project)}
 
-    // Milvus deletes the files that etcd does not know, for example if a volume was lost. So a script,
-    // the data check, starts Milvus only if its stores belong together. This line puts that script
-    // into data-check.sh. Remove the line if Docker runs on another host: the script is then
-    // inside compose.yaml.
-    data-check-script file
-    // Under SELinux, as on Fedora and RHEL, Docker can read that script only with this line:
-    // selinux shared
+${paragraph(settings, "    ")}    // A script starts Milvus only if its stores belong together.
+    // This line puts it into data-check.yaml, so that compose.yaml stays short.
+    data-check-script extends
   }`,
     authentication: `  // Authentication, with the password from the file .env:
   // authorization on { root env MILVUS_ROOT_PASSWORD }

@@ -1,4 +1,5 @@
 /** `milvusc init`: writes a commented starter program. */
+import type { Fit } from "../application-starter.ts";
 import { type Call, type Command, environmentOption, exitCodes, targetOption } from "../command.ts";
 import { namedTargets } from "../compiler.ts";
 import { projectName } from "../project-name.ts";
@@ -16,6 +17,7 @@ export const init: Command = {
       "one process, `distributed` runs one process for each role.",
     "The Compose project is named after the folder: `shop` in shop/, and `shop-milvus` in shop/milvus/. " +
       "Milvus is published on 127.0.0.1 only. `milvusc apply` starts it.",
+    "Beside a Compose file, the starter joins that project, and `init` prints the lines to add to the file.",
     "With --target k8s, helm or operator, the starter is for Kubernetes. Its namespace is named after the folder " +
       "too, such as `shop-milvus`, and its files go into deploy/.",
   ],
@@ -37,7 +39,7 @@ export const init: Command = {
   run: writeProgram,
 };
 
-function writeProgram(call: Call): number {
+async function writeProgram(call: Call): Promise<number> {
   const { host, operands } = call;
   const path = host.paths.join(host.cwd, fileName);
   if (host.kindOf(path) !== "nothing") {
@@ -46,8 +48,24 @@ function writeProgram(call: Call): number {
   }
   const mode = starterModes.find((one) => one === operands[0]) ?? "standalone";
   const target = namedTargets(call).at(-1)?.name ?? "compose";
-  const text = starter(mode, target, projectName(host), call.value("as"));
+  const plain = starter(mode, target, projectName(host), call.value("as"));
+  const fit = target === "compose" ? await fitToFolder(call, plain) : undefined;
+  const text = fit ? starter(mode, target, fit.project, call.value("as"), fit.place) : plain;
+
   writeAll(host, [{ path, before: undefined, after: text }]);
-  host.writeError(`created ${fileName}. Next, run \`milvusc apply\`\n`);
+  host.writeError(
+    `created ${fileName}. ${fit?.advice.join("\n") ?? "Next, run `milvusc apply`"}\n`,
+  );
   return exitCodes.success;
+}
+
+/** Returns undefined if the folder has no application. */
+async function fitToFolder({ host }: Call, text: string): Promise<Fit | undefined> {
+  const { findApplication, fitInto } = await import("../application-starter.ts");
+  const application = findApplication(host);
+  if (application === undefined) return undefined;
+
+  const { build } = await import("../../index.ts");
+  const [plain] = (await build([{ name: fileName, text }], { targets: [] })).resolved;
+  return plain && fitInto(application, plain.deployment, host);
 }

@@ -17,7 +17,7 @@ export const addTo: NonNullable<Platform["addTo"]> = (application, cluster, rebu
     commands: [
       "# 1. In the program, keep the application's project, and join its network:",
       `#      target compose { project ${project}; network default { members ${member} } }`,
-      "# 2. Build into a subfolder:",
+      "# 2. Build into a subfolder. If the program has `out`, let it name that folder:",
       `#      ${buildCommand(rebuild.files, { ...rebuild.options, out: [folderIn(rebuild, "milvus/")] })}`,
       `# 3. Add this line at the top of ${file}:`,
       "#      include: [milvus/compose.yaml]",

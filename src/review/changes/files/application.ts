@@ -5,6 +5,7 @@
 
 import { listed } from "../../../base/text/lists.ts";
 import { currentText } from "../../../compiler/read/value.ts";
+import type { View } from "../../../compiler/read/view.ts";
 import type { FoundChange } from "../kind.ts";
 import {
   clashesWithApplication,
@@ -59,7 +60,9 @@ export async function effectOnApplication(
         : orphanedNeighbourData(view, now, name === emittedName ? "replaced" : "hidden");
     const recipe =
       hasMilvus || view.neighbours.length === 0 ? undefined : platform.addTo?.(view, now, rebuild);
-    return { found: [...outer, ...found], warnings, recipe };
+    const isHidden = recipe !== undefined && name !== emittedName && found.length === 0;
+    const hidden = isHidden ? hiddenServices(name, view, now) : [];
+    return { found: [...outer, ...found, ...hidden], warnings, recipe };
   }
   // Only an override file is here. The user has renamed the application's file to make room for the emitted one.
   const [from, to] = [view, now].map(({ place }) => currentText(place.project));
@@ -83,6 +86,23 @@ export async function effectOnApplication(
         : []),
     ],
   };
+}
+
+/** An application without data loses nothing, but `docker compose` would no longer know it. */
+function hiddenServices(file: string, application: View, now: View): readonly FoundChange[] {
+  const names = application.neighbours
+    .map(({ name }) => name)
+    .filter((name) => !now.neighbours.some((kept) => kept.name === name && kept.image));
+  if (names.length === 0) return [];
+  return [
+    {
+      object: listed(names),
+      message: `${file} would be hidden`,
+      why: "Compose reads only one main file, and prefers compose.yaml.",
+      help: "Add Milvus to the application as shown below.",
+      causes: [[]],
+    },
+  ];
 }
 
 function projectNameWarning({ name }: OuterApplication, now: ClusterView): readonly string[] {

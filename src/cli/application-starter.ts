@@ -1,0 +1,121 @@
+/** Fits the starter of `init` into the Compose project of the folder, whose file then includes the emitted one. */
+import type { Host } from "../base/host/host.ts";
+import { readStamp } from "../compiler/emit/stamp.ts";
+import { takeName } from "../compiler/emit/target.ts";
+import { accessRole } from "../compiler/model/queries.ts";
+import type { Deployment } from "../compiler/model/schema.ts";
+import { isSplit } from "../compiler/model/service-names.ts";
+import { dataPlacesOf } from "../compiler/model/target-settings.ts";
+import { entriesAt, get } from "../compiler/read/node.ts";
+import { projectOfFolder } from "../compiler/read/paths.ts";
+import { resolvedOf } from "../compiler/read/value.ts";
+import type { View } from "../compiler/read/view.ts";
+import { loadYaml } from "../compiler/read/yaml.ts";
+import { reader } from "../review/readers/compose/reader.ts";
+import { readFolder } from "../review/repository/files/folders.ts";
+import { projectName } from "./project-name.ts";
+import type { ComposePlace } from "./starters.ts";
+
+export interface Application {
+  readonly file: string;
+  /** Undefined if the file cannot be read. */
+  readonly view: View | undefined;
+}
+
+export interface Fit {
+  readonly project: string;
+  readonly place: ComposePlace;
+  /** What the user does next. */
+  readonly advice: readonly string[];
+}
+
+/** Returns the Compose file of the current folder, unless milvusc wrote it. */
+export function findApplication(host: Host): Application | undefined {
+  const { files, given } = readFolder(host, ".", undefined);
+  const [source] = (reader.mainFiles ?? []).flatMap((name) =>
+    files.filter(({ path }) => path === name),
+  );
+  if (source === undefined || readStamp(source.text) !== undefined) return undefined;
+
+  const { value: tree } = loadYaml(source);
+  return { file: source.path, view: tree && reader.read([tree], given).value };
+}
+
+/** Returns how the starter joins the application. `plain` is what the starter deploys in an empty folder. */
+export function fitInto({ file, view }: Application, plain: Deployment, host: Host): Fit {
+  const out = takeName("milvus", new Set(host.list(".").map((name) => name.toLowerCase())));
+  const project = projectOfFolder(resolvedOf(view?.place.project)) || projectName(host);
+  if (view === undefined || view.mode !== undefined) {
+    const advice = view
+      ? [
+          `${file} has a Milvus already, and \`milvusc apply\` would start a second, empty one.`,
+          `To keep its data, delete the program, and run \`milvusc import ${file} --in-place\`.`,
+        ]
+      : [`${file} cannot be read, so Milvus gets its own project. Next, run \`milvusc apply\`.`];
+    return { project: `${project}-milvus`, place: { out, statements: [], settings: [] }, advice };
+  }
+
+  const role = accessRole(plain);
+  const hosts = new Set(view.neighbours.flatMap((service) => service.hosts));
+  const service = takeName("milvus", hosts);
+  const network = chooseNetwork(view);
+  const settings = [
+    `// The application connects to http://${service}:19530. The stores stay off its network.`,
+    `service-name ${role} "${service}"`,
+    `network ${network} { members ${role} }`,
+    ...avoidNames(view, plain, hosts),
+  ];
+
+  const path = `${out}/compose.yaml`;
+  const advice = [
+    ...(get(view.files[0]?.documents[0], "include") === undefined
+      ? [`Add this line at the top of ${file}:`, `  include: [${path}]`]
+      : [`Add this item to \`include\` in ${file}:`, `  - ${path}`]),
+    `In each service that connects to http://${service}:19530, add:`,
+    `  depends_on: {${plain.mode === "standalone" ? service : "balancer"}: {condition: service_healthy}}`,
+    ...(network === "default"
+      ? []
+      : [`  networks: [default, ${network}]  # or add ${network} to the networks that it has`]),
+    "Then run `milvusc apply`.",
+  ];
+  return { project, place: { out, statements: avoidNetworks(view, role), settings }, advice };
+}
+
+function listKeys({ root }: View, section: "networks" | "volumes"): Set<string> {
+  return new Set(entriesAt(root, section).map(([key]) => key));
+}
+
+/** Compose 2 refuses a network that both files declare. */
+function chooseNetwork(view: View): string {
+  const declared = listKeys(view, "networks");
+  const areAllOnDefault = view.neighbours.every(({ networks }) =>
+    networks.some(({ key }) => key === "default"),
+  );
+  return areAllOnDefault && !declared.has("default") ? "default" : takeName("milvus", declared);
+}
+
+/** Returns the settings that leave the application its services and volumes, such as `minio`. */
+function avoidNames(view: View, plain: Deployment, hosts: Set<string>): readonly string[] {
+  const services = plain.components
+    .filter((component) => hosts.has(component.name) && !isSplit(component))
+    .filter(({ name }) => name !== accessRole(plain))
+    .map(({ name }) => `service-name ${name} "${takeName(`milvus-${name}`, hosts)}"`);
+  const folders = dataPlacesOf(plain)
+    .filter(({ name }) => listKeys(view, "volumes").has(name))
+    .map(({ component: { name } }) => `data ${name} "./volumes/${name}"`);
+
+  const settings = [...services, ...new Set(folders)];
+  return settings.length === 0
+    ? []
+    : ["// The application has a service or a volume of the usual name.", ...settings];
+}
+
+function avoidNetworks(view: View, role: string): readonly string[] {
+  const declared = listKeys(view, "networks");
+  if (!declared.has("backend") && !declared.has("frontend")) return [];
+  return [
+    "// The application has a network `backend` or `frontend`, so Milvus' own get other names.",
+    `network ${takeName("milvus-backend", declared)} internal { members all }`,
+    `network ${takeName("milvus-frontend", declared)} { members ${role} }`,
+  ];
+}
