@@ -1,11 +1,12 @@
-import { isLoopback } from "../../model/queries.ts";
+import { isLoopback, isMilvus } from "../../model/queries.ts";
 import type { Component, Deployment } from "../../model/schema.ts";
+import { hostNameOf } from "../../model/service-names.ts";
 import { append, writeWithin } from "../fixes.ts";
 import {
   componentsByName,
+  isForCompose,
   listed,
   literalOf,
-  milvusComponents,
   partsOf,
   variableOf,
 } from "../queries.ts";
@@ -40,11 +41,14 @@ export const proxiedPeers = defineRule({
     wrong: 'standalone { variables { HTTPS_PROXY "http://proxy" } }',
     right: 'standalone { variables { HTTPS_PROXY "http://proxy"; NO_PROXY "172.16.0.0/12,etcd" } }',
   },
-  check({ deployment, nameOf, written, report }) {
-    for (const component of milvusComponents(deployment)) {
+  check({ deployment, targets, names: namesInFile, nameOf, written, report }) {
+    const isOnlyEmittedCompose = namesInFile === undefined && targets.join() === "compose";
+    for (const component of deployment.components) {
+      if (isOnlyEmittedCompose && keepsDefaultExceptions(component, deployment)) continue;
+
       const known = exceptionsOf(component);
       if (known === undefined) continue;
-      const left = proxied(component, deployment)
+      const left = proxied(component, deployment, isForCompose(targets))
         .map(({ proxy, peers }) => ({
           proxy,
           peers: peers.filter((one) => !bypassesProxy(one, known)),
@@ -56,7 +60,7 @@ export const proxiedPeers = defineRule({
       const params = {
         component: nameOf(component.name),
         peers: listed(peers.map(({ name }) => nameOf(name))),
-        proxy: listed(left.map(({ proxy }) => proxy)),
+        proxy: listed([...new Set(left.map(({ proxy }) => proxy))]),
       };
       const wanted = new Set(peers.flatMap(({ addresses }) => addresses));
       const names = [...wanted].filter((one) => !known.entries.includes(one)).join(",");
@@ -100,17 +104,40 @@ interface Peer {
   readonly component?: string;
 }
 
-/** Lists a role's peers for each proxy variable that is set. Skips external services, which may need the proxy. */
+/** Returns whether Compose gives its usual NO_PROXY to a role that has a proxy of its own, and would fail without it. */
+export function keepsDefaultExceptions(component: Component, deployment: Deployment): boolean {
+  const isAllowed = deployment.allowances.some(({ code }) => code === "proxied-peers");
+  const hasOwnList = exceptions.some((name) => variableOf(component, name) !== undefined);
+  if (!isMilvus(component) || isAllowed || hasOwnList) return false;
+
+  return proxied(component, deployment, true).some(({ peers }) => peers.length > 0);
+}
+
+const healthCheck: Peer = {
+  name: "its health check",
+  addresses: ["localhost"],
+  component: "localhost",
+};
+
+/** Lists the peers for each proxy variable that is set. Skips external services, which may need the proxy. */
 function proxied(
   component: Component,
   deployment: Deployment,
+  isOnCompose: boolean,
 ): readonly { readonly proxy: string; readonly peers: readonly Peer[] }[] {
-  return (["grpc", "http"] as const).flatMap((appProtocol) => {
+  const ofRole = (["grpc", "http"] as const).flatMap((appProtocol) => {
     const proxy = proxies[appProtocol].find((name) => isSet(component, name));
-    return proxy === undefined
+    return proxy === undefined || !isMilvus(component)
       ? []
       : [{ proxy, peers: peersOf(component, deployment, appProtocol) }];
   });
+
+  // Compose runs the check inside the container. Unlike Go, curl also sends `localhost` to the proxy.
+  const { inside } = component.health;
+  const usesCurl =
+    inside.kind === "http" || (inside.kind === "exec" && inside.command[0] === "curl");
+  const isCheckProxied = isOnCompose && usesCurl && isSet(component, "http_proxy");
+  return isCheckProxied ? [{ proxy: "http_proxy", peers: [healthCheck] }, ...ofRole] : ofRole;
 }
 
 function isSet(component: Component, name: string): boolean {
@@ -133,17 +160,26 @@ function peersOf(
     if (target === undefined || protocol !== appProtocol) continue;
     // Skip Pulsar: we do not know whether the client for its web service honours the proxy variables.
     if (target.product !== "milvus" && target.product !== "pulsar")
-      dependencies.set(to, { name: to, addresses: namesOf(target, component), component: to });
+      dependencies.set(to, {
+        name: to,
+        addresses: namesOf(target, component, deployment),
+        component: to,
+      });
   }
   return [...registered, ...dependencies.values()];
 }
 
 /** The host names that a role uses for a component: one name, or one for each member. */
-function namesOf({ name, count }: Component, { variables }: Component): readonly string[] {
+function namesOf(
+  { name, count }: Component,
+  { variables }: Component,
+  deployment: Deployment,
+): readonly string[] {
   const isEach = variables.some(({ value }) =>
     partsOf(value).some((part) => part.kind === "each" && part.component === name),
   );
-  if (!isEach) return [name];
+  const host = hostNameOf(name, deployment);
+  if (!isEach || host !== name) return [host];
   const members = Array.from({ length: count }, (_, member) => `${name}-${member}`);
   return [...members, headlessName(name)];
 }
