@@ -17,6 +17,7 @@ import {
 import { checkScript } from "../../src/compiler/emit/data-check/script.ts";
 import {
   checkPrefix,
+  checkServicesName,
   checkVariables,
   dataCheckModeOf,
   isChecked,
@@ -27,7 +28,7 @@ import { selinuxOf } from "../../src/compiler/model/target-settings.ts";
 import { printRun } from "./backup.ts";
 import { list, privileges } from "./container.ts";
 import type { Layout } from "./layout.ts";
-import { checkFileName, checkServicesName, dataCheckName } from "./names.ts";
+import { checkFileName, dataCheckName } from "./names.ts";
 import { type Fields, fieldsOf, type Service } from "./shared.ts";
 import { literal } from "./text.ts";
 import { helperPlace, mount } from "./volume.ts";

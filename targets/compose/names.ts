@@ -3,7 +3,13 @@
 import { once } from "../../src/base/text/once.ts";
 import { takeName } from "../../src/compiler/emit/target.ts";
 import type { Component, Deployment } from "../../src/compiler/model/schema.ts";
-import { hostNameOf, isSplit, serviceNames } from "../../src/compiler/model/service-names.ts";
+import {
+  containerLabel,
+  hostNameOf,
+  isSplit,
+  serviceLabel,
+  serviceNames,
+} from "../../src/compiler/model/service-names.ts";
 
 /** Host names of all members in the notation of MinIO: `minio-{0...3}`. */
 export function ellipsisName(component: Component, deployment: Deployment): string {
@@ -43,9 +49,6 @@ export const dataCheckName = once((deployment: Deployment): string | undefined =
 /** The script of the data check, beside compose.yaml and in the root folder of a container. */
 export const checkFileName = "data-check.sh";
 
-/** The Compose file with that script, whose services those of compose.yaml extend. */
-export const checkServicesName = "data-check.yaml";
-
 /** A file's key under `configs`, derived from its base name. */
 export function configName(path: string): string {
   return path.slice(path.lastIndexOf("/") + 1).replace(/[^a-zA-Z0-9._-]/g, "-") || "file";
@@ -67,5 +70,8 @@ export const checksumLabel = "checksum/configuration";
 
 /** Whether milvusc or Compose sets this label itself. */
 export function isReservedLabel(key: string): boolean {
-  return key === checksumLabel || key.startsWith("com.docker.compose.");
+  return (
+    [checksumLabel, serviceLabel, containerLabel].includes(key) ||
+    key.startsWith("com.docker.compose.")
+  );
 }

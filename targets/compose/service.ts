@@ -15,11 +15,14 @@ import type {
   Variable,
 } from "../../src/compiler/model/schema.ts";
 import {
+  containerLabel,
   containerNameOf,
   defaultName,
   hostNameOf,
   isSplit,
+  serviceLabel,
   serviceNames,
+  serviceOf,
 } from "../../src/compiler/model/service-names.ts";
 import { restartOf } from "../../src/compiler/model/target-settings.ts";
 import { isOnForeignNetwork } from "./attachment.ts";
@@ -141,6 +144,11 @@ function labels(component: Component, layout: Layout): Yaml {
   const all = new Map(writtenLabels([component], layout.deployment));
   const checksum = configurationChecksum(component, layout);
   if (checksum !== undefined) all.set(checksumLabel, checksum);
+
+  const service = serviceOf(component.name, layout.deployment);
+  const container = containerNameOf(component, layout.deployment);
+  if (service !== component.name) all.set(serviceLabel, service);
+  if (container !== undefined) all.set(containerLabel, renderPlace(container));
   return nonEmpty(all);
 }
 

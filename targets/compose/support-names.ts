@@ -23,7 +23,7 @@ export const characters = "Use only letters, digits, `.`, `_` and `-`.";
 const validName = /^[a-z0-9][\w.-]{0,61}[a-z0-9]$/i;
 
 /** Readers know the services that milvusc adds by these names. */
-const reservedName = /^(?:data-check|balancer|localhost$)|-(?:owner|replicas)$/i;
+const reservedName = /^(?:data-check|balancer|localhost$)|-(?:init|owner|replicas)$/i;
 
 export function checkNames(layout: Layout, limits: ComposeLimits): void {
   for (const setting of nameSettingsOf(layout.deployment)) checkName(setting, layout, limits);

@@ -3,10 +3,18 @@
 import { HostError } from "../../base/host/host.ts";
 import { listed } from "../../base/text/lists.ts";
 import type { Load, SourceFile } from "../../base/text/source.ts";
+import { toolVersion } from "../../base/version.ts";
+import { produce } from "../../compiler/emit/produce.ts";
+import { readStamp } from "../../compiler/emit/stamp.ts";
 import type { Built, Installer } from "../../operate/apply/installer.ts";
 import type { Files } from "../../operate/doctor/observations.ts";
 import type { Environment } from "../../operate/running/tools.ts";
-import { generated, sideOf, type YamlFolder } from "../../review/changes/files/snapshot.ts";
+import {
+  generated,
+  mergedFormOf,
+  sideOf,
+  type YamlFolder,
+} from "../../review/changes/files/snapshot.ts";
 import type { TargetEntry } from "../../review/changes/platform.ts";
 import { realFolder } from "../../review/guard/destinations.ts";
 import type { NewFiles } from "../../review/guard/file-states.ts";
@@ -49,7 +57,11 @@ export async function subjectOf(call: Call, output: NewFiles): Promise<Subject> 
   const files = states.map(({ path, after = "" }) => ({ path: basename(path), text: after }));
   const texts = files.map(({ path, text }) => ({ name: join(folder, path), text }));
 
-  const { snapshot, view, compose } = await readOutput(call, output, texts.slice(0, 1));
+  const { snapshot, view, compose } = await readOutput(
+    call,
+    output,
+    await mergeMainFile(output, texts),
+  );
 
   const built: Built = {
     resolved,
@@ -70,6 +82,24 @@ export async function subjectOf(call: Call, output: NewFiles): Promise<Subject> 
     sources: [resolved.origins.placeOf([]).source, ...texts.slice(0, 1), ...loaded],
     open: (environment) => openInstaller(call, built, environment, compose?.files),
   };
+}
+
+/** Returns the main file with what it extends, which Compose could read only from the disk. */
+async function mergeMainFile(
+  output: NewFiles,
+  [main]: readonly SourceFile[],
+): Promise<readonly SourceFile[]> {
+  if (main === undefined) return [];
+
+  const target = await (
+    targetEntries.find(({ name }) => name === output.target) as TargetEntry
+  ).load();
+  const form = mergedFormOf(output.resolved, target);
+  if (form === "files") return [main];
+
+  const sourceOf = (): string => readStamp(main.text)?.source ?? output.resolved.deployment.file;
+  const files = produce(output.resolved, target, { toolVersion, form, sourceOf });
+  return files.slice(0, 1).map(({ text }) => ({ ...main, text }));
 }
 
 /** Compose also takes variables from the shell, and from the `.env` of an application that includes the file. */

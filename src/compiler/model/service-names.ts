@@ -4,7 +4,13 @@ import { once } from "../../base/text/once.ts";
 import type { IrPath } from "./origins.ts";
 import { componentsByName } from "./queries.ts";
 import type { Component, Deployment } from "./schema.ts";
-import { type Place, settingsNamed } from "./target-settings.ts";
+import {
+  type Place,
+  settingsNamed,
+  textOrVariableOf,
+  wordFor,
+  wordsOf,
+} from "./target-settings.ts";
 
 /** A `service-name` or `container-name` setting of `target compose`. */
 export interface NameSetting {
@@ -18,11 +24,11 @@ export interface NameSetting {
 export const nameSettingsOf = once((deployment: Deployment): readonly NameSetting[] =>
   (["service", "container"] as const).flatMap((kind) =>
     settingsNamed(deployment, "compose", `${kind}-name`).flatMap((setting) => {
-      const components = [setting.arguments.component ?? []].flat().map(String);
-      const name = setting.arguments.name as Place | undefined;
+      const components = wordsOf(setting, "component");
+      const name = textOrVariableOf(setting, "name");
       if (name === undefined || components.length === 0) return [];
 
-      const subject = components.join(", ");
+      const subject = wordFor(deployment, components);
       const path = ["targets", "compose", `${kind}-name:${subject}`] as const;
       return { kind, path, subject, name };
     }),
@@ -79,3 +85,7 @@ export function hostNameOf(name: string, deployment: Deployment): string {
   if (productsWithFixedHosts.includes(componentsByName(deployment).get(name)?.product)) return name;
   return serviceOf(name, deployment).toLowerCase().replace(/[_.]/g, "-");
 }
+
+/** These labels repeat a name that the program gives. After it has left the program, they prove who gave it. */
+export const serviceLabel = "milvusc.service";
+export const containerLabel = "milvusc.container";

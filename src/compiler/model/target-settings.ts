@@ -26,11 +26,14 @@ export function writtenText(
   return wordsOf(settingsNamed(deployment, target, name).at(-1), name)[0];
 }
 
-function wordsOf(setting: TargetSetting | undefined, argument: string): readonly string[] {
+export function wordsOf(setting: TargetSetting | undefined, argument: string): readonly string[] {
   return [setting?.arguments[argument] ?? []].flat().filter((word) => typeof word === "string");
 }
 
-function textOrVariableOf(setting: TargetSetting | undefined, argument: string): Place | undefined {
+export function textOrVariableOf(
+  setting: TargetSetting | undefined,
+  argument: string,
+): Place | undefined {
   const value = setting?.arguments[argument];
   if (typeof value === "string") return value;
   const isPart = typeof value === "object" && !Array.isArray(value);
@@ -137,14 +140,8 @@ export function selinuxOf(deployment: Deployment): string {
   return wordsOf(settingsNamed(deployment, "compose", "selinux").at(-1), "choice")[0] ?? "off";
 }
 
-/** Whether the program asks for the script of the data check in a file beside compose.yaml. */
-export function wantsCheckFile(deployment: Deployment): boolean {
-  const setting = settingsNamed(deployment, "compose", "data-check-script").at(-1);
-  return wordsOf(setting, "choice")[0] === "file";
-}
-
 /** The IR has components in place of the word that was written. Returns a word that stands for them. */
-function wordFor({ components }: Deployment, names: readonly string[]): string {
+export function wordFor({ components }: Deployment, names: readonly string[]): string {
   const [first = ""] = names;
   if (names.length === 1) return first;
   if (names.length === components.length) return "all";

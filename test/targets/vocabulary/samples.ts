@@ -215,6 +215,8 @@ const others: Readonly<Record<string, string>> = {
   "target compose data": 'target compose { «data all "./volumes"» }',
   "target compose join members": 'target compose { «join "apps" { members all }» }',
   "target compose network members": "target compose { «network apps { members all }» }",
+  "target compose service-name": 'target compose { «service-name standalone "milvus"» }',
+  "target compose container-name": 'target compose { «container-name standalone "milvus"» }',
   "target compose data-check-script": "target compose { «data-check-script file» }",
   "target compose network driver":
     "target compose { network apps { members standalone; «driver bridge» } }",

@@ -6,6 +6,7 @@ import {
 } from "../../model/placement.ts";
 import { accessRole } from "../../model/queries.ts";
 import type { Component, Deployment } from "../../model/schema.ts";
+import { hostNameOf, serviceOf } from "../../model/service-names.ts";
 import { dockerAliasesOf } from "../../model/target-settings.ts";
 import { hostOf } from "../../read/cluster/stores.ts";
 import { dialsOf } from "../../read/shared-names.ts";
@@ -239,10 +240,10 @@ function aliasesOf({ name, aliases }: Component, { one }: Joined): readonly Alia
 function namesOn(join: Joined): ReadonlyMap<string, Component> {
   return new Map(
     join.members.flatMap((member) =>
-      [...ownNames(member), ...aliasesOf(member, join).map(({ name }) => name)].map((name) => [
-        name.toLowerCase(),
-        member,
-      ]),
+      [
+        ...ownNames(member).map((name) => serviceOf(name, join.one.deployment)),
+        ...aliasesOf(member, join).map(({ name }) => name),
+      ].map((name) => [name.toLowerCase(), member]),
     ),
   );
 }
@@ -298,7 +299,7 @@ function callerOf(
   const peer = members.find((member) => ownNames(member).slice(1).includes(name));
   const connection = deployment.connections.find(
     ({ from, to, endpoint }) =>
-      to === name &&
+      hostNameOf(to, deployment) === name &&
       from !== to &&
       members.some((member) => member.name === from) &&
       (!isForeign ||
@@ -338,5 +339,7 @@ function ambiguityIn({ network, earlier, later }: Pair) {
 
 /** Whether clients get a name with the project in it, such as `shop-standalone`. A certificate would lack that name. */
 function hasProjectAlias({ name }: Component, { one: { deployment }, isForeign }: Joined): boolean {
-  return isForeign && name === accessRole(deployment) && deployment.tls === "off";
+  return (
+    isForeign && serviceOf(name, deployment) === accessRole(deployment) && deployment.tls === "off"
+  );
 }

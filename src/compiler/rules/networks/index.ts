@@ -4,6 +4,7 @@ export { duplicatePublicHost } from "./duplicate-public-host.ts";
 export { isolatedComponent } from "./isolated-component.ts";
 export { joinedStore } from "./joined-store.ts";
 export { proxiedPeers } from "./proxied-peers.ts";
+export { sharedContainerName } from "./shared-container-name.ts";
 export { sharedPublicAddress } from "./shared-public-address.ts";
 export { unexposedStore } from "./unexposed-store.ts";
 export { unreachablePort } from "./unreachable-port.ts";

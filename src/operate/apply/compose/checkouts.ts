@@ -189,7 +189,7 @@ export function describeTakeOver(
   ];
   if (project.built.files.some(({ path }) => path === checkFileName))
     lines.push(
-      "So that a new checkout restarts nothing, remove `data-check-script file` from the program.",
+      "So that a new checkout restarts nothing, change `data-check-script file` to `extends`.",
     );
   if (mounts.some(({ isScript }) => !isScript))
     lines.push(

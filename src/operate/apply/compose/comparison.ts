@@ -31,6 +31,7 @@ import {
   type Project,
   readServices,
 } from "./project.ts";
+import { findPredecessors } from "./renames.ts";
 import { writeRunningFile } from "./running-file.ts";
 import type { Wanted } from "./wanted.ts";
 
@@ -58,13 +59,12 @@ interface Running {
   readonly view: View | undefined;
 }
 
-/** Returns the containers of the project whose service is in none of its files. */
-export function findOrphans(
-  { whole }: Project,
-  { containers }: Inventory,
-): readonly EngineContainer[] {
-  return containers.filter(
-    ({ service }) => !listServices(whole).some(({ name }) => name === service),
+/** Returns the containers whose service is in none of the project's files, or now belongs to the application. */
+export function findOrphans(project: Project, inventory: Inventory): readonly EngineContainer[] {
+  const renamed = findPredecessors(project, inventory).filter(isProvablyOurs);
+  const services = listServices(project.whole).map(({ name }) => name);
+  return inventory.containers.filter(
+    (container) => !services.includes(container.service) || renamed.includes(container),
   );
 }
 
@@ -87,8 +87,8 @@ export async function compareProject(
   );
   const halfMade = findHalfMade(named);
   const containers = named.filter((container) => !halfMade.includes(container));
-  const orphans = findOrphans(project, inventory);
   for (const container of inventory.containers) followRename(project, container);
+  const orphans = findOrphans(project, inventory);
 
   const forecast =
     containers.length === 0
@@ -112,6 +112,7 @@ export async function compareProject(
     prunes: project.engine.tools.environment.prunes,
     mode: view.mode,
     withoutDisk: findServicesWithoutDisk(actual, orphans),
+    predecessors: findPredecessors(project, inventory),
   });
 
   const detached = nameServices(
@@ -195,7 +196,8 @@ function alignWithSteps(
     view && listServices(view).find((service) => service.name === name)?.definition;
 
   const services = Object.entries(readServices(document)).flatMap(([name, service]) => {
-    if (!Object.hasOwn(written, name)) {
+    const isOurs = comparison.services.some((other) => other.name === name);
+    if (!Object.hasOwn(written, name) || (going.includes(name) && !isOurs)) {
       const workload = actual?.workloads.find((other) => other.name === name);
       const isInUse = actual?.stores.some(({ workloads }) => workloads.includes(name));
       const counts =

@@ -1,9 +1,11 @@
 /**
- * Decides which containers have left the program, and which of them may be removed. Containers have no mark of milvusc,
- * because a new label would restart them. The proof is their name together with settings that milvusc emits.
+ * Decides which containers have left the program, and which of them may be removed. Only containers with own names have
+ * a mark, because a new label would restart the others. The proof is the name, with settings that milvusc emits.
  */
+
 import { withoutGroup } from "../../../compiler/catalog/milvus/groups.ts";
 import { componentNames } from "../../../compiler/catalog/products.ts";
+import { containerLabel, serviceLabel } from "../../../compiler/model/service-names.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import { identityOf } from "../../doctor/system.ts";
 import { type EngineContainer, finalName, isActive } from "./project.ts";
@@ -25,6 +27,8 @@ interface Circumstances {
   readonly mode: View["mode"];
   /** The services whose data would go with their containers. */
   readonly withoutDisk: readonly string[];
+  /** What a renamed service replaces. That is no pruning. */
+  readonly predecessors?: readonly EngineContainer[];
 }
 
 const helperNames = ["balancer", "backup", "data-check", "prometheus", "grafana", "alertmanager"];
@@ -37,8 +41,10 @@ export function isEmittedName(service: string): boolean {
   return componentNames.includes(component) || helperNames.includes(component);
 }
 
-/** Returns whether a container has the name that Compose derives from its labels. A copy of the labels does not. */
-export function hasComposeName({ name, project, service }: EngineContainer): boolean {
+/** Returns whether a container has the name that follows from its labels. A copy of the labels does not. */
+export function hasComposeName({ name, project, service, raw }: EngineContainer): boolean {
+  if (raw.Config?.Labels?.[containerLabel] === finalName(name)) return true;
+
   const stem = finalName(name).replace(/\d+$/, "");
   return stem === `${project}-${service}-` || stem === `${project}_${service}_`;
 }
@@ -46,7 +52,9 @@ export function hasComposeName({ name, project, service }: EngineContainer): boo
 /** Returns whether a container of the project was provably made from a file of milvusc. */
 export function isProvablyOurs(container: EngineContainer): boolean {
   const { service, variables, command, hasUnlimitedLog, networks } = container;
-  if (!hasComposeName(container) || !isEmittedName(service)) return false;
+  if (!hasComposeName(container)) return false;
+  if (container.raw.Config?.Labels?.[serviceLabel] === service) return true;
+  if (!isEmittedName(service)) return false;
 
   const { NO_PROXY: direct, no_proxy: lowerCase } = variables;
   const isHardened = forbidsNewPrivileges(container) && !hasUnlimitedLog;
@@ -74,21 +82,27 @@ export function sortLeftovers(
   orphans: readonly EngineContainer[],
   circumstances: Circumstances,
 ): Leftovers {
-  const { prunes, mode, withoutDisk } = circumstances;
+  const { prunes, mode, withoutDisk, predecessors = [] } = circumstances;
   const explainStay = (container: EngineContainer): string | undefined => {
     if (!isProvablyOurs(container)) return "nothing proves that milvusc made it";
     if (withoutDisk.includes(container.service)) return "holds data, and has no volume";
-    return prunes ? undefined : "--no-prune";
+    return prunes || predecessors.includes(container) ? undefined : "--no-prune";
   };
   const isRole = (container: EngineContainer): boolean => identityOf(container).role === "milvus";
   const isSuperseded = (container: EngineContainer): boolean =>
     isRole(container) &&
     (mode === "standalone" || /^standalone$|coord$/.test(identityOf(container).component));
   const mayServeOn = (container: EngineContainer): boolean =>
-    isRole(container) && !isSuperseded(container) && container.ports.length === 0;
+    isRole(container) &&
+    !isSuperseded(container) &&
+    container.ports.length === 0 &&
+    !predecessors.includes(container);
 
   const candidates = orphans.filter(
-    (container) => isEmittedName(container.service) || identityOf(container).product !== undefined,
+    (container) =>
+      isProvablyOurs(container) ||
+      isEmittedName(container.service) ||
+      identityOf(container).product !== undefined,
   );
   const removed = candidates.filter((container) => explainStay(container) === undefined);
   const kept = candidates.filter((container) => !removed.includes(container));
@@ -128,7 +142,7 @@ export function findServicesWithoutDisk(
   const isBareStore = (container: EngineContainer): boolean =>
     isStore(container) &&
     !connected.includes(container.service) &&
-    !/^(?:pulsar-broker|woodpecker)/.test(container.service) &&
+    !/^(?:pulsar-broker|woodpecker)/.test(identityOf(container).component) &&
     container.mounts.every(({ kind, isReadOnly }) => kind === "none" || isReadOnly);
 
   const disks = stores.flatMap((store) => store.disks).filter(({ kind }) => kind === "none");

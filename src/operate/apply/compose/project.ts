@@ -37,7 +37,7 @@ export interface Project extends Omit<ComposeRequest, "engine"> {
   readonly hasDockerCompose: boolean;
   /** Where Compose runs: the output folder, or that of the application which includes our file. */
   readonly folder: string;
-  /** The emitted Compose file, which need not be on the disk yet. */
+  /** The emitted Compose file, with what it extends. It need not be on the disk yet. */
   readonly main: { readonly path: string; readonly text: string };
   /** All that Compose reads there, with the services of an application. */
   readonly whole: View;
@@ -71,6 +71,7 @@ export async function openProject(
   const { paths } = request;
   if (file === undefined) throw new Error("the build has no Compose file");
 
+  const { text } = request.files.main[0] ?? file;
   const name = currentText(view.place.project);
   const engine = await chooseEngine(request.engine, name, environment);
   const info = await engine.info();
@@ -87,8 +88,8 @@ export async function openProject(
     info,
     hasDockerCompose: provider === false || !provider.includes("podman-compose"),
     folder: view.includer === undefined ? built.folder : paths.dirname(view.includer),
-    main: { path: paths.join(built.folder, file.path), text: file.text },
-    whole: application?.readWith(file.text) ?? view,
+    main: { path: paths.join(built.folder, file.path), text },
+    whole: application?.readWith(text) ?? view,
     emitted: Object.keys(readServices(view.files[0]?.documents[0]?.value)),
   };
 }

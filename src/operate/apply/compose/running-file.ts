@@ -19,6 +19,7 @@ import {
   type Project,
   readServices,
 } from "./project.ts";
+import { readContainerName } from "./renames.ts";
 
 const settingsPath = "/milvus/configs/user.yaml";
 const settingsName = configName(settingsPath);
@@ -44,6 +45,7 @@ export function writeRunningFile(
     const service = fieldsOf(services[container.service]);
     services[container.service] = {
       ...service,
+      ...readName(container, workload),
       ...readNetworks(container, workload, keys),
       ...readSettingsFile(container, workload, configs),
       ...readAddedVariables(container, service, project),
@@ -69,6 +71,12 @@ function hasLostContainer(
   const hasMilvus = containers.some((container) => identityOf(container).role === "milvus");
   if (service.product === "milvus") return !hasMilvus;
   if (!view.stores.some(({ workloads }) => workloads.includes(service.name))) return false;
+  const isRenamed = siblings.some(
+    (container) =>
+      identityOf(container).component === service.component &&
+      !view.workloads.some(({ name }) => name === container.service),
+  );
+  if (isRenamed) return false;
   // Bookies register themselves, so no other container names them.
   if (service.component === "pulsar-bookie") return siblings.length > 0 || !hasMilvus;
   if (!hasMilvus && siblings.length === 0) return true;
@@ -111,6 +119,12 @@ function declareNetworks(
         : { name, external: true };
   }
   return { keys, networks };
+}
+
+/** Returns the name of a container, if the files give it another. */
+function readName({ name }: EngineContainer, workload: Workload | undefined): Fields {
+  const wanted = workload && readContainerName(workload);
+  return wanted === undefined || wanted === finalName(name) ? {} : { container_name: name };
 }
 
 /** Returns the `networks` of a container, with its aliases. */

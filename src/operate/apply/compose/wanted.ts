@@ -76,7 +76,10 @@ function nameOverrides({ whole, paths }: Project): readonly string[] {
 async function invokeThroughApplication(project: Project): Promise<Invocation | undefined> {
   const { built, engine, paths, main, whole, folder: cwd, name } = project;
   const compose = [engine.program, "compose"];
-  if (built.read(paths.basename(main.path))?.text === main.text) return { command: compose, cwd };
+  const isWritten = built.files
+    .filter(({ path }) => path.endsWith(".yaml"))
+    .every(({ path, text }) => built.read(path)?.text === text);
+  if (isWritten) return { command: compose, cwd };
 
   const application = fieldsOf(whole.files[0]?.documents[0]?.value);
   const isMain = (path: string): boolean => paths.resolve(cwd, path) === paths.resolve(main.path);

@@ -2,6 +2,7 @@
 
 import * as z from "zod/mini";
 import { listed, uniqueBy } from "../../../base/text/lists.ts";
+import { serviceLabel } from "../../../compiler/model/service-names.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import { containerOf } from "../../doctor/collect/inspect.ts";
@@ -112,8 +113,10 @@ function readRole(container: Inspected, { workloads }: View): InstalledRole | un
   if (name === undefined || !image || isOneOff(container)) return undefined;
 
   const inFiles = workloads.find((workload) => workload.name === name && isMilvus(workload));
-  const runsMilvus = identityOf(containerOf(container)).role === "milvus";
-  const role = inFiles?.component ?? (runsMilvus ? findRoleNamed(name) : undefined);
+  const identity = identityOf(containerOf(container));
+  const hasOwnName = container.Config?.Labels?.[serviceLabel] === name;
+  const running = hasOwnName ? identity.component : findRoleNamed(name);
+  const role = inFiles?.component ?? (identity.role === "milvus" ? running : undefined);
   return role === undefined ? undefined : { name, role, image, version: readImageVersion(image) };
 }
 

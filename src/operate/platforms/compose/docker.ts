@@ -1,6 +1,8 @@
 /** What the procedures for Compose share: services, their mounts, and variables for the shell. */
 
 import { shellWord } from "../../../base/text/shell.ts";
+import { serviceLabel } from "../../../compiler/model/service-names.ts";
+import { nameInProgram } from "../../../compiler/read/groups.ts";
 import { get } from "../../../compiler/read/node.ts";
 import type { View, Workload } from "../../../compiler/read/view.ts";
 import type { Commands } from "../../../review/changes/shell.ts";
@@ -19,6 +21,18 @@ function servicesOf({ files: [main], workloads }: View): readonly string[] {
   const isMilvusFile = inMainFile.some(({ product }) => product === "milvus");
 
   return (isMilvusFile ? inMainFile : workloads).map(({ name }) => name);
+}
+
+/** Whether `service-name` has named the service. */
+export function hasOwnName({ name, node }: Workload): boolean {
+  return get(node, "labels", serviceLabel)?.value === name;
+}
+
+/** Returns the variable that tells a script the component of each such service. */
+export function nameVariables(...views: readonly View[]): Readonly<Record<string, string>> {
+  const renamed = views.flatMap(({ workloads }) => workloads).filter(hasOwnName);
+  const pairs = new Set(renamed.map(({ name, component }) => `${name}=${component}`));
+  return pairs.size === 0 ? {} : { own_names: [...pairs].join(" ") };
 }
 
 /** The services that only `before` has, as words for the shell. */
@@ -61,7 +75,7 @@ export interface Mounted {
   readonly path: string;
   /** The source as the file has it, to compare two files. Commands ask Docker for the real one. */
   readonly source: string;
-  /** Unique in its file. It names the store's folder in the copy of an upgrade. */
+  /** Unique in its file. It names the store's folder in the copy of an upgrade, so it does not follow a rename. */
   readonly key: string;
 }
 
@@ -77,7 +91,10 @@ export function mountsOf({ workloads }: View): readonly Mounted[] {
           workload,
           path,
           source: source.text,
-          key: (workload.name + (index === 0 ? "" : path)).replace(/\W/g, "_"),
+          key: (
+            (hasOwnName(workload) ? nameInProgram(workload) : workload.name) +
+            (index === 0 ? "" : path)
+          ).replace(/\W/g, "_"),
         })),
     );
 }

@@ -10,7 +10,7 @@ import { currentText } from "../../../compiler/read/value.ts";
 import type { Workload } from "../../../compiler/read/view.ts";
 import type { Commands } from "../../../review/changes/shell.ts";
 import type { ContentCopy } from "../../scripts/contents.ts";
-import type { Mounted } from "./docker.ts";
+import { hasOwnName, type Mounted } from "./docker.ts";
 
 export type Members = readonly [Mounted, ...Mounted[]];
 
@@ -55,7 +55,7 @@ function copyObjects(from: Members, to: Members): Commands {
 
   return [
     "# Start both object stores, copy all buckets with MinIO's client, and compare the objects.",
-    `start_old_store ${serverWords(from)}${isShared ? " shared" : ""}`,
+    `start_old_store ${serverWords(from)}${isShared || hasOwnName(old) ? " shared" : ""}`,
     `copy_buckets ${serverWords(to)} ${shellWord(clientImage([now, old]))}`,
   ];
 }

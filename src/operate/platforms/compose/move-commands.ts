@@ -19,7 +19,14 @@ import {
 import type { MoveScript } from "../../../review/changes/step.ts";
 import { findEdit, knownEdit } from "../../scripts/docker/edits.ts";
 import { defaultContext } from "../../scripts/upgrade/commands.ts";
-import { dataCheckOf, goneServices, type Mounted, mountsOf, ownServices } from "./docker.ts";
+import {
+  dataCheckOf,
+  goneServices,
+  type Mounted,
+  mountsOf,
+  nameVariables,
+  ownServices,
+} from "./docker.ts";
 import { clientImage, type MemberCopy, type Members, sizePercent } from "./members.ts";
 
 export interface Moves {
@@ -85,11 +92,12 @@ function enterProject({ before, after }: Comparison, rebuild: Rebuild): Commands
     ...(folder === "." ? [] : [`cd ${folder}`]),
     ...assignments({
       ...projectVariables(before),
+      ...nameVariables(before, after),
       own_services: ownServices(before, after).join(" "),
       old_folder: isSameFolder ? "." : pathToOld,
       old_hash: mainFileHash(before),
     }),
-    'old() (cd "$old_folder" && docker compose "$@")',
+    'old() (cd "$old_folder" && current "$@")',
   ];
 }
 

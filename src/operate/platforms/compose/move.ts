@@ -6,6 +6,7 @@ import type { Store } from "../../../compiler/read/view.ts";
 import type { ClusterView, Comparison } from "../../../review/changes/pair.ts";
 import type { ProcedureObstacle } from "../../../review/changes/platform.ts";
 import { inSteps } from "../../../review/changes/procedures/procedure.ts";
+import { findRenames } from "../../../review/changes/renames.ts";
 import {
   buildCommand,
   type Commands,
@@ -14,7 +15,7 @@ import {
 } from "../../../review/changes/shell.ts";
 import type { Step } from "../../../review/changes/step.ts";
 import { contentCopyFor } from "../../scripts/contents.ts";
-import { type Mounted, mountsOf, ownServices } from "./docker.ts";
+import { hasOwnName, type Mounted, mountsOf, ownServices } from "./docker.ts";
 import { type Members, memberCopies } from "./members.ts";
 import { type Moves, moveScript } from "./move-commands.ts";
 
@@ -23,6 +24,13 @@ const title =
   "The old data stays, and so does the old file, as compose.old.yaml:";
 
 export function move(comparison: Comparison, rebuild: Rebuild): Step | ProcedureObstacle {
+  const renames = findRenames(comparison.before, comparison.after);
+  if (renames.some(({ old, now }) => [old, now].some(hasOwnName)))
+    return inSteps("A move cannot also rename a service.", [
+      "Change only `service-name`.",
+      "Make the other changes.",
+    ]);
+
   const moves = movesOf(comparison);
   if ("reason" in moves) return moves;
   const steps = detour(comparison, moves);

@@ -1,6 +1,7 @@
 /** The commands that operate a Compose project. */
 
 import { composeCommand } from "../../../base/text/compose.ts";
+import { listed } from "../../../base/text/lists.ts";
 import { shellWord, toolText } from "../../../base/text/shell.ts";
 import { currentText, type Value } from "../../../compiler/read/value.ts";
 import type { View, Workload } from "../../../compiler/read/view.ts";
@@ -10,12 +11,15 @@ import {
   assignments,
   projectVariables,
 } from "../../../review/changes/procedures/compose-variables.ts";
+import { findRenames } from "../../../review/changes/renames.ts";
 import { knownEdit } from "../../scripts/docker/edits.ts";
 import { defaultContext } from "../../scripts/upgrade/commands.ts";
 import {
   dataCheckOf,
   goneServices,
+  hasOwnName,
   isDataCheck,
+  nameVariables,
   ownServices,
   removeServices,
   up,
@@ -40,7 +44,7 @@ export const platform: Platform = {
     workloads.every(isDataCheck)
       ? `Run \`${removeCommand(view, workloads)}\`.`
       : "To remove the old component, add `--remove-orphans` to `docker compose up`.",
-  leftovers: oldDataCheck,
+  leftovers: (before, after) => [...oldDataCheck(before, after), ...oldNames(before, after)],
   remove,
   addTo,
   reclaim,
@@ -56,10 +60,11 @@ export const platform: Platform = {
       ...defaultContext("DOCKER_CONTEXT", view.context),
       ...assignments({
         ...projectVariables(view),
+        ...nameVariables(view),
         own_services: ownServices(view).join(" "),
         edited: knownEdit(view),
       }),
-      'old() { COMPOSE_IGNORE_ORPHANS=1 docker compose "$@"; }',
+      'old() (export COMPOSE_IGNORE_ORPHANS=1 && current "$@")',
     ],
   }),
   upgrade,
@@ -79,6 +84,19 @@ function oldDataCheck(before: View, after: View): readonly Leftover[] {
   return [
     { what: "the old container of the data check", command: removeCommand(after, old), help },
   ];
+}
+
+/** Compose takes a service with another `service-name` for a new one, and leaves the old one running. */
+function oldNames(before: View, after: View): readonly Leftover[] {
+  const renamed = findRenames(before, after)
+    .filter(({ old, now }) => old.count > 0 && [old, now].some(hasOwnName))
+    .map(({ old }) => old);
+  if (renamed.length === 0) return [];
+
+  const what = `the old container of ${listed(renamed.map(({ name }) => name))}`;
+  const help =
+    "Do that before `docker compose up`, or two servers write to one disk. `milvusc apply` does it itself.";
+  return [{ what, command: removeCommand(after, renamed), help }];
 }
 
 /** With `-p` and no file, Compose also finds the containers of services that the file no longer has. */

@@ -8,7 +8,7 @@ import { projectVariables } from "../../../review/changes/procedures/compose-var
 import { findEdit } from "../../scripts/docker/edits.ts";
 import { assignValues, defaultContext } from "../../scripts/upgrade/commands.ts";
 import { externalStores } from "../../scripts/upgrade/notes.ts";
-import { mountsOf, ownServices } from "./docker.ts";
+import { mountsOf, nameVariables, ownServices } from "./docker.ts";
 
 export const upgrade: Upgrading = {
   needs: "as much free disk space as the data uses",
@@ -39,6 +39,7 @@ function setUp({ running, later, folder, context }: UpgradeContext): UpgradeSetu
   const variables = assignValues({
     version: running.milvus.text,
     ...projectVariables(running),
+    ...nameVariables(running, ...later),
     stores: hasData ? storeWords(running) : "",
     external: listed(externalStores(running)),
     own_services: ownServices(running, ...later),

@@ -136,8 +136,10 @@ replace_compose_files() {
     kept=$old_folder/compose.old
     [ ! -e "$kept.yaml" ] || cmp -s "$old_folder/compose.yaml" "$kept.yaml" || mv "$kept.yaml" "$kept.$(date +%s).yaml"
     cp "$old_folder/compose.yaml" "$kept.yaml"
+    ! has_hash "$old_folder/data-check.yaml" '' || cp "$old_folder/data-check.yaml" "$old_folder/data-check.old.yaml"
   fi
   if has_hash compose.yaml "$new_hash"; then rm compose.next.yaml; else mv compose.next.yaml compose.yaml; fi
+  [ ! -e data-check.next.yaml ] || mv data-check.next.yaml data-check.yaml
   if [ "$old_folder" != . ] && is_old_file "$old_folder/compose.yaml"; then
     rm -f "$old_folder/compose.yaml" "$old_folder/.env.example"
   fi

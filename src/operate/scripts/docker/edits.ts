@@ -2,14 +2,19 @@
 
 import { shellWord } from "../../../base/text/shell.ts";
 import { hasOtherContent, readStamp } from "../../../compiler/emit/stamp.ts";
+import { checkServicesName } from "../../../compiler/model/data-check.ts";
 import type { View } from "../../../compiler/read/view.ts";
 
 /** The words with which `milvusc build` refuses the file. */
-const refusal = "compose.yaml: it was edited after milvusc wrote it";
+const edited = ": it was edited after milvusc wrote it";
+const refusal = `compose.yaml${edited}`;
 
 /** Returns a command that prints the refusal, if any. `checkCommand` is the `build --check` of the file in `folder`. */
 export function findEdit(checkCommand: string, folder: string): string {
-  return `${checkCommand} 2>&1 | grep -F ${shellWord(folder + refusal)}`;
+  const patterns = [refusal, checkServicesName + edited].map(
+    (text) => `-e ${shellWord(folder + text)}`,
+  );
+  return `${checkCommand} 2>&1 | grep -F ${patterns.join(" ")}`;
 }
 
 /** The same, as of now, for a file that the build no longer writes, and so does not look at. */

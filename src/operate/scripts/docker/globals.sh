@@ -1,6 +1,7 @@
 # shellcheck shell=sh disable=SC2034 # The other parts of the script read them.
 # The cluster, which the job describes. It also defines `old` and `new`, which run Compose with these files.
 own_services=''         # the only services that the script may stop or delete
+own_names=''            # SERVICE=COMPONENT for each `service-name`
 milvus='' data_check='' # the service to which clients connect, and that of the data check
 edited=''               # a message, if compose.yaml was edited by hand
 advise=''               # the function that says how to go on after a failure

@@ -51,7 +51,7 @@ open_compose_move() {
       *) abort "Milvus has run on both the old data and the copy. Keep the files of the one that has your rows." "$(unlock_advice)" ;;
     esac
   elif [ -z "$is_unfinished" ] && has_hash compose.yaml "$new_hash"; then
-    milvus_project=$(project_of docker compose)
+    milvus_project=$(project_of current)
     # A move that milvusc 0.7 began has this file in place of a job.
     [ -e compose.next.places ] || { echo "compose.yaml is the new file already, and no move is unfinished." && exit; }
     is_copied=yes
@@ -68,9 +68,14 @@ prepare_new_file() {
   fi
   # The new containers need a script to mount, but the old file keeps its own until it is replaced.
   provide_file "$staged/data-check.sh"
-  [ ! -e "$staged/data-check.sh" ] || has_hash data-check.sh '' || abort "data-check.sh is your own file. Rename it."
-  note_created file compose.next.yaml
-  cp "$staged/compose.yaml" compose.next.yaml
+  for file in data-check.sh data-check.yaml; do
+    [ ! -e "$staged/$file" ] || [ ! -e $file ] || has_hash $file '' || abort "$file is your own file. Rename it."
+  done
+  for file in compose data-check; do
+    [ -e "$staged/$file.yaml" ] || continue
+    note_created file $file.next.yaml
+    cp "$staged/$file.yaml" $file.next.yaml
+  done
   new_project=$(project_of new)
   pull_own_images new
   project_objects >"$work/objects"
@@ -245,7 +250,7 @@ give_up_compose_move() {
   show_step "2 of 2: start Milvus on the old data"
   start_project old
   finish_job
-  rm -f compose.next.yaml compose.next.places
+  rm -f compose.next.yaml data-check.next.yaml compose.next.places
   echo "The move has been given up. Undo the edit in the program."
 }
 

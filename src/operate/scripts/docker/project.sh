@@ -5,7 +5,28 @@
 # stops or replaces containers names its services, which are those in $own_services.
 
 engine() { docker "$@"; }
-current() { docker compose "$@"; }
+
+# Runs Compose in this folder. The variables of an application that includes compose.yaml win, as they do there.
+current() (
+  parent=$PWD
+  while [ -n "$parent" ]; do
+    parent=${parent%/*}
+    [ -f "$parent/.env" ] || continue
+    case $(grep -hsv '^ *#' "$parent"/*.y*ml | tr "\"'[," ' ' | sed 's| \./| |g') in *" ${PWD#"$parent"/}/compose.yaml"*)
+      export COMPOSE_FILE=compose.yaml
+      set -- --env-file "$parent/.env" "$@"
+      [ ! -e .env ] || set -- --env-file .env "$@"
+      break ;;
+    esac
+  done
+  docker compose "$@"
+)
+
+# component_of SERVICE
+component_of() (
+  for pair in $own_names; do [ "${pair%=*}" != "$1" ] || { echo "${pair#*=}" && exit; }; done
+  echo "$1"
+)
 
 # quietly COMMAND...: shows its output only if it fails.
 quietly() { "$@" >"$work/output" 2>&1 || abort "$(cat "$work/output")"; }
@@ -14,8 +35,14 @@ quietly() { "$@" >"$work/output" 2>&1 || abort "$(cat "$work/output")"; }
 compose_with() (
   file=$1
   shift
+  # A copy of compose.yaml extends the copy of data-check.yaml that was made with it.
+  extended=${file%compose*}data-check${file##*compose}
+  if [ -e "$extended" ]; then
+    sed "s|file: data-check.yaml|file: ${extended#"$PWD"/}|" "$file" >"$work/${file##*/}"
+    file=$work/${file##*/}
+  fi
   for name in compose.override.y*ml docker-compose.override.y*ml; do [ ! -e "$name" ] || set -- --file "$name" "$@"; done
-  docker compose --project-directory . --file "$file" "$@"
+  current --project-directory . --file "$file" "$@"
 )
 
 # project_of COMPOSE...: asks Compose for the name of the project, which .env can change.
@@ -78,7 +105,7 @@ project_state() (
 state_of_roles() (
   state=$(project_state) || exit
   for role in mixcoord querynode streamingnode; do
-    milvus=$(echo "$own_services" | tr ' ' '\n' | grep -F $role) || continue
+    milvus=$(echo "$own_services $own_names" | tr ' ' '\n' | grep -E "(^|=)$role" | cut -d = -f 1 | grep .) || continue
     ids=$(inspect_milvus '{{.Id}}') || exit
     # The other version of an upgrade may lack the role.
     [ -n "$ids" ] || [ $role = querynode ] || continue

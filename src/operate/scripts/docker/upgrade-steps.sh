@@ -38,7 +38,7 @@ lock_for_upgrade() {
 }
 
 old_version() {
-  if is_run_by_apply; then docker compose --project-name "$project" "$@"; else compose_with "$saved/compose.yaml" "$@"; fi
+  if is_run_by_apply; then current --project-name "$project" "$@"; else compose_with "$saved/compose.yaml" "$@"; fi
 }
 
 # copy_volumes check|copy: `milvusc apply` runs all steps again after an interruption, so it keeps a valid copy.

@@ -21,7 +21,7 @@ mounted_at() {
 # the answer depends on .env, the override file and the name of the project.
 find_location() (
   # The image of etcd has no `true`.
-  case $2 in etcd*) program=etcdctl ;; *) program=true ;; esac
+  case $(component_of "$2") in etcd*) program=etcdctl ;; *) program=true ;; esac
   id=$("$1" run -d --no-deps --label "milvusc.helper=$project" --entrypoint "$program" "$2" </dev/null 2>"$work/errors") ||
     abort "$(cat "$work/errors")" "Docker cannot start a container of $2."
   location=$(mounted_at "$id" "$3")

@@ -114,7 +114,10 @@ export function clashesWithApplication(
         object: `data of ${one.name}`,
         message: `the cluster has a ${isNew(one.name) ? `service ${one.name}` : `volume ${volume}`} too`,
         why: "In one project, Compose takes the two for the same.",
-        help: "Give Milvus a project of its own, and `join` the network of the application.",
+        help:
+          volume === undefined
+            ? "Give the cluster's service another name with `service-name` in `target compose`."
+            : "Give Milvus a project of its own, and `join` the network of the application.",
         causes,
       };
     });

@@ -6,6 +6,7 @@ import { currentText, known, resolvedOf, type Value } from "../../../compiler/re
 import type { Workload } from "../../../compiler/read/view.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison, StoreChange } from "../pair.ts";
+import { findRenames } from "../renames.ts";
 import { contentsOf, isSameResolved } from "../stores.ts";
 
 interface StoreSetting {
@@ -73,8 +74,11 @@ function findHarmfulSettings(
   store: StoreChange,
 ): readonly FoundChange[] {
   const { product, members, workloads } = store.after;
+  const renames = findRenames(before, after);
   const pairs = after.workloads.flatMap((now) => {
-    const old = before.workloads.find(({ name }) => name === now.name);
+    const old =
+      before.workloads.find(({ name }) => name === now.name) ??
+      renames.find((rename) => rename.now === now)?.old;
     return old && workloads.includes(now.name) ? [[old, now] as const] : [];
   });
   return storeSettings

@@ -1,11 +1,11 @@
 /** Reads Compose files as `docker compose up` does, with `.env` and the override file beside them. */
 
-import { checkServicesName } from "../../../../targets/compose/names.ts";
 import { createReport } from "../../../base/diagnostics/define.ts";
 import { createCollector, type Result } from "../../../base/diagnostics/diagnostic.ts";
 import { type Load, type SourceFile, spanOf, textOfSpan } from "../../../base/text/source.ts";
 import { productOf } from "../../../compiler/catalog/products.ts";
-import { deletionVariable } from "../../../compiler/model/schedule.ts";
+import { checkServicesName } from "../../../compiler/model/data-check.ts";
+import { serviceLabel } from "../../../compiler/model/service-names.ts";
 import { findCluster } from "../../../compiler/read/cluster/cluster.ts";
 import { mountedLayers } from "../../../compiler/read/cluster/settings.ts";
 import { readCodes } from "../../../compiler/read/diagnostics.ts";
@@ -235,14 +235,13 @@ function withProfiles(
 }
 
 /** Attu, and the services that milvusc adds. Somebody else's Prometheus or HAProxy is a neighbour. */
-function belongs({ name, product, node, isTask, count, variables }: Workload): boolean {
+function belongs({ name, product, node, isTask, count }: Workload): boolean {
   if (product === "attu") return count > 0;
-  if (name === "backup" || variables.has(deletionVariable))
-    return get(node, "cap_drop") !== undefined;
+  if (get(node, "labels", serviceLabel)?.value === name) return true;
+  if (name === "backup") return get(node, "cap_drop") !== undefined;
   if (isTask) return /^data-check|^pulsar-init$|-owner(?:-\d+)?$/.test(name);
   if (name.startsWith("balancer")) return get(node, "configs") !== undefined;
   const isOurs =
     (get(node, "labels", "checksum/configuration") ?? get(node, "cap_drop")) !== undefined;
-  const mayBeRenamed = get(node, "environment", "no_proxy") !== undefined;
-  return isOurs && productOf(mayBeRenamed ? (product ?? name) : name)?.kind === "console";
+  return isOurs && productOf(name)?.kind === "console";
 }

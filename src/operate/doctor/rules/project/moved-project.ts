@@ -54,7 +54,7 @@ export const movedProject = defineSystemRule({
         help:
           "Keep the project's name, and apply it in the new folder. The new containers keep the volumes. " +
           "If the folder changes often, as in CI, " +
-          "remove `data-check-script file` from the program, which mounts data-check.sh.",
+          "change `data-check-script file`, which mounts data-check.sh, to `extends`.",
       }),
       at: serviceSpanOf(first, "volumes"),
       seen: [

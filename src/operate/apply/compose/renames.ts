@@ -1,0 +1,94 @@
+/** Compose takes a renamed service for a new one, and would start it beside its predecessor, on the same disk. */
+
+import { toolText } from "../../../base/text/shell.ts";
+import { fieldsOf } from "../../../compiler/read/fields.ts";
+import { currentText } from "../../../compiler/read/value.ts";
+import type { Workload } from "../../../compiler/read/view.ts";
+import { identityOf } from "../../doctor/system.ts";
+import type { Refusal } from "../installer.ts";
+import { resolveFolder } from "../record/docker.ts";
+import { isStore, type Leftovers } from "./leftovers.ts";
+import {
+  type EngineContainer,
+  type Inventory,
+  isActive,
+  listStartedServices,
+  type Project,
+} from "./project.ts";
+
+/** Returns the containers of other services of the project that have the disk or the name of an emitted one. */
+export function findPredecessors(
+  project: Project,
+  { containers }: Inventory,
+): readonly EngineContainer[] {
+  const services = listStartedServices(project, project.built.view);
+  const isNew = ({ name }: Workload): boolean =>
+    !containers.some(({ service }) => service === name);
+
+  const precedes = (container: EngineContainer, service: Workload): boolean => {
+    if (container.name === readContainerName(service)) return true;
+
+    // The nodes of several resource groups share the volume of their log files.
+    const isSameRole = identityOf(container).component === service.component && isNew(service);
+    return (isStore(container) || isSameRole) && sharesDisk(project, container, service);
+  };
+  return containers
+    .filter(({ service }) => !project.emitted.includes(service))
+    .filter((container) => services.some((service) => precedes(container, service)));
+}
+
+export function readContainerName({ definition }: Workload): unknown {
+  return fieldsOf(definition).container_name;
+}
+
+function sharesDisk(project: Project, container: EngineContainer, service: Workload): boolean {
+  const locate = (kind: string, source: string): string =>
+    kind === "folder" ? resolveFolder(project, source) : source;
+  const wanted = service.mounts
+    .filter(({ kind, isReadOnly }) => (kind === "volume" || kind === "folder") && !isReadOnly)
+    .map(({ kind, source }) => locate(kind, currentText(source)));
+
+  return container.mounts.some(
+    ({ kind, source, isReadOnly }) => !isReadOnly && wanted.includes(locate(kind, source)),
+  );
+}
+
+/** Returns a refusal if a container that `apply` may not remove has the disk or the name of a service. */
+export function refuseRivals(
+  project: Project,
+  inventory: Inventory,
+  { removedFirst }: Leftovers,
+): readonly Refusal[] {
+  const { program, tools } = project.engine;
+  const tool = toolText(program, tools.environment.context);
+  const services = listStartedServices(project, project.built.view);
+
+  const writer = findPredecessors(project, inventory)
+    .filter(
+      (container) => isActive(container) && isStore(container) && !removedFirst.includes(container),
+    )
+    .find((container) => services.some((service) => sharesDisk(project, container, service)));
+  if (writer !== undefined)
+    return [
+      {
+        code: "data-in-use",
+        reason: `the container ${writer.name} runs on the disk of a store, and is not part of the program`,
+        remedy: ["If the program replaces it, stop it first:", `  ${tool} stop ${writer.name}`],
+      },
+    ];
+
+  const isInTheWay = (container: EngineContainer, service: Workload): boolean =>
+    container.name === readContainerName(service) &&
+    !(container.project === project.name && container.service === service.name);
+  return [...inventory.containers, ...inventory.outsiders]
+    .filter((container) => !removedFirst.includes(container))
+    .filter((container) => services.some((service) => isInTheWay(container, service)))
+    .map(({ name }) => ({
+      code: "foreign-project",
+      reason: `another container has the name ${name}`,
+      remedy: [
+        "Choose another `container-name`, or rename that container:",
+        `  ${tool} rename ${name} ${name}-old`,
+      ],
+    }));
+}

@@ -1,0 +1,24 @@
+/** Finds the Compose services that keep their component, and get another name. */
+import { nameInProgram } from "../../compiler/read/groups.ts";
+import type { View, Workload } from "../../compiler/read/view.ts";
+
+export interface Rename {
+  readonly old: Workload;
+  readonly now: Workload;
+}
+
+export function findRenames(before: View, after: View): readonly Rename[] {
+  if (before.target !== "compose" || after.target !== "compose") return [];
+
+  return before.workloads.flatMap((old) => {
+    const now = findOnly(after, nameInProgram(old));
+    const isGone = !after.workloads.some(({ name }) => name === old.name);
+    return isGone && now && findOnly(before, nameInProgram(old)) ? { old, now } : [];
+  });
+}
+
+/** Returns the service of a component, unless it has several. */
+function findOnly({ workloads }: View, component: string): Workload | undefined {
+  const [first, second] = workloads.filter((workload) => nameInProgram(workload) === component);
+  return second === undefined ? first : undefined;
+}
