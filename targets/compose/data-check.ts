@@ -17,13 +17,13 @@ import {
 import { checkScript } from "../../src/compiler/emit/data-check/script.ts";
 import {
   checkPrefix,
-  checkServicesName,
   checkVariables,
   dataCheckModeOf,
   isChecked,
 } from "../../src/compiler/model/data-check.ts";
 import { storedValues } from "../../src/compiler/model/data-line.ts";
 import type { Component, Variable } from "../../src/compiler/model/schema.ts";
+import { checkServicesName } from "../../src/compiler/model/service-names.ts";
 import { selinuxOf } from "../../src/compiler/model/target-settings.ts";
 import { printRun } from "./backup.ts";
 import { list, privileges } from "./container.ts";

@@ -89,3 +89,6 @@ export function hostNameOf(name: string, deployment: Deployment): string {
 /** These labels repeat a name that the program gives. After it has left the program, they prove who gave it. */
 export const serviceLabel = "milvusc.service";
 export const containerLabel = "milvusc.container";
+
+/** The Compose file with the script of the data check, whose services those of compose.yaml extend. */
+export const checkServicesName = "data-check.yaml";

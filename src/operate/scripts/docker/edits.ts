@@ -2,7 +2,7 @@
 
 import { shellWord } from "../../../base/text/shell.ts";
 import { hasOtherContent, readStamp } from "../../../compiler/emit/stamp.ts";
-import { checkServicesName } from "../../../compiler/model/data-check.ts";
+import { checkServicesName } from "../../../compiler/model/service-names.ts";
 import type { View } from "../../../compiler/read/view.ts";
 
 /** The words with which `milvusc build` refuses the file. */
