@@ -1,4 +1,4 @@
-/** What `milvusc init` leads to: a Compose file with the data check in data-check.sh. */
+/** The starter with `data-check-script file`, which has the data check in data-check.sh. */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { Cluster } from "./cluster.ts";
 import { milvusVersion, smoke, usualQueue, withClusters } from "./smoke.ts";
@@ -15,12 +15,12 @@ await withClusters(() => {
   afterAll(() => cluster.remove(), patience);
 
   beforeAll(async () => {
-    const { errors } = await cluster.tryShell("milvusc init");
+    await cluster.shell("milvusc init");
     // With this umask, only the owner could read a new file. Milvus 3.0 is not that user.
     await cluster.shell(`set -e; umask 077
       sed -i.old -E 's/^  milvus .*/  milvus ${milvusVersion}/; s/storage woodpecker/storage ${usualQueue}/
-        s/:19530/:${place.port}/; s/^    project .*/project ${project}/' cluster.mvs
-      ${/`(milvusc build.*)`/.exec(errors)?.[1] ?? "false"}`);
+        s/:19530/:${place.port}/; s/^    project .*/project ${project}/; s/script extends/script file/' cluster.mvs
+      milvusc build`);
     await cluster.start();
   }, patience);
 

@@ -29,7 +29,7 @@ await withClusters(() => {
     });
 
     test("the commands for a changed `out` keep the rows", { timeout: patience }, async () => {
-      await shell(`docker compose down -v --timeout 1; rm compose.yaml data-check.sh .gitattributes
+      await shell(`docker compose down -v --timeout 1; rm compose.yaml data-check.yaml
         sed -i.old 's|out "."|out "deploy"; data all "./volumes"|' cluster.mvs
         milvusc build; cd deploy; docker compose up -d --wait`);
       await smoke(place, "--keep");

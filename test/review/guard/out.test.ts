@@ -28,10 +28,9 @@ describe("a plain build", () => {
     expect((await milvusc(["build", "--check"], { files })).exit).toBe(1);
     const built = await milvusc(["build"], { files });
     expect(Object.keys(built.files).sort()).toEqual([
-      ".gitattributes",
       "cluster.mvs",
       "compose.yaml",
-      "data-check.sh",
+      "data-check.yaml",
     ]);
     expect(await milvusc(["build", "--check"], built)).toMatchObject({ exit: 0, errors: "" });
   });

@@ -104,6 +104,23 @@ describe("leftovers", () => {
     expect(sort([container])).toEqual({ kept: [expect.stringContaining("nothing proves")] });
   });
 
+  test("labels prove own names, and a predecessor goes despite --no-prune", () => {
+    const named = { ...role("querynode"), service: "search", name: "mine" };
+    Object.assign(named.raw.Config.Labels, {
+      "milvusc.service": "search",
+      "milvusc.container": "mine",
+    });
+    const copies = [
+      { ...named, name: "copy" },
+      { ...named, service: "copy" },
+    ];
+
+    expect(sort([named], { prunes: false, predecessors: [named] })).toEqual({
+      removedFirst: ["search"],
+    });
+    expect(copies.filter(isProvablyOurs)).toEqual([]);
+  });
+
   test("an application's service is none of our business", () => {
     expect(sort([create("web")])).toEqual({});
   });

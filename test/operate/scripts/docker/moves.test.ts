@@ -298,6 +298,20 @@ test("data-check.sh is replaced with compose.yaml, and not before", async () => 
   );
 });
 
+test("with own names, data-check.yaml is replaced with compose.yaml, and kept with the old one", async () => {
+  const named = (more) =>
+    program(`target compose { data-check-script extends; service-name etcd meta; ${more} }`);
+  const moved = await moveOf(named(""), named('data all "./new"'));
+  const one = machine(moved);
+  one.run(move, { ON: "create*4 of 4*", FAULT: "exit 1" });
+  expect(one.read("work/data-check.yaml")).toBe(moved.old["data-check.yaml"]);
+  expect(one.succeed(`${move} && echo data-check.*`)).toMatch(
+    /\ndata-check.old.yaml data-check.yaml\n$/,
+  );
+  expect(one.read("work/data-check.yaml")).toBe(moved.now["data-check.yaml"]);
+  expect(one.read("work/data-check.old.yaml")).toBe(moved.old["data-check.yaml"]);
+});
+
 test("each MinIO is asked with its own login", async () => {
   const login = 'credentials { access-key "operator"; secret-key "test-password-1" }';
   const script = (await moveOf(plain, program(`storage minio(4) { ${login} }`))).old["move.sh"];

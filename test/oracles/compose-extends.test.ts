@@ -1,0 +1,48 @@
+/** With `data-check-script extends`, Compose computes the hashes of the inline script, and so restarts nothing. */
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { commandOrThrow } from "../support/command.ts";
+import { milvusc } from "../support/command-line.ts";
+import { findCompose, findOldestCompose } from "./compose-tool.ts";
+import { oracleFolder, withOracle } from "./support.ts";
+
+const clusters = [
+  [
+    "standalone < milvus 3.0.6; config { log.level warn }",
+    'service-name standalone milvus; data all "./v"',
+  ],
+  ["distributed < milvus 2.6.27; querynode x2; proxy x2; storage pulsar, minio(4), etcd(3)", ""],
+  ["distributed < milvus 2.3.22; querynode x2; log-files", "selinux shared"],
+];
+
+const [newest, oldest] = [await findCompose(), await findOldestCompose()];
+withOracle("compose", () => newest, compareHashes);
+withOracle("compose-oldest", () => oldest, compareHashes);
+
+function compareHashes(tool) {
+  test.each(clusters)("%s", { timeout: 120_000 }, async (cluster, settings) => {
+    const folder = mkdtempSync(join(oracleFolder(), "extends-"));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    mkdirSync(join(folder, "m"));
+    writeFileSync(join(folder, "compose.yaml"), "name: a\ninclude: [m/compose.yaml]\n");
+
+    async function hashesOf(form) {
+      const program = `cluster a ${cluster}; target compose { out "m"; data-check-script ${form}; ${settings} } >`;
+      const { files } = await milvusc(["build"], { files: { "cluster.mvs": program } });
+      expect("m/data-check.yaml" in files).toBe(form === "extends");
+      for (const [path, text] of Object.entries(files)) writeFileSync(join(folder, path), text);
+
+      const words = [...tool.words, "--profile=*", "config", "--hash=*"];
+      return Promise.all(
+        [folder, join(folder, "m")].map(
+          async (cwd) => (await commandOrThrow(words, { cwd })).output,
+        ),
+      );
+    }
+
+    const inline = await hashesOf("inline");
+    expect(inline[0]).toMatch(/^data-check [\da-f]{64}$/m);
+    expect(await hashesOf("extends")).toEqual(inline);
+  });
+}
