@@ -16,11 +16,14 @@ function isWell({ state, health }: Container): boolean {
   return state === "running" && health === "healthy";
 }
 
+export function runsDataCheck({ command }: Container): boolean {
+  return command.some((word) => /data.check/.test(word));
+}
+
 /** How many lines to ask for. The cause of a crash comes before a dump of all threads. */
 export function linesFor(container: Container): number {
   // The data check speaks at the start, and then rarely.
-  const isChecked = container.command.some((word) => /data.check/.test(word));
-  return isWell(container) && container.restarts === 0 && !isChecked ? 3000 : 30_000;
+  return isWell(container) && container.restarts === 0 && !runsDataCheck(container) ? 3000 : 30_000;
 }
 
 function anyOf(texts: readonly string[]): RegExp {
@@ -58,11 +61,17 @@ const kept = {
   "repeated error": 6,
   "repeated warning": 6,
   warning: 4,
+  cancellation: 1,
 };
 
 /** Whether a line is an error, or a warning about one. */
 export function isFailure({ level, text }: LogEntry): boolean {
   return level !== "warning" || /\berr(?:or)?"?[=:]|\bfail/i.test(text);
+}
+
+/** Whether a line is about a call that was cancelled. Milvus 2.6 logs many while it exits, whatever the cause. */
+export function isCancellation({ level, text }: LogEntry): boolean {
+  return level !== "fatal" && /context canceled|code = Canceled/.test(text);
 }
 
 /** An application's log is none of our business, so `isClient` keeps only its failures to reach Milvus. */
@@ -149,6 +158,7 @@ function keepLatest(groups: Map<string, LogEntry>): void {
     const { text, level, count } = entry;
     const known = text.includes(stopText) ? stopText : ofServers.exec(text)?.[0];
     if (known !== undefined) return known;
+    if (isCancellation(entry)) return "cancellation";
     if (text.startsWith(dataCheckPrefix)) return verdictKindOf(text) ? "verdict" : "check";
     return count >= 10 && level !== "fatal" && isFailure(entry) ? `repeated ${level}` : level;
   };

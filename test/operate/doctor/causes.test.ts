@@ -126,6 +126,39 @@ test("an error that etcd sends to a Milvus that starts is no lost connection", a
   expect(summary(found)).toBe("starting");
 });
 
+describe("the address of etcd is blamed only with proof", () => {
+  const retry = (error) =>
+    `{"level":"warn","msg":"retrying of unary invoker failed","target":"etcd-endpoints://0xc0/etcd:2379","error":"rpc error: ${error}"}`;
+  const late = retry("code = DeadlineExceeded desc = context deadline exceeded");
+
+  test.each(["ERROR", "WARN"])("cancelled calls do not hide the %s before them", async (level) => {
+    const cause = `[${level}] ["proxy can't create creds"] [error="tls: private key does not match public key"]`;
+    const cancelled = ["watch", "save", "load", "revoke", "list"].map(
+      (call) => `[WARN] ["failed to ${call}"] [error="context canceled"]`,
+    );
+    const log = [cause, ...cancelled, retry("code = Canceled desc = context canceled")];
+    const found = await examine({ log, State: exited(1) });
+    expect(summary(found)).toBe("failing unknown-failure");
+    expect(found.diagnostics[0].seen).toContain(cause);
+  });
+
+  test.each([
+    ["Milvus has exited", { log: [late], State: exited(1) }],
+    ["Milvus runs", { log: [late, late, late] }],
+    ["the probe is late", { answers: { "etcd:2379/health": { status: 28 } } }],
+  ])("timeouts mean a slow etcd, if %s", async (_, situation) => {
+    const [{ message, help, commands }] = (await examine(situation)).diagnostics;
+    expect(message).toBe("standalone gets no answer from etcd in time");
+    expect([help, ...commands].join()).not.toMatch(/name|network|recreate/);
+  });
+
+  test("a refused connection is proof", async () => {
+    const log = [retry("dial tcp 172.18.0.2:2379: connect: connection refused")];
+    const { diagnostics } = await examine({ log, State: exited(1) });
+    expect(diagnostics[0].message).toBe("standalone cannot reach etcd");
+  });
+});
+
 describe("disks", () => {
   const df = (flag, all, free) => ({
     [`df -P${flag} /data`]: `Filesystem\n/dev/a ${all} ${all - free} ${free} 1% /data\n`,

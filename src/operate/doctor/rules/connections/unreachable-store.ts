@@ -7,7 +7,8 @@ import { type Store, storeKinds } from "../../../../compiler/read/view.ts";
 import { namesOf as hostNames, sharesLoopback } from "../../evidence/clients.ts";
 import { describe, logged, type Sighting, stateOf } from "../../evidence/evidence.ts";
 import { type BrokenRoute, provenRouteOf, serversOf } from "../../evidence/store-routes.ts";
-import { apply, isKubernetes, toolStep } from "../../remedies.ts";
+import { isCancellation } from "../../logs.ts";
+import { apply, isKubernetes, logs, toolStep } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { identityOf, type Member, milvusOf, nameOf, type System, storeOf } from "../../system.ts";
 import { remedyOf } from "./route-remedies.ts";
@@ -77,6 +78,35 @@ function findingOfRoute(route: BrokenRoute, system: System) {
   };
 }
 
+/** A busy store gives these too, so they say nothing about its address. */
+const timeoutTexts = ["i/o timeout", "retrying of unary invoker failed"];
+
+/** Returns the finding for a store that is late, while nothing shows that its address is wrong. */
+function findingOfDelay(
+  system: System,
+  milvus: Member,
+  kind: Store["kind"],
+  seen: readonly string[],
+) {
+  const [server] = serversOf(system, kind);
+  const filter = isKubernetes(system) ? "NetworkPolicy" : "firewall";
+  return {
+    at: serviceSpanOf(server ?? milvus),
+    seen,
+    help: `Check whether the store lacks CPU or waits for its disk, and that no ${filter} drops the packets.`,
+    commands: server ? [logs(system, server)] : [],
+    effect: "none" as const,
+    params: { who: nameOf(milvus), store: kindNames[kind] },
+  };
+}
+
+/** On Docker, a wrong name or port fails at once. On Kubernetes, the Service and the policies decide. */
+function isOnlySlow({ milvus, probe }: BrokenRoute, system: System): boolean {
+  const store = storeOf(system.running, probe.kind);
+  const isLate = probe.outcome === "silent" || probe.outcome === "failing";
+  return isLate && store?.placement === "deployed" && obstacle(system, milvus, store) === undefined;
+}
+
 export const unreachableStore = defineSystemRule({
   code: "unreachable-store",
   severity: "error",
@@ -92,16 +122,21 @@ export const unreachableStore = defineSystemRule({
   why: "Milvus waits for its stores, and answers no request.",
   help: "Give Milvus the name of the store's service and its port in the container, and put both on one network.",
   source: "docs.docker.com/compose/how-tos/networking",
-  messages: { unreachable: message`${"who"} cannot reach ${"store"}` },
+  messages: {
+    unreachable: message`${"who"} cannot reach ${"store"}`,
+    late: message`${"who"} gets no answer from ${"store"} in time`,
+  },
   check(system, report) {
     const [route] = storeKinds.flatMap((kind) => provenRouteOf(system, kind) ?? []);
     if (route !== undefined) {
-      report("unreachable", findingOfRoute(route, system));
+      if (isOnlySlow(route, system))
+        report("late", findingOfDelay(system, route.milvus, route.probe.kind, [route.text]));
+      else report("unreachable", findingOfRoute(route, system));
       return;
     }
     // An error that etcd itself has sent shows that Milvus reaches it. Each start of 3.0 logs some.
     const found = logged(system, "unreachable-store").filter(
-      ({ entry }) => !entry.text.includes("desc = etcdserver: "),
+      ({ entry }) => !entry.text.includes("desc = etcdserver: ") && !isCancellation(entry),
     );
     const milvus = milvusOf(system).filter(({ state }) => state !== "created");
     for (const kind of ["metadata", "objects", "queue"] as const) {
@@ -130,6 +165,17 @@ export const unreachableStore = defineSystemRule({
           : member.condition !== "starting" || entry.last > (member.startedAt ?? 0) + 20,
       );
       if (!isProven && !(isSettled && isLasting)) continue;
+
+      const isReached = first.probes?.some(
+        (probe) => probe.kind === kind && probe.outcome === "answers",
+      );
+      const hasOnlyTimeouts = own.every(({ signature }) => timeoutTexts.includes(signature.text));
+      if (!isProven && (isReached || hasOnlyTimeouts)) {
+        const seen = [stateOf(first, system), ...describe(own, system)];
+        report("late", findingOfDelay(system, first, kind, seen));
+        return;
+      }
+
       const unused = system.neighbours.find((one) => identityOf(one).role === kind);
       const apart = isProven && store?.placement === "deployed" ? servers[0] : undefined;
       report("unreachable", {

@@ -1,11 +1,12 @@
-import { isFailure } from "../../logs.ts";
+import { isCancellation, isFailure } from "../../logs.ts";
 import type { LogEntry } from "../../observations.ts";
 
 /** The first error, and the first crash with its cause. Without either, the last warning about a failure. */
 export function firstError(
-  entries: readonly LogEntry[],
+  log: readonly LogEntry[],
   lastLines: readonly string[] = [],
 ): readonly string[] {
+  const entries = log.filter((entry) => !isCancellation(entry));
   const error = entries.find(({ level }) => level === "error");
   // C++ ends with "terminate called", then the reason, and then SIGABRT.
   const fatal = entries.filter(({ level }) => level === "fatal");
